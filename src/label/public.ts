@@ -8,6 +8,7 @@ export type { CallContent, CallCriterion, CallIndicator } from './rules/call-con
 export type { Actor, CandidatureEvent, CandidatureState } from './rules/candidature-states.ts';
 export type { HistoryItem } from './rules/known-history.ts';
 export type { SourceRef } from './rules/source-ref.ts';
+export { agendaCandidatures } from './views/agenda-candidatures.ts';
 export { candidatureHistory, type RecordedStep } from './views/candidature-history.ts';
 export { findCall } from './views/find-call.ts';
 export { type LabelRow, labelsOn } from './views/labels-on.ts';
