@@ -1,11 +1,14 @@
 export { mayKeepMandate } from './permissions.ts';
 export { functionNames, type InstitutionalFunction } from './rules/function-names.ts';
 export { type OrganisationKind, roleFits } from './rules/role-fits.ts';
+export { openingCookie } from './rules/session-cookie.ts';
 export type { FactSource } from './tables.ts';
 export { addressesOf } from './views/addresses-of.ts';
 export { addressesOfHolders, addressesOfRole } from './views/addresses-of-role.ts';
+export { hiddenFromDemo, mayInvite } from './views/demo-limits.ts';
 export { findOrganisation, listOrganisations, type Organisation } from './views/find-organisation.ts';
 export { findViewers, mandatesInForce } from './views/find-viewer.ts';
+export { hasAdministrator } from './views/has-administrator.ts';
 export { holdersOf, type Served, servedBy } from './views/holders-of.ts';
 export { type FunctionHeld, listFunctions, type NamedOrganisation } from './views/list-functions.ts';
 export { findMandate, type MandateHeld } from './views/list-mandates.ts';

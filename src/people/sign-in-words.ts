@@ -20,6 +20,21 @@ export const signInWords = {
     en: 'This is a demonstration: no mail leaves. The simplest is to enter as a person of the example.',
   },
   demoEnterAs: { fr: 'Choisir une personne', en: 'Choose a person' },
+  noMail: { fr: 'Aucun courriel ne part de ce site', en: 'This site sends no e-mail' },
+  noMailHint: {
+    fr: 'Il n’a pas de serveur de messagerie (SMTP). La personne qui gère le serveur peut afficher un lien personnel, puis le transmettre à son destinataire :',
+    en: 'It has no mail server (SMTP). Whoever runs the server can print a personal link, then pass it on to its recipient:',
+  },
+  addressArgument: { fr: 'ADRESSE', en: 'ADDRESS' },
+  demoMail: {
+    fr: 'Aucun courriel ne part d’une démonstration :',
+    en: 'A demonstration sends no e-mail:',
+  },
+  demoMailLink: { fr: 'ses messages se lisent sur le site', en: 'its messages are read on the site' },
+  realAccountLink: {
+    fr: 'Ceux d’un compte réel (adresse qui ne finit pas par « .invalid ») n’y figurent pas : ses liens s’obtiennent sur le serveur, avec',
+    en: 'Those of a real account (an address that does not end in ".invalid") are left out: its links are printed on the server, with',
+  },
   sentTitle: { fr: 'Regardez votre courriel', en: 'Look at your mail' },
   sentLead: {
     fr: (minutes: number) =>

@@ -22,6 +22,16 @@ export async function enterOrganisation(
   return id;
 }
 
+/** Changes the name only: the slug stays, so published links keep working. */
+export async function renameOrganisation(tx: Tx, id: string, name: string): Promise<void> {
+  await tx
+    .withTables<PeopleTables>()
+    .updateTable('people.organisation')
+    .set({ name })
+    .where('id', '=', id)
+    .execute();
+}
+
 /**
  * The id of the person of this address, made when unknown; a known one keeps the name they have. Without an address
  * (null: not known), a new person who cannot sign in until an administrator gives them one.

@@ -12,7 +12,9 @@ export {
   enterPerson,
   entrustMandate,
   openMandate,
+  renameOrganisation,
 } from './writes-mandates.ts';
+export { openSession } from './writes-sessions.ts';
 
 /** A message to send, in its reader's language. `usefulUntil`: after it, better nothing than a message too late. */
 export interface Message {

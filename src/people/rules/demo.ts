@@ -1,0 +1,31 @@
+/** RFC 2606 reserves `.invalid`: such an address belongs to nobody. */
+export const demoAddressSuffix = '.invalid';
+
+export function isDemoAddress(email: string): boolean {
+  return email.endsWith(demoAddressSuffix);
+}
+
+/** True for a host name or address, with or without a port, that only this machine reaches. */
+export function isLoopback(host: string): boolean {
+  return host === '::1' || /^(localhost|127(\.\d{1,3}){3}|\[::1\])(:\d+)?$/i.test(host);
+}
+
+export function isLoopbackUrl(url: string): boolean {
+  return URL.canParse(url) && isLoopback(new URL(url).host);
+}
+
+const proxyHeader = /forwarded|^via$|^x-original-|-(real|client|connecting)-ip$/;
+
+/**
+ * True when the request names this machine and shows no sign of a proxy or a tunnel. Checking the host also stops DNS
+ * rebinding. Headers can be forged, so this means something only on a server that listens on a loopback address.
+ */
+export function isLocalRequest({ url, headers }: Request): boolean {
+  const origin = headers.get('origin') ?? 'null';
+  return (
+    isLoopbackUrl(url) &&
+    isLoopback(headers.get('host') ?? 'localhost') &&
+    (origin === 'null' || isLoopbackUrl(origin)) &&
+    ![...headers.keys()].some((name) => proxyHeader.test(name))
+  );
+}

@@ -1,0 +1,25 @@
+import type { Tx } from '#kit/db/database.ts';
+import { newSecret, sha256 } from '#kit/ids.ts';
+import { sessionEnd } from './rules/session-cookie.ts';
+import type { PeopleTables } from './tables.ts';
+
+/** Opens a session for a person whom the caller has identified. Answers its token. */
+export async function openSession(
+  tx: Tx,
+  session: { readonly personId: string; readonly mandateId: string | null },
+  at: Date,
+): Promise<string> {
+  const token = newSecret();
+  await tx
+    .withTables<PeopleTables>()
+    .insertInto('people.session')
+    .values({
+      token_hash: sha256(token),
+      person_id: session.personId,
+      mandate_id: session.mandateId,
+      created_at: at,
+      expires_at: sessionEnd(at),
+    })
+    .execute();
+  return token;
+}
