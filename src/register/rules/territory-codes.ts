@@ -30,6 +30,11 @@ export function territoriesNamed(name: string): readonly NamedTerritory[] {
   return known().byKey.get(communeKey(name)) ?? [];
 }
 
+/** Every commune, EPCI and department. */
+export function everyTerritory(): NamedTerritory[] {
+  return [...known().byCode.values()];
+}
+
 function known(): Known {
   read ??= readKnown();
   return read;

@@ -1,0 +1,19 @@
+import { sql } from 'kysely';
+import type { JournalEvent } from '#journal/record.ts';
+import type { Ctx } from '#kit/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { NamedTerritory } from './rules/territory-codes.ts';
+
+/** Replaces a territory's perimeter. The caller records the returned event, which keeps the history. */
+export async function storePerimeter(
+  tx: Tx,
+  ctx: Pick<Ctx, 'now'>,
+  territoryId: string,
+  places: readonly NamedTerritory[],
+): Promise<JournalEvent> {
+  const codes = places.map((place) => place.code);
+  await sql`insert into register.perimeter (territory_id, codes, set_at)
+    values (${territoryId}::uuid, ${codes}::text[], ${ctx.now()}::timestamptz)
+    on conflict (territory_id) do update set codes = excluded.codes, set_at = excluded.set_at`.execute(tx);
+  return { event: 'perimeter.set', subject: `register/perimeter/${territoryId}`, data: { codes } };
+}
