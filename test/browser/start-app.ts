@@ -35,6 +35,11 @@ export function dataFolderOf(name = 'app'): string {
 const surroundings =
   /^(DATABASE_URL|PUBLIC_URL|SMTP_URL|MAIL_FROM|PORT|HOST|DATA_.*|TOTEM_.*|S3_.*|NODE_OPTIONS|NODE_TEST_CONTEXT)$/;
 
+/** This process's environment without the program's own variables. */
+export function cleanEnvironment(): NodeJS.ProcessEnv {
+  return Object.fromEntries(Object.entries(process.env).filter(([name]) => !surroundings.test(name)));
+}
+
 /**
  * Starts `totem start --port 0` as a child process and waits for the line with its address.
  * `args` follow the command; `env` adds to an environment cleared of the program's own variables; `program` replaces
@@ -50,14 +55,13 @@ export async function startApp(
   } = {},
 ): Promise<RunningApp> {
   const dataFolder = options.dataFolder ?? dataFolderOf();
-  const inherited = Object.entries(process.env).filter(([name]) => !surroundings.test(name));
   const program = options.program ?? ['--import', './bin/types.mjs', 'bin/totem.mjs'];
   const child = spawn(
     process.execPath,
     [...program, 'start', '--port', '0', '--data', dataFolder, ...(options.args ?? [])],
     {
       cwd: root,
-      env: { ...Object.fromEntries(inherited), ...options.env },
+      env: { ...cleanEnvironment(), ...options.env },
       stdio: ['ignore', 'pipe', 'pipe'],
     },
   );

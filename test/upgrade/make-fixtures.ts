@@ -1,0 +1,128 @@
+// Writes fixtures/<release>-<content>.json.br. Runs in a checkout of the released version: see README.md.
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync } from 'node:fs';
+import { join, relative } from 'node:path';
+import { openPglite } from '#kit/db/pglite-source.ts';
+import { createDiskStore } from '#kit/files/disk-store.ts';
+import { exampleId } from '#kit/ids.ts';
+import { nobody } from '#kit/viewer.ts';
+import { contextOf, createApp } from '../../src/app.ts';
+import { declareInstance } from '../../src/commands/instance.ts';
+import { filesFolder } from '../harness/files-folder.ts';
+import { signIn } from '../harness/real-assembly.ts';
+import { preparedArchive } from '../harness/test-database.ts';
+import { Visitor } from '../harness/visitor.ts';
+import { type World, worldOn } from '../harness/world.ts';
+import { type Answer, read } from './answers.ts';
+import { fillExample, fillOwn } from './fill-instances.ts';
+import { dump, type Snapshot, type Table, writeSnapshot } from './snapshot.ts';
+
+const publicPaths =
+  `/acteurs /acteurs.csv /acteurs.json /relations.csv /acteurs/chiffres.csv /actualites /chiffres /chiffres.csv /sources
+  /appels /candidatures /labels.json /conseil /conseil/membres /conseil/seances /conseil/deliberations /conseil/deliberations.csv
+  /conseil/deliberations.json /financements /financements/tableau.csv /financements/tableau.json`.split(
+    /\s+/,
+  );
+const examplePaths = ['/', '/en', '/territoire', '/programme', '/engagements', '/labels', '/international'];
+
+/** Links that are followed, three of each kind at most. */
+const followed = [
+  /^\/actualites\/(?!nouvelle$)[\w-]+$/,
+  /^\/acteurs\/\w+-optique$/,
+  /^\/acteurs\/\w+-optique\/chiffres$/,
+  /^\/acteurs\/imports\/[\w-]{36}$/,
+  /^\/conseil\/seances\/(?!nouvelle$)[\w-]+$/,
+  /^\/conseil\/deliberations\/[\w-]+$/,
+  /\.votes\.json$/,
+  /^\/candidatures\/(?!nouvelle$)[\w-]+$/,
+  /\/pieces\/[\w-]{36}$/,
+  /^\/financements\/enveloppes\/(?!nouvelle$)[\w-]+$/,
+  /^\/financements\/dossiers\/[\w-]{36}$/,
+  /^\/financements\/paiements\/fichiers\//,
+  /^\/financements\/releves\/[\w-]{36}(\/original)?$/,
+];
+
+const [release, only] = process.argv.slice(2);
+assert.ok(release, 'usage: make-fixtures.ts <release> [own|example]');
+for (const content of ['own', 'example'] as const)
+  if ((only ?? content) === content)
+    writeSnapshot(new URL(`fixtures/${release}-${content}.json.br`, import.meta.url), await make(content));
+
+async function make(content: Snapshot['content']): Promise<Snapshot> {
+  const example = content === 'example';
+  const source = await openPglite({ folder: null, template: await preparedArchive() });
+  try {
+    const folder = filesFolder();
+    const base = worldOn(source, { example, sandbox: false });
+    const parts = { ...base.parts, files: createDiskStore(folder) };
+    const app = createApp(parts);
+    let lastCookie = '';
+    const visitor = (): Visitor =>
+      new Visitor((request) => {
+        lastCookie = request.headers.get('cookie') ?? '';
+        return app(request);
+      });
+    const enter = async (mandate: string): Promise<Visitor> => {
+      const who = visitor();
+      await who.post('/entrer-comme', { mandate: exampleId(mandate) });
+      return who;
+    };
+    const world: World = { ...base, parts, ctx: contextOf(parts, nobody), visitor, enter };
+    await declareInstance(parts.database, content, parts.now());
+    await (example ? fillExample : fillOwn)(world);
+
+    const dossier = `/candidatures/${example ? 'digital-grenoble-repetition' : 'tregor-2027'}`;
+    const readers = new Map([['', example ? [...examplePaths, ...publicPaths] : publicPaths]]);
+    for (const [key, paths] of Object.entries({
+      'territory-lead': [`${dossier}/dossier/pieces`, `${dossier}/depots/1`],
+      'programme-office': ['/instruction'],
+      operator: ['/financements/dossiers', '/financements/paiements', '/financements/releves'],
+    })) {
+      await (example ? enter(`mandate/${key}`) : signIn(world, `${key}@exemple.invalid`));
+      readers.set(lastCookie, paths);
+    }
+    const stored = await dump(source);
+    const answers: Answer[] = [];
+    for (const [cookie, paths] of readers)
+      answers.push(...(await crawl(visitor(), cookie, paths, stored.tables)));
+    return { content, takenAt: parts.now().toISOString(), ...stored, files: filesIn(folder), answers };
+  } finally {
+    await source.close();
+  }
+}
+
+function filesIn(folder: string): Record<string, string> {
+  const paths = readdirSync(folder, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => join(entry.parentPath, entry.name));
+  return Object.fromEntries(paths.map((path) => [relative(folder, path), readFileSync(path, 'base64')]));
+}
+
+async function crawl(
+  visitor: Visitor,
+  cookie: string,
+  first: readonly string[],
+  tables: readonly Table[],
+): Promise<Answer[]> {
+  const fold = (text: string | null | undefined): string => (text ?? '').replace(/\s+/g, ' ');
+  const texts = [...new Set(tables.flatMap((table) => table.rows.flat()).map(fold))].filter(
+    (text) => text.length > 10 && text.includes(' '),
+  );
+  const paths = new Set(first);
+  const answers: Answer[] = [];
+  for (const path of paths) {
+    const { status, page, data } = await read(visitor, path, cookie);
+    assert.equal(status, 200, path);
+    const main = page?.root.querySelector('main');
+    const text = fold(main?.structuredText);
+    const amounts = text.match(/\b\d{1,3}( \d{3})*(,\d\d)? €/g) ?? [];
+    const shows = [...texts.filter((one) => text.includes(one)), ...new Set(amounts)];
+    answers.push(page ? { path, cookie, shows } : { path, cookie, data });
+    for (const link of main?.querySelectorAll('a') ?? []) {
+      const href = link.getAttribute('href') ?? '';
+      const kind = followed.find((one) => one.test(href));
+      if (kind && [...paths].filter((one) => kind.test(one)).length < 3) paths.add(href);
+    }
+  }
+  return answers;
+}

@@ -1,0 +1,106 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
+import type { ConnectionSource } from '#kit/db/connection.ts';
+import type { Answer } from './answers.ts';
+
+/** Every value in PostgreSQL's text form. */
+export type Row = (string | null)[];
+
+export interface Table {
+  readonly name: string;
+  readonly columns: readonly { name: string; type: string; generated: boolean }[];
+  readonly rows: readonly Row[];
+}
+
+/** All that a released version stored for one instance, and what it answered from it. */
+export interface Snapshot {
+  readonly content: 'example' | 'own';
+  readonly takenAt: string;
+  readonly postgres: string;
+  readonly tables: readonly Table[];
+  readonly sequences: readonly { name: string; value: string }[];
+  /** Base64, by path under the data folder's `files/`. */
+  readonly files: Readonly<Record<string, string>>;
+  readonly answers: readonly Answer[];
+}
+
+export function readSnapshot(file: URL): Snapshot {
+  return JSON.parse(brotliDecompressSync(readFileSync(file)).toString());
+}
+
+export function writeSnapshot(file: URL, snapshot: Snapshot): void {
+  writeFileSync(file, brotliCompressSync(JSON.stringify(snapshot)));
+}
+
+export async function select<T>(source: ConnectionSource, sql: string): Promise<T[]> {
+  const connection = await source.acquire();
+  try {
+    await connection.exec(`set time zone 'UTC'`);
+    return (await connection.query(sql, [])).rows as T[];
+  } finally {
+    source.release(connection);
+  }
+}
+
+export async function rowsOf(source: ConnectionSource, table: Omit<Table, 'rows'>): Promise<Row[]> {
+  const values = table.columns.map(({ name }) => `"${name}"::text`);
+  const found = await select<{ row: Row }>(
+    source,
+    `select to_json(array[${values}]) as row from ${table.name}`,
+  );
+  return found.map(({ row }) => row);
+}
+
+export async function postgresMajor(source: ConnectionSource): Promise<string> {
+  const [row] = await select<{ server_version: string }>(source, 'show server_version');
+  return row?.server_version.split('.')[0] ?? '';
+}
+
+export async function dump(
+  source: ConnectionSource,
+): Promise<Pick<Snapshot, 'postgres' | 'tables' | 'sequences'>> {
+  const shapes = await select<Omit<Table, 'rows'>>(
+    source,
+    `select c.oid::regclass::text as name, json_agg(json_build_object(
+       'name', attname, 'type', format_type(atttypid, atttypmod), 'generated', attgenerated <> '') order by attnum) as columns
+     from pg_class c join pg_attribute on attrelid = c.oid and attnum > 0 and not attisdropped
+     where relkind = 'r' and relnamespace::regnamespace::text !~ '^(pg_|information_schema)'
+     group by 1 order by 1`,
+  );
+  const tables: Table[] = [];
+  for (const shape of shapes) tables.push({ ...shape, rows: await rowsOf(source, shape) });
+  const sequences = await select<{ name: string; value: string }>(
+    source,
+    `select schemaname || '.' || sequencename as name, last_value::text as value from pg_sequences where last_value is not null`,
+  );
+  return { postgres: await postgresMajor(source), tables, sequences };
+}
+
+/**
+ * Rebuilds the released database in an empty one: the migrations it had applied, then its rows with triggers off, as
+ * pg_restore does. The rows include each migration's hash, so the next start refuses one that was edited since.
+ */
+export async function restore(source: ConnectionSource, snapshot: Snapshot): Promise<void> {
+  const connection = await source.acquire();
+  try {
+    await connection.exec(`create schema totem;
+      create table totem.migration (name text primary key, sha256 text not null, applied_at timestamptz not null)`);
+    for (const [name] of snapshot.tables.find((table) => table.name === 'totem.migration')?.rows ?? [])
+      await connection.exec(readFileSync(new URL(`../../migrations/${name}`, import.meta.url), 'utf8'));
+    await connection.exec('begin; set local session_replication_role = replica');
+    for (const { name, columns, rows } of snapshot.tables) {
+      const stored = columns.map((column, rank) => ({ ...column, rank })).filter((one) => !one.generated);
+      await connection.exec(`delete from ${name}`);
+      await connection.query(
+        `insert into ${name} (${stored.map((one) => `"${one.name}"`)}) overriding system value
+         select ${stored.map((one) => `(r ->> ${one.rank})::${one.type}`)} from jsonb_array_elements($1::text::jsonb) r`,
+        [JSON.stringify(rows)],
+      );
+    }
+    for (const { name, value } of snapshot.sequences)
+      await connection.exec(`select setval('${name}', ${value})`);
+    await connection.exec('commit');
+  } finally {
+    source.release(connection);
+  }
+}

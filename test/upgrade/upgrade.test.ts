@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict';
+import { execFile } from 'node:child_process';
+import { mkdirSync, readdirSync, writeFileSync } from 'node:fs';
+import { basename, dirname, join } from 'node:path';
+import { after, before, describe, test } from 'node:test';
+import { fileURLToPath } from 'node:url';
+import { promisify } from 'node:util';
+import type { ConnectionSource } from '#kit/db/connection.ts';
+import { migrate } from '#kit/db/migrate.ts';
+import { openPglite } from '#kit/db/pglite-source.ts';
+import { createDiskStore } from '#kit/files/disk-store.ts';
+import { nobody } from '#kit/viewer.ts';
+import { type AppParts, contextOf, createApp } from '../../src/app.ts';
+import { loadExample } from '../../src/example.ts';
+import { cleanEnvironment, startApp } from '../browser/start-app.ts';
+import { filesFolder } from '../harness/files-folder.ts';
+import { Visitor } from '../harness/visitor.ts';
+import { worldOn } from '../harness/world.ts';
+import { losses, read } from './answers.ts';
+import { postgresMajor, readSnapshot, restore, rowsOf } from './snapshot.ts';
+
+const fixtures = new URL('fixtures/', import.meta.url);
+const totem = fileURLToPath(new URL('../../bin/totem.mjs', import.meta.url));
+
+for (const name of readdirSync(fixtures)) {
+  const snapshot = readSnapshot(new URL(name, fixtures));
+  const label = basename(name, '.json.br');
+  const example = snapshot.content === 'example';
+  const dataFolder = filesFolder();
+
+  // On the clock of the snapshot, so that no deadline has passed and its sessions are still open.
+  describe(label, () => {
+    let source: ConnectionSource;
+    let parts: AppParts;
+
+    before(async () => {
+      for (const [path, content] of Object.entries(snapshot.files)) {
+        const file = join(dataFolder, 'files', path);
+        mkdirSync(dirname(file), { recursive: true });
+        writeFileSync(file, content, 'base64');
+      }
+      source = await openPglite({ folder: join(dataFolder, 'database'), template: null });
+      await restore(source, snapshot);
+      await migrate(source, new Date(snapshot.takenAt));
+      const world = worldOn(source, { example, sandbox: false });
+      world.at(snapshot.takenAt);
+      parts = { ...world.parts, demo: example, files: createDiskStore(join(dataFolder, 'files')) };
+      const author = { kind: 'system', id: 'example', mandateId: null } as const;
+      if (example) await loadExample({ ...contextOf(parts, nobody), author }, () => {});
+    });
+    after(() => source.close());
+
+    test(`${label}: the embedded PostgreSQL has the major version that wrote the data folder`, async () => {
+      assert.equal(await postgresMajor(source), snapshot.postgres);
+    });
+
+    test(`${label}: every row keeps the value of every column`, async () => {
+      const lost: string[] = [];
+      for (const table of snapshot.tables) {
+        const now = Map.groupBy(await rowsOf(source, table), (row) => JSON.stringify(row));
+        const missing = table.rows.filter((row) => !now.get(JSON.stringify(row))?.pop());
+        if (missing.length > 0) lost.push(`${table.name}: ${missing.length} rows, such as ${missing[0]}`);
+      }
+      assert.deepEqual(lost, []);
+    });
+
+    test(`${label}: every uploaded file is found by its hash, byte for byte`, async () => {
+      assert.ok(Object.keys(snapshot.files).length >= 3);
+      for (const [path, content] of Object.entries(snapshot.files)) {
+        const bytes = await new Response(await parts.files.get(basename(path))).arrayBuffer();
+        assert.equal(Buffer.from(bytes).toString('base64'), content, path);
+      }
+    });
+
+    test(`${label}: pages, exports and downloads give what they gave`, async () => {
+      const visitor = new Visitor(createApp(parts));
+      const lost: string[] = [];
+      for (const { path, cookie, shows = [], data } of snapshot.answers) {
+        const now = await read(visitor, path, cookie);
+        const text = now.page?.text ?? '';
+        const missing = [...shows.filter((one) => !text.includes(one)), ...losses(data, now.data)];
+        if (now.status !== 200) lost.push(`${path}: status ${now.status}`);
+        else lost.push(...missing.slice(0, 5).map((one) => `${path}: ${one}`));
+      }
+      assert.deepEqual(lost, []);
+    });
+  });
+
+  test(`${label}: totem start serves the upgraded folder, and totem verify passes`, async () => {
+    const app = await startApp({ dataFolder });
+    try {
+      assert.equal((await fetch(app.url, { redirect: 'manual' })).status, 200);
+      const command = [totem, 'verify', '--json', '--data', dataFolder];
+      const { stdout } = await promisify(execFile)(process.execPath, command, { env: cleanEnvironment() });
+      const verdict = JSON.parse(stdout);
+      assert.equal(verdict.intact, true, stdout);
+      const journal = snapshot.tables.find((table) => table.name === 'journal.entry');
+      assert.ok(journal && verdict.rows >= journal.rows.length, stdout);
+    } finally {
+      await app.stop();
+    }
+  });
+}
