@@ -1,6 +1,7 @@
 import { Hono } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
 import { secureHeaders } from 'hono/secure-headers';
+import { getPath } from 'hono/utils/url';
 import { journalHead } from '#journal/public.ts';
 import type { Clock } from '#kit/clock.ts';
 import type { Author, Ctx } from '#kit/ctx.ts';
@@ -8,21 +9,24 @@ import { type Database, readOnly } from '#kit/db/database.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
 import { type Assets, answerAsset } from '#kit/http/assets.ts';
 import type { Basemap } from '#kit/http/basemap.ts';
-import { type Log, refuseVisit, runScreen, visitOf } from '#kit/http/handle.ts';
+import { type Log, refuseVisit, visitOf } from '#kit/http/handle.ts';
 import { frameHeaders, openToAll, preflight } from '#kit/http/open-route.ts';
 import { createPageMemory, type PageMemory } from '#kit/http/page-memory.ts';
 import type { Route } from '#kit/http/route.ts';
+import { defaultIdentity } from '#kit/http/site-identity.ts';
 import type { StopReason } from '#kit/http/stop.ts';
 import type { SiteFrame, Visit } from '#kit/http/visit.ts';
 import { addressIn, type Lang, languages } from '#kit/i18n.ts';
 import { civilDay } from '#kit/instant.ts';
 import type { Live } from '#kit/live/live.ts';
 import { readTogether } from '#kit/read-together.ts';
+import { splitScope } from '#kit/scope.ts';
 import { shareNext } from '#kit/share-next.ts';
 import { nobody, type Viewer } from '#kit/viewer.ts';
 import { findViewers } from '#people/public.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
-import { navigation } from './navigation.ts';
+import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
+import { createSiteIdentity } from './navigation.ts';
 import { routes as knownRoutes, routesWith } from './routes.ts';
 
 export interface AppParts {
@@ -37,6 +41,8 @@ export interface AppParts {
   /** Whom the team may ask about legal units outside; none where the instance calls nobody. */
   readonly onlineRegister?: OnlineRegister;
   readonly demo: boolean;
+  /** Whether a mail server is configured. */
+  readonly smtp?: boolean;
   /** Whether the Grenoble example is what this instance holds. */
   readonly example: boolean;
   readonly publicUrl: string;
@@ -47,7 +53,7 @@ const pageMemoryBytes = 32_000_000;
 
 /** The whole program as one function from request to response: no socket, no environment, no clock of its own. */
 export function createApp(parts: AppParts): (request: Request) => Promise<Response> {
-  const app = new Hono();
+  const app = new Hono({ getPath: routedPath });
   const routes = routesWith(parts.onlineRegister ?? null);
   const read = { db: readOnly(parts.database), now: parts.now };
   const shared: Shared = {
@@ -55,6 +61,7 @@ export function createApp(parts: AppParts): (request: Request) => Promise<Respon
     memory: createPageMemory(pageMemoryBytes),
     head: shareNext(() => journalHead(read)),
     viewer: readTogether((tokens) => findViewers(read, tokens)),
+    dispatching: { log: parts.log, findScope: createScopeCache(read), frame: createSiteIdentity() },
   };
   for (const route of routes.filter((one) => one.open === 'framed'))
     for (const lang of languages)
@@ -62,10 +69,17 @@ export function createApp(parts: AppParts): (request: Request) => Promise<Respon
         await next();
         frameHeaders(c.res.headers);
       });
-  const kept = secureHeaders({ contentSecurityPolicy: policy, strictTransportSecurity: false });
+  // Not `no-referrer`: browsers then send `Origin: null` with a form, and on plain HTTP nothing else tells where it came from.
+  const referrerPolicy = 'same-origin';
+  const kept = secureHeaders({
+    referrerPolicy,
+    contentSecurityPolicy: policy,
+    strictTransportSecurity: false,
+  });
   const lent = secureHeaders({
     contentSecurityPolicy: { ...policy, frameAncestors: ['*'] },
     strictTransportSecurity: false,
+    referrerPolicy,
     xFrameOptions: false,
   });
   app.use((c, next) => (isFrame(c.req.path) ? lent(c, next) : kept(c, next)));
@@ -80,10 +94,14 @@ export function createApp(parts: AppParts): (request: Request) => Promise<Respon
       if (route.open) app.options(path, preflight);
       if (route.method === 'GET') app.get(path, (c) => handler(c.req.raw, c.req.param()));
       else if (route.upload) app.post(path, (c) => handler(c.req.raw, c.req.param()));
-      else app.post(path, limit(parts), (c) => handler(c.req.raw, c.req.param()));
+      else app.post(path, limit(shared), (c) => handler(c.req.raw, c.req.param()));
     }
   }
-  app.notFound((c) => refuse(parts, c.req.raw, knownPath(c.req.path) ? 'METHOD_NOT_ALLOWED' : 'NOT_FOUND'));
+  app.notFound(
+    (c) =>
+      withoutTrailingSlash(c.req.raw) ??
+      refuse(shared, c.req.raw, knownPath(c.req.path) ? 'METHOD_NOT_ALLOWED' : 'NOT_FOUND'),
+  );
   return async (request) => app.fetch(request);
 }
 
@@ -106,13 +124,14 @@ export function contextOf(parts: Pick<AppParts, 'database' | 'now' | 'files' | '
 /** What the requests of one program have in common: what one of them reads serves the others who wait. */
 interface Shared {
   readonly parts: AppParts;
+  readonly dispatching: DispatchParts;
   readonly memory: PageMemory;
   readonly head: () => Promise<string>;
   readonly viewer: (sessionToken: string) => Promise<Viewer | undefined>;
 }
 
 async function answer(
-  { parts, memory, head, viewer: viewerOf }: Shared,
+  { parts, dispatching, memory, head, viewer: viewerOf }: Shared,
   route: Route,
   lang: Lang,
   request: Request,
@@ -122,14 +141,16 @@ async function answer(
   const viewer = token === null || route.open ? nobody : ((await viewerOf(token)) ?? nobody);
   const visit = visitWith(parts, viewer, lang, request, params);
   // PostgreSQL refuses the NUL character in any text: no address of ours holds one.
-  if (visit.path.includes('%00')) return refuseVisit(visit, 'NOT_FOUND');
-  if (route.open) return openToAll(await runScreen(route, visit, parts.log));
-  if (route.method === 'POST' && !sameOrigin(request)) return refuseVisit(visit, 'WRONG_ORIGIN');
+  if (visit.path.includes('%00'))
+    return refuseVisit({ ...visit, site: await dispatching.frame(visit) }, 'NOT_FOUND');
+  if (route.open) return openToAll(await dispatch(route, visit, dispatching));
+  if (route.method === 'POST' && !sameOrigin(request))
+    return refuseVisit({ ...visit, site: await dispatching.frame(visit) }, 'WRONG_ORIGIN');
   if (route.steady && viewer.personId === null) {
     const key = `${await head()} ${periodOf(route.steady, parts.now())} ${request.url}`;
-    return memory.answer(key, request, () => runScreen(route, visit, parts.log));
+    return memory.answer(key, request, () => dispatch(route, visit, dispatching));
   }
-  const response = await runScreen(route, visit, parts.log);
+  const response = await dispatch(route, visit, dispatching);
   if (viewer.personId !== null && !response.headers.has('cache-control')) {
     response.headers.set('cache-control', 'private, no-store');
   }
@@ -152,7 +173,9 @@ function visitWith(
   params: Record<string, string>,
 ): Visit {
   const site: SiteFrame = {
-    nav: navigation.map((link) => ({ ...link, label: link.label[lang] })),
+    nav: [],
+    identity: defaultIdentity,
+    mail: parts.smtp ? 'smtp' : parts.demo ? 'outbox' : 'none',
     demo: parts.demo,
     example: parts.example,
     publicUrl: parts.publicUrl,
@@ -164,13 +187,34 @@ function visitWith(
   return visitOf({ request, lang, params, ctx: contextOf(parts, viewer), viewer, site });
 }
 
-function refuse(parts: AppParts, request: Request, reason: StopReason): Response {
+async function refuse(
+  { parts, dispatching }: Shared,
+  request: Request,
+  reason: StopReason,
+): Promise<Response> {
   const lang: Lang = /^\/en(\/|$)/.test(new URL(request.url).pathname) ? 'en' : 'fr';
-  return refuseVisit(visitWith(parts, nobody, lang, request, {}), reason);
+  const visit = visitWith(parts, nobody, lang, request, {});
+  return refuseVisit({ ...visit, site: await dispatching.frame(visit) }, reason);
 }
 
-const limit = (parts: AppParts) =>
-  bodyLimit({ maxSize: smallBodyBytes, onError: (c) => refuse(parts, c.req.raw, 'BODY_TOO_LARGE') });
+/** The path that picks the route: a territory's or a council's prefix is left to `dispatch`. */
+function routedPath(request: Request): string {
+  const path = getPath(request);
+  if (!path.startsWith('/en/')) return splitScope(path).path;
+  const { slug, path: rest } = splitScope(path.slice(3));
+  return slug === null ? path : addressIn('en', rest);
+}
+
+function withoutTrailingSlash(request: Request): Response | null {
+  const { pathname, search } = new URL(request.url);
+  if (pathname === '/' || !pathname.endsWith('/')) return null;
+  // Empty segments are dropped: a location that starts with `//` would name another host.
+  const location = `/${pathname.split('/').filter(Boolean).join('/')}${search}`;
+  return new Response(null, { status: 308, headers: { location } });
+}
+
+const limit = (shared: Shared) =>
+  bodyLimit({ maxSize: smallBodyBytes, onError: (c) => refuse(shared, c.req.raw, 'BODY_TOO_LARGE') });
 
 function knownPath(path: string): boolean {
   const bare = path.replace(/^\/en(?=\/|$)/, '') || '/';

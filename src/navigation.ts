@@ -1,3 +1,4 @@
+import type { SiteFrame, Visit } from '#kit/http/visit.ts';
 import type { Said } from '#kit/i18n.ts';
 
 /** The main navigation, in order. */
@@ -12,3 +13,11 @@ export const navigation: readonly { path: string; label: Said; also?: readonly s
   { path: '/chiffres', label: { fr: 'Les chiffres', en: 'The figures' } },
   { path: '/actualites', label: { fr: 'Actualités', en: 'News' } },
 ];
+
+/** Gives each request the identity and the menu of the site it reads. */
+export function createSiteIdentity(): (visit: Visit) => Promise<SiteFrame> {
+  return async ({ site, lang }) => ({
+    ...site,
+    nav: navigation.map((link) => ({ ...link, label: link.label[lang] })),
+  });
+}

@@ -2,6 +2,7 @@ import type { Clock } from './clock.ts';
 import type { Database, ReadDb } from './db/database.ts';
 import type { FileStore } from './files/file-store.ts';
 import type { Live } from './live/live.ts';
+import type { Scope } from './scope.ts';
 
 /** Who signs an act: a person under a mandate, an outsider through a personal link, or the program itself. */
 export type Author =
@@ -16,6 +17,10 @@ export interface Ctx {
   readonly author: Author;
   readonly files: FileStore;
   readonly live: Live;
+  /** On a territory's pages, that territory. Absent elsewhere, and while the instance has none. */
+  readonly territory?: Scope;
+  /** The same on a council's pages. */
+  readonly council?: Scope;
   /** Opens transactions: read by `journal/record.ts` alone, and the house test says so. */
   readonly writer: Database;
 }

@@ -54,3 +54,19 @@ export function may<T extends PermissionTable>(
   if (!table[verb]?.includes(mandate.role)) return false;
   return organisationId === undefined || mandate.organisationId === organisationId;
 }
+
+/** The same person under each of their mandates, the current one first. */
+export function eachMandate(viewer: Viewer): Viewer[] {
+  const others = viewer.mandates.filter((one) => one.id !== viewer.acting?.id);
+  return [...(viewer.acting ? [viewer] : []), ...others.map((acting) => ({ ...viewer, acting }))];
+}
+
+/** Whether any of this person's mandates allows `verb`. For showing a link or a button; an action checks `may`. */
+export function mayWithAny<T extends PermissionTable>(
+  viewer: Viewer,
+  table: T,
+  verb: keyof T & string,
+  organisationId?: string,
+): boolean {
+  return eachMandate(viewer).some((one) => may(one, table, verb, organisationId));
+}

@@ -60,7 +60,7 @@ story('a guest reads the draft by a personal link, until it expires or is closed
     0,
     'no address that would refuse them',
   );
-  assert.equal(draft.headers.get('referrer-policy'), 'no-referrer');
+  assert.equal(draft.headers.get('referrer-policy'), 'same-origin');
   assert.match((await lead.get(team)).text, /Relecture, CCI, ouvert/);
   const kept = await world.source.acquire();
   const { rows } = await kept.query('select token_hash from label.reading_link', []);

@@ -18,7 +18,7 @@ story('an outsider reads who asks and what becomes of the data, writes, previews
   assert.match(page.text, /Ce qui est fait de vos données/);
   assert.match(page.text, /Votre nom n’est jamais publié/);
   assert.equal(page.headers.get('cache-control'), 'private, no-store');
-  assert.equal(page.headers.get('referrer-policy'), 'no-referrer');
+  assert.equal(page.headers.get('referrer-policy'), 'same-origin');
   const preview = await outsider.submit(page, 'Relire avant de signer', {
     ...writtenLetter,
     'Ce que la structure promet': 'in_kind',

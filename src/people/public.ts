@@ -7,6 +7,7 @@ export { addressesOf } from './views/addresses-of.ts';
 export { addressesOfHolders, addressesOfRole } from './views/addresses-of-role.ts';
 export { hiddenFromDemo, mayInvite } from './views/demo-limits.ts';
 export { findOrganisation, listOrganisations, type Organisation } from './views/find-organisation.ts';
+export { findScope, findScopeBySlug, mainOrganisation } from './views/find-scope.ts';
 export { findViewers, mandatesInForce } from './views/find-viewer.ts';
 export { hasAdministrator } from './views/has-administrator.ts';
 export { holdersOf, type Served, servedBy } from './views/holders-of.ts';

@@ -67,6 +67,7 @@ export type PeopleTables = {
     source: Jsonb<FactSource>;
     rank: number;
   };
+  'people.main_organisation': { kind: 'territory' | 'council'; organisation_id: string };
   'people.public_role': {
     id: string;
     person_id: string;

@@ -53,7 +53,7 @@ story(
     );
     const form = await openLink(visitor, 'minalogic', claimer);
     assert.match(form.text, /Affiché : https:\/\/www\.minalogic\.com/);
-    assert.equal(form.headers.get('referrer-policy'), 'no-referrer');
+    assert.equal(form.headers.get('referrer-policy'), 'same-origin');
     const sent = await visitor.submit(form, 'Envoyer ces corrections', {
       Site: 'https://minalogic.eu',
       Commune: 'Meylan',

@@ -82,8 +82,8 @@ story('a personal link asked for before a merge goes on serving, once, for who a
   const opened = await visitor.get(link);
   assert.equal(opened.path, `${link.replace('minalogic', 'minatec')}?de=minalogic`);
   assert.match(opened.text, /Votre demande sur la fiche : Minatec .*Minalogic a été réuni à Minatec/);
-  assert.equal(opened.headers.get('referrer-policy'), 'no-referrer');
-  assert.equal((await visitor.raw(link)).headers.get('referrer-policy'), 'no-referrer');
+  assert.equal(opened.headers.get('referrer-policy'), 'same-origin');
+  assert.equal((await visitor.raw(link)).headers.get('referrer-policy'), 'same-origin');
   const sent = await visitor.submit(opened, 'Envoyer ces corrections', { 'Autres noms': 'MNL' });
   assert.match(sent.text, /Votre demande est bien partie/);
   assert.match((await visitor.get(link)).text, /Votre demande est bien partie/, 'once');

@@ -1,4 +1,11 @@
 import { exampleId } from '#kit/ids.ts';
+import { councilSamples } from './samples/council.ts';
+import { evidenceSamples } from './samples/evidence.ts';
+import { fundingSamples } from './samples/funding.ts';
+import { labelSamples } from './samples/label.ts';
+import { peopleSamples } from './samples/people.ts';
+import { registerSamples } from './samples/register.ts';
+import { siteSamples } from './samples/site.ts';
 
 const voted = '/conseil/deliberations/soutien-digital-grenoble-2014';
 const rehearsal = '/candidatures/digital-grenoble-repetition';
@@ -306,4 +313,11 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/international/missions/:slug/presse': '/international/missions/las-vegas-repetition/presse',
   '/international/missions/:slug/presse.pdf': null,
   '/international/presse.pdf': null,
+  ...evidenceSamples,
+  ...siteSamples,
+  ...peopleSamples,
+  ...registerSamples,
+  ...councilSamples,
+  ...labelSamples,
+  ...fundingSamples,
 };

@@ -80,7 +80,7 @@ async function draw(from: Visit, state: FormState, status: number): Promise<Resp
     title: w.ownTitle,
     status,
     // The address is a secret: it is neither kept by what stands between nor told to the next site.
-    headers: { 'cache-control': 'private, no-store', 'referrer-policy': 'no-referrer' },
+    headers: { 'cache-control': 'private, no-store' },
     crumbs: [{ path: addressOf(sitting), label: sitting.title[visit.lang] }],
     body: (
       <>

@@ -48,9 +48,10 @@ export class FormReader<Code extends string = never> {
     return text;
   }
 
-  /** The fields `<field>Fr` and `<field>En`. */
+  /** The fields `<field>Fr` and `<field>En`. English left blank falls back to French. */
   said(field: string, lengthMax = 256): Said {
-    return { fr: this.text(`${field}Fr`, lengthMax), en: this.text(`${field}En`, lengthMax) };
+    const fr = this.text(`${field}Fr`, lengthMax);
+    return { fr, en: this.has(`${field}En`) ? this.text(`${field}En`, lengthMax) : fr };
   }
 
   amountOrZero(field: string): Cents {

@@ -1,6 +1,7 @@
 import { randomBytes } from 'node:crypto';
 import type { Ctx } from '../ctx.ts';
 import { addressIn, type Lang } from '../i18n.ts';
+import { splitScope } from '../scope.ts';
 import type { Viewer } from '../viewer.ts';
 import { type Form, formOf } from './form.ts';
 import { jsonRefusal } from './open-route.ts';
@@ -25,13 +26,14 @@ export function visitOf(parts: VisitParts): Visit {
   const { request, lang } = parts;
   const url = new URL(request.url);
   url.search = url.search.replaceAll('%00', '');
-  const path = lang === 'en' ? url.pathname.replace(/^\/en(?=\/|$)/, '') || '/' : url.pathname;
+  const address = lang === 'en' ? url.pathname.replace(/^\/en(?=\/|$)/, '') || '/' : url.pathname;
   let form: Promise<Form> | null = null;
   return {
     ...parts,
     began: parts.ctx.live.moment(),
     url,
-    path,
+    address,
+    path: splitScope(address).path,
     href: (to) => addressIn(lang, to),
     form: () => {
       form ??= readSmallForm(request);
@@ -53,7 +55,9 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
     return await route.screen(visit);
   } catch (error) {
     if (error instanceof Stop) {
-      return error.reason === 'SIGN_IN_FIRST' ? signInFirst(visit) : refusal(visit, error.reason);
+      return error.reason === 'SIGN_IN_FIRST'
+        ? signInFirst(visit)
+        : refusal(visit, error.reason, undefined, error.explanation);
     }
     const reference = randomBytes(4).toString('hex');
     log({
@@ -80,7 +84,7 @@ function isForPrograms({ path }: Visit): boolean {
 function signInFirst(visit: Visit): Response {
   // Only a page can be come back to: a refused POST returns to its page of departure by hand.
   const back =
-    visit.request.method === 'GET' ? `?vers=${encodeURIComponent(visit.path + visit.url.search)}` : '';
+    visit.request.method === 'GET' ? `?vers=${encodeURIComponent(visit.address + visit.url.search)}` : '';
   return new Response(null, { status: 303, headers: { location: visit.href(`/connexion${back}`) } });
 }
 

@@ -1,4 +1,4 @@
-import { inLang } from '../i18n.ts';
+import { inLang, type Said } from '../i18n.ts';
 import { json } from './answers.ts';
 import { type StopReason, statusOf } from './stop.ts';
 import type { Visit } from './visit.ts';
@@ -27,8 +27,13 @@ export function preflight(): Response {
 }
 
 /** A refusal for a program: its code, and the sentence that a page would say. */
-export function jsonRefusal(visit: Visit, reason: StopReason, reference?: string): Response {
-  const message = inLang(frameWords, visit.lang)[reason];
+export function jsonRefusal(
+  visit: Visit,
+  reason: StopReason,
+  reference?: string,
+  explanation?: Said,
+): Response {
+  const message = explanation?.[visit.lang] ?? inLang(frameWords, visit.lang)[reason];
   return openToAll(json({ error: reason, message, ...(reference && { reference }) }, statusOf[reason]));
 }
 

@@ -54,7 +54,7 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
   const { site, lang } = visit;
   const w = inLang(frameWords, lang);
   const other: Lang = lang === 'fr' ? 'en' : 'fr';
-  const path = visit.path + visit.url.search;
+  const path = visit.address + visit.url.search;
   return (
     <html lang={lang}>
       <head>

@@ -95,7 +95,7 @@ function bothLanguages(question: Question, lang: Lang): Question[] {
   const w = inLang(formWords, lang);
   return [
     { ...question, kind: 'text', name: `${question.name}Fr`, label: `${question.label}, ${w.inFrench}` },
-    { kind: 'text', name: `${question.name}En`, label: `${question.label}, ${w.inEnglish}` },
+    { kind: 'text', name: `${question.name}En`, label: `${question.label}, ${w.inEnglish}`, optional: true },
   ];
 }
 

@@ -1,3 +1,5 @@
+import type { Said } from '../i18n.ts';
+
 export type StopReason =
   | 'NOT_FOUND'
   | 'FORBIDDEN'
@@ -22,9 +24,12 @@ export const statusOf: Readonly<Record<StopReason, number>> = {
 /** Ends a visit with a plain refusal page. What belongs to somebody else is NOT_FOUND: its existence is not told. */
 export class Stop extends Error {
   readonly reason: StopReason;
-  constructor(reason: StopReason) {
+  /** Replaces the reason's usual sentence. */
+  readonly explanation: Said | undefined;
+  constructor(reason: StopReason, explanation?: Said) {
     super(reason);
     this.reason = reason;
+    this.explanation = explanation;
   }
 }
 

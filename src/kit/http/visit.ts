@@ -4,6 +4,7 @@ import type { Viewer } from '../viewer.ts';
 import type { MapLibrary } from './assets.ts';
 import type { BasemapStyle } from './basemap.ts';
 import type { Form } from './form.ts';
+import type { SiteIdentity } from './site-identity.ts';
 
 export interface NavLink {
   readonly path: string;
@@ -15,6 +16,9 @@ export interface NavLink {
 /** What frames every page: composed by `app.ts`, which alone knows the whole site map. */
 export interface SiteFrame {
   readonly nav: readonly NavLink[];
+  readonly identity: SiteIdentity;
+  /** Where messages go: to a mail server, to the demo's visible outbox, or nowhere. */
+  readonly mail: 'smtp' | 'outbox' | 'none';
   /** Demo mode: visible outbox and « entrer comme »; never on an instance that sends real mail. */
   readonly demo: boolean;
   /** The Grenoble example is loaded: its signature stands in the header, with the notice about fictitious people. */
@@ -35,13 +39,15 @@ export interface Visit {
   readonly lang: Lang;
   readonly url: URL;
   /** The path without its language prefix. */
+  readonly address: string;
+  /** The same without the prefix of a territory or a council. */
   readonly path: string;
   readonly params: Readonly<Record<string, string>>;
   readonly request: Request;
   readonly site: SiteFrame;
   /** The live number when the visit began: what it reads is at least that fresh. */
   readonly began: number;
-  /** The address of a path in the reader's language. */
+  /** The address of a path in the reader's language, within the territory or council being read. */
   href(path: string): string;
   /** The small form that was posted (urlencoded or multipart, up to 1 MB); read once. */
   form(): Promise<Form>;

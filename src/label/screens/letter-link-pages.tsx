@@ -15,7 +15,6 @@ import type { OpenLetterLink } from '../views/find-letter-link.ts';
 // A personal link is a secret in an address: no cache keeps it, no index lists it, no other site receives it.
 const discreet = {
   'cache-control': 'private, no-store',
-  'referrer-policy': 'no-referrer',
   'x-robots-tag': 'noindex',
 };
 

@@ -16,7 +16,6 @@ import { openReadingLink } from '../views/reading-links.ts';
 // A personal link is a secret in an address: no cache keeps it, no index lists it, no other site receives it.
 const headers = {
   'cache-control': 'private, no-store',
-  'referrer-policy': 'no-referrer',
   'x-robots-tag': 'noindex',
 };
 

@@ -8,7 +8,7 @@ import { signInWords } from '../sign-in-words.ts';
 import { findLinkState } from '../views/find-link-state.ts';
 
 // The address itself is a secret for a quarter of an hour.
-const headers = { 'cache-control': 'no-store', 'referrer-policy': 'no-referrer' };
+const headers = { 'cache-control': 'no-store' };
 
 /** GET /connexion/:token: a button, and nothing consumed, because mail scanners open every link. */
 export const showUseLink: Screen = async (visit) => {

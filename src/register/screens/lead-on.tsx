@@ -42,7 +42,7 @@ function addressOn(visit: Visit, survivor: string, from: string, rest: string): 
 function moved(location: string): Response {
   return new Response(null, {
     status: 307,
-    headers: { location, 'access-control-allow-origin': '*', 'referrer-policy': 'no-referrer' },
+    headers: { location, 'access-control-allow-origin': '*' },
   });
 }
 
@@ -53,7 +53,7 @@ async function refused(visit: Visit, survivor: string, from: string, rest: strin
     title: w.mergedMeanwhile,
     status: 409,
     crumbs: [{ path: '/acteurs', label: listWords.title[visit.lang] }],
-    headers: { 'cache-control': 'private, no-store', 'referrer-policy': 'no-referrer' },
+    headers: { 'cache-control': 'private, no-store' },
     body: (
       <div class="notice" data-kind="warning" role="alert">
         <h1>{w.mergedMeanwhile}</h1>

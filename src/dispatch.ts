@@ -1,0 +1,127 @@
+// Chooses the mandate, and the territory or council, under which a request runs.
+import type { Ctx } from '#kit/ctx.ts';
+import { type Log, refuseVisit, runScreen } from '#kit/http/handle.ts';
+import type { Route } from '#kit/http/route.ts';
+import type { SiteFrame, Visit } from '#kit/http/visit.ts';
+import { withViewer } from '#kit/http/with-mandate.ts';
+import { addressIn } from '#kit/i18n.ts';
+import {
+  linkScope,
+  type Scope,
+  type ScopeKind,
+  scopedPath,
+  scopeKindOf,
+  scopeKindOfMandate,
+  splitScope,
+} from '#kit/scope.ts';
+import { eachMandate, type Mandate, type Role, type Viewer } from '#kit/viewer.ts';
+import { findScopeBySlug, mainOrganisation } from '#people/public.ts';
+
+export interface DispatchParts {
+  readonly log: Log;
+  /** The territory or council with this slug; the main one for null. */
+  findScope(kind: ScopeKind, slug: string | null): Promise<Scope | null>;
+  /** The name, menu and colours around this request's page. */
+  frame(visit: Visit): Promise<SiteFrame>;
+}
+
+const team: readonly Role[] = ['territory_lead', 'territory_editor'];
+
+/** The roles that usually work in each section, the one that sees most first. */
+const sectionRoles: readonly (readonly [RegExp, readonly Role[]])[] = [
+  [/^\/conseil/, ['council_secretariat', 'council_president', 'council_member']],
+  [/^\/candidatures/, [...team, 'programme_office', 'deciding_authority', 'expert']],
+  [/^\/(appels|instruction|decisions|jury|labels)/, ['programme_office', 'deciding_authority']],
+  [/^\/financements/, ['fund_manager', 'operator', 'auditor', 'beneficiary']],
+  [/^\/international/, ['programme_office', 'fund_manager']],
+  [/^\/mandats/, ['administrator']],
+];
+
+/**
+ * Runs the screen under each mandate that may fit, until one is not refused. This gives nobody more than switching by
+ * hand would. A screen that answers 403 or 404 has written nothing, so running it again is safe.
+ */
+export async function dispatch(route: Route, request: Visit, parts: DispatchParts): Promise<Response> {
+  const kind = scopeKindOf(route.path);
+  const { slug } = splitScope(request.address);
+  // Without a prefix, a public page is the main organisation's, and a tool is that of whoever uses it.
+  const fixed =
+    kind && (slug !== null || route.gate.kind === 'public') ? await parts.findScope(kind, slug) : null;
+  if (slug !== null && fixed === null)
+    return refuseVisit({ ...request, site: await parts.frame(request) }, 'NOT_FOUND');
+  const person =
+    kind && fixed && (kind === 'territory' || slug !== null)
+      ? within(request.viewer, kind, fixed)
+      : request.viewer;
+  const attempt = async (viewer: Viewer): Promise<Response> => {
+    const scope = kind && (fixed ?? (await parts.findScope(kind, ownSlug(viewer.acting, kind))));
+    const visit = kind && scope ? inScope(request, viewer, kind, scope) : withViewer(request, viewer);
+    return runScreen(route, { ...visit, site: await parts.frame(visit) }, parts.log);
+  };
+  const [first = person, ...others] = candidates(route, person);
+  let response = await attempt(first);
+  if (!isRefusal(response)) return response;
+  for (const viewer of others) {
+    if (route.upload && request.request.bodyUsed) break;
+    const next = await attempt(viewer);
+    if (!isRefusal(next)) return next;
+    // A refusal that gives its cause tells more than "not found".
+    if (response.status === 404) response = next;
+  }
+  return response;
+}
+
+/** Looks scopes up once: an organisation keeps its slug, and the main one stays the main one. */
+export function createScopeCache(ctx: Pick<Ctx, 'db'>): DispatchParts['findScope'] {
+  const known = new Map<string, Scope>();
+  return async (kind, slug) => {
+    const key = `${kind}/${slug ?? ''}`;
+    const scope =
+      known.get(key) ??
+      (await (slug === null ? mainOrganisation(ctx, kind) : findScopeBySlug(ctx, kind, slug)));
+    if (scope) known.set(key, scope);
+    return scope;
+  };
+}
+
+/** The mandates that the gate admits, best first. The session's own comes first wherever its role is usual. */
+function candidates({ gate, path }: Route, person: Viewer): Viewer[] {
+  const admitted = eachMandate(person).filter((one) => gate.kind !== 'permission' || gate.admits(one));
+  if (admitted.length < 2) return admitted;
+  const usual =
+    scopeKindOf(path) === 'territory'
+      ? team
+      : (sectionRoles.find(([section]) => section.test(path))?.[1] ?? []);
+  const rank = (viewer: Viewer): number => {
+    const index = viewer.acting ? usual.indexOf(viewer.acting.role) : -1;
+    if (index === -1) return usual.length;
+    return viewer === person ? -1 : index;
+  };
+  return admitted.sort((a, b) => rank(a) - rank(b));
+}
+
+function ownSlug(mandate: Mandate | null, kind: ScopeKind): string | null {
+  return mandate && scopeKindOfMandate(mandate) === kind ? mandate.organisationSlug : null;
+}
+
+/** The person without their mandates in other territories, or other councils. */
+function within(viewer: Viewer, kind: ScopeKind, scope: Scope): Viewer {
+  const counts = (one: Mandate): boolean =>
+    scopeKindOfMandate(one) !== kind || one.organisationId === scope.id;
+  const acting = viewer.acting && counts(viewer.acting) ? viewer.acting : null;
+  return { ...viewer, acting, mandates: viewer.mandates.filter(counts) };
+}
+
+function inScope(request: Visit, viewer: Viewer, kind: ScopeKind, scope: Scope): Visit {
+  const visit = withViewer(request, kind === 'territory' ? within(viewer, kind, scope) : viewer);
+  const linked = linkScope(kind, scope, request.viewer.mandates);
+  return {
+    ...visit,
+    ctx: { ...visit.ctx, [kind]: scope },
+    href: (path) => addressIn(visit.lang, scopedPath(kind, linked, path)),
+  };
+}
+
+function isRefusal({ status }: Response): boolean {
+  return status === 403 || status === 404;
+}

@@ -1,0 +1,3 @@
+import type { WorkspaceSource } from '#kit/workspace.ts';
+
+export const workspace: WorkspaceSource = { tools: () => [], tasks: async () => [] };

@@ -1,0 +1,36 @@
+import type { Route } from '#kit/http/route.ts';
+import { peoplePermissions } from './people/permissions.ts';
+import { postGrantForm, showGrantForm } from './people/screens/grant-form.tsx';
+import { postOrganisationForm, showOrganisationForm } from './people/screens/organisation-form.tsx';
+import { postLeave } from './people/screens/post-leave.ts';
+import { postMandateChoice } from './people/screens/post-mandate-choice.ts';
+import { postEnterAs, showEnterAs } from './people/screens/show-enter-as.tsx';
+import { showLinkSent } from './people/screens/show-link-sent.tsx';
+import { postMandateEnd, showMandate } from './people/screens/show-mandate.tsx';
+import { showMandates } from './people/screens/show-mandates.tsx';
+import { showOutbox } from './people/screens/show-outbox.tsx';
+import { postSignIn, showSignIn } from './people/screens/show-sign-in.tsx';
+import { showWorkspace } from './people/screens/show-workspace.tsx';
+import { postUseLink, showUseLink } from './people/screens/use-link.tsx';
+import { at, everybody, signedIn, those } from './route-line.ts';
+
+export const peopleRoutes: readonly Route[] = [
+  at('GET', '/entrer-comme', everybody(), showEnterAs),
+  at('POST', '/entrer-comme', everybody(), postEnterAs),
+  at('GET', '/mon-espace', signedIn(), showWorkspace),
+  at('POST', '/mandat', signedIn(), postMandateChoice),
+  at('POST', '/sortie', everybody(), postLeave),
+  at('GET', '/connexion', everybody(), showSignIn),
+  at('POST', '/connexion', everybody(), postSignIn),
+  at('GET', '/connexion/envoi', everybody(), showLinkSent),
+  at('GET', '/connexion/:token', everybody(), showUseLink),
+  at('POST', '/connexion/:token', everybody(), postUseLink),
+  at('GET', '/boite-locale', everybody(), showOutbox),
+  at('GET', '/mandats', those(peoplePermissions, 'mandates.list'), showMandates),
+  at('GET', '/mandats/nouveau', those(peoplePermissions, 'mandates.list'), showGrantForm),
+  at('POST', '/mandats/nouveau', those(peoplePermissions, 'mandates.list'), postGrantForm),
+  at('GET', '/mandats/organisation', those(peoplePermissions, 'organisation.add'), showOrganisationForm),
+  at('POST', '/mandats/organisation', those(peoplePermissions, 'organisation.add'), postOrganisationForm),
+  at('GET', '/mandats/:id', those(peoplePermissions, 'mandates.list'), showMandate),
+  at('POST', '/mandats/:id/fin', those(peoplePermissions, 'mandates.list'), postMandateEnd),
+];

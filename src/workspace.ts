@@ -1,0 +1,43 @@
+import type { Ctx } from '#kit/ctx.ts';
+import { linkScope, scopedPath, scopeKindOfMandate } from '#kit/scope.ts';
+import type { Mandate, Viewer } from '#kit/viewer.ts';
+import type { MandateWorkspace, Tool, WorkspaceSource } from '#kit/workspace.ts';
+import { findScope } from '#people/public.ts';
+import { workspace as council } from './council/screens/workspace.ts';
+import { workspace as evidence } from './evidence/screens/workspace.ts';
+import { workspace as funding } from './funding/screens/workspace.ts';
+import { workspace as label } from './label/screens/workspace.ts';
+import { workspace as outreach } from './outreach/screens/workspace.ts';
+import { workspace as people } from './people/screens/workspace.ts';
+import { workspace as register } from './register/screens/workspace.ts';
+import { workspace as site } from './site/screens/workspace.ts';
+
+const sources: readonly WorkspaceSource[] = [
+  site,
+  label,
+  council,
+  funding,
+  register,
+  evidence,
+  outreach,
+  people,
+];
+
+/** The tools and tasks of every module, for each of this person's mandates. */
+export function workspaceOf(ctx: Ctx, viewer: Viewer): Promise<MandateWorkspace[]> {
+  return Promise.all(viewer.mandates.map((mandate) => forMandate(ctx, viewer, mandate)));
+}
+
+async function forMandate(base: Ctx, person: Viewer, mandate: Mandate): Promise<MandateWorkspace> {
+  const viewer: Viewer = { ...person, acting: mandate };
+  const kind = scopeKindOfMandate(mandate);
+  const scope = kind && (await findScope(base, kind, mandate.organisationId));
+  const ctx: Ctx = kind && scope ? { ...base, [kind]: scope } : base;
+  const prefixed = <T extends Tool>(one: T): T =>
+    kind && scope
+      ? { ...one, path: scopedPath(kind, linkScope(kind, scope, person.mandates), one.path) }
+      : one;
+  const tools = await Promise.all(sources.map((source) => source.tools(viewer, ctx)));
+  const tasks = await Promise.all(sources.map((source) => source.tasks(ctx, viewer)));
+  return { mandate, tools: tools.flat().map(prefixed), tasks: tasks.flat().map(prefixed) };
+}

@@ -1,0 +1,1 @@
+export const councilSamples: Readonly<Record<string, string | null>> = {};

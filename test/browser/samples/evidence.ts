@@ -1,0 +1,1 @@
+export const evidenceSamples: Readonly<Record<string, string | null>> = {};

@@ -1,0 +1,1 @@
+export const fundingSamples: Readonly<Record<string, string | null>> = {};

@@ -1,0 +1,1 @@
+export const labelSamples: Readonly<Record<string, string | null>> = {};

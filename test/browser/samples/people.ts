@@ -1,0 +1,1 @@
+export const peopleSamples: Readonly<Record<string, string | null>> = {};

@@ -1,0 +1,1 @@
+export const registerSamples: Readonly<Record<string, string | null>> = {};

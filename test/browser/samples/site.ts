@@ -1,0 +1,1 @@
+export const siteSamples: Readonly<Record<string, string | null>> = {};
