@@ -1,0 +1,10 @@
+// Loaded into the server under test, so that a council's legal notice period can pass: its clock runs DAYS_LATER ahead.
+const offset = Number(process.env.DAYS_LATER) * 86_400_000;
+const RealDate = Date;
+const now = () => RealDate.now() + offset;
+
+globalThis.Date = new Proxy(RealDate, {
+  construct: (target, args, newTarget) =>
+    Reflect.construct(target, args.length > 0 ? args : [now()], newTarget),
+  get: (target, key) => (key === 'now' ? now : target[key]),
+});
