@@ -72,6 +72,7 @@ export const callWords = {
     fr: 'Votre demande reste confidentielle. Si elle est retenue, votre nom, le projet et les montants sont publiés.',
     en: 'Your application stays confidential. If it is granted, your name, the project and the amounts are published.',
   },
+  onBehalf: { fr: 'Au nom de', en: 'On behalf of' },
   legalName: { fr: 'Raison sociale', en: 'Legal name' },
   territoryHint: {
     fr: 'La métropole ou la ville qui porte le projet.',

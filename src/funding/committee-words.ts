@@ -81,11 +81,10 @@ export const committeeWords = {
   sittings: { fr: 'Séances', en: 'Sittings' },
   sitting: { fr: 'Séance', en: 'Sitting' },
   next: { fr: 'Suite', en: 'Next' },
-  switches: {
-    fr: 'Ces boutons vous font passer à votre mandat de secrétariat. Revenez ici pour reprendre celui de gestionnaire.',
-    en: 'These buttons move you to your secretariat mandate. Come back here to take up the manager’s again.',
+  managerCannotName: {
+    fr: 'Vous gérez cette enveloppe : une autre personne de l’opérateur doit choisir les membres de son comité.',
+    en: 'You manage this envelope: someone else at the operator must choose the members of its committee.',
   },
-  manageAgain: { fr: 'Reprendre mon mandat de gestionnaire', en: 'Act as manager again' },
   convene: { fr: 'Convoquer le comité', en: 'Convene the committee' },
   hold: { fr: 'Tenir la séance', en: 'Hold the sitting' },
   write: { fr: 'Rédiger le procès-verbal', en: 'Write the minutes' },

@@ -23,10 +23,7 @@ story(
     assert.deepEqual(await award(world), ['NO_VOTE']);
     await propose(world, '200 000');
     const { clerk } = await committeeVotes(world, slug, 'for');
-    assert.match(
-      (await clerk.submit(await clerk.get(path), 'Reprendre mon mandat de gestionnaire')).text,
-      /Vote favorable/,
-    );
+    assert.match((await clerk.get(path)).text, /Vote favorable/);
     await propose(world, '250 000');
     assert.deepEqual(await award(world), ['NO_VOTE']);
     assert.match((await clerk.get(path)).text, /250 000 € À inscrire/);

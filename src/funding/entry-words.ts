@@ -1,4 +1,8 @@
 export const entryWords = {
+  dependedOn: {
+    fr: 'Des écritures ultérieures utilisent cette somme : contre-passez-les avant celle-ci.',
+    en: 'Later entries use this amount: reverse them before this one.',
+  },
   entry: { fr: 'Écriture', en: 'Entry' },
   entries: { fr: 'Écritures', en: 'Entries' },
   entriesNote: {

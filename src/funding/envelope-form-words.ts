@@ -17,6 +17,11 @@ export const envelopeFormWords = {
   real: { fr: 'Réels', en: 'Real' },
   rehearsal: { fr: 'De répétition', en: 'A rehearsal' },
   first: { fr: 'Premières autorisations d’engagement', en: 'First commitment authorisations' },
+  credits: { fr: 'Crédits de paiement, en euros', en: 'Payment appropriations, in euros' },
+  creditsHint: {
+    fr: 'Ce que le même acte permet de payer, souvent le même montant. Sans crédits, on peut attribuer mais pas payer (LOLF, art. 8).',
+    en: 'What the same act allows to be paid, often the same amount. Without appropriations, awards can be made but not paid (LOLF, art. 8).',
+  },
   whoPays: { fr: 'Qui attribue et qui paie', en: 'Who awards and pays' },
   funder: { fr: 'Financeur', en: 'Funder' },
   promise: { fr: 'Ce qui a été annoncé', en: 'What was announced' },

@@ -58,7 +58,7 @@ export const inKindWords = {
   rehearsal: { fr: 'Comptes de répétition', en: 'Rehearsal books' },
   add: { fr: 'Inscrire un apport', en: 'Record a contribution' },
   addLead: {
-    fr: 'Tout sera public, sauf les fichiers, réservés à l’opérateur, à la Mission et aux auditeurs.',
+    fr: 'Tout sera public, sauf les fichiers, réservés à l’opérateur, au bureau du programme et aux auditeurs.',
     en: 'Everything will be public, save the files, which are for the operator, the programme office and auditors.',
   },
   reverse: { fr: 'Contre-passer', en: 'Reverse' },

@@ -15,8 +15,8 @@ export const lookWords = {
   real: { fr: 'Voir les comptes réels', en: 'See the real books' },
   rehearsal: { fr: 'Voir la répétition', en: 'See the rehearsal' },
   BAD_DAY: {
-    fr: 'Donnez un jour qui existe, aujourd’hui au plus tard, par exemple 2016-12-31.',
-    en: 'Give a day that exists, today at the latest, for instance 2016-12-31.',
+    fr: 'Donnez un jour qui existe, aujourd’hui au plus tard, par exemple 2025-12-31.',
+    en: 'Give a day that exists, today at the latest, for instance 2025-12-31.',
   },
   BAD_GROUPING: {
     fr: 'Regroupez par axe, territoire, annee, beneficiaire ou gestionnaire.',

@@ -1,6 +1,7 @@
 // The door that answers: calls and awards, with the rules by which their euros and results are read.
 
 export { sayVerdict } from './commands/say-verdict.ts';
+export { whyVoteApprovesNothing } from './queries/committee-vote.ts';
 export { readAwards } from './queries/read-applications.ts';
 export { readCalls, readEnvelopes } from './queries/read-envelopes.ts';
 export type { Award } from './rules/application.ts';
@@ -10,5 +11,5 @@ export { booksShown, type Envelope, type Standing, standings } from './rules/env
 export { type Hand, handOf } from './rules/hand.ts';
 export { applicationPath, callPath } from './rules/paths.ts';
 export { type MeasureName, measures, measuresOf } from './rules/results.ts';
-export { manages } from './rules/rights.ts';
+export { manages, withAnyMandate } from './rules/rights.ts';
 export { type BooksVerdict, verifyBooks } from './views/verify-books.ts';

@@ -5,6 +5,7 @@ import { present } from '#kit/result.ts';
 import { teamOf } from '#people/public.ts';
 import { committeeOf } from '../../src/funding/queries/read-committee.ts';
 import { findEnvelope } from '../../src/funding/queries/read-envelopes.ts';
+import { linkTo } from './bank-steps.ts';
 import type { Visitor } from './visitor.ts';
 import type { World } from './world.ts';
 
@@ -47,7 +48,7 @@ export async function committeeVotes(
   const [path, day] = [pathOf(envelopeSlug), addDays(civilDay(world.ctx.now()), 8)];
   const manager = await world.enter('mandate/fund-manager');
   await press(manager, `${path}/seance`, 'Inscrire à l’ordre du jour', { day, place: 'Salle 1 (fictive)' });
-  const convocation = await press(manager, path, 'Convoquer le comité');
+  const convocation = await manager.get(linkTo(await manager.get(path), 'Convoquer le comité'));
   await press(manager, convocation.path, 'Convoquer le conseil');
   const base = convocation.path.replace('/convocation', '');
   await twist.convened?.(manager, base);
@@ -55,7 +56,7 @@ export async function committeeVotes(
   world.at(`${day}T13:30:00Z`);
   const { items, members, chair } = await enterRoom(world, envelopeSlug, base);
   const clerk = await world.enter('mandate/fund-manager');
-  const desk = await press(clerk, path, 'Tenir la séance');
+  const desk = await clerk.get(linkTo(await clerk.get(path), 'Tenir la séance'));
   const there = [...members].slice(0, twist.ballots?.length);
   for (let seat = 1; seat <= there.length; seat += 1)
     await press(clerk, desk.path, `Arrivée du siège ${seat}`);

@@ -16,6 +16,7 @@ import {
   orderObstacle,
   resolving,
 } from '../rules/order.ts';
+import { stopIfInterested } from '../rules/rights.ts';
 import { actOnApplication, type Decided } from './act-on-application.ts';
 
 type Work = (hand: Hand, order: Order, read: FormReader<BankRefusal>, held: Held) => Promise<Decided>;
@@ -23,6 +24,7 @@ type Work = (hand: Hand, order: Order, read: FormReader<BankRefusal>, held: Held
 /** An act on an order, its award held. What `read` objects to refuses it. */
 function orderAction(verb: OrderVerb, work: Work) {
   return async (hand: Hand, { id, award }: Pick<Order, 'id' | 'award'>, sent: Sent) => {
+    stopIfInterested(hand, award);
     if (!mayPay(hand, award)) throw new Stop('FORBIDDEN');
     return actOnApplication<BankRefusal>(hand, award, sent, async (held) => {
       const orders = await held.orders();

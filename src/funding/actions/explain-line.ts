@@ -5,12 +5,13 @@ import { ok } from '#kit/result.ts';
 import type { BankTables } from '../bank-tables.ts';
 import type { ReconciledLine } from '../queries/read-statements.ts';
 import type { Hand } from '../rules/hand.ts';
-import { keepsBooks } from '../rules/rights.ts';
+import { keepsBooks, stopIfInterested } from '../rules/rights.ts';
 import { recordAct } from './record-act.ts';
 
 /** Says, once, why a line of a statement answers no entry. It moves nothing in the books. */
 export async function explainLine(hand: Hand, line: ReconciledLine, sent: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
+  if (line.order) stopIfInterested(hand, line.order.award);
   const read = new FormReader<'NOTHING_TO_EXPLAIN'>(sent.form);
   if (line.finding === 'matched') read.object(null, 'NOTHING_TO_EXPLAIN');
   const typed = read.result({ line_id: line.id, said: read.text('said', 2000), at: hand.ctx.now() });

@@ -13,7 +13,7 @@ import { keepsBooks } from '../rules/rights.ts';
 import type { FundingTables } from '../tables.ts';
 import { recordAct } from './record-act.ts';
 
-/** Opens an envelope by an act, with its manager and its first commitment authorisations. Answers its address. */
+/** Opens an envelope by an act, with its manager, its first commitment authorisations and any payment appropriations. Answers its address. */
 export async function openEnvelope(hand: Hand, sent: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const managers = (await whoMayManage(hand.ctx)).map((one) => one.id);
@@ -27,6 +27,7 @@ export async function openEnvelope(hand: Hand, sent: Sent) {
     standing: read.choice('standing', standings),
     manager: read.choice('manager', managers),
     entry: { cents: read.amount('amount'), day: read.day('day', hand.today), act: read.text('act') },
+    credits: read.optional('amountOrZero', 'credits'),
     funder_name: read.text('funder', 140),
     funder_siret: readSiret(read),
     iban: readIban(read),
@@ -34,7 +35,7 @@ export async function openEnvelope(hand: Hand, sent: Sent) {
     promised_for: read.optional('day', 'promisedFor'),
   });
   if (!typed.ok) return typed;
-  const { manager, entry, ...row } = typed.value;
+  const { manager, entry, credits, ...row } = typed.value;
   const at = hand.ctx.now();
   const [id, slug] = [newId(at), slugOf(name.fr)];
   const done = await recordAct<'NAME_TAKEN'>(
@@ -55,7 +56,10 @@ export async function openEnvelope(hand: Hand, sent: Sent) {
         event: 'envelope.opened',
         subject: `funding/envelope/${id}`,
         data: seal,
-        postings: [{ ...entry, kind: 'authorisation', envelopeId: id }],
+        postings: [
+          { ...entry, kind: 'authorisation', envelopeId: id },
+          ...(credits ? [{ ...entry, kind: 'appropriation' as const, envelopeId: id, cents: credits }] : []),
+        ],
       });
     },
     { envelope_slug: { field: 'nameFr', code: 'NAME_TAKEN' } },

@@ -7,10 +7,12 @@ import type { Application } from '../rules/application.ts';
 import { tranchesNow } from '../rules/application-life.ts';
 import type { Hand } from '../rules/hand.ts';
 import { mayPrepare, trancheObstacle } from '../rules/order.ts';
+import { stopIfInterested } from '../rules/rights.ts';
 import { actOnApplication } from './act-on-application.ts';
 
 /** Orders all that is payable of a tranche, and holds as much of the payment appropriations (L7). */
 export async function prepareOrder(hand: Hand, award: Application, trancheId: string, sent: Sent) {
+  stopIfInterested(hand, award);
   if (!mayPrepare(hand, award)) throw new Stop('FORBIDDEN');
   return actOnApplication<BankRefusal>(hand, award, sent, async ({ db, application: held }) => {
     const tranches = tranchesNow(held);

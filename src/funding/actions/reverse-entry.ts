@@ -9,7 +9,7 @@ import { awardTotals } from '../rules/application-life.ts';
 import { ceilingsPassed } from '../rules/ceilings.ts';
 import { type Entry, irreversible } from '../rules/entry.ts';
 import type { Hand } from '../rules/hand.ts';
-import { keepsBooks } from '../rules/rights.ts';
+import { keepsBooks, stopIfInterested } from '../rules/rights.ts';
 import { inLine } from './envelope-line.ts';
 import { printOf } from './record-act.ts';
 
@@ -17,6 +17,7 @@ import { printOf } from './record-act.ts';
 export async function reverseEntry(hand: Hand, entry: Entry, sent: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const [award] = entry.awardId ? await applicationsById(hand.ctx, [entry.awardId]) : [];
+  if (award) stopIfInterested(hand, award);
   const decide = async (held: Held | null) => {
     const read = new FormReader<FundingRefusal>(sent.form);
     const why = irreversible(entry);

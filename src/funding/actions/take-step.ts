@@ -2,7 +2,6 @@ import { addPiece } from '#evidence/writes.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { Sent } from '#kit/http/act-screens.tsx';
-import { Stop } from '#kit/http/stop.ts';
 import { newId } from '#kit/ids.ts';
 import type { Objection } from '#kit/objection.ts';
 import { ok, type Result, refuse } from '#kit/result.ts';
@@ -12,7 +11,7 @@ import type { Application } from '../rules/application.ts';
 import { isOpenTo, type Step } from '../rules/application-life.ts';
 import type { Hand } from '../rules/hand.ts';
 import { applicationSubject } from '../rules/paths.ts';
-import { mayTake } from '../rules/rights.ts';
+import { stopUnlessMayTake } from '../rules/rights.ts';
 import { actOnApplication, type Decided } from './act-on-application.ts';
 
 /** What a step decides on. */
@@ -35,7 +34,7 @@ export function stepAction(
   work: (scene: StepScene) => Promise<Result<StepDone, Objection<FundingRefusal>>>,
 ) {
   return async (hand: Hand, seen: Application, sent: Sent) => {
-    if (!mayTake(hand, seen, step)) throw new Stop('FORBIDDEN');
+    stopUnlessMayTake(hand, seen, step);
     // Before the rows that name them, so that no row ever lacks its file.
     for (const file of sent.files)
       await hand.ctx.files.put(file.sha256, await file.open(), mediaTypes[file.type]);

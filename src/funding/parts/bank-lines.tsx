@@ -9,7 +9,7 @@ import type { ReconciledLine } from '../queries/read-statements.ts';
 import { statementsPath } from '../rules/bank-paths.ts';
 import { handOf } from '../rules/hand.ts';
 import { entryPath } from '../rules/paths.ts';
-import { keepsBooks } from '../rules/rights.ts';
+import { isInterested, keepsBooks, withAnyMandate } from '../rules/rights.ts';
 import { findingWords, statementWords } from '../statement-words.ts';
 import { fundingWords } from '../words.ts';
 import { Links } from './order-tables.tsx';
@@ -30,7 +30,8 @@ export function BankLines({ visit, caption, lines }: Props) {
     const entries = line.order ? [line.order.settlement ?? line.order] : line.entries;
     const links = entries.map(({ id }): Crumb => ({ path: entryPath(id), label: w.entry }));
     const path = `${statementsPath}/lignes/${line.id}`;
-    if (isUnexplained(line) && keepsBooks(handOf(visit)) && path !== visit.path)
+    const isOwn = line.order !== null && isInterested(handOf(visit), line.order.award);
+    if (isUnexplained(line) && !isOwn && withAnyMandate(handOf(visit), keepsBooks) && path !== visit.path)
       links.push({ path, label: w.explain });
     return (
       <div class="stack" data-gap="small">

@@ -129,7 +129,9 @@ export function Sittings({
     return (
       <div class="row">
         {desk && (
-          <ActAs visit={visit} mandate={desk.id} to={`/conseil/seances/${slug}/${page}`} label={label} />
+          <a class="button" data-kind="secondary" href={visit.href(`/conseil/seances/${slug}/${page}`)}>
+            {label}
+          </a>
         )}
         {state === 'closed' && !isKeptOut(handOf(visit), places) && (
           <a href={visit.href(minutesPath(envelope, id))}>{w.read}</a>
@@ -140,7 +142,6 @@ export function Sittings({
   return (
     <DataTable
       caption={w.sittings}
-      note={desk ? w.switches : ''}
       rows={[...new Map(committee.agendas.map(({ sitting }) => [sitting.id, sitting])).values()]}
       columns={[
         { head: w.sitting, cell: (one) => (one.plannedAt ? formatInstant(one.plannedAt, lang) : w.unknown) },
@@ -148,23 +149,5 @@ export function Sittings({
         { head: w.next, cell: next },
       ]}
     />
-  );
-}
-
-/** Leads to a page that opens under another of one's mandates. */
-export function ActAs({
-  visit,
-  mandate,
-  to,
-  label,
-}: { visit: Visit } & Record<'mandate' | 'to' | 'label', string>) {
-  return (
-    <form method="post" action={visit.href('/mandat')}>
-      <input type="hidden" name="mandate" value={mandate} />
-      <input type="hidden" name="to" value={to} />
-      <button class="button" data-kind="secondary" type="submit">
-        {label}
-      </button>
-    </form>
   );
 }

@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { type Crumb, page } from '#kit/http/page.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Lang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import type { Standing } from '../rules/envelope.ts';
 import { applicationsPath, callsPath, fundingPath, paymentsPath } from '../rules/paths.ts';
 import { fundingPermissions } from '../rules/rights.ts';
@@ -39,7 +39,7 @@ export function fundingPage(
 ): Response {
   const { lang, viewer } = visit;
   const open = rooms.filter(
-    (one) => !('verbs' in one) || one.verbs.some((verb) => may(viewer, fundingPermissions, verb)),
+    (one) => !('verbs' in one) || one.verbs.some((verb) => mayWithAny(viewer, fundingPermissions, verb)),
   );
   return page(visit, {
     ...options,
@@ -94,4 +94,13 @@ export function RehearsalNotice({ lang }: { readonly lang: Lang }) {
 
 export function fundingCrumb(lang: Lang): Crumb {
   return { path: fundingPath, label: fundingWords.funding[lang] };
+}
+
+/** Says why a button that the reader expects is not there. */
+export function ObstacleNotice({ text }: { readonly text: string }) {
+  return (
+    <div class="notice" data-kind="info">
+      <p>{text}</p>
+    </div>
+  );
 }

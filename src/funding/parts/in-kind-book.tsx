@@ -13,7 +13,7 @@ import { awardTotals } from '../rules/application-life.ts';
 import { handOf } from '../rules/hand.ts';
 import { type InKind, inKindPath, inKindSubject } from '../rules/in-kind.ts';
 import { applicationPath } from '../rules/paths.ts';
-import { keepsBooks } from '../rules/rights.ts';
+import { keepsBooks, withAnyMandate } from '../rules/rights.ts';
 import { fundingWords } from '../words.ts';
 
 type Props = { readonly visit: Visit; readonly rows: readonly InKind[] };
@@ -59,7 +59,7 @@ export function InKindBook({ visit, rows, pieces }: Props & { readonly pieces: r
       `${formatNumber(quantity, lang)} ${unit}`,
       reversed
         ? worded(inKindWords.reversed, { day: reversed.day, text: reversed.reason }, lang)
-        : keepsBooks(handOf(visit)) && link(`${inKindPath}/${id}/contrepassation`, w.reverse),
+        : withAnyMandate(handOf(visit), keepsBooks) && link(`${inKindPath}/${id}/contrepassation`, w.reverse),
     );
   const value = ({ valueCents, method, reversed }: InKind) => {
     const said = valueCents === null ? w.unknown : formatAmount(valueCents, lang);

@@ -1,3 +1,4 @@
+import { conflictOfInterest } from '#kit/conflict.ts';
 import { type Column, DataTable } from '#kit/http/data-table.tsx';
 import type { Crumb } from '#kit/http/page.tsx';
 import type { Visit } from '#kit/http/visit.ts';
@@ -5,6 +6,7 @@ import { inLang } from '#kit/i18n.ts';
 import { formatAmount } from '#kit/money.ts';
 import { worded } from '#kit/objection.ts';
 import { orderStateWords, paymentWords } from '../bank-words.ts';
+import type { PaymentObstacles } from '../queries/read-obstacles.ts';
 import { handOf } from '../rules/hand.ts';
 import {
   accountInForce,
@@ -16,6 +18,7 @@ import {
 } from '../rules/order.ts';
 import { isSendable } from '../rules/pain-001.ts';
 import { applicationPath, entryPath, paymentsPath } from '../rules/paths.ts';
+import { isInterested, withAnyMandate } from '../rules/rights.ts';
 import { fundingWords } from '../words.ts';
 
 /** What an order and a payable tranche have in common. */
@@ -54,7 +57,15 @@ export function Links({ visit, links }: { readonly visit: Visit; readonly links:
 const settledShown = 50;
 
 /** The orders by what they wait for. */
-export function OrderTables({ visit, orders }: { readonly visit: Visit; readonly orders: readonly Order[] }) {
+export function OrderTables({
+  visit,
+  orders,
+  obstacles,
+}: {
+  readonly visit: Visit;
+  readonly obstacles: PaymentObstacles;
+  readonly orders: readonly Order[];
+}) {
   const { lang } = visit;
   const w = inLang(paymentWords, lang);
   const staleFiles = new Set(
@@ -73,6 +84,9 @@ export function OrderTables({ visit, orders }: { readonly visit: Visit; readonly
         <a href={visit.href(entryPath((settlement ?? order).id))}>
           {worded(orderStateWords[order.state], said, lang)}
         </a>
+        {!settlement && isInterested(handOf(visit), order.award) && (
+          <p>{conflictOfInterest(order.award.organisationName)[lang]}</p>
+        )}
         {order.state === 'approved' && !isSendable(order) && <p>{w.byHand}</p>}
         {order.state === 'sent' && staleFiles.has(approval?.fileId) && <p class="field-error">{w.stale}</p>}
       </div>
@@ -80,8 +94,11 @@ export function OrderTables({ visit, orders }: { readonly visit: Visit; readonly
   };
   const table = (caption: string, rows: readonly Order[], note = '') => {
     const columns: Column<Order>[] = [...owedColumns(visit), { head: fundingWords.state[lang], cell: state }];
-    if (rows.some((one) => linksOf(visit, one).length > 0))
-      columns.push({ head: w.next, cell: (one) => <Links visit={visit} links={linksOf(visit, one)} /> });
+    if (rows.some((one) => linksOf(visit, one, obstacles).length > 0))
+      columns.push({
+        head: w.next,
+        cell: (one) => <Links visit={visit} links={linksOf(visit, one, obstacles)} />,
+      });
     return <DataTable caption={caption} note={note} columns={columns} rows={rows} />;
   };
   const those = (...states: Order['state'][]) => orders.filter((one) => states.includes(one.state));
@@ -100,7 +117,7 @@ export function OrderTables({ visit, orders }: { readonly visit: Visit; readonly
   );
 }
 
-function linksOf(visit: Visit, order: Order): Crumb[] {
+function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles): Crumb[] {
   const [hand, w] = [handOf(visit), inLang(paymentWords, visit.lang)];
   const file = order.approval?.fileId;
   const links = file
@@ -111,10 +128,10 @@ function linksOf(visit: Visit, order: Order): Crumb[] {
         },
       ]
     : [];
-  if (!mayPay(hand, order.award)) return links;
+  if (!withAnyMandate(hand, (one) => mayPay(one, order.award))) return links;
   if (isSendable(order)) links.push({ path: `${paymentsPath}/envois/${order.envelopeId}`, label: w.send });
   for (const verb of Object.keys(orderVerbs) as OrderVerb[])
-    if (!orderObstacle(hand, order, verb))
+    if (!orderObstacle(hand, order, verb) && !(verb === 'void' && obstacles.wasDebited(order.id)))
       links.push({ path: `${paymentsPath}/ordres/${order.id}/${orderVerbs[verb]}`, label: w[verb] });
   return links;
 }

@@ -46,3 +46,17 @@ export function isKeptOut({ viewer }: Hand, places: readonly OnAgenda[]): boolea
 function isToCome({ sitting, state }: OnAgenda): boolean {
   return sitting.state !== 'closed' && ['scheduled', 'under_discussion', 'voting'].includes(state);
 }
+
+/** An application of this person's own team on which the envelope's committee has yet to be heard. */
+export async function ownPendingApplication(
+  hand: Hand,
+  envelope: Envelope,
+): Promise<Application | undefined> {
+  return (await ownApplications(hand)).find(
+    (one) =>
+      one.call.envelope.id === envelope.id &&
+      one.call.rules.demands.includes('committee') &&
+      !one.decision &&
+      isInterested(hand, one),
+  );
+}

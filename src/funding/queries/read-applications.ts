@@ -3,11 +3,10 @@ import type { Ctx } from '#kit/ctx.ts';
 import { among } from '#kit/db/among.ts';
 import { prepared } from '#kit/db/prepared.ts';
 import { isId } from '#kit/ids.ts';
-import { may } from '#kit/viewer.ts';
 import { type Application, type Award, isAward } from '../rules/application.ts';
 import type { Call } from '../rules/call.ts';
 import type { Hand } from '../rules/hand.ts';
-import { fundingPermissions, oversees } from '../rules/rights.ts';
+import { applicantMandates, oversees } from '../rules/rights.ts';
 import type { FundingTables } from '../tables.ts';
 import { readCalls } from './read-envelopes.ts';
 import { readSequels } from './read-sequels.ts';
@@ -16,12 +15,15 @@ type Db = Pick<Ctx, 'db'>;
 
 const awarded = sql<boolean>`exists (select from funding.decision where application_id = application.id and outcome = 'awarded')`;
 
+const organisationName = sql<string>`(select name from people.organisation where id = application.organisation_id)`;
+const departingTeam = sql<string[]>`to_json(array(
+  select person_id from people.mandate where organisation_id = application.organisation_id and ends_on >= application.on_day))`;
+
 /** Whose they are is a condition of the query: one that is not theirs costs what one that does not exist costs. */
 function theirs(hand: Hand, calls: readonly Call[]) {
   const { viewer } = hand;
   const overseen = calls.filter((one) => oversees(hand, one.envelope)).map((one) => one.id);
-  const own =
-    viewer.acting && may(viewer, fundingPermissions, 'funding.apply') ? [viewer.acting.organisationId] : [];
+  const own = applicantMandates(viewer).map((one) => one.organisationId);
   return sql<boolean>`(${among('call_id', overseen)} or ${among('organisation_id', own)})`;
 }
 
@@ -69,6 +71,7 @@ async function read(ctx: Db, where: (calls: readonly Call[]) => Expression<boole
     .select(['id', 'call_id', 'beneficiary', 'siret', 'territory', 'title', 'description', 'track'])
     .select(['instrument', 'answers', 'organisation_id as organisationId', 'on_day as filedOn'])
     .select(['asked_cents as askedCents', 'cost_cents as costCents', 'de_minimis_cents as deMinimisCents'])
+    .select([organisationName.as('organisationName'), departingTeam.as('departingTeam')])
     .where(where(calls))
     .orderBy('on_day')
     .orderBy('id')

@@ -18,7 +18,7 @@ import type { CommitteeTables } from '../committee-tables.ts';
 import type { Application } from '../rules/application.ts';
 import { proposalSubject, unnamedCapacity } from '../rules/committee.ts';
 import { type Envelope, managerOn } from '../rules/envelope.ts';
-import { type Naming, namedAt, recount } from '../rules/recount.ts';
+import { type Ballots, type Naming, namedAt, recount } from '../rules/recount.ts';
 
 type Db = Pick<Ctx, 'db'>;
 export type InvestmentCommittee = NonNullable<Awaited<ReturnType<typeof committeeOf>>>;
@@ -100,7 +100,9 @@ export async function lastVote(ctx: Db, committee: InvestmentCommittee, file: Ap
   if (!last) return null;
   if (last.outcome !== 'adopted') return { ...last, outcome: 'rejected' as const };
   // An award judged its vote once and for all: a mandate backdated since does not undo it.
-  const flaw = file.decision?.vote ? null : await flawOf(ctx, committee, file, last);
+  const flaw = file.decision?.vote
+    ? null
+    : await flawOf(ctx, committee, file, { ...last, ballots: await ownBallots(ctx, last.id) });
   if (flaw) return { ...last, outcome: 'void', flaw } as const;
   // Adopted with an amendment, they are other terms than those that would be awarded.
   const isAmended = (await amendmentsOf(ctx, last.id)).some((one) => one.outcome === 'adopted');
@@ -108,11 +110,11 @@ export async function lastVote(ctx: Db, committee: InvestmentCommittee, file: Ap
 }
 
 /** Why an adoption approves nothing: the manager's secretariat keeps the seats and the room, and interests arise after the referral. */
-async function flawOf(
+export async function flawOf(
   ctx: Db,
   committee: InvestmentCommittee,
   file: Application,
-  { id: deliberationId, at, place }: { id: string; at: Date; place: OnAgenda },
+  { ballots: cast, at, place }: { ballots: Ballots; at: Date; place: OnAgenda },
 ) {
   const { personIds, openedAt } = await whoSat(ctx, place.sitting.id);
   const holders = async (organisationId: string, role?: Role) =>
@@ -130,7 +132,7 @@ async function flawOf(
   const inside = [...sat, ...members.filter((one) => one.isSeated).map((one) => one.personId)];
   const interested = (await holders(file.organisationId)).filter((id) => inside.includes(id));
   if (interested.some((id) => !place.keptOut.includes(id))) return 'VOTE_INTERESTED';
-  const ballots = await ownBallots(ctx, deliberationId);
+  const ballots = new Map(cast);
   for (const id of interested) ballots.delete(id);
   const { required } = quorumOf({ inOffice: named.length, present: ballots.size, rule: quorum });
   return recount(named, ballots, { required, castingVote });

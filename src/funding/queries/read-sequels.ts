@@ -21,7 +21,7 @@ const columns = sql.raw(`
     from funding.proposal ${its} order by version desc limit 1`)} as proposal,
   ${one(`select on_day as day, outcome, act, reasons, vote from funding.decision ${its}`)} as decision,
   (select on_day from funding.agreement ${its}) as "agreedOn",
-  ${all(`select on_day as day, id, iban from funding.bank_account ${its} order by seq`)} as accounts,
+  ${all(`select on_day as day, id, iban, given_by as "givenBy" from funding.bank_account ${its} order by seq`)} as accounts,
   ${all(`select on_day as day, cents, method from funding.valuation ${its} order by on_day, seq`)} as valuations,
   ${all(`select id, kind, said, results, on_day as day, tranche_id as "trancheId", spent_cents as "spentCents",
       ${one('select outcome, reasons, on_day as day from funding.report_review where report_id = report.id')} as review

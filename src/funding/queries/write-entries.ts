@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import { among } from '#kit/db/among.ts';
-import type { Tx } from '#kit/db/database.ts';
+import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/jsonb.ts';
 import { prepared } from '#kit/db/prepared.ts';
 import { newId } from '#kit/ids.ts';
@@ -24,7 +24,7 @@ export function envelopesOf(postings: readonly Posting[]): string[] {
 }
 
 /** What these postings need to know. Their envelopes are held. */
-export async function readBooks(tx: Tx, postings: readonly Posting[]): Promise<Books> {
+export async function readBooks(tx: Tx | ReadDb, postings: readonly Posting[]): Promise<Books> {
   if (postings.length === 0) return { balances: new Map(), closedThrough: new Map() };
   const envelopes = envelopesOf(postings);
   const within = postings.flatMap((one) => [one.awardId ?? [], one.trancheId ?? []].flat());

@@ -91,13 +91,21 @@ export interface Application extends Request {
   readonly id: string;
   readonly call: Call;
   readonly organisationId: string;
+  readonly organisationName: string;
+  /** The people whose mandate with the applicant ended, or will end, on or after the day of filing. */
+  readonly departingTeam: readonly string[];
   readonly filedOn: string;
   /** The last version, which is the one decided on. */
   readonly proposal: Proposal | null;
   readonly decision: Decision | null;
   readonly agreedOn: string | null;
   /** The last one is in force. */
-  readonly accounts: readonly { readonly id: string; readonly iban: string; readonly day: string }[];
+  readonly accounts: readonly {
+    readonly id: string;
+    readonly iban: string;
+    readonly givenBy: string;
+    readonly day: string;
+  }[];
   readonly reports: readonly Report[];
   readonly valuations: readonly { readonly cents: Cents; readonly method: string; readonly day: string }[];
   readonly entries: readonly Entry[];

@@ -47,7 +47,7 @@ export interface Call {
   readonly title: Said;
   readonly purpose: Purpose;
   readonly opensOn: string;
-  /** Its last day, in Paris; null: until the envelope runs out. */
+  /** Its last day, in the instance's time zone; null: until the envelope runs out. */
   readonly closesOn: string | null;
   readonly rules: CallRules;
   readonly envelope: Envelope;

@@ -42,3 +42,8 @@ export function duesOf(application: Application, today: string): Due[] {
     ...(hasFinal ? [] : [due('final', application.proposal.finalReportOn)]),
   ];
 }
+
+/** The time to accept is over, even if the award has not gone back to its envelope yet. */
+export function hasLapsed(application: Application, today: string): boolean {
+  return duesOf(application, today).some((one) => one.what === 'agreement' && one.stage === 'late');
+}

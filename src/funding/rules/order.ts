@@ -97,7 +97,8 @@ export function orderObstacle({ viewer }: Hand, order: Order, verb: OrderVerb) {
   if (order.settlement) return 'ORDER_SETTLED';
   if (verb === 'confirm' && !order.approval) return 'NOT_APPROVED';
   if (verb === 'approve' && order.approval) return 'ALREADY_APPROVED';
-  return verb === 'approve' && order.personId === viewer.personId ? 'FOUR_EYES' : null;
+  const involved = [order.personId, accountInForce(order.award).givenBy];
+  return verb === 'approve' && involved.includes(viewer.personId) ? 'FOUR_EYES' : null;
 }
 
 /** What a payment or a void takes from its order. */

@@ -1,6 +1,7 @@
 export const fundingPath = '/financements';
 export const callsPath = `${fundingPath}/appels`;
 export const applicationsPath = `${fundingPath}/dossiers`;
+export const factsPath = `${fundingPath}/faits`;
 export const paymentsPath = `${fundingPath}/paiements`;
 
 export const envelopePath = ({ slug }: { readonly slug: string }) => `${fundingPath}/enveloppes/${slug}`;

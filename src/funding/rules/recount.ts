@@ -11,6 +11,9 @@ export interface Naming {
   readonly revokingAct: string | null;
 }
 
+/** The ballots that members cast themselves, by person. */
+export type Ballots = ReadonlyMap<string, 'for' | 'against' | 'abstain'>;
+
 /** Of namings in their order, those in force. The chair is the last one named to it; nobody, once they are revoked. */
 export function namedAt(namings: readonly Naming[], at: Date): Naming[] {
   const made = namings.filter((one) => one.namedAt <= at);
@@ -26,7 +29,7 @@ export function namedAt(namings: readonly Naming[], at: Date): Naming[] {
  */
 export function recount(
   named: readonly Naming[],
-  ballots: ReadonlyMap<string, 'for' | 'against' | 'abstain'>,
+  ballots: Ballots,
   rules: { readonly required: number; readonly castingVote: boolean },
 ) {
   const cast = named.flatMap((one) => ballots.get(one.personId) ?? []);

@@ -1,9 +1,11 @@
 import { actScreens } from '#kit/http/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/http/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
+import { withMandate } from '#kit/http/with-mandate.ts';
 import { inLang, type Lang } from '#kit/i18n.ts';
 import { worded } from '#kit/objection.ts';
-import { ok } from '#kit/result.ts';
+import { ok, refuse } from '#kit/result.ts';
+import { may, type Viewer } from '#kit/viewer.ts';
 import { fileApplication } from '../actions/file-application.ts';
 import { inviteApplicant } from '../actions/invite-applicant.ts';
 import { callWords } from '../call-words.ts';
@@ -17,7 +19,7 @@ import { deMinimisOn } from '../rules/ceilings.ts';
 import { handOf } from '../rules/hand.ts';
 import { applicationPath, callPath } from '../rules/paths.ts';
 import { applicantKinds } from '../rules/read-request.ts';
-import { manages } from '../rules/rights.ts';
+import { applicantMandates, fundingPermissions, isApplicant, manages } from '../rules/rights.ts';
 import { fundingWords, instrumentNames } from '../words.ts';
 
 /** /financements/appels/:slug/demande. Who has applied before does not type again who they are (F7.12). */
@@ -25,23 +27,39 @@ export const requestForm = actScreens({
   refusals,
   load: async (visit) => ({
     call: found(await findCall(visit.ctx, visit.params['slug'])),
-    last: (await ownApplications(handOf(visit))).at(-1),
+    last: (await ownApplications(handOf(visit))).findLast((one) => isApplicant(handOf(visit), one)),
   }),
   page: (visit, { call, last }) => {
     const { lang, viewer } = visit;
     const { today } = handOf(visit);
     const { beneficiary = viewer.acting?.organisationName ?? '', siret = '', territory = '' } = last ?? {};
+    const choices = applicantMandates(viewer).map((one) => ({
+      value: one.organisationId,
+      label: one.organisationName,
+    }));
+    const onBehalf: Question = {
+      kind: 'choice',
+      name: 'organisation',
+      label: callWords.onBehalf[lang],
+      choices,
+    };
     return {
       title: callWords.apply[lang],
       lead: callWords.applyLead[lang],
       crumbs: callCrumbs(lang, call),
       before: <Tracks lang={lang} call={call} />,
       closed: callState(call, today) === 'open' ? null : refusals.CALL_NOT_OPEN[lang],
-      values: { beneficiary, siret, territory },
-      questions: questions(lang, call, today),
+      values: { beneficiary, siret, territory, organisation: viewer.acting?.organisationId ?? '' },
+      questions: [...(choices.length > 1 ? [onBehalf] : []), ...questions(lang, call, today)],
     };
   },
-  act: (visit, { call }, sent) => fileApplication(handOf(visit), call, sent),
+  act: async (visit, { call }, sent) => {
+    const chosen = sent.form.text('organisation') || visit.viewer.acting?.organisationId;
+    const fits = (viewer: Viewer): boolean => may(viewer, fundingPermissions, 'funding.apply', chosen);
+    const applicant = withMandate(visit, fits);
+    if (!fits(applicant.viewer)) return refuse({ field: 'organisation', code: 'NOT_OFFERED' } as const);
+    return fileApplication(handOf(applicant), call, sent);
+  },
   next: applicationPath,
 });
 

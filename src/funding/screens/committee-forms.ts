@@ -12,19 +12,19 @@ import { putOnSitting } from '../actions/put-on-sitting.ts';
 import { revokeNaming } from '../actions/revoke-naming.ts';
 import { committeeRefusals, committeeWords } from '../committee-words.ts';
 import { committeeCrumbs } from '../parts/committee-lists.tsx';
-import { committeeFiles } from '../queries/committee-files.ts';
+import { committeeFiles, ownPendingApplication } from '../queries/committee-files.ts';
 import { committeeOf, draftOf, unnamedMembers } from '../queries/read-committee.ts';
 import { findEnvelope } from '../queries/read-envelopes.ts';
 import { fundingRefusals } from '../refusal-words.ts';
 import { mayConstitute, quorums } from '../rules/committee.ts';
 import { handOf } from '../rules/hand.ts';
 import { namedAt } from '../rules/recount.ts';
-import { manages } from '../rules/rights.ts';
+import { manages, stopIfInterested } from '../rules/rights.ts';
 import { fundingWords } from '../words.ts';
 
 const refusals = { ...fundingRefusals, ...committeeRefusals };
 
-/** The capacities of the comité d'engagement French Tech (F3.3), with one ministry for its three. */
+/** Offered for a rehearsal envelope in demo mode. */
 const fictitious = Object.fromEntries([
   ['act', 'Décision de répétition constituant le comité'],
   ['quorum', 'more_than_half'],
@@ -48,8 +48,15 @@ async function load(visit: Visit, may: typeof mayConstitute) {
   return { envelope, isPlayed, committee: await committeeOf(visit.ctx, envelope) };
 }
 
+async function loadForOperator(visit: Visit): ReturnType<typeof load> {
+  const loaded = await load(visit, mayConstitute);
+  const own = await ownPendingApplication(handOf(visit), loaded.envelope);
+  if (own) stopIfInterested(handOf(visit), own);
+  return loaded;
+}
+
 export const constitutionForm = actScreens({
-  load: (visit) => load(visit, mayConstitute),
+  load: loadForOperator,
   page: ({ lang }, { envelope, committee, isPlayed }) => {
     const w = inLang(committeeWords, lang);
     const questions: Question[] = [
@@ -124,7 +131,7 @@ export const agendaForm = actScreens({
 
 export const namingForm = actScreens({
   load: async (visit) => {
-    const { envelope, committee } = await load(visit, mayConstitute);
+    const { envelope, committee } = await loadForOperator(visit);
     return { envelope, seated: committee ? await unnamedMembers(visit.ctx, committee) : [] };
   },
   page: ({ lang }, { envelope, seated }) => {
@@ -153,7 +160,7 @@ export const namingForm = actScreens({
 
 export const revocationForm = actScreens({
   load: async (visit) => {
-    const { envelope, committee } = await load(visit, mayConstitute);
+    const { envelope, committee } = await loadForOperator(visit);
     const named = namedAt(committee?.namings ?? [], visit.ctx.now());
     const ids = named.map((one) => one.personId);
     return { envelope, named, names: await personCards(visit.ctx, ids) };

@@ -61,6 +61,7 @@ export const openingForm = actScreens({
         { kind: 'choice', name: 'standing', label: w.books, choices: choicesOf(w, standings) },
         manager,
         { kind: 'group', name: 'first', label: w.first, questions: [ask.amount, ask.day, ask.act] },
+        { kind: 'amount', name: 'credits', label: w.credits, hint: w.creditsHint, optional: true },
         {
           kind: 'group',
           name: 'payer',

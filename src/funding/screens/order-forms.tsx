@@ -32,7 +32,7 @@ import {
   orderObstacle,
   trancheObstacle,
 } from '../rules/order.ts';
-import { oversees } from '../rules/rights.ts';
+import { keepsBooks, manages, oversees, stopIfInterested } from '../rules/rights.ts';
 import { fundingWords } from '../words.ts';
 import { paymentCrumbs } from './show-payments.tsx';
 
@@ -84,6 +84,7 @@ export const prepareForm = actScreens({
       tranchesNow(award).map((one) => ({ ...one, award })),
     );
     const tranche = found(all.find((one) => one.id === visit.params['id']));
+    stopIfInterested(handOf(visit), tranche.award);
     if (!mayPrepare(handOf(visit), tranche.award)) throw new Stop('FORBIDDEN');
     return { ...tranche, cents: tranche.balances.payable || tranche.cents };
   },
@@ -105,6 +106,7 @@ function orderForm(
     load: async (visit) => {
       const orders = await readOrders(visit.ctx, await overseenAwards(visit));
       const order = found(orders.find((one) => one.id === visit.params['id']));
+      stopIfInterested(handOf(visit), order.award);
       if (!mayPay(handOf(visit), order.award)) throw new Stop('FORBIDDEN');
       return {
         order,
@@ -158,7 +160,9 @@ export const sendForm = actScreens({
   load: async (visit) => {
     const hand = handOf(visit);
     const envelopes = await readEnvelopes(visit.ctx);
-    const envelope = found(envelopes.find((one) => one.id === visit.params['id'] && oversees(hand, one)));
+    const envelope = found(
+      envelopes.find((one) => one.id === visit.params['id'] && (keepsBooks(hand) || manages(hand, one))),
+    );
     return { envelope, orders: await sendableOrders(visit.ctx, hand, envelope) };
   },
   page: (visit, { envelope: { funder, standing }, orders }) => {

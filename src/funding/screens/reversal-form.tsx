@@ -5,17 +5,24 @@ import { envelopeFormWords } from '../envelope-form-words.ts';
 import { entryQuestions } from '../parts/entry-questions.ts';
 import { EntryTable } from '../parts/entry-table.tsx';
 import { fundingCrumb } from '../parts/funding-page.tsx';
+import { findApplication } from '../queries/read-applications.ts';
 import { findEntry } from '../queries/read-entries.ts';
 import { fundingRefusals } from '../refusal-words.ts';
 import { irreversible } from '../rules/entry.ts';
 import { handOf } from '../rules/hand.ts';
 import { entryPath } from '../rules/paths.ts';
+import { stopIfInterested } from '../rules/rights.ts';
 import { kindNames } from '../words.ts';
 
 /** /financements/ecritures/:id/contrepassation */
 export const reversalForm = actScreens({
   refusals: fundingRefusals,
-  load: async ({ ctx, params }) => found(await findEntry(ctx, params['id'])),
+  load: async (visit) => {
+    const entry = found(await findEntry(visit.ctx, visit.params['id']));
+    const award = await findApplication(handOf(visit), entry.awardId ?? '');
+    if (award) stopIfInterested(handOf(visit), award);
+    return entry;
+  },
   page: (visit, entry) => {
     const { lang } = visit;
     const { day, act } = entryQuestions(lang);

@@ -1,10 +1,12 @@
 import { pieceStream, piecesOf } from '#evidence/public.ts';
+import { conflictOfInterest } from '#kit/conflict.ts';
 import { DataTable } from '#kit/http/data-table.tsx';
 import type { Crumb } from '#kit/http/page.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatAmount } from '#kit/money.ts';
+import { worded } from '#kit/objection.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { applicationWords } from '../application-words.ts';
 import type { Reading } from '../parts/application-reading.tsx';
@@ -13,14 +15,16 @@ import { callCrumbs } from '../parts/call-rules.tsx';
 import { AwardThread, DecisionFacts } from '../parts/decision-facts.tsx';
 import { EntryTable } from '../parts/entry-table.tsx';
 import { expectedNow } from '../parts/expected.ts';
-import { fundingPage } from '../parts/funding-page.tsx';
+import { fundingPage, ObstacleNotice } from '../parts/funding-page.tsx';
 import { ledgerSource } from '../parts/look-form.tsx';
 import { Reports } from '../parts/report-card.tsx';
 import { RequestFacts } from '../parts/request-facts.tsx';
 import { Terms } from '../parts/terms.tsx';
 import { TotalFigures } from '../parts/total-figures.tsx';
 import { findApplication } from '../queries/read-applications.ts';
-import { isAward } from '../rules/application.ts';
+import { awardObstacle } from '../queries/read-obstacles.ts';
+import { fundingRefusals } from '../refusal-words.ts';
+import { type Application, isAward } from '../rules/application.ts';
 import {
   acceptedReports,
   awardTotals,
@@ -29,9 +33,19 @@ import {
   stateOf,
   steps,
 } from '../rules/application-life.ts';
-import { handOf } from '../rules/hand.ts';
+import { inBooks } from '../rules/bank-paths.ts';
+import { hasLapsed } from '../rules/dues.ts';
+import { type Hand, handOf } from '../rules/hand.ts';
 import { applicationPath, applicationSubject, envelopePath, paymentsPath } from '../rules/paths.ts';
-import { isApplicant, mayTake, oversees } from '../rules/rights.ts';
+import {
+  isApplicant,
+  isInterested,
+  keepsBooks,
+  manages,
+  mayTake,
+  oversees,
+  withAnyMandate,
+} from '../rules/rights.ts';
 import { stepTitles } from '../step-words.ts';
 import { fundingWords, instrumentNames } from '../words.ts';
 
@@ -39,17 +53,19 @@ import { fundingWords, instrumentNames } from '../words.ts';
 export async function readingOf(visit: Visit): Promise<Reading> {
   const hand = handOf(visit);
   const application = found(await findApplication(hand, visit.params['id']));
-  const reader = oversees(hand, application.call.envelope)
-    ? 'overseer'
-    : isApplicant(hand, application)
-      ? 'applicant'
-      : 'public';
   return {
     visit,
     application,
-    reader,
+    reader: readerOf(hand, application),
     pieces: await piecesOf(visit.ctx, applicationSubject(application.id)),
   };
+}
+
+/** A member of the applicant's team reads as the applicant, whatever else they oversee. */
+function readerOf(hand: Hand, application: Application): Reading['reader'] {
+  if (oversees(hand, application.call.envelope))
+    return isInterested(hand, application) ? 'applicant' : 'overseer';
+  return withAnyMandate(hand, (one) => isApplicant(one, application)) ? 'applicant' : 'public';
 }
 
 /** GET /financements/dossiers/:id */
@@ -60,12 +76,17 @@ export const showApplication: Screen = async (visit) => {
   const { application, reader } = reading;
   const expected = expectedNow(application, handOf(visit).today, lang);
   const award = isAward(application) ? application : null;
+  const hand = handOf(visit);
+  const obstacle = reader === 'overseer' ? await awardObstacle(hand, application) : null;
+  const hasConflict =
+    isInterested(hand, application) &&
+    withAnyMandate(hand, (one) => keepsBooks(one) || manages(one, application.call.envelope));
   return fundingPage(visit, {
     title: application.title,
     kicker: `${instrumentNames[application.instrument][lang]}, ${application.beneficiary}`,
     crumbs: callCrumbs(lang, application.call),
     standing: application.call.envelope.standing,
-    actions: actionsOf(reading),
+    actions: actionsOf(reading, obstacle === null),
     body: (
       <>
         <p class="row">
@@ -77,6 +98,8 @@ export const showApplication: Screen = async (visit) => {
           )}
           <span>{expected.map((one) => one.text).join(' ')}</span>
         </p>
+        {hasConflict && <ObstacleNotice text={conflictOfInterest(application.organisationName)[lang]} />}
+        {obstacle && <ObstacleNotice text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
         {award && <TotalFigures lang={lang} totals={awardTotals(award)} of="award" />}
         {award && <p class="muted">{ledgerSource(handOf(visit).today, lang)}</p>}
         {award && <AwardThread visit={visit} award={award} />}
@@ -113,7 +136,12 @@ export const showApplication: Screen = async (visit) => {
   });
 };
 
-function actionsOf({ visit, application, reader }: Reading): Crumb[] {
+function actionsOf({ visit, application, reader }: Reading, isAwardable: boolean): Crumb[] {
+  const hand = handOf(visit);
+  const blocked: Partial<Record<Step, boolean>> = {
+    award: !isAwardable,
+    agree: hasLapsed(application, hand.today),
+  };
   const w = inLang(applicationWords, visit.lang);
   const { call, id } = application;
   const { payable, paid } = awardTotals(application);
@@ -122,9 +150,12 @@ function actionsOf({ visit, application, reader }: Reading): Crumb[] {
     ...(reader === 'overseer' && awaitsVote
       ? [{ path: `${envelopePath(call.envelope)}/comite`, label: w.committee }]
       : []),
-    ...(reader === 'overseer' && payable > paid ? [{ path: paymentsPath, label: w.payments }] : []),
+    ...(reader === 'overseer' && payable > paid
+      ? [{ path: inBooks(paymentsPath, call.envelope.standing), label: w.payments }]
+      : []),
     ...(Object.keys(steps) as Step[])
-      .filter((step) => mayTake(handOf(visit), application, step) && isOpenTo(application, step))
+      .filter((step) => isOpenTo(application, step) && !blocked[step])
+      .filter((step) => withAnyMandate(hand, (one) => mayTake(one, application, step)))
       .map((step) => ({
         path: `${applicationPath(id)}/${steps[step].noun}`,
         label: stepTitles[step][visit.lang],

@@ -2,7 +2,7 @@ import { DataTable } from '#kit/http/data-table.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { callWords, purposeNames } from '../call-words.ts';
 import { ApplicationTable } from '../parts/application-table.tsx';
 import { CallBadge, CallRules, callCrumbs, lastDaySaid, Tracks } from '../parts/call-rules.tsx';
@@ -12,7 +12,7 @@ import { findCall, readCalls } from '../queries/read-envelopes.ts';
 import { callState } from '../rules/call.ts';
 import { handOf } from '../rules/hand.ts';
 import { callPath } from '../rules/paths.ts';
-import { fundingPermissions, manages } from '../rules/rights.ts';
+import { fundingPermissions, manages, withAnyMandate } from '../rules/rights.ts';
 import { fundingWords } from '../words.ts';
 
 /** GET /financements/appels */
@@ -54,10 +54,13 @@ export const showCall: Screen = async (visit) => {
     standing: call.envelope.standing,
     ...(isOpen && isVisitor && { lead: w.access }),
     actions: [
-      ...(isOpen && (isVisitor || may(viewer, fundingPermissions, 'funding.apply'))
+      ...(isOpen && (isVisitor || mayWithAny(viewer, fundingPermissions, 'funding.apply'))
         ? [{ path: `${callPath(call)}/demande`, label: w.apply }]
         : []),
-      ...(manages(hand, call.envelope) ? [{ path: `${callPath(call)}/invitation`, label: w.invite }] : []),
+      ...(callState(call, hand.today) !== 'closed' &&
+      withAnyMandate(hand, (one) => manages(one, call.envelope))
+        ? [{ path: `${callPath(call)}/invitation`, label: w.invite }]
+        : []),
     ],
     body: (
       <>

@@ -1,34 +1,44 @@
 import { DocumentBlocks } from '#council/parts.tsx';
 import { minutesToday, statutesSay } from '#council/public.ts';
+import { conflictOfInterest } from '#kit/conflict.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import { inLang } from '#kit/i18n.ts';
+import { inLang, type Said } from '#kit/i18n.ts';
 import { worded } from '#kit/objection.ts';
 import { personCards } from '#people/public.ts';
 import { committeeRefusals, committeeWords, minutesStateNames } from '../committee-words.ts';
-import { ActAs, committeeCrumbs, Files, Members, Revoked, Sittings } from '../parts/committee-lists.tsx';
-import { fundingPage } from '../parts/funding-page.tsx';
-import { committeeFiles, isKeptOut } from '../queries/committee-files.ts';
+import { committeeCrumbs, Files, Members, Revoked, Sittings } from '../parts/committee-lists.tsx';
+import { fundingPage, ObstacleNotice } from '../parts/funding-page.tsx';
+import { committeeFiles, isKeptOut, ownPendingApplication } from '../queries/committee-files.ts';
 import { assemblyAt, committeeOf, unnamedMembers } from '../queries/read-committee.ts';
 import { findEnvelope, readEnvelopes } from '../queries/read-envelopes.ts';
 import { committeePath, mayConstitute } from '../rules/committee.ts';
-import { handOf } from '../rules/hand.ts';
-import { manages, oversees } from '../rules/rights.ts';
+import type { Envelope } from '../rules/envelope.ts';
+import { type Hand, handOf } from '../rules/hand.ts';
+import { keepsBooks, manages, oversees, withAnyMandate } from '../rules/rights.ts';
 
 /** For everybody, in which capacity members sit; for those who oversee, their names, the files and the sittings. */
 export const showCommittee: Screen = async (visit) => {
-  const { ctx, lang, viewer } = visit;
+  const { ctx, lang } = visit;
   const [hand, w] = [handOf(visit), inLang(committeeWords, lang)];
   const envelope = found(await findEnvelope(ctx, visit.params['slug']));
   const committee = await committeeOf(ctx, envelope);
   const [path, crumbs] = [committeePath(envelope), committeeCrumbs(envelope, lang).slice(0, -1)];
   const head = { title: w.title, lead: w.lead, standing: envelope.standing, crumbs };
+  const obstacle = await namingObstacle(hand, envelope);
+  const isOperator = withAnyMandate(hand, keepsBooks) && !obstacle;
+  const notice = obstacle && <ObstacleNotice text={obstacle[lang]} />;
   if (!committee)
     return fundingPage(visit, {
       ...head,
-      actions: mayConstitute(hand, envelope) ? [{ path: `${path}/constitution`, label: w.constitute }] : [],
-      body: <p>{committeeRefusals.NO_COMMITTEE[lang]}</p>,
+      actions: isOperator ? [{ path: `${path}/constitution`, label: w.constitute }] : [],
+      body: (
+        <>
+          <p>{committeeRefusals.NO_COMMITTEE[lang]}</p>
+          {notice}
+        </>
+      ),
     });
   const { members, quorum } = await assemblyAt(ctx, committee, ctx.now());
   const inside = oversees(hand, envelope);
@@ -39,15 +49,14 @@ export const showCommittee: Screen = async (visit) => {
         [...members, ...committee.namings].map((one) => one.personId),
       )
     : null;
-  const managing = viewer.mandates.find((acting) =>
-    manages({ ...hand, viewer: { ...viewer, acting } }, envelope),
-  );
-  const refers = manages(hand, envelope) && files.some((one) => one.hearing === 'waiting');
-  const isOperator = mayConstitute(hand, envelope);
+  const refers =
+    withAnyMandate(hand, (one) => manages(one, envelope)) && files.some((one) => one.hearing === 'waiting');
   const mayName = isOperator && (await unnamedMembers(ctx, committee)).length > 0;
   const naming = [
     ...(mayName ? [{ path: `${path}/nomination`, label: w.nameMember }] : []),
-    ...(isOperator ? [{ path: `${path}/revocation`, label: w.revoke }] : []),
+    ...(isOperator && members.some((one) => one.act !== null)
+      ? [{ path: `${path}/revocation`, label: w.revoke }]
+      : []),
   ];
   const note = [
     worded(committeeWords.constituted, { day: committee.day, text: committee.act }, lang),
@@ -59,9 +68,7 @@ export const showCommittee: Screen = async (visit) => {
     actions: refers ? [{ path: `${path}/seance`, label: w.refer }] : naming,
     body: (
       <>
-        {managing && !manages(hand, envelope) && (
-          <ActAs visit={visit} mandate={managing.id} to={path} label={w.manageAgain} />
-        )}
+        {notice}
         {inside && <Files visit={visit} files={files} />}
         {inside && <Sittings visit={visit} envelope={envelope} committee={committee} />}
         <Members lang={lang} note={note.join(' ')} members={members} names={names} />
@@ -109,3 +116,11 @@ export const backToCommittee: Screen = async (visit) => {
       return redirect(visit, committeePath(envelope));
   throw new Stop('NOT_FOUND');
 };
+
+/** Why this operator may not choose the committee's members. */
+async function namingObstacle(hand: Hand, envelope: Envelope): Promise<Said | null> {
+  if (!withAnyMandate(hand, keepsBooks)) return null;
+  if (!withAnyMandate(hand, (one) => mayConstitute(one, envelope))) return committeeWords.managerCannotName;
+  const own = await ownPendingApplication(hand, envelope);
+  return own ? conflictOfInterest(own.organisationName) : null;
+}

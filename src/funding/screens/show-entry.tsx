@@ -1,21 +1,24 @@
+import { conflictOfInterest } from '#kit/conflict.ts';
 import { Fact } from '#kit/http/fact.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import { inLang } from '#kit/i18n.ts';
+import { inLang, type Said } from '#kit/i18n.ts';
 import { formatInstant } from '#kit/instant.ts';
 import { formatAmount } from '#kit/money.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { entryWords } from '../entry-words.ts';
 import { DebitCreditTable } from '../parts/debit-credit-table.tsx';
 import { entryName } from '../parts/entry-table.tsx';
-import { fundingCrumb, fundingPage } from '../parts/funding-page.tsx';
+import { fundingCrumb, fundingPage, ObstacleNotice } from '../parts/funding-page.tsx';
 import { findApplication } from '../queries/read-applications.ts';
 import { findEntry } from '../queries/read-entries.ts';
 import { readEnvelopes } from '../queries/read-envelopes.ts';
-import { entryEvent, irreversible, linesOf, signedCents } from '../rules/entry.ts';
-import { handOf } from '../rules/hand.ts';
+import { hasDependentEntries } from '../queries/read-obstacles.ts';
+import type { Application } from '../rules/application.ts';
+import { type Entry, entryEvent, irreversible, linesOf, signedCents } from '../rules/entry.ts';
+import { type Hand, handOf } from '../rules/hand.ts';
 import { applicationPath, entryPath, envelopePath } from '../rules/paths.ts';
-import { keepsBooks, oversees } from '../rules/rights.ts';
+import { isInterested, keepsBooks, oversees, withAnyMandate } from '../rules/rights.ts';
 import { tiedEntries } from '../views/page-entries.ts';
 import { accountNames, fundingWords } from '../words.ts';
 
@@ -40,15 +43,18 @@ export const showEntry: Screen = async (visit) => {
     name: accountNames[account][lang] + (counterpart ? ` · ${envelopeOf(envelopeId).name[lang]}` : ''),
     cents,
   }));
-  const mayReverse = keepsBooks(hand) && !irreversible(entry);
+  const isReversible = withAnyMandate(hand, keepsBooks) && !irreversible(entry);
+  const obstacle = isReversible ? await reversalObstacle(hand, entry, award) : null;
   return fundingPage(visit, {
     title: `${w.entry} ${w.numbered(entry.seq)}`,
     lead: `${entryName(entry, lang)} · ${formatAmount(signedCents(entry), lang)}`,
     crumbs: [fundingCrumb(lang), { path: envelopePath(envelope), label: envelope.name[lang] }],
     standing: envelope.standing,
-    actions: mayReverse ? [{ path: `${entryPath(entry.id)}/contrepassation`, label: w.reverse }] : [],
+    actions:
+      isReversible && !obstacle ? [{ path: `${entryPath(entry.id)}/contrepassation`, label: w.reverse }] : [],
     body: (
       <>
+        {obstacle && <ObstacleNotice text={obstacle[lang]} />}
         <dl class="facts">
           <Fact term={w.act}>{entry.act}</Fact>
           <Fact term={w.countsOn}>{formatPartialDate(entry.day, lang)}</Fact>
@@ -70,3 +76,8 @@ export const showEntry: Screen = async (visit) => {
     ),
   });
 };
+
+async function reversalObstacle(hand: Hand, entry: Entry, award: Application | null): Promise<Said | null> {
+  if (award && isInterested(hand, award)) return conflictOfInterest(award.organisationName);
+  return (await hasDependentEntries(hand, entry)) ? entryWords.dependedOn : null;
+}

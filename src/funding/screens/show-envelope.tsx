@@ -18,7 +18,7 @@ import type { Envelope } from '../rules/envelope.ts';
 import { handOf } from '../rules/hand.ts';
 import { callPath, envelopePath } from '../rules/paths.ts';
 import { readLook } from '../rules/read-look.ts';
-import { keepsBooks, manages } from '../rules/rights.ts';
+import { keepsBooks, manages, withAnyMandate } from '../rules/rights.ts';
 import { pageEntries } from '../views/page-entries.ts';
 import { accountNames, axisNames, fundingWords } from '../words.ts';
 
@@ -34,8 +34,8 @@ export const showEnvelope: Screen = async (visit) => {
   const { entries, older } = await pageEntries(ctx, envelope.id, before === null ? null : BigInt(before));
   const calls = (await readCalls(ctx)).filter((one) => one.envelope.id === envelope.id);
   const nouns = [
-    ...(keepsBooks(hand) ? (['dotation', 'cloture', 'gestion'] as const) : []),
-    ...(manages(hand, envelope) ? (['appel'] as const) : []),
+    ...(withAnyMandate(hand, keepsBooks) ? (['dotation', 'cloture', 'gestion'] as const) : []),
+    ...(withAnyMandate(hand, (one) => manages(one, envelope)) ? (['appel'] as const) : []),
     'comite' as const,
   ];
   return fundingPage(visit, {

@@ -3,7 +3,7 @@ import { findPiece, listCommitments, pieceStream, piecesOf } from '#evidence/pub
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { inKindWords } from '../in-kind-words.ts';
 import { fundingPage } from '../parts/funding-page.tsx';
 import { CashAndKind, InKindBook } from '../parts/in-kind-book.tsx';
@@ -13,7 +13,7 @@ import { readInKind } from '../queries/read-in-kind.ts';
 import { booksShown } from '../rules/envelope.ts';
 import { handOf } from '../rules/hand.ts';
 import { inKindBookPath, inKindPath, inKindSubject } from '../rules/in-kind.ts';
-import { fundingPermissions, keepsBooks } from '../rules/rights.ts';
+import { fundingPermissions, keepsBooks, withAnyMandate } from '../rules/rights.ts';
 
 /** The book in kind beside the cash, then the means that were promised without an amount (FND-13, FND-14). */
 export const showInKind: Screen = async (visit) => {
@@ -24,7 +24,7 @@ export const showInKind: Screen = async (visit) => {
   const rows = all.filter((one) => one.standing === standing);
   const other = all.find((one) => one.standing !== standing)?.standing;
   const awards = await readAwards(ctx, (call) => call.envelope.standing === standing);
-  const opened = may(viewer, fundingPermissions, 'books.audit')
+  const opened = mayWithAny(viewer, fundingPermissions, 'books.audit')
     ? rows.filter((one) => one.evidence.pieces > 0)
     : [];
   const pieces = await Promise.all(opened.map((one) => piecesOf(ctx, inKindSubject(one.id))));
@@ -35,7 +35,9 @@ export const showInKind: Screen = async (visit) => {
     title: w.title,
     lead: w.lead,
     standing,
-    actions: keepsBooks(handOf(visit)) ? [{ path: `${inKindPath}/nouveau`, label: w.add }] : [],
+    actions: withAnyMandate(handOf(visit), keepsBooks)
+      ? [{ path: `${inKindPath}/nouveau`, label: w.add }]
+      : [],
     body: (
       <>
         {other && (

@@ -10,7 +10,7 @@ import { TotalFigures } from '../parts/total-figures.tsx';
 import { handOf } from '../rules/hand.ts';
 import { fundingPath } from '../rules/paths.ts';
 import { readLook } from '../rules/read-look.ts';
-import { keepsBooks } from '../rules/rights.ts';
+import { keepsBooks, withAnyMandate } from '../rules/rights.ts';
 import { listFactSheets } from '../views/list-fact-sheets.ts';
 import { readPosition } from '../views/read-position.ts';
 import { fundingWords } from '../words.ts';
@@ -26,7 +26,9 @@ export const showOverview: Screen = async (visit) => {
     title: fundingWords.funding[lang],
     lead: w.lead,
     status: look.status,
-    actions: keepsBooks(handOf(visit)) ? [{ path: `${fundingPath}/enveloppes/nouvelle`, label: w.open }] : [],
+    actions: withAnyMandate(handOf(visit), keepsBooks)
+      ? [{ path: `${fundingPath}/enveloppes/nouvelle`, label: w.open }]
+      : [],
     body: (
       <>
         <AnnouncedCards visit={visit} sheets={await listFactSheets(ctx)} />

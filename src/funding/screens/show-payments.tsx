@@ -1,3 +1,5 @@
+import type { ComponentChildren } from 'preact';
+import { conflictOfInterest } from '#kit/conflict.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { download } from '#kit/http/answers.ts';
 import { type Column, DataTable } from '#kit/http/data-table.tsx';
@@ -6,20 +8,22 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { inLang, type Lang } from '#kit/i18n.ts';
 import { worded } from '#kit/objection.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
+import { bankRefusals } from '../bank-refusal-words.ts';
 import { paymentWords } from '../bank-words.ts';
 import { fundingCrumb, fundingPage } from '../parts/funding-page.tsx';
 import { OrderTables, type Owed, owedColumns } from '../parts/order-tables.tsx';
 import { readAwards } from '../queries/read-applications.ts';
 import { readEnvelopes } from '../queries/read-envelopes.ts';
+import { readPaymentObstacles } from '../queries/read-obstacles.ts';
 import { findPaymentFile, readOrders } from '../queries/read-orders.ts';
-import { tranchesNow } from '../rules/application-life.ts';
+import { type TrancheNow, tranchesNow } from '../rules/application-life.ts';
 import { inBooks, statementsPath } from '../rules/bank-paths.ts';
 import { booksShown, type Standing } from '../rules/envelope.ts';
 import { handOf } from '../rules/hand.ts';
 import { mayPrepare } from '../rules/order.ts';
 import { paymentsPath } from '../rules/paths.ts';
-import { fundingPermissions, oversees } from '../rules/rights.ts';
+import { fundingPermissions, isInterested, oversees, withAnyMandate } from '../rules/rights.ts';
 import { statementWords } from '../statement-words.ts';
 
 export function paymentCrumbs(lang: Lang, standing: Standing): Crumb[] {
@@ -38,15 +42,21 @@ export const showPayments: Screen = async (visit) => {
   const payable = awards
     .flatMap((award) => tranchesNow(award).map((one) => ({ ...one, award, cents: one.balances.payable })))
     .filter((one) => one.cents > 0n);
-  const columns: Column<Owed & { id: string }>[] = owedColumns(visit);
-  if (payable.some((one) => mayPrepare(hand, one.award)))
-    columns.push({
-      head: w.next,
-      cell: ({ id, award }) =>
-        mayPrepare(hand, award) && <a href={visit.href(`${paymentsPath}/tranches/${id}`)}>{w.prepare}</a>,
-    });
+  const obstacles = await readPaymentObstacles(hand, envelopes);
+  const next = ({ award, ...tranche }: Owed & TrancheNow): ComponentChildren => {
+    if (isInterested(hand, award)) return conflictOfInterest(award.organisationName)[lang];
+    const obstacle = obstacles.toPrepare(award, tranche);
+    if (obstacle) return worded(bankRefusals[obstacle.code], obstacle, lang);
+    return (
+      withAnyMandate(hand, (one) => mayPrepare(one, award)) && (
+        <a href={visit.href(`${paymentsPath}/tranches/${tranche.id}`)}>{w.prepare}</a>
+      )
+    );
+  };
+  const columns: Column<Owed & TrancheNow>[] = owedColumns(visit);
+  if (payable.some(next)) columns.push({ head: w.next, cell: next });
   const actions: Crumb[] = [];
-  if (may(visit.viewer, fundingPermissions, 'books.audit'))
+  if (mayWithAny(visit.viewer, fundingPermissions, 'books.audit'))
     actions.push({ path: inBooks(statementsPath, standing), label: statementWords.statements[lang] });
   const other = envelopes.find((one) => one.standing !== standing)?.standing;
   if (other) actions.push({ path: inBooks(paymentsPath, other), label: w[other] });
@@ -58,7 +68,7 @@ export const showPayments: Screen = async (visit) => {
     body: (
       <>
         <DataTable caption={w.payable} empty={w.nonePayable} columns={columns} rows={payable} />
-        <OrderTables visit={visit} orders={await readOrders(ctx, awards)} />
+        <OrderTables visit={visit} obstacles={obstacles} orders={await readOrders(ctx, awards)} />
       </>
     ),
   });

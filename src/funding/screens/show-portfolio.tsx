@@ -16,7 +16,7 @@ import { handOf } from '../rules/hand.ts';
 import { applicationPath } from '../rules/paths.ts';
 import { holdingTotals } from '../rules/position.ts';
 import { readLook } from '../rules/read-look.ts';
-import { oversees } from '../rules/rights.ts';
+import { isInterested, oversees } from '../rules/rights.ts';
 import { readPosition } from '../views/read-position.ts';
 import { fundingWords, totalNames } from '../words.ts';
 
@@ -75,6 +75,7 @@ export const showPortfolio: Screen = async (visit) => {
 /** For those who oversee only, and while something is still held. */
 function valuation(visit: Visit, award: Award): PdfFact[] {
   const { lang } = visit;
+  if (isInterested(handOf(visit), award)) return [];
   if (!oversees(handOf(visit), award.call.envelope) || awardTotals(award).outstanding === 0n) return [];
   const last = award.valuations.at(-1);
   const said = last && [formatAmount(last.cents, lang), formatPartialDate(last.day, lang), last.method];

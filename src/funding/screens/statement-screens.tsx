@@ -20,7 +20,7 @@ import { inBooks, statementsPath } from '../rules/bank-paths.ts';
 import { booksShown, type Standing } from '../rules/envelope.ts';
 import { handOf } from '../rules/hand.ts';
 import { formatIban } from '../rules/identifiers.ts';
-import { keepsBooks } from '../rules/rights.ts';
+import { keepsBooks, stopIfInterested, withAnyMandate } from '../rules/rights.ts';
 import { statementWords } from '../statement-words.ts';
 import { fundingWords } from '../words.ts';
 import { paymentCrumbs } from './show-payments.tsx';
@@ -53,7 +53,7 @@ export const showStatements: Screen = async (visit) => {
     lead: w.lead,
     crumbs: paymentCrumbs(lang, standing),
     standing,
-    actions: keepsBooks(handOf(visit))
+    actions: withAnyMandate(handOf(visit), keepsBooks)
       ? [{ path: inBooks(`${statementsPath}/depot`, standing), label: w.upload }]
       : [],
     body: (
@@ -129,7 +129,11 @@ export const explanationForm = actScreens({
     const line = found(
       await selectBankLines(visit.ctx).where('line.id', '=', idOf(visit)).executeTakeFirst(),
     );
-    return found((await reconciledLines(visit.ctx, line.standing)).find((one) => one.id === line.id));
+    const reconciled = found(
+      (await reconciledLines(visit.ctx, line.standing)).find((one) => one.id === line.id),
+    );
+    if (reconciled.order) stopIfInterested(handOf(visit), reconciled.order.award);
+    return reconciled;
   },
   page: (visit, line) => {
     const w = inLang(statementWords, visit.lang);

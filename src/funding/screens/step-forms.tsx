@@ -1,6 +1,5 @@
 import { type ActScreens, actScreens } from '#kit/http/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/http/questions.tsx';
-import { Stop } from '#kit/http/stop.ts';
 import { inLang, type Lang } from '#kit/i18n.ts';
 import { formatAmount } from '#kit/money.ts';
 import { worded } from '#kit/objection.ts';
@@ -27,7 +26,7 @@ import { awardTotals, isOpenTo, type Step, unclaimedTranches } from '../rules/ap
 import { handOf } from '../rules/hand.ts';
 import { applicationPath } from '../rules/paths.ts';
 import { returnKinds } from '../rules/read-return.ts';
-import { mayTake } from '../rules/rights.ts';
+import { stopUnlessMayTake } from '../rules/rights.ts';
 import { stepLeads, stepTitles, stepWords } from '../step-words.ts';
 import { fundingWords, kindNames } from '../words.ts';
 import { readingOf } from './show-application.tsx';
@@ -54,7 +53,7 @@ function stepForm(
     ...((step === 'agree' || step === 'report') && { files }),
     load: async (visit) => {
       const reading = await readingOf(visit);
-      if (!mayTake(handOf(visit), reading.application, step)) throw new Stop('FORBIDDEN');
+      stopUnlessMayTake(handOf(visit), reading.application, step);
       return reading;
     },
     page: ({ lang }, reading) => {
