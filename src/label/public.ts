@@ -12,5 +12,6 @@ export { agendaCandidatures } from './views/agenda-candidatures.ts';
 export { candidatureHistory, type RecordedStep } from './views/candidature-history.ts';
 export { findCall } from './views/find-call.ts';
 export { type LabelRow, labelsOn } from './views/labels-on.ts';
+export { listCalls } from './views/list-calls.ts';
 export { listCandidatures } from './views/list-candidatures.ts';
 export { type DepositStub, listDeposits } from './views/list-deposits.ts';
