@@ -1,6 +1,8 @@
 import type { Route } from '#kit/http/route.ts';
+import { openDataFiles } from './open-data-files.ts';
 import { showApi } from './opendata/screens/show-api.tsx';
 import { showOpenApi } from './opendata/screens/show-open-api.ts';
+import { showScopedFiles } from './opendata/screens/show-scoped-files.ts';
 import { publicApi } from './public-api.ts';
 import { reconciliationWords } from './register/reconciliation-words.ts';
 import { featureNames } from './register/rules/reconciliation-vocabulary.ts';
@@ -18,4 +20,5 @@ const reconciliation = {
 export const apiRoutes: readonly Route[] = [
   at('GET', '/api', everybody(), showApi(publicApi, reconciliation), { steady: true }),
   at('GET', '/api/openapi.json', everybody(), showOpenApi(publicApi), { open: 'called' }),
+  at('GET', '/donnees/autres.json', everybody(), showScopedFiles(openDataFiles), { steady: true }),
 ];

@@ -33,6 +33,35 @@ const itself: ApiOperation = {
   ],
 };
 
+const otherFiles: ApiOperation = {
+  ...itself,
+  id: 'otherFiles',
+  route: '/donnees/autres.json',
+  path: '/donnees/autres.json',
+  title: {
+    fr: 'Les fichiers des autres territoires et assemblées',
+    en: 'The files of the other territories and assemblies',
+  },
+  answers: [
+    {
+      status: 200,
+      said: { fr: 'La liste des fichiers', en: 'The list of files' },
+      type: 'application/json',
+      shape: z.object({
+        files: z.array(
+          z.object({
+            dataset: z.string(),
+            organisation: z.string(),
+            address: z.string(),
+            file: z.string(),
+            lists: z.literal('files').optional(),
+          }),
+        ),
+      }),
+    },
+  ],
+};
+
 /** The whole public API: one list for its description, its page and its tests. */
 export const publicApi: PublicApi = {
   operations: [
@@ -42,6 +71,7 @@ export const publicApi: PublicApi = {
     ...labelOperations,
     ...councilOperations,
     ...fundingOperations,
+    otherFiles,
     itself,
   ],
   shapes: {

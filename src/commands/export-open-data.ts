@@ -7,7 +7,7 @@ import { inLang } from '#kit/i18n.ts';
 import { assert } from '#kit/result.ts';
 import { type AppParts, createApp } from '../app.ts';
 import { openDataFiles } from '../open-data-files.ts';
-import type { OpenDataset } from '../opendata/public.ts';
+import type { OpenDataset, ScopedFile } from '../opendata/public.ts';
 import type { Settings } from '../settings.ts';
 import { fileStoreOf } from './file-store-of.ts';
 import type { ExitCode, Io } from './io.ts';
@@ -30,12 +30,15 @@ export async function exportOpenData(
   await mkdir(folder, { recursive: true });
   const written: { file: string; bytes: number }[] = [];
   try {
-    const waiting: Pick<OpenDataset, 'address' | 'file' | 'lists'>[] = [...files];
+    const scoped = (await (await get('/donnees/autres.json')).json()) as { files: ScopedFile[] };
+    const others = scoped.files.filter((one) => files.some((own) => own.address === one.dataset));
+    const waiting: Pick<OpenDataset, 'address' | 'file' | 'lists'>[] = [...files, ...others];
     for (const { address, file, lists } of waiting) {
       const response = await get(address);
       if (!response.ok) throw new Error(`${address}: ${response.status}`);
       const body = Buffer.from(await response.arrayBuffer());
-      if (lists) waiting.push(...listedIn(body).filter((one) => !files.some((own) => own.file === one.file)));
+      if (lists)
+        waiting.push(...listedIn(body).filter((one) => !waiting.some((own) => own.file === one.file)));
       await mkdir(dirname(join(folder, file)), { recursive: true });
       await writeFile(join(folder, file), body);
       written.push({ file, bytes: body.byteLength });

@@ -4,6 +4,7 @@ import type { Ctx } from '#kit/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { exampleId } from '#kit/ids.ts';
 import { assert, ok } from '#kit/result.ts';
+import { listOrganisations } from '#people/public.ts';
 import { type FactsFile, readFactsFile } from './rules/facts-file.ts';
 import type { EvidenceTables } from './tables.ts';
 import {
@@ -13,17 +14,18 @@ import {
   type NewFigure,
   publishCommitments,
 } from './writes.ts';
+import { addEvent } from './writes-events.ts';
+import { addIndicator } from './writes-indicators.ts';
+import { addSource } from './writes-sources.ts';
 
 /** The topic of the example's timeline. */
 export const grenobleTopic = 'digital-grenoble';
 
-const addedBy = 'system/example';
-const candidature = `label/candidature/${exampleId('candidature/digital-grenoble-2014')}`;
+/** Organisations' ids by slug. */
+type OwnerIds = ReadonlyMap<string, string>;
 
-/** The facts of the Grenoble example, as the one shipped file gives them. */
-async function readGrenobleFacts(): Promise<FactsFile> {
-  return readFactsFile(await readFile(new URL('../../example/facts.json', import.meta.url), 'utf8'));
-}
+const addedBy = 'system/example';
+const file = new URL('../../example/facts.json', import.meta.url);
 
 /**
  * Sources, indicators with every rival value, commitments with their events, and the timeline, from `example/facts.json`.
@@ -31,7 +33,6 @@ async function readGrenobleFacts(): Promise<FactsFile> {
  * Answers the rows added, 0 when loaded before.
  */
 export async function loadEvidenceExample(ctx: Ctx): Promise<number> {
-  const facts = await readGrenobleFacts();
   const before = await ctx.db
     .withTables<EvidenceTables>()
     .selectFrom('evidence.indicator')
@@ -39,11 +40,13 @@ export async function loadEvidenceExample(ctx: Ctx): Promise<number> {
     .where('id', '=', exampleId('indicator/entreprises-numeriques'))
     .executeTakeFirst();
   if (before) return 0;
+  const facts = readFactsFile(await readFile(file, 'utf8'));
+  const owners: OwnerIds = new Map((await listOrganisations(ctx)).map((one) => [one.slug, one.id]));
   const event = { event: 'example.loaded', subject: 'evidence/example' };
   const done = await record<number, never>(ctx, event, async (tx) => {
     const rows =
-      (await loadSources(tx, facts)) +
-      (await loadFigures(tx, facts, ctx.now())) +
+      (await loadSources(tx, facts, owners)) +
+      (await loadFigures(tx, facts, owners, ctx.now())) +
       (await loadCommitments(tx, facts, ctx.now())) +
       (await loadEvents(tx, facts));
     return ok(rows);
@@ -52,38 +55,19 @@ export async function loadEvidenceExample(ctx: Ctx): Promise<number> {
   return done.value;
 }
 
-async function loadSources(tx: Tx, facts: FactsFile): Promise<number> {
-  const rows = Object.entries(facts.sources).map(([key, source]) => ({
-    id: exampleId(`source/${key}`),
-    key,
-    publisher: source.publisher,
-    title_fr: source.title.fr,
-    title_en: source.title.en,
-    url: source.url,
-    published: source.published,
-    note_fr: source.note?.fr ?? null,
-    note_en: source.note?.en ?? null,
-  }));
-  await tx.withTables<EvidenceTables>().insertInto('evidence.source').values(rows).execute();
-  return rows.length;
+async function loadSources(tx: Tx, facts: FactsFile, owners: OwnerIds): Promise<number> {
+  const ownerId = owners.get(facts.territory);
+  const sources = Object.entries(facts.sources);
+  for (const [key, source] of sources)
+    await addSource(tx, { ...source, id: exampleId(`source/${key}`), key, ownerId });
+  return sources.length;
 }
 
-async function loadFigures(tx: Tx, facts: FactsFile, at: Date): Promise<number> {
-  const indicators = facts.indicators.map((one, rank) => ({
-    id: exampleId(`indicator/${one.slug}`),
-    slug: one.slug,
-    rank,
-    name_fr: one.name.fr,
-    name_en: one.name.en,
-    definition_fr: one.definition.fr,
-    definition_en: one.definition.en,
-    unit_fr: one.unit.fr,
-    unit_en: one.unit.en,
-    reading: one.reading,
-    note_fr: one.note?.fr ?? null,
-    note_en: one.note?.en ?? null,
-  }));
-  await tx.withTables<EvidenceTables>().insertInto('evidence.indicator').values(indicators).execute();
+async function loadFigures(tx: Tx, facts: FactsFile, owners: OwnerIds, at: Date): Promise<number> {
+  for (const [rank, one] of facts.indicators.entries()) {
+    const ownerId = owners.get(one.owner ?? facts.territory);
+    await addIndicator(tx, { ...one, id: exampleId(`indicator/${one.slug}`), ownerId, rank });
+  }
   const figures = facts.indicators.flatMap((one) =>
     one.figures.map((figure, rank) => ({ slug: one.slug, figure, rank })),
   );
@@ -104,7 +88,7 @@ async function loadFigures(tx: Tx, facts: FactsFile, at: Date): Promise<number> 
       addedBy,
     });
   }
-  return indicators.length + figures.length;
+  return facts.indicators.length + figures.length;
 }
 
 function whatItSays(figure: FactsFile['indicators'][number]['figures'][number]): NewFigure['says'] {
@@ -118,6 +102,7 @@ function whatItSays(figure: FactsFile['indicators'][number]['figures'][number]):
 }
 
 async function loadCommitments(tx: Tx, facts: FactsFile, at: Date): Promise<number> {
+  const candidature = `label/candidature/${exampleId(`candidature/${facts.candidature}`)}`;
   let rows = 0;
   for (const [rank, one] of facts.commitments.entries()) {
     const id = exampleId(`commitment/${one.key}`);
@@ -156,34 +141,17 @@ async function loadCommitments(tx: Tx, facts: FactsFile, at: Date): Promise<numb
 }
 
 async function loadEvents(tx: Tx, facts: FactsFile): Promise<number> {
-  const db = tx.withTables<EvidenceTables>();
-  const rows = facts.events.map((one, rank) => ({
-    id: exampleId(`event/${one.key}`),
-    key: one.key,
-    topic: grenobleTopic,
-    rank,
-    at: one.at,
-    not_before: one.notBefore,
-    not_after: one.notAfter,
-    date_words_fr: one.dateWords?.fr ?? null,
-    date_words_en: one.dateWords?.en ?? null,
-    date_mark: one.dateMark,
-    title_fr: one.title.fr,
-    title_en: one.title.en,
-    text_fr: one.text?.fr ?? null,
-    text_en: one.text?.en ?? null,
-    mark: one.mark,
-  }));
-  const links = facts.events.flatMap((one) =>
-    one.sources.map((key, rank) => ({
-      event_id: exampleId(`event/${one.key}`),
+  for (const [rank, one] of facts.events.entries()) {
+    const sourceIds = one.sources.map((key) => exampleId(`source/${key}`));
+    await addEvent(tx, {
+      ...one,
+      id: exampleId(`event/${one.key}`),
+      topic: facts.territory,
       rank,
-      source_id: exampleId(`source/${key}`),
-    })),
-  );
-  await db.insertInto('evidence.event').values(rows).execute();
-  await db.insertInto('evidence.event_source').values(links).execute();
-  return rows.length + links.length;
+      sourceIds,
+    });
+  }
+  return facts.events.reduce((rows, one) => rows + 1 + one.sources.length, 0);
 }
 
 function sourceId(key: string | null): string | null {

@@ -52,6 +52,7 @@ export const figurePageWords = {
     fr: 'La page source d’une valeur au moins n’est pas consignée.',
     en: 'The source page of at least one value is not recorded.',
   },
+  withdrawn: { fr: 'Valeurs retirées', en: 'Withdrawn values' },
   replaced: { fr: 'Valeurs corrigées depuis', en: 'Values corrected since' },
 } as const;
 
@@ -62,8 +63,8 @@ export const sourcePageWords = {
     en: 'All that the figures, commitments and timeline say comes from these pages. When the page was not recorded, it is said.',
   },
   count: {
-    fr: (count: number) => `${count} sources`,
-    en: (count: number) => `${count} sources`,
+    fr: (count: number) => `${count} source${count > 1 ? 's' : ''}`,
+    en: (count: number) => `${count} source${count > 1 ? 's' : ''}`,
   },
   source: { fr: 'Source', en: 'Source' },
   published: { fr: 'Publiée', en: 'Published' },

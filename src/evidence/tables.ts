@@ -2,11 +2,13 @@ import type { PartialDate } from '#kit/partial-date.ts';
 import type { CommitmentEventKind, CommitmentKind } from './rules/commitment-now.ts';
 import type { Mark, Precision, Reading, Standing } from './rules/figure-types.ts';
 
-/** The tables of migration 0030. A numeric value comes and goes as text, so that no digit is lost. */
+/** The tables of the evidence schema. A numeric value comes and goes as text, so that no digit is lost. */
 export type EvidenceTables = {
   'evidence.source': {
     id: string;
     key: string;
+    owner_id: string | null;
+    internal: boolean;
     publisher: string;
     title_fr: string;
     title_en: string;
@@ -18,6 +20,7 @@ export type EvidenceTables = {
   'evidence.indicator': {
     id: string;
     slug: string;
+    owner_id: string | null;
     rank: number;
     name_fr: string;
     name_en: string;
@@ -53,6 +56,13 @@ export type EvidenceTables = {
     added_at: Date;
     added_by: string;
   };
+  'evidence.figure_withdrawal': {
+    figure_id: string;
+    reason: string;
+    withdrawn_at: Date;
+    withdrawn_by: string;
+  };
+  'evidence.event_withdrawal': { event_id: string; withdrawn_at: Date; withdrawn_by: string };
   'evidence.piece': {
     id: string;
     subject: string;

@@ -14,6 +14,11 @@ export const evidenceWords = {
   note: { fr: 'À savoir', en: 'Note' },
   noSource: { fr: 'source non consignée', en: 'source not recorded' },
   noPage: { fr: 'page non consignée', en: 'page not recorded' },
+  internal: { fr: 'document interne', en: 'internal document' },
+  withdrawn: {
+    fr: (reason: string) => `Valeur retirée : ${reason}`,
+    en: (reason: string) => `Value withdrawn: ${reason}`,
+  },
   unknown: { fr: 'non connu', en: 'not known' },
   unknownDate: { fr: 'date non connue', en: 'date not known' },
   notAlone: {

@@ -1,24 +1,43 @@
 import type { Tx } from '#kit/db/database.ts';
-import type { Said } from '#kit/i18n.ts';
-import type { PartialDate } from '#kit/partial-date.ts';
+import type { SourceEntry } from './rules/entries.ts';
 import type { EvidenceTables } from './tables.ts';
 
-interface NewSource {
+interface NewSource extends SourceEntry {
   readonly id: string;
   /** One word, unlike any other source's. */
   readonly key: string;
-  readonly publisher: string;
-  readonly title: Said;
-  readonly url: string;
-  readonly published: PartialDate;
+  /** The organisation that may edit it. */
+  readonly ownerId?: string;
 }
 
 /** Adds who said it, before the figure that cites it. */
 export async function addSource(tx: Tx, source: NewSource): Promise<void> {
-  const { title, ...row } = source;
   await tx
     .withTables<EvidenceTables>()
     .insertInto('evidence.source')
-    .values({ ...row, title_fr: title.fr, title_en: title.en, note_fr: null, note_en: null })
+    .values({ id: source.id, key: source.key, owner_id: source.ownerId ?? null, ...columnsOf(source) })
     .execute();
+}
+
+export async function updateSource(tx: Tx, id: string, entry: SourceEntry): Promise<void> {
+  await tx
+    .withTables<EvidenceTables>()
+    .updateTable('evidence.source')
+    .set(columnsOf(entry))
+    .where('id', '=', id)
+    .execute();
+}
+
+function columnsOf(entry: SourceEntry): Omit<EvidenceTables['evidence.source'], 'id' | 'key' | 'owner_id'> {
+  const { publisher, title, url, published, note, internal = false } = entry;
+  return {
+    publisher,
+    url,
+    published,
+    internal,
+    title_fr: title.fr,
+    title_en: title.en,
+    note_fr: note?.fr ?? null,
+    note_en: note?.en ?? null,
+  };
 }

@@ -23,6 +23,7 @@ export const opendataWords = {
   noChange: { fr: 'rien n’a encore été enregistré', en: 'nothing was recorded yet' },
   versions: { fr: 'Versions datées', en: 'Dated versions' },
   versionsLink: { fr: 'voir et télécharger', en: 'see and download' },
+  others: { fr: 'Le même fichier pour', en: 'The same file for' },
   lacks: { fr: 'Ce qu’il ne contient pas', en: 'What it does not hold' },
   leftOut: {
     fr: 'Ce qui en est absent aujourd’hui, et pourquoi',

@@ -1,6 +1,7 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
+import { figureAddress } from '../rules/figure-address.ts';
 import type { Figure, Indicator } from '../rules/figure-types.ts';
 import { bareWords, figureWords, precisionOf, unitOf } from '../rules/figure-words.ts';
 import { isUnknown, mayStandAlone } from '../rules/single-value.ts';
@@ -14,10 +15,7 @@ interface Props {
   readonly figure: Figure;
 }
 
-/** Where all the values of an indicator are, each at its anchor. */
-export function figureAddress(indicator: Indicator, figure?: Figure): string {
-  return `/chiffres/${indicator.slug}${figure ? `#chiffre-${figure.id}` : ''}`;
-}
+export { figureAddress };
 
 /**
  * One figure alone: label, number, unit, mark, opening onto definition, perimeter, source and date.
@@ -79,6 +77,7 @@ export function FigureBody({ visit, indicator, figure, open = false }: Props & {
       {figure.standing === 'minority' && <p class="figure-perimeter">{w.minority}</p>}
       {figure.standing === 'most_sources' && <p class="figure-perimeter">{w.mostSources}</p>}
       {figure.replacedBy && <p class="figure-perimeter">{w.corrected}</p>}
+      {figure.withdrawn && <p class="figure-perimeter">{w.withdrawn(figure.withdrawn)}</p>}
       {open ? (
         <div class="figure-proof">
           <Proof visit={visit} indicator={null} figure={figure} />

@@ -21,10 +21,7 @@ export function SourceLine({ visit, source }: { visit: Pick<Visit, 'lang'>; sour
       , {title}
       {source.published && <>, {formatPartialDate(source.published, visit.lang)}</>}
       {source.url === null && (
-        <>
-          {' '}
-          (<span class="unknown">{w.noPage}</span>)
-        </>
+        <> ({source.internal ? w.internal : <span class="unknown">{w.noPage}</span>})</>
       )}
     </span>
   );

@@ -34,6 +34,8 @@ const figure = z.strictObject({
 
 const indicator = z.strictObject({
   slug: z.string(),
+  /** The slug of its organisation, when that is not the file's territory. */
+  owner: z.string().optional(),
   name: said,
   definition: said,
   unit,
@@ -82,6 +84,8 @@ const event = z.strictObject({
 
 const factsFile = z.strictObject({
   note: z.string(),
+  territory: z.string(),
+  candidature: z.string(),
   sources: z.record(z.string(), source),
   indicators: z.array(indicator),
   commitments: z.array(commitment),

@@ -1,5 +1,6 @@
 import type { Said } from '#kit/i18n.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
+import type { Scope } from '#kit/scope.ts';
 
 /** How well a statement is established: read in the source, read in the press or a third party, inferred, not established. */
 export const marks = ['S', 'P', 'I', '?'] as const;
@@ -10,13 +11,15 @@ export type Reading = 'rivals' | 'series';
 /** What the sources say of their own number: said by whoever enters the figure, never computed. */
 export type Standing = 'equal' | 'most_sources' | 'minority';
 
-/** Who said it. `url` null: the page was not recorded. */
+/** Who said it. `url` null: the page was not recorded, unless the source is `internal`. */
 export interface Source {
   readonly id: string;
   readonly key: string;
   readonly publisher: string;
   readonly title: Said;
   readonly url: string | null;
+  /** A document that its owner holds and that has no public address. */
+  readonly internal?: true;
   readonly published: PartialDate | null;
   readonly note: Said | null;
 }
@@ -24,7 +27,10 @@ export interface Source {
 /** What is counted, and how. */
 export interface Indicator {
   readonly id: string;
+  /** Unique among its owner's indicators. */
   readonly slug: string;
+  /** Its owner, when that is a territory other than the main one. */
+  readonly territory?: Scope;
   readonly name: Said;
   readonly definition: Said;
   /** Empty for what is not a number. */
@@ -51,6 +57,8 @@ export interface Figure {
   readonly note: Said | null;
   readonly replaces: string | null;
   readonly replacedBy: string | null;
+  /** The reason, once it is withdrawn. */
+  readonly withdrawn?: string;
 }
 
 /** An indicator with the values given for it. */

@@ -1,10 +1,11 @@
+import { figureAddress } from './figure-address.ts';
 import type { Figure, Indicator, IndicatorFigures, Source } from './figure-types.ts';
 
 /** The same values as the page and the CSV, both languages together; null is what is not known. */
 export function figuresJson(all: readonly IndicatorFigures[], publicUrl: string) {
   return all.map(({ indicator, figures }) => ({
     slug: indicator.slug,
-    page: `${publicUrl}/chiffres/${indicator.slug}`,
+    page: `${publicUrl}${figureAddress(indicator)}`,
     name: indicator.name,
     definition: indicator.definition,
     reading: indicator.reading,
@@ -30,6 +31,6 @@ function figureJson(figure: Figure, indicator: Indicator) {
   };
 }
 
-function sourceJson({ publisher, title, url, published, note }: Source) {
-  return { publisher, title, url, published, note };
+function sourceJson({ publisher, title, url, published, note, internal }: Source) {
+  return { publisher, title, url, published, note, ...(internal && { internal }) };
 }

@@ -4,6 +4,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { figurePageWords } from '../page-words.ts';
 import { FigureBody } from '../parts/figure-value.tsx';
+import { ManageLinks } from '../parts/manage-links.tsx';
 import { MarksKey } from '../parts/mark.tsx';
 import { RivalFigures } from '../parts/rival-figures.tsx';
 import type { Figure } from '../rules/figure-types.ts';
@@ -13,7 +14,9 @@ import { findIndicator } from '../views/find-indicator.ts';
 /** GET /chiffres/:slug: the definition, then every value with its perimeter, source, date and mark, each at its anchor. */
 export const showFigure: Screen = async (visit) => {
   const w = inLang(figurePageWords, visit.lang);
-  const { indicator, figures, replaced } = found(await findIndicator(visit.ctx, visit.params['slug'] ?? ''));
+  const { indicator, figures, replaced, withdrawn } = found(
+    await findIndicator(visit.ctx, visit.params['slug'] ?? ''),
+  );
   const name = indicator.name[visit.lang];
   return page(visit, {
     title: name,
@@ -25,21 +28,27 @@ export const showFigure: Screen = async (visit) => {
           <p class="page-kicker">{w.kicker}</p>
           <h1>{name}</h1>
           <p class="lead">{indicator.definition[visit.lang]}</p>
+          <ManageLinks visit={visit} />
         </header>
         <RivalFigures visit={visit} indicator={indicator} figures={figures} anchored />
         <HowToRead visit={visit} figures={figures} />
-        {replaced.length > 0 && (
-          <section class="stack" aria-labelledby="corrections">
-            <h2 id="corrections">{w.replaced}</h2>
-            <ul class="figures">
-              {replaced.map((figure) => (
-                <li class="figure" key={figure.id} id={`chiffre-${figure.id}`}>
-                  <FigureBody visit={visit} indicator={indicator} figure={figure} open />
-                </li>
-              ))}
-            </ul>
-          </section>
-        )}
+        {[
+          { id: 'corrections', title: w.replaced, past: replaced },
+          { id: 'retraits', title: w.withdrawn, past: withdrawn },
+        ]
+          .filter(({ past }) => past.length > 0)
+          .map(({ id, title, past }) => (
+            <section key={id} class="stack" aria-labelledby={id}>
+              <h2 id={id}>{title}</h2>
+              <ul class="figures">
+                {past.map((figure) => (
+                  <li class="figure" key={figure.id} id={`chiffre-${figure.id}`}>
+                    <FigureBody visit={visit} indicator={indicator} figure={figure} open />
+                  </li>
+                ))}
+              </ul>
+            </section>
+          ))}
         <MarksKey visit={visit} />
       </>
     ),

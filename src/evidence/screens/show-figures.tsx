@@ -3,6 +3,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { figurePageWords } from '../page-words.ts';
 import { FigureValue } from '../parts/figure-value.tsx';
+import { ManageLinks } from '../parts/manage-links.tsx';
 import { MarksKey } from '../parts/mark.tsx';
 import { RivalFigures } from '../parts/rival-figures.tsx';
 import type { IndicatorFigures } from '../rules/figure-types.ts';
@@ -30,6 +31,7 @@ export const showFigures: Screen = async (visit) => {
             <a href={visit.href('/chiffres.csv')}>{w.csv}</a>
             <a href={visit.href('/chiffres.json')}>{w.json}</a>
           </div>
+          <ManageLinks visit={visit} />
         </header>
         <MarksKey visit={visit} />
         {all.length === 0 && (

@@ -4,6 +4,7 @@ import { inLang } from '#kit/i18n.ts';
 import { formatNumber } from '#kit/numbers.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { sourcePageWords } from '../page-words.ts';
+import { ManageLinks } from '../parts/manage-links.tsx';
 import { tableRoles } from '../parts/table-roles.ts';
 import { listSourceUses, type SourceUse } from '../views/list-source-uses.ts';
 import { evidenceWords } from '../words.ts';
@@ -20,6 +21,7 @@ export const showSources: Screen = async (visit) => {
         <header class="page-head">
           <h1>{w.title}</h1>
           <p class="lead">{w.lead}</p>
+          <ManageLinks visit={visit} />
         </header>
         {uses.length === 0 ? <p class="empty">{w.none}</p> : <SourceTable visit={visit} uses={uses} />}
       </>
@@ -73,7 +75,8 @@ function SourceRow({ visit, use }: { visit: Visit; use: SourceUse }) {
             </a>
           ) : (
             <>
-              {source.title[visit.lang]} (<span class="unknown">{e.noPage}</span>)
+              {source.title[visit.lang]} (
+              {source.internal ? e.internal : <span class="unknown">{e.noPage}</span>})
             </>
           )}
         </p>

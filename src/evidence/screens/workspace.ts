@@ -1,3 +1,13 @@
+import { may } from '#kit/viewer.ts';
 import type { WorkspaceSource } from '#kit/workspace.ts';
+import { entryWords } from '../entry-words.ts';
+import { editVerbs, evidencePermissions } from '../permissions.ts';
+import { managePaths } from '../rules/owner.ts';
 
-export const workspace: WorkspaceSource = { tools: () => [], tasks: async () => [] };
+export const workspace: WorkspaceSource = {
+  tools: (viewer) =>
+    (['territory', 'programme'] as const)
+      .filter((kind) => may(viewer, evidencePermissions, editVerbs[kind]))
+      .map((kind) => ({ path: managePaths[kind], label: entryWords[kind] })),
+  tasks: async () => [],
+};

@@ -1,21 +1,24 @@
-import type { Ctx } from '#kit/ctx.ts';
 import type { IndicatorFigures } from '../rules/figure-types.ts';
+import { isInForce } from '../rules/single-value.ts';
+import { ownersShown, type ScopedCtx } from './owners-shown.ts';
 import { readFigures } from './read-figures.ts';
 
 /**
  * The values in force of some indicators, by slug, in the order asked; a slug nobody defined is left out.
  * Several values are several values: showing one of them alone goes through `singleValue`.
  */
-export async function figuresOf(ctx: Pick<Ctx, 'db'>, slugs: readonly string[]): Promise<IndicatorFigures[]> {
-  const all = await readFigures(ctx, { slugs });
-  return slugs.flatMap((slug) => all.filter((one) => one.indicator.slug === slug)).map(withoutReplaced);
+export async function figuresOf(ctx: ScopedCtx, slugs: readonly string[]): Promise<IndicatorFigures[]> {
+  const all = await readFigures(ctx, { slugs, owners: await ownersShown(ctx) });
+  return slugs.flatMap((slug) => all.filter((one) => one.indicator.slug === slug)).map(inForce);
 }
 
-/** Every indicator with its values in force, in the order of the page. */
-export async function allFigures(ctx: Pick<Ctx, 'db'>): Promise<IndicatorFigures[]> {
-  return (await readFigures(ctx)).map(withoutReplaced);
+/** The indicators of the territory that have values in force, in the order of the page. */
+export async function allFigures(ctx: ScopedCtx): Promise<IndicatorFigures[]> {
+  return (await readFigures(ctx, { owners: await ownersShown(ctx) }))
+    .map(inForce)
+    .filter((one) => one.figures.length > 0);
 }
 
-function withoutReplaced({ indicator, figures }: IndicatorFigures): IndicatorFigures {
-  return { indicator, figures: figures.filter((figure) => figure.replacedBy === null) };
+function inForce({ indicator, figures }: IndicatorFigures): IndicatorFigures {
+  return { indicator, figures: figures.filter(isInForce) };
 }

@@ -1,17 +1,19 @@
-import type { Ctx } from '#kit/ctx.ts';
 import type { Figure, Indicator } from '../rules/figure-types.ts';
+import { isInForce } from '../rules/single-value.ts';
+import { ownersShown, type ScopedCtx } from './owners-shown.ts';
 import { readFigures } from './read-figures.ts';
 
-/** An indicator with its values in force, and apart those that a correction replaced; null when nobody defined it. */
+/** An indicator with its values in force, and apart those corrected or withdrawn; null when nobody defined it. */
 export async function findIndicator(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: ScopedCtx,
   slug: string,
-): Promise<{ indicator: Indicator; figures: Figure[]; replaced: Figure[] } | null> {
-  const [found] = await readFigures(ctx, { slugs: [slug] });
+): Promise<{ indicator: Indicator; figures: Figure[]; replaced: Figure[]; withdrawn: Figure[] } | null> {
+  const [found] = await readFigures(ctx, { slugs: [slug], owners: await ownersShown(ctx) });
   if (!found) return null;
   return {
     indicator: found.indicator,
-    figures: found.figures.filter((figure) => figure.replacedBy === null),
+    figures: found.figures.filter(isInForce),
     replaced: found.figures.filter((figure) => figure.replacedBy !== null),
+    withdrawn: found.figures.filter((figure) => figure.withdrawn !== undefined),
   };
 }

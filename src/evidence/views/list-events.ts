@@ -1,6 +1,7 @@
 import type { Ctx } from '#kit/ctx.ts';
 import type { Said } from '#kit/i18n.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
+import { inDateOrder } from '../rules/date-order.ts';
 import type { Mark, Source } from '../rules/figure-types.ts';
 import type { EvidenceTables } from '../tables.ts';
 import { bothOrNull, sourcesById } from './read-source.ts';
@@ -22,13 +23,14 @@ export interface TimelineEvent {
   readonly sources: readonly Source[];
 }
 
-/** The events of a topic (« digital-grenoble »), in the order the sources allow: an undated one keeps its told place. */
+/** The events of a territory, named by its slug, in the order the sources allow: an undated one keeps its told place. */
 export async function listEvents(ctx: Pick<Ctx, 'db'>, topic: string): Promise<TimelineEvent[]> {
   const db = ctx.db.withTables<EvidenceTables>();
   const rows = await db
     .selectFrom('evidence.event')
     .selectAll()
     .where('topic', '=', topic)
+    .where('id', 'not in', db.selectFrom('evidence.event_withdrawal').select('event_id'))
     .orderBy('rank')
     .execute();
   if (rows.length === 0) return [];
@@ -45,19 +47,21 @@ export async function listEvents(ctx: Pick<Ctx, 'db'>, topic: string): Promise<T
       .execute(),
     sourcesById(ctx),
   ]);
-  return rows.map((row) => ({
-    id: row.id,
-    key: row.key,
-    at: row.at,
-    notBefore: row.not_before,
-    notAfter: row.not_after,
-    dateWords: bothOrNull(row.date_words_fr, row.date_words_en),
-    dateMark: row.date_mark,
-    title: { fr: row.title_fr, en: row.title_en },
-    text: bothOrNull(row.text_fr, row.text_en),
-    mark: row.mark,
-    sources: links
-      .filter((link) => link.event_id === row.id)
-      .flatMap((link) => sources.get(link.source_id) ?? []),
-  }));
+  return inDateOrder(
+    rows.map((row) => ({
+      id: row.id,
+      key: row.key,
+      at: row.at,
+      notBefore: row.not_before,
+      notAfter: row.not_after,
+      dateWords: bothOrNull(row.date_words_fr, row.date_words_en),
+      dateMark: row.date_mark,
+      title: { fr: row.title_fr, en: row.title_en },
+      text: bothOrNull(row.text_fr, row.text_en),
+      mark: row.mark,
+      sources: links
+        .filter((link) => link.event_id === row.id)
+        .flatMap((link) => sources.get(link.source_id) ?? []),
+    })),
+  );
 }

@@ -1,7 +1,7 @@
-import type { Ctx } from '#kit/ctx.ts';
 import type { Lang } from '#kit/i18n.ts';
 import type { Reading } from '../rules/figure-types.ts';
 import type { EvidenceTables } from '../tables.ts';
+import { ownedBy, ownersShown, type ScopedCtx } from './owners-shown.ts';
 
 /** An indicator in one language, for lists and choices. */
 export interface IndicatorInLang {
@@ -13,9 +13,12 @@ export interface IndicatorInLang {
   readonly reading: Reading;
 }
 
-/** Every indicator in the reader's language, in the order of the page. */
-export function listIndicators(ctx: Pick<Ctx, 'db'>, lang: Lang): Promise<IndicatorInLang[]> {
-  const indicators = ctx.db.withTables<EvidenceTables>().selectFrom('evidence.indicator');
+/** The territory's indicators in the reader's language, in the order of the page. */
+export async function listIndicators(ctx: ScopedCtx, lang: Lang): Promise<IndicatorInLang[]> {
+  const indicators = ctx.db
+    .withTables<EvidenceTables>()
+    .selectFrom('evidence.indicator')
+    .where(ownedBy(await ownersShown(ctx)));
   const chosen =
     lang === 'fr'
       ? indicators.select(['name_fr as name', 'definition_fr as definition', 'unit_fr as unit'])

@@ -1,6 +1,6 @@
-import type { Ctx } from '#kit/ctx.ts';
 import type { Source } from '../rules/figure-types.ts';
 import type { EvidenceTables } from '../tables.ts';
+import type { ScopedCtx } from './owners-shown.ts';
 import { listSources } from './read-source.ts';
 
 /** A source with how many statements rest on it. */
@@ -11,15 +11,19 @@ export interface SourceUse {
   readonly events: number;
 }
 
-/** Every source, by publisher, with what cites it: figures, commitments (and what happened to them), events. */
-export async function listSourceUses(ctx: Pick<Ctx, 'db'>): Promise<SourceUse[]> {
+/** The territory's sources, by publisher, with what cites it: figures, commitments (and what happened to them), events. */
+export async function listSourceUses(ctx: ScopedCtx): Promise<SourceUse[]> {
   const db = ctx.db.withTables<EvidenceTables>();
   const [sources, figures, made, happened, events] = await Promise.all([
     listSources(ctx),
     db.selectFrom('evidence.figure').select('source_id').execute(),
     db.selectFrom('evidence.commitment').select('source_id').execute(),
     db.selectFrom('evidence.commitment_event').select('source_id').execute(),
-    db.selectFrom('evidence.event_source').select('source_id').execute(),
+    db
+      .selectFrom('evidence.event_source')
+      .select('source_id')
+      .where('event_id', 'not in', db.selectFrom('evidence.event_withdrawal').select('event_id'))
+      .execute(),
   ]);
   return sources.map((source) => {
     const citing = (rows: readonly { source_id: string | null }[]) =>

@@ -1,19 +1,22 @@
+import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatInstant } from '#kit/instant.ts';
 import type { LeftOut, Link, OpenDataset } from '../rules/open-dataset.ts';
+import type { ScopedFile } from '../views/scoped-files.ts';
 import { opendataWords } from '../words.ts';
 
 interface Props {
   readonly visit: Visit;
   readonly dataset: OpenDataset;
+  readonly others: readonly ScopedFile[];
   readonly changedAt: Date | null;
   /** Null when nothing can be missing from this file. */
   readonly leftOut: readonly LeftOut[] | null;
 }
 
 /** One file: what it holds, under which standard and licence, when it changed, and what it does not hold. */
-export function DatasetCard({ visit, dataset, changedAt, leftOut }: Props) {
+export function DatasetCard({ visit, dataset, others, changedAt, leftOut }: Props) {
   const w = inLang(opendataWords, visit.lang);
   const id = `d-${dataset.file.replace(/[^a-z0-9]+/g, '-')}`;
   return (
@@ -66,6 +69,7 @@ export function DatasetCard({ visit, dataset, changedAt, leftOut }: Props) {
           </div>
         )}
       </dl>
+      {others.length > 0 && <Others visit={visit} others={others} />}
       <h3>{w.lacks}</h3>
       <ul>
         {dataset.lacks.map((one) => (
@@ -74,6 +78,21 @@ export function DatasetCard({ visit, dataset, changedAt, leftOut }: Props) {
       </ul>
       {leftOut !== null && <Missing visit={visit} leftOut={leftOut} />}
     </section>
+  );
+}
+
+function Others({ visit, others }: Pick<Props, 'visit' | 'others'>): VNode {
+  return (
+    <>
+      <h3>{opendataWords.others[visit.lang]}</h3>
+      <ul>
+        {others.map((one) => (
+          <li key={one.address}>
+            <a href={visit.href(one.address)}>{one.organisation}</a>
+          </li>
+        ))}
+      </ul>
+    </>
   );
 }
 

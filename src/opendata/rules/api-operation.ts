@@ -1,4 +1,4 @@
-import type { z } from 'zod';
+import { z } from 'zod';
 import type { Said } from '#kit/i18n.ts';
 
 /** Chapters of the API, in order. */
@@ -59,4 +59,16 @@ export interface ApiOperation {
 export interface PublicApi {
   readonly operations: readonly ApiOperation[];
   readonly shapes: Readonly<Record<string, z.ZodType>>;
+}
+
+/** Sample values of free-text parameters name records of the example: an instance without it leaves them out. */
+export function describedApi(api: PublicApi, hasExample: boolean): PublicApi {
+  if (hasExample) return api;
+  const operations = api.operations.map((operation) => ({
+    ...operation,
+    parameters: operation.parameters.map((one) =>
+      one.shape instanceof z.ZodString ? { ...one, example: '' } : one,
+    ),
+  }));
+  return { ...api, operations };
 }

@@ -17,6 +17,7 @@ export const figureShape = z.object({
       publisher: z.string(),
       title: said,
       url: z.string().nullable(),
+      internal: z.literal(true).optional(),
       published: partialDate.nullable(),
       note: said.nullable(),
     })

@@ -83,7 +83,7 @@ function operationObject(
         required: one.in === 'path',
         description: one.said[lang],
         schema: schemaOf(one.shape),
-        example: one.example,
+        ...(one.example !== '' && { example: one.example }),
       })),
     }),
     ...(fields.length > 0 && { requestBody: formOf(operation, schemaOf, lang) }),

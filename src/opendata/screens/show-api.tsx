@@ -3,7 +3,7 @@ import type { Screen } from '#kit/http/visit.ts';
 import { inLang, type Said } from '#kit/i18n.ts';
 import { apiWords } from '../api-words.ts';
 import { OperationCard } from '../parts/operation-card.tsx';
-import { type ApiTag, apiTags, type PublicApi } from '../rules/api-operation.ts';
+import { type ApiTag, apiTags, describedApi, type PublicApi } from '../rules/api-operation.ts';
 
 /** What the top knows of the reconciliation services: their addresses, and what each feature of a candidate means. */
 export interface Reconciliation {
@@ -12,9 +12,10 @@ export interface Reconciliation {
 }
 
 /** GET /api: the API as people read it, from the same list as its description for programs. */
-export function showApi(api: PublicApi, { services, features }: Reconciliation): Screen {
+export function showApi(whole: PublicApi, { services, features }: Reconciliation): Screen {
   return (visit) => {
     const { lang, site } = visit;
+    const api = describedApi(whole, site.example);
     const w = inLang(apiWords, lang);
     return page(visit, {
       title: w.title,

@@ -4,15 +4,18 @@ import { inLang } from '#kit/i18n.ts';
 import { DatasetCard } from '../parts/dataset-card.tsx';
 import type { OpenDataset } from '../rules/open-dataset.ts';
 import { lastChange } from '../views/last-change.ts';
+import { scopedFiles } from '../views/scoped-files.ts';
 import { opendataWords } from '../words.ts';
 
 /** GET /donnees: the files of this instance. The list is given by the top, which alone knows every module. */
 export function showOpenData(datasets: readonly OpenDataset[]): Screen {
   return async (visit) => {
     const w = inLang(opendataWords, visit.lang);
+    const scoped = await scopedFiles(visit.ctx, datasets);
     const listed = await Promise.all(
       datasets.map(async (dataset) => ({
         dataset,
+        others: scoped.filter((one) => one.dataset === dataset.address),
         changedAt: await lastChange(visit.ctx, dataset.subjects),
         leftOut: dataset.leftOut ? await dataset.leftOut(visit.ctx) : null,
       })),

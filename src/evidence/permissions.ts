@@ -1,0 +1,9 @@
+import type { PermissionTable } from '#kit/viewer.ts';
+
+/** Each edits the evidence of its own organisation only. */
+export const evidencePermissions = {
+  editTerritoryFigures: ['territory_lead', 'territory_editor'],
+  editProgrammeFigures: ['programme_office'],
+} as const satisfies PermissionTable;
+
+export const editVerbs = { territory: 'editTerritoryFigures', programme: 'editProgrammeFigures' } as const;

@@ -1,0 +1,39 @@
+import type { Ctx } from '#kit/ctx.ts';
+import { scopedPath, scopeKindOf } from '#kit/scope.ts';
+import { listOrganisations, mainOrganisation } from '#people/public.ts';
+import type { OpenDataset } from '../rules/open-dataset.ts';
+
+/** A dataset's file for a territory or an assembly other than the main one. */
+export interface ScopedFile extends Pick<OpenDataset, 'address' | 'file' | 'lists'> {
+  /** The address of the main one's file. */
+  readonly dataset: string;
+  readonly organisation: string;
+}
+
+export async function scopedFiles(
+  ctx: Pick<Ctx, 'db'>,
+  datasets: readonly OpenDataset[],
+): Promise<ScopedFile[]> {
+  const [all, ...main] = await Promise.all([
+    listOrganisations(ctx),
+    mainOrganisation(ctx, 'territory'),
+    mainOrganisation(ctx, 'council'),
+  ]);
+  const others = all.filter(({ id }) => !main.some((one) => one?.id === id));
+  return datasets.flatMap(({ address: dataset, file, lists }) => {
+    const kind = scopeKindOf(dataset);
+    if (kind === null) return [];
+    return others
+      .filter((one) => one.kind === kind)
+      .map(({ slug, name }) => {
+        const address = scopedPath(kind, { slug, main: false }, dataset);
+        return {
+          dataset,
+          organisation: name,
+          address,
+          file: `${address.slice(1, -dataset.length)}/${file}`,
+          lists,
+        };
+      });
+  });
+}
