@@ -3,6 +3,7 @@ import { type Step, steps } from './funding/rules/application-life.ts';
 import { fundingPermissions } from './funding/rules/rights.ts';
 import { invitationForm, requestForm } from './funding/screens/answer-call.tsx';
 import { callForm } from './funding/screens/call-form.ts';
+import { editSheetForm, newFactForm, newSheetForm } from './funding/screens/fact-forms.ts';
 import { closingForm, endowmentForm, managementForm, openingForm } from './funding/screens/keep-envelope.ts';
 import { reversalForm } from './funding/screens/reversal-form.tsx';
 import { downloadPiece, showApplication } from './funding/screens/show-application.tsx';
@@ -14,6 +15,7 @@ import { at, everybody, form, those } from './route-line.ts';
 const steady = { steady: true } as const;
 const operator = those(fundingPermissions, 'books.keep');
 const concerned = those(fundingPermissions, 'applications.list');
+const factWriters = those(fundingPermissions, 'facts.write');
 const gates = {
   manager: those(fundingPermissions, 'envelope.manage'),
   applicant: those(fundingPermissions, 'funding.apply'),
@@ -27,6 +29,9 @@ export const fundingRoutes: readonly Route[] = [
   ...form('/financements/enveloppes/:slug/gestion', operator, managementForm),
   ...form('/financements/enveloppes/:slug/appel', gates.manager, callForm),
   ...form('/financements/ecritures/:id/contrepassation', operator, reversalForm),
+  ...form('/financements/faits/nouvelle', factWriters, newSheetForm),
+  ...form('/financements/faits/:slug/ajout', factWriters, newFactForm),
+  ...form('/financements/faits/:slug/modification', factWriters, editSheetForm),
   at('GET', '/financements/appels', everybody(), showCalls, steady),
   at('GET', '/financements/appels/:slug', everybody(), showCall, steady),
   ...form('/financements/appels/:slug/demande', gates.applicant, requestForm),

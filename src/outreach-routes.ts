@@ -1,7 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { outreachPermissions } from './outreach/rules/rights.ts';
 import { competitionForm, countForm } from './outreach/screens/competition-forms.tsx';
-import { hubForm, showHubs } from './outreach/screens/hubs.tsx';
+import { hubCountForm, hubForm, reportedLabelForm, showHubs } from './outreach/screens/hubs.tsx';
 import { joinForm, leaveForm, missionForm, resultsForm } from './outreach/screens/mission-forms.ts';
 import { showAbroad } from './outreach/screens/show-abroad.tsx';
 import { showCompetition } from './outreach/screens/show-competition.tsx';
@@ -10,12 +10,15 @@ import { showPressKit, showPressKitPdf } from './outreach/screens/show-press-kit
 import { at, everybody, form, those } from './route-line.ts';
 
 const steady = { steady: true } as const;
+const office = those(outreachPermissions, 'outreach.steer');
 const writers = those(outreachPermissions, 'outreach.write');
 
 export const outreachRoutes: readonly Route[] = [
   at('GET', '/international', everybody(), showAbroad, steady),
   at('GET', '/international/hubs', everybody(), showHubs, steady),
-  ...form('/international/hubs/statut', those(outreachPermissions, 'outreach.steer'), hubForm),
+  ...form('/international/hubs/statut', office, hubForm),
+  ...form('/international/hubs/label-anterieur', office, reportedLabelForm),
+  ...form('/international/hubs/decompte', office, hubCountForm),
   ...form('/international/nouveau-concours', writers, competitionForm),
   at('GET', '/international/concours/:slug', everybody(), showCompetition, steady),
   ...form('/international/concours/:slug/decompte', writers, countForm),

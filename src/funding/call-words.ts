@@ -60,10 +60,11 @@ export const callWords = {
   },
   invite: { fr: 'Inviter un porteur', en: 'Invite an applicant' },
   inviteLead: {
-    fr: 'Cette personne reçoit un message, et un compte d’où déposer et suivre ses demandes.',
-    en: 'This person receives a message, and an account from which to file and follow applications.',
+    fr: 'Cette personne obtient un compte d’où déposer et suivre ses demandes.',
+    en: 'This person gets an account from which to file and follow applications.',
   },
   invited: { fr: 'L’invitation est envoyée.', en: 'The invitation is sent.' },
+  accountOpened: { fr: 'Le compte du porteur est créé.', en: 'The applicant’s account is created.' },
   organisation: { fr: 'Structure', en: 'Organisation' },
   person: { fr: 'Nom de la personne', en: 'Name of the person' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },

@@ -14,7 +14,7 @@ import { rehearsalIbans, rehearsalSirets, rehearseCalls } from './calls-example.
 import { rehearseInKind } from './in-kind-example.ts';
 import { rehearsePayment } from './payment-example.ts';
 import { findCall, findEnvelope } from './queries/read-envelopes.ts';
-import { type Fields, played, rehearsalPaper, Stage } from './stage-example.ts';
+import { type Fields, played, rehearsalData, rehearsalPaper, Stage } from './stage-example.ts';
 
 /** A fictitious project. Its application is `exampleId('application/<key>')`. */
 export interface Project {
@@ -35,84 +35,6 @@ export interface Project {
   readonly says?: Fields;
 }
 
-const [tickets, events] = ['premiers-tickets-repetition', 'evenements-a-l-etranger-repetition'];
-const projects: readonly Project[] = [
-  {
-    key: 'equity',
-    by: 1,
-    call: tickets,
-    title: 'Un programme pour le matériel',
-    instrument: 'equity',
-    tranches: [250_000, 150_000],
-    days: -380,
-    until: 'paid',
-    says: {
-      stake: '22',
-      seat: 'Conseil de surveillance',
-      pariPassu: 'yes',
-      'partner-1-name': 'Banque 1 (fictive)',
-      'partner-1-amount': '600 000',
-      'partner-2-name': 'Investisseur 2 (fictif)',
-      startups: '12',
-      jobs: '41',
-    },
-  },
-  {
-    key: 'loan',
-    by: 2,
-    call: tickets,
-    title: 'Une promotion santé',
-    instrument: 'loan',
-    tranches: [180_000],
-    days: -300,
-    until: 'paid',
-  },
-  {
-    key: 'fair',
-    by: 3,
-    call: events,
-    title: 'Un pavillon commun à Las Vegas',
-    instrument: 'grant',
-    tranches: [12_000, 8000],
-    days: -120,
-    until: 'paid',
-    says: { contacts: '64', press: '9' },
-  },
-  // After the fair: on some days both fall in one year, and the fair would then need papers too.
-  {
-    key: 'forum',
-    by: 3,
-    call: events,
-    title: 'Un forum à Tokyo',
-    instrument: 'grant',
-    tranches: [24_000],
-    days: -400,
-    until: 'paid',
-    papers: true,
-    says: { track: '1', spent: '72 000' },
-  },
-  {
-    key: 'week',
-    by: 4,
-    call: events,
-    title: 'Une semaine à Montréal',
-    instrument: 'grant',
-    tranches: [9000, 6000],
-    days: -40,
-    until: 'payable',
-  },
-  {
-    key: 'filed',
-    by: 2,
-    call: 'accelerateurs-repetition',
-    title: 'Un second site',
-    instrument: 'equity',
-    tranches: [300_000],
-    days: -3,
-    until: 'filed',
-  },
-];
-
 /** Books to try things on, all fictitious. Answers the applications added; 0 when loaded before, or where their people are not. */
 export async function loadFundingExample(ctx: Ctx): Promise<number> {
   const stage = new Stage(ctx);
@@ -122,6 +44,7 @@ export async function loadFundingExample(ctx: Ctx): Promise<number> {
   )
     return 0;
   await rehearseCalls(stage);
+  const projects = await rehearsalData<Project>('projects');
   for (const project of projects) await rehearseProject(stage, project);
   const manager = await stage.hand('fund-manager');
   const day = stage.day(-15);

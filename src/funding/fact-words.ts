@@ -17,7 +17,10 @@ export const factWords = {
     en: (day: string, name: string) => `Last manager named as of ${day}: ${name}`,
   },
   whoManaged: { fr: 'Gestionnaires au', en: 'Managers on' },
-  funnel: { fr: 'Le Ticket, des candidats aux lauréats', en: 'The Ticket, from candidates to laureates' },
+  funnel: {
+    fr: 'Les concours, des candidats aux lauréats',
+    en: 'Competitions, from candidates to laureates',
+  },
 } as const;
 
 export const topicNames = {
@@ -44,4 +47,73 @@ export const topicNames = {
   results: { fr: 'Résultats déclarés', en: 'Results declared' },
   costShare: { fr: 'Part du coût financée', en: 'Share of the cost funded' },
   laureates: { fr: 'Lauréats', en: 'Laureates' },
+} as const;
+
+export const factFormWords = {
+  create: { fr: 'Créer une fiche', en: 'Create a sheet' },
+  createLead: {
+    fr: 'Une fiche réunit ce que des sources disent d’un financement dont les comptes sont tenus ailleurs. Tout y est public. Donnez son premier fait.',
+    en: 'A sheet gathers what sources say of funding whose books are kept elsewhere. All of it is public. Give its first fact.',
+  },
+  add: { fr: 'Ajouter un fait', en: 'Add a fact' },
+  edit: { fr: 'Modifier la fiche', en: 'Edit the sheet' },
+  withdraw: { fr: 'Faits à retirer', en: 'Facts to withdraw' },
+  withdrawHint: {
+    fr: 'Pour corriger un fait, retirez-le puis ajoutez-le de nouveau. Une fiche sans fait n’est plus publiée.',
+    en: 'To correct a fact, withdraw it and add it again. A sheet without facts is no longer published.',
+  },
+  name: { fr: 'Nom de la fiche', en: 'Name of the sheet' },
+  kind: { fr: 'Ce que la fiche décrit', en: 'What the sheet describes' },
+  euros: { fr: 'Montant, en euros entiers', en: 'Amount, in whole euros' },
+  day: { fr: 'Date du fait', en: 'Date of the fact' },
+  text: { fr: 'Précision', en: 'Details' },
+  textHint: {
+    fr: 'Un nom, une règle, ou ce que le montant couvre.',
+    en: 'A name, a rule, or what the amount covers.',
+  },
+  mark: { fr: 'Ce fait est', en: 'This fact is' },
+  source: { fr: 'Source', en: 'Source' },
+  moreSources: { fr: 'Ajouter une source', en: 'Add a source' },
+  publisher: { fr: 'Auteur ou éditeur', en: 'Author or publisher' },
+  sourceTitle: { fr: 'Titre', en: 'Title' },
+  url: { fr: 'Adresse web', en: 'Web address' },
+  published: { fr: 'Date de publication', en: 'Date of publication' },
+} as const;
+
+export const sheetKindNames = {
+  envelope: { fr: 'Une enveloppe', en: 'An envelope' },
+  scheme: { fr: 'Un dispositif', en: 'A scheme' },
+  deal: { fr: 'Un investissement', en: 'An investment' },
+  call: { fr: 'Un appel', en: 'A call' },
+} as const;
+
+export const markNames = {
+  S: { fr: 'lu dans la source citée', en: 'read in the cited source' },
+  P: { fr: 'lu dans la presse ou chez un tiers', en: 'read in the press or a third party' },
+  I: { fr: 'déduit des sources', en: 'inferred from the sources' },
+  '?': { fr: 'non établi', en: 'not established' },
+} as const;
+
+export const factRefusals = {
+  DATE_INVALID: { fr: 'Écrivez 2025, 2025-01 ou 2025-01-16.', en: 'Write 2025, 2025-01 or 2025-01-16.' },
+  URL_INVALID: {
+    fr: 'Écrivez une adresse qui commence par https://.',
+    en: 'Write an address that begins with https://.',
+  },
+  SOURCE_REQUIRED: {
+    fr: 'Citez une source. Seul un fait non établi et sans montant peut s’en passer.',
+    en: 'Cite a source. Only a fact that is not established and has no amount may go without.',
+  },
+  FACT_EMPTY: {
+    fr: 'Donnez un montant, une date ou une précision.',
+    en: 'Give an amount, a date or details.',
+  },
+  FACT_UNDATED: {
+    fr: 'Un montant doit être daté : donnez la date du fait ou celle de sa source.',
+    en: 'An amount needs a date: give that of the fact or of its source.',
+  },
+  SHEET_CHANGED: {
+    fr: 'La fiche a changé entre-temps. Relisez-la, puis renvoyez.',
+    en: 'The sheet has changed meanwhile. Read it again, then send.',
+  },
 } as const;

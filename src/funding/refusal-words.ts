@@ -72,6 +72,10 @@ export const fundingRefusals = {
     fr: 'Écrivez une adresse de la forme nom@exemple.fr.',
     en: 'Write an address such as name@example.org.',
   },
+  DEMO_ADDRESS: {
+    fr: 'En démonstration, utilisez une adresse en .invalid.',
+    en: 'In a demo, use an address that ends in .invalid.',
+  },
   IBAN_INVALID: {
     fr: 'La clé ou la longueur de cet IBAN est fausse. Recopiez-le du relevé d’identité bancaire.',
     en: 'The key or the length of this IBAN is wrong. Copy it from the bank’s document.',

@@ -1,3 +1,4 @@
+import { readFile } from 'node:fs/promises';
 import { addDays } from '#kit/civil-days.ts';
 import type { Ctx } from '#kit/ctx.ts';
 import type { Sent } from '#kit/http/act-screens.tsx';
@@ -76,4 +77,13 @@ export class Stage {
     const seen = waitingReport(application)?.id ?? application.proposal?.id ?? '';
     played(await action(hand, application, { ...this.sent({ seen, ...fields }), files }));
   }
+}
+
+/** One section of `example/funding-rehearsal.json`. The actions that receive it check its content. */
+export async function rehearsalData<Row>(
+  section: 'envelopes' | 'projects' | 'inKind',
+): Promise<readonly Row[]> {
+  return JSON.parse(await readFile(new URL('../../example/funding-rehearsal.json', import.meta.url), 'utf8'))[
+    section
+  ];
 }

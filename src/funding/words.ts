@@ -62,6 +62,7 @@ export const axisNames = {
   acceleration: { fr: 'Accélération', en: 'Acceleration' },
   attractiveness: { fr: 'Attractivité', en: 'Attractiveness' },
   communities: { fr: 'Communautés', en: 'Communities' },
+  other: { fr: 'Autres actions', en: 'Other activities' },
 } as const;
 
 export const instrumentNames = {

@@ -1,21 +1,33 @@
 import { readFile } from 'node:fs/promises';
-import { readAwards } from '#funding/public.ts';
-import { record } from '#journal/record.ts';
+import { type Hand, readAwards } from '#funding/public.ts';
 import { addDays } from '#kit/civil-days.ts';
 import type { Ctx } from '#kit/ctx.ts';
-import type { Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/http/act-screens.tsx';
+import { formOf } from '#kit/http/form.ts';
 import type { Said } from '#kit/i18n.ts';
 import { exampleId } from '#kit/ids.ts';
-import { ok, present } from '#kit/result.ts';
+import { civilDay } from '#kit/instant.ts';
+import type { Objection } from '#kit/objection.ts';
+import { present, type Result } from '#kit/result.ts';
 import { slugOf } from '#kit/slug-of.ts';
+import { nobody } from '#kit/viewer.ts';
+import { countStage } from './actions/count-stage.ts';
+import { openCompetition } from './actions/open-competition.ts';
+import { planMission } from './actions/plan-mission.ts';
+import { recordHubCount, recordReportedLabel } from './actions/record-hub-facts.ts';
+import { recordResults } from './actions/record-results.ts';
+import { findCompetition } from './queries/read-competitions.ts';
 import { readHubCounts } from './queries/read-hubs.ts';
+import { findMission } from './queries/read-missions.ts';
 import type { Source } from './rules/fields.ts';
 import type { Count } from './rules/funnel.ts';
 import type { HubAct } from './rules/hubs.ts';
 import { isAbroad } from './rules/outcome.ts';
-import type { OutreachTables } from './tables.ts';
+
+type Fields = Record<string, string>;
 
 interface Facts {
+  missions: { slug: string; award: string; plan: Fields; results: Fields }[];
   sources: Record<string, Source>;
   hubs: (Omit<HubAct, 'source'> & { source: string })[];
   hubCounts: { what: Said; value: number; as_of: string; source: string }[];
@@ -25,55 +37,85 @@ interface Facts {
   }[];
 }
 
-/** What is known of the hubs and the Ticket, and one fictitious mission. Answers how many of them were added; 0 when loaded before. */
+/** Sends `example/outreach.json` to the actions of the forms. Answers how many things were added; 0 when loaded before. */
 export async function loadOutreachExample(ctx: Ctx): Promise<number> {
+  // The counts of hubs are written last, so a load interrupted before them is taken up again.
   if ((await readHubCounts(ctx)).length > 0) return 0;
   const facts: Facts = JSON.parse(
     await readFile(new URL('../../example/outreach.json', import.meta.url), 'utf8'),
   );
-  const fair = (await readAwards(ctx, isAbroad)).find((one) => one.id === exampleId('application/fair'));
-  await record(ctx, { event: 'example.loaded', subject: 'outreach/example' }, async (tx) => {
-    await storeFacts(tx.withTables<OutreachTables>(), facts);
-    if (fair) await rehearseMission(tx.withTables<OutreachTables>(), fair.id, addDays(fair.filedOn, 14));
-    return ok(null);
-  });
-  return facts.hubs.length + facts.competitions.length + (fair ? 1 : 0);
+  const hand: Hand = { ctx, viewer: nobody, today: civilDay(ctx.now()), publicUrl: null };
+  for (const { city, country, since, until, source } of facts.hubs)
+    check(
+      await recordReportedLabel(
+        hand,
+        sent({ place: `${city}, ${country}`, since, until: until ?? '', ...cite(facts, source) }),
+      ),
+    );
+  await loadCompetitions(hand, facts);
+  const missions = await loadMissions(hand, facts);
+  for (const { what, value, as_of: asOf, source } of facts.hubCounts)
+    check(
+      await recordHubCount(
+        hand,
+        sent({ whatFr: what.fr, whatEn: what.en, value: `${value}`, asOf, ...cite(facts, source) }),
+      ),
+    );
+  return facts.hubs.length + facts.competitions.length + missions;
 }
 
-async function storeFacts(tx: Tx<OutreachTables>, { sources, hubs, hubCounts, competitions }: Facts) {
-  const cite = (key: string) => JSON.stringify(present(sources[key], `the source ${key} is listed`));
-  const acts = hubs.map((one) => ({ ...one, source: cite(one.source) }));
-  await tx.insertInto('outreach.hub_act').values(acts).execute();
-  const told = hubCounts.map((one) => ({ ...one, what: JSON.stringify(one.what), source: cite(one.source) }));
-  await tx.insertInto('outreach.hub_count').values(told).execute();
-  for (const { name, counts } of competitions) {
-    const slug = slugOf(name.fr);
-    await tx
-      .insertInto('outreach.competition')
-      .values({ slug, name: JSON.stringify(name), standing: 'real' })
-      .execute();
-    const rows = counts.map((one, rank) => ({
-      ...one,
-      id: exampleId(`count/${slug}/${rank}`),
-      competition: slug,
-      source: cite(one.source),
-    }));
-    await tx.insertInto('outreach.stage_count').values(rows).execute();
+async function loadCompetitions(hand: Hand, facts: Facts): Promise<void> {
+  for (const { name, counts } of facts.competitions) {
+    check(
+      await openCompetition(
+        hand,
+        [{ id: null, title: null, standing: 'real' }],
+        sent({ nameFr: name.fr, nameEn: name.en, tie: 'real' }),
+      ),
+    );
+    const competition = present(await findCompetition(hand, slugOf(name.fr)), 'it was just opened');
+    for (const [rank, { stage, unit, value, as_of: asOf, source }] of counts.entries()) {
+      const count = sent({ stage, unit, value: `${value}`, asOf, ...cite(facts, source) });
+      check(await countStage(hand, competition, count, exampleId(`count/${competition.slug}/${rank}`)));
+    }
   }
 }
 
-/** Its delegation stays empty: the register's actors are real, and none of them went. */
-async function rehearseMission(tx: Tx<OutreachTables>, award_id: string, starts_on: string) {
-  const [mission, ends_on] = ['las-vegas-repetition', addDays(starts_on, 3)];
-  const name = JSON.stringify({ fr: 'Un salon à Las Vegas (fictif)', en: 'A Las Vegas fair (fictitious)' });
-  const source = JSON.stringify({ name: 'Compte rendu de répétition (fictif)', url: null });
-  await tx.insertInto('outreach.mission').values({ slug: mission, standing: 'rehearsal' }).execute();
-  await tx
-    .insertInto('outreach.mission_plan')
-    .values({ mission, name, city: 'Las Vegas', country: 'US', starts_on, ends_on, award_id })
-    .execute();
-  await tx
-    .insertInto('outreach.mission_result')
-    .values({ mission, measure: 'contacts', value: 41n, as_of: ends_on, source })
-    .execute();
+/** Delegations stay empty: the register's actors are real, and none of them went. */
+async function loadMissions(hand: Hand, { missions }: Facts): Promise<number> {
+  const awards = await readAwards(hand.ctx, isAbroad);
+  let loaded = 0;
+  for (const { slug, award: key, plan, results } of missions) {
+    const award = awards.find((one) => one.id === exampleId(key));
+    if (!award) continue;
+    const [startsOn, endsOn] = [addDays(award.filedOn, 14), addDays(award.filedOn, 17)];
+    const ties = [{ id: award.id, title: null, standing: award.call.envelope.standing }];
+    check(
+      await planMission(
+        hand,
+        { mission: null, ties },
+        sent({ ...plan, startsOn, endsOn, tie: award.id }),
+        slug,
+      ),
+    );
+    const mission = present(await findMission(hand.ctx, slug), 'it was just planned');
+    check(await recordResults(hand, mission, sent({ ...results, asOf: endsOn })));
+    loaded += 1;
+  }
+  return loaded;
+}
+
+function cite({ sources }: Facts, key: string): Fields {
+  const { name, url } = present(sources[key], `the source ${key} is listed`);
+  return { source: name, url: url ?? '' };
+}
+
+/** Actions add a hash of the fields to this idempotency key. */
+function sent(fields: Fields): Sent {
+  return { form: formOf(new URLSearchParams(fields)), files: [], once: 'outreach-example' };
+}
+
+function check(done: Result<unknown, Objection>): void {
+  if (!done.ok && done.refusals[0]?.code !== 'ALREADY_DONE')
+    throw new Error(`example/outreach.json was refused: ${JSON.stringify(done.refusals)}`);
 }

@@ -27,6 +27,12 @@ export const hubWords = {
     en: 'Worldwide. These numbers are not added to the list.',
   },
   counted: { fr: 'Ce qui est compté', en: 'What is counted' },
+  report: { fr: 'Noter un label antérieur', en: 'Record an earlier label' },
+  reportLead: {
+    fr: 'Un label décidé hors de ce site, tel qu’une source le rapporte. Un nouveau label passe par une candidature.',
+    en: 'A label decided outside this site, as a source reports it. A new label takes a candidature.',
+  },
+  count: { fr: 'Ajouter un décompte', en: 'Add a count' },
   record: { fr: 'Enregistrer un statut', en: 'Record a status' },
 } as const;
 

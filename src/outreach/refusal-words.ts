@@ -7,7 +7,7 @@ export const refusals = {
     fr: 'Écrivez une adresse qui commence par https://.',
     en: 'Write an address that begins with https://.',
   },
-  DATE_INVALID: { fr: 'Écrivez 2017, 2017-01 ou 2017-01-16.', en: 'Write 2017, 2017-01 or 2017-01-16.' },
+  DATE_INVALID: { fr: 'Écrivez 2025, 2025-01 ou 2025-01-16.', en: 'Write 2025, 2025-01 or 2025-01-16.' },
   TOO_EARLY: { fr: 'Ce jour précède le début, le {day}.', en: 'This day comes before the start, on {day}.' },
   NOT_A_PROJECT: {
     fr: 'Cette ville n’avait pas le statut « projet » le {day}.',
@@ -36,6 +36,10 @@ export const refusals = {
     en: 'Several actors bear this name: paste the address of the right profile.',
   },
   GOES_ALREADY: { fr: 'Il fait déjà partie de la délégation.', en: 'It is already in the delegation.' },
+  COUNT_KNOWN: {
+    fr: 'Ce décompte est déjà noté à cette date. Pour une autre source, précisez-la dans l’intitulé.',
+    en: 'This count is already recorded for that date. For another source, name it in the wording.',
+  },
   NO_RESULT: { fr: 'Donnez au moins un résultat.', en: 'Give at least one result.' },
 } as const;
 

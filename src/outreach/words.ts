@@ -1,5 +1,6 @@
 export const words = {
   abroad: { fr: 'International', en: 'Abroad' },
+  tool: { fr: 'Missions et concours à l’étranger', en: 'Missions and competitions abroad' },
   lead: {
     fr: 'Ce que le programme fait pour être vu à l’étranger, ce qu’il y dépense et ce qui en revient.',
     en: 'What the programme does to be seen abroad, what it spends there and what comes of it.',

@@ -11,8 +11,7 @@ import { fundingPath } from '../rules/paths.ts';
 import { fundingWords } from '../words.ts';
 import { leverageSaid } from './award-effects.ts';
 
-function FactValue({ visit, fact }: { visit: Visit; fact: PublishedFact }) {
-  const { lang } = visit;
+export function factText(fact: PublishedFact, lang: Lang): string {
   const day = fact.day && formatPartialDate(fact.day, lang);
   const said = [
     fact.text?.[lang],
@@ -20,7 +19,16 @@ function FactValue({ visit, fact }: { visit: Visit; fact: PublishedFact }) {
     (fact.euros || fact.about === 'private') && formatAmount(factCents(fact), lang),
     day && ['manager', 'window'].includes(fact.about) ? factWords.since[lang](day) : day,
   ].filter(Boolean);
-  const text = fact.about === 'amount' ? said.reverse().join(' ') : said.join(', ');
+  if (fact.about !== 'amount') return said.join(', ');
+  const amount = [fact.euros && formatAmount(factCents(fact), lang), fact.text?.[lang]]
+    .filter(Boolean)
+    .join(' ');
+  return [amount, day].filter(Boolean).join(', ');
+}
+
+function FactValue({ visit, fact }: { visit: Visit; fact: PublishedFact }) {
+  const { lang } = visit;
+  const text = factText(fact, lang);
   return (
     <>
       {text || <Unknown text={fundingWords.unknown[lang]} />} <Mark visit={visit} mark={fact.mark} />
@@ -30,24 +38,32 @@ function FactValue({ visit, fact }: { visit: Visit; fact: PublishedFact }) {
 
 function FactSources({ lang, fact }: { lang: Lang; fact: PublishedFact }) {
   if (fact.sources.length === 0) return <Unknown text={factWords.noSource[lang]} />;
-  return fact.sources.map(({ url, publisher, title, published }, rank) => (
-    <span key={url}>
-      {rank > 0 && ' · '}
-      <a href={url} rel="external" title={title[lang]}>
-        {publisher}
-        {published && `, ${formatPartialDate(published, lang)}`}
-      </a>
-    </span>
-  ));
+  return fact.sources.map(({ url, publisher, title, published }, rank) => {
+    const text = [publisher, !url && title[lang], published && formatPartialDate(published, lang)]
+      .filter(Boolean)
+      .join(', ');
+    return (
+      <span key={url ?? text}>
+        {rank > 0 && ' · '}
+        {url ? (
+          <a href={url} rel="external" title={title[lang]}>
+            {text}
+          </a>
+        ) : (
+          text
+        )}
+      </span>
+    );
+  });
 }
 
 /** A whole sheet, with what follows from it: who managed on that day (FND-05), the leverage of a deal (FND-23). */
 export function SheetTable({ visit, sheet, day }: { visit: Visit; sheet: FactSheet; day: string }) {
   const { lang } = visit;
   const w = inLang(factWords, lang);
-  const managers = factsAbout(sheet, 'manager');
+  const managers = factsAbout(sheet, 'manager').sort((a, b) => (a.day ?? '').localeCompare(b.day ?? ''));
   const manager = managers.findLast((one) => one.day && one.day <= day);
-  const holder = manager ? `${manager.text?.[lang]} [${manager.mark}]` : fundingWords.unknown[lang];
+  const holder = manager?.text ? `${manager.text[lang]} [${manager.mark}]` : fundingWords.unknown[lang];
   const [publicCents] = factsAbout(sheet, 'public').map(factCents);
   const partners = factsAbout(sheet, 'private').map((one) => ({ name: '', cents: factCents(one) }));
   const notes = [
@@ -70,12 +86,12 @@ export function SheetTable({ visit, sheet, day }: { visit: Visit; sheet: FactShe
   );
 }
 
-/** The programme's envelopes, in short; nothing outside the example. */
+/** The programme's envelopes, in short; nothing until a fact is recorded. */
 export function AnnouncedCards({ visit, sheets }: { visit: Visit; sheets: readonly FactSheet[] }) {
   const { lang } = visit;
   const w = inLang(factWords, lang);
   const path = visit.href(`${fundingPath}/faits`);
-  if (sheets.length === 0) return null;
+  if (sheets.every((one) => one.facts.length === 0)) return null;
   const card = (sheet: FactSheet) =>
     factsAbout(sheet, 'amount').map((amount) => (
       <li key={sheet.slug} class="figure">
@@ -87,7 +103,10 @@ export function AnnouncedCards({ visit, sheets }: { visit: Visit; sheets: readon
           <Mark visit={visit} mark={amount.mark} />
         </p>
         <p class="figure-perimeter">
-          {amount.text?.[lang]} (<FactSources lang={lang} fact={amount} />)
+          {[amount.text?.[lang], amount.day && formatPartialDate(amount.day, lang)]
+            .filter(Boolean)
+            .join(', ')}{' '}
+          (<FactSources lang={lang} fact={amount} />)
         </p>
         <dl class="facts">
           {factsAbout(sheet, 'firstDecision', 'committed', 'paid').map((one) => (

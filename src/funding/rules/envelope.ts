@@ -1,7 +1,7 @@
 import type { Said } from '#kit/i18n.ts';
 import type { Cents } from '#kit/money.ts';
 
-export const axes = ['acceleration', 'attractiveness', 'communities'] as const;
+export const axes = ['acceleration', 'attractiveness', 'communities', 'other'] as const;
 export type Axis = (typeof axes)[number];
 
 /** Two sets of books that never meet, in a total, a transfer or a file. */

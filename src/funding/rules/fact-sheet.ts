@@ -8,7 +8,7 @@ const date = z.string().refine(isPartialDate);
 const source = z.strictObject({
   publisher: z.string(),
   title: said,
-  url: z.url(),
+  url: z.url().nullable(),
   published: date.nullable(),
 });
 
@@ -35,8 +35,14 @@ const file = z.object({
   sheets: z.array(z.strictObject({ slug: z.string(), kind, name: said, facts: z.array(fact) })),
 });
 
+export const sheetKinds = kind.options;
+export const factTopics = fact.shape.about.options;
+export const factMarks = fact.shape.mark.options;
+
 /** What others published about money whose books are not kept here. */
 export type FactSheet = ReturnType<typeof readFactSheets>[number];
+/** Version 0 is the sheet as it was created. */
+export type CurrentFactSheet = FactSheet & { readonly version: number };
 export type PublishedFact = FactSheet['facts'][number];
 
 /** Reads `example/funding.json`; a source that nobody described stops the load. */

@@ -6,6 +6,7 @@ import { inLang, type Lang } from '#kit/i18n.ts';
 import { worded } from '#kit/objection.ts';
 import { ok, refuse } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
+import { mayInvite } from '#people/public.ts';
 import { fileApplication } from '../actions/file-application.ts';
 import { inviteApplicant } from '../actions/invite-applicant.ts';
 import { callWords } from '../call-words.ts';
@@ -147,6 +148,8 @@ export const invitationForm = actScreens({
     ],
   }),
   act: async (visit, call, sent) => {
+    if (!(await mayInvite(visit, sent.form.text('email').toLowerCase())))
+      return refuse({ field: 'email', code: 'DEMO_ADDRESS' } as const);
     const done = await inviteApplicant(handOf(visit), call, sent);
     return done.ok ? ok(call) : done;
   },

@@ -1,11 +1,13 @@
 import { statutesSay } from '#council/public.ts';
 import { actScreens } from '#kit/http/act-screens.tsx';
+import { FormReader } from '#kit/http/form-reader.ts';
 import { choicesOf, type Question } from '#kit/http/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatAmount } from '#kit/money.ts';
-import { personCards } from '#people/public.ts';
+import { refuse } from '#kit/result.ts';
+import { hiddenFromDemo, mayInvite, personCards } from '#people/public.ts';
 import { constituteCommittee } from '../actions/constitute-committee.ts';
 import { nameMember } from '../actions/name-member.ts';
 import { putOnSitting } from '../actions/put-on-sitting.ts';
@@ -85,7 +87,12 @@ export const constitutionForm = actScreens({
       ],
     };
   },
-  act: (visit, { envelope, isPlayed }, sent) => constituteCommittee(handOf(visit), envelope, sent, isPlayed),
+  act: async (visit, { envelope, isPlayed }, sent) => {
+    for (const field of new FormReader(sent.form).rows('member').map((row) => `${row}email`))
+      if (!(await mayInvite(visit, sent.form.text(field).toLowerCase())))
+        return refuse({ field, code: 'DEMO_ADDRESS' } as const);
+    return constituteCommittee(handOf(visit), envelope, sent, isPlayed);
+  },
   refusals,
 });
 
@@ -132,7 +139,9 @@ export const agendaForm = actScreens({
 export const namingForm = actScreens({
   load: async (visit) => {
     const { envelope, committee } = await loadForOperator(visit);
-    return { envelope, seated: committee ? await unnamedMembers(visit.ctx, committee) : [] };
+    const hidden = await hiddenFromDemo(visit);
+    const seated = committee ? await unnamedMembers(visit.ctx, committee) : [];
+    return { envelope, seated: seated.filter((one) => !hidden.has(one.personId)) };
   },
   page: ({ lang }, { envelope, seated }) => {
     const w = inLang({ ...fundingWords, ...committeeWords }, lang);
@@ -154,14 +163,20 @@ export const namingForm = actScreens({
       ],
     };
   },
-  act: (visit, { envelope }, sent) => nameMember(handOf(visit), envelope, sent),
+  act: async (visit, { envelope }, sent) => {
+    await stopIfHidden(visit, sent.form.text('person'));
+    return nameMember(handOf(visit), envelope, sent);
+  },
   refusals,
 });
 
 export const revocationForm = actScreens({
   load: async (visit) => {
     const { envelope, committee } = await loadForOperator(visit);
-    const named = namedAt(committee?.namings ?? [], visit.ctx.now());
+    const hidden = await hiddenFromDemo(visit);
+    const named = namedAt(committee?.namings ?? [], visit.ctx.now()).filter(
+      (one) => !hidden.has(one.personId),
+    );
     const ids = named.map((one) => one.personId);
     return { envelope, named, names: await personCards(visit.ctx, ids) };
   },
@@ -182,6 +197,13 @@ export const revocationForm = actScreens({
       ],
     };
   },
-  act: (visit, { envelope }, sent) => revokeNaming(handOf(visit), envelope, sent),
+  act: async (visit, { envelope }, sent) => {
+    await stopIfHidden(visit, sent.form.text('person'));
+    return revokeNaming(handOf(visit), envelope, sent);
+  },
   refusals,
 });
+
+async function stopIfHidden(visit: Visit, personId: string): Promise<void> {
+  if ((await hiddenFromDemo(visit)).has(personId)) throw new Stop('NOT_FOUND');
+}

@@ -7,7 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { sumCents } from '#kit/money.ts';
 import { worded } from '#kit/objection.ts';
-import { personName } from '#people/public.ts';
+import { hiddenFromDemo, personName } from '#people/public.ts';
 import { approveOrder, confirmPayment, voidOrder } from '../actions/answer-order.ts';
 import { prepareOrder } from '../actions/prepare-order.ts';
 import { sendOrders } from '../actions/send-orders.ts';
@@ -108,10 +108,11 @@ function orderForm(
       const order = found(orders.find((one) => one.id === visit.params['id']));
       stopIfInterested(handOf(visit), order.award);
       if (!mayPay(handOf(visit), order.award)) throw new Stop('FORBIDDEN');
-      return {
-        order,
-        names: await personName(visit.ctx, [order.personId ?? '', order.approval?.personId ?? '']),
-      };
+      const hidden = await hiddenFromDemo(visit);
+      const signatories = [order.personId ?? '', order.approval?.personId ?? ''].filter(
+        (id) => !hidden.has(id),
+      );
+      return { order, names: await personName(visit.ctx, signatories) };
     },
     page: (visit, { order, names }) => {
       const w = inLang(paymentWords, visit.lang);

@@ -3,6 +3,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { mayWithAny } from '#kit/viewer.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { callWords, purposeNames } from '../call-words.ts';
 import { ApplicationTable } from '../parts/application-table.tsx';
 import { CallBadge, CallRules, callCrumbs, lastDaySaid, Tracks } from '../parts/call-rules.tsx';
@@ -65,9 +66,12 @@ export const showCall: Screen = async (visit) => {
     body: (
       <>
         {visit.url.searchParams.has('invitation') && (
-          <div class="notice" data-kind="success" role="status">
-            <p>{w.invited}</p>
-          </div>
+          <>
+            <div class="notice" data-kind="success" role="status">
+              <p>{visit.site.mail === 'none' ? w.accountOpened : w.invited}</p>
+            </div>
+            <MailNotice visit={visit} />
+          </>
         )}
         <section>
           <h2>{w.rules}</h2>

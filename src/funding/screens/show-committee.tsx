@@ -3,10 +3,11 @@ import { minutesToday, statutesSay } from '#council/public.ts';
 import { conflictOfInterest } from '#kit/conflict.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang, type Said } from '#kit/i18n.ts';
 import { worded } from '#kit/objection.ts';
-import { personCards } from '#people/public.ts';
+import { MailNotice } from '#people/parts.tsx';
+import { hiddenFromDemo, personCards } from '#people/public.ts';
 import { committeeRefusals, committeeWords, minutesStateNames } from '../committee-words.ts';
 import { committeeCrumbs, Files, Members, Revoked, Sittings } from '../parts/committee-lists.tsx';
 import { fundingPage, ObstacleNotice } from '../parts/funding-page.tsx';
@@ -44,8 +45,8 @@ export const showCommittee: Screen = async (visit) => {
   const inside = oversees(hand, envelope);
   const files = inside ? await committeeFiles(hand, envelope, committee) : [];
   const names = inside
-    ? await personCards(
-        ctx,
+    ? await visibleNames(
+        visit,
         [...members, ...committee.namings].map((one) => one.personId),
       )
     : null;
@@ -72,6 +73,7 @@ export const showCommittee: Screen = async (visit) => {
         {inside && <Files visit={visit} files={files} />}
         {inside && <Sittings visit={visit} envelope={envelope} committee={committee} />}
         <Members lang={lang} note={note.join(' ')} members={members} names={names} />
+        {isOperator && <MailNotice visit={visit} />}
         {names && <Revoked lang={lang} namings={committee.namings} names={names} />}
       </>
     ),
@@ -89,8 +91,8 @@ export const showCommitteeMinutes: Screen = async (visit) => {
   if (sitting.state === 'drafted' || isKeptOut(handOf(visit), places)) throw new Stop('NOT_FOUND');
   const { state, text, openedAt } = await minutesToday(ctx, sitting.id, lang);
   const { members } = await assemblyAt(ctx, committee, openedAt ?? sitting.plannedAt ?? ctx.now());
-  const names = await personCards(
-    ctx,
+  const names = await visibleNames(
+    visit,
     members.map((one) => one.personId),
   );
   return fundingPage(visit, {
@@ -123,4 +125,12 @@ async function namingObstacle(hand: Hand, envelope: Envelope): Promise<Said | nu
   if (!withAnyMandate(hand, (one) => mayConstitute(one, envelope))) return committeeWords.managerCannotName;
   const own = await ownPendingApplication(hand, envelope);
   return own ? conflictOfInterest(own.organisationName) : null;
+}
+
+async function visibleNames(visit: Visit, personIds: readonly string[]): ReturnType<typeof personCards> {
+  const hidden = await hiddenFromDemo(visit);
+  return personCards(
+    visit.ctx,
+    personIds.filter((id) => !hidden.has(id)),
+  );
 }

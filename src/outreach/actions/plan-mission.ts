@@ -12,6 +12,7 @@ export function planMission(
   hand: Hand,
   { mission, ties }: { mission: Mission | null; ties: readonly Tie[] },
   sent: Sent,
+  newSlug?: string,
 ) {
   const read = new FormReader<Refusal>(sent.form);
   const [name, place] = [read.said('name'), readPlace(read)];
@@ -19,7 +20,7 @@ export function planMission(
   if (read.sound('startsOn') && ends < starts) read.object('endsOn', 'TOO_EARLY', { day: starts });
   const { id, standing } = readTie(read, ties);
 
-  const slug = mission?.slug ?? slugOf(name.fr);
+  const slug = mission?.slug ?? newSlug ?? slugOf(name.fr);
   const data = { ...place, name: JSON.stringify(name), starts_on: starts, ends_on: ends, award_id: id };
   return writeAct(hand, sent, read, { event: 'mission.planned', slug, data }, async (tx) => {
     if (!mission) await tx.insertInto('outreach.mission').values({ slug, standing }).execute();

@@ -13,6 +13,7 @@ const constraints: Readonly<Record<string, Objection<Refusal | FieldRefusal>>> =
   [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
   competition_slug: { field: 'nameFr', code: 'NAME_TAKEN' },
   mission_slug: { field: 'nameFr', code: 'NAME_TAKEN' },
+  hub_count_pkey: { field: 'whatFr', code: 'COUNT_KNOWN' },
   competition_call: { field: 'tie', code: 'CALL_TAKEN' },
   funnel_narrows: { field: 'value', code: 'FUNNEL_WIDENS' },
   count_corrected_once: { field: 'replaces', code: 'CHANGED_MEANWHILE' },

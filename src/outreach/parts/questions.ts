@@ -1,5 +1,6 @@
 import type { Question } from '#kit/http/questions.tsx';
-import { inLang, type Lang } from '#kit/i18n.ts';
+import { inLang, type Lang, type Said } from '#kit/i18n.ts';
+import { refusals } from '../refusal-words.ts';
 import { type Tie, tieKey } from '../rules/fields.ts';
 import { words } from '../words.ts';
 
@@ -22,4 +23,8 @@ export function tieQuestion(ties: readonly Tie[], lang: Lang): Question {
     label: `${one.title?.[lang] ?? w.untied}${one.standing === 'rehearsal' ? ` — ${w.rehearsal}` : ''}`,
   }));
   return { kind: 'choice', name: 'tie', label: w.tie, choices };
+}
+
+export function partialDateQuestion(name: string, label: Said, lang: Lang): Question {
+  return { kind: 'text', name, label: label[lang], hint: refusals.DATE_INVALID[lang] };
 }

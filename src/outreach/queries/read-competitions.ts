@@ -2,7 +2,7 @@ import { type Hand, readAwards, readCalls, standings } from '#funding/public.ts'
 import type { Ctx } from '#kit/ctx.ts';
 import type { Tie } from '../rules/fields.ts';
 import { type Competition, ledgerCount } from '../rules/funnel.ts';
-import { writes } from '../rules/rights.ts';
+import { mayWrite } from '../rules/rights.ts';
 import type { OutreachTables } from '../tables.ts';
 
 export function listCompetitions({ db }: Ctx) {
@@ -34,10 +34,10 @@ export async function findCompetition({ ctx, today }: Hand, slug = ''): Promise<
 /** What this person may tie a competition to. */
 export async function competitionTies(hand: Hand): Promise<Tie[]> {
   const calls = (await readCalls(hand.ctx)).filter(
-    (one) => one.purpose === 'competition' && writes(hand, one),
+    (one) => one.purpose === 'competition' && mayWrite(hand, one),
   );
   return [
-    ...calls.map(({ id, title, envelope }) => ({ id, title, standing: envelope.standing })),
-    ...(writes(hand) ? standings : []).map((standing) => ({ id: null, title: null, standing })),
+    ...calls.map((call) => ({ id: call.id, title: call.title, standing: call.envelope.standing, call })),
+    ...(mayWrite(hand) ? standings : []).map((standing) => ({ id: null, title: null, standing })),
   ];
 }

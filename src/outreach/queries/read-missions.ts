@@ -3,7 +3,7 @@ import type { Ctx } from '#kit/ctx.ts';
 import type { Tie } from '../rules/fields.ts';
 import type { Mission } from '../rules/mission.ts';
 import { isAbroad } from '../rules/outcome.ts';
-import { writes } from '../rules/rights.ts';
+import { mayWrite } from '../rules/rights.ts';
 import type { OutreachTables } from '../tables.ts';
 import { actorNow } from './find-actors.ts';
 
@@ -50,12 +50,23 @@ export async function findMission(ctx: Ctx, slug = ''): Promise<Mission | null> 
 
 /** What this person may tie a mission to. One that exists stays in its books. */
 export async function missionTies(hand: Hand, mission: Mission | null): Promise<Tie[]> {
-  const awards = await readAwards(hand.ctx, (call) => isAbroad(call) && writes(hand, call));
+  const awards = await readAwards(hand.ctx, (call) => isAbroad(call) && mayWrite(hand, call));
   return [
     ...awards.map(({ id, title, beneficiary, call }) => {
       const said = `${title}, ${beneficiary}`;
-      return { id, title: { fr: said, en: said }, standing: call.envelope.standing };
+      return { id, title: { fr: said, en: said }, standing: call.envelope.standing, call };
     }),
-    ...(writes(hand) ? standings : []).map((standing) => ({ id: null, title: null, standing })),
+    ...(mayWrite(hand) ? standings : []).map((standing) => ({ id: null, title: null, standing })),
   ].filter((one) => mission === null || one.standing === mission.standing);
+}
+
+/** The slugs of the missions that have a result. */
+export async function measuredMissions({ db }: Ctx): Promise<Set<string>> {
+  const rows = await db
+    .withTables<OutreachTables>()
+    .selectFrom('outreach.mission_result')
+    .select('mission')
+    .distinct()
+    .execute();
+  return new Set(rows.map((one) => one.mission));
 }

@@ -1,6 +1,7 @@
-import type { Standing } from '#funding/public.ts';
+import type { Call, Standing } from '#funding/public.ts';
 import type { FormReader } from '#kit/http/form-reader.ts';
 import type { Said } from '#kit/i18n.ts';
+import { earliestDay, isPartialDate, type PartialDate } from '#kit/partial-date.ts';
 import { type PlaceAbroad, readPlaceAbroad } from '#label/public.ts';
 
 /** An act, a report or an article. */
@@ -14,6 +15,8 @@ export interface Tie {
   readonly id: string | null;
   readonly title: Said | null;
   readonly standing: Standing;
+  /** The call behind it, which decides who may write. */
+  readonly call?: Call;
 }
 
 type Reader<Code extends string> = Pick<FormReader<Code>, 'text' | 'has' | 'choice' | 'object'>;
@@ -37,4 +40,12 @@ export function readPlace(read: Reader<'PLACE_INVALID'>): PlaceAbroad {
   const place = readPlaceAbroad(read.text('place'));
   if (place === null) read.object('place', 'PLACE_INVALID');
   return place ?? { city: '', country: '' };
+}
+
+/** A year, a month or a day. With `today`, one that has begun. */
+export function readPartialDate(read: Reader<'DATE_INVALID'>, field: string, today?: string): PartialDate {
+  const date = read.text(field);
+  if (!/^(19|2)/.test(date) || !isPartialDate(date)) read.object(field, 'DATE_INVALID');
+  if (today !== undefined && earliestDay(date) > today) read.object(field, 'DAY_TO_COME');
+  return date;
 }

@@ -3,7 +3,7 @@ import { earliestDay, type PartialDate } from '#kit/partial-date.ts';
 import { isSameCity, type LabelRow, type PlaceAbroad } from '#label/public.ts';
 import type { Source } from './fields.ts';
 
-/** `reported`: a label of the past that a source tells. No form writes it: a label is given by the label's own decision. */
+/** `reported`: a label of the past that a source tells. A new label is given by the label's own decision. */
 export interface HubAct extends PlaceAbroad {
   readonly status: 'project' | 'ended' | 'reported';
   readonly since: PartialDate;

@@ -1,4 +1,4 @@
-import { type Call, type Hand, manages } from '#funding/public.ts';
+import { type Call, type Hand, manages, withAnyMandate } from '#funding/public.ts';
 import { may, type PermissionTable } from '#kit/viewer.ts';
 
 export const outreachPermissions = {
@@ -10,4 +10,9 @@ export const outreachPermissions = {
 export function writes(hand: Hand, call: Call | null = null): boolean {
   if (may(hand.viewer, outreachPermissions, 'outreach.steer')) return true;
   return call?.envelope.axis === 'attractiveness' && manages(hand, call.envelope);
+}
+
+/** For links and lists: under any of this person's mandates. */
+export function mayWrite(hand: Hand, call: Call | null = null): boolean {
+  return withAnyMandate(hand, (one) => writes(one, call));
 }

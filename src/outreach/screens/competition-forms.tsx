@@ -15,6 +15,7 @@ import { correctable } from '../rules/funnel.ts';
 import { competitionPath } from '../rules/paths.ts';
 import { writes } from '../rules/rights.ts';
 import { words } from '../words.ts';
+import { handForTie } from './tie-mandate.ts';
 
 const all = { ...words, ...competitionWords };
 
@@ -27,7 +28,7 @@ export const competitionForm = actScreens({
     closed: ties.length === 0 ? all.nothingToTie[lang] : null,
     questions: [{ kind: 'said', name: 'name', label: all.name[lang] }, tieQuestion(ties, lang)],
   }),
-  act: (visit, ties, sent) => openCompetition(handOf(visit), ties, sent),
+  act: (visit, ties, sent) => openCompetition(handForTie(visit, ties, sent), ties, sent),
   refusals,
   next: competitionPath,
 });

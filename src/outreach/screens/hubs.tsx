@@ -9,15 +9,16 @@ import { worded } from '#kit/objection.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { DayChoice, dayAsked } from '#label/parts.tsx';
 import { labelsOn, placeSaid } from '#label/public.ts';
+import { recordHubCount, recordReportedLabel } from '../actions/record-hub-facts.ts';
 import { recordHubStatus } from '../actions/record-hub-status.ts';
 import { hubWords, statusNames } from '../hub-words.ts';
 import { cited, crumbsOf } from '../parts/mentions.tsx';
-import { placeQuestion, sourceQuestions } from '../parts/questions.ts';
+import { partialDateQuestion, placeQuestion, sourceQuestions } from '../parts/questions.ts';
 import { readHubActs, readHubCounts } from '../queries/read-hubs.ts';
 import { refusals } from '../refusal-words.ts';
 import { type Hub, type HubAct, hubsOn, logoRights } from '../rules/hubs.ts';
 import { hubsPath } from '../rules/paths.ts';
-import { writes } from '../rules/rights.ts';
+import { mayWrite } from '../rules/rights.ts';
 import { words } from '../words.ts';
 
 const all = { ...words, ...hubWords };
@@ -47,7 +48,13 @@ export const showHubs: Screen = async (visit) => {
     title: w.title,
     lead: w.lead,
     crumbs: crumbsOf(lang),
-    actions: writes(hand) ? [{ path: `${hubsPath}/statut`, label: w.record }] : [],
+    actions: mayWrite(hand)
+      ? [
+          { path: `${hubsPath}/statut`, label: w.record },
+          { path: `${hubsPath}/label-anterieur`, label: w.report },
+          { path: `${hubsPath}/decompte`, label: w.count },
+        ]
+      : [],
     body: (
       <>
         <DayChoice visit={visit} path={hubsPath} asked={asked} />
@@ -94,5 +101,39 @@ export const hubForm = actScreens({
     };
   },
   act: (visit, _, sent) => recordHubStatus(handOf(visit), sent),
+  refusals,
+});
+
+export const reportedLabelForm = actScreens({
+  load: async () => null,
+  page: ({ lang }) => ({
+    title: all.report[lang],
+    lead: all.reportLead[lang],
+    crumbs: crumbsOf(lang, { path: hubsPath, label: all.title[lang] }),
+    questions: [
+      placeQuestion(lang),
+      partialDateQuestion('since', all.since, lang),
+      partialDateQuestion('until', all.until, lang),
+      ...sourceQuestions(lang),
+    ],
+  }),
+  act: (visit, _, sent) => recordReportedLabel(handOf(visit), sent),
+  refusals,
+});
+
+export const hubCountForm = actScreens({
+  load: async () => null,
+  page: ({ lang }) => ({
+    title: all.count[lang],
+    lead: all.countsNote[lang],
+    crumbs: crumbsOf(lang, { path: hubsPath, label: all.title[lang] }),
+    questions: [
+      { kind: 'said', name: 'what', label: all.counted[lang] },
+      { kind: 'number', name: 'value', label: all.number[lang] },
+      partialDateQuestion('asOf', all.date, lang),
+      ...sourceQuestions(lang),
+    ],
+  }),
+  act: (visit, _, sent) => recordHubCount(handOf(visit), sent),
   refusals,
 });

@@ -17,6 +17,7 @@ import { delegationOf, type Mission } from '../rules/mission.ts';
 import { missionPath } from '../rules/paths.ts';
 import { writes } from '../rules/rights.ts';
 import { words } from '../words.ts';
+import { handForTie } from './tie-mandate.ts';
 
 const all = { ...words, ...missionWords };
 
@@ -47,10 +48,17 @@ export const missionForm = actScreens({
     if (!mission) return { title: w.create, lead: w.planLead, crumbs: crumbsOf(lang), questions, closed };
     const { name, startsOn, endsOn, award, standing } = mission;
     const place = placeSaid(mission, lang);
-    const values = { nameFr: name.fr, nameEn: name.en, place, startsOn, endsOn, tie: award?.id ?? standing };
+    const values = {
+      nameFr: name.fr,
+      nameEn: name.en === name.fr ? '' : name.en,
+      place,
+      startsOn,
+      endsOn,
+      tie: award?.id ?? standing,
+    };
     return { title: w.change, lead: w.planLead, crumbs: crumbsTo(mission, lang), questions, values };
   },
-  act: (visit, thing, sent) => planMission(handOf(visit), thing, sent),
+  act: (visit, thing, sent) => planMission(handForTie(visit, thing.ties, sent), thing, sent),
   refusals,
   next: missionPath,
 });

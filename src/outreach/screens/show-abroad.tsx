@@ -17,13 +17,13 @@ import { competitionWords } from '../competition-words.ts';
 import { hubWords } from '../hub-words.ts';
 import { missionWords } from '../mission-words.ts';
 import { AwardTable, CostTable } from '../parts/award-tables.tsx';
+import { creationForms } from '../parts/creation-forms.ts';
 import { whereAndWhen } from '../parts/mentions.tsx';
 import { pressWords } from '../press-words.ts';
 import { listCompetitions } from '../queries/read-competitions.ts';
 import { listMissions } from '../queries/read-missions.ts';
 import { isAbroad } from '../rules/outcome.ts';
 import { abroadPath, competitionPath, hubsPath, missionPath } from '../rules/paths.ts';
-import { writes } from '../rules/rights.ts';
 import { words } from '../words.ts';
 
 export const showAbroad: Screen = async (visit) => {
@@ -40,15 +40,11 @@ export const showAbroad: Screen = async (visit) => {
     path: missionPath(one),
     note: whereAndWhen(one, lang),
   }));
-  const forms = [
-    { path: `${abroadPath}/nouvelle-mission`, label: missionWords.create[lang] },
-    { path: `${abroadPath}/nouveau-concours`, label: competitionWords.create[lang] },
-  ];
   return fundingPage(visit, {
     title: w.abroad,
     lead: w.lead,
     actions: [
-      ...([null, ...calls].some((call) => writes(hand, call)) ? forms : []),
+      ...(await creationForms(hand)).map(({ path, label }) => ({ path, label: label[lang] })),
       { path: `${abroadPath}/presse`, label: pressWords.title[lang] },
       { path: hubsPath, label: hubWords.title[lang] },
     ],

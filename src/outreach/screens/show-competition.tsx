@@ -8,7 +8,7 @@ import { AwardTable, CostTable } from '../parts/award-tables.tsx';
 import { Funnel } from '../parts/funnel.tsx';
 import { crumbsOf } from '../parts/mentions.tsx';
 import { findCompetition } from '../queries/read-competitions.ts';
-import { writes } from '../rules/rights.ts';
+import { mayWrite } from '../rules/rights.ts';
 import { words } from '../words.ts';
 
 export const showCompetition: Screen = async (visit) => {
@@ -21,7 +21,7 @@ export const showCompetition: Screen = async (visit) => {
     lead: w.lead,
     standing,
     crumbs: crumbsOf(lang),
-    actions: writes(hand, call) ? [{ path: `${visit.path}/decompte`, label: w.count }] : [],
+    actions: mayWrite(hand, call) ? [{ path: `${visit.path}/decompte`, label: w.count }] : [],
     body: (
       <>
         <Funnel lang={lang} counts={counts} />

@@ -13,7 +13,7 @@ import { pressWords } from '../press-words.ts';
 import { findMission } from '../queries/read-missions.ts';
 import { delegationOf } from '../rules/mission.ts';
 import { resultSaid } from '../rules/outcome.ts';
-import { writes } from '../rules/rights.ts';
+import { mayWrite } from '../rules/rights.ts';
 import { words } from '../words.ts';
 
 const all = { ...words, ...missionWords };
@@ -23,8 +23,13 @@ export const showMission: Screen = async (visit) => {
   const w = inLang(all, lang);
   const mission = found(await findMission(visit.ctx, visit.params['slug']));
   const { award, results, standing } = mission;
-  const forms = { ajout: w.join, retrait: w.leave, resultats: w.record, modification: w.change };
-  const links = { ...(writes(handOf(visit), award?.call) && forms), presse: pressWords.title[lang] };
+  const forms = {
+    ajout: w.join,
+    ...(delegationOf(mission).length > 0 && { retrait: w.leave }),
+    ...(mission.startsOn <= handOf(visit).today && { resultats: w.record }),
+    modification: w.change,
+  };
+  const links = { ...(mayWrite(handOf(visit), award?.call) && forms), presse: pressWords.title[lang] };
   return fundingPage(visit, {
     title: mission.name[lang],
     kicker: w.one,

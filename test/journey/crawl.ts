@@ -1,0 +1,128 @@
+import { extname } from 'node:path';
+import { type HTMLElement, parse } from 'node-html-parser';
+import { formWords } from '#kit/http/form-words.ts';
+import { splitScope } from '#kit/scope.ts';
+import { routes } from '../../src/routes.ts';
+
+/** A GET with one person's session, redirects not followed. */
+export type FetchPage = (path: string) => Promise<Response>;
+
+export interface Crawl {
+  /** Every address that was requested. */
+  readonly visited: string[];
+  /** One line for each dead link, link to a refusal, and text of the example. */
+  readonly problems: string[];
+}
+
+interface Link {
+  readonly path: string;
+  /** Where it was found, and under which text. */
+  readonly origin: string;
+}
+
+const exampleText =
+  /grenobl|\bis[eè]re\b|french[\s_-]?tech|minalogic|inovall[eé]e|gr[eé]sivaudan|voironnais|\bmeylan\b|\bcrolles\b|bpifrance|caisse des d[eé]p[oô]ts|investissements d.avenir|\b200\sM€|tech champions?|(?<![\w.-])2014(?!\w|-\d{3}|\/|\.\d)|charge[rz] l.exemple|load the example|exemple\.invalid/gi;
+
+// Links are resolved against this origin, which is never requested.
+const base = 'http://site.invalid';
+const patterns = routes
+  .filter((route) => route.method === 'GET')
+  .map(({ path }) => ({
+    path,
+    matcher: new RegExp(`^${path.replaceAll('.', '\\.').replace(/:\w+(\{.*?\})?/g, '[^/]+')}$`),
+  }));
+
+/**
+ * Follows the site's links from the home page and the workspace, in both languages. It requests at most `perShape`
+ * addresses of one language, route and set of query parameters. `ownText` matches what users entered themselves and
+ * would pass for the example's, such as a year in an imported file.
+ */
+export async function crawl(
+  name: string,
+  fetchPage: FetchPage,
+  { perShape = 2, ownText }: { perShape?: number; ownText?: RegExp } = {},
+): Promise<Crawl> {
+  const queue: Link[] = [];
+  const shapes = new Map<string, Set<string>>();
+  const enqueue = (href: string, from: string, origin: string): void => {
+    const url = URL.parse(href, base + from);
+    if (url?.origin !== base) return;
+    const [path, shape] = [url.pathname + url.search, shapeOf(url)];
+    const known = shapes.get(shape) ?? new Set<string>();
+    if (known.has(path) || known.size >= perShape) return;
+    shapes.set(shape, known.add(path));
+    queue.push({ path, origin });
+  };
+  for (const path of ['/', '/mon-espace', '/en', '/en/mon-espace']) enqueue(path, '/', 'the start');
+  const problems: string[] = [];
+  for (const { path, origin } of queue) {
+    const response = await fetchPage(path);
+    const { text, root } = await contentOf(response);
+    const fault = linkFault(response.status, root);
+    if (fault) problems.push(`${name}: ${fault} at ${path}, from ${origin}`);
+    if (response.status >= 400) continue;
+    for (const excerpt of exampleExcerpts(text, ownText))
+      problems.push(`${name}: example text at ${path}: ${excerpt}`);
+    enqueue(response.headers.get('location') ?? path, path, origin);
+    for (const [href, label] of linksOf(root)) enqueue(href, path, `« ${label} » on ${path}`);
+  }
+  return { visited: queue.map((one) => one.path), problems };
+}
+
+/** Combinations of filters are countless: two parameters or more make one shape. */
+function shapeOf({ pathname, searchParams }: URL): string {
+  const address = pathname.replace(/^\/en(?=\/|$)/, '') || '/';
+  const { path, slug } = splitScope(address);
+  const route = patterns.find(({ matcher }) => matcher.test(path))?.path ?? path;
+  const keys = [...new Set(searchParams.keys())].sort();
+  return [
+    address === pathname ? 'fr' : 'en',
+    slug,
+    route,
+    extname(path),
+    keys.length > 1 ? 'several' : keys,
+  ].join(' ');
+}
+
+async function contentOf(response: Response): Promise<{ text: string; root: HTMLElement | null }> {
+  const type = response.headers.get('content-type') ?? '';
+  if (!/^text\/(html|plain|csv|calendar|turtle|markdown)|[/+](json|xml)/.test(type)) {
+    await response.body?.cancel();
+    return { text: '', root: null };
+  }
+  const body = await response.text();
+  if (!type.startsWith('text/html'))
+    return { text: `${response.headers.get('content-disposition') ?? ''} ${body}`, root: null };
+  const root = parse(body);
+  const attributes = ['placeholder', 'title', 'alt', 'aria-label', 'content', 'value', 'href'].flatMap(
+    (attribute) => root.querySelectorAll(`[${attribute}]`).map((one) => one.getAttribute(attribute)),
+  );
+  return { text: [root.structuredText, ...attributes].join(' '), root };
+}
+
+function linkFault(status: number, root: HTMLElement | null): string | null {
+  if (status >= 400) return `${status === 403 ? 'refusal' : 'dead link'} (${status})`;
+  // A form that cannot be used now answers 200, with a notice and a way back in its place.
+  const backLabels: string[] = Object.values(formWords.back);
+  const notice = root
+    ?.querySelectorAll('main .notice')
+    .find((one) => backLabels.includes(one.querySelector('a')?.text ?? ''));
+  return notice ? `refusal (${notice.querySelector('p')?.text})` : null;
+}
+
+function linksOf(root: HTMLElement | null): [href: string, label: string][] {
+  return (root?.querySelectorAll('a[href], link[href], img[src], iframe[src]') ?? []).map((one) => [
+    one.getAttribute('href') ?? one.getAttribute('src') ?? '',
+    one.text.trim().slice(0, 60),
+  ]);
+}
+
+/** The first occurrence of each word of the example, in its context. */
+function exampleExcerpts(text: string, ownText?: RegExp): string[] {
+  const spaced = text.replace(/\s+/g, ' ');
+  const plain = ownText ? spaced.replace(new RegExp(ownText, 'gi'), '') : spaced;
+  const excerpts = new Map<string, string>();
+  for (const { 0: word, index } of plain.matchAll(exampleText))
+    if (!excerpts.has(word)) excerpts.set(word, plain.slice(Math.max(0, index - 50), index + 60));
+  return [...excerpts.values()];
+}
