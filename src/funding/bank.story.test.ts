@@ -127,16 +127,22 @@ onPeople('a debit that cannot be posted stays in sight and pays nothing', async 
   played(await closePeriod(hand, award.call.envelope, stage.sent({ day: bank.day, act: 'Clôture' })));
   const debit = present(bank.lines[1], 'two orders left');
   const lines = [...bank.lines, debit, { ...debit, cents: -900_049n }];
+  const preparer = await world.enter('mandate/fund-manager');
+  const before = await preparer.get(paymentsPath);
   assert.match(
     (await upload(operator, camt053({ ...bank, lines }))).text,
     /ordre annulé.*période close.*débite déjà.*montant diffère/,
   );
   assert.deepEqual(await paid(), [0n, 0n]);
-  assert.match((await press(operator, cancel, sworn)).text, /montre cet ordre débité/);
-  assert.match(
-    (await press(await world.enter('mandate/fund-manager'), prepare)).text,
-    /montre cet ordre débité/,
-  );
+  assert.doesNotMatch((await preparer.get(paymentsPath)).text, /Annuler l’ordre|Préparer l’ordre/);
+  for (const [who, label, fields] of [
+    [operator, cancel, sworn],
+    [preparer, prepare, {}],
+  ] as const)
+    assert.match(
+      (await who.submit(await who.get(linkTo(before, label)), label, fields)).text,
+      /montre cet ordre débité/,
+    );
   await press(operator, confirm, { Référence: 'TARD' });
   assert.doesNotMatch((await operator.get(statementsPath)).text, /période close/);
 

@@ -5,7 +5,10 @@ import { findCall, findEnvelope } from '#funding/queries/read-envelopes.ts';
 import { played, Stage } from '#funding/stage-example.ts';
 import { exampleId } from '#kit/ids.ts';
 import { present } from '#kit/result.ts';
+import { linkTo } from '../../test/harness/bank-steps.ts';
+import { fills, says } from '../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
+import { ownProgramme } from '../../test/harness/own-programme.ts';
 import type { SeenPage } from '../../test/harness/visitor.ts';
 import { onEmpty, story } from '../../test/harness/world.ts';
 import { loadOutreachExample } from './example.ts';
@@ -174,5 +177,53 @@ story(
     await add('/acteurs/upmf');
     assert.deepEqual(await members(), ['ujf']);
     assert.match((await world.visitor().get(`${path}/presse.pdf`)).body, /^%PDF/);
+  },
+);
+
+onEmpty(
+  'the office records earlier labels and counts of hubs, whichever mandate it signed in with',
+  async (world) => {
+    const office = await (await ownProgramme(world)).person(
+      'Bruno',
+      ['fund_manager', 'fund'],
+      ['programme_office', 'office'],
+    );
+    const hubs = await office.get('/international/hubs');
+    const [labelForm, countForm] = [
+      linkTo(hubs, 'Noter un label antérieur'),
+      linkTo(hubs, 'Ajouter un décompte'),
+    ];
+    const label = { place: 'Cork, Irlande', since: '2020-06', until: '2023', source: 'Bilan' };
+    says(await fills(office, labelForm, { ...label, until: '2019' }), 422, 'précède le début');
+    says(await fills(office, labelForm, label), 200, 'Cork', 'Terme passé');
+    const count = { ...told, whatFr: 'Relais ouverts', value: '4' };
+    says(await fills(office, countForm, count), 200, 'Relais ouverts');
+    says(await fills(office, countForm, count), 422, 'déjà noté');
+  },
+);
+
+onEmpty(
+  'a mission offers only what can be done, and nothing to a manager who does not fund it',
+  async (world) => {
+    const { person } = await ownProgramme(world);
+    const office = await person('Bruno', ['fund_manager', 'fund'], ['programme_office', 'office']);
+    const plan = {
+      nameFr: 'Cork',
+      place: 'Cork, Irlande',
+      startsOn: '2027-03-01',
+      endsOn: '2027-03-04',
+      tie: 'real',
+    };
+    const mission = await fills(office, linkTo(await office.get('/international'), 'Annoncer'), plan);
+    says(mission, 200, 'Ajouter à la délégation');
+    assert.doesNotMatch(mission.text, /Retirer de la délégation|Noter des résultats/);
+    const manager = await person('Fanny', ['fund_manager', 'agency']);
+    assert.doesNotMatch((await manager.get('/international')).text, /Annoncer|Créer un concours/);
+    for (const noun of ['modification', 'ajout', 'retrait', 'resultats'])
+      says(await manager.post(`${mission.path}/${noun}`, plan), 404);
+    assert.match(
+      (await manager.get(linkTo(await manager.get(`${mission.path}/presse`), 'Iroise'))).text,
+      /Périmètre ?Iroise Numérique/,
+    );
   },
 );

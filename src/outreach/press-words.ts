@@ -1,6 +1,7 @@
 export const pressWords = {
   title: { fr: 'Dossier de presse', en: 'Press kit' },
   territory: { fr: 'Le territoire et ses acteurs', en: 'The territory and its actors' },
+  otherTerritories: { fr: 'Présenter un autre territoire', en: 'Present another territory' },
   download: { fr: 'Télécharger en français (PDF)', en: 'Download in English (PDF)' },
   drawn: { fr: 'Tiré du registre des acteurs le {day}.', en: 'Drawn from the register of actors on {day}.' },
   rehearsal: {

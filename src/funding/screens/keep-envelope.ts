@@ -39,8 +39,11 @@ async function load(visit: Visit) {
 /** /financements/enveloppes/nouvelle */
 export const openingForm = actScreens({
   refusals,
-  load: managerQuestion,
-  page: (visit, manager) => {
+  load: async (visit) => {
+    const [first, second] = (await whoMayManage(visit.ctx)).filter((one) => one.kind === 'fund_manager');
+    return { manager: await managerQuestion(visit), onlyManager: second ? undefined : first };
+  },
+  page: (visit, { manager, onlyManager }) => {
     const { lang } = visit;
     const { w, ask } = said(lang);
     return {
@@ -48,7 +51,11 @@ export const openingForm = actScreens({
       lead: w.openLead,
       crumbs: [fundingCrumb(lang)],
       closed: manager.choices.length === 0 ? w.noManager : null,
-      values: { day: handOf(visit).today, standing: visit.site.example ? 'rehearsal' : 'real' },
+      values: {
+        day: handOf(visit).today,
+        standing: visit.site.example ? 'rehearsal' : 'real',
+        manager: onlyManager?.id ?? '',
+      },
       questions: [
         { kind: 'said', name: 'name', label: w.name },
         {

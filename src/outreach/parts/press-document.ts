@@ -23,12 +23,12 @@ const facts = (rows: readonly (readonly [string, string | null])[]): PdfBlock =>
 });
 
 /** The one document behind the page and the PDF. */
-export function pressDocument(visit: Visit, known: PressFacts): PdfDocument {
+export function pressDocument(visit: Visit, known: PressFacts, territoryName?: string): PdfDocument {
   const { lang } = visit;
   const { mission } = known;
   const w = inLang(all, lang);
   const at = visit.ctx.now();
-  const territory = territoryBlocks(known, civilDay(at), lang);
+  const territory = territoryBlocks(known, civilDay(at), lang, territoryName);
   const portraits = known.portraits.flatMap((one) => portraitBlocks(visit, one));
   const warnings = mission?.standing === 'rehearsal' ? [w.rehearsal] : [];
   return {
@@ -55,7 +55,7 @@ export function pressDocument(visit: Visit, known: PressFacts): PdfDocument {
   };
 }
 
-function territoryBlocks({ counts, totals }: PressFacts, day: string, lang: Lang): PdfBlock[] {
+function territoryBlocks({ counts, totals }: PressFacts, day: string, lang: Lang, name?: string): PdfBlock[] {
   const w = inLang(all, lang);
   const listed = formatNumber(counts.total, lang);
   const communes = counts.facets.commune
@@ -67,6 +67,7 @@ function territoryBlocks({ counts, totals }: PressFacts, day: string, lang: Lang
   ]);
   return [
     heading(1, w.figures),
+    ...(name ? [facts([[w.perimeter, name]])] : []),
     ...said(worded(all.counted, { day, text: listed }, lang)),
     ...said(communes.length > 0 ? worded(all.where, { text: communes.slice(0, 4).join(', ') }, lang) : null),
     { kind: 'table', caption: w.byKind, head: [w.kind, w.number], rows },

@@ -9,6 +9,7 @@ import { slugOf } from '#kit/slug-of.ts';
 import { crumbsOf } from '../parts/mentions.tsx';
 import { pressDocument } from '../parts/press-document.ts';
 import { pressWords } from '../press-words.ts';
+import { listTerritories } from '../queries/list-territories.ts';
 import { findMission } from '../queries/read-missions.ts';
 import { readPressFacts } from '../queries/read-press-facts.ts';
 import { missionPath } from '../rules/paths.ts';
@@ -16,12 +17,23 @@ import { missionPath } from '../rules/paths.ts';
 async function load(visit: Visit) {
   const { slug } = visit.params;
   const mission = slug === undefined ? null : found(await findMission(visit.ctx, slug));
-  return { mission, kit: pressDocument(visit, await readPressFacts(visit.ctx, mission)) };
+  const territories = await listTerritories(visit.ctx);
+  const asked = visit.url.searchParams.get('territoire');
+  const territory = asked
+    ? found(territories.find((one) => one.slug === asked))
+    : territories.find((one) => one.main);
+  const facts = await readPressFacts({ ...visit.ctx, ...(territory && { territory }) }, mission);
+  return {
+    mission,
+    kit: pressDocument(visit, facts, territory?.name),
+    query: asked ? `?territoire=${asked}` : '',
+    others: territories.filter((one) => one !== territory),
+  };
 }
 
 export const showPressKit: Screen = async (visit) => {
   const { lang } = visit;
-  const { mission, kit } = await load(visit);
+  const { mission, kit, query, others } = await load(visit);
   return fundingPage(visit, {
     title: kit.title,
     lead: kit.footer,
@@ -35,12 +47,24 @@ export const showPressKit: Screen = async (visit) => {
               class="button"
               data-kind="secondary"
               lang={one}
-              href={addressIn(one, `${visit.path}.pdf`)}
+              href={addressIn(one, `${visit.path}.pdf${query}`)}
             >
               {pressWords.download[one]}
             </a>
           ))}
         </p>
+        {others.length > 0 && (
+          <details class="no-print">
+            <summary>{pressWords.otherTerritories[lang]}</summary>
+            <ul class="stack" data-gap="small">
+              {others.map(({ slug, name }) => (
+                <li key={slug}>
+                  <a href={visit.href(`${visit.path}?territoire=${slug}`)}>{name}</a>
+                </li>
+              ))}
+            </ul>
+          </details>
+        )}
         <h2>{kit.subtitle}</h2>
         <div class="prose">
           <DocumentBlocks blocks={kit.blocks} />

@@ -1,0 +1,10 @@
+import type { Ctx } from '#kit/ctx.ts';
+import type { Scope } from '#kit/scope.ts';
+import { listOrganisations, mainOrganisation } from '#people/public.ts';
+
+export async function listTerritories(ctx: Ctx): Promise<(Scope & { readonly name: string })[]> {
+  const main = await mainOrganisation(ctx, 'territory');
+  return (await listOrganisations(ctx))
+    .filter((one) => one.kind === 'territory')
+    .map(({ id, slug, name }) => ({ id, slug, name, main: id === main?.id }));
+}
