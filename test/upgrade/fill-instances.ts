@@ -100,7 +100,7 @@ export async function fillOwn(world: World): Promise<void> {
     'Périmètre de ce qui est compté, en anglais': 'The whole company.',
     'Unité en français': 'emplois',
     'Unité en anglais': 'jobs',
-    Mesure: 'count',
+    Mesure: 'number',
     Quand: 'over_year',
     Titre: 'Guide des chiffres',
     'Qui la publie': 'Trégor Numérique',
@@ -246,6 +246,14 @@ async function holdSitting(world: World): Promise<void> {
   );
   const { action, fields } = preview.form('Installer ces 3 membres');
   await send(clerk, action, { ...fields, create: 'Littoral' });
+  await done(
+    fills(await as(world, 'administrator'), '/mandats/nouveau', {
+      email: 'membre-1@exemple.invalid',
+      name: 'Membre 1 (fictif)',
+      role: 'council_president',
+      organisation: await organisationId(world, 'Trégor Communauté'),
+    }),
+  );
   const base = await draftSitting(clerk, { day: '2026-11-30' });
   const item = await addItem(clerk, base, 'Soutien à la candidature');
   await done(attachFile(clerk, `${item.path.replace(/#.*/, '')}/pieces`, 'piece', pdf('note.pdf')));
@@ -253,7 +261,6 @@ async function holdSitting(world: World): Promise<void> {
   world.at('2026-11-30T17:30:00Z');
   clerk = await as(world, 'council-secretariat');
   await arrive(clerk, base, seats(1, 3));
-  await send(clerk, `${base}/presidence`, { seat: '1' });
   await send(clerk, `${base}/ouverture`);
   await send(clerk, `${base}/points/1/ouverture`);
   await send(clerk, `${base}/points/1/scrutin`, { mode: 'public' });
@@ -262,6 +269,13 @@ async function holdSitting(world: World): Promise<void> {
     const ballot = (await member.get(`${base}/ma-place`)).form('Voter');
     await send(member, ballot.action, { ...ballot.fields, choice: seat === 3 ? 'against' : 'for' });
   }
+  world.at('2026-11-30T17:45:00Z');
+  const president = await as(world, 'membre-1');
+  const [mandate] = await select<{ id: string }>(
+    world.source,
+    `select id from people.mandate where role = 'council_president'`,
+  );
+  await send(president, '/mandat', { mandate: present(mandate, 'the president').id });
   for (const step of ['points/1/cloture', 'points/1/proclamation', 'levee'])
-    await send(clerk, `${base}/${step}`);
+    await send(president, `${base}/${step}`);
 }

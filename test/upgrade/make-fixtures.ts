@@ -15,7 +15,7 @@ import { Visitor } from '../harness/visitor.ts';
 import { type World, worldOn } from '../harness/world.ts';
 import { type Answer, read } from './answers.ts';
 import { fillExample, fillOwn } from './fill-instances.ts';
-import { dump, type Snapshot, type Table, writeSnapshot } from './snapshot.ts';
+import { dump, type Snapshot, select, type Table, writeSnapshot } from './snapshot.ts';
 
 const publicPaths =
   `/acteurs /acteurs.csv /acteurs.json /relations.csv /acteurs/chiffres.csv /actualites /chiffres /chiffres.csv /sources
@@ -71,7 +71,8 @@ async function make(content: Snapshot['content']): Promise<Snapshot> {
     await declareInstance(parts.database, content, parts.now());
     await (example ? fillExample : fillOwn)(world);
 
-    const dossier = `/candidatures/${example ? 'digital-grenoble-repetition' : 'tregor-2027'}`;
+    const [own] = await select<{ slug: string }>(source, 'select slug from label.candidature');
+    const dossier = `/candidatures/${example ? 'digital-grenoble-repetition' : own?.slug}`;
     const readers = new Map([['', example ? [...examplePaths, ...publicPaths] : publicPaths]]);
     for (const [key, paths] of Object.entries({
       'territory-lead': [`${dossier}/dossier/pieces`, `${dossier}/depots/1`],

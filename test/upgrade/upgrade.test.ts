@@ -77,7 +77,7 @@ for (const name of readdirSync(fixtures)) {
       const lost: string[] = [];
       for (const { path, cookie, shows = [], data } of snapshot.answers) {
         const now = await read(visitor, path, cookie);
-        const text = now.page?.text ?? '';
+        const text = now.page?.root.structuredText.replace(/\s+/g, ' ') ?? '';
         const missing = [...shows.filter((one) => !text.includes(one)), ...losses(data, now.data)];
         if (now.status !== 200) lost.push(`${path}: status ${now.status}`);
         else lost.push(...missing.slice(0, 5).map((one) => `${path}: ${one}`));
