@@ -1,4 +1,4 @@
-// `npm test`: every kind of test, on every database that can be had, then the real counts.
+// `npm test`: the static checks, every kind of test, on every database that can be had, then the real counts.
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { glob } from 'node:fs/promises';
@@ -17,37 +17,11 @@ interface Kind {
   readonly serverOnly?: boolean;
   /** Each file in its own process: they start the program, or stop it. */
   readonly apart?: boolean;
-  /** How many of its files run at the same time; one unless said. */
-  readonly atOnce?: number;
   /** Its files start the program with the example: on copies of a data folder made once, first start and all. */
   readonly prepared?: boolean;
+  /** Records or reads the write probes (test/write-leaks/README.md). */
+  readonly probes?: boolean;
 }
-
-const stories: Kind = { name: 'stories', files: ['src/**/*.story.test.ts', 'test/stories/*.test.ts'] };
-
-/** Two lanes of about the same length, each of which keeps one core busy. */
-const lanes: readonly (readonly Kind[])[] = [
-  [
-    { name: 'house', files: ['test/house/*.test.ts'] },
-    stories,
-    { name: 'commands', files: ['test/commands/*.test.ts'], apart: true },
-  ],
-  [
-    { name: 'rules', files: ['src/**/*.test.ts'] },
-    { ...stories, label: 'stories (PostgreSQL server)', serverOnly: true },
-    { name: 'races', files: ['test/races/*.test.ts'], serverOnly: true },
-    { name: 'crash', files: ['test/crash/*.test.ts'], apart: true, prepared: true },
-  ],
-];
-
-/** After them, on both cores. */
-const browser: Kind = {
-  name: 'browser',
-  files: ['test/browser/*.test.ts'],
-  apart: true,
-  atOnce: 2,
-  prepared: true,
-};
 
 interface Counts {
   passed: number;
@@ -55,42 +29,77 @@ interface Counts {
   skipped: number;
 }
 
+/** Run before any test; each counts as one. Scripts are named from `node_modules`. */
+const checks = [
+  { label: 'types (tsc)', script: 'typescript/bin/tsc', args: ['-p', 'test/tsconfig.source.json'] },
+  { label: 'lint (Biome)', script: '@biomejs/biome/bin/biome', args: ['check', '.'] },
+  { label: 'unused code (Knip)', script: 'knip/bin/knip.js', args: [] },
+] as const;
+
+const stories: Kind = { name: 'stories', files: ['src/**/*.story.test.ts', 'test/stories/*.test.ts'] };
+
+/** In the order they start: the long runs first, so that the short files fill both cores to the end. */
+const kinds: readonly Kind[] = [
+  { name: 'house', files: ['test/house/*.test.ts'] },
+  { name: 'rules', files: ['src/**/*.test.ts'] },
+  { ...stories, probes: true },
+  { ...stories, label: 'stories (PostgreSQL server)', serverOnly: true },
+  { name: 'races', files: ['test/races/*.test.ts'], serverOnly: true },
+  { name: 'crash', files: ['test/crash/*.test.ts'], apart: true, prepared: true },
+  { name: 'journey', files: ['test/journey/*.test.ts'], apart: true },
+  { name: 'browser', files: ['test/browser/*.test.ts'], apart: true, prepared: true },
+  { name: 'upgrade', files: ['test/upgrade/*.test.ts'] },
+  { name: 'commands', files: ['test/commands/*.test.ts'], apart: true },
+];
+
+/** Last: it judges what the stories recorded. */
+const writeLeaks: Kind = {
+  name: 'stories',
+  label: 'write leaks',
+  files: ['test/write-leaks/*.test.ts'],
+  probes: true,
+};
+
+const processesAtOnce = 2;
 const root = fileURLToPath(new URL('../', import.meta.url));
 const wanted = process.argv.slice(2);
 const scratch = mkdtempSync(join(tmpdir(), 'totem-test-'));
 let prepared: Promise<string> | null = null;
-const lines: { label: string; counts: Counts; seconds: number }[] = [];
+const runs: { label: string; counts: Counts; seconds: number }[] = [];
 
-process.stdout.write(
-  'Totem: tests. Everything they need came with npm install; nothing else is downloaded.\n',
-);
-const needsServer = lanes.flat().some((kind) => isWanted(kind) && (kind.serverOnly || kind.name === 'crash'));
+if (isWanted({ name: 'checks' })) await inPool(checks.map((check) => () => runCheck(check)));
+const needsServer = kinds.some((kind) => isWanted(kind) && (kind.serverOnly || kind.name === 'crash'));
 const server = needsServer ? await postgresServer() : null;
 if (needsServer)
   process.stdout.write(`PostgreSQL server for the tests: ${server?.version.split(' on ')[0] ?? 'none'}\n`);
 try {
-  const busy = lanes.map((lane) => lane.filter(isWanted)).filter((lane) => lane.length > 0);
-  await Promise.all(
-    busy.map(async (lane, rank) => {
-      for (const kind of lane) await run(kind, rank === 0 ? 'as it comes' : 'at its end');
-    }),
-  );
-  if (isWanted(browser)) await run(browser, 'as it comes');
+  await inPool((await Promise.all(kinds.map(jobsOf))).flat());
+  await inPool(await jobsOf(writeLeaks));
 } finally {
   await server?.stop();
   rmSync(scratch, { recursive: true, force: true });
 }
 report();
 
-function isWanted(kind: Kind): boolean {
-  return wanted.length === 0 || wanted.includes(kind.name);
+type Job = () => Promise<void>;
+
+function isWanted({ name }: Pick<Kind, 'name'>): boolean {
+  return wanted.length === 0 || wanted.includes(name);
 }
 
-async function run(kind: Kind, say: Say): Promise<void> {
-  if (kind.serverOnly)
-    return server ? runKind(kind, kind.label ?? kind.name, await onServer(server), say) : undefined;
-  const env: Record<string, string> = kind.prepared ? { TOTEM_TEST_PREPARED: await preparedFolder() } : {};
-  await runKind(kind, kind.name, env, say);
+async function inPool(jobs: readonly Job[]): Promise<void> {
+  const queue = jobs.values();
+  await Promise.all(
+    Array.from({ length: processesAtOnce }, async () => {
+      for (const job of queue) await job();
+    }),
+  );
+}
+
+async function jobsOf(kind: Kind): Promise<Job[]> {
+  const files = isWanted(kind) && (server || !kind.serverOnly) ? await filesOf(kind) : [];
+  if (files.length === 0) return [];
+  return kind.apart ? files.map((file) => () => runTests(kind, [file])) : [() => runTests(kind, files)];
 }
 
 async function onServer(server: PostgresServer): Promise<Record<string, string>> {
@@ -120,43 +129,63 @@ async function filesOf(kind: Kind): Promise<string[]> {
   return found.filter((file) => kind.name !== 'rules' || !file.endsWith('.story.test.ts')).sort();
 }
 
-/** Of those that run at the same time, one speaks as it goes and what the others say waits for their end. */
-type Say = 'as it comes' | 'at its end';
-
-async function runKind(kind: Kind, label: string, env: Record<string, string>, say: Say): Promise<void> {
-  const files = await filesOf(kind);
-  if (files.length === 0) return;
-  const title = `\n── ${label} ──\n`;
-  if (say === 'as it comes') process.stdout.write(title);
-  const waiting: Buffer[] = [];
-  const out = say === 'as it comes' ? 'inherit' : 'pipe';
-  const counted = join(scratch, `${label.replace(/\W+/g, '-')}.json`);
-  const started = performance.now();
-  const code = await new Promise<number>((resolve) => {
-    const child = spawn(
-      process.execPath,
-      [
-        '--import',
-        './bin/types.mjs',
-        '--test',
-        `--test-isolation=${kind.apart ? 'process' : 'none'}`,
-        `--test-concurrency=${kind.atOnce ?? 1}`,
-        '--test-timeout=600000',
-        '--test-reporter=./test/quiet-reporter.ts',
-        '--test-reporter-destination=stdout',
-        '--test-reporter=./test/count-reporter.ts',
-        `--test-reporter-destination=${counted}`,
-        ...files,
-      ],
-      { cwd: root, stdio: ['ignore', out, out], env: { ...process.env, ...env } },
-    );
-    for (const stream of [child.stdout, child.stderr])
-      stream?.on('data', (chunk: Buffer) => waiting.push(chunk));
-    child.on('close', (status) => resolve(status ?? 1));
+async function runCheck({ label, script, args }: (typeof checks)[number]): Promise<void> {
+  const { code, seconds } = await runNode(label, [join(root, 'node_modules', script), ...args], {});
+  runs.push({
+    label,
+    seconds,
+    counts: { passed: code === 0 ? 1 : 0, failed: code === 0 ? 0 : 1, skipped: 0 },
   });
-  if (say === 'at its end') process.stdout.write(Buffer.concat([Buffer.from(title), ...waiting]));
-  const counts = countsOf(counted, code);
-  lines.push({ label, counts, seconds: (performance.now() - started) / 1000 });
+}
+
+async function runTests(kind: Kind, files: readonly string[]): Promise<void> {
+  const label = kind.label ?? kind.name;
+  const title = kind.apart ? files.join() : label;
+  const counted = join(scratch, `${title.replace(/\W+/g, '-')}.json`);
+  const { code, seconds } = await runNode(
+    title,
+    [
+      '--import',
+      './bin/types.mjs',
+      '--test',
+      `--test-isolation=${kind.apart ? 'process' : 'none'}`,
+      '--test-concurrency=1',
+      '--test-timeout=600000',
+      '--test-reporter=./test/quiet-reporter.ts',
+      '--test-reporter-destination=stdout',
+      '--test-reporter=./test/count-reporter.ts',
+      `--test-reporter-destination=${counted}`,
+      ...files,
+    ],
+    {
+      ...(kind.serverOnly && server ? await onServer(server) : {}),
+      ...(kind.prepared ? { TOTEM_TEST_PREPARED: await preparedFolder() } : {}),
+      ...(kind.probes ? { TOTEM_TEST_PROBES: join(scratch, 'probes.jsonl') } : {}),
+    },
+  );
+  runs.push({ label, seconds, counts: countsOf(counted, code) });
+}
+
+/** Prints a process's output at its end, so that two of them never mix their lines. */
+async function runNode(
+  title: string,
+  args: readonly string[],
+  env: Record<string, string>,
+): Promise<{ code: number; seconds: number }> {
+  const started = performance.now();
+  const child = spawn(process.execPath, args, {
+    cwd: root,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    env: { ...process.env, ...env },
+  });
+  const output: Buffer[] = [];
+  for (const stream of [child.stdout, child.stderr]) stream.on('data', (chunk: Buffer) => output.push(chunk));
+  const progress = setInterval(() => process.stdout.write(`still running: ${title}\n`), 60_000);
+  const code = await new Promise<number>((resolve) => child.on('close', (status) => resolve(status ?? 1)));
+  clearInterval(progress);
+  const seconds = (performance.now() - started) / 1000;
+  process.stdout.write(`── ${title} (${seconds.toFixed(1)} s) ──\n${Buffer.concat(output)}`);
+  return { code, seconds };
 }
 
 /** The runner's own counts; a run that died before writing them is one failure, never a silence. */
@@ -172,12 +201,15 @@ function countsOf(file: string, code: number): Counts {
 
 function report(): void {
   process.stdout.write('\n');
-  for (const { label, counts, seconds } of lines) {
-    process.stdout.write(
-      `${label.padEnd(30)} ${String(counts.passed).padStart(5)} passed ${String(counts.failed).padStart(4)} failed ${String(counts.skipped).padStart(4)} skipped  ${seconds.toFixed(1)} s\n`,
+  const total = (key: keyof Counts, among = runs): number =>
+    among.reduce((sum, run) => sum + run.counts[key], 0);
+  for (const [label, own] of Map.groupBy(runs, (run) => run.label)) {
+    const counts = (['passed', 'failed', 'skipped'] as const).map(
+      (key) => `${String(total(key, own)).padStart(5)} ${key}`,
     );
+    const seconds = own.reduce((sum, run) => sum + run.seconds, 0);
+    process.stdout.write(`${label.padEnd(30)} ${counts.join('')}  ${seconds.toFixed(1)} s\n`);
   }
-  const total = (key: keyof Counts): number => lines.reduce((sum, line) => sum + line.counts[key], 0);
   const skipped = total('skipped');
   process.stdout.write(
     `${total('passed')} passed, ${total('failed')} failed${skipped ? `, ${skipped} skipped` : ''}\n`,
