@@ -45,6 +45,8 @@ function exampleActors(): readonly ExampleActor[] {
  */
 export async function fillActors(database: Database, count: number): Promise<void> {
   await transact(database, async (tx) => {
+    await sql`insert into people.organisation (id, slug, name, kind)
+      values (gen_random_uuid(), 'bench', 'Bench', 'territory')`.execute(tx);
     await sql`insert into register.source (id, slug, title, publisher, url, consulted_on)
       values (${sourceId}, 'bench', 'Bench', 'Bench', 'https://example.org/', '2026-11-27')`.execute(tx);
     const make = actorMaker();

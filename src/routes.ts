@@ -26,6 +26,7 @@ import { openDataFiles } from './open-data-files.ts';
 import { showOpenData } from './opendata/screens/show-open-data.tsx';
 import { outreachRoutes } from './outreach-routes.ts';
 import { peopleRoutes } from './people-routes.ts';
+import { checkOwner } from './register/screens/check-owner.ts';
 import { showActor } from './register/screens/show-actor.tsx';
 import { showActors } from './register/screens/show-actors.tsx';
 import { showActorsCsv } from './register/screens/show-actors-csv.ts';
@@ -89,7 +90,7 @@ const lastRoutes: readonly Route[] = [
 
 /** The whole site map, where `online` is whom the pages that offer it may ask about legal units; null: nobody. */
 export function routesWith(online: OnlineRegister | null): readonly Route[] {
-  return leadingOn([...firstRoutes, ...registerImportRoutes(online), ...lastRoutes]);
+  return leadingOn([...firstRoutes, ...registerImportRoutes(online), ...lastRoutes]).map(checkOwner);
 }
 
 /** The same where nothing goes out: the addresses are those of every instance. */

@@ -121,6 +121,7 @@ async function insertAll(tx: Tx, example: Example): Promise<number> {
     mark: one.sourceMark,
     state: 'listed' as const,
     withdrawn_at: null,
+    territory_id: exampleId('organisation/digital-grenoble'),
   }));
   const relations = example.relations.map((one) => ({
     id: exampleId(`relation/${one.from}/${one.type}/${one.to}`),

@@ -5,6 +5,7 @@ import type { FigureKind, Measure, UnknownReason } from './rules/indicator.ts';
 /** The tables of migration 0100; their `rank` is the database's. A number comes and goes as text, so that no digit is lost. */
 export type FigureTables = {
   'register.indicator': {
+    territory_id: string;
     id: string;
     code: string;
     name_fr: string;

@@ -144,6 +144,7 @@ function indicatorRow(one: Example['indicators'][number]) {
     currency: one.measure === 'money' ? ('EUR' as const) : null,
     kind: one.kind,
     beside: one.beside,
+    territory_id: exampleId('organisation/digital-grenoble'),
     source_id: exampleId(`source/${one.source}`),
     entered_at: enteredAt,
     mandate_id: null,

@@ -113,6 +113,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'ce SIREN est celui d’une personne en son nom propre : n’entre que sur motif et avec son accord',
     en: 'this SIREN is that of a person in their own name: enters only with a reason and their consent',
   },
+  ARCHIVED: {
+    fr: 'cette fiche est archivée : restaurez-la d’abord depuis « Acteurs archivés »',
+    en: 'this profile is archived: restore it first from “Archived actors”',
+  },
   LEFT_ON_REQUEST: {
     fr: 'cette organisation a demandé à quitter le registre : aucune liste ne la ramène',
     en: 'this organisation asked to leave the register: no list brings it back',

@@ -38,7 +38,7 @@ export type ImportTables = {
     seen: Jsonb<SheetsSeen>;
     source_title: string;
     source_publisher: string;
-    source_url: string;
+    source_url: string | null;
     source_published: PartialDate | null;
     read_on: string;
     licence: string | null;
@@ -71,6 +71,7 @@ export type ImportTables = {
     actor_id: string | null;
   };
   'register.import_mapping': {
+    territory_id: string;
     id: string;
     source_words: string;
     columns: Jsonb<Readonly<Record<string, ImportField | null>>>;

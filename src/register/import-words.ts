@@ -84,6 +84,7 @@ export const importWords = {
   },
   sPublisher: { fr: 'Qui la publie', en: 'Who publishes it' },
   sUrl: { fr: 'Adresse où elle a été publiée', en: 'Address where it was published' },
+  sUrlHint: { fr: 'Laissez vide pour un document interne.', en: 'Leave blank for an internal document.' },
   sPublished: { fr: 'Date de la liste', en: 'Date of the list' },
   sPublishedHint: {
     fr: 'Jour, mois ou année : 2025-02-14, 2025-02 ou 2025.',

@@ -1,5 +1,6 @@
 /** What an actor's profile says. */
 export const profileWords = {
+  internalSource: { fr: 'document interne', en: 'internal document' },
   facts: { fr: 'Ce qui est connu', en: 'What is known' },
   otherNames: { fr: 'Autres noms', en: 'Other names' },
   none: { fr: 'aucun connu', en: 'none known' },

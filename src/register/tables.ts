@@ -10,12 +10,13 @@ export type RegisterTables = {
     slug: string;
     title: string;
     publisher: string;
-    url: string;
+    url: string | null;
     published: PartialDate | null;
     consulted_on: string;
     licence: string | null;
   };
   'register.actor': {
+    territory_id: string;
     id: string;
     slug: string;
     name: string;
@@ -36,6 +37,8 @@ export type RegisterTables = {
     mark: Mark;
     state: 'listed' | 'withdrawn' | 'merged';
     withdrawn_at: Date | null;
+    /** Null unless the team archived it. */
+    archive_reason: string | null;
   };
   'register.relation': {
     id: string;
@@ -48,6 +51,7 @@ export type RegisterTables = {
     mark: Mark;
   };
   'register.contour_set': {
+    territory_id: string | null;
     id: string;
     source: string;
     licence: string | null;
@@ -56,6 +60,7 @@ export type RegisterTables = {
     sha256: string;
   };
   'register.saved_view': {
+    territory_id: string;
     id: string;
     slug: string;
     name_fr: string;

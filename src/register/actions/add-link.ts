@@ -30,7 +30,7 @@ export async function addLink(
   const actor = await listedActor(ctx.db, given.slug);
   if (actor === null) throw new Stop('NOT_FOUND');
   const read = readLinkForm(given, civilDay(at));
-  const ends = given.to === '' ? [] : await namedActors(ctx.db, given.to);
+  const ends = given.to === '' ? [] : await namedActors(ctx, given.to);
   const refusals: AddLinkRefusal[] = [...read.faults, ...otherFaults(given, actor.id, ends)];
   if (refusals.length > 0) return { ok: false, refusals };
   const { type, fromDate, untilDate } = read;

@@ -7,6 +7,7 @@ import { Stop } from '#kit/http/stop.ts';
 import { newId } from '#kit/ids.ts';
 import { ok, type Result } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
+import { owned, territoryOf } from '../queries/territory.ts';
 import { headingKey } from '../rules/import-fields.ts';
 import { isDomain, isDomainName } from '../rules/taxonomy.ts';
 import { taxonomyPermissions } from '../taxonomy-permissions.ts';
@@ -48,11 +49,11 @@ export async function addSubdomain(
     async (tx) => {
       await claimOnce(tx, given.once, at);
       await sql`insert into register.subdomain
-          (id, domain, name_fr, name_en, definition_fr, definition_en, key, turn, added_at, mandate_id)
+          (id, domain, name_fr, name_en, definition_fr, definition_en, key, turn, added_at, mandate_id, territory_id)
         select ${id}::uuid, ${given.domain}, ${given.nameFr}, ${given.nameEn}, ${given.definitionFr || null},
-          ${given.definitionEn || null}, ${key}, 1 + count(w.subdomain_id)::int, ${at}::timestamptz, ${acting.id}::uuid
+          ${given.definitionEn || null}, ${key}, 1 + count(w.subdomain_id)::int, ${at}::timestamptz, ${acting.id}::uuid, ${territoryOf(ctx)}
         from register.subdomain as s join register.subdomain_withdrawal as w on w.subdomain_id = s.id
-        where s.key = ${key}`.execute(tx);
+        where s.key = ${key} and ${owned(ctx, 's')}`.execute(tx);
       return ok(id);
     },
     {

@@ -57,7 +57,7 @@ export async function answerCorrection(
 ): Promise<Result<null, AnswerRefusal>> {
   const { acting } = viewer;
   if (acting === null || !may(viewer, livingPermissions, 'correction.answer')) throw new Stop('NOT_FOUND');
-  const asked = found(await findCorrection(ctx.db, given.id));
+  const asked = found(await findCorrection(ctx, given.id));
   const answers = answerable(asked).map((of) => {
     const field = answerName(of);
     return { of, field, answer: given.answerOf(field), reason: cleanCell(given.reasonOf(field)).text };

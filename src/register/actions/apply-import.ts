@@ -17,6 +17,7 @@ import { storeLinks } from '../queries/store-links.ts';
 import { storeRowSources } from '../queries/store-row-sources.ts';
 import { storeSites } from '../queries/store-sites.ts';
 import { showValues, storeActors, storeValues } from '../queries/store-values.ts';
+import type { Reader } from '../queries/territory.ts';
 import { mayImport } from '../rules/import-state.ts';
 import { placePlan } from '../rules/place-plan.ts';
 import type { PlannedRow } from '../rules/plan-import.ts';
@@ -59,7 +60,7 @@ export async function applyImport(
         const held = await holdImport(tx, acting.organisationId, given.id);
         if (held === null) throw new Stop('NOT_FOUND');
         if (!mayImport(held.state, 'apply')) return refuse('NOT_A_DRAFT');
-        const judged = await judgedAgain(tx, held, given, () => tell('judging', 0, null));
+        const judged = await judgedAgain({ ...ctx, db: tx }, held, given, () => tell('judging', 0, null));
         if (!judged.ok) return judged;
         const plan = judged.value;
         if (plan.counts.created + plan.counts.updated === 0) return refuse('NOTHING_TO_IMPORT');
@@ -75,18 +76,18 @@ export async function applyImport(
 
 /** The plan on the register as it is now; refused when it is no longer what was shown. */
 async function judgedAgain(
-  tx: Tx,
+  ctx: Reader,
   held: ImportNow,
   given: Confirmation,
   tell: () => void,
 ): Promise<Result<ImportPlan, ApplyRefusal>> {
   if (held.judged === null) return refuse('NOT_JUDGED');
   tell();
-  const rows = await readStoredRows(tx, held.id);
-  const plan = await planOfImport(tx, held.source, held.judged, rows);
+  const rows = await readStoredRows(ctx.db, held.id);
+  const plan = await planOfImport(ctx, held.source, held.judged, rows);
   if (plan.difference !== given.difference) return refuse('REGISTER_MOVED');
   if (given.accepted.size === 0) return ok(plan);
-  return ok(await planOfImport(tx, held.source, held.judged, rows, given.accepted));
+  return ok(await planOfImport(ctx, held.source, held.judged, rows, given.accepted));
 }
 
 async function writePlan(
@@ -99,7 +100,7 @@ async function writePlan(
   const { mark, readOn } = held.source;
   const { listId, originOf } = await storeRowSources(tx, held.source, plan.rows, by.at);
   const placed = placePlan(plan.rows, plan.slugs, originOf, () => newId(by.at));
-  await storeActors(tx, placed.created);
+  await storeActors(tx, held.territoryId, placed.created);
   await listAgain(tx, placed.listedAgain);
   await storeValues(tx, placed.values, { sourceId: listId, mark, readOn, importId: held.id, ...by });
   await storeLinks(tx, placed.links, { importId: held.id, ...by });

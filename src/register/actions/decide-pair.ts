@@ -45,13 +45,13 @@ export async function decidePair(
     async (tx) => {
       await claimOnce(tx, given.once, at);
       await holdValues(tx);
-      const known = await profilesNow(tx, [given.a, given.b]);
+      const known = await profilesNow({ ...ctx, db: tx }, [given.a, given.b]);
       if (known.size < 2) throw new Stop('NOT_FOUND');
       const [low, high] = [...known.values()].map((one) => one.id).sort();
       const ids = [present(low, 'two profiles'), present(high, 'two profiles')] as const;
       if ([...known.values()].some((one) => one.state !== 'listed')) return refuse('NOT_LISTED');
       if ((await profilesPrint(tx, ids)) !== given.read) return refuse('PROFILES_MOVED');
-      const print = pairPrint(await duplicateActors(tx, ids));
+      const print = pairPrint(await duplicateActors({ ...ctx, db: tx }, ids));
       const row = { id: newId(at), low_id: ids[0], high_id: ids[1], verdict: given.verdict, print };
       await tx
         .withTables<MergeTables>()

@@ -15,6 +15,7 @@ import { fingerprintOf, listProposals } from '../queries/list-proposals.ts';
 import { standingValues } from '../queries/standing-values.ts';
 import { storeDecisions } from '../queries/store-decisions.ts';
 import { showValues } from '../queries/store-values.ts';
+import type { Reader } from '../queries/territory.ts';
 import { withdrawValues } from '../queries/withdraw-values.ts';
 import { editionSource } from '../rules/edition-source.ts';
 import { type Answer, mayAccept, type Proposal } from '../rules/reference-proposals.ts';
@@ -48,7 +49,7 @@ export async function decideProposals(
     async (tx) => {
       await claimOnce(tx, given.once, at);
       await holdValues(tx);
-      const asked = await askedFor(tx, given.which);
+      const asked = await askedFor({ ...ctx, db: tx }, given.which);
       if (!asked.ok) return asked;
       const proposals = asked.value;
       if (given.answer === 'accepted' && !proposals.every(mayAccept)) return refuse('END_UNKNOWN');
@@ -60,18 +61,18 @@ export async function decideProposals(
 }
 
 async function askedFor(
-  tx: Tx,
+  { db, territory }: Reader,
   which: GivenDecision['which'],
 ): Promise<Result<readonly Proposal[], DecideRefusal>> {
   if ('recodedSeen' in which) {
-    const proposals = await listProposals(tx);
+    const proposals = await listProposals(db, null, territory);
     const recoded = proposals.filter((one) => one.kind === 'recoded');
     return fingerprintOf(recoded) === which.recodedSeen ? ok(recoded) : refuse('PROPOSAL_MOVED');
   }
   if (which.keys.length === 0) return refuse('NOTHING_TICKED');
   const actors = [...new Set(which.keys.map((key) => key.slice(0, 36)))];
   if (!actors.every(isId)) return refuse('PROPOSAL_MOVED');
-  const proposals = await listProposals(tx, actors);
+  const proposals = await listProposals(db, actors, territory);
   const keys = new Set(which.keys);
   const ticked = proposals.filter((one) => keys.has(one.key));
   return ticked.length === keys.size ? ok(ticked) : refuse('PROPOSAL_MOVED');

@@ -10,6 +10,7 @@ import { figurePermissions } from '../figure-permissions.ts';
 import type { FigureTables } from '../figure-tables.ts';
 import { listedSources } from '../queries/listed-sources.ts';
 import { storeSource } from '../queries/store-source.ts';
+import { territoryOf } from '../queries/territory.ts';
 import { fullSource, type GivenFigureSource } from '../rules/figure-source.ts';
 import {
   type GivenIndicator,
@@ -40,7 +41,7 @@ export async function defineIndicator(
   const { acting } = viewer;
   if (acting === null || !may(viewer, figurePermissions, 'indicator.define')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  const known = await listedSources(ctx.db);
+  const known = await listedSources(ctx);
   // A definition is not more or less established: what it is worth is not asked.
   const source = { ...fullSource(draft.source, known), mark: 'S' };
   const faults = [...indicatorFaults(draft), ...sourceFaults(source, civilDay(at))];
@@ -75,6 +76,7 @@ export async function defineIndicator(
           source_id: sourceId,
           entered_at: at,
           mandate_id: acting.id,
+          territory_id: territoryOf(ctx),
         })
         .execute();
       return ok(code);

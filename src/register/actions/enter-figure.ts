@@ -43,9 +43,9 @@ export async function enterFigure(
   if (acting === null || !may(viewer, figurePermissions, 'figure.enter')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   const today = civilDay(at);
-  const known = await listedSources(ctx.db);
+  const known = await listedSources(ctx);
   const source = fullSource(draft.source, known);
-  const read = readFigure(draft, await readIndicators(ctx.db), today);
+  const read = readFigure(draft, await readIndicators(ctx.db, ctx.territory), today);
   const faults = [...(read.ok ? [] : read.refusals), ...sourceFaults(source, today)];
   if (faults.length > 0 || !read.ok) return { ok: false, refusals: faults };
   const { indicator, period } = read.value;

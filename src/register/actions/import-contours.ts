@@ -59,6 +59,7 @@ export async function importContours(
           licence: file.licence,
           published: file.published,
           imported_at: at,
+          territory_id: ctx.territory?.id ?? null,
           sha256: sha256(file.text),
         })
         .execute();

@@ -54,7 +54,7 @@ export async function judgeImport(
     const rows = await readRows(ctx, draft, given, (done) => tell('reading', done, null));
     if (rows.length === 0) return refuse({ code: 'NO_ROW_BELOW' as const });
     tell('judging', 0, rows.length);
-    const plan = await planOfImport(ctx.db, draft.source, given, rows);
+    const plan = await planOfImport(ctx, draft.source, given, rows);
     return record<null, JudgeRefusal>(ctx, eventOf(given.id, plan), async (tx) => {
       const held = await holdImport(tx, viewer.acting?.organisationId ?? '', given.id);
       if (held === null || !mayImport(held.state, 'judge')) return refuse({ code: 'NO_LONGER_A_DRAFT' });
@@ -107,7 +107,7 @@ async function storeJudged(tx: Tx, given: GivenColumns, plan: ImportPlan): Promi
 
 async function remember(
   tx: Tx,
-  { source }: ImportNow,
+  { source, territoryId }: ImportNow,
   { columns, defaultKind, defaultInclusion }: ChosenColumns,
   mandateId: string,
   at: Date,
@@ -124,6 +124,7 @@ async function remember(
       default_inclusion: defaultInclusion,
       at,
       mandate_id: mandateId,
+      territory_id: territoryId,
     })
     .execute();
 }

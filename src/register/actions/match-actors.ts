@@ -21,6 +21,7 @@ import { matchPermissions } from '../match-permissions.ts';
 import { holdValues } from '../queries/find-import.ts';
 import { linkedSirens, type MatchedActor, matchingNow } from '../queries/matching-now.ts';
 import { type DecidedBy, type NewLink, storeLinks, storeQuestions } from '../queries/store-unit-decisions.ts';
+import type { Reader } from '../queries/territory.ts';
 import { type Asked, askMatcher } from '../rules/ask-matcher.ts';
 import { doubtShared } from '../rules/doubt-shared.ts';
 import { askedAgain } from '../rules/match-state.ts';
@@ -36,8 +37,8 @@ export interface MatchCounts {
   readonly none: number;
 }
 
-/** Under which name the progress of a matching is told: one at a time. */
-export const matchingWork = 'rapprochement';
+/** Under which name the progress of a matching is told: one at a time in each territory. */
+export const matchingWork = (ctx: Reader): string => `rapprochement/${ctx.territory?.id ?? ''}`;
 
 interface Answered {
   readonly actor: MatchedActor;
@@ -56,9 +57,9 @@ export async function matchActors(
   const { acting } = viewer;
   if (acting === null || !may(viewer, matchPermissions, 'match.decide')) throw new Stop('NOT_FOUND');
   const by = { mandateId: acting.id, at: ctx.now() };
-  const under = importProgress(ctx, matchingWork);
+  const under = importProgress(ctx, matchingWork(ctx));
   if (under !== null && under.phase !== 'failed') return refuse('UNDER_WAY');
-  return withProgress(ctx, matchingWork, async (tell) => {
+  return withProgress(ctx, matchingWork(ctx), async (tell) => {
     const reference = await referenceStanding(ctx);
     if (reference === null) return refuse('NO_REFERENCE');
     const index = await knownUnitIndex(ctx);
@@ -74,7 +75,7 @@ export async function matchActors(
       async (tx) => {
         await claimOnce(tx, once, by.at);
         await holdValues(tx);
-        const fresh = await unmoved(tx, answered);
+        const fresh = await unmoved({ ...ctx, db: tx }, answered);
         await write(tx, fresh, units, reference, by);
         return ok(countsOf(fresh));
       },
@@ -92,7 +93,7 @@ async function askAll(
   reference: ReferenceStanding,
   tell: (done: number, total: number) => void,
 ): Promise<Answered[]> {
-  const actors = await matchingNow(ctx.db);
+  const actors = await matchingNow(ctx);
   const due = actors.flatMap((actor) => {
     const now = { facts: actor.fingerprint, reference: reference.fingerprint };
     const again = askedAgain(now, actor.last, actor.links);
@@ -113,7 +114,7 @@ async function askAll(
   }
   const doubted = doubtShared(
     answered.map(({ asked }) => asked),
-    await linkedSirens(ctx.db),
+    await linkedSirens(ctx),
   );
   return answered.map(({ actor, asked }, rank) => ({ actor, asked: doubted[rank] ?? asked }));
 }
@@ -133,8 +134,8 @@ async function firstUnits(ctx: Ctx, answered: readonly Answered[]): Promise<Read
 }
 
 /** Those of whom nothing moved while the matcher was at work: the others are for the next time. */
-async function unmoved(tx: Tx, answered: readonly Answered[]): Promise<Answered[]> {
-  const now = new Map((await matchingNow(tx)).map((actor) => [actor.id, actor]));
+async function unmoved(ctx: Reader, answered: readonly Answered[]): Promise<Answered[]> {
+  const now = new Map((await matchingNow(ctx)).map((actor) => [actor.id, actor]));
   return answered.filter(({ actor }) => {
     const then = now.get(actor.id);
     return (

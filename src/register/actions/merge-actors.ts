@@ -50,7 +50,7 @@ export async function mergeActors(
     async (tx) => {
       await claimOnce(tx, given.once, at);
       await holdValues(tx);
-      const known = await profilesNow(tx, [given.survivor, given.absorbed]);
+      const known = await profilesNow({ ...ctx, db: tx }, [given.survivor, given.absorbed]);
       const [survivor, absorbed] = [known.get(given.survivor), known.get(given.absorbed)];
       if (survivor === undefined || absorbed === undefined) throw new Stop('NOT_FOUND');
       const refusals = standingRefusals(survivor, absorbed);

@@ -10,6 +10,7 @@ import { may, type Viewer } from '#kit/viewer.ts';
 import { publicationPermissions } from '../publication-permissions.ts';
 import type { PublicationTables } from '../publication-tables.ts';
 import { lastVersion } from '../queries/last-version.ts';
+import { territoryOf } from '../queries/territory.ts';
 import { type DrawnFile, printOf } from '../rules/data-package.ts';
 import type { DrawnRegister } from '../rules/draw-register.ts';
 import { versionSubject } from '../rules/published-version.ts';
@@ -29,7 +30,7 @@ export async function publishRegister(
   if (!may(viewer, publicationPermissions, 'register.publish'))
     return refuse({ field: null, code: 'NOT_ALLOWED' });
   const drawn = await draw();
-  const last = await lastVersion(ctx.db);
+  const last = await lastVersion(ctx);
   const print = printOf(drawn.files);
   if (drawn.actors === 0) return refuse({ field: null, code: 'EMPTY_REGISTER' });
   if (last?.print === print) return refuse({ field: null, code: 'NOTHING_NEW' });
@@ -53,6 +54,7 @@ export async function publishRegister(
           id,
           number,
           published_at: at,
+          territory_id: territoryOf(ctx),
           person_id: present(viewer.personId, 'who publishes is signed in'),
           mandate_id: present(viewer.acting, 'who publishes acts under a mandate').id,
           actors: drawn.actors,

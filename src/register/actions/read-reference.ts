@@ -30,7 +30,7 @@ export async function readReference(
     async (tx) => {
       await claimOnce(tx, once, at);
       await holdValues(tx);
-      const met = await carriedUnits(tx, null);
+      const met = await carriedUnits({ ...ctx, db: tx }, null);
       const readings = met.flatMap(({ carried, unit }) =>
         missingReadings(carried, unit).map((reading) => ({
           decisionId: null,

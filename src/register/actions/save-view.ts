@@ -7,6 +7,7 @@ import { civilDay } from '#kit/instant.ts';
 import { ok, type Result, refuse } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
 import { registerPermissions } from '../permissions.ts';
+import { territoryOf } from '../queries/territory.ts';
 import type { Picture } from '../rules/pictures.ts';
 import { savedRequest } from '../rules/saved-query.ts';
 import { viewSlug } from '../rules/view-slug.ts';
@@ -54,6 +55,7 @@ export async function saveView(
           query,
           saved_at: at,
           author_id: author,
+          territory_id: territoryOf(ctx),
         })
         .execute();
       return ok(slug);

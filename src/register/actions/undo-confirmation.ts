@@ -6,6 +6,7 @@ import { ok, type Result } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
 import { livingPermissions } from '../living-permissions.ts';
 import type { LivingTables } from '../living-tables.ts';
+import { ownedActor } from '../queries/territory.ts';
 
 /** Takes a confirmation back, by a row; twice is once. */
 export async function undoConfirmation(
@@ -29,6 +30,7 @@ export async function undoConfirmation(
         .selectFrom('register.actor_confirmation')
         .select('actor_id')
         .where('id', '=', id)
+        .where(ownedActor(ctx, 'actor_id'))
         .executeTakeFirst();
       if (one === undefined) throw new Stop('NOT_FOUND');
       await db

@@ -26,7 +26,7 @@ export async function undoCorrection(
 ): Promise<Result<null, UndoCorrectionRefusal>> {
   const { acting } = viewer;
   if (acting === null || !may(viewer, livingPermissions, 'correction.answer')) throw new Stop('NOT_FOUND');
-  const asked = found(await findCorrection(ctx.db, given.id));
+  const asked = found(await findCorrection(ctx, given.id));
   if (!asked.answers.some((one) => one.answer === 'accepted')) return refuse('NOT_ANSWERED');
   const at = ctx.now();
   return record<null, UndoCorrectionRefusal>(

@@ -10,6 +10,7 @@ import { livingPermissions } from '../living-permissions.ts';
 import type { LivingTables } from '../living-tables.ts';
 import { holdValues } from '../queries/find-import.ts';
 import { showValues } from '../queries/store-values.ts';
+import { ownedActor } from '../queries/territory.ts';
 import { enterAgain, withdrawValues } from '../queries/withdraw-values.ts';
 
 export type UndoDecisionRefusal = 'ALREADY_DONE' | 'ALREADY_UNDONE';
@@ -44,7 +45,7 @@ export async function undoDecision(
       await claimOnce(tx, given.once, at);
       await holdValues(tx);
       const { rows } = await sql<Decided>`select actor_id, kind, value_id from register.reference_decision
-        where id = ${given.id}::uuid`.execute(tx);
+        where id = ${given.id}::uuid and ${ownedActor(ctx, 'actor_id')}`.execute(tx);
       const [decided] = rows;
       if (decided === undefined) throw new Stop('NOT_FOUND');
       await tx

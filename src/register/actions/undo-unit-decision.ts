@@ -9,6 +9,7 @@ import { matchPermissions } from '../match-permissions.ts';
 import type { MatchTables } from '../match-tables.ts';
 import { holdValues } from '../queries/find-import.ts';
 import { endDecisions } from '../queries/store-unit-decisions.ts';
+import { ownedActor } from '../queries/territory.ts';
 
 export type UndoDecisionRefusal = 'ALREADY_DONE' | 'ALREADY_UNDONE';
 
@@ -40,6 +41,7 @@ export async function undoDecision(
         .selectFrom('register.unit_decision')
         .select('actor_id')
         .where('id', '=', given.id)
+        .where(ownedActor(ctx, 'actor_id'))
         .executeTakeFirst();
       if (decision === undefined) throw new Stop('NOT_FOUND');
       await endDecisions(tx, [given.id], null, by);

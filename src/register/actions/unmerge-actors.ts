@@ -34,7 +34,7 @@ export async function unmergeActors(
     async (tx) => {
       await claimOnce(tx, given.once, at);
       await holdValues(tx);
-      const absorbed = (await profilesNow(tx, [given.slug])).get(given.slug);
+      const absorbed = (await profilesNow({ ...ctx, db: tx }, [given.slug])).get(given.slug);
       if (absorbed === undefined) throw new Stop('NOT_FOUND');
       const standing = await standingMerge(tx, absorbed.id);
       if (standing === null) return refuse('NOT_MERGED');

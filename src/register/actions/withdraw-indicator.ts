@@ -6,6 +6,7 @@ import { ok, type Result, refuse } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
 import { figurePermissions } from '../figure-permissions.ts';
 import type { FigureTables } from '../figure-tables.ts';
+import { owned } from '../queries/territory.ts';
 
 export type WithdrawIndicatorRefusal = 'ALREADY_DONE' | 'FIGURES_REST_ON_IT';
 
@@ -24,7 +25,7 @@ export async function withdrawIndicator(
     async (tx) => {
       // The row is held, so that nobody enters a figure of it meanwhile.
       const { rows } = await sql<{ id: string }>`
-        select id from register.indicator where code = ${code} for update`.execute(tx);
+        select id from register.indicator where code = ${code} and ${owned(ctx)} for update`.execute(tx);
       const [one] = rows;
       if (one === undefined) throw new Stop('NOT_FOUND');
       const resting =

@@ -5,6 +5,7 @@ import { Stop } from '#kit/http/stop.ts';
 import { isId } from '#kit/ids.ts';
 import { ok, type Result } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
+import { owned } from '../queries/territory.ts';
 import { taxonomyPermissions } from '../taxonomy-permissions.ts';
 
 /** Withdraws a field of the territory’s own: what was filed under its domain stays there. */
@@ -22,7 +23,7 @@ export async function withdrawSubdomain(
     { event: 'subdomain.withdrawn', subject: `register/subdomain/${id}` },
     async (tx) => {
       const { rows } = await sql`insert into register.subdomain_withdrawal (subdomain_id, at, mandate_id)
-        select id, ${at}::timestamptz, ${acting.id}::uuid from register.subdomain where id = ${id}::uuid
+        select id, ${at}::timestamptz, ${acting.id}::uuid from register.subdomain where id = ${id}::uuid and ${owned(ctx)}
         returning subdomain_id`.execute(tx);
       if (rows.length === 0) throw new Stop('NOT_FOUND');
       return ok(null);

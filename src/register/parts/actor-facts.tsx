@@ -15,6 +15,7 @@ import { valueWords } from '../value-words.ts';
 import type { FieldTold } from '../views/actor-values.ts';
 import { FieldValues } from './field-values.tsx';
 import { SourceLine } from './source-line.tsx';
+import { SourceLink } from './source-link.tsx';
 
 interface FactsProps {
   readonly visit: Visit;
@@ -102,9 +103,7 @@ function SirenFact({ actor, unitHref, supervised, unitState, lang }: SirenProps)
     <>
       {unitHref === null ? formatSiren(actor.siren) : <a href={unitHref}>{formatSiren(actor.siren)}</a>}{' '}
       <small class="muted">
-        <a href={actor.sirenSource.url} rel="external">
-          {w.sirenFrom(actor.sirenSource.title)}
-        </a>
+        <SourceLink source={actor.sirenSource}>{w.sirenFrom(actor.sirenSource.title)}</SourceLink>
       </small>
     </>
   );

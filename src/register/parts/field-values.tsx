@@ -7,6 +7,7 @@ import type { ActorField } from '../rules/actor-fields.ts';
 import { valueWords } from '../value-words.ts';
 import { differentContents, type FieldTold } from '../views/actor-values.ts';
 import { contentText } from './import-remarks.tsx';
+import { SourceLink } from './source-link.tsx';
 import { becauseText } from './value-table.tsx';
 
 type Props = { visit: Visit; slug: string; told: readonly FieldTold[]; field: ActorField };
@@ -34,9 +35,9 @@ export function FieldValues({ visit, slug, told, field }: Props) {
           <li key={value.id}>
             <bdi>{contentText(field, value.content, lang)}</bdi> <Mark visit={{ lang }} mark={value.mark} />{' '}
             <small class="muted">
-              <a href={value.source.url} rel="external" lang="fr" title={value.source.title}>
+              <SourceLink source={value.source} lang="fr" title={value.source.title}>
                 {value.source.publisher}
-              </a>
+              </SourceLink>
               , {w.readOn.toLowerCase()} {formatPartialDate(value.readOn, lang)}
               {value.id === own.shownId && rivals > 1 && `, ${w.shown}`}
             </small>

@@ -36,7 +36,16 @@ export function FigureSourceFields({ visit, state, sentences, sources, worth }: 
       />
       <TextField {...field} name="title" label={w.sTitle} maxlength={300} />
       <TextField {...field} name="publisher" label={w.sPublisher} maxlength={200} />
-      <TextField {...field} name="url" label={w.sUrl} type="url" inputmode="url" maxlength={1000} />
+      <TextField
+        {...field}
+        name="url"
+        label={w.sUrl}
+        hint={i.sUrlHint}
+        optional={w.optional}
+        type="url"
+        inputmode="url"
+        maxlength={1000}
+      />
       <TextField
         {...field}
         name="published"

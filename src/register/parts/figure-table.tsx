@@ -9,6 +9,7 @@ import { figureSaid } from '../rules/actor-figure.ts';
 import { figureKinds, type Indicator, periodSaid } from '../rules/indicator.ts';
 import { valueWords } from '../value-words.ts';
 import type { FiguresOfIndicator, FiguresOfYear, ToldFigure } from '../views/actor-figures.ts';
+import { SourceLink } from './source-link.tsx';
 
 type Props = {
   visit: Visit;
@@ -94,9 +95,9 @@ function FigureLine({ visit, indicator, year, figure, acts }: LineProps) {
       </td>
       <td data-label={w.source} data-flow="text">
         <Mark visit={{ lang }} mark={figure.mark} />{' '}
-        <a href={figure.source.url} rel="external" lang="fr">
+        <SourceLink source={figure.source} lang="fr">
           {figure.source.title}
-        </a>
+        </SourceLink>
         , <span lang="fr">{figure.source.publisher}</span>
         {figure.source.published !== null && `, ${formatPartialDate(figure.source.published, lang)}`}
       </td>

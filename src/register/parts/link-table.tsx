@@ -6,6 +6,7 @@ import { graphWords } from '../picture-words.ts';
 import type { GraphEdge } from '../rules/actor-graph.ts';
 import { datePhrase } from '../rules/date-phrase.ts';
 import { relationTypes } from '../rules/vocabulary.ts';
+import { SourceLink } from './source-link.tsx';
 
 const rowsMax = 400;
 
@@ -42,9 +43,9 @@ export function LinkTable({ visit, edges }: { visit: Visit; edges: readonly Grap
               </td>
               <td>{datePhrase(link.type, link.fromDate, link.untilDate, lang)}</td>
               <td>
-                <a href={link.source.url} rel="external" title={link.source.title}>
+                <SourceLink source={link.source} title={link.source.title}>
                   {link.source.publisher}
-                </a>{' '}
+                </SourceLink>{' '}
                 <Mark visit={{ lang }} mark={link.mark} />
               </td>
             </tr>

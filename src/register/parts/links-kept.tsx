@@ -6,6 +6,7 @@ import { linkWords } from '../link-words.ts';
 import { datePhrase } from '../rules/date-phrase.ts';
 import { relationTypes } from '../rules/vocabulary.ts';
 import type { KeptLink } from '../views/kept-links.ts';
+import { SourceLink } from './source-link.tsx';
 
 type Props = { visit: Visit; slug: string; links: readonly KeptLink[] };
 
@@ -59,9 +60,9 @@ function LinkLine({ visit, slug, link }: Omit<Props, 'links'> & { link: KeptLink
       <td data-label={w.dates}>{datePhrase(link.type, link.fromDate, link.untilDate, lang)}</td>
       <td data-label={w.source}>
         <Mark visit={{ lang }} mark={link.mark} />{' '}
-        <a href={source.url} rel="external" title={source.title}>
+        <SourceLink source={source} title={source.title}>
           {source.publisher}
-        </a>
+        </SourceLink>
       </td>
       <td data-label={w.entered}>{by}</td>
       <td data-label={w.act}>

@@ -9,6 +9,7 @@ import { type ActorField, actorFields } from '../rules/actor-fields.ts';
 import { type FieldTold, shownOf } from '../views/actor-values.ts';
 import type { PairTold } from '../views/tell-pair.ts';
 import { contentText } from './import-remarks.tsx';
+import { SourceLink } from './source-link.tsx';
 import { becauseText } from './value-table.tsx';
 
 type Props = { visit: Visit; pair: PairTold };
@@ -104,9 +105,9 @@ function ToldSide({ visit, told }: { visit: Visit; told: FieldTold | undefined }
           )}{' '}
           <Mark visit={{ lang }} mark={value.mark} />{' '}
           <small class="muted">
-            <a href={value.source.url} rel="external" lang="fr" title={value.source.title}>
+            <SourceLink source={value.source} lang="fr" title={value.source.title}>
               {value.source.publisher}
-            </a>
+            </SourceLink>
             , {formatPartialDate(value.readOn, lang)}
           </small>
         </li>

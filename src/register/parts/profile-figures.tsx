@@ -5,6 +5,7 @@ import { figureWords } from '../figure-words.ts';
 import { periodSaid } from '../rules/indicator.ts';
 import type { FiguresOfIndicator, FiguresOfYear } from '../views/actor-figures.ts';
 import { definitionText, FigureCell } from './figure-table.tsx';
+import { SourceLink } from './source-link.tsx';
 
 type Props = { visit: Visit; slug: string; told: readonly FiguresOfIndicator[]; enters: boolean };
 
@@ -61,9 +62,9 @@ function ShownValue({ visit, indicator, year }: ShownProps) {
       <FigureCell visit={visit} indicator={indicator} figure={shown} />{' '}
       <Mark visit={{ lang }} mark={shown.mark} />{' '}
       <small class="muted">
-        <a href={shown.source.url} rel="external" lang="fr" title={shown.source.title}>
+        <SourceLink source={shown.source} lang="fr" title={shown.source.title}>
           {shown.source.publisher}
-        </a>
+        </SourceLink>
         {contested && `, ${w.rivals(year.figures.length)}`}
       </small>
     </>

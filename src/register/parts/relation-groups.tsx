@@ -5,6 +5,7 @@ import { profileWords } from '../profile-words.ts';
 import type { ActorRelation } from '../rules/actor.ts';
 import { datePhrase } from '../rules/date-phrase.ts';
 import { groupRelations } from '../rules/group-relations.ts';
+import { SourceLink } from './source-link.tsx';
 
 type GroupsProps = { visit: Visit; slug: string; relations: readonly ActorRelation[] };
 
@@ -30,9 +31,9 @@ export function RelationGroups({ visit, slug, relations }: GroupsProps) {
                   {[relation.source, ...relation.otherSources].map((source, rank) => (
                     <span key={source.slug}>
                       {rank > 0 && ', '}
-                      <a href={source.url} rel="external" title={source.title}>
+                      <SourceLink source={source} title={source.title}>
                         {source.publisher}
-                      </a>
+                      </SourceLink>
                     </span>
                   ))}
                 </small>

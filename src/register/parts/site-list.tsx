@@ -6,6 +6,7 @@ import { formatSiret } from '#sirene/public.ts';
 import type { ActorSite } from '../rules/actor-site.ts';
 import { siteWords } from '../site-words.ts';
 import type { ToldSite } from '../views/actor-sites.ts';
+import { SourceLink } from './source-link.tsx';
 
 /** A place in one line: what it is called, its establishment, its town. */
 export function siteText({ label, siret, commune }: ActorSite, lang: Lang): string {
@@ -49,9 +50,9 @@ export function SiteList(props: { visit: Visit; sites: readonly ToldSite[]; head
           )}
           , {siteDates(site, lang)} <Mark visit={{ lang }} mark={site.mark} />{' '}
           <small class="muted">
-            <a href={site.source.url} rel="external" lang="fr" title={site.source.title}>
+            <SourceLink source={site.source} lang="fr" title={site.source.title}>
               {site.source.publisher}
-            </a>
+            </SourceLink>
           </small>
         </li>
       ))}

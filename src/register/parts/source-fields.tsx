@@ -21,7 +21,16 @@ export function SourceFields(props: {
     <>
       <TextField {...field} name="title" label={said.title} hint={said.hint} maxlength={300} />
       <TextField {...field} name="publisher" label={w.sPublisher} maxlength={200} />
-      <TextField {...field} name="url" label={w.sUrl} type="url" inputmode="url" maxlength={1000} />
+      <TextField
+        {...field}
+        name="url"
+        label={w.sUrl}
+        hint={w.sUrlHint}
+        optional={w.optional}
+        type="url"
+        inputmode="url"
+        maxlength={1000}
+      />
       <TextField
         {...field}
         name="published"

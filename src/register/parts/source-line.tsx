@@ -2,6 +2,7 @@ import { inLang, type Lang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { profileWords } from '../profile-words.ts';
 import type { FactSource } from '../rules/actor.ts';
+import { SourceLink } from './source-link.tsx';
 
 /** A source whole: its title as a link, who publishes it, when, when it was read, under which licence. */
 export function SourceLine({ source, lang }: { source: FactSource; lang: Lang }) {
@@ -10,11 +11,11 @@ export function SourceLine({ source, lang }: { source: FactSource; lang: Lang })
     source.published === null ? w.publishedUnknown : w.publishedOn(formatPartialDate(source.published, lang));
   return (
     <>
-      <a href={source.url} rel="external" lang="fr">
+      <SourceLink source={source} lang="fr">
         {source.title}
-      </a>
-      , <span lang="fr">{source.publisher}</span>, {published},{' '}
-      {w.readOn(formatPartialDate(source.consulted, lang))}.
+      </SourceLink>
+      {source.url === null && ` (${w.internalSource})`}, <span lang="fr">{source.publisher}</span>,{' '}
+      {published}, {w.readOn(formatPartialDate(source.consulted, lang))}.
       {source.licence !== null && (
         <>
           {' '}

@@ -7,6 +7,7 @@ import { actorFieldNames } from '../import-row-words.ts';
 import { valueWords } from '../value-words.ts';
 import { differentContents, type FieldTold, isDeniedNow, type ToldValue } from '../views/actor-values.ts';
 import { contentText } from './import-remarks.tsx';
+import { SourceLink } from './source-link.tsx';
 
 type Props = { visit: Visit; told: FieldTold };
 
@@ -70,9 +71,9 @@ function ValueLine({ visit, told, value }: Props & { value: ToldValue }) {
       </th>
       <td data-label={w.source} data-flow="text">
         <Mark visit={{ lang }} mark={value.mark} />{' '}
-        <a href={value.source.url} rel="external" lang="fr">
+        <SourceLink source={value.source} lang="fr">
           {value.source.title}
-        </a>
+        </SourceLink>
         , <span lang="fr">{value.source.publisher}</span>
         {value.source.published !== null && `, ${formatPartialDate(value.source.published, lang)}`}
       </td>

@@ -5,6 +5,7 @@ import { inclusionWords } from '../inclusion-words.ts';
 import { isIncluded } from '../rules/inclusion.ts';
 import { inclusionText } from '../rules/inclusion-text.ts';
 import type { ToldInclusion } from '../views/inclusion-counts.ts';
+import { SourceLink } from './source-link.tsx';
 
 /** Why an actor is within the perimeter, each reason with its source; where nobody says, that is said. */
 export function WhyHere({ visit, reasons }: { visit: Visit; reasons: readonly ToldInclusion[] }) {
@@ -23,9 +24,9 @@ export function WhyHere({ visit, reasons }: { visit: Visit; reasons: readonly To
               <Mark visit={{ lang }} mark={mark} />{' '}
               <small class="muted">
                 {knownBy === 'link' && `${w.byLink}, `}
-                <a href={source.url} rel="external" lang="fr" title={source.title}>
+                <SourceLink source={source} lang="fr" title={source.title}>
                   {source.publisher}
-                </a>
+                </SourceLink>
               </small>
             </li>
           ))}

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
-import type { ReadDb } from '#kit/db/database.ts';
 import { findUnits, type Unit } from '#sirene/public.ts';
 import type { Answer, CarriedUnit, ProposalKind, UnitReading } from '../rules/reference-proposals.ts';
+import { owned, type Reader } from './territory.ts';
 
 export interface Met {
   readonly carried: CarriedUnit;
@@ -36,28 +36,30 @@ const atOnce = 2_000;
  * Listed actors whose SIREN the reference has, each with its unit and with what was read and decided of it; `among` narrows to these
  * actors, null asks for everybody. In the order of their SIREN.
  */
-export async function carriedUnits(db: ReadDb, among: readonly string[] | null): Promise<Met[]> {
+export async function carriedUnits(ctx: Reader, among: readonly string[] | null): Promise<Met[]> {
   const those = among === null ? sql`true` : sql`id = any(${among}::uuid[])`;
   const { rows: actors } = await sql<ActorRow>`
     select id, slug, name, siren, commune, commune_code, active_until from register.actor
-    where state = 'listed' and siren is not null and ${those} order by siren, slug collate "C"`.execute(db);
+    where state = 'listed' and ${owned(ctx)} and siren is not null and ${those} order by siren, slug collate "C"`.execute(
+    ctx.db,
+  );
   const whose = among === null ? sql`true` : sql`actor_id = any(${among}::uuid[])`;
   const { rows: readings } = await sql<ReadingRow>`
     select actor_id, siren, aspect, content, nomenclature from register.standing_reading where ${whose} order by rank`.execute(
-    db,
+    ctx.db,
   );
   const { rows: decisions } = await sql<DecisionRow>`
     select t.actor_id, t.siren, t.kind, l.said, l.answer, t.turns
     from (select actor_id, siren, kind, count(*)::int as turns from register.reference_decision where ${whose} group by 1, 2, 3) as t
     left join (select distinct on (actor_id, siren, kind) actor_id, siren, kind, said, answer
       from register.standing_decision where ${whose} order by actor_id, siren, kind, rank desc) as l
-      on l.actor_id = t.actor_id and l.siren = t.siren and l.kind = t.kind`.execute(db);
+      on l.actor_id = t.actor_id and l.siren = t.siren and l.kind = t.kind`.execute(ctx.db);
   const readingsOf = Map.groupBy(readings, keyOf);
   const decisionsOf = Map.groupBy(decisions, keyOf);
   const met: Met[] = [];
   for (let from = 0; from < actors.length; from += atOnce) {
     const some = actors.slice(from, from + atOnce);
-    const units = await findUnits({ db }, [...new Set(some.map((one) => one.siren))]);
+    const units = await findUnits(ctx, [...new Set(some.map((one) => one.siren))]);
     const bySiren = new Map(units.map((unit) => [unit.siren, unit]));
     for (const row of some) {
       const unit = bySiren.get(row.siren);

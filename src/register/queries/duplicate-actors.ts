@@ -3,10 +3,11 @@ import type { ReadDb } from '#kit/db/database.ts';
 import { sha256 } from '#kit/ids.ts';
 import { type DuplicateActor, recognisedBy } from '../rules/duplicate-pair.ts';
 import type { PairVerdict } from '../rules/pair-verdict.ts';
+import { owned, type Reader } from './territory.ts';
 
 /** Every listed actor as doubles are looked for, or those of these ids; in the order of their slugs. */
 export async function duplicateActors(
-  db: ReadDb,
+  ctx: Reader,
   ids: readonly string[] | 'all' = 'all',
 ): Promise<DuplicateActor[]> {
   const kept = ids === 'all' ? sql`true` : sql`a.id = any(${ids}::uuid[])`;
@@ -29,7 +30,7 @@ export async function duplicateActors(
       select one.id, count(*)::int as links
       from register.standing_relation as r, lateral (values (r.from_id), (r.to_id)) as one (id) where ${linked} group by one.id
     ) as l on l.id = a.id
-    where a.state = 'listed' and ${kept} order by a.slug collate "C"`.execute(db);
+    where a.state = 'listed' and ${owned(ctx, 'a')} and ${kept} order by a.slug collate "C"`.execute(ctx.db);
   return rows;
 }
 

@@ -1,8 +1,8 @@
 import { sql } from 'kysely';
-import type { ReadDb } from '#kit/db/database.ts';
 import type { Lang } from '#kit/i18n.ts';
 import { isId } from '#kit/ids.ts';
 import type { AskedChange, CorrectionKind } from '../rules/correction.ts';
+import { owned, ownedActor, type Reader } from './territory.ts';
 
 export interface AnswerGiven {
   readonly field: string;
@@ -76,16 +76,19 @@ const tables = sql`register.correction as k join register.claim as c on c.id = k
   left join register.correction_undone as u on u.correction_id = k.id`;
 
 /** A correction with its fields and its answers; null for what is none. */
-export async function findCorrection(db: ReadDb, id: string): Promise<CorrectionFound | null> {
+export async function findCorrection(ctx: Reader, id: string): Promise<CorrectionFound | null> {
   if (!isId(id)) return null;
-  const { rows } = await sql<Row>`select ${columns} from ${tables} where k.id = ${id}::uuid`.execute(db);
+  const { rows } =
+    await sql<Row>`select ${columns} from ${tables} where k.id = ${id}::uuid and ${owned(ctx, 'a')}`.execute(
+      ctx.db,
+    );
   const [row] = rows;
   if (row === undefined) return null;
   const { rows: fields } = await sql<AskedChange>`select field, item, before, after
-    from register.correction_field where correction_id = ${id}::uuid order by field, item`.execute(db);
+    from register.correction_field where correction_id = ${id}::uuid order by field, item`.execute(ctx.db);
   const { rows: answers } = await sql<AnswerGiven>`select field, item, answer, reason, value_id as "valueId",
       confirmation_id as "confirmationId"
-    from register.correction_answer where correction_id = ${id}::uuid order by field, item`.execute(db);
+    from register.correction_answer where correction_id = ${id}::uuid order by field, item`.execute(ctx.db);
   return { ...row, fields, answers };
 }
 
@@ -96,21 +99,24 @@ export interface CorrectionLine extends Row {
 const linesMax = 200;
 
 /** What actors asked: those that wait first, the oldest first; then those answered, the newest first. */
-export async function listCorrections(db: ReadDb): Promise<CorrectionLine[]> {
+export async function listCorrections(ctx: Reader): Promise<CorrectionLine[]> {
   const { rows } = await sql<CorrectionLine>`
     select * from (select ${columns}, case when u.correction_id is not null then 'undone'
         when exists (select from register.correction_answer as n where n.correction_id = k.id) then 'answered'
         else 'waiting' end as state
-      from ${tables}) as one
+      from ${tables} where ${owned(ctx, 'a')}) as one
     order by state = 'waiting' desc, case when state = 'waiting' then at end, at desc limit ${linesMax}`.execute(
-    db,
+    ctx.db,
   );
   return rows;
 }
 
 /** How many wait for an answer. */
-export async function countWaiting(db: ReadDb): Promise<number> {
+export async function countWaiting(ctx: Reader): Promise<number> {
   const { rows } = await sql<{ count: number }>`select count(*)::int as count from register.correction as k
-    where not exists (select from register.correction_answer as n where n.correction_id = k.id)`.execute(db);
+    where ${ownedActor(ctx, 'k.actor_id')}
+      and not exists (select from register.correction_answer as n where n.correction_id = k.id)`.execute(
+    ctx.db,
+  );
   return rows[0]?.count ?? 0;
 }

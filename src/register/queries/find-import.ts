@@ -22,6 +22,7 @@ export interface Judged {
 
 export interface ImportNow {
   readonly id: string;
+  readonly territoryId: string;
   readonly number: string;
   readonly state: ImportState;
   readonly fileName: string;
@@ -32,7 +33,7 @@ export interface ImportNow {
   readonly source: {
     readonly title: string;
     readonly publisher: string;
-    readonly url: string;
+    readonly url: string | null;
     readonly published: PartialDate | null;
     readonly readOn: string;
     readonly licence: string | null;
@@ -46,6 +47,7 @@ export interface ImportNow {
 
 interface Row {
   readonly id: string;
+  readonly organisation_id: string;
   readonly number: string;
   readonly state: ImportState;
   readonly file_name: string;
@@ -55,7 +57,7 @@ interface Row {
   readonly seen: SheetsSeen;
   readonly source_title: string;
   readonly source_publisher: string;
-  readonly source_url: string;
+  readonly source_url: string | null;
   readonly source_published: PartialDate | null;
   readonly read_on: string;
   readonly licence: string | null;
@@ -72,7 +74,7 @@ interface Row {
   readonly undone_at: Date | null;
 }
 
-const columns = sql`i.id, i.number::text as number, i.state, i.file_name, i.file_sha256, i.file_bytes, i.file_kind, i.seen,
+const columns = sql`i.id, i.organisation_id, i.number::text as number, i.state, i.file_name, i.file_sha256, i.file_bytes, i.file_kind, i.seen,
   i.source_title, i.source_publisher, i.source_url, i.source_published, i.read_on, i.licence, i.mark, i.sheet, i.header_line,
   i.columns, i.default_kind, i.default_inclusion, i.counts, i.difference, i.started_at, i.applied_at, i.undone_at`;
 
@@ -122,6 +124,7 @@ function importOf(row: Row): ImportNow {
         };
   return {
     id: row.id,
+    territoryId: row.organisation_id,
     number: row.number,
     state: row.state,
     fileName: row.file_name,

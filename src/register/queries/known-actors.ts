@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import type { KnownActor } from '../rules/actor-index.ts';
+import { owned, type Reader } from './territory.ts';
 
 interface Row {
   readonly id: string;
@@ -18,9 +19,9 @@ interface Row {
  * names of who stands for it. Lists go on writing a name that an actor denies, so it still tells who is meant; a SIREN that it denies is
  * somebody else's.
  */
-export async function knownActors(db: ReadDb): Promise<KnownActor[]> {
+export async function knownActors(ctx: Reader): Promise<KnownActor[]> {
   const { rows } = await sql<Row>`
-    select a.id, a.slug, case when gone.actor_id is null then a.state else 'left' end as state, a.name, a.commune_code,
+    select a.id, a.slug, case when a.archive_reason is not null then 'archived' when gone.actor_id is null then a.state else 'left' end as state, a.name, a.commune_code,
       coalesce(v.names, '{}') as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
       array(select m.slug from register.actor as m where m.survivor_id = a.id order by m.slug collate "C") as aliases
     from register.actor as a
@@ -32,7 +33,7 @@ export async function knownActors(db: ReadDb): Promise<KnownActor[]> {
       group by actor_id
     ) as v on v.actor_id = a.id
     left join (select distinct actor_id from register.actor_left) as gone on gone.actor_id = a.id
-    where a.state <> 'merged' order by a.slug collate "C"`.execute(db);
+    where a.state <> 'merged' and ${owned(ctx, 'a')} order by a.slug collate "C"`.execute(ctx.db);
   return rows.map((row) => ({
     id: row.id,
     slug: row.slug,
@@ -43,4 +44,10 @@ export async function knownActors(db: ReadDb): Promise<KnownActor[]> {
     aliases: row.aliases,
     communeCode: row.commune_code,
   }));
+}
+
+/** Actor slugs are unique in the whole instance, because other modules name actors by slug. */
+export async function takenSlugs(db: ReadDb): Promise<Set<string>> {
+  const { rows } = await sql<{ slug: string }>`select slug from register.actor`.execute(db);
+  return new Set(rows.map((row) => row.slug));
 }

@@ -7,7 +7,7 @@ export async function listAgain(tx: Tx, actorIds: readonly string[]): Promise<vo
   await tx
     .withTables<RegisterTables>()
     .updateTable('register.actor')
-    .set({ state: 'listed', withdrawn_at: null })
+    .set({ state: 'listed', withdrawn_at: null, archive_reason: null })
     .where('id', 'in', actorIds)
     .execute();
 }
@@ -18,7 +18,7 @@ export async function withdrawActors(tx: Tx, actorIds: readonly string[], at: Da
   await tx
     .withTables<RegisterTables>()
     .updateTable('register.actor')
-    .set({ state: 'withdrawn', withdrawn_at: at })
+    .set({ state: 'withdrawn', withdrawn_at: at, archive_reason: null })
     .where('id', 'in', actorIds)
     .execute();
 }

@@ -9,6 +9,7 @@ import {
   worstFirst,
 } from '../rules/reference-proposals.ts';
 import { carriedUnits, type Met } from './carried-units.ts';
+import type { Reader } from './territory.ts';
 
 /** What the reference says of one actor whose SIREN it has. */
 export interface ActorNews {
@@ -24,8 +25,8 @@ const noProposal: readonly Proposal[] = [];
  * What the reference says of these actors, or of everybody, now. Computed, and stored nowhere: a stored proposal would be wrong at the
  * next edition, and only the answers must last.
  */
-export async function newsOf(db: ReadDb, among: readonly string[] | null): Promise<readonly ActorNews[]> {
-  return (await carriedUnits(db, among)).map((met) => {
+export async function newsOf(ctx: Reader, among: readonly string[] | null): Promise<readonly ActorNews[]> {
+  return (await carriedUnits(ctx, among)).map((met) => {
     const proposals = proposalsOf(met.carried, met.unit);
     return {
       actorId: met.carried.actorId,
@@ -39,8 +40,9 @@ export async function newsOf(db: ReadDb, among: readonly string[] | null): Promi
 export async function listProposals(
   db: ReadDb,
   among: readonly string[] | null = null,
+  territory?: Reader['territory'],
 ): Promise<readonly Proposal[]> {
-  return worstFirst((await newsOf(db, among)).flatMap((one) => one.proposals));
+  return worstFirst((await newsOf({ db, territory }, among)).flatMap((one) => one.proposals));
 }
 
 /** Something of this unit could be read first, and was not. */

@@ -1,9 +1,9 @@
 import { sql } from 'kysely';
-import type { ReadDb } from '#kit/db/database.ts';
 import { sha256 } from '#kit/ids.ts';
 import type { MatchFacts } from '../rules/ask-matcher.ts';
 import type { Answer, LastAsking } from '../rules/match-state.ts';
 import type { Kind } from '../rules/vocabulary.ts';
+import { owned, type Reader } from './territory.ts';
 
 /** A listed actor with what the matcher is told of it, and what was asked and decided about it before. */
 export interface MatchedActor {
@@ -39,7 +39,7 @@ interface Row {
 }
 
 /** Every listed actor as the matcher would be asked about it now. */
-export async function matchingNow(db: ReadDb): Promise<MatchedActor[]> {
+export async function matchingNow(ctx: Reader): Promise<MatchedActor[]> {
   const { rows } = await sql<Row>`
     with carried as (
       select v.actor_id, array_agg(distinct v.content #>> '{}') as sirens from register.standing_value as v
@@ -61,11 +61,11 @@ export async function matchingNow(db: ReadDb): Promise<MatchedActor[]> {
       coalesce(array(select one ->> 'siren' from jsonb_array_elements(m.candidates) as each (one)), '{}') as shown,
       (reopened.question_id is not null and m.answer is null) as reopened, coalesce(undone.sirens, '{}') as undone
     from register.actor as a
-    join register.actor_matching as m on m.actor_id = a.id
+    join register.actor_matching as m on m.actor_id = a.id and ${owned(ctx, 'a')}
     left join carried on carried.actor_id = a.id
     left join undone on undone.actor_id = a.id
     left join reopened on reopened.question_id = m.question_id
-    order by a.slug collate "C"`.execute(db);
+    order by a.slug collate "C"`.execute(ctx.db);
   return rows.map(matchedActor);
 }
 
@@ -100,8 +100,10 @@ function matchedActor(row: Row): MatchedActor {
 }
 
 /** The units that some listed actor is linked to. */
-export async function linkedSirens(db: ReadDb): Promise<ReadonlySet<string>> {
+export async function linkedSirens(ctx: Reader): Promise<ReadonlySet<string>> {
   const { rows } = await sql<{ siren: string }>`select distinct l.siren from register.unit_link as l
-    join register.actor as a on a.id = l.actor_id and a.state = 'listed'`.execute(db);
+    join register.actor as a on a.id = l.actor_id and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(
+    ctx.db,
+  );
   return new Set(rows.map((row) => row.siren));
 }

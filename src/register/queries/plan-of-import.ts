@@ -1,4 +1,3 @@
-import type { ReadDb } from '#kit/db/database.ts';
 import { sha256 } from '#kit/ids.ts';
 import { legalStandings } from '#sirene/public.ts';
 import type { OutcomeCounts } from '../import-tables.ts';
@@ -17,13 +16,14 @@ import { readSiren } from '../rules/read-identifier.ts';
 import type { SheetRow } from '../rules/sheets/sheet.ts';
 import type { Kind } from '../rules/vocabulary.ts';
 import type { ImportNow } from './find-import.ts';
-import { knownActors } from './known-actors.ts';
+import { knownActors, takenSlugs } from './known-actors.ts';
 import { readIndicators } from './read-indicators.ts';
 import { standingFigures } from './standing-figures.ts';
 import { standingLinks } from './standing-links.ts';
 import { standingValues } from './standing-values.ts';
 import { standingSites } from './store-sites.ts';
 import { subdomainWords } from './subdomains.ts';
+import type { Reader } from './territory.ts';
 
 export interface ImportPlan {
   readonly rows: readonly PlannedRow[];
@@ -44,7 +44,7 @@ const nobodyAccepted: ReadonlySet<number> = new Set();
 
 /** What these rows would change in the register as it is now: the same for the preview and for the act. */
 export async function planOfImport(
-  db: ReadDb,
+  ctx: Reader,
   source: ImportNow['source'],
   chosen: ChosenColumns,
   rows: readonly SheetRow[],
@@ -53,22 +53,22 @@ export async function planOfImport(
   const terms: ImportTerms = {
     ...chosen,
     source,
-    ownDomains: await subdomainWords(db),
+    ownDomains: await subdomainWords(ctx),
     accepted,
   };
-  const known = await knownActors(db);
-  const standings = await legalStandings({ db }, sirensOf(rows, chosen.columns));
+  const known = await knownActors(ctx);
+  const standings = await legalStandings(ctx, sirensOf(rows, chosen.columns));
   const matched = matchRows(rows, terms, known, (siren) => standings.get(siren) ?? null);
   const standing = await standingValues(
-    db,
+    ctx.db,
     idsOf(matched, () => true),
   );
   const links = await standingLinks(
-    db,
+    ctx.db,
     idsOf(matched, (one) => one.links.length > 0),
   );
   const sites = await standingSites(
-    db,
+    ctx.db,
     idsOf(matched, (one) => one.row.site !== null),
   );
   const values = planRows(
@@ -78,17 +78,17 @@ export async function planOfImport(
     (actor) => links.get(actor) ?? [],
     (actor) => sites.get(actor) ?? [],
   );
-  const planned = await figuresOf(db, values, chosen.columns, source);
+  const planned = await figuresOf(ctx, values, chosen.columns, source);
   return {
     rows: planned,
     counts: countOutcomes(planned),
     difference: fingerprint(planned),
-    slugs: new Set(known.flatMap((one) => [one.slug, ...one.aliases])),
+    slugs: await takenSlugs(ctx.db),
   };
 }
 
 async function figuresOf(
-  db: ReadDb,
+  ctx: Reader,
   values: readonly PlannedRow[],
   columns: readonly MappedColumn[],
   list: ImportNow['source'],
@@ -96,10 +96,10 @@ async function figuresOf(
   if (!columns.some((one) => one.figure)) return values;
   const ids = [...new Set(values.flatMap(({ actor }) => (actor === null ? [] : [actor])))];
   const standing = await standingFigures(
-    db,
+    ctx.db,
     ids.filter((id) => !id.startsWith('line:')),
   );
-  return withFigures(values, columns, await readIndicators(db), standing, ({ source }) =>
+  return withFigures(values, columns, await readIndicators(ctx.db, ctx.territory), standing, ({ source }) =>
     sourceKey(source ?? list),
   );
 }

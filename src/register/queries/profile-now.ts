@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import { sha256 } from '#kit/ids.ts';
+import { owned, type Reader } from './territory.ts';
 
 /** A profile as an act on it needs it, whatever became of it. */
 export interface ProfileNow {
@@ -14,13 +15,13 @@ export interface ProfileNow {
 
 /** The profiles of these slugs, by slug. */
 export async function profilesNow(
-  db: ReadDb,
+  ctx: Reader,
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, ProfileNow>> {
   const wanted = slugs.filter((slug) => /^[a-z0-9-]+$/.test(slug));
   const { rows } = await sql<ProfileNow>`select a.id, a.slug, a.name, a.state, s.slug as survivor
     from register.actor as a left join register.actor as s on s.id = a.survivor_id
-    where a.slug = any(${wanted}::text[])`.execute(db);
+    where a.slug = any(${wanted}::text[]) and ${owned(ctx, 'a')}`.execute(ctx.db);
   return new Map(rows.map((row) => [row.slug, row]));
 }
 

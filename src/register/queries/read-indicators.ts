@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import type { FactSource } from '../rules/actor.ts';
 import type { FigureKind, Indicator, Measure } from '../rules/indicator.ts';
+import { owned, type Reader } from './territory.ts';
 
 export interface IndicatorRow {
   readonly id: string;
@@ -21,12 +22,13 @@ export interface IndicatorRow {
 }
 
 /** What the territory counts, in the order in which it was defined; withdrawn ones are not. */
-export async function readIndicators(db: ReadDb): Promise<Indicator[]> {
+export async function readIndicators(db: ReadDb, territory?: Reader['territory']): Promise<Indicator[]> {
   const { rows } = await sql<IndicatorRow>`
     select i.id, i.code, i.name_fr, i.name_en, i.definition_fr, i.definition_en, i.counted_fr, i.counted_en, i.unit_fr,
       i.unit_en, i.measure, i.kind, i.beside, to_jsonb(s) as source
     from register.indicator as i join register.source as s on s.id = i.source_id
-    where not exists (select from register.indicator_withdrawal as w where w.indicator_id = i.id)
+    where ${owned({ territory }, 'i')}
+      and not exists (select from register.indicator_withdrawal as w where w.indicator_id = i.id)
     order by i.rank`.execute(db);
   return rows.map(indicatorOf);
 }

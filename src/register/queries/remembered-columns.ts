@@ -1,8 +1,8 @@
-import type { ReadDb } from '#kit/db/database.ts';
 import type { ImportTables } from '../import-tables.ts';
 import type { ImportField } from '../rules/import-fields.ts';
 import { sourceWords } from '../rules/source-words.ts';
 import type { Kind } from '../rules/vocabulary.ts';
+import { owned, type Reader } from './territory.ts';
 
 export interface Remembered {
   readonly columns: ReadonlyMap<string, ImportField | null>;
@@ -13,14 +13,15 @@ export interface Remembered {
 
 /** How the columns of this source were chosen the last time; null for a source never imported. */
 export async function rememberedColumns(
-  db: ReadDb,
+  ctx: Reader,
   source: { readonly title: string; readonly publisher: string },
 ): Promise<Remembered | null> {
-  const row = await db
+  const row = await ctx.db
     .withTables<ImportTables>()
     .selectFrom('register.import_mapping')
     .select(['columns', 'default_kind', 'default_inclusion', 'at'])
     .where('source_words', '=', sourceWords(source))
+    .where(owned(ctx))
     .orderBy('at', 'desc')
     .orderBy('id', 'desc')
     .limit(1)

@@ -12,7 +12,7 @@ export async function storeSource(tx: Tx, source: ImportSource, at: Date): Promi
     .select('id')
     .where('title', '=', source.title)
     .where('publisher', '=', source.publisher)
-    .where('url', '=', source.url)
+    .where('url', 'is not distinct from', source.url)
     .where('published', 'is not distinct from', source.published)
     .where('consulted_on', '=', source.readOn)
     .where('licence', 'is not distinct from', source.licence)

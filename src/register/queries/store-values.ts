@@ -70,15 +70,15 @@ export interface NewActor {
 }
 
 /** Lists new actors with the columns that their values show. */
-export async function storeActors(tx: Tx, actors: readonly NewActor[]): Promise<void> {
+export async function storeActors(tx: Tx, territoryId: string, actors: readonly NewActor[]): Promise<void> {
   for (let from = 0; from < actors.length; from += atOnce) {
     const rows = actors.slice(from, from + atOnce).map(({ id, slug, columns }) => ({ id, slug, ...columns }));
     await sql`insert into register.actor
         (id, slug, name, other_names, kind, siren, siren_source_id, commune, commune_code, layer, domains, subdomains,
-          active_from, active_until, website, summary_fr, summary_en, source_id, mark, state)
+          active_from, active_until, website, summary_fr, summary_en, source_id, mark, state, territory_id)
       select one.id, one.slug, one.name, register.texts(one.other_names), one.kind, one.siren, one.siren_source_id, one.commune,
         one.commune_code, one.layer, register.texts(one.domains), register.texts(one.subdomains), one.active_from, one.active_until, one.website,
-        one.summary_fr, one.summary_en, one.source_id, one.mark, 'listed'
+        one.summary_fr, one.summary_en, one.source_id, one.mark, 'listed', ${territoryId}::uuid
       from ${columnsOf(JSON.stringify(rows))}`.execute(tx);
   }
 }

@@ -1,10 +1,10 @@
 import { sql } from 'kysely';
-import type { ReadDb } from '#kit/db/database.ts';
 import type { Said } from '#kit/i18n.ts';
 import { headingKey } from '../rules/import-fields.ts';
 import { ownFieldCode, ownFieldContent } from '../rules/own-field.ts';
 import { isDomain } from '../rules/taxonomy.ts';
 import type { Domain } from '../rules/vocabulary.ts';
+import { owned, type Reader } from './territory.ts';
 
 /** A field of the territory’s own, under one of the vocabulary. */
 export interface Subdomain {
@@ -18,17 +18,17 @@ export interface Subdomain {
 }
 
 /** Those that stand, in the order of their names. */
-export async function subdomains(db: ReadDb): Promise<Subdomain[]> {
+export async function subdomains(ctx: Reader): Promise<Subdomain[]> {
   const { rows } = await sql<Omit<Subdomain, 'domain'> & { readonly domain: string }>`
     select id, domain, name_fr as "nameFr", name_en as "nameEn", definition_fr as "definitionFr",
       definition_en as "definitionEn", added_at as "addedAt"
-    from register.standing_subdomain order by key collate "C"`.execute(db);
+    from register.standing_subdomain where ${owned(ctx)} order by key collate "C"`.execute(ctx.db);
   return rows.flatMap((row) => (isDomain(row.domain) ? [{ ...row, domain: row.domain }] : []));
 }
 
 /** What a list’s word is kept as, by the names of the territory’s own fields in both languages, and by the codes of our files. */
-export async function subdomainWords(db: ReadDb): Promise<ReadonlyMap<string, string>> {
-  const standing = await subdomains(db);
+export async function subdomainWords(ctx: Reader): Promise<ReadonlyMap<string, string>> {
+  const standing = await subdomains(ctx);
   const by = (wordOf: (own: Subdomain) => string) =>
     standing.map((own) => [headingKey(wordOf(own)), ownFieldContent(own.domain, own.nameFr)] as const);
   // The last one wins: a French name over an English one, and both over a code.
@@ -40,8 +40,8 @@ export async function subdomainWords(db: ReadDb): Promise<ReadonlyMap<string, st
 }
 
 /** The names of those that stand, by the codes that filters give them. */
-export async function subdomainNames(db: ReadDb): Promise<ReadonlyMap<string, Said>> {
-  const standing = await subdomains(db);
+export async function subdomainNames(ctx: Reader): Promise<ReadonlyMap<string, Said>> {
+  const standing = await subdomains(ctx);
   return new Map(
     standing.map(({ domain, nameFr, nameEn }) => [ownFieldCode(domain, nameFr), { fr: nameFr, en: nameEn }]),
   );

@@ -6,8 +6,8 @@ import { plainText } from './plain-text.ts';
 export interface KnownActor {
   readonly id: string;
   readonly slug: string;
-  /** `left`: withdrawn because it asked to; no list brings it back. */
-  readonly state: 'listed' | 'withdrawn' | 'left';
+  /** `left`: withdrawn because it asked to; no list brings it back, nor one that the team `archived`. */
+  readonly state: 'listed' | 'withdrawn' | 'left' | 'archived';
   readonly name: string;
   /** Every name that stands, the shown one included. */
   readonly names: readonly string[];

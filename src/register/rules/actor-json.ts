@@ -49,6 +49,6 @@ export function attributionsOf(sources: readonly FactSource[]): readonly string[
   return sources.flatMap((source) =>
     source.licence === null
       ? []
-      : [`${source.publisher}, ${source.title} (${source.url}) : ${source.licence}`],
+      : [`${source.publisher}, ${source.title} (${source.url ?? 'document interne'}) : ${source.licence}`],
   );
 }

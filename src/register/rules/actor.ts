@@ -10,7 +10,7 @@ export interface FactSource {
   readonly slug: string;
   readonly title: string;
   readonly publisher: string;
-  readonly url: string;
+  readonly url: string | null;
   readonly published: PartialDate | null;
   readonly consulted: string;
   readonly licence: string | null;

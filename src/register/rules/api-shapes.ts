@@ -17,7 +17,7 @@ export const sourceShape = z.object({
   slug,
   title: z.string(),
   publisher: z.string(),
-  url: z.string(),
+  url: z.string().nullable(),
   published: partialDate.nullable(),
   consulted: z.iso.date(),
   licence: z.string().nullable(),
@@ -233,7 +233,9 @@ export const dataPackageShape = z.object({
   description: z.string(),
   homepage: z.url(),
   licenses: z.array(z.object({ name: z.string(), title: z.string(), path: z.url() })),
-  sources: z.array(z.object({ title: z.string(), path: z.string(), licence: z.string().optional() })),
+  sources: z.array(
+    z.object({ title: z.string(), path: z.string().optional(), licence: z.string().optional() }),
+  ),
   attributions: z.array(z.string()),
   resources: z.array(
     z.object({

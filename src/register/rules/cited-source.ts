@@ -2,14 +2,14 @@ import type { PartialDate } from '#kit/partial-date.ts';
 import type { Mark } from './actor.ts';
 import type { ImportField } from './import-fields.ts';
 import type { RowRemark } from './import-row.ts';
-import { type ImportSource, isMark } from './import-source.ts';
+import { type ImportSource, isMark, withLowerCaseScheme } from './import-source.ts';
 import { readDate } from './read-date.ts';
 
 /** The source that a row of a list cites for what it says. */
 export interface CitedSource {
   readonly title: string;
   readonly publisher: string;
-  readonly url: string;
+  readonly url: string | null;
   readonly published: PartialDate | null;
   readonly licence: string | null;
 }
@@ -23,13 +23,14 @@ export interface RowOrigin {
 
 /**
  * What a row cites: an address makes a source, whose title and publisher are read beside it, else taken from the address. Without
- * one the list is the source, and what could not be read is said.
+ * one, a title and a publisher name an internal document; else the list is the source, and what could not be read is said.
  */
 export function readOrigin(cell: (field: ImportField) => string, remarks: RowRemark[]): RowOrigin {
   const [url, mark] = [cell('source_url'), cell('source_mark').toUpperCase()];
   if (mark !== '' && !isMark(mark)) remarks.push({ code: 'MARK_UNKNOWN', text: mark.slice(0, 80) });
   const known = isMark(mark) ? mark : null;
-  if (!/^https?:\/\/[^\s/]+\.\S+$/i.test(url) || !URL.canParse(url)) {
+  const isInternal = url === '' && cell('source_title') !== '' && cell('source_publisher') !== '';
+  if (!isInternal && (!/^https?:\/\/[^\s/]+\.\S+$/i.test(url) || !URL.canParse(url))) {
     const said = url || cell('source_title') || cell('source_publisher');
     if (said !== '') remarks.push({ code: 'SOURCE_UNREAD', text: said.slice(0, 80) });
     return { cited: null, mark: known };
@@ -38,11 +39,11 @@ export function readOrigin(cell: (field: ImportField) => string, remarks: RowRem
   const published = written === '' ? null : readDate(written).date;
   if (written !== '' && published === null)
     remarks.push({ code: 'DATE_UNREAD', field: 'source_published', text: written.slice(0, 80) });
-  const { host } = new URL(url);
+
   const cited: CitedSource = {
     title: (cell('source_title') || url.replace(/^https?:\/\//i, '')).slice(0, 300),
-    publisher: (cell('source_publisher') || host.replace(/^www\./, '')).slice(0, 200),
-    url: url.slice(0, 1_000),
+    publisher: (cell('source_publisher') || new URL(url).host.replace(/^www\./, '')).slice(0, 200),
+    url: isInternal ? null : withLowerCaseScheme(url).slice(0, 1_000),
     published,
     licence: cell('source_licence').slice(0, 500) || null,
   };

@@ -38,7 +38,7 @@ export function dataPackage(files: readonly DrawnFile[], about: Described) {
     licenses: [openLicence],
     sources: about.sources.map(({ title, url, publisher, licence }) => ({
       title: `${publisher}, ${title}`,
-      path: url,
+      ...(url !== null && { path: url }),
       ...(licence !== null && { licence }),
     })),
     attributions: about.attributions,

@@ -122,7 +122,6 @@ export const figureFileColumns: readonly FigureColumn[] = [
   ),
   column('source_url', 'Adresse de la source', 'Address of the source', (f) => f.source.url, {
     format: 'uri',
-    constraints: { required: true },
   }),
   column('read_on', 'Jour où elle a été lue', 'Day on which it was read', (f) => f.readOn, {
     type: 'date',

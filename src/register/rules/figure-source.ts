@@ -9,7 +9,7 @@ interface Known {
   readonly slug: string;
   readonly title: string;
   readonly publisher: string;
-  readonly url: string;
+  readonly url: string | null;
   readonly published: string | null;
   readonly licence: string | null;
 }
@@ -21,7 +21,7 @@ export function fullSource(given: GivenFigureSource, known: readonly Known[]): G
   return {
     title: one.title,
     publisher: one.publisher,
-    url: one.url,
+    url: one.url ?? '',
     published: one.published ?? '',
     licence: one.licence ?? '',
     readOn: given.readOn,

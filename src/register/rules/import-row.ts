@@ -16,7 +16,8 @@ export type RowAlertCode =
   | 'NAME_IS_SENTENCE'
   | 'NAME_IS_PERSON'
   | 'NATURAL_PERSON'
-  | 'LEFT_ON_REQUEST';
+  | 'LEFT_ON_REQUEST'
+  | 'ARCHIVED';
 
 /** What was noticed, or repaired, in a row that is imported even so. */
 export type RowNoteCode =
@@ -84,6 +85,7 @@ const held: readonly RowCode[] = [
   'NAME_IS_PERSON',
   'NATURAL_PERSON',
   'LEFT_ON_REQUEST',
+  'ARCHIVED',
 ] satisfies RowAlertCode[];
 const refused: readonly RowCode[] = [
   'NAME_MISSING',
@@ -104,7 +106,7 @@ export function isAlert(remark: RowRemark): boolean {
 }
 
 /** Neither a person in their own name nor who asked to leave enters because a list says so. */
-const never: readonly RowCode[] = ['NATURAL_PERSON', 'LEFT_ON_REQUEST'];
+const never: readonly RowCode[] = ['NATURAL_PERSON', 'LEFT_ON_REQUEST', 'ARCHIVED'];
 
 /**
  * May the team import this row as it is, once it looked? A person in their own name enters only with a reason and their

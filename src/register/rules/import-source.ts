@@ -15,7 +15,8 @@ export interface GivenSource {
 export interface ImportSource {
   readonly title: string;
   readonly publisher: string;
-  readonly url: string;
+  /** Null for an internal document. */
+  readonly url: string | null;
   readonly published: PartialDate | null;
   readonly readOn: string;
   readonly licence: string | null;
@@ -44,7 +45,7 @@ export function sourceFaults(given: GivenSource, today: string): SourceFault[] {
   const faults: SourceFault[] = [];
   if (given.title === '') faults.push({ field: 'title', code: 'TITLE_REQUIRED' });
   if (given.publisher === '') faults.push({ field: 'publisher', code: 'PUBLISHER_REQUIRED' });
-  if (!/^https?:\/\/\S+$/i.test(given.url) || !URL.canParse(given.url))
+  if (given.url !== '' && (!/^https?:\/\/\S+$/i.test(given.url) || !URL.canParse(given.url)))
     faults.push({ field: 'url', code: 'URL_INVALID' });
   if (given.published !== '' && !isPartialDate(given.published))
     faults.push({ field: 'published', code: 'PUBLISHED_INVALID' });
@@ -62,12 +63,17 @@ export function sourceOf(given: GivenSource): ImportSource {
   return {
     title: given.title,
     publisher: given.publisher,
-    url: given.url,
+    url: given.url === '' ? null : withLowerCaseScheme(given.url),
     published: given.published === '' ? null : given.published,
     readOn: given.readOn,
     licence: given.licence === '' ? null : given.licence,
     mark: given.mark as Mark,
   };
+}
+
+/** Phones capitalise the first letter typed; the database accepts only « http ». */
+export function withLowerCaseScheme(url: string): string {
+  return url.replace(/^https?/i, (scheme) => scheme.toLowerCase());
 }
 
 export function isMark(text: string): text is Mark {

@@ -26,7 +26,7 @@ export function jsonLd(actor: Actor, publicUrl: string, lang: Lang): string {
         ? undefined
         : { '@type': 'PostalAddress', addressLocality: actor.commune, addressCountry: 'FR' },
     sameAs: actor.website !== null && websiteStanding(actor.website) === 'linked' ? actor.website : undefined,
-    subjectOf: { '@type': 'CreativeWork', name: actor.source.title, url: actor.source.url },
+    subjectOf: { '@type': 'CreativeWork', name: actor.source.title, url: actor.source.url ?? undefined },
   };
   return JSON.stringify(facts).replaceAll('<', '\\u003c');
 }

@@ -121,8 +121,11 @@ function settle(
   terms: ImportTerms,
 ): Met {
   if (found.as === 'refused') return { row, remarks, outcome: 'refused', actor: null, creates: 'no' };
-  if (found.as === 'known' && found.actor.state === 'left') {
-    const left: RowRemark = { code: 'LEFT_ON_REQUEST', field: 'name' };
+  if (found.as === 'known' && (found.actor.state === 'left' || found.actor.state === 'archived')) {
+    const left: RowRemark = {
+      code: found.actor.state === 'left' ? 'LEFT_ON_REQUEST' : 'ARCHIVED',
+      field: 'name',
+    };
     return { row, remarks: [...remarks, left], outcome: 'alert', actor: null, creates: 'no' };
   }
   if (found.as === 'known') {

@@ -1,5 +1,6 @@
 import type { z } from 'zod';
 import { addressIn, type Lang } from '#kit/i18n.ts';
+import { type Scope, scopedPath } from '#kit/scope.ts';
 import { namedTypes } from './rank-candidates.ts';
 import { batchSize, type manifestShape } from './reconciliation-shapes.ts';
 import type { ServiceName } from './reconciliation-vocabulary.ts';
@@ -18,20 +19,21 @@ export function reconciliationManifest(
   name: string,
   publicUrl: string,
   lang: Lang,
+  territory?: Scope,
 ): z.output<typeof manifestShape> {
-  const at = publicUrl + addressIn(lang, servicePath(service));
+  const at = publicUrl + addressIn(lang, scopedPath('territory', territory, servicePath(service)));
   const suggest = (what: string) => ({ service_url: at, service_path: `/suggest/${what}` });
   const root = service === 'acteurs' ? 'actor' : 'legal_unit';
   return {
     versions: ['0.2'],
     name,
-    identifierSpace: identifierSpace(service, publicUrl),
+    identifierSpace: identifierSpace(service, publicUrl, territory),
     schemaSpace: `${publicUrl}${servicePath(service)}/types`,
     documentation: `${publicUrl}${addressIn(lang, '/api')}`,
     logo: `${publicUrl}/assets/mark.svg`,
     serviceVersion: '1.0',
     defaultTypes: namedTypes(service, [root], lang),
-    view: { url: viewUrl(service, publicUrl, lang) },
+    view: { url: viewUrl(service, publicUrl, lang, territory) },
     feature_view: { url: `${publicUrl}${addressIn(lang, '/api')}#feature-{{id}}` },
     preview: { url: `${at}/preview?id={{id}}`, ...previewSize },
     suggest: { entity: suggest('entity'), property: suggest('property'), type: suggest('type') },
@@ -42,12 +44,14 @@ export function reconciliationManifest(
 
 const directory = 'https://annuaire-entreprises.data.gouv.fr/entreprise/';
 
-function identifierSpace(service: ServiceName, publicUrl: string): string {
-  return service === 'acteurs' ? `${publicUrl}/acteurs/` : directory;
+function identifierSpace(service: ServiceName, publicUrl: string, territory?: Scope): string {
+  return service === 'acteurs' ? publicUrl + scopedPath('territory', territory, '/acteurs/') : directory;
 }
 
-function viewUrl(service: ServiceName, publicUrl: string, lang: Lang): string {
-  return service === 'acteurs' ? `${publicUrl}${addressIn(lang, '/acteurs/{{id}}')}` : `${directory}{{id}}`;
+function viewUrl(service: ServiceName, publicUrl: string, lang: Lang, territory?: Scope): string {
+  return service === 'acteurs'
+    ? `${publicUrl}${addressIn(lang, scopedPath('territory', territory, '/acteurs/{{id}}'))}`
+    : `${directory}{{id}}`;
 }
 
 /** Where a reader sees one entity. */

@@ -16,6 +16,7 @@ import { websiteStanding } from '../rules/website.ts';
 import { onceOf } from './import-of-visit.tsx';
 import { livingPage } from './living-page.tsx';
 import { correctionsPath } from './show-corrections.tsx';
+import { territoryUrl } from './territory-url.ts';
 
 /** GET /acteurs/corrections/:id: what an actor asks, old beside new, to be answered field by field. */
 export const showCorrectionAsked: Screen = (visit) => draw(visit, untouched);
@@ -29,7 +30,7 @@ export const postAnswers: Screen = async (visit) => {
     answerOf: (field) => form.text(`answer-${field}`),
     reasonOf: (field) => form.text(`reason-${field}`),
     shown: form.text('show') === 'chosen' ? 'chosen' : 'by rule',
-    profileHref: (slug) => `${visit.site.publicUrl}/acteurs/${slug}`,
+    profileHref: (slug) => `${territoryUrl(visit)}/acteurs/${slug}`,
     once: onceOf(visit, form),
   });
   if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE'))
@@ -48,7 +49,7 @@ export const postCorrectionUndo: Screen = async (visit) => {
 async function draw(visit: Visit, state: FormState): Promise<Response> {
   const { lang } = visit;
   const w = inLang(correctionWords, lang);
-  const asked = found(await findCorrection(visit.ctx.db, visit.params['id'] ?? ''));
+  const asked = found(await findCorrection(visit.ctx, visit.params['id'] ?? ''));
   const entered = asked.answers.flatMap(({ valueId, ...of }) => {
     const change = changeAnswered(asked, of);
     return valueId === null || change === undefined || asked.undoneAt !== null

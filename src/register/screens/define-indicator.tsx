@@ -44,7 +44,7 @@ export const postIndicatorForm: Screen = async (visit) => {
 async function draw(visit: Visit, state: FormState): Promise<Response> {
   const { lang } = visit;
   const w = inLang(figureFormWords, lang);
-  const sources = await listedSources(visit.ctx.db);
+  const sources = await listedSources(visit.ctx);
   const sentences = { ...inLang(importFaultWords, lang), ...inLang(figureFaultWords, lang) };
   const field = { state, sentences };
   const none = { value: '', label: w.choose };

@@ -15,6 +15,7 @@ import type { ActorFilters } from '../rules/filters.ts';
 import { graphExtra, readGraph } from '../rules/read-graph.ts';
 import { actorLinks } from '../views/actor-links.ts';
 import { survivorOf } from '../views/survivor-of.ts';
+import { territoryUrl } from './territory-url.ts';
 
 /** More discs than this on one drawing are a cloud. */
 const nodesMax = 180;
@@ -49,7 +50,7 @@ export async function drawGraph(visit: Visit, filters: ActorFilters, href: Href)
     file: {
       columns: relationFileColumns.map((one) => one.name),
       rows: whole.edges.map(({ link }) =>
-        relationFileColumns.map((one) => one.cell(link, visit.site.publicUrl)),
+        relationFileColumns.map((one) => one.cell(link, territoryUrl(visit))),
       ),
     },
     credits: [],

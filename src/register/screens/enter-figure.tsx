@@ -66,7 +66,7 @@ async function draw(visit: Visit, replaces: string, state: FormState): Promise<R
   const w = inLang(figureWords, lang);
   const { slug = '' } = visit.params;
   const { actor } = found(await findActor(visit.ctx, slug));
-  const indicators = await readIndicators(visit.ctx.db);
+  const indicators = await readIndicators(visit.ctx.db, visit.ctx.territory);
   const standing = replaces === '' ? null : await correctedFigure(visit, slug, replaces);
   // Somebody else corrected it meanwhile: what was typed here is not lost for that.
   const before = replaces === '' || state !== untouched ? standing : found(standing);
@@ -106,7 +106,7 @@ async function draw(visit: Visit, replaces: string, state: FormState): Promise<R
             state={before && state === untouched ? { values: before.values, faults: [] } : state}
             replaces={replaces}
             indicators={indicators}
-            sources={await listedSources(visit.ctx.db)}
+            sources={await listedSources(visit.ctx)}
           />
         )}
       </>

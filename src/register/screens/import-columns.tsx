@@ -27,9 +27,9 @@ import { inAMoment } from './in-a-moment.ts';
 export const showColumns: Screen = async (visit) => {
   const draft = await ownImport(visit);
   if (!mayImport(draft.state, 'judge')) return redirect(visit, `${importsPath}/${draft.id}`);
-  const memory = await rememberedColumns(visit.ctx.db, draft.source);
+  const memory = await rememberedColumns(visit.ctx, draft.source);
   const asked = visit.url.searchParams;
-  const indicators = await readIndicators(visit.ctx.db);
+  const indicators = await readIndicators(visit.ctx.db, visit.ctx.territory);
   const shown = shownOf(draft, asked.get('feuille'), asked.get('entete'), memory, indicators);
   return draw(visit, draft, shown, memory, untouched);
 };
@@ -38,8 +38,8 @@ export const showColumns: Screen = async (visit) => {
 export const postColumns: Screen = async (visit) => {
   const draft = await ownImport(visit);
   const form = await visit.form();
-  const memory = await rememberedColumns(visit.ctx.db, draft.source);
-  const indicators = await readIndicators(visit.ctx.db);
+  const memory = await rememberedColumns(visit.ctx, draft.source);
+  const indicators = await readIndicators(visit.ctx.db, visit.ctx.territory);
   const proposed = shownOf(draft, form.text('feuille'), form.text('entete'), memory, indicators);
   const chosen: ColumnsShown = {
     ...proposed,

@@ -47,7 +47,7 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
   const { lang } = visit;
   const w = inLang(taxonomyWords, lang);
   const counts = await countActors(visit.ctx, everyActor);
-  const own = await subdomains(visit.ctx.db);
+  const own = await subdomains(visit.ctx);
   const keeps = may(visit.viewer, taxonomyPermissions, 'taxonomy.keep');
   return page(visit, {
     title: w.title,

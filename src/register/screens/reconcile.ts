@@ -11,6 +11,7 @@ import { fetchedProperties, type ServiceName } from '../rules/reconciliation-voc
 import { entityValues } from '../views/entity-values.ts';
 import { meetActors } from '../views/meet-actors.ts';
 import { meetUnits } from '../views/meet-units.ts';
+import { territoryUrl } from './territory-url.ts';
 
 /** GET: the manifest of a service, or the answer to `?queries=` or `?extend=`, the same as by POST. */
 export function showService(service: ServiceName): Screen {
@@ -19,7 +20,7 @@ export function showService(service: ServiceName): Screen {
     if (asked.has('queries')) return reconcile(visit, service, asked.get('queries') ?? '');
     if (asked.has('extend')) return extend(visit, service, asked.get('extend') ?? '');
     const name = inLang(reconciliationWords, visit.lang)[service];
-    return json(reconciliationManifest(service, name, visit.site.publicUrl, visit.lang));
+    return json(reconciliationManifest(service, name, visit.site.publicUrl, visit.lang, visit.ctx.territory));
   };
 }
 
@@ -51,13 +52,13 @@ async function reconcile(visit: Visit, service: ServiceName, text: string): Prom
 }
 
 async function extend(visit: Visit, service: ServiceName, text: string): Promise<Response> {
-  const { ctx, lang, site } = visit;
+  const { ctx, lang } = visit;
   const read = readJson(visit, 'extend', text, extendQueryShape);
   if (read instanceof Response) return read;
   const w = inLang(reconciliationWords, lang);
   if (read.ids.length > extendMax)
     return refused(413, 'EXTEND_TOO_LARGE', w.EXTEND_TOO_LARGE(read.ids.length, extendMax));
-  const values = await entityValues(ctx, service, read.ids, site.publicUrl);
+  const values = await entityValues(ctx, service, read.ids, territoryUrl(visit));
   const names: Readonly<Record<string, { fr: string; en: string }>> = fetchedProperties[service];
   const offered = (id: string) => Object.hasOwn(names, id);
   return json({

@@ -33,7 +33,7 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
   const { lang } = visit;
   const w = inLang(mergeActWords, lang);
   const slug = visit.params['slug'] ?? '';
-  const profile = found((await profilesNow(visit.ctx.db, [slug])).get(slug));
+  const profile = found((await profilesNow(visit.ctx, [slug])).get(slug));
   const sorry = <ErrorSummary lang={lang} state={state} sentences={w} />;
   const merges = await mergeHistory(visit.ctx, slug);
   const standing = merges.findLast((one) => one.absorbed.slug === slug && one.undone === null);

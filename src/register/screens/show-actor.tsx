@@ -23,6 +23,7 @@ import { valueWords } from '../value-words.ts';
 import { whyWithdrawn, withdrawnAt } from '../views/actor-standing.ts';
 import { type ActorProfile, findActor } from '../views/find-actor.ts';
 import { listWords } from '../words.ts';
+import { territoryUrl } from './territory-url.ts';
 import { profileJson, wholeProfile } from './whole-profile.ts';
 
 /** GET /acteurs/:slug and /acteurs/:slug.json: one actor, its facts, its links, and where each was read. */
@@ -53,7 +54,7 @@ async function drawProfile(visit: Visit, profile: ActorProfile): Promise<Respons
       <>
         <script
           type="application/ld+json"
-          dangerouslySetInnerHTML={{ __html: jsonLd(actor, visit.site.publicUrl, lang) }}
+          dangerouslySetInnerHTML={{ __html: jsonLd(actor, territoryUrl(visit), lang) }}
         />
         <ProfileHead visit={visit} actor={actor} mayMerge={whole.may.merge} />
         <MergeNotice visit={visit} merges={whole.merges} />

@@ -5,6 +5,7 @@ import { readFilters } from '../rules/read-filters.ts';
 import { actorsDocument } from '../rules/register-documents.ts';
 import { registerFile } from '../views/register-file.ts';
 import { aboutWords } from '../words.ts';
+import { territoryUrl } from './territory-url.ts';
 
 /** GET /acteurs.json: the list of the page with the same filters, whole, with its links, its sources and their attributions. */
 export const showActorsJson: Screen = async (visit) => {
@@ -15,5 +16,5 @@ export const showActorsJson: Screen = async (visit) => {
     filters: request.filters,
     ignored: [...notices.map((one) => one.value), ...file.counts.ignored.map((one) => one.value)],
   };
-  return json(actorsDocument(file, notes, visit.site.publicUrl));
+  return json(actorsDocument(file, notes, territoryUrl(visit)));
 };

@@ -1,5 +1,6 @@
 import type { Screen } from '#kit/http/visit.ts';
 import { inLang, type Lang } from '#kit/i18n.ts';
+import { profileWords } from '../profile-words.ts';
 import { readmeWords } from '../readme-words.ts';
 import type { FactSource } from '../rules/actor.ts';
 import { attributionsOf, sourcesOf } from '../rules/actor-json.ts';
@@ -49,7 +50,10 @@ export function readmeText(sources: readonly FactSource[], lang: Lang): string {
     ...attributionsOf(sources).map((text) => `- ${text}`),
     '',
     w.sources,
-    ...sources.map((one) => `- ${one.slug} : ${one.publisher}, ${one.title}, ${one.url}`),
+    ...sources.map(
+      (one) =>
+        `- ${one.slug} : ${one.publisher}, ${one.title}, ${one.url ?? profileWords.internalSource[lang]}`,
+    ),
   ];
   return `${lines.join('\n')}\n`;
 }

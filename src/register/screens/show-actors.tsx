@@ -55,7 +55,7 @@ export const showActors: Screen = async (visit) => {
               <a class="button" data-kind="secondary" href={visit.href('/acteurs/doublons')}>
                 {mergeWords.title[visit.lang]}
               </a>
-              <LivingLinks visit={visit} waiting={await countWaiting(visit.ctx.db)} />
+              <LivingLinks visit={visit} waiting={await countWaiting(visit.ctx)} />
             </div>
           )}
           {countFilters(request.filters) > 0 && (

@@ -11,6 +11,7 @@ import { behindWords, dashboardWords } from '../dashboard-words.ts';
 import { lookingWords } from '../looking-words.ts';
 import { coverageSaid } from '../parts/dashboard-cards.tsx';
 import { definitionText, FigureCell } from '../parts/figure-table.tsx';
+import { SourceLink } from '../parts/source-link.tsx';
 import { activeIn, createdIn } from '../rules/active-years.ts';
 import { sumSaid } from '../rules/figure-total.ts';
 import { type Indicator, periodSaid } from '../rules/indicator.ts';
@@ -111,9 +112,9 @@ function FigureLine({ visit, indicator, line }: { visit: Visit; indicator: Indic
         {line.source !== null && line.mark !== null && (
           <>
             <Mark visit={{ lang }} mark={line.mark} />{' '}
-            <a href={line.source.url} rel="external" lang="fr">
+            <SourceLink source={line.source} lang="fr">
               {line.source.title}
-            </a>
+            </SourceLink>
           </>
         )}
       </td>

@@ -10,7 +10,7 @@ export const correctionsPath = '/acteurs/corrections';
 /** GET /acteurs/corrections: what actors asked, those that wait first. */
 export const showCorrections: Screen = async (visit) => {
   const w = inLang(correctionWords, visit.lang);
-  const lines = await listCorrections(visit.ctx.db);
+  const lines = await listCorrections(visit.ctx);
   return livingPage(visit, {
     title: w.title,
     lead: w.lead,

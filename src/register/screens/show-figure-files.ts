@@ -5,12 +5,13 @@ import { readFilters } from '../rules/read-filters.ts';
 import { registerCsv } from '../rules/register-documents.ts';
 import { registerMediaTypes } from '../rules/register-media-types.ts';
 import { listFigures } from '../views/list-figures.ts';
+import { territoryUrl } from './territory-url.ts';
 
 /** GET /acteurs/chiffres.csv: every figure of the actors of the list, with the same filters, rivals included. */
 export const showFiguresCsv: Screen = async (visit) => {
   const { request } = readFilters(visit.url.searchParams);
   const figures = await listFigures(visit.ctx, request.filters);
-  const text = registerCsv(figureFileColumns, figures, visit.site.publicUrl);
+  const text = registerCsv(figureFileColumns, figures, territoryUrl(visit));
   return download(text, 'acteurs-chiffres.csv', registerMediaTypes.csv);
 };
 

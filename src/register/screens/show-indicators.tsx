@@ -9,6 +9,7 @@ import { may } from '#kit/viewer.ts';
 import { withdrawIndicator } from '../actions/withdraw-indicator.ts';
 import { figurePermissions } from '../figure-permissions.ts';
 import { figureFaultWords, figureWords } from '../figure-words.ts';
+import { SourceLink } from '../parts/source-link.tsx';
 import { readIndicators } from '../queries/read-indicators.ts';
 import { figureKinds, type Indicator } from '../rules/indicator.ts';
 import { listWords } from '../words.ts';
@@ -26,7 +27,7 @@ export const postIndicatorWithdrawal: Screen = async (visit) => {
 async function draw(visit: Visit, state: FormState): Promise<Response> {
   const { lang } = visit;
   const w = inLang(figureWords, lang);
-  const indicators = await readIndicators(visit.ctx.db);
+  const indicators = await readIndicators(visit.ctx.db, visit.ctx.territory);
   const defines = may(visit.viewer, figurePermissions, 'indicator.define');
   return page(visit, {
     title: w.indicators,
@@ -99,9 +100,9 @@ function IndicatorFacts({ visit, indicator }: { visit: Visit; indicator: Indicat
       <div>
         <dt>{w.definedIn}</dt>
         <dd>
-          <a href={source.url} rel="external" lang="fr">
+          <SourceLink source={source} lang="fr">
             {source.title}
-          </a>
+          </SourceLink>
           , <span lang="fr">{source.publisher}</span>, {w.readOn.toLowerCase()}{' '}
           {formatPartialDate(source.consulted, lang)}
         </dd>

@@ -70,7 +70,7 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
     body: (
       <>
         <ErrorSummary lang={lang} state={state} sentences={w} />
-        <Progress visit={visit} progress={importProgress(ctx, matchingWork)} />
+        <Progress visit={visit} progress={importProgress(ctx, matchingWork(ctx))} />
         <Done visit={visit} last={await lastMatching(ctx)} />
         {await afterAnswer(visit)}
         <Reference visit={visit} reference={reference} />

@@ -38,7 +38,7 @@ function actorPreview(visit: Visit, actor: Actor): Response {
       name={actor.name}
       lead={actor.summary[lang]}
       facts={facts}
-      link={{ url: viewOf('acteurs', actor.slug, site.publicUrl, lang), label: w.profile }}
+      link={{ url: site.publicUrl + visit.href(`/acteurs/${actor.slug}`), label: w.profile }}
     />,
   );
 }

@@ -20,6 +20,7 @@ import { listVersions } from '../views/list-versions.ts';
 import { registerFile } from '../views/register-file.ts';
 import { aboutWords } from '../words.ts';
 import { readmeText } from './show-actors-readme.ts';
+import { territoryUrl } from './territory-url.ts';
 
 const files = [
   'acteurs.csv',
@@ -61,7 +62,7 @@ async function draw(visit: Visit): Promise<DrawnRegister> {
       title: w.datasetTitle,
       description: about.join(' '),
     },
-    visit.site.publicUrl,
+    territoryUrl(visit),
   );
 }
 

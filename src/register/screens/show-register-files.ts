@@ -8,6 +8,7 @@ import { registerMediaTypes } from '../rules/register-media-types.ts';
 import { tableSchema } from '../rules/table-schema.ts';
 import { listActors } from '../views/list-actors.ts';
 import { listRelations } from '../views/list-relations.ts';
+import { territoryUrl } from './territory-url.ts';
 
 // The same rows as the CSV, for maps and for programs.
 
@@ -15,14 +16,14 @@ import { listRelations } from '../views/list-relations.ts';
 export const showActorsGeoJson: Screen = async (visit) => {
   const { request } = readFilters(visit.url.searchParams);
   const { actors } = await listActors(visit.ctx, request, 'all');
-  return json(actorsGeoJson(actors, noPoints, visit.site.publicUrl), 200, registerMediaTypes.geojson);
+  return json(actorsGeoJson(actors, noPoints, territoryUrl(visit)), 200, registerMediaTypes.geojson);
 };
 
 /** GET /acteurs.parquet: the list of the page with the same filters. */
 export const showActorsParquet: Screen = async (visit) => {
   const { request } = readFilters(visit.url.searchParams);
   const { actors } = await listActors(visit.ctx, request, 'all');
-  const bytes = registerParquet(actorFileColumns, actors, visit.site.publicUrl);
+  const bytes = registerParquet(actorFileColumns, actors, territoryUrl(visit));
   return download(bytes, 'acteurs.parquet', registerMediaTypes.parquet);
 };
 
@@ -33,7 +34,7 @@ export const showRelationsJson: Screen = async (visit) =>
 /** GET /relations.parquet */
 export const showRelationsParquet: Screen = async (visit) => {
   const relations = await listRelations(visit.ctx, 'all');
-  const bytes = registerParquet(relationFileColumns, relations, visit.site.publicUrl);
+  const bytes = registerParquet(relationFileColumns, relations, territoryUrl(visit));
   return download(bytes, 'relations.parquet', registerMediaTypes.parquet);
 };
 

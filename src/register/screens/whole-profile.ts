@@ -18,6 +18,7 @@ import type { ActorProfile } from '../views/find-actor.ts';
 import { actorInclusion } from '../views/inclusion-counts.ts';
 import { activitiesOf, lastConfirmed } from '../views/last-confirmed.ts';
 import { mergeHistory } from '../views/merge-history.ts';
+import { territoryUrl } from './territory-url.ts';
 
 /** What the page of an actor tells besides its facts and links, and what this visitor may do there. */
 export async function wholeProfile(visit: Visit, { actor }: ActorProfile) {
@@ -44,7 +45,8 @@ export async function wholeProfile(visit: Visit, { actor }: ActorProfile) {
 }
 
 /** A profile as data; null is « non connu ». */
-export async function profileJson({ ctx, site, lang }: Visit, { actor, relations }: ActorProfile) {
+export async function profileJson(visit: Visit, { actor, relations }: ActorProfile) {
+  const { ctx, lang } = visit;
   const { slug } = actor;
   const sites = await actorSites(ctx, slug);
   const figures = await actorFigures(ctx, slug);
@@ -52,7 +54,7 @@ export async function profileJson({ ctx, site, lang }: Visit, { actor, relations
   return {
     attributions: attributionsOf(sources),
     sources,
-    actor: actorJson(actor, site.publicUrl),
+    actor: actorJson(actor, territoryUrl(visit)),
     legalUnits: unitsJson(found(await actorUnits(ctx, slug)), lang),
     relations: relations.map(relationJson),
     sites: sites.map(siteJson),

@@ -6,6 +6,7 @@ import type { Mark } from '../rules/actor.ts';
 import { type ActorFigure, type ContentColumns, contentOf } from '../rules/actor-figure.ts';
 import { type Indicator, yearOf } from '../rules/indicator.ts';
 import { type FigureBecause, shownFigure } from '../rules/shown-figure.ts';
+import { actorOwner } from './owners.ts';
 import { readSource, type SourceJson } from './read-actor.ts';
 
 /** A figure with what tells where it comes from. */
@@ -70,7 +71,7 @@ export async function actorFigures(ctx: Pick<Ctx, 'db'>, slug: string): Promise<
     left join register.figure_withdrawal as w on w.figure_id = f.id
     where a.slug = ${slug} order by f.rank`.execute(ctx.db);
   if (rows.length === 0) return [];
-  const indicators = await readIndicators(ctx.db);
+  const indicators = await readIndicators(ctx.db, (await actorOwner(ctx, slug)) ?? undefined);
   return indicators.flatMap((indicator) => {
     const own = rows.filter((row) => row.indicator_id === indicator.id);
     if (own.length === 0) return [];

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
+import type { Reader } from '../queries/territory.ts';
 import type { ActorLink, LinkEnd, Mark } from '../rules/actor.ts';
 import type { ActorFilters } from '../rules/filters.ts';
 import type { RelationType } from '../rules/vocabulary.ts';
@@ -27,7 +27,7 @@ interface Row {
 }
 
 /** The links of the actors asked for, whatever their dates: rules say which ones hold when. */
-export async function actorLinks(ctx: Pick<Ctx, 'db'>, filters: ActorFilters): Promise<ActorLinks> {
+export async function actorLinks(ctx: Reader, filters: ActorFilters): Promise<ActorLinks> {
   const mine = await passingActors(ctx, filters);
   const { rows: counted } = await sql<{ count: number }>`${mine}
     select count(*)::int as count from mine`.execute(ctx.db);

@@ -57,7 +57,7 @@ export async function actorUnits(ctx: Pick<Ctx, 'db'>, slug: string): Promise<Ac
       l.edition_day::text as edition_day,
       coalesce((select jsonb_agg(jsonb_build_object('slug', b.slug, 'name', b.name) order by b.slug collate "C")
         from register.unit_link as o join register.actor as b on b.id = o.actor_id and b.state = 'listed'
-        where o.siren = l.siren and o.actor_id <> l.actor_id), '[]') as shared
+        where o.siren = l.siren and b.territory_id = a.territory_id and o.actor_id <> l.actor_id), '[]') as shared
     from register.unit_link as l join register.actor as a on a.id = l.actor_id
     where a.slug = ${slug} order by l.rank`.execute(ctx.db);
   const units = await findKnownUnits(

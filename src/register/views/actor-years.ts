@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
+import type { Reader } from '../queries/territory.ts';
 import type { ActorName } from '../rules/actor.ts';
 import type { ActorFilters } from '../rules/filters.ts';
 import { passingActors } from './passing-actors.ts';
@@ -49,7 +49,7 @@ interface CountRow {
 }
 
 /** When the actors asked for began and ended, and when their links did, by year. */
-export async function actorYears(ctx: Pick<Ctx, 'db'>, filters: ActorFilters): Promise<ActorYears> {
+export async function actorYears(ctx: Reader, filters: ActorFilters): Promise<ActorYears> {
   const mine = await passingActors(ctx, filters);
   const { rows: names } = await sql<NameRow>`${mine},
     events as (

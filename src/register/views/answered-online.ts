@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import type { HeardUnit, HeardUnits } from '../queries/heard-units.ts';
+import { owned, type Reader } from '../queries/territory.ts';
 import type { ActorName } from '../rules/actor.ts';
 
 /** A unit that the online register told and that is no candidate here, as a person judges it. */
@@ -15,7 +15,7 @@ export interface OnlineAnswered extends Omit<HeardUnits, 'units'> {
 
 /** What was heard about an actor, but for those of `here`, which can be chosen where they stand. */
 export async function answeredOnline(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   heard: HeardUnits,
   here: ReadonlySet<string>,
 ): Promise<OnlineAnswered> {
@@ -29,12 +29,12 @@ export async function answeredOnline(
 
 /** The listed actors that are linked to these units, by SIREN. */
 export async function bearersOf(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   sirens: readonly string[],
 ): Promise<ReadonlyMap<string, readonly ActorName[]>> {
   const { rows } = await sql<ActorName & { siren: string }>`
     select l.siren, a.slug, a.name from register.unit_link as l
-    join register.actor as a on a.id = l.actor_id and a.state = 'listed'
+    join register.actor as a on a.id = l.actor_id and a.state = 'listed' and ${owned(ctx, 'a')}
     where l.siren = any(${sirens}::text[]) order by a.slug`.execute(ctx.db);
   const found = new Map<string, ActorName[]>();
   for (const { siren, slug, name } of rows) found.set(siren, [...(found.get(siren) ?? []), { slug, name }]);

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
+import type { Reader } from '../queries/territory.ts';
 import type { ActorName, FactSource, Mark } from '../rules/actor.ts';
 import { type ContentColumns, contentOf, type FigureContent } from '../rules/actor-figure.ts';
 import type { ActorFilters } from '../rules/filters.ts';
@@ -29,7 +29,7 @@ interface FigureRow extends ContentColumns {
 
 /** Who a total counts, in the order of names: first the known, then those in words, then those not known. */
 export async function figuresBehind(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   filters: ActorFilters,
   indicator: Pick<Indicator, 'id'>,
   year: number,
@@ -59,7 +59,7 @@ export interface ActorBehind extends ActorName {
 
 /** Who began in a year, or was active in it as far as dates tell. */
 export async function actorsBehind(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   filters: ActorFilters,
   what: 'actives' | 'creations',
   year: number,

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
+import { owned, type Reader } from '../queries/territory.ts';
+import { territoryPerimeter } from '../queries/territory-perimeter.ts';
 import type { Position, Shape } from '../rules/contour.ts';
 import { communeName, type Epci, epciOf, perimeterOf } from '../rules/epci.ts';
 import type { ActorFilters } from '../rules/filters.ts';
@@ -28,7 +29,7 @@ export interface CommuneMap {
   readonly total: number;
   /** Actors whose commune is not known. */
   readonly unplaced: number;
-  /** Every commune of the EPCIs where somebody is listed, whatever the filters: by name. */
+  /** Every commune of the territory’s perimeter and of the EPCIs where somebody is listed, whatever the filters: by name. */
   readonly communes: readonly MapCommune[];
   readonly sources: readonly ContourSource[];
 }
@@ -44,7 +45,7 @@ interface PlaceRow {
 }
 
 /** The actors asked for, counted by commune, on the ground of the whole register. */
-export async function communeMap(ctx: Pick<Ctx, 'db'>, filters: ActorFilters): Promise<CommuneMap> {
+export async function communeMap(ctx: Reader, filters: ActorFilters): Promise<CommuneMap> {
   const mine = await passingActors(ctx, filters);
   const { rows: counted } = await sql<{ code: string | null; name: string | null; count: number }>`
     ${mine}
@@ -52,10 +53,16 @@ export async function communeMap(ctx: Pick<Ctx, 'db'>, filters: ActorFilters): P
     ctx.db,
   );
   const { rows: listed } = await sql<{ code: string }>`
-    select distinct commune_code as code from register.actor where state = 'listed' and commune_code is not null`.execute(
+    select distinct commune_code as code from register.actor where state = 'listed' and ${owned(ctx)} and commune_code is not null`.execute(
     ctx.db,
   );
-  const codes = perimeterOf(listed.map((row) => row.code));
+  const declared = ctx.territory ? await territoryPerimeter(ctx, ctx.territory.id) : [];
+  const codes = [
+    ...new Set([
+      ...perimeterOf(listed.map((row) => row.code)),
+      ...declared.flatMap((place) => place.communes),
+    ]),
+  ];
   const places = await placesOf(ctx, codes);
   const byCode = new Map(counted.map((row) => [row.code, row]));
   const communes = codes.map((code): MapCommune => {
@@ -79,14 +86,11 @@ export async function communeMap(ctx: Pick<Ctx, 'db'>, filters: ActorFilters): P
 }
 
 /** Where communes are: a contour before a point, then what was imported last. */
-async function placesOf(
-  ctx: Pick<Ctx, 'db'>,
-  codes: readonly string[],
-): Promise<ReadonlyMap<string, PlaceRow>> {
+async function placesOf(ctx: Reader, codes: readonly string[]): Promise<ReadonlyMap<string, PlaceRow>> {
   const { rows } = await sql<PlaceRow>`
     select distinct on (c.commune_code) c.commune_code as code, c.lon, c.lat, c.shape, s.source, s.licence, s.published
     from register.contour as c join register.contour_set as s on s.id = c.set_id
-    where c.commune_code = any(${codes}::text[])
+    where c.commune_code = any(${codes}::text[]) and (s.territory_id is null or ${owned(ctx, 's')})
     order by c.commune_code, (c.shape is null), s.imported_at desc, s.id desc`.execute(ctx.db);
   return new Map(rows.map((row) => [row.code, row]));
 }

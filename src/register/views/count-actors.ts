@@ -1,5 +1,5 @@
-import type { Ctx } from '#kit/ctx.ts';
 import type { Said } from '#kit/i18n.ts';
+import type { Reader } from '../queries/territory.ts';
 import { type ActorFilters, type Facet, type FacetAsked, facets, withoutValues } from '../rules/filters.ts';
 import { domainOfOwn } from '../rules/own-field.ts';
 import type { Selection } from '../rules/search/select-actors.ts';
@@ -27,7 +27,7 @@ export interface ActorCounts {
 }
 
 /** Every count of a list, each facet under all the others. */
-export async function countActors(ctx: Pick<Ctx, 'db'>, filters: ActorFilters): Promise<ActorCounts> {
+export async function countActors(ctx: Reader, filters: ActorFilters): Promise<ActorCounts> {
   return readCounts(await matchedActors(ctx, filters), filters);
 }
 

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
+import { ownedActor, type Reader } from '../queries/territory.ts';
 import type { Span } from '../rules/active-years.ts';
 import type { FigureTotal } from '../rules/figure-total.ts';
 import type { ActorFilters, Facet as FacetOfList } from '../rules/filters.ts';
@@ -32,10 +32,7 @@ interface CountRow {
   readonly count: number;
 }
 
-export async function dashboardNumbers(
-  ctx: Pick<Ctx, 'db'>,
-  filters: ActorFilters,
-): Promise<DashboardNumbers> {
+export async function dashboardNumbers(ctx: Reader, filters: ActorFilters): Promise<DashboardNumbers> {
   const { rows } = await sql<CountRow>`${await passingActors(ctx, filters)}
     select 'total' as side, '' as value, null as label, count(*)::int as count from mine
     union all select 'kind', kind, null, count(*)::int from mine group by kind
@@ -72,7 +69,7 @@ interface TotalRow {
 }
 
 /** The sums of the figures shown of these actors, by indicator and year. */
-export async function figureTotals(ctx: Pick<Ctx, 'db'>, filters: ActorFilters): Promise<FigureTotal[]> {
+export async function figureTotals(ctx: Reader, filters: ActorFilters): Promise<FigureTotal[]> {
   const { rows } = await sql<TotalRow>`${await passingActors(ctx, filters)},
     shown as (
       select i.code, f.year, f.id, f.actor_id, f.indicator_id, f.number, f.amount_cents, f.words, f.unknown_reason, f.read_on,
@@ -101,10 +98,9 @@ export async function figureTotals(ctx: Pick<Ctx, 'db'>, filters: ActorFilters):
 }
 
 /** The last year of which the register holds a figure, not after this one; null when it holds none. */
-export async function lastFigureYear(ctx: Pick<Ctx, 'db'>, thisYear: number): Promise<number | null> {
+export async function lastFigureYear(ctx: Reader, thisYear: number): Promise<number | null> {
   const { rows } = await sql<{ year: number | null }>`
-    select max(left(period, 4))::int as year from register.standing_figure where left(period, 4)::int <= ${thisYear}`.execute(
-    ctx.db,
-  );
+    select max(left(period, 4))::int as year from register.standing_figure where left(period, 4)::int <= ${thisYear}
+      and ${ownedActor(ctx, 'actor_id')}`.execute(ctx.db);
   return rows[0]?.year ?? null;
 }

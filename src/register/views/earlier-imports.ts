@@ -25,7 +25,7 @@ export interface EarlierSource {
   readonly importId: string;
   readonly title: string;
   readonly publisher: string;
-  readonly url: string;
+  readonly url: string | null;
   readonly licence: string | null;
 }
 

@@ -1,11 +1,11 @@
-import type { Ctx } from '#kit/ctx.ts';
 import { subdomainNames } from '../queries/subdomains.ts';
+import type { Reader } from '../queries/territory.ts';
 import { communeName } from '../rules/epci.ts';
 import type { FacetNames } from '../rules/facet-label.ts';
 
 /** What communes and the territory’s own fields are called, where filters are said without the list they ask for. */
-export async function facetNames(ctx: Pick<Ctx, 'db'>): Promise<FacetNames> {
-  const own = await subdomainNames(ctx.db);
+export async function facetNames(ctx: Reader): Promise<FacetNames> {
+  const own = await subdomainNames(ctx);
   return (facet, value) => {
     if (facet === 'domain') return own.get(value) ?? null;
     const town = facet === 'commune' ? communeName(value) : null;

@@ -1,8 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import { sha256 } from '#kit/ids.ts';
 import { duplicateActors } from '../queries/duplicate-actors.ts';
+import { cacheKey, ownedActor, type Reader } from '../queries/territory.ts';
 import { byConsequence, type DuplicateActor, type DuplicatePair } from '../rules/duplicate-pair.ts';
 import { duplicateSteps } from '../rules/find-duplicates.ts';
 import { keptUntilAct } from './kept-until-act.ts';
@@ -25,13 +25,13 @@ const lastFound = new WeakMap<object, { readonly print: string; readonly found: 
 
 /** The pairs of listed actors that may be one, whatever was said of them. Looked for again only when something they rest on changed. */
 export const foundPairs = keptUntilAct(async (ctx): Promise<FoundPairs> => {
-  const actors = await duplicateActors(ctx.db);
+  const actors = await duplicateActors(ctx);
   const linked = await linkedPairs(ctx);
   const print = sha256(JSON.stringify([actors, [...linked]]));
-  const before = lastFound.get(ctx.db);
+  const before = lastFound.get(cacheKey(ctx));
   if (before?.print === print) return before.found;
   const found = readPairs(actors, linked);
-  lastFound.set(ctx.db, { print, found });
+  lastFound.set(cacheKey(ctx), { print, found });
   return found;
 });
 
@@ -50,9 +50,9 @@ async function readPairs(
   return { actors: actors.length, pairs: pairs.sort(byConsequence) };
 }
 
-async function linkedPairs(ctx: Pick<Ctx, 'db'>): Promise<ReadonlySet<string>> {
+async function linkedPairs(ctx: Reader): Promise<ReadonlySet<string>> {
   const { rows } = await sql<{ pair: string }>`
-    select distinct least(from_id, to_id) || ' ' || greatest(from_id, to_id) as pair from register.standing_relation
+    select distinct least(from_id, to_id) || ' ' || greatest(from_id, to_id) as pair from register.standing_relation where ${ownedActor(ctx, 'from_id')}
     order by 1`.execute(ctx.db);
   return new Set(rows.map((row) => row.pair));
 }

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
+import { owned, type Reader } from '../queries/territory.ts';
 import type { ActorName, FactSource, Mark } from '../rules/actor.ts';
 import { type InclusionReason, inclusionReasons } from '../rules/inclusion.ts';
 import { codesOf } from '../rules/vocabulary.ts';
@@ -18,11 +18,11 @@ export interface Perimeter {
 
 export const perimeterPageSize = 100;
 
-const sorted = sql`stated as materialized (
+const sorted = (ctx: Reader) => sql`stated as materialized (
   select actor_id, array_agg(distinct reason order by reason) as reasons from register.actor_inclusion group by actor_id
 ), sorted as (
   select a.id, a.slug, a.name, a.sort_name, coalesce(s.reasons, '{}') as reasons
-  from register.actor as a left join stated as s on s.actor_id = a.id where a.state = 'listed'
+  from register.actor as a left join stated as s on s.actor_id = a.id where a.state = 'listed' and ${owned(ctx, 'a')}
 ), parts as (
   select s.*, case when s.reasons = '{}' then array['none'] when s.reasons = '{activity}' then array['activity', 'activity_alone']
     else s.reasons end as parts from sorted as s
@@ -30,14 +30,14 @@ const sorted = sql`stated as materialized (
 
 /** How many actors each reason lists, and a page of those of one part. */
 export async function perimeter(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   asked: { readonly part: PerimeterPart; readonly page: number },
 ): Promise<Perimeter> {
-  const { rows } = await sql<{ part: PerimeterPart | 'total'; count: number }>`with ${sorted}
+  const { rows } = await sql<{ part: PerimeterPart | 'total'; count: number }>`with ${sorted(ctx)}
     select part, count(*)::int as count from parts, unnest(parts) as one (part) group by part
     union all select 'total', count(*)::int from parts`.execute(ctx.db);
   const of = (part: PerimeterPart | 'total') => rows.find((row) => row.part === part)?.count ?? 0;
-  const actors = await sql<ActorName>`with ${sorted}
+  const actors = await sql<ActorName>`with ${sorted(ctx)}
     select slug, name from parts where ${asked.part} = any(parts) order by sort_name collate "C", slug
     limit ${perimeterPageSize} offset ${(asked.page - 1) * perimeterPageSize}`.execute(ctx.db);
   return {
@@ -60,7 +60,7 @@ export interface ToldInclusion {
 }
 
 /** Why an actor is listed, each reason with its source. */
-export async function actorInclusion(ctx: Pick<Ctx, 'db'>, slug: string): Promise<ToldInclusion[]> {
+export async function actorInclusion(ctx: Reader, slug: string): Promise<ToldInclusion[]> {
   const { rows } = await sql<Omit<ToldInclusion, 'source'> & { readonly source: SourceJson }>`
     select i.reason, i.detail, to_jsonb(s) as source, i.mark, i.known_by as "knownBy"
     from register.actor as a join register.actor_inclusion as i on i.actor_id = a.id

@@ -1,7 +1,7 @@
 import { journalHead, listEntries } from '#journal/public.ts';
-import type { Ctx } from '#kit/ctx.ts';
 import { changedActors, oldestUnderWay } from '../queries/changed-actors.ts';
 import { type ActorNews, newsOf } from '../queries/list-proposals.ts';
+import { cacheKey, type Reader } from '../queries/territory.ts';
 import { type Proposal, worstFirst } from '../rules/reference-proposals.ts';
 
 export interface ProposalsNow {
@@ -32,40 +32,37 @@ const actsMax = 1_000;
 const actorsMax = 2_000;
 
 /** What the reference says otherwise now, worst first. Everybody is looked at the first time, and at each edition; else it is cheap. */
-export async function keptProposals(ctx: Pick<Ctx, 'db'>): Promise<ProposalsNow> {
+export async function keptProposals(ctx: Reader): Promise<ProposalsNow> {
   const head = await journalHead(ctx);
-  const before = kept.get(ctx.db);
+  const before = kept.get(cacheKey(ctx));
   if (before?.head === head) return before.now;
   // One reading at a time; who waited for another’s looks again whether theirs is still to be made.
-  const turn = (readings.get(ctx.db) ?? Promise.resolve()).then(
+  const turn = (readings.get(cacheKey(ctx)) ?? Promise.resolve()).then(
     () => refresh(ctx, head),
     () => refresh(ctx, head),
   );
-  readings.set(ctx.db, turn);
+  readings.set(cacheKey(ctx), turn);
   return (await turn).now;
 }
 
-async function refresh(ctx: Pick<Ctx, 'db'>, head: string): Promise<Kept> {
-  const before = kept.get(ctx.db);
+async function refresh(ctx: Reader, head: string): Promise<Kept> {
+  const before = kept.get(cacheKey(ctx));
   if (before?.head === head) return before;
   const since = await oldestUnderWay(ctx.db);
   const touched = before === undefined ? 'everybody' : await touchedSince(ctx, before);
   const byActor = new Map(touched === 'everybody' ? [] : before?.byActor);
   const among = touched === 'everybody' ? null : touched;
   for (const id of among ?? []) byActor.delete(id);
-  const news = among?.length === 0 ? [] : await newsOf(ctx.db, among);
+  const news = among?.length === 0 ? [] : await newsOf(ctx, among);
   for (const one of news) byActor.set(one.actorId, one);
   const same = before !== undefined && among?.length === 0;
   const now = { head, since, byActor, now: same ? before.now : toldOf(byActor) };
-  kept.set(ctx.db, now);
+  kept.set(cacheKey(ctx), now);
   return now;
 }
 
 /** Those whose row was written since, or whose acts the journal names; everybody where the reference itself moved, or too much did. */
-async function touchedSince(
-  ctx: Pick<Ctx, 'db'>,
-  { head, since }: Kept,
-): Promise<readonly string[] | 'everybody'> {
+async function touchedSince(ctx: Reader, { head, since }: Kept): Promise<readonly string[] | 'everybody'> {
   const entries = await listEntries(ctx, { limit: actsMax + 1 });
   const known = entries.findIndex((one) => one.hash === head);
   const subjects = entries.slice(0, known).map((one) => one.subject);

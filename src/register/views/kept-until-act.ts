@@ -1,5 +1,5 @@
 import { journalHead, listEntries } from '#journal/public.ts';
-import type { Ctx } from '#kit/ctx.ts';
+import { cacheKey, type Reader } from '../queries/territory.ts';
 
 interface Kept<T> {
   head: string;
@@ -11,13 +11,11 @@ interface Kept<T> {
  * Keeps what a costly reading answered until an act of the register comes: it changes by acts only. Cheap when nothing happened
  * since the last call. Kept per handle, so that a test's rolled-back actors are never shown to another.
  */
-export function keptUntilAct<T>(
-  read: (ctx: Pick<Ctx, 'db'>) => Promise<T>,
-): (ctx: Pick<Ctx, 'db'>) => Promise<T> {
+export function keptUntilAct<T>(read: (ctx: Reader) => Promise<T>): (ctx: Reader) => Promise<T> {
   const kept = new WeakMap<object, Kept<T>>();
   return async (ctx) => {
     const head = await journalHead(ctx);
-    const before = kept.get(ctx.db);
+    const before = kept.get(cacheKey(ctx));
     if (before?.head === head) return before.value;
     const [entry] = await listEntries(ctx, { subject: 'register', limit: 1 });
     const last = entry?.hash ?? '';
@@ -26,9 +24,9 @@ export function keptUntilAct<T>(
       return before.value;
     }
     const value = read(ctx);
-    kept.set(ctx.db, { head, last, value });
+    kept.set(cacheKey(ctx), { head, last, value });
     // A failed reading is not kept: the next visitor tries again.
-    value.catch(() => kept.delete(ctx.db));
+    value.catch(() => kept.delete(cacheKey(ctx)));
     return value;
   };
 }

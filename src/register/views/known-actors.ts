@@ -1,5 +1,4 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import {
   buildUnitIndex,
   foldName,
@@ -8,6 +7,7 @@ import {
   nameStarts,
   type UnitIndex,
 } from '#sirene/public.ts';
+import { owned, type Reader } from '../queries/territory.ts';
 import type { KnownActor } from '../rules/known-actor.ts';
 import { keptUntilAct } from './kept-until-act.ts';
 
@@ -23,10 +23,10 @@ export interface KnownActors {
 /** The listed actors as they are now. Cheap when nothing happened to the register since the last call. */
 export const knownActors = keptUntilAct(readActors);
 
-async function readActors(ctx: Pick<Ctx, 'db'>): Promise<KnownActors> {
+async function readActors(ctx: Reader): Promise<KnownActors> {
   const { rows } = await sql<KnownActor>`
     select slug, name, other_names as "otherNames", kind, siren, commune, commune_code as "communeCode", website
-    from register.actor where state = 'listed' order by slug collate "C"`.execute(ctx.db);
+    from register.actor where state = 'listed' and ${owned(ctx)} order by slug collate "C"`.execute(ctx.db);
   const starts = rows.flatMap((actor, rank) =>
     [actor.name, ...actor.otherNames].flatMap((name) => wordStarts(foldName(name), rank)),
   );

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
+import type { Reader } from '../queries/territory.ts';
 import type { ActorName } from '../rules/actor.ts';
 import type { ActorFilters } from '../rules/filters.ts';
 import { unknownValue } from '../rules/vocabulary.ts';
@@ -33,7 +33,7 @@ interface Row {
 }
 
 /** The actors asked for, by layer and domain. */
-export async function landscapeCells(ctx: Pick<Ctx, 'db'>, filters: ActorFilters): Promise<LandscapeCells> {
+export async function landscapeCells(ctx: Reader, filters: ActorFilters): Promise<LandscapeCells> {
   const mine = await passingActors(ctx, filters);
   const { rows } = await sql<Row>`${mine},
     crossed as (

@@ -1,20 +1,20 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import type { NafCode } from '#sirene/public.ts';
+import { owned, type Reader } from '../queries/territory.ts';
 import { oldestFresh } from '../rules/staleness.ts';
 import { codesOf, type Kind, kinds } from '../rules/vocabulary.ts';
 
 /** For each listed actor, the last day on which any source or anybody said something of it that stands. */
-const confirmed = sql`
+const confirmed = (ctx: Reader) => sql`
   select a.id, a.slug, a.name, a.kind, greatest(v.day, c.day)::text as day
   from register.actor as a
   left join (select actor_id, max(read_on) as day from register.standing_value group by actor_id) as v on v.actor_id = a.id
   left join (select actor_id, max(confirmed_on) as day from register.standing_confirmation group by actor_id) as c
     on c.actor_id = a.id
-  where a.state = 'listed'`;
+  where a.state = 'listed' and ${owned(ctx, 'a')}`;
 
 /** The last day on which a source was read of this actor, or somebody confirmed it; null where none ever was. */
-export async function lastConfirmed(ctx: Pick<Ctx, 'db'>, slug: string): Promise<string | null> {
+export async function lastConfirmed(ctx: Reader, slug: string): Promise<string | null> {
   const { rows } = await sql<{ day: string | null }>`
     select greatest(
       (select max(v.read_on) from register.standing_value as v where v.actor_id = a.id),
@@ -42,13 +42,13 @@ const pageSize = 50;
 
 /** Profiles to be looked at again on that day, the oldest first. */
 export async function listStale(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   today: string,
   kind: Kind | null,
   page: number,
 ): Promise<StaleList> {
   const limits = JSON.stringify(codesOf(kinds).map((one) => ({ kind: one, day: oldestFresh(one, today) })));
-  const stale = sql`(select one.* from (${confirmed}) as one
+  const stale = sql`(select one.* from (${confirmed(ctx)}) as one
     join jsonb_to_recordset(${limits}::jsonb) as limits (kind text, day text) on limits.kind = one.kind
     where one.day is null or one.day < limits.day) as stale`;
   const { rows: counted } = await sql<{ kind: Kind; count: number }>`
@@ -74,7 +74,7 @@ export interface ConfirmationTold {
 }
 
 /** What people said was still right of this actor, the newest first. */
-export async function confirmationsOf(ctx: Pick<Ctx, 'db'>, slug: string): Promise<ConfirmationTold[]> {
+export async function confirmationsOf(ctx: Reader, slug: string): Promise<ConfirmationTold[]> {
   const { rows } = await sql<ConfirmationTold>`
     select c.id, c.confirmed_on::text as on, c.looked_at as "lookedAt", c.url
     from register.standing_confirmation as c join register.actor as a on a.id = c.actor_id
@@ -89,7 +89,7 @@ export interface ActivityRead {
 }
 
 /** The activity of the unit that an actor carries, one code a nomenclature, each with the edition it was read in. */
-export async function activitiesOf(ctx: Pick<Ctx, 'db'>, slug: string): Promise<ActivityRead[]> {
+export async function activitiesOf(ctx: Reader, slug: string): Promise<ActivityRead[]> {
   const { rows } = await sql<NafCode & { edition: string; day: string }>`
     select * from (select distinct on (r.nomenclature) r.content as code, r.nomenclature, r.edition_title as edition,
         r.edition_day::text as day, r.rank

@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import { type NafNomenclature, nafSection } from '#sirene/public.ts';
+import { owned, type Reader } from '../queries/territory.ts';
 
 export interface ActorActivity {
   readonly slug: string;
@@ -20,19 +20,18 @@ export interface Activities {
  * Listed actors by the section of their unit's activity, in one nomenclature alone: the same letter is not the same trade in another
  * one (register.md § 14, consequence 23).
  */
-export async function listActivities(
-  ctx: Pick<Ctx, 'db'>,
-  nomenclature: NafNomenclature,
-): Promise<Activities> {
+export async function listActivities(ctx: Reader, nomenclature: NafNomenclature): Promise<Activities> {
   const { rows } = await sql<ActorActivity>`
     select slug, name, code from (select distinct on (r.actor_id) a.slug, a.name, a.sort_name, r.content as code
       from register.standing_reading as r join register.actor as a on a.id = r.actor_id and a.siren = r.siren
-      where r.aspect = 'activity' and r.nomenclature = ${nomenclature} and a.state = 'listed'
+      where r.aspect = 'activity' and r.nomenclature = ${nomenclature} and a.state = 'listed' and ${owned(ctx, 'a')}
       order by r.actor_id, r.rank desc) as one
     order by sort_name collate "C", slug collate "C"`.execute(ctx.db);
   const listed = await sql<{
     count: number;
-  }>`select count(*)::int as count from register.actor where state = 'listed'`.execute(ctx.db);
+  }>`select count(*)::int as count from register.actor where state = 'listed' and ${owned(ctx)}`.execute(
+    ctx.db,
+  );
   const sections = Map.groupBy(rows, (row) => nafSection({ code: row.code, nomenclature }));
   return {
     sections: new Map([...sections].sort(([a], [b]) => ((a ?? '~') < (b ?? '~') ? -1 : 1))),

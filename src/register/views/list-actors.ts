@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
+import type { Reader } from '../queries/territory.ts';
 import type { Actor } from '../rules/actor.ts';
 import type { FacetNames } from '../rules/facet-label.ts';
 import type { ActorRequest } from '../rules/filters.ts';
@@ -27,7 +27,7 @@ export interface ActorList {
  * the last one. The page, the CSV and the JSON all come from here, so that they say the same thing.
  */
 export async function listActors(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   { filters, sort, page: asked }: ActorRequest,
   extent: 'page' | 'all' = 'page',
 ): Promise<ActorList> {
@@ -45,7 +45,7 @@ export async function listActors(
 
 /** The actors that the database numbers so, in the order given. */
 async function actorsOf(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   ranks: readonly number[],
   extent: 'page' | 'all',
   nameOf: FacetNames,

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
 import { readIndicators } from '../queries/read-indicators.ts';
+import type { Reader } from '../queries/territory.ts';
 import type { Mark } from '../rules/actor.ts';
 import { type ContentColumns, contentOf } from '../rules/actor-figure.ts';
 import type { FileFigure } from '../rules/figure-file.ts';
@@ -22,8 +22,8 @@ interface Row extends ContentColumns {
 }
 
 /** Every figure that stands of these actors, rivals included, by actor, indicator and period. */
-export async function listFigures(ctx: Pick<Ctx, 'db'>, filters: ActorFilters): Promise<FileFigure[]> {
-  const indicators = new Map((await readIndicators(ctx.db)).map((one) => [one.id, one]));
+export async function listFigures(ctx: Reader, filters: ActorFilters): Promise<FileFigure[]> {
+  const indicators = new Map((await readIndicators(ctx.db, ctx.territory)).map((one) => [one.id, one]));
   const { rows } = await sql<Row>`${await passingActors(ctx, filters)}
     select a.slug, a.name, f.indicator_id, f.period, f.number::text as number, f.amount_cents, f.words, f.unknown_reason, f.note,
       f.mark, f.read_on, exists (select from register.shown_figure as s where s.id = f.id) as shown, to_jsonb(o) as source

@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
+import { owned, type Reader } from '../queries/territory.ts';
 import type { ActorRelation, Mark } from '../rules/actor.ts';
 import type { RelationType } from '../rules/vocabulary.ts';
 import { readSource, type SourceJson } from './read-actor.ts';
@@ -20,15 +20,12 @@ interface RelationRow {
 }
 
 /** The relations between listed actors that touch one of these (by slug), or all of them; by type, then by name. */
-export function listRelations(
-  ctx: Pick<Ctx, 'db'>,
-  slugs: readonly string[] | 'all',
-): Promise<ActorRelation[]> {
-  if (slugs === 'all') return readRelations(ctx, sql`true`);
+export function listRelations(ctx: Reader, slugs: readonly string[] | 'all'): Promise<ActorRelation[]> {
+  if (slugs === 'all') return readRelations(ctx, sql`(${owned(ctx, 'f')} or ${owned(ctx, 't')})`);
   return readRelations(ctx, sql`(f.slug = any(${slugs}::text[]) or t.slug = any(${slugs}::text[]))`);
 }
 
-async function readRelations(ctx: Pick<Ctx, 'db'>, condition: RawBuilder<boolean>): Promise<ActorRelation[]> {
+async function readRelations(ctx: Reader, condition: RawBuilder<boolean>): Promise<ActorRelation[]> {
   const { rows } = await sql<RelationRow>`
     select r.type, f.slug as from_slug, f.name as from_name, t.slug as to_slug, t.name as to_name,
       r.from_date, r.until_date, to_jsonb(s) as source, w.sources as witnesses, r.mark

@@ -1,4 +1,4 @@
-import type { Ctx } from '#kit/ctx.ts';
+import type { Reader } from '../queries/territory.ts';
 import { type ActorRequest, withoutValues } from '../rules/filters.ts';
 import { type FilterNotice, ignoredNotices, readFilters } from '../rules/read-filters.ts';
 import { type ActorCounts, countActors } from './count-actors.ts';
@@ -11,7 +11,7 @@ export interface Looking {
 }
 
 /** Reads the filters of an address, the same for the list and for every picture. */
-export async function readLooking(ctx: Pick<Ctx, 'db'>, params: URLSearchParams): Promise<Looking> {
+export async function readLooking(ctx: Reader, params: URLSearchParams): Promise<Looking> {
   const asked = readFilters(params);
   const counts = await countActors(ctx, asked.request.filters);
   return {

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
 import { findKnownUnits } from '#sirene/public.ts';
+import { owned, ownedActor, type Reader } from '../queries/territory.ts';
 import type { Answer, LinkMethod } from '../rules/match-state.ts';
 import { type LinkReason, toldReasons } from '../rules/seen-candidate.ts';
 
@@ -63,21 +63,23 @@ export interface DecisionsAsked {
   readonly offset: number;
 }
 
-export async function countDecisions(ctx: Pick<Ctx, 'db'>, by: DecisionsAsked['by']): Promise<number> {
+export async function countDecisions(ctx: Reader, by: DecisionsAsked['by']): Promise<number> {
   const { rows } = await sql<{ count: number }>`select count(*)::int as count from register.unit_decision as d
-    where ${by === 'all'} or d.method not in ('identifier', 'rule')`.execute(ctx.db);
+    where (${by === 'all'} or d.method not in ('identifier', 'rule')) and ${ownedActor(ctx, 'd.actor_id')}`.execute(
+    ctx.db,
+  );
   return rows[0]?.count ?? 0;
 }
 
 /** Decisions, the last first. */
-export async function listDecisions(ctx: Pick<Ctx, 'db'>, asked: DecisionsAsked): Promise<Decision[]> {
+export async function listDecisions(ctx: Reader, asked: DecisionsAsked): Promise<Decision[]> {
   const { rows } = await sql<Row>`
     select d.id, a.slug, a.name, a.state, d.answer, d.siren, d.method, d.score, d.reasons, d.edition_title,
       d.edition_day::text as edition_day, d.from_date, d.until_date,
       coalesce(array(select one ->> 'siren' from jsonb_array_elements(q.candidates) as each (one)), '{}') as seen,
       d.at, d.mandate_id, e.at as undone_at, e.mandate_id as undone_by, i.number::text as undone_with
     from register.unit_decision as d
-    join register.actor as a on a.id = d.actor_id
+    join register.actor as a on a.id = d.actor_id and ${owned(ctx, 'a')}
     left join register.match_question as q on q.id = d.question_id
     left join register.unit_decision_end as e on e.decision_id = d.id
     left join register.import as i on i.id = e.import_id

@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/ctx.ts';
+import { owned, ownedActor, type Reader } from '../queries/territory.ts';
 import { inQueueOrder, type RankReason, rankQuestion } from '../rules/match-rank.ts';
 import type { MatchState } from '../rules/match-state.ts';
 import type { SeenCandidate } from '../rules/seen-candidate.ts';
@@ -14,12 +15,14 @@ export interface MatchTotals {
   readonly links: number;
 }
 
-export async function matchTotals(ctx: Pick<Ctx, 'db'>): Promise<MatchTotals> {
+export async function matchTotals(ctx: Reader): Promise<MatchTotals> {
   const { rows } = await sql<{ state: MatchState; count: number }>`
-    select state, count(*)::int as count from register.actor_matching group by state`.execute(ctx.db);
+    select state, count(*)::int as count from register.actor_matching where ${ownedActor(ctx, 'actor_id')} group by state`.execute(
+    ctx.db,
+  );
   const links = await sql<{ actors: number; units: number; links: number }>`
     select count(distinct l.actor_id)::int as actors, count(distinct l.siren)::int as units, count(*)::int as links
-    from register.unit_link as l join register.actor as a on a.id = l.actor_id and a.state = 'listed'`.execute(
+    from register.unit_link as l join register.actor as a on a.id = l.actor_id and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(
     ctx.db,
   );
   const [linked] = links.rows;
@@ -41,11 +44,12 @@ export interface LastMatching {
   readonly none: number;
 }
 
-export async function lastMatching(ctx: Pick<Ctx, 'db'>): Promise<LastMatching | null> {
+export async function lastMatching(ctx: Reader): Promise<LastMatching | null> {
   const { rows } = await sql<LastMatching>`
     select asked_at as at, count(*)::int as asked, count(*) filter (where outcome = 'match')::int as match,
       count(*) filter (where outcome = 'review')::int as review, count(*) filter (where outcome = 'none')::int as none
-    from register.match_question where asked_at = (select max(asked_at) from register.match_question)
+    from register.match_question where asked_at = (select max(asked_at) from register.match_question where ${ownedActor(ctx, 'actor_id')})
+      and ${ownedActor(ctx, 'actor_id')}
     group by asked_at`.execute(ctx.db);
   return rows[0] ?? null;
 }
@@ -82,7 +86,7 @@ interface Row {
 }
 
 /** Everybody in that state, worst consequence first. */
-export async function matchQueue(ctx: Pick<Ctx, 'db' | 'now'>, state: MatchState): Promise<QueuedActor[]> {
+export async function matchQueue(ctx: Reader & Pick<Ctx, 'now'>, state: MatchState): Promise<QueuedActor[]> {
   const { rows } = await sql<Row>`
     with relations as (
       select actor_id, count(*)::int as count from (
@@ -98,7 +102,7 @@ export async function matchQueue(ctx: Pick<Ctx, 'db' | 'now'>, state: MatchState
     left join relations as r on r.actor_id = a.id
     left join deferrals as d on d.question_id = m.question_id
     left join register.match_lease as l on l.actor_id = a.id and l.until > ${ctx.now()}::timestamptz
-    where m.state = ${state} order by a.sort_name collate "C", a.slug`.execute(ctx.db);
+    where m.state = ${state} and ${owned(ctx, 'a')} order by a.sort_name collate "C", a.slug`.execute(ctx.db);
   const wanted = await bearers(ctx);
   for (const { candidates } of rows) {
     const first = candidates?.[0]?.siren;
@@ -108,9 +112,11 @@ export async function matchQueue(ctx: Pick<Ctx, 'db' | 'now'>, state: MatchState
 }
 
 /** How many actors are linked to each legal unit. */
-async function bearers(ctx: Pick<Ctx, 'db'>): Promise<Map<string, number>> {
+async function bearers(ctx: Reader): Promise<Map<string, number>> {
   const { rows } = await sql<{ siren: string; count: number }>`
-    select siren, count(*)::int as count from register.unit_link group by siren`.execute(ctx.db);
+    select siren, count(*)::int as count from register.unit_link where ${ownedActor(ctx, 'actor_id')} group by siren`.execute(
+    ctx.db,
+  );
   return new Map(rows.map((row) => [row.siren, row.count]));
 }
 
@@ -146,7 +152,7 @@ function queued(row: Row, wanted: ReadonlyMap<string, number>): QueuedActor {
 
 /** The first question that nobody else looks at; null when none is left. `except` has just been put off. */
 export async function nextQuestion(
-  ctx: Pick<Ctx, 'db' | 'now'>,
+  ctx: Reader & Pick<Ctx, 'now'>,
   state: MatchState,
   mandateId: string,
   except: string | null,

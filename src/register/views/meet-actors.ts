@@ -1,6 +1,6 @@
-import type { Ctx } from '#kit/ctx.ts';
 import type { Lang } from '#kit/i18n.ts';
 import { formatSiren, frenchTerritories, matchName } from '#sirene/public.ts';
+import type { Reader } from '../queries/territory.ts';
 import type { AskedRow } from '../rules/asked-row.ts';
 import type { KnownActor } from '../rules/known-actor.ts';
 import { type Entity, identified, type Met, named } from '../rules/rank-candidates.ts';
@@ -9,7 +9,7 @@ import { type KnownActors, knownActors } from './known-actors.ts';
 
 /** The actors that each row may be. Each row is answered by itself: the others of the batch change nothing. */
 export async function meetActors(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   rows: readonly AskedRow[],
   lang: Lang,
 ): Promise<readonly (readonly Met[])[]> {
@@ -40,7 +40,7 @@ function meetRow(known: KnownActors, row: AskedRow, lang: Lang): Met[] {
 
 /** The actors whose name, or a word of it, begins so; a SIREN names its own. */
 export async function suggestActors(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   folded: string,
   siren: string | null,
   page: { readonly from: number; readonly limit: number },

@@ -1,4 +1,3 @@
-import type { Ctx } from '#kit/ctx.ts';
 import type { Lang } from '#kit/i18n.ts';
 import {
   type Candidate,
@@ -8,6 +7,7 @@ import {
   matchName,
   type UnitIndex,
 } from '#sirene/public.ts';
+import type { Reader } from '../queries/territory.ts';
 import type { AskedRow } from '../rules/asked-row.ts';
 import { type Entity, identified, type Met, named } from '../rules/rank-candidates.ts';
 import { type ToldUnit, unitEntity } from '../rules/told-unit.ts';
@@ -18,7 +18,7 @@ import { type KnownActors, knownActors } from './known-actors.ts';
  * by the names that the territory gives them. Null while the reference is too large to be looked through.
  */
 export async function meetUnits(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   rows: readonly AskedRow[],
   lang: Lang,
 ): Promise<readonly (readonly Met[])[] | null> {
@@ -73,7 +73,7 @@ function meetRow(
 
 /** These legal units as they may be told today: by the reference, by the register, or by both; unknown ones are absent. */
 export async function tellUnits(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   sirens: readonly string[],
 ): Promise<ReadonlyMap<string, ToldUnit>> {
   const wanted = [...new Set(sirens)];
@@ -89,7 +89,7 @@ export async function tellUnits(
 
 /** The legal units one of whose names begins so, and those of the actors that do; a SIREN names its own. */
 export async function suggestUnits(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   folded: string,
   siren: string | null,
   page: { readonly from: number; readonly limit: number },

@@ -1,5 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
+import { owned, type Reader } from '../queries/territory.ts';
 import { type ActorFilters, countFilters } from '../rules/filters.ts';
 import { matchedActors } from './matched-actors.ts';
 
@@ -10,12 +10,9 @@ const kept = sql`a.id, a.slug, a.kind, a.layer, a.domains, a.commune, a.commune_
  * The actors that answer every filter, as a `with` clause named `mine`: what each picture draws, and exactly those that the
  * list and the files hold.
  */
-export async function passingActors(
-  ctx: Pick<Ctx, 'db'>,
-  filters: ActorFilters,
-): Promise<RawBuilder<unknown>> {
+export async function passingActors(ctx: Reader, filters: ActorFilters): Promise<RawBuilder<unknown>> {
   if (countFilters(filters) === 0)
-    return sql`with mine as (select ${kept} from register.actor as a where a.state = 'listed')`;
+    return sql`with mine as (select ${kept} from register.actor as a where a.state = 'listed' and ${owned(ctx, 'a')})`;
   const { counts, ranks } = await matchedActors(ctx, filters);
   const wanted = ranks('name', new Map(), 0, counts.total);
   return sql`with mine as (select ${kept} from register.actor as a

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
+import { owned, type Reader } from '../queries/territory.ts';
 import { epciOf } from '../rules/epci.ts';
 import { everyActor } from '../rules/filters.ts';
 import { type Perimeter, perimeterToken, readPerimeter } from '../rules/perimeter.ts';
@@ -23,10 +23,12 @@ interface CommuneRow {
   readonly count: number;
 }
 
-export async function listPlaces(ctx: Pick<Ctx, 'db'>): Promise<Places> {
+export async function listPlaces(ctx: Reader): Promise<Places> {
   const { rows } = await sql<CommuneRow>`
     select commune_code as code, max(commune) as name, count(*)::int as count
-    from register.actor where state = 'listed' group by commune_code order by 3 desc, 2, 1`.execute(ctx.db);
+    from register.actor where state = 'listed' and ${owned(ctx)} group by commune_code order by 3 desc, 2, 1`.execute(
+    ctx.db,
+  );
   const held = rows.flatMap((row) => (row.code === null ? [] : [{ ...row, code: row.code }]));
   const groups = new Map<string, { name: string; communes: string[]; count: number }>();
   for (const { code, count } of held) {
@@ -81,11 +83,7 @@ function place(
 }
 
 /** The perimeter that an address asks for; null when nobody is listed there, or when no view bears that word. */
-export async function findPerimeter(
-  ctx: Pick<Ctx, 'db'>,
-  text: string,
-  places: Places,
-): Promise<Perimeter | null> {
+export async function findPerimeter(ctx: Reader, text: string, places: Places): Promise<Perimeter | null> {
   const asked = readPerimeter(text);
   if (asked === null) return null;
   if (asked.kind === 'view') return viewPerimeter(ctx, asked.key);
@@ -93,7 +91,7 @@ export async function findPerimeter(
   return [register, epcis, ...each, ...communes].find((one) => one?.token === text) ?? null;
 }
 
-async function viewPerimeter(ctx: Pick<Ctx, 'db'>, slug: string): Promise<Perimeter | null> {
+async function viewPerimeter(ctx: Reader, slug: string): Promise<Perimeter | null> {
   const view = await findSavedView(ctx, slug);
   if (view === null || view.withdrawnAt !== null) return null;
   const { filters } = readFilters(new URLSearchParams(view.query)).request;
@@ -109,7 +107,7 @@ async function viewPerimeter(ctx: Pick<Ctx, 'db'>, slug: string): Promise<Perime
 
 /** The views of the team, as perimeters to choose from. */
 export async function viewPerimeters(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
 ): Promise<{ token: string; name: Perimeter['name']; query: string }[]> {
   const views = await listSavedViews(ctx);
   return views.map(({ slug, name, query }) => ({

@@ -1,8 +1,8 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import { fingerprintOf } from '../queries/list-proposals.ts';
 import { shownInstead } from '../queries/shown-instead.ts';
 import { standingValues } from '../queries/standing-values.ts';
+import { owned, type Reader } from '../queries/territory.ts';
 import type { ActorField, ValueContent } from '../rules/actor-fields.ts';
 import { differenceOf } from '../rules/difference.ts';
 import {
@@ -37,7 +37,7 @@ const perGroup = 25;
 
 /** What the reference says otherwise, grouped, worst group first; `group` asks for the pages of one alone. */
 export async function proposalsPage(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   group: ProposalGroup['kind'] | null,
   page: number,
 ): Promise<ProposalsPage> {
@@ -68,10 +68,7 @@ export async function proposalsPage(
   };
 }
 
-async function besides(
-  ctx: Pick<Ctx, 'db'>,
-  proposals: readonly Proposal[],
-): Promise<Map<string, ValueContent>> {
+async function besides(ctx: Reader, proposals: readonly Proposal[]): Promise<Map<string, ValueContent>> {
   const entering = proposals.filter((one) => one.enters !== null);
   const standing = await standingValues(ctx.db, [...new Set(entering.map((one) => one.actorId))]);
   const told = new Map<string, ValueContent>();
@@ -109,12 +106,14 @@ export interface DecisionTold {
 const recentMax = 20;
 
 /** The last answers that stand, each with what the profile shows now; put off is no answer yet. */
-export async function recentDecisions(ctx: Pick<Ctx, 'db'>): Promise<DecisionTold[]> {
+export async function recentDecisions(ctx: Reader): Promise<DecisionTold[]> {
   const { rows } = await sql<Row>`
     select d.id, d.actor_id, a.slug, a.name, d.kind, d.said, d.answer, d.at, d.value_id, v.field
     from register.standing_decision as d join register.actor as a on a.id = d.actor_id
     left join register.field_value as v on v.id = d.value_id
-    where d.answer <> 'later' and a.state = 'listed' order by d.rank desc limit ${recentMax}`.execute(ctx.db);
+    where d.answer <> 'later' and a.state = 'listed' and ${owned(ctx, 'a')} order by d.rank desc limit ${recentMax}`.execute(
+    ctx.db,
+  );
   const entered = rows.flatMap(({ actor_id: actorId, value_id: valueId, field }) =>
     valueId === null || field === null ? [] : [{ actorId, valueId, field }],
   );

@@ -9,7 +9,7 @@ export interface SourceJson {
   readonly slug: string;
   readonly title: string;
   readonly publisher: string;
-  readonly url: string;
+  readonly url: string | null;
   readonly published: PartialDate | null;
   readonly consulted_on: string;
   readonly licence: string | null;

@@ -1,5 +1,5 @@
-import type { Ctx } from '#kit/ctx.ts';
 import { readIndicators } from '../queries/read-indicators.ts';
+import type { Reader } from '../queries/territory.ts';
 import { type FigureTotal, noTotal } from '../rules/figure-total.ts';
 import type { ActorFilters } from '../rules/filters.ts';
 import type { Indicator } from '../rules/indicator.ts';
@@ -39,7 +39,7 @@ const shown = (text: string) => (text.length > 40 ? `${text.slice(0, 40)}…` : 
 
 /** Reads what a dashboard is asked, and every number of it; `today` is the civil day. */
 export async function readBoard(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   params: URLSearchParams,
   asked: ActorFilters,
   today: string,
@@ -65,7 +65,7 @@ export async function readBoard(
     asked,
     filters,
     numbers: await dashboardNumbers(ctx, filters),
-    indicators: await readIndicators(ctx.db),
+    indicators: await readIndicators(ctx.db, ctx.territory),
     notices,
     extra: dashboardExtra(perimeter.token, typed),
     at: await registerDate(ctx),

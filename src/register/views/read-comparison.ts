@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
 import { readIndicators } from '../queries/read-indicators.ts';
+import type { Reader } from '../queries/territory.ts';
 import { activeIn, createdIn } from '../rules/active-years.ts';
 import {
   type CompareRefusal,
@@ -65,12 +65,12 @@ export interface Comparison {
 
 /** Two sides, read from an address and measured, unless they are not to be compared; `today` is the civil day. */
 export async function readComparison(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   params: URLSearchParams,
   today: string,
 ): Promise<Comparison> {
   const places = await listPlaces(ctx);
-  const indicators = await readIndicators(ctx.db);
+  const indicators = await readIndicators(ctx.db, ctx.territory);
   const thisYear = Number(today.slice(0, 4));
   const year = (await lastFigureYear(ctx, thisYear - 1)) ?? thisYear - 1;
   const notices: ComparisonNotice[] = [];
@@ -126,7 +126,7 @@ interface Twice {
 
 /** Over those whose figure is a number in both years, the sums of each, by indicator. */
 async function knownTwice(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   filters: ActorFilters,
   first: number,
   second: number,

@@ -1,4 +1,4 @@
-import type { Ctx } from '#kit/ctx.ts';
+import type { Reader } from '../queries/territory.ts';
 import type { Actor, ActorRelation } from '../rules/actor.ts';
 import type { ActorRequest } from '../rules/filters.ts';
 import type { ActorCounts } from './count-actors.ts';
@@ -13,7 +13,7 @@ export interface RegisterFile {
 }
 
 /** A list whole, with its links: what the files hold, from the same view as the page. */
-export async function registerFile(ctx: Pick<Ctx, 'db'>, request: ActorRequest): Promise<RegisterFile> {
+export async function registerFile(ctx: Reader, request: ActorRequest): Promise<RegisterFile> {
   const { counts, actors } = await listActors(ctx, request, 'all');
   const relations = await listRelations(
     ctx,

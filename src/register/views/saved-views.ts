@@ -1,5 +1,5 @@
-import type { Ctx } from '#kit/ctx.ts';
 import type { Said } from '#kit/i18n.ts';
+import { owned, type Reader } from '../queries/territory.ts';
 import type { Picture } from '../rules/pictures.ts';
 import type { RegisterTables } from '../tables.ts';
 
@@ -14,7 +14,7 @@ export interface SavedView {
 }
 
 /** The views that stand, the last saved first. */
-export async function listSavedViews(ctx: Pick<Ctx, 'db'>): Promise<SavedView[]> {
+export async function listSavedViews(ctx: Reader): Promise<SavedView[]> {
   const rows = await views(ctx)
     .where('w.at', 'is', null)
     .orderBy('v.saved_at', 'desc')
@@ -24,17 +24,18 @@ export async function listSavedViews(ctx: Pick<Ctx, 'db'>): Promise<SavedView[]>
 }
 
 /** A view by the word of its address, withdrawn or not; null when none bears it. */
-export async function findSavedView(ctx: Pick<Ctx, 'db'>, slug: string): Promise<SavedView | null> {
+export async function findSavedView(ctx: Reader, slug: string): Promise<SavedView | null> {
   if (!/^[a-z0-9-]+$/.test(slug)) return null;
   const row = await views(ctx).where('v.slug', '=', slug).executeTakeFirst();
   return row ? readView(row) : null;
 }
 
-function views(ctx: Pick<Ctx, 'db'>) {
+function views(ctx: Reader) {
   return ctx.db
     .withTables<RegisterTables>()
     .selectFrom('register.saved_view as v')
     .leftJoin('register.saved_view_withdrawal as w', 'w.view_id', 'v.id')
+    .where(owned(ctx, 'v'))
     .select(['v.id', 'v.slug', 'v.name_fr', 'v.name_en', 'v.picture', 'v.query', 'v.saved_at', 'w.at']);
 }
 

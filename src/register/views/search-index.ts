@@ -1,9 +1,9 @@
 import { type RawBuilder, sql } from 'kysely';
 import { journalHead } from '#journal/public.ts';
-import type { Ctx } from '#kit/ctx.ts';
 import type { Said } from '#kit/i18n.ts';
 import { changedSince, oldestUnderWay } from '../queries/changed-actors.ts';
 import { subdomainNames } from '../queries/subdomains.ts';
+import { cacheKey, owned, type Reader } from '../queries/territory.ts';
 import type { LinkCounts } from '../rules/search/documents-by.ts';
 import type { IndexedActor } from '../rules/search/indexed-actor.ts';
 import { createSearchIndex, type SearchIndex } from '../rules/search/search-index.ts';
@@ -35,42 +35,42 @@ const deadMin = 2000;
  * Every listed actor as it is now, ready to be searched, and the names of the territory’s own fields that stand. Read whole the first
  * time; cheap when nothing happened since.
  */
-export async function searchIndex(ctx: Pick<Ctx, 'db'>): Promise<Pick<Kept, 'index' | 'ownFields'>> {
+export async function searchIndex(ctx: Reader): Promise<Pick<Kept, 'index' | 'ownFields'>> {
   return upToDate(ctx);
 }
 
 /** How many links each actor has, by the database’s number of it. */
-export async function linkCounts(ctx: Pick<Ctx, 'db'>): Promise<LinkCounts> {
+export async function linkCounts(ctx: Reader): Promise<LinkCounts> {
   const now = await upToDate(ctx);
   if (now.links?.head === now.head) return now.links.counts;
   const { head } = now;
   const { rows } = await sql<{ rank: number; links: number }>`
     select a.rank, count(*)::int as links from register.actor as a
-    join (select from_id as id from register.standing_relation union all select to_id from register.standing_relation) as end_of on end_of.id = a.id
+    join (select from_id as id from register.standing_relation union all select to_id from register.standing_relation) as end_of on end_of.id = a.id and ${owned(ctx, 'a')}
     group by a.rank`.execute(ctx.db);
   const counts = new Map(rows.map((row) => [row.rank, row.links]));
   now.links = { head, counts };
   return counts;
 }
 
-async function upToDate(ctx: Pick<Ctx, 'db'>): Promise<Kept> {
+async function upToDate(ctx: Reader): Promise<Kept> {
   const head = await journalHead(ctx);
-  const before = kept.get(ctx.db);
+  const before = kept.get(cacheKey(ctx));
   if (before?.head === head) return before;
   // One reading at a time; who waited for another’s looks again whether theirs is still to be made.
-  const turn = (readings.get(ctx.db) ?? Promise.resolve()).then(
+  const turn = (readings.get(cacheKey(ctx)) ?? Promise.resolve()).then(
     () => refresh(ctx, head),
     () => refresh(ctx, head),
   );
-  readings.set(ctx.db, turn);
+  readings.set(cacheKey(ctx), turn);
   return turn;
 }
 
-async function refresh(ctx: Pick<Ctx, 'db'>, head: string): Promise<Kept> {
-  const before = kept.get(ctx.db);
+async function refresh(ctx: Reader, head: string): Promise<Kept> {
+  const before = kept.get(cacheKey(ctx));
   if (before?.head === head) return before;
   const since = await oldestUnderWay(ctx.db);
-  const ownFields = await subdomainNames(ctx.db);
+  const ownFields = await subdomainNames(ctx);
   const whole = async () => keep(ctx, { head, since, ownFields, index: await readWhole(ctx), links: null });
   if (before === undefined) return whole();
   const changed = await readChanged(ctx, before.since);
@@ -84,8 +84,8 @@ function isWorn({ documents }: SearchIndex): boolean {
   return documents.dead > deadMin && documents.dead * 2 > documents.size;
 }
 
-function keep(ctx: Pick<Ctx, 'db'>, now: Kept): Kept {
-  kept.set(ctx.db, now);
+function keep(ctx: Reader, now: Kept): Kept {
+  kept.set(cacheKey(ctx), now);
   return now;
 }
 
@@ -95,13 +95,13 @@ const columns = sql`a.rank, a.state = 'listed' as listed, a.sort_name as "sortNa
   a.kind, a.layer, a.domains, a.subdomains, a.commune, a.commune_code as "communeCode", a.active_from as "activeFrom"`;
 type ActorRow = Omit<IndexedActor, 'reasons'>;
 
-async function readWhole(ctx: Pick<Ctx, 'db'>): Promise<SearchIndex> {
+async function readWhole(ctx: Reader): Promise<SearchIndex> {
   const index = createSearchIndex();
-  const reasons = await readReasons(ctx, sql`true`);
+  const reasons = await readReasons(ctx, owned(ctx, 'a'));
   let after = { sortName: '', rank: -1 };
   for (;;) {
     const { rows } = await sql<ActorRow>`select ${columns} from register.actor as a
-      where (a.sort_name collate "C", a.rank) > (${after.sortName}::text collate "C", ${after.rank}::int) and a.state = 'listed'
+      where (a.sort_name collate "C", a.rank) > (${after.sortName}::text collate "C", ${after.rank}::int) and a.state = 'listed' and ${owned(ctx, 'a')}
       order by a.sort_name collate "C", a.rank limit ${batchRows}`.execute(ctx.db);
     index.put(withReasons(rows, reasons));
     const last = rows.at(-1);
@@ -112,8 +112,8 @@ async function readWhole(ctx: Pick<Ctx, 'db'>): Promise<SearchIndex> {
   return index;
 }
 
-async function readChanged(ctx: Pick<Ctx, 'db'>, since: string): Promise<readonly IndexedActor[]> {
-  const written = changedSince(since);
+async function readChanged(ctx: Reader, since: string): Promise<readonly IndexedActor[]> {
+  const written = sql`${changedSince(since)} and ${owned(ctx, 'a')}`;
   const { rows } = await sql<ActorRow>`select ${columns} from register.actor as a
     where ${written} order by a.sort_name collate "C", a.rank`.execute(ctx.db);
   const theirs = sql`i.actor_id = any(array(select a.id from register.actor as a where ${written}))`;
@@ -125,7 +125,7 @@ async function readChanged(ctx: Pick<Ctx, 'db'>, since: string): Promise<readonl
  * 0107 marks the actors that they change), a hash of which costs less than so many look-ups. Few combinations: an answer of few rows.
  */
 async function readReasons(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Reader,
   which: RawBuilder<unknown>,
 ): Promise<ReadonlyMap<number, readonly string[]>> {
   const { rows } = await sql<{ reasons: readonly string[]; ranks: string }>`

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import type { Ctx } from '#kit/ctx.ts';
+import type { Reader } from '../queries/territory.ts';
 import { everyActor } from '../rules/filters.ts';
 import { matchedName } from '../rules/matched-name.ts';
 import type { Kind } from '../rules/vocabulary.ts';
@@ -27,7 +27,7 @@ export interface SuggestedActors {
 const suggestedMax = 8;
 
 /** The first actors of the list for what is being typed, without any other filter. */
-export async function suggestedActors(ctx: Pick<Ctx, 'db'>, typed: string): Promise<SuggestedActors> {
+export async function suggestedActors(ctx: Reader, typed: string): Promise<SuggestedActors> {
   const { total, match, ranks } = await matchedActors(ctx, { ...everyActor, q: typed });
   const first = ranks('relevance', new Map(), 0, suggestedMax);
   const { rows } = await sql<Row>`

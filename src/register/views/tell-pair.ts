@@ -1,6 +1,6 @@
-import type { Ctx } from '#kit/ctx.ts';
 import { duplicateActors, pairPrint, pairsSaid } from '../queries/duplicate-actors.ts';
 import { profilesNow, profilesPrint } from '../queries/profile-now.ts';
+import type { Reader } from '../queries/territory.ts';
 import type { DuplicatePair } from '../rules/duplicate-pair.ts';
 import { type MergedLinks, mergedLinks } from '../rules/merged-links.ts';
 import { mergedValues } from '../rules/merged-values.ts';
@@ -30,18 +30,15 @@ export interface PairTold {
 }
 
 /** Two listed profiles side by side, and what would be shown of them merged; null when one of them is not listed. */
-export async function tellPair(
-  ctx: Pick<Ctx, 'db'>,
-  slugs: readonly [string, string],
-): Promise<PairTold | null> {
-  const known = await profilesNow(ctx.db, slugs);
+export async function tellPair(ctx: Reader, slugs: readonly [string, string]): Promise<PairTold | null> {
+  const known = await profilesNow(ctx, slugs);
   const ids = slugs.flatMap((slug) => known.get(slug)?.id ?? []);
   const [first, second] = [await findActor(ctx, slugs[0]), await findActor(ctx, slugs[1])];
   if (first === null || second === null || slugs[0] === slugs[1]) return null;
   const readings = [await actorReadings(ctx, slugs[0]), await actorReadings(ctx, slugs[1])] as const;
   const read = await profilesPrint(ctx.db, ids);
   const [said] = await pairsSaid(ctx.db, [ids[0] ?? '', ids[1] ?? '']);
-  const verdict = standingVerdict(said, pairPrint(await duplicateActors(ctx.db, ids)));
+  const verdict = standingVerdict(said, pairPrint(await duplicateActors(ctx, ids)));
   const { pairs } = await foundPairs(ctx);
   return {
     sides: [sideOf(first, readings[0], readings[1]), sideOf(second, readings[1], readings[0])],
