@@ -27,6 +27,7 @@ import { findViewers } from '#people/public.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
+import { isLocalRequest } from './people/rules/demo.ts';
 import { routes as knownRoutes, routesWith } from './routes.ts';
 
 export interface AppParts {
@@ -40,7 +41,10 @@ export interface AppParts {
   readonly basemap?: Basemap;
   /** Whom the team may ask about legal units outside; none where the instance calls nobody. */
   readonly onlineRegister?: OnlineRegister;
+  /** Demo entry and the visible outbox, for requests from this machine. */
   readonly demo: boolean;
+  /** Extends `demo` to every request. */
+  readonly publicDemo?: boolean;
   /** Whether a mail server is configured. */
   readonly smtp?: boolean;
   /** Whether the Grenoble example is what this instance holds. */
@@ -60,7 +64,8 @@ export function createApp(parts: AppParts): (request: Request) => Promise<Respon
     parts,
     memory: createPageMemory(pageMemoryBytes),
     head: shareNext(() => journalHead(read)),
-    viewer: readTogether((tokens) => findViewers(read, tokens)),
+    viewer: readTogether((tokens) => findViewers(read, tokens, false)),
+    demoViewer: readTogether((tokens) => findViewers(read, tokens, true)),
     dispatching: { log: parts.log, findScope: createScopeCache(read), frame: createSiteIdentity() },
   };
   for (const route of routes.filter((one) => one.open === 'framed'))
@@ -128,15 +133,19 @@ interface Shared {
   readonly memory: PageMemory;
   readonly head: () => Promise<string>;
   readonly viewer: (sessionToken: string) => Promise<Viewer | undefined>;
+  /** The same, demo sessions included. */
+  readonly demoViewer: Shared['viewer'];
 }
 
 async function answer(
-  { parts, dispatching, memory, head, viewer: viewerOf }: Shared,
+  { parts, dispatching, memory, head, viewer: realViewer, demoViewer }: Shared,
   route: Route,
   lang: Lang,
   request: Request,
   params: Record<string, string>,
 ): Promise<Response> {
+  const demo = inDemo(parts, request);
+  const viewerOf = demo ? demoViewer : realViewer;
   const token = /(?:^|;\s*)totem_session=([^;]+)/.exec(request.headers.get('cookie') ?? '')?.[1] ?? null;
   const viewer = token === null || route.open ? nobody : ((await viewerOf(token)) ?? nobody);
   const visit = visitWith(parts, viewer, lang, request, params);
@@ -147,7 +156,7 @@ async function answer(
   if (route.method === 'POST' && !sameOrigin(request))
     return refuseVisit({ ...visit, site: await dispatching.frame(visit) }, 'WRONG_ORIGIN');
   if (route.steady && viewer.personId === null) {
-    const key = `${await head()} ${periodOf(route.steady, parts.now())} ${request.url}`;
+    const key = `${await head()} ${periodOf(route.steady, parts.now())} ${demo} ${request.url}`;
     return memory.answer(key, request, () => dispatch(route, visit, dispatching));
   }
   const response = await dispatch(route, visit, dispatching);
@@ -165,6 +174,10 @@ function periodOf(steady: true | 'for a moment', now: Date): string {
   return steady === true ? civilDay(now) : `t${Math.floor(now.getTime() / momentMs)}`;
 }
 
+function inDemo(parts: AppParts, request: Request): boolean {
+  return parts.demo && (parts.publicDemo === true || isLocalRequest(request));
+}
+
 function visitWith(
   parts: AppParts,
   viewer: Viewer,
@@ -172,11 +185,13 @@ function visitWith(
   request: Request,
   params: Record<string, string>,
 ): Visit {
+  const demo = inDemo(parts, request);
   const site: SiteFrame = {
     nav: [],
     identity: defaultIdentity,
-    mail: parts.smtp ? 'smtp' : parts.demo ? 'outbox' : 'none',
-    demo: parts.demo,
+    mail: parts.smtp ? 'smtp' : demo ? 'outbox' : 'none',
+    demo,
+    publicDemo: parts.publicDemo ?? false,
     example: parts.example,
     publicUrl: parts.publicUrl,
     styleHref: parts.assets.styleHref,

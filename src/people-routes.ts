@@ -1,5 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { peoplePermissions } from './people/permissions.ts';
+import { accountForm, confirmEmailForm } from './people/screens/account-forms.tsx';
 import { postGrantForm, showGrantForm } from './people/screens/grant-form.tsx';
 import { postOrganisationForm, showOrganisationForm } from './people/screens/organisation-form.tsx';
 import { postLeave } from './people/screens/post-leave.ts';
@@ -12,12 +13,15 @@ import { showOutbox } from './people/screens/show-outbox.tsx';
 import { postSignIn, showSignIn } from './people/screens/show-sign-in.tsx';
 import { showWorkspace } from './people/screens/show-workspace.tsx';
 import { postUseLink, showUseLink } from './people/screens/use-link.tsx';
-import { at, everybody, signedIn, those } from './route-line.ts';
+import { at, everybody, form, signedIn, those } from './route-line.ts';
+import { workspaceOf } from './workspace.ts';
 
 export const peopleRoutes: readonly Route[] = [
   at('GET', '/entrer-comme', everybody(), showEnterAs),
   at('POST', '/entrer-comme', everybody(), postEnterAs),
-  at('GET', '/mon-espace', signedIn(), showWorkspace),
+  at('GET', '/mon-espace', signedIn(), showWorkspace(workspaceOf)),
+  ...form('/mon-compte', signedIn(), accountForm),
+  ...form('/mon-compte/adresse/:token', signedIn(), confirmEmailForm),
   at('POST', '/mandat', signedIn(), postMandateChoice),
   at('POST', '/sortie', everybody(), postLeave),
   at('GET', '/connexion', everybody(), showSignIn),

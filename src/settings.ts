@@ -8,7 +8,7 @@ export interface Settings {
   readonly databaseUrl: string | null;
   /** The address the public uses; null is http://localhost:<port>. */
   readonly publicUrl: string | null;
-  /** smtp://user:password@host:port; null keeps mail in the visible local outbox (demo mode). */
+  /** smtp://user:password@host:port; with null, no mail leaves. */
   readonly smtpUrl: string | null;
   readonly mailFrom: string;
   /** A PMTiles archive laid under live maps; null lays none. */
@@ -22,6 +22,8 @@ export interface Settings {
   } | null;
   /** Where legal units may be asked online (API recherche-entreprises); null, the rule: nothing goes out. */
   readonly onlineRegister: string | null;
-  /** « Enter as » and the visible outbox: only where no real mail is sent, and the example is there. */
+  /** « Enter as » and the visible outbox: with the example and no mail server, on a local start or with `--demo`. */
   readonly demo: boolean;
+  /** `--demo`: the demo also answers requests from other machines. */
+  readonly publicDemo: boolean;
 }

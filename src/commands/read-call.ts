@@ -2,6 +2,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import type { Lang } from '#kit/i18n.ts';
 import { isPartialDate } from '#kit/partial-date.ts';
+import { isLoopback, isLoopbackUrl } from '../people/rules/demo.ts';
 import type { Settings } from '../settings.ts';
 import { rechercheEntreprisesBase } from '../sirene/gateways/recherche-entreprises.ts';
 import type { FundingCall } from './funding-export.ts';
@@ -85,6 +86,7 @@ const options = {
   year: { type: 'string' },
   all: { type: 'boolean' },
   lang: { type: 'string' },
+  demo: { type: 'boolean' },
   empty: { type: 'boolean' },
   json: { type: 'boolean' },
   help: { type: 'boolean', short: 'h' },
@@ -127,7 +129,7 @@ export function readCall(args: readonly string[], env: Environment): Call {
   };
   if (stock.published !== null && !isDay(stock.published)) faults.push(`--published ${stock.published}`);
   const all = values['all'] === true;
-  const smtpUrl = env['SMTP_URL'] || null;
+  const host = text('host') ?? env['HOST'] ?? 'localhost';
   return {
     words: positionals,
     lang: lang === 'en' || lang === 'fr' ? lang : languageOf(env),
@@ -151,18 +153,27 @@ export function readCall(args: readonly string[], env: Environment): Call {
     faults,
     settings: {
       port,
-      host: text('host') ?? env['HOST'] ?? 'localhost',
+      host,
       dataFolder: resolve(text('data') ?? env['TOTEM_DATA'] ?? './data'),
       databaseUrl: env['DATABASE_URL'] || null,
-      publicUrl: env['PUBLIC_URL']?.replace(/\/+$/, '') || null,
-      smtpUrl,
+      ...exposureOf(env, host, values['demo'] === true),
       basemap: env['TOTEM_BASEMAP'] ? resolve(env['TOTEM_BASEMAP']) : null,
       mailFrom: env['MAIL_FROM'] ?? 'totem@localhost',
       s3: s3Of(env, faults),
       onlineRegister: onlineRegisterOf(env, faults),
-      demo: smtpUrl === null,
     },
   };
+}
+
+function exposureOf(
+  env: Environment,
+  host: string,
+  publicDemo: boolean,
+): Pick<Settings, 'publicUrl' | 'smtpUrl' | 'demo' | 'publicDemo'> {
+  const smtpUrl = env['SMTP_URL'] || null;
+  const publicUrl = env['PUBLIC_URL']?.replace(/\/+$/, '') || null;
+  const local = isLoopback(host) && (publicUrl === null || isLoopbackUrl(publicUrl));
+  return { publicUrl, smtpUrl, publicDemo, demo: smtpUrl === null && (local || publicDemo) };
 }
 
 function isDay(text: string): boolean {

@@ -16,6 +16,8 @@ type Command = (call: Call, around: Surroundings) => Promise<ExitCode>;
 const commands: Readonly<Record<string, Command>> = {
   start: async ({ settings, empty, administrator }, { io, untilStopped }) =>
     (await import('./serve.ts')).serve(settings, io, { empty, administrator, untilStopped }),
+  'sign-in-link': async ({ settings, words }, { io }) =>
+    (await import('./sign-in-link.ts')).signInLinkCommand(settings, io, words.slice(1)),
   migrate: async ({ settings }, { io }) =>
     (await import('./migrate-command.ts')).migrateCommand(settings, io),
   'example load': async ({ settings }, { io }) =>
@@ -77,6 +79,7 @@ export async function runCommand(call: Call, around: Surroundings): Promise<Exit
 
 /** The words that name a command: those that a file may follow are named by their first two. */
 function nameOf(words: readonly string[]): string {
+  if (words[0] === 'sign-in-link') return words[0];
   const two = words.slice(0, 2).join(' ');
   return words.length === 3 && two === 'register contours' ? two : words.join(' ');
 }

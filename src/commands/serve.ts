@@ -1,9 +1,7 @@
-import { randomBytes } from 'node:crypto';
-import { rm, writeFile } from 'node:fs/promises';
 import { createServer, type Server } from 'node:http';
-import { join } from 'node:path';
 import { getRequestListener } from '@hono/node-server';
 import { wallClock } from '#kit/clock.ts';
+import type { Ctx } from '#kit/ctx.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import { openBasemap } from '#kit/http/basemap.ts';
 import { inLang } from '#kit/i18n.ts';
@@ -11,8 +9,11 @@ import { nobody } from '#kit/viewer.ts';
 import { type AppParts, contextOf, createApp } from '../app.ts';
 import { loadExample } from '../example.ts';
 import { appointAdministrator } from '../people/actions/appoint-administrator.ts';
+import { endDemo } from '../people/actions/end-demo.ts';
+import { issuePersonalLinks } from '../people/actions/issue-personal-links.ts';
 import { everyActor, listActors } from '../register/public.ts';
 import type { Settings } from '../settings.ts';
+import { startControl } from './control.ts';
 import { fileStoreOf } from './file-store-of.ts';
 import { declareInstance, instanceContent } from './instance.ts';
 import type { ExitCode, Io } from './io.ts';
@@ -51,21 +52,26 @@ export async function serve(
     ...(basemap ? { basemap } : {}),
     ...(onlineRegister ? { onlineRegister } : {}),
     demo: content === 'example' && settings.demo,
+    publicDemo: settings.publicDemo,
+    smtp: settings.smtpUrl !== null,
     example: content === 'example',
     publicUrl: settings.publicUrl ?? `http://localhost:${settings.port}`,
   };
+  const ctx: Ctx = {
+    ...contextOf(parts, nobody),
+    author: { kind: 'system', id: 'command-line', mandateId: null },
+  };
+  await settleDemo(ctx, parts, io);
   const server = await listen(settings, (port) => {
     const actual = settings.publicUrl ? parts : { ...parts, publicUrl: `http://localhost:${port}` };
     return createApp(actual);
   });
   const url = `http://localhost:${server.port}`;
-  const control = join(settings.dataFolder, 'control.json');
-  if (settings.databaseUrl === null) {
-    // Lets the command line ask this process instead of opening the folder it holds.
-    await writeFile(control, JSON.stringify({ url, token: randomBytes(16).toString('hex') }), {
-      mode: 0o600,
-    });
-  }
+  const publicUrl = settings.publicUrl ?? url;
+  const stopControl =
+    settings.databaseUrl === null
+      ? await startControl(settings.dataFolder, url, (email) => issuePersonalLinks(ctx, email, publicUrl))
+      : null;
   const stopDelivery = startDelivery(settings, parts);
   const stopDeadlines = startDeadlines(parts);
   // Heard from before the address is told: whoever reads it may ask to stop at once.
@@ -74,15 +80,11 @@ export async function serve(
   // The index of the actors is read whole once: better before somebody waits for it. Who comes first reads it otherwise.
   listActors(contextOf(parts, nobody), { filters: everyActor, sort: 'name', page: 1 }).catch(() => {});
   if (options.administrator !== null) {
-    const ctx = {
-      ...contextOf(parts, nobody),
-      author: { kind: 'system', id: 'command-line', mandateId: null } as const,
-    };
     const token = await appointAdministrator(ctx, {
       email: options.administrator,
       name: options.administrator,
     });
-    io.out(w.administratorLink(`${settings.publicUrl ?? url}/connexion/${token}`));
+    io.out(w.administratorLink(`${publicUrl}/connexion/${token}`));
   } else if (content === 'own') io.err(w.administratorHint);
   await stopped;
   io.err(w.stopping);
@@ -90,16 +92,29 @@ export async function serve(
   await stopDeadlines();
   await server.close();
   await relay.close();
-  await rm(control, { force: true });
+  await stopControl?.();
   await home.close();
   await basemap?.close();
   return 0;
+}
+
+/** Says how people get in at this start, and closes the demo's sessions when it is off. */
+async function settleDemo(ctx: Ctx, parts: AppParts, io: Io): Promise<void> {
+  const w = inLang(commandWords, io.lang);
+  if (parts.publicDemo) io.err(parts.demo ? w.demoPublic : w.demoIgnored);
+  if (parts.demo) return;
+  if (!parts.smtp) io.err(w.noMail);
+  if (!parts.example) return;
+  if (!parts.smtp) io.err(w.demoOff);
+  const invited = await endDemo(ctx);
+  if (invited.length > 0) io.err(w.demoGrants(invited.join(', ')));
 }
 
 async function prepare(home: Home, settings: Settings, io: Io, empty: boolean): Promise<'example' | 'own'> {
   const w = inLang(commandWords, io.lang);
   const before = await instanceContent(home.database);
   const content = before ?? (empty ? 'own' : 'example');
+  if (empty && content === 'example') io.err(w.emptyIgnored);
   if (content === 'example')
     await installExample(home, settings, io, before === null ? w.loadingExample : null);
   if (before === null) await declareInstance(home.database, content, wallClock());

@@ -25,6 +25,58 @@ export const commandWords = {
     fr: 'Pour entrer dans une instance sans exemple : totem start --administrator vous@exemple.fr',
     en: 'To enter an instance without the example: totem start --administrator you@example.org',
   },
+  emptyIgnored: {
+    fr: '--empty ne change rien : cette base contient déjà l’exemple. Pour une instance vide, choisissez un autre dossier avec --data (ou une autre DATABASE_URL).',
+    en: '--empty changes nothing: this database already holds the example. For an empty instance, choose another folder with --data (or another DATABASE_URL).',
+  },
+  demoIgnored: {
+    fr: '--demo ne change rien : la démonstration demande l’exemple, et pas de SMTP_URL.',
+    en: '--demo changes nothing: the demo needs the example, and no SMTP_URL.',
+  },
+  demoOff: {
+    fr: 'Ce serveur est joignable d’ailleurs : « Entrer comme » et la boîte locale sont fermés. --demo les ouvre à tous.',
+    en: 'This server can be reached from elsewhere: "Enter as" and the local outbox are off. --demo opens them to everybody.',
+  },
+  demoPublic: {
+    fr: 'Démonstration publique : tout visiteur peut agir comme une personne fictive. N’y mettez pas de données réelles.',
+    en: 'Public demo: any visitor can act as a fictitious person. Put no real data in it.',
+  },
+  demoGrants: {
+    fr: (emails: string) =>
+      `Ces comptes tiennent un mandat d’une personne de la démonstration ; vérifiez-les sur /mandats : ${emails}`,
+    en: (emails: string) =>
+      `These accounts hold a mandate given by a person of the demo; check them at /mandats: ${emails}`,
+  },
+  noMail: {
+    fr: 'Sans SMTP_URL, aucun courriel ne part. Pour le lien d’une personne : totem sign-in-link ADRESSE',
+    en: 'Without SMTP_URL no mail is sent. To get a person’s link: totem sign-in-link ADDRESS',
+  },
+  addressNeeded: {
+    fr: 'Donnez une adresse électronique, une seule : totem sign-in-link nom@exemple.fr',
+    en: 'Give exactly one e-mail address: totem sign-in-link name@example.org',
+  },
+  noDatabase: {
+    fr: (folder: string) =>
+      `Aucune base dans ${folder}. Donnez le dossier du serveur avec --data, ou sa DATABASE_URL.`,
+    en: (folder: string) =>
+      `No database in ${folder}. Give the server's folder with --data, or its DATABASE_URL.`,
+  },
+  unknownAddress: {
+    fr: (email: string) =>
+      `Aucun compte ni lien en attente pour ${email}. Invitez d’abord cette personne sur le site.`,
+    en: (email: string) =>
+      `No account and no waiting link for ${email}. Invite this person on the site first.`,
+  },
+  signInLink: {
+    fr: (email: string, hours: number) =>
+      `Lien de connexion à ne transmettre qu’à ${email}, valable ${hours} heures, une seule fois :`,
+    en: (email: string, hours: number) =>
+      `Sign-in link to pass on to ${email} only, good for ${hours} hours, once:`,
+  },
+  undeliveredLinks: {
+    fr: (email: string) => `Liens personnels non distribués, à n’envoyer qu’à l’adresse ${email} :`,
+    en: (email: string) => `Undelivered personal links, to send to the address ${email} only:`,
+  },
   stopping: { fr: 'Arrêt…', en: 'Stopping…' },
   folderInUse: {
     fr: (folder: string) =>
@@ -78,6 +130,8 @@ Commandes
       --port N       autre port (0 : un port libre)      --host H   adresse d'écoute (localhost)
       --empty        premier démarrage sans l'exemple Digital Grenoble
       --administrator ADRESSE  nomme un administrateur et affiche son lien de connexion
+      --demo         ouvre la démonstration aux autres machines (sinon : en local seulement)
+  sign-in-link ADRESSE  affiche le lien de connexion d'une personne et ses liens non distribués ; noté au journal
   migrate          met la base au niveau de cette version, sans servir
   example load     installe l'exemple Digital Grenoble (ne change rien s'il est déjà là)
   export           écrit les données ouvertes dans un dossier
@@ -104,6 +158,7 @@ Commandes
 Options communes
   --data DOSSIER   dossier des données (./data)   --lang fr|en   langue des messages
   --json           réponse en JSON                --help         cette aide
+  --version        numéro de version
 
 Variables : DATABASE_URL (PostgreSQL 15 ou plus récent au lieu de la base embarquée), PORT, HOST, PUBLIC_URL,
   TOTEM_DATA, SMTP_URL, MAIL_FROM, S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY,
@@ -119,6 +174,8 @@ Commands
       --port N       another port (0: a free one)        --host H   listening address (localhost)
       --empty        first start without the Digital Grenoble example
       --administrator ADDRESS  appoints an administrator and prints their sign-in link
+      --demo         opens the demo to other machines (otherwise: local only)
+  sign-in-link ADDRESS  prints a person's sign-in link and their undelivered links; recorded in the journal
   migrate          brings the database to this version, without serving
   example load     installs the Digital Grenoble example (changes nothing if it is there)
   export           writes the open data to a folder
@@ -145,6 +202,7 @@ Commands
 Common options
   --data FOLDER    data folder (./data)           --lang fr|en   language of the messages
   --json           answer in JSON                 --help         this help
+  --version        version number
 
 Variables: DATABASE_URL (PostgreSQL 15 or newer instead of the embedded database), PORT, HOST, PUBLIC_URL,
   TOTEM_DATA, SMTP_URL, MAIL_FROM, S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY,

@@ -6,6 +6,8 @@ export const mandateWords = {
     en: 'Who may act, for which organisation, since when. A mandate is added and ended; it is never erased.',
   },
   grant: { fr: 'Confier un mandat', en: 'Entrust a mandate' },
+  invite: { fr: 'Inviter une personne', en: 'Invite a person' },
+  keep: { fr: 'Tenir les mandats', en: 'Keep the mandates' },
   grantLead: {
     fr: 'La personne est créée si son adresse n’est pas connue, et reçoit un message.',
     en: 'The person is created when the address is not known, and receives a message.',
@@ -95,6 +97,11 @@ export const mandateWords = {
   end: { fr: 'Mettre fin au mandat', en: 'End the mandate' },
   history: { fr: 'Voir ce mandat au journal', en: 'See this mandate in the journal' },
   add: { fr: 'Ajouter l’organisation', en: 'Add the organisation' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  DEMO_ADDRESS_ONLY: {
+    fr: 'Une personne de la démonstration ne peut pas utiliser cette adresse : donnez-en une fictive, comme nom@exemple.invalid',
+    en: 'A person of the demonstration cannot use this address: give a fictitious one, such as name@example.invalid',
+  },
   EMAIL_INVALID: {
     fr: 'Donnez une adresse électronique complète, par exemple nom@exemple.fr',
     en: 'Give a whole e-mail address, for example name@example.org',

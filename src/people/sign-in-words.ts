@@ -2,8 +2,8 @@
 export const signInWords = {
   title: { fr: 'Se connecter', en: 'Sign in' },
   lead: {
-    fr: 'Pas de mot de passe : vous recevez par courriel un lien qui sert une fois.',
-    en: 'No password: you receive by e-mail a link that works once.',
+    fr: 'Pas de mot de passe : vous entrez par un lien personnel, qui sert une fois.',
+    en: 'No password: you get in through a personal link that works once.',
   },
   email: { fr: 'Votre adresse électronique', en: 'Your e-mail address' },
   emailHint: {
@@ -42,6 +42,16 @@ export const signInWords = {
     en: (minutes: number) =>
       `If this address has an account, a link was just sent to it. It works once, for ${minutes} minutes.`,
   },
+  notSentTitle: {
+    fr: 'Demandez votre lien à qui gère le serveur',
+    en: 'Ask whoever runs the server for your link',
+  },
+  writtenLead: {
+    fr: (minutes: number) =>
+      `Si cette adresse a un compte, un lien vient de lui être envoyé dans la boîte locale, sauf si ce compte est réel. Il sert une fois, pendant ${minutes} minutes.`,
+    en: (minutes: number) =>
+      `If this address has an account, a link was just sent to it in the local outbox, unless the account is a real one. It works once, for ${minutes} minutes.`,
+  },
   sentNothing: {
     fr: 'Rien n’arrive ? Regardez les indésirables, vérifiez l’adresse, ou attendez une heure si vous avez déjà demandé plusieurs liens.',
     en: 'Nothing comes? Look among unwanted mail, check the address, or wait an hour if you already asked for several links.',
@@ -62,13 +72,15 @@ export const signInWords = {
     fr: {
       LINK_USED:
         'Un lien ouvre une seule session. Si ce n’est pas vous qui l’avez ouvert, prévenez l’administrateur de l’instance.',
-      LINK_EXPIRED: 'Un lien sert pendant un quart d’heure, puis n’ouvre plus rien.',
+      LINK_EXPIRED:
+        'Un lien sert pendant un quart d’heure (un jour s’il a été affiché par « totem sign-in-link »), puis n’ouvre plus rien.',
       LINK_UNKNOWN: 'L’adresse est peut-être coupée : copiez-la entière depuis le message.',
     },
     en: {
       LINK_USED:
         'A link opens one session only. If it was not you who opened it, tell the administrator of the instance.',
-      LINK_EXPIRED: 'A link works for a quarter of an hour, then opens nothing.',
+      LINK_EXPIRED:
+        'A link works for a quarter of an hour (a day if "totem sign-in-link" printed it), then opens nothing.',
       LINK_UNKNOWN: 'The address may be cut: copy it whole from the message.',
     },
   },

@@ -7,6 +7,7 @@ import type { OrganisationKind } from './rules/role-fits.ts';
 /** Where a fact was read; `mark` is S (read there), P (press), I (inferred), ? (not established). */
 export interface FactSource {
   readonly title: string;
+  /** Empty for an internal document. */
   readonly url: string;
   readonly mark: 'S' | 'P' | 'I' | '?';
 }
@@ -33,6 +34,7 @@ export type PeopleTables = {
     token_hash: string;
     person_id: string;
     return_path: string;
+    demo: boolean;
     created_at: Date;
     expires_at: Date;
   };
@@ -41,6 +43,7 @@ export type PeopleTables = {
     token_hash: string;
     person_id: string;
     mandate_id: string | null;
+    demo: boolean;
     created_at: Date;
     expires_at: Date;
   };
@@ -56,6 +59,15 @@ export type PeopleTables = {
     sent_at: Date | null;
     attempts: number;
     last_error: string | null;
+    confidential: boolean;
+  };
+  'people.email_change': {
+    token_hash: string;
+    person_id: string;
+    email: string;
+    message_id: string;
+    created_at: Date;
+    expires_at: Date;
   };
   'people.function': {
     id: string;

@@ -6,7 +6,7 @@ import type { PeopleTables } from './tables.ts';
 /** Opens a session for a person whom the caller has identified. Answers its token. */
 export async function openSession(
   tx: Tx,
-  session: { readonly personId: string; readonly mandateId: string | null },
+  session: { readonly personId: string; readonly mandateId: string | null; readonly demo?: boolean },
   at: Date,
 ): Promise<string> {
   const token = newSecret();
@@ -17,6 +17,7 @@ export async function openSession(
       token_hash: sha256(token),
       person_id: session.personId,
       mandate_id: session.mandateId,
+      demo: session.demo ?? false,
       created_at: at,
       expires_at: sessionEnd(at),
     })

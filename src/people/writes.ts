@@ -22,6 +22,8 @@ export interface Message {
   readonly subject: string;
   readonly body: string;
   readonly usefulUntil?: Date;
+  /** Kept out of the demo's visible outbox, whoever the recipient is. */
+  readonly confidential?: boolean;
 }
 
 /** Puts a message in the outbox, inside the act that causes it: no act without its message, and the reverse. Answers its id. */
@@ -37,9 +39,9 @@ export async function addMessages(
   if (messages.length === 0) return [];
   const rows = messages.map((one) => ({ ...one, id: newId(one.at) }));
   await sql`
-    ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until, attempts)
-    select id, recipient, subject, body, 'waiting', at, at, "usefulUntil", 0 from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
-      as given (id uuid, recipient text, subject text, body text, at timestamptz, "usefulUntil" timestamptz)`.execute(
+    ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until, attempts, confidential)
+    select id, recipient, subject, body, 'waiting', at, at, "usefulUntil", 0, confidential is true from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
+      as given (id uuid, recipient text, subject text, body text, at timestamptz, "usefulUntil" timestamptz, confidential boolean)`.execute(
     tx,
   );
   return rows.map((one) => one.id);

@@ -1,7 +1,9 @@
-import { inLang } from '../i18n.ts';
+import { inLang, type Said } from '../i18n.ts';
 import { roleNames } from '../role-names.ts';
 import type { Visit } from './visit.ts';
 import { frameWords } from './words.ts';
+
+const myTools: Said = { fr: 'Mes outils', en: 'My tools' };
 
 /** The way in, or the way out. */
 export function SignInTools({ visit }: { visit: Visit }) {
@@ -36,7 +38,7 @@ export function ActingAs({ visit }: { visit: Visit }) {
     <p class="acting-as">
       {w.actingAs} <strong>{viewer.name}</strong>,{' '}
       {acting ? `${roleNames[acting.role][visit.lang]}, ${acting.organisationName}` : w.noMandate}.{' '}
-      {viewer.mandates.length > 1 && <a href={visit.href('/mon-espace')}>{w.changeMandate}</a>}
+      {viewer.mandates.length > 0 && <a href={visit.href('/mon-espace#outils')}>{myTools[visit.lang]}</a>}
     </p>
   );
 }

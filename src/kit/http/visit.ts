@@ -21,6 +21,8 @@ export interface SiteFrame {
   readonly mail: 'smtp' | 'outbox' | 'none';
   /** Demo mode: visible outbox and « entrer comme »; never on an instance that sends real mail. */
   readonly demo: boolean;
+  /** Started with `--demo`: strangers may use the demo. */
+  readonly publicDemo?: boolean;
   /** The Grenoble example is loaded: its signature stands in the header, with the notice about fictitious people. */
   readonly example: boolean;
   /** Where the public reaches this instance, without a final slash: for feeds, links in mails, and PDFs. */

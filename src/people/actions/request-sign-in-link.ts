@@ -5,6 +5,7 @@ import { inLang, type Lang } from '#kit/i18n.ts';
 import { newId, newSecret, sha256 } from '#kit/ids.ts';
 import { ok, refuse } from '#kit/result.ts';
 import { mailWords } from '../mail-words.ts';
+import { demoAccount } from '../queries/demo-accounts.ts';
 import { hourBefore, linkEnd, linkMinutes, linksPerHourMax } from '../rules/sign-in-link.ts';
 import type { PeopleTables } from '../tables.ts';
 import { addMessage } from '../writes.ts';
@@ -13,6 +14,8 @@ import { addMessage } from '../writes.ts';
 export interface LinkRequest {
   readonly email: string;
   readonly lang: Lang;
+  /** Whether it is asked in demo mode: a demo account's link then goes to the visible outbox. */
+  readonly demo?: boolean;
   readonly returnPath: string;
   readonly linkHref: (token: string) => string;
 }
@@ -29,6 +32,7 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
   await record<null, 'NO_LINK'>(ctx, [], async (tx) => {
     const person = await lockPerson(tx, request.email);
     const sent = await countLinks(tx, person?.id ?? newId(at), hourBefore(at));
+    const demo = request.demo === true && person?.demo === true;
     await addMessage(
       tx,
       {
@@ -36,6 +40,7 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
         subject: w.linkSubject,
         body: w.linkBody(request.linkHref(token), linkMinutes),
         usefulUntil: linkEnd(at),
+        confidential: !demo,
       },
       at,
     );
@@ -48,6 +53,7 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
         token_hash: sha256(token),
         person_id: person.id,
         return_path: request.returnPath,
+        demo,
         created_at: at,
         expires_at: linkEnd(at),
       })
@@ -57,11 +63,11 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
 }
 
 /** Two requests at once wait here for each other: without the lock both would count four links. */
-function lockPerson(tx: Tx, email: string): Promise<{ id: string } | undefined> {
+function lockPerson(tx: Tx, email: string): Promise<{ id: string; demo: boolean } | undefined> {
   return tx
     .withTables<PeopleTables>()
-    .selectFrom('people.person')
-    .select('id')
+    .selectFrom('people.person as person')
+    .select(['id', demoAccount('person').as('demo')])
     .where('email', '=', email)
     .forUpdate()
     .executeTakeFirst();

@@ -1,10 +1,9 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { roleNames } from '#kit/role-names.ts';
-import { roleTitle } from '../role-words.ts';
+import { roleDeeds, roleTitle } from '../role-words.ts';
 import { peopleWords } from '../words.ts';
 
-/** The viewer's mandates in force, each with a button to act under it. */
+/** The viewer's mandates in force, and the optional choice of a preferred one. */
 export function MandateCards({ visit }: { visit: Visit }) {
   const w = inLang(peopleWords, visit.lang);
   const { mandates, acting } = visit.viewer;
@@ -18,41 +17,41 @@ export function MandateCards({ visit }: { visit: Visit }) {
   }
   return (
     <>
-      {acting === null && (
-        <div class="notice" data-kind="warning">
-          <p>{w.chooseFirst}</p>
-        </div>
-      )}
+      {mandates.length > 1 && <p>{w.automatic}</p>}
       <ul class="cards">
         {mandates.map((mandate) => (
-          <li class="card" key={mandate.id}>
+          <li class="panel" key={mandate.id}>
             <h3 class="card-title">{roleTitle(mandate.role, visit.lang)}</h3>
             <p class="card-meta">{mandate.organisationName}</p>
-            {mandate.id === acting?.id ? (
-              <p>
-                <span class="badge" data-tone="success">
-                  {w.actingNow}
-                </span>
-              </p>
-            ) : (
-              <form method="post" action={visit.href('/mandat')}>
-                <input type="hidden" name="mandate" value={mandate.id} />
-                <button
-                  type="submit"
-                  class="button"
-                  data-kind="secondary"
-                  aria-describedby={`m-${mandate.id}`}
-                >
-                  {w.actAs}
-                </button>{' '}
-                <span class="visually-hidden" id={`m-${mandate.id}`}>
-                  {roleNames[mandate.role][visit.lang]}, {mandate.organisationName}
-                </span>
-              </form>
-            )}
+            <p>{roleDeeds[mandate.role][visit.lang]}</p>
           </li>
         ))}
       </ul>
+      {mandates.length > 1 && (
+        <details class="question-more">
+          <summary>{w.preference}</summary>
+          <div class="stack">
+            {mandates
+              .filter((mandate) => mandate.id !== acting?.id)
+              .map((mandate) => (
+                <form class="row" method="post" action={visit.href('/mandat')} key={mandate.id}>
+                  <input type="hidden" name="mandate" value={mandate.id} />
+                  <button
+                    type="submit"
+                    class="button"
+                    data-kind="secondary"
+                    aria-describedby={`m-${mandate.id}`}
+                  >
+                    {w.actAs}
+                  </button>
+                  <span id={`m-${mandate.id}`}>
+                    {roleTitle(mandate.role, visit.lang)}, {mandate.organisationName}
+                  </span>
+                </form>
+              ))}
+          </div>
+        </details>
+      )}
     </>
   );
 }

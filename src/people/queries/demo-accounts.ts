@@ -14,6 +14,12 @@ export function demoAccount(alias: string): RawBuilder<boolean> {
       where appointed.person_id = ${person}.id and appointed.granted_by = 'command-line')))`;
 }
 
+/** SQL condition on a session or a link joined to its `person`: a demo one needs demo mode and a demo account. */
+export function usableIn(demoMode: boolean, alias: 'session' | 'link'): RawBuilder<boolean> {
+  const real = sql<boolean>`not ${sql.id(alias)}.demo`;
+  return demoMode ? sql<boolean>`(${real} or ${demoAccount('person')})` : real;
+}
+
 export async function isDemoAccount(ctx: Pick<Ctx, 'db'>, personId: string | null): Promise<boolean> {
   const { rows } = await sql`
     select from people.person as person where id = ${personId} and ${demoAccount('person')}`.execute(ctx.db);

@@ -42,7 +42,7 @@ const address = z.email().max(254);
 export function readGrant(text: (field: string) => string, choices: GrantChoices): Result<Grant, GrantFault> {
   const faults: GrantFault[] = [];
   const email = text('email').toLowerCase();
-  if (!address.safeParse(email).success) faults.push({ field: 'email', code: 'EMAIL_INVALID' });
+  if (!isEmail(email)) faults.push({ field: 'email', code: 'EMAIL_INVALID' });
   const name = text('name');
   if (name === '' || name.length > 200) faults.push({ field: 'name', code: 'NAME_MISSING' });
   const organisationId = text('organisation');
@@ -61,6 +61,10 @@ export function readGrant(text: (field: string) => string, choices: GrantChoices
     faults.push({ field: 'ends', code: 'END_BEFORE_START' });
   if (faults.length > 0 || role === undefined) return { ok: false, refusals: faults };
   return ok({ email, name, organisationId, role, startsOn, endsOn: ends === '' ? null : ends });
+}
+
+export function isEmail(text: string): boolean {
+  return address.safeParse(text).success;
 }
 
 /** True for a real day, YYYY-MM-DD. */

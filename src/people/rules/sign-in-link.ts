@@ -8,6 +8,13 @@ export function linkEnd(at: Date): Date {
   return new Date(at.getTime() + linkMinutes * 60_000);
 }
 
+/** How long a link lasts when the server's operator may have to pass it on. */
+export const longLinkHours = 24;
+
+export function longLinkEnd(at: Date): Date {
+  return new Date(at.getTime() + longLinkHours * 3_600_000);
+}
+
 /** The moment from which links count towards the hour's ceiling. */
 export function hourBefore(at: Date): Date {
   return new Date(at.getTime() - 3_600_000);

@@ -21,6 +21,9 @@ export const showOutbox: Screen = async (visit) => {
       <>
         <h1>{w.outboxTitle}</h1>
         <p class="lead">{w.outboxLead}</p>
+        <p>
+          {w.realAccountLink} <code>totem sign-in-link {w.addressArgument}</code>
+        </p>
         {messages.length === 0 ? (
           <div class="empty">
             <h2>{w.outboxEmpty}</h2>

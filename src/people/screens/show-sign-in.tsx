@@ -6,6 +6,7 @@ import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { requestSignInLink } from '../actions/request-sign-in-link.ts';
+import { MailNotice } from '../parts/mail-notice.tsx';
 import { localPath } from '../rules/local-path.ts';
 import { signInWords } from '../sign-in-words.ts';
 
@@ -25,6 +26,7 @@ export const postSignIn: Screen = async (visit) => {
   await requestSignInLink(visit.ctx, {
     email: read.value.email,
     lang: visit.lang,
+    demo: visit.site.demo,
     returnPath: localPath(goal) ?? '/mon-espace',
     linkHref: (token) => visit.site.publicUrl + visit.href(`/connexion/${token}`),
   });
@@ -41,6 +43,7 @@ function draw(visit: Visit, state: FormState, goal: string): Response {
       <>
         <h1>{w.title}</h1>
         <p class="lead">{w.lead}</p>
+        {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         <form class="form" method="post" action={visit.href('/connexion')} novalidate>
           <ErrorSummary lang={visit.lang} state={state} sentences={w} />
           <input type="hidden" name="vers" value={localPath(goal) ?? ''} />

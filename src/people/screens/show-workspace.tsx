@@ -1,46 +1,54 @@
+import type { Ctx } from '#kit/ctx.ts';
 import { page } from '#kit/http/page.tsx';
 import type { Screen } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
+import type { Viewer } from '#kit/viewer.ts';
+import type { MandateWorkspace } from '#kit/workspace.ts';
+import { accountWords } from '../account-words.ts';
 import { MandateCards } from '../parts/mandate-cards.tsx';
-import { roleDeeds } from '../role-words.ts';
-import { nextSteps } from '../rules/next-steps.ts';
+import { TaskList } from '../parts/task-list.tsx';
+import { ToolMenu } from '../parts/tool-menu.tsx';
+import { tasksByDueDate } from '../rules/workspace.ts';
 import { peopleWords } from '../words.ts';
 
-/** GET /mon-espace: who I am, the mandate I act under, my other mandates, and where my role goes on. */
-export const showWorkspace: Screen = (visit) => {
-  const w = inLang(peopleWords, visit.lang);
-  const { viewer } = visit;
-  const acting = viewer.acting;
-  return page(visit, {
-    title: w.spaceTitle,
-    body: (
-      <>
-        <h1>{w.spaceTitle}</h1>
-        <p class="lead">{w.spaceLead(viewer.name ?? w.nameErased)}</p>
-        {acting && (
-          <section aria-labelledby="next">
-            <h2 id="next">{w.nextTitle}</h2>
-            <p>{roleDeeds[acting.role][visit.lang]}</p>
-            <ul class="row">
-              {nextSteps[acting.role].map((step, rank) => (
-                <li key={step.path}>
-                  <a
-                    class="button"
-                    data-kind={rank === 0 ? undefined : 'secondary'}
-                    href={visit.href(step.path)}
-                  >
-                    {step.label[visit.lang]}
-                  </a>
-                </li>
-              ))}
-            </ul>
+/** GET /mon-espace: what waits for this person, their tools and their mandates. */
+export function showWorkspace(
+  workspaceOf: (ctx: Ctx, viewer: Viewer) => Promise<MandateWorkspace[]>,
+): Screen {
+  return async (visit) => {
+    const w = inLang(peopleWords, visit.lang);
+    const workspaces = await workspaceOf(visit.ctx, visit.viewer);
+    return page(visit, {
+      title: w.spaceTitle,
+      body: (
+        <>
+          <header class="page-head">
+            <h1>{w.spaceTitle}</h1>
+            <p class="lead">{w.spaceLead(visit.viewer.name ?? w.nameErased)}</p>
+            <div class="page-actions">
+              <a class="button" data-kind="secondary" href={visit.href('/mon-compte')}>
+                {accountWords.title[visit.lang]}
+              </a>
+            </div>
+          </header>
+          {workspaces.length > 0 && (
+            <>
+              <section class="stack" aria-labelledby="taches">
+                <h2 id="taches">{w.tasksTitle}</h2>
+                <TaskList visit={visit} tasks={tasksByDueDate(workspaces)} />
+              </section>
+              <nav class="stack" aria-labelledby="outils">
+                <h2 id="outils">{w.toolsTitle}</h2>
+                <ToolMenu visit={visit} workspaces={workspaces} />
+              </nav>
+            </>
+          )}
+          <section class="stack" aria-labelledby="mandates">
+            <h2 id="mandates">{w.mandatesTitle}</h2>
+            <MandateCards visit={visit} />
           </section>
-        )}
-        <section aria-labelledby="mandates">
-          <h2 id="mandates">{w.mandatesTitle}</h2>
-          <MandateCards visit={visit} />
-        </section>
-      </>
-    ),
-  });
-};
+        </>
+      ),
+    });
+  };
+}

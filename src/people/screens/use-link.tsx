@@ -3,16 +3,20 @@ import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { useSignInLink } from '../actions/use-sign-in-link.ts';
+import { findLink } from '../queries/find-link.ts';
 import { openingCookie } from '../rules/session-cookie.ts';
+import { linkState } from '../rules/sign-in-link.ts';
 import { signInWords } from '../sign-in-words.ts';
-import { findLinkState } from '../views/find-link-state.ts';
 
 // The address itself is a secret for a quarter of an hour.
 const headers = { 'cache-control': 'no-store' };
 
 /** GET /connexion/:token: a button, and nothing consumed, because mail scanners open every link. */
 export const showUseLink: Screen = async (visit) => {
-  const state = await findLinkState(visit.ctx, visit.params['token'] ?? '');
+  const state = linkState(
+    await findLink(visit.ctx, visit.params['token'] ?? '', visit.site.demo),
+    visit.ctx.now(),
+  );
   if (state === 'used') return drawRefused(visit, 'LINK_USED');
   if (state === 'expired') return drawRefused(visit, 'LINK_EXPIRED');
   if (state === 'unknown') return drawRefused(visit, 'LINK_UNKNOWN');
@@ -36,7 +40,7 @@ export const showUseLink: Screen = async (visit) => {
 
 /** POST /connexion/:token: consumes the link and opens the session. */
 export const postUseLink: Screen = async (visit) => {
-  const used = await useSignInLink(visit.ctx, visit.params['token'] ?? '');
+  const used = await useSignInLink(visit.ctx, visit.params['token'] ?? '', visit.site.demo);
   if (!used.ok) return drawRefused(visit, used.refusals[0] ?? 'LINK_UNKNOWN');
   const cookie = openingCookie(used.value.sessionToken, visit.site.publicUrl);
   return redirect(visit, used.value.returnPath, { 'set-cookie': cookie });

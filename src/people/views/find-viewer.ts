@@ -2,16 +2,18 @@ import type { Ctx } from '#kit/ctx.ts';
 import { sha256 } from '#kit/ids.ts';
 import { civilDay } from '#kit/instant.ts';
 import { type Mandate, nobody, type Viewer } from '#kit/viewer.ts';
+import { usableIn } from '../queries/demo-accounts.ts';
 import type { PeopleTables } from '../tables.ts';
 
 /**
  * Who holds each of these sessions, with the mandates in force today, in one statement: a full hall comes at the same
  * second. A mandate that ended this morning gives nothing this afternoon: it is read again at each request. An unknown or
- * expired session is nobody, and absent from the answer.
+ * expired session is nobody, and absent from the answer; so is a demo session outside demo mode.
  */
 export async function findViewers(
   ctx: Pick<Ctx, 'db' | 'now'>,
   sessionTokens: readonly string[],
+  demoMode = true,
 ): Promise<ReadonlyMap<string, Viewer>> {
   const tokens = new Map(sessionTokens.map((token) => [sha256(token), token]));
   if (tokens.size === 0) return new Map();
@@ -32,6 +34,7 @@ export async function findViewers(
     .select(['organisation.slug as organisationSlug', 'organisation.name as organisationName'])
     .where('session.token_hash', 'in', [...tokens.keys()])
     .where('session.expires_at', '>', ctx.now())
+    .where(usableIn(demoMode, 'session'))
     .orderBy('mandate.starts_on')
     .orderBy('mandate.id')
     .execute();

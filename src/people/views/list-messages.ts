@@ -1,4 +1,6 @@
+import { sql } from 'kysely';
 import type { Ctx } from '#kit/ctx.ts';
+import { demoAccount } from '../queries/demo-accounts.ts';
 import type { PeopleTables } from '../tables.ts';
 
 export interface OutboxMessage {
@@ -9,12 +11,16 @@ export interface OutboxMessage {
   readonly createdAt: Date;
 }
 
-/** The newest messages of the local outbox. Only for a demonstration: they hold links that open sessions. */
+/** The newest messages of the local outbox, without those of real accounts. Only for a demonstration: they hold links that open sessions. */
 export async function listMessages(ctx: Pick<Ctx, 'db'>, limit: number): Promise<OutboxMessage[]> {
   return ctx.db
     .withTables<PeopleTables>()
     .selectFrom('people.outbox_message')
     .select(['id', 'recipient', 'subject', 'body', 'created_at as createdAt'])
+    .where('confidential', '=', false)
+    .where('attempts', '=', 0)
+    .where(sql<boolean>`not exists (
+      select from people.person as person where person.email = lower(recipient) and not ${demoAccount('person')})`)
     .orderBy('created_at', 'desc')
     .orderBy('id', 'desc')
     .limit(limit)

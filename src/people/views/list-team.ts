@@ -1,6 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/ctx.ts';
-import { civilDay } from '#kit/instant.ts';
+import { civilDay, timeZone } from '#kit/instant.ts';
 import type { Role } from '#kit/viewer.ts';
 import type { PeopleTables } from '../tables.ts';
 
@@ -55,7 +55,7 @@ export async function invitedTeam(
         (select min(s.created_at) from people.session as s where s.person_id = p.id and s.created_at >= m.began),
         (select min(u.used_at) from people.sign_in_link as l join people.sign_in_link_use as u on u.token_hash = l.token_hash
           where l.person_id = p.id and u.used_at >= m.began)) as "cameAt"
-    from (select *, starts_on::timestamp at time zone 'Europe/Paris' as began from people.mandate) as m join people.person as p on p.id = m.person_id
+    from (select *, starts_on::timestamp at time zone ${timeZone()}::text as began from people.mandate) as m join people.person as p on p.id = m.person_id
     where m.organisation_id = ${organisationId} and (m.ends_on is null or m.ends_on > ${civilDay(ctx.now())}::date)
     order by m.role desc, m.starts_on, p.name, m.id`.execute(ctx.db);
   return rows;

@@ -1,1 +1,1 @@
-export const peopleSamples: Readonly<Record<string, string | null>> = {};
+export const peopleSamples: Readonly<Record<string, string | null>> = { '/mon-compte/adresse/:token': null };

@@ -1,0 +1,65 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { wallClock } from '#kit/clock.ts';
+import type { Ctx } from '#kit/ctx.ts';
+import { readOnly } from '#kit/db/database.ts';
+import { FolderInUse } from '#kit/db/folder-lock.ts';
+import { inLang } from '#kit/i18n.ts';
+import { createLive } from '#kit/live/live.ts';
+import { issuePersonalLinks, type PersonalLinks } from '../people/actions/issue-personal-links.ts';
+import { longLinkHours } from '../people/rules/sign-in-link.ts';
+import type { Settings } from '../settings.ts';
+import { askForLinks } from './control.ts';
+import { fileStoreOf } from './file-store-of.ts';
+import { type ExitCode, fail, type Io } from './io.ts';
+import { openHome } from './open-home.ts';
+import { commandWords } from './words.ts';
+
+/** `totem sign-in-link EMAIL`: prints a new sign-in link, then the personal links that could not be mailed. */
+export async function signInLinkCommand(
+  settings: Settings,
+  io: Io,
+  args: readonly string[],
+): Promise<ExitCode> {
+  const w = inLang(commandWords, io.lang);
+  const email = args.join(' ').trim().toLowerCase();
+  if (!/^[^@\s]+@[^@\s]+$/.test(email)) return fail(io, 2, 'BAD_OPTIONS', w.addressNeeded);
+  if (settings.databaseUrl === null && !existsSync(join(settings.dataFolder, 'database')))
+    return fail(io, 1, 'NO_DATABASE', w.noDatabase(settings.dataFolder));
+  const links = await fromDatabase(settings, email).catch(async (error: unknown) => {
+    const answer = error instanceof FolderInUse ? await askForLinks(settings.dataFolder, email) : null;
+    if (answer === null) throw error;
+    return answer;
+  });
+  if (links.link === null && links.undelivered.length === 0)
+    return fail(io, 1, 'UNKNOWN_ADDRESS', w.unknownAddress(email));
+  if (io.json) {
+    io.out(JSON.stringify({ email, ...links }));
+    return 0;
+  }
+  if (links.link !== null) {
+    io.err(w.signInLink(email, longLinkHours));
+    io.out(links.link);
+  }
+  if (links.undelivered.length > 0) io.err(w.undeliveredLinks(email));
+  // A subject holds users' text, which must not drive the terminal.
+  for (const { link, subject } of links.undelivered) io.out(`${link}  ${subject}`.replace(/\p{Cc}/gu, ' '));
+  return 0;
+}
+
+async function fromDatabase(settings: Settings, email: string): Promise<PersonalLinks> {
+  const home = await openHome(settings, () => {});
+  try {
+    const ctx: Ctx = {
+      db: readOnly(home.database),
+      writer: home.database,
+      now: wallClock,
+      files: fileStoreOf(settings),
+      live: createLive(),
+      author: { kind: 'system', id: 'command-line', mandateId: null },
+    };
+    return await issuePersonalLinks(ctx, email, settings.publicUrl ?? `http://localhost:${settings.port}`);
+  } finally {
+    await home.close();
+  }
+}

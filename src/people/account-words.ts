@@ -1,0 +1,56 @@
+/** The pages and messages for changing one's name and address. */
+export const accountWords = {
+  title: { fr: 'Mon compte', en: 'My account' },
+  lead: {
+    fr: 'Modifiez votre nom ou votre adresse électronique.',
+    en: 'Change your name or your e-mail address.',
+  },
+  emailHint: {
+    fr: 'Une nouvelle adresse ne remplace celle-ci qu’une fois confirmée par un lien.',
+    en: 'A new address replaces this one only once it is confirmed through a link.',
+  },
+  pending: {
+    fr: (email: string, until: string) =>
+      `L’adresse ${email} attend sa confirmation. Ouvrez le lien qui lui est destiné avant le ${until}, sans vous déconnecter.`,
+    en: (email: string, until: string) =>
+      `The address ${email} awaits confirmation. Open the link meant for it before ${until}, while signed in.`,
+  },
+  confirm: { fr: 'Confirmer ma nouvelle adresse', en: 'Confirm my new address' },
+  confirmLead: {
+    fr: (email: string) =>
+      `Vous vous connecterez désormais avec ${email}. Vos autres sessions seront fermées.`,
+    en: (email: string) => `From now on you will sign in with ${email}. Your other sessions will be closed.`,
+  },
+  confirmBody: {
+    fr: (href: string, hours: number) =>
+      `Bonjour,\n\nPour utiliser cette adresse dans Totem, ouvrez ce lien dans les ${hours} heures. S’il faut vous connecter, donnez votre ancienne adresse.\n\n${href}\n\nSi vous n’avez rien demandé, ne transmettez ce lien à personne.`,
+    en: (href: string, hours: number) =>
+      `Hello,\n\nTo use this address in Totem, open this link within ${hours} hours. If you need to sign in, give your old address.\n\n${href}\n\nIf you asked for nothing, do not pass this link on.`,
+  },
+  changedSubject: { fr: 'Votre adresse a changé dans Totem', en: 'Your address has changed in Totem' },
+  changedBody: {
+    fr: (email: string) =>
+      `Bonjour,\n\nVotre compte utilise désormais l’adresse ${email}. Si vous ne l’avez pas demandé, prévenez l’administrateur de l’instance.`,
+    en: (email: string) =>
+      `Hello,\n\nYour account now uses the address ${email}. If you did not ask for this, tell the administrator of the instance.`,
+  },
+} as const;
+
+export const accountRefusals = {
+  SEAT_NAME_FIXED: {
+    fr: 'Un membre fictif porte le numéro de son siège : ce nom ne se modifie pas.',
+    en: 'A fictitious member is named after their seat: this name cannot be changed.',
+  },
+  TOO_MANY_REQUESTS: {
+    fr: 'Vous avez déjà demandé plusieurs changements d’adresse : réessayez dans une heure.',
+    en: 'You have already asked for several changes of address: try again in an hour.',
+  },
+  EMAIL_TAKEN: {
+    fr: 'Un autre compte utilise déjà cette adresse.',
+    en: 'Another account already uses this address.',
+  },
+  LINK_CLOSED: {
+    fr: 'Ce lien a servi, a expiré ou a été remplacé par une demande plus récente.',
+    en: 'This link was used, has expired or was replaced by a later request.',
+  },
+} as const;

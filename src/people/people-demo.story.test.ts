@@ -1,0 +1,85 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { exampleId } from '#kit/ids.ts';
+import { Visitor } from '../../test/harness/visitor.ts';
+import { onPeople, type World } from '../../test/harness/world.ts';
+import { type AppParts, createApp } from '../app.ts';
+import { readCall } from '../commands/read-call.ts';
+import { appointAdministrator } from './actions/appoint-administrator.ts';
+import { endDemo } from './actions/end-demo.ts';
+import { listMessages } from './views/list-messages.ts';
+
+const lead = 'territory-lead@exemple.invalid';
+const forwarded = { headers: { 'x-forwarded-for': '203.0.113.7' } };
+
+function visitorOf(world: World, changes: Partial<AppParts>): Visitor {
+  return new Visitor(createApp({ ...world.parts, ...changes }));
+}
+
+async function outboxLink(world: World, email: string): Promise<string> {
+  await world.visitor().post('/connexion', { email });
+  const box = await world.visitor().get('/boite-locale');
+  return (
+    box.root.querySelector('article a[href^="/connexion/"]')?.getAttribute('href') ?? assert.fail(box.text)
+  );
+}
+
+test('a start is a demo when it is local or says --demo, and never with a mail server', () => {
+  const cases: [string[], Record<string, string>, boolean][] = [
+    [[], {}, true],
+    [['--host', '::1'], {}, true],
+    [['--host', '127.0.0.1'], { PUBLIC_URL: 'http://localhost:8080/' }, true],
+    [['--host', '0.0.0.0'], {}, false],
+    [[], { HOST: '' }, false],
+    [[], { HOST: '::' }, false],
+    [[], { PUBLIC_URL: 'https://localhost.example.org' }, false],
+    [[], { PUBLIC_URL: 'totem.example.org' }, false],
+    [['--demo'], { HOST: '0.0.0.0', PUBLIC_URL: 'https://totem.example.org' }, true],
+    [['--demo'], { SMTP_URL: 'smtp://localhost' }, false],
+  ];
+  for (const [args, env, demo] of cases)
+    assert.equal(readCall(['start', ...args], env).settings.demo, demo, JSON.stringify([args, env]));
+});
+
+onPeople('a forwarded request or a foreign host gets the demo only with --demo', async (world) => {
+  const [local, open] = [world.visitor(), visitorOf(world, { publicDemo: true })];
+  const body = new URLSearchParams({ mandate: exampleId('mandate/administrator') });
+  assert.match((await local.get('/accessibilite')).body, /entrer-comme/);
+  for (const name of ['host', 'forwarded', 'x-forwarded-host', 'x-real-ip', 'via', 'cf-connecting-ip']) {
+    const headers = { [name]: 'totem.example.org' };
+    for (const path of ['/entrer-comme', '/en/boite-locale']) {
+      assert.equal((await local.raw(path, { headers })).status, 404, name);
+      assert.equal((await open.raw(path, { headers })).status, 200, name);
+    }
+    assert.equal((await local.raw('/entrer-comme', { method: 'POST', body, headers })).status, 404);
+    assert.doesNotMatch(await (await local.raw('/accessibilite', { headers })).text(), /entrer-comme/);
+  }
+});
+
+onPeople('the outbox leaves out real accounts, and links asked for outside the demo', async (world) => {
+  for (const email of ['anna@example.org', 'anna@exemple.invalid']) {
+    await appointAdministrator(world.ctx, { email, name: 'Anna' });
+    await world.visitor().post('/connexion', { email });
+  }
+  await visitorOf(world, { demo: false }).post('/connexion', { email: lead });
+  assert.deepEqual(await listMessages(world.ctx, 50), []);
+});
+
+onPeople('demo sessions and outbox links end with the demo; a real session goes on', async (world) => {
+  const [entered, linked, real] = [await world.enter('mandate/expert'), world.visitor(), world.visitor()];
+  await linked.post(await outboxLink(world, lead), {});
+  world.at('2026-11-23T09:01:00Z');
+  const unused = await outboxLink(world, lead);
+  await real.post(
+    `/connexion/${await appointAdministrator(world.ctx, { email: 'anna@example.org', name: 'Anna' })}`,
+    {},
+  );
+  const statuses = (init: RequestInit = {}): Promise<number[]> =>
+    Promise.all([entered, linked, real].map(async (one) => (await one.raw('/mon-compte', init)).status));
+  assert.deepEqual(await statuses(), [200, 200, 200]);
+  assert.deepEqual(await statuses(forwarded), [303, 303, 200]);
+  assert.equal((await visitorOf(world, { demo: false }).post(unused, {})).status, 404);
+  await endDemo(world.ctx);
+  assert.deepEqual(await statuses(), [303, 303, 200]);
+  assert.equal((await world.visitor().post(unused, {})).status, 410);
+});
