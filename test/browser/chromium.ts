@@ -9,6 +9,21 @@ const debian = '/usr/bin/chromium';
 /** The minified one: a page compiles it anew each time. */
 const axeSource = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 
+/** Chromium reads only the last `--disable-features`, so ours has to repeat Playwright's. */
+const disabledByPlaywright = `AvoidUnnecessaryBeforeUnloadCheckSync DestroyProfileOnBrowserClose HttpsUpgrades
+  HttpsFirstBalancedModeAutoEnable LensOverlay MediaRouter PaintHolding ThirdPartyStoragePartitioning
+  AvoidCorsURLLoaderRestartOnRedirect OptimizationHints NetworkTimeServiceQuerying AimEnabled PreconnectToSearch`.split(
+  /\s+/,
+);
+/** Work that no page can see. The address bar's pop-ups alone cost each window over a second of processor time. */
+const disabledForSpeed = [
+  'WebUIOmniboxPopup',
+  'WebUIOmniboxAimPopup',
+  'SpareRendererForSitePerProcess',
+  'RenderDocument',
+];
+const args = ['--disable-gpu', `--disable-features=${[...disabledByPlaywright, ...disabledForSpeed]}`];
+
 /**
  * A headless Chromium: CHROMIUM_PATH, else Debian's, else the one the npm package carries; stderr says which.
  * Web security stays on, whichever it is. The caller closes it.
@@ -17,7 +32,7 @@ export async function launchChromium(): Promise<Browser> {
   const own = process.env['CHROMIUM_PATH'] || debian;
   if (existsSync(own)) {
     process.stderr.write(`Chromium: ${own}\n`);
-    return chromium.launch({ executablePath: own });
+    return chromium.launch({ executablePath: own, args });
   }
   const folder = await unpackedChromium();
   process.stderr.write(`Chromium: the one of @sparticuz/chromium, ${folder}\n`);
@@ -43,7 +58,7 @@ interface AxeOutcome {
 /** What axe-core finds wrong on the page by WCAG 2.2 AA and its best practices: one readable line per element, none is []. */
 export async function axeViolations(page: Page): Promise<string[]> {
   // Evaluated, not added as a script element: the page's own content security policy would refuse that.
-  await page.evaluate(axeSource);
+  if (!(await page.evaluate('window.axe?.version'))) await page.evaluate(axeSource);
   const outcome = await page.evaluate<AxeOutcome>(
     `axe.run(document, { runOnly: { type: 'tag', values: ${JSON.stringify(standards)} }, resultTypes: ['violations'] })`,
   );

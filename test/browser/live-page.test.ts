@@ -8,7 +8,8 @@ import { sitting } from './walk-council.ts';
 // A page follows a sitting while its reader acts: neither may lose what the other does.
 const app = await startApp();
 const browser = await launchChromium();
-const street = streetOf(browser, app.url, []);
+const complaints: string[] = [];
+const street = streetOf(browser, app.url, complaints);
 after(async () => {
   await browser.close();
   await app.stop();
@@ -86,6 +87,27 @@ test('what happens while a page is fetching itself is shown all the same', async
   await president.reads('4 bulletins reçus sur 124 attendus.');
   line.open();
   await hall.reads('4 bulletins reçus sur 124 attendus.');
+});
+
+test('a vote that interrupts a half-read refresh raises no error', async () => {
+  const [member, other] = [await seated(15), await seated(16)];
+  // The next refresh gets its headers, then a body that fails when the request is cancelled, as a slow one does.
+  await member.page.evaluate(`{
+    const real = window.fetch;
+    window.fetch = async (_url, { signal }) => {
+      window.fetch = real;
+      window.halfRead = true;
+      const body = new ReadableStream({ start: (stream) => signal.addEventListener('abort', () => stream.error(signal.reason)) });
+      return new Response(body, { headers: { 'content-type': 'text/html' } });
+    };
+    addEventListener('unhandledrejection', ({ reason }) => { window.rejected = reason.name; });
+  }`);
+  await other.presses('Voter');
+  await member.page.waitForFunction(() => 'halfRead' in window);
+  await member.presses('Voter');
+  await member.reads('Votre vote est enregistré');
+  assert.equal(await member.page.evaluate('window.rejected'), 'AbortError');
+  assert.deepEqual(complaints, []);
 });
 
 test('what is typed or unfolded stays while others act, until it is sent', async () => {

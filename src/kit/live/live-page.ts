@@ -61,6 +61,10 @@ function settle(): void {
 }
 
 export function startLivePage(): void {
+  // A click cancels the refresh under way. Turbo catches that while it waits for the headers, but not while it reads the body.
+  window.addEventListener('unhandledrejection', (event) => {
+    if (event.reason instanceof DOMException && event.reason.name === 'AbortError') event.preventDefault();
+  });
   document.addEventListener('turbo:submit-start', () => {
     busy = 'sending';
     asked = heard;
