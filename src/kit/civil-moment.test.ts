@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { momentOf } from './civil-moment.ts';
+import { defaultTimeZone, setTimeZone } from './instant.ts';
 
 test('an hour of the hall is one moment, in winter, in summer and on the nights between', () => {
   const cases: readonly (readonly [string, string, string | null])[] = [
@@ -20,5 +21,18 @@ test('an hour of the hall is one moment, in winter, in summer and on the nights 
   ];
   for (const [day, hour, expected] of cases) {
     assert.equal(momentOf(day, hour)?.toISOString() ?? null, expected, `${day} ${hour}`);
+  }
+});
+
+test('an hour is read in the instance’s zone, clock changes included', (t) => {
+  t.after(() => setTimeZone(defaultTimeZone));
+  for (const [zone, day, hour, utc] of [
+    ['Pacific/Noumea', '2026-12-03', '00:00', '2026-12-02T13:00'],
+    ['Pacific/Marquesas', '2026-12-03', '18:30', '2026-12-04T04:00'],
+    ['America/Miquelon', '2026-11-01', '01:30', '2026-11-01T03:30'],
+    ['America/Miquelon', '2026-03-08', '02:30', undefined],
+  ] as const) {
+    setTimeZone(zone);
+    assert.equal(momentOf(day, hour)?.toISOString().slice(0, 16), utc);
   }
 });

@@ -1,18 +1,35 @@
 import type { Lang } from './i18n.ts';
 
-// The example and its users live in metropolitan France; a sitting's hour is the hall's hour wherever the server is.
-const zone = 'Europe/Paris';
+export const defaultTimeZone = 'Europe/Paris';
 
-// Made once: making one costs a hundred times what using it does, and every request asks for the day.
-const locales = { fr: 'fr-FR', en: 'en-GB' } as const;
-const formatters = (options: Intl.DateTimeFormatOptions): Readonly<Record<Lang, Intl.DateTimeFormat>> => ({
-  fr: new Intl.DateTimeFormat(locales.fr, { ...options, timeZone: zone }),
-  en: new Intl.DateTimeFormat(locales.en, { ...options, timeZone: zone }),
+// One zone for the instance: a sitting's hour is the hall's hour wherever the server is.
+let zone = defaultTimeZone;
+
+/** Sets the zone in which this process reads and writes days and hours. */
+export function setTimeZone(name: string): void {
+  zone = name;
+}
+
+// Kept until the zone changes: making one costs a hundred times what using it does, and every request asks for the day.
+function formatter(locale: string, options: Intl.DateTimeFormatOptions): { format(at: Date): string } {
+  let kept: { zone: string; made: Intl.DateTimeFormat } | undefined;
+  return {
+    format: (at) => {
+      if (kept?.zone !== zone)
+        kept = { zone, made: new Intl.DateTimeFormat(locale, { ...options, timeZone: zone }) };
+      return kept.made.format(at);
+    },
+  };
+}
+
+const formatters = (options: Intl.DateTimeFormatOptions): Record<Lang, ReturnType<typeof formatter>> => ({
+  fr: formatter('fr-FR', options),
+  en: formatter('en-GB', options),
 });
 const instants = formatters({ dateStyle: 'long', timeStyle: 'short' });
 const days = formatters({ dateStyle: 'long' });
 const hours = formatters({ timeStyle: 'short' });
-const civilDays = new Intl.DateTimeFormat('sv-SE', { dateStyle: 'short', timeZone: zone });
+const civilDays = formatter('sv-SE', { dateStyle: 'short' });
 
 /** French says « 1er février », which `Intl` does not know. */
 export function withOrdinal(date: string, lang: Lang): string {
@@ -32,7 +49,7 @@ export function formatHour(at: Date, lang: Lang): string {
   return hours[lang].format(at);
 }
 
-/** The civil day in Paris as YYYY-MM-DD: the unit of mandates and of clear days. */
+/** The civil day in the instance's zone as YYYY-MM-DD: the unit of mandates and of clear days. */
 export function civilDay(at: Date): string {
   return civilDays.format(at);
 }
@@ -42,8 +59,18 @@ export function timeZone(): string {
   return zone;
 }
 
+const placeNames: Readonly<Record<string, string>> = {
+  'America/Cayenne': 'Guyane',
+  'America/Marigot': 'Saint-Martin',
+  'America/Miquelon': 'Saint-Pierre-et-Miquelon',
+  'America/St_Barthelemy': 'Saint-Barthélemy',
+  'Indian/Reunion': 'La Réunion',
+  'Pacific/Noumea': 'Nouméa',
+};
+
 /** « heure de Paris », "Paris time". */
 export function timeZoneName(lang: Lang): string {
-  const city = zone.slice(zone.lastIndexOf('/') + 1);
-  return lang === 'fr' ? `heure de ${city}` : `${city} time`;
+  const place = placeNames[zone] ?? zone.slice(zone.lastIndexOf('/') + 1).replaceAll('_', ' ');
+  if (lang === 'en') return `${place} time`;
+  return /^[AEIOU]/.test(place) ? `heure d’${place}` : `heure de ${place}`;
 }

@@ -1,56 +1,76 @@
-import { record } from '#journal/record.ts';
+import { readFile } from 'node:fs/promises';
 import type { Ctx } from '#kit/ctx.ts';
+import type { Said } from '#kit/i18n.ts';
 import { exampleId } from '#kit/ids.ts';
-import { assert, ok } from '#kit/result.ts';
-import { examplePosts } from './post-example.ts';
+import type { PartialDate } from '#kit/partial-date.ts';
+import { present, type Result } from '#kit/result.ts';
+import { nobody, type Role, type Viewer } from '#kit/viewer.ts';
+import { findScopeBySlug } from '#people/public.ts';
+import { publishPost } from './actions/publish-post.ts';
+import { saveIdentity } from './actions/save-identity.ts';
+import { savePage } from './actions/save-page.ts';
+import type { Identity } from './rules/identity.ts';
+import type { PageContent } from './rules/page.ts';
 import type { PostSource, SiteTables } from './tables.ts';
 
-/** Posts of the example. Answers the rows added, 0 when they were there. */
+interface SiteExample {
+  readonly territory: string;
+  readonly identity: Identity;
+  readonly pages: Readonly<Record<'home' | 'territory' | 'programme', PageContent>>;
+  readonly posts: readonly {
+    slug: string;
+    happenedOn: PartialDate;
+    title: Said;
+    body: Said;
+    source: PostSource;
+  }[];
+}
+
+/** Loads `example/site.json` through the actions that the forms use. Answers how many things were added. */
 export async function loadSiteExample(ctx: Ctx): Promise<number> {
-  const id = (slug: string) => exampleId(`post/${slug}`);
-  const first = id(examplePosts[0]?.slug ?? '');
-  const before = await ctx.db
-    .withTables<SiteTables>()
-    .selectFrom('site.post')
-    .select('id')
-    .where('id', '=', first)
-    .executeTakeFirst();
-  if (before) return 0;
-  const done = await record<number, never>(
-    ctx,
-    { event: 'example.loaded', subject: 'site/example' },
-    async (tx) => {
-      const at = ctx.now();
-      const db = tx.withTables<SiteTables>();
-      for (const post of examplePosts) {
-        const source = JSON.stringify(post.source) as unknown as PostSource;
-        await db
-          .insertInto('site.post')
-          .values({
-            id: id(post.slug),
-            slug: post.slug,
-            happened_on: post.happenedOn,
-            published_at: at,
-            author_id: null,
-            source,
-          })
-          .execute();
-        await db
-          .insertInto('site.post_version')
-          .values({
-            post_id: id(post.slug),
-            number: 1,
-            at,
-            title_fr: post.title.fr,
-            title_en: post.title.en,
-            body_fr: post.body.fr,
-            body_en: post.body.en,
-          })
-          .execute();
-      }
-      return ok(examplePosts.length);
-    },
+  const db = ctx.db.withTables<SiteTables>();
+  // The identity is saved last, so a load that was interrupted resumes.
+  if (await db.selectFrom('site.identity').select('territory_id').executeTakeFirst()) return 0;
+  const example: SiteExample = JSON.parse(
+    await readFile(new URL('../../example/site.json', import.meta.url), 'utf8'),
   );
-  assert(done.ok, 'loading the posts of the example cannot be refused');
-  return done.value;
+  const territory = present(
+    await findScopeBySlug(ctx, 'territory', example.territory),
+    'the example has its territory',
+  );
+  const own = { ...ctx, territory };
+  const holding = (role: Role): Viewer => ({
+    ...nobody,
+    acting: {
+      id: '',
+      role,
+      organisationId: territory.id,
+      organisationSlug: territory.slug,
+      organisationName: '',
+    },
+  });
+  const lead = holding('territory_lead');
+  const results: Result<unknown, unknown>[] = [];
+  const stored = await db.selectFrom('site.post').select('id').execute();
+  for (const { slug, title, body, ...rest } of example.posts) {
+    const id = exampleId(`post/${slug}`);
+    const draft = {
+      ...rest,
+      titleFr: title.fr,
+      titleEn: title.en,
+      bodyFr: body.fr,
+      bodyEn: body.en,
+      once: id,
+    };
+    if (!stored.some((post) => post.id === id))
+      results.push(await publishPost(own, lead, draft, { id, slug }));
+  }
+  for (const name of ['home', 'territory', 'programme'] as const) {
+    const [site, editor] = name === 'programme' ? [ctx, holding('programme_office')] : [own, lead];
+    results.push(
+      await savePage(site, editor, { name, number: 0 }, example.pages[name], exampleId(`page/${name}`)),
+    );
+  }
+  results.push(await saveIdentity(own, lead, example.identity));
+  return results.filter((result) => result.ok).length;
 }

@@ -52,7 +52,7 @@ story('the team publishes; a refused post loses nothing and tells every fault at
   });
   assert.equal(refused.status, 422);
   assert.match(refused.text, /À corriger avant de continuer/);
-  assert.equal(refused.root.querySelectorAll('.field-error').length >= 4, true);
+  assert.equal(refused.root.querySelectorAll('.field-error').length, 3);
   const done = await editor.submit(refused, 'Publier', {
     'Texte en français': 'Un texte.',
     'Titre en anglais': 'A title',

@@ -1,13 +1,29 @@
+import type { Jsonb } from '#kit/db/jsonb.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
+import type { Identity } from './rules/identity.ts';
+import type { PageContent, PageName } from './rules/page.ts';
+import type { Activity } from './rules/settings.ts';
 
 /** Where what a post reports was read. */
 export interface PostSource {
   readonly title: string;
+  /** Empty for an internal document. */
   readonly url: string;
 }
 
 export type SiteTables = {
+  'site.set_up_link': { single: true; token_hash: string; created_at: Date; used_at: Date | null };
+  'site.settings': { single: true; time_zone: string; runs: Jsonb<Activity[]> };
+  'site.identity': { territory_id: string | null; content: Jsonb<Identity> };
+  'site.page_version': {
+    territory_id: string | null;
+    page: PageName;
+    number: number;
+    at: Date;
+    content: Jsonb<PageContent>;
+  };
   'site.post': {
+    territory_id: string | null;
     id: string;
     slug: string;
     happened_on: PartialDate | null;

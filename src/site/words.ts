@@ -1,18 +1,5 @@
-/** Words of posts, the accessibility page and the open-data page. */
+/** Words of posts. */
 export const siteWords = {
-  ownTitle: { fr: 'Un programme de label, de bout en bout', en: 'A label programme, end to end' },
-  ownLead: {
-    fr: 'Du chiffre et de sa source au critère, au vote, au label, à la promesse et à l’euro : tout ce qui est public ici se lit sans compte.',
-    en: 'From a figure and its source to a criterion, a vote, a label, a promise and a euro: everything public here can be read without an account.',
-  },
-  ownTerritory: { fr: 'Le territoire et ses acteurs', en: 'The territory and its actors' },
-  ownCandidatures: { fr: 'Les candidatures et leur histoire', en: 'The candidatures and their history' },
-  ownCouncil: {
-    fr: 'Le conseil, ses séances et ses délibérations',
-    en: 'The council, its sittings and deliberations',
-  },
-  ownFigures: { fr: 'Les chiffres et d’où ils viennent', en: 'The figures and where they come from' },
-  ownJournal: { fr: 'Le journal de tous les actes', en: 'The journal of every act' },
   posts: { fr: 'Actualités', en: 'News' },
   postsLead: {
     fr: 'Ce que l’équipe annonce, avec la source de ce qu’elle rapporte.',
@@ -31,7 +18,6 @@ export const siteWords = {
   bodyEn: { fr: 'Texte en anglais', en: 'Text in English' },
   sourceTitle: { fr: 'Source : titre', en: 'Source: title' },
   sourceUrl: { fr: 'Source : adresse', en: 'Source: address' },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   paragraphs: {
     fr: 'Une ligne vide sépare deux paragraphes.',
     en: 'An empty line separates two paragraphs.',
@@ -41,23 +27,27 @@ export const siteWords = {
   publishedAt: { fr: 'Publié le', en: 'Published on' },
   corrected: { fr: 'corrigé le', en: 'corrected on' },
   happened: { fr: 'Fait du', en: 'Event of' },
-  REQUIRED: { fr: 'Ce champ est à remplir.', en: 'This field must be filled in.' },
-  TOO_LONG: { fr: '200 caractères au plus.', en: '200 characters at most.' },
-  URL_INVALID: {
-    fr: 'L’adresse doit commencer par http:// ou https://.',
-    en: 'The address must start with http:// or https://.',
+  happenedOn: { fr: 'Date du fait rapporté', en: 'Date of the event reported' },
+  edit: { fr: 'Modifier l’actualité', en: 'Edit the post' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  unpublish: { fr: 'Dépublier', en: 'Unpublish' },
+  unpublishLead: {
+    fr: 'L’actualité quitte le site et le flux. Votre équipe la voit encore et peut la republier.',
+    en: 'The post leaves the site and the feed. Your team still sees it and can publish it again.',
   },
-  SOURCE_INCOMPLETE: {
-    fr: 'Une source a un titre et une adresse : donnez les deux, ou aucun.',
-    en: 'A source has a title and an address: give both, or neither.',
+  reason: { fr: 'Motif', en: 'Reason' },
+  republish: { fr: 'Republier', en: 'Publish again' },
+  republishLead: {
+    fr: 'L’actualité revient sur le site et dans le flux, à la même adresse.',
+    en: 'The post returns to the site and the feed, at the same address.',
   },
-  SLUG_TAKEN: {
-    fr: 'Une actualité porte déjà ce titre ; changez-le un peu.',
-    en: 'A post already bears this title; change it a little.',
+  unpublished: {
+    fr: 'Cette actualité est dépubliée : seule votre équipe la voit.',
+    en: 'This post is unpublished: only your team sees it.',
   },
-  NOT_ALLOWED: {
-    fr: 'Votre mandat ne permet pas de publier.',
-    en: 'Your mandate does not allow publishing.',
+  unpublishedPosts: {
+    fr: 'Dépubliées, visibles de votre équipe seulement',
+    en: 'Unpublished, seen by your team only',
   },
-  ALREADY_DONE: { fr: 'C’était déjà publié.', en: 'It was already published.' },
+  older: { fr: 'Actualités plus anciennes', en: 'Older news' },
 } as const;

@@ -10,6 +10,9 @@ export const mediaTypes = {
   csv: 'text/csv; charset=utf-8',
   txt: 'text/plain; charset=utf-8',
   xml: 'application/xml',
+  svg: 'image/svg+xml',
+  json: 'application/json',
+  geojson: 'application/geo+json',
 } as const;
 
 export type FileType = keyof typeof mediaTypes;

@@ -44,7 +44,9 @@ test('every allowed type is received whole, hashed, and gone once discarded', as
 test('a content that is another type than its name says is refused, for every pair of types', async () => {
   for (const named of allowed)
     for (const actual of allowed) {
-      const bothTexts = [named, actual].every((one) => ['csv', 'txt', 'xml'].includes(one));
+      const bothTexts = [named, actual].every((one) =>
+        ['csv', 'txt', 'xml', 'svg', 'json', 'geojson'].includes(one),
+      );
       const expected = named === actual || bothTexts ? [] : ['FILE_CONTENT_MISMATCH'];
       assert.deepEqual(
         await refusalsOf(sampleFiles[actual], `a.${named}`),

@@ -195,3 +195,19 @@ test('over a socket: the refusal reaches the sender, and a sender that goes away
   server.close();
   server.closeAllConnections();
 });
+
+test('what was typed before an oversized file is kept', async () => {
+  const form = new FormData();
+  form.append('title', 'Lettre');
+  form.append('letter', new File([Buffer.alloc(2_000_000)], 'a.pdf'));
+  const encoded = new Response(form);
+  const body = await encoded.arrayBuffer();
+  for (const announced of [{ 'content-length': String(body.byteLength) }, {}]) {
+    const headers = { ...Object.fromEntries(encoded.headers), ...announced };
+    const texts = new URLSearchParams();
+    const request = new Request('http://localhost/', { method: 'POST', body, headers });
+    const read = await readUpload(request, { letter: { maxBytes: 1000, allowed: ['pdf'] } }, texts);
+    assert.deepEqual(read, { ok: false, refusals: [{ field: 'letter', code: 'FILE_TOO_LARGE' }] });
+    assert.equal(texts.get('title'), 'Lettre');
+  }
+});

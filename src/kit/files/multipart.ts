@@ -1,5 +1,6 @@
 import { once } from 'node:events';
 import type { Readable } from 'node:stream';
+import { setImmediate } from 'node:timers/promises';
 import { Busboy, type BusboyHeaders, type BusboyInstance } from '@fastify/busboy';
 import { ok, type Result, refuse } from '../result.ts';
 import { type FileLimits, type FileRefusal, type IncomingFile, receiveFile } from './incoming-file.ts';
@@ -27,7 +28,7 @@ const textBytesMax = 1_000_000;
 
 /**
  * Reads a multipart/form-data body (RFC 7578) as it arrives, each file to its own temporary place.
- * A body that announces more than its fields may hold is refused before a byte is read, one that turns out longer is cut
+ * A body that announces more than its fields may hold is read only up to its first file, one that turns out longer is cut
  * at the ceiling: 200 MB sent to a field of 20 are neither kept nor waited for. Every other refusal waits for the
  * end, so that the person hears all of them at once. After a refusal no temporary file is left, and `texts` holds what was typed.
  */
@@ -43,11 +44,8 @@ export async function readUpload(
     (sum, one) => sum + one.maxBytes * (one.maxCount ?? 1),
     textBytesMax,
   );
-  if (Number(request.headers.get('content-length') ?? 0) > ceiling) {
-    await request.body.cancel();
-    return refuse({ field: soleField(fields), code: 'FILE_TOO_LARGE' });
-  }
-  const reading = new Reading(fields, texts);
+  const oversized = Number(request.headers.get('content-length') ?? 0) > ceiling;
+  const reading = new Reading(fields, texts, oversized);
   await reading.read(request.body, { 'content-type': type }, ceiling);
   return reading.outcome();
 }
@@ -66,8 +64,10 @@ class Reading {
   readonly #refusals: UploadRefusal[] = [];
   readonly #receiving: Promise<void>[] = [];
   readonly #abort = new AbortController();
+  readonly #oversized: boolean;
 
-  constructor(fields: FileFields, texts: URLSearchParams) {
+  constructor(fields: FileFields, texts: URLSearchParams, oversized: boolean) {
+    this.#oversized = oversized;
     this.#texts = texts;
     this.#fields = fields;
   }
@@ -79,11 +79,15 @@ class Reading {
       let size = 0;
       for await (const chunk of body) {
         size += chunk.byteLength;
-        if (size > ceiling) this.#stop(soleField(this.#fields), 'FILE_TOO_LARGE');
         if (signal.aborted) break;
         // The parser holds back while a file's bytes wait for the disk, and so does this loop, and so does the sender.
         if (!parser.write(chunk)) await once(parser, 'drain', { signal });
+        // Lets the parser report the parts of this chunk before another is asked for.
+        if (this.#oversized || size > ceiling) await setImmediate();
+        if (size > ceiling) this.#stop(soleField(this.#fields), 'FILE_TOO_LARGE');
+        if (signal.aborted) break;
       }
+      if (this.#oversized) this.#stop(soleField(this.#fields), 'FILE_TOO_LARGE');
       if (!signal.aborted) {
         const finished = once(parser, 'finish', { signal });
         parser.end();
@@ -131,6 +135,8 @@ class Reading {
   async #receive(field: string, bytes: Readable, name: string): Promise<void> {
     // A body cut short fails the stream of its last file, also one nobody reads: unheard, that would end the process.
     bytes.on('error', () => {});
+    if (this.#oversized || this.#abort.signal.aborted)
+      return this.#stop(soleField(this.#fields), 'FILE_TOO_LARGE');
     const limits = Object.hasOwn(this.#fields, field) ? this.#fields[field] : undefined;
     const count = (this.#counts.get(field) ?? 0) + 1;
     // What a browser sends for a file field in which nothing was chosen.

@@ -11,6 +11,9 @@ export const sampleFiles = {
   xlsx: zipOf({ '[Content_Types].xml': '<x/>', 'xl/workbook.xml': '<x/>' }),
   csv: Buffer.from('\ufeffnom;montant\nÉlan « numérique »;12 000 €\n'),
   txt: Buffer.from('Une pièce jointe, où l’on écrit « œuvre ».\r\n'),
+  svg: Buffer.from('<svg xmlns="http://www.w3.org/2000/svg"/>'),
+  json: Buffer.from('{}'),
+  geojson: Buffer.from('{"type":"FeatureCollection","features":[]}'),
   xml: Buffer.from('<?xml version="1.0"?><x/>'),
 };
 

@@ -24,8 +24,8 @@ export async function contentIs(
     const kinds = ['pdf', 'png', 'jpeg', 'zip'] as const;
     const kind = kinds.find((one) => head.subarray(0, signatures[one].length).equals(signatures[one]));
     if (type === 'csv' || type === 'txt') return kind === undefined && isText;
-    // It names its own encoding: its reader judges the rest.
-    if (type === 'xml') return kind === undefined;
+    // These have a parser, which judges the rest.
+    if (type === 'xml' || type === 'svg' || type === 'json' || type === 'geojson') return kind === undefined;
     if (type === 'pdf' || type === 'png' || type === 'jpeg') return kind === type;
     return kind === 'zip' && officeType(head, (await zipNames(file, size)) ?? []) === type;
   } finally {

@@ -48,6 +48,8 @@ export interface Act<Thing, Code extends string, Done> {
   readonly refusals: Readonly<Record<Code, Said>>;
   /** Where to go once it is done; back, unless said. */
   next?(done: Done): string;
+  /** Headers of the redirection, such as a cookie. */
+  headers?(visit: Visit, done: Done): Record<string, string>;
   /** What the question named `files` takes. Its route is then an `upload`. */
   readonly files?: FileFields[string];
 }
@@ -80,7 +82,11 @@ export function actScreens<Thing, Code extends string, Done>(act: Act<Thing, Cod
     const once = /^[\w-]{8,100}$/.test(form.text('once')) ? form.text('once') : newId(visit.ctx.now());
     const done = await act.act(visit, thing, { form, files, once });
     if (!done.ok) return refused(visit, thing, form, done.refusals);
-    return redirect(visit, act.next?.(done.value) ?? backOf(act.page(visit, thing)));
+    return redirect(
+      visit,
+      act.next?.(done.value) ?? backOf(act.page(visit, thing)),
+      act.headers?.(visit, done.value),
+    );
   };
   return {
     upload,

@@ -3,6 +3,7 @@ import { renderToString } from 'preact-render-to-string';
 import { addressIn, inLang, type Lang, languages } from '../i18n.ts';
 import { drawnVersion, isAnnounced } from '../live/stream.ts';
 import { assert } from '../result.ts';
+import { splitScope } from '../scope.ts';
 import { BrandMark } from './brand-mark.tsx';
 import { frenchSpaces } from './french-spaces.ts';
 import { ActingAs, SignInTools } from './page-account.tsx';
@@ -53,6 +54,9 @@ export function page(visit: Visit, options: PageOptions): Response {
 function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
   const { site, lang } = visit;
   const w = inLang(frameWords, lang);
+  const { name, logo, palette } = site.identity;
+  // On the body, which Turbo replaces: a style in the head would follow the reader to another territory.
+  const brand = palette && { 'data-brand': '', style: palette };
   const other: Lang = lang === 'fr' ? 'en' : 'fr';
   const path = visit.address + visit.url.search;
   return (
@@ -60,13 +64,13 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
       <head>
         <meta charset="utf-8" />
         <meta name="viewport" content="width=device-width, initial-scale=1" />
-        <title>{`${options.title} · ${w.siteName}`}</title>
+        <title>{options.title === name ? name : `${options.title} · ${name}`}</title>
         {options.description && <meta name="description" content={options.description} />}
         <meta name="color-scheme" content="light dark" />
         <meta name="turbo-refresh-method" content="morph" />
         <meta name="turbo-refresh-scroll" content="preserve" />
         <link rel="stylesheet" href={site.styleHref} />
-        <link rel="icon" href="/assets/mark.svg" type="image/svg+xml" />
+        <link rel="icon" href={logo ?? '/assets/mark.svg'} />
         <link rel="alternate" hreflang={other} href={addressIn(other, path)} />
         {options.feed && (
           <link
@@ -84,13 +88,13 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
           {options.body}
         </body>
       ) : options.frame === 'lent' ? (
-        <body data-turbo="false">
+        <body data-turbo="false" {...brand}>
           <main class="page" id="main" tabindex={-1}>
             {options.body}
           </main>
         </body>
       ) : (
-        <body {...liveOf(visit, options)}>
+        <body {...brand} {...liveOf(visit, options)}>
           <a class="skip" href="#main">
             {w.skip}
           </a>
@@ -115,19 +119,16 @@ function liveOf({ ctx, began }: Visit, { live }: PageOptions) {
 
 function Header({ visit, path }: { visit: Visit; path: string }) {
   const w = inLang(frameWords, visit.lang);
+  const { name, home, signature, logo } = visit.site.identity;
   return (
     <header class="site-header">
       {visit.site.example && <p class="demo-banner">{w.demo}</p>}
       <div class="site-header-bar">
-        <a class="brand" href={visit.href('/')}>
-          <BrandMark />
+        <a class="brand" href={visit.href(home)}>
+          {logo ? <img class="brand-logo" src={logo} alt="" /> : <BrandMark />}
           <span class="brand-text">
-            <span class="brand-name">{w.siteName}</span>{' '}
-            {visit.site.example && (
-              <span class="brand-territory">
-                Digital Grenoble <span class="hashtag">#DigiGre</span>
-              </span>
-            )}
+            <span class="brand-name">{name}</span>{' '}
+            {signature && <span class="brand-territory">{signature}</span>}
           </span>
         </a>
         <div class="site-tools">
@@ -198,6 +199,12 @@ function Footer({ visit }: { visit: Visit }) {
           <li>
             <a href={visit.href('/accessibilite')}>{w.accessibility}</a>
           </li>
+          <li>
+            <a href={visit.href('/mentions-legales')}>{w.legal}</a>
+          </li>
+          <li>
+            <a href={visit.href('/confidentialite')}>{w.privacy}</a>
+          </li>
         </ul>
       </div>
     </footer>
@@ -205,5 +212,7 @@ function Footer({ visit }: { visit: Visit }) {
 }
 
 function isUnder(path: string, link: NavLink): boolean {
-  return [link.path, ...(link.also ?? [])].some((one) => path === one || path.startsWith(`${one}/`));
+  return [splitScope(link.path).path, ...(link.also ?? [])].some(
+    (one) => path === one || path.startsWith(`${one}/`),
+  );
 }

@@ -10,8 +10,14 @@ export type Question = {
   readonly label: string;
   readonly hint?: string;
   readonly optional?: boolean;
+  /** The height of a `long` text; makes a `said` one long. */
+  readonly lines?: number;
+  /** Makes `files` take one file, with one of these extensions. */
+  readonly accept?: string;
+  /** Keeps a `group` closed while it is empty and has no fault. */
+  readonly folded?: boolean;
 } & (
-  | { readonly kind: 'text' | 'long' | 'said' | 'amount' | 'number' | 'day' | 'tick' | 'files' }
+  | { readonly kind: 'text' | 'email' | 'long' | 'said' | 'amount' | 'number' | 'day' | 'tick' | 'files' }
   | { readonly kind: 'choice'; readonly choices: readonly Choice[] }
   | { readonly kind: 'group'; readonly questions: readonly Question[] }
   | { readonly kind: 'rows'; readonly questions: readonly Question[]; readonly more: string }
@@ -58,8 +64,10 @@ export function Asked({ lang, state, question }: Props) {
   switch (question.kind) {
     case 'text':
       return <TextField {...field} />;
+    case 'email':
+      return <TextField {...field} type="email" autocomplete="email" />;
     case 'long':
-      return <TextArea {...field} rows={3} />;
+      return <TextArea {...field} rows={question.lines ?? 3} />;
     case 'amount':
     case 'number':
       return <TextField {...field} inputmode="decimal" width="short" />;
@@ -77,6 +85,16 @@ export function Asked({ lang, state, question }: Props) {
       );
     }
     case 'group':
+      if (question.folded)
+        return (
+          <details class="question-more" open={isAnswered(question, state, lang)}>
+            <summary>{label}</summary>
+            <div class="form">
+              {hint && <p class="field-hint">{hint}</p>}
+              {each(question.questions)}
+            </div>
+          </details>
+        );
       return (
         <fieldset class="form question-group">
           <legend>{label}</legend>
@@ -91,18 +109,29 @@ export function Asked({ lang, state, question }: Props) {
   }
 }
 
+function isAnswered(question: Question, { values, faults }: FormState, lang: Lang): boolean {
+  return labelsOf(question, lang).some(([name]) => values[name] || faults.some((one) => one.field === name));
+}
+
 function bothLanguages(question: Question, lang: Lang): Question[] {
   const w = inLang(formWords, lang);
+  const shape = question.lines
+    ? ({ kind: 'long', lines: question.lines } as const)
+    : ({ kind: 'text' } as const);
   return [
-    { ...question, kind: 'text', name: `${question.name}Fr`, label: `${question.label}, ${w.inFrench}` },
-    { kind: 'text', name: `${question.name}En`, label: `${question.label}, ${w.inEnglish}`, optional: true },
+    { ...question, ...shape, name: `${question.name}Fr`, label: `${question.label}, ${w.inFrench}` },
+    { ...shape, name: `${question.name}En`, label: `${question.label}, ${w.inEnglish}`, optional: true },
   ];
 }
 
 type Repeated = Extract<Question, { kind: 'rows' }>;
 
 function rowOf({ name, label, hint, questions }: Repeated, rank: number): Question {
-  const named = questions.map((one) => ({ ...one, name: `${name}-${rank}-${one.name}` }));
+  const inRow = (one: Question): Question => ({
+    ...(one.kind === 'group' ? { ...one, questions: one.questions.map(inRow) } : one),
+    name: `${name}-${rank}-${one.name}`,
+  });
+  const named = questions.map(inRow);
   return {
     kind: 'group',
     name,
@@ -134,7 +163,7 @@ function Rows({ rank, ...props }: Props<Repeated> & { readonly rank: number }) {
   );
 }
 
-function TickOrFiles({ lang, state, question: { kind, name, label, hint, optional } }: Props) {
+function TickOrFiles({ lang, state, question: { kind, name, label, hint, optional, accept } }: Props) {
   const w = inLang(formWords, lang);
   const id = `f-${name}`;
   const fault = state.faults.find((one) => one.field === name);
@@ -159,7 +188,7 @@ function TickOrFiles({ lang, state, question: { kind, name, label, hint, optiona
         </label>
       )}
       {about}
-      {kind === 'files' && <input {...control} type="file" multiple />}
+      {kind === 'files' && <input {...control} type="file" accept={accept} multiple={!accept} />}
     </div>
   );
 }

@@ -1,6 +1,5 @@
 /** Words of the frame and of the refusals that belong to no module. */
 export const frameWords = {
-  siteName: { fr: 'Totem', en: 'Totem' },
   skip: { fr: 'Aller au contenu', en: 'Skip to content' },
   mainNav: { fr: 'Navigation principale', en: 'Main navigation' },
   breadcrumb: { fr: 'Fil d’Ariane', en: 'Breadcrumb' },
@@ -11,14 +10,16 @@ export const frameWords = {
   changeMandate: { fr: 'Changer de mandat', en: 'Change mandate' },
   workspace: { fr: 'Mon espace', en: 'My workspace' },
   demo: {
-    fr: 'Exemple : les personnes numérotées et les répétitions sont fictives ; chaque fait de 2014 porte sa source.',
-    en: 'Example: numbered people and rehearsals are fictitious; each fact of 2014 carries its source.',
+    fr: 'Exemple : les personnes numérotées et les répétitions sont fictives ; chaque fait historique porte sa source.',
+    en: 'Example: numbered people and rehearsals are fictitious; each historical fact carries its source.',
   },
   enterAs: { fr: 'Entrer comme…', en: 'Enter as…' },
-  licence: { fr: 'Logiciel libre, licence EUPL-1.2', en: 'Free software, EUPL-1.2 licence' },
+  licence: { fr: 'Totem · Logiciel libre, licence EUPL-1.2', en: 'Totem · Free software, EUPL-1.2 licence' },
   openData: { fr: 'Données ouvertes', en: 'Open data' },
   journal: { fr: 'Journal des actes', en: 'Journal of acts' },
   accessibility: { fr: 'Accessibilité', en: 'Accessibility' },
+  legal: { fr: 'Mentions légales', en: 'Legal notice' },
+  privacy: { fr: 'Données personnelles', en: 'Privacy' },
   sources: { fr: 'Sources', en: 'Sources' },
   faultsTitle: { fr: 'À corriger avant de continuer', en: 'To correct before going on' },
   errorPrefix: { fr: 'Erreur :', en: 'Error:' },
@@ -27,8 +28,8 @@ export const frameWords = {
     en: 'This page does not exist, or is not for you.',
   },
   FORBIDDEN: {
-    fr: 'Votre mandat ne permet pas cela. Si vous en avez un autre, choisissez-le dans « Mon espace ».',
-    en: 'Your mandate does not allow this. If you hold another one, choose it in "My workspace".',
+    fr: 'Votre mandat ne permet pas cela. « Mon espace » liste les outils qui vous sont ouverts.',
+    en: 'Your mandate does not allow this. "My workspace" lists the tools you may use.',
   },
   SIGN_IN_FIRST: { fr: 'Connectez-vous d’abord.', en: 'Sign in first.' },
   METHOD_NOT_ALLOWED: {

@@ -2,7 +2,8 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate, type PartialDate } from '#kit/partial-date.ts';
 import type { FactSource } from '#people/public.ts';
-import { programmeWords } from '../programme-words.ts';
+import { pageWords } from '../page-words.ts';
+import { TextLink } from './page-text.tsx';
 
 interface Held {
   readonly starts: PartialDate | null;
@@ -19,7 +20,7 @@ export function MandateEntry(props: {
   readonly attested?: PartialDate | null;
 }) {
   const { visit, held } = props;
-  const w = inLang(programmeWords, visit.lang);
+  const w = inLang(pageWords, visit.lang);
   const date = (value: PartialDate) => <time datetime={value}>{formatPartialDate(value, visit.lang)}</time>;
   return (
     <li class="mandate">
@@ -50,9 +51,9 @@ export function MandateEntry(props: {
         )}
         {'. '}
         {w.source} :{' '}
-        <a href={held.source.url} rel="noopener">
+        <TextLink visit={visit} address={held.source.url}>
           {held.source.title}
-        </a>
+        </TextLink>
       </p>
     </li>
   );

@@ -2,6 +2,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { civilDay } from '#kit/instant.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import type { Post } from '../views/list-posts.ts';
+import { langOf } from './page-text.tsx';
 
 /** Posts as dated entries; the date is the fact's when it is known, else the publication's. */
 export function PostList({
@@ -23,10 +24,10 @@ export function PostList({
             <p class="post-date">
               <time datetime={date}>{formatPartialDate(date, visit.lang)}</time>
             </p>
-            <Title>
+            <Title lang={langOf(post.title, visit)}>
               <a href={visit.href(`/actualites/${post.slug}`)}>{post.title[visit.lang]}</a>
             </Title>
-            <p>{firstParagraph(post.body[visit.lang])}</p>
+            <p lang={langOf(post.body, visit)}>{firstParagraph(post.body[visit.lang])}</p>
           </li>
         );
       })}
@@ -35,7 +36,7 @@ export function PostList({
 }
 
 /** The paragraphs of a text: an empty line separates two. */
-export function paragraphsOf(text: string): string[] {
+function paragraphsOf(text: string): string[] {
   return text.split(/\n\s*\n/).filter((paragraph) => paragraph.trim() !== '');
 }
 

@@ -12,10 +12,10 @@ export const showFeed: Screen = async (visit) => {
   const absolute = (path: string) => visit.site.publicUrl + visit.href(path);
   const body = atomFeed({
     lang: visit.lang,
-    title: `Digital Grenoble — ${w.posts}`,
+    title: `${visit.site.identity.name} — ${w.posts}`,
     self: absolute('/actualites.atom'),
     home: absolute('/actualites'),
-    author: 'Digital Grenoble',
+    author: visit.site.identity.name,
     updated: visit.ctx.now(),
     entries: posts.map((post) => ({
       id: post.id,

@@ -1,17 +1,24 @@
+import { redirect } from '#kit/http/answers.ts';
 import { page } from '#kit/http/page.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import { TypedText } from '#kit/http/typed-text.tsx';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatDay } from '#kit/instant.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
-import { paragraphsOf } from '../parts/post-list.tsx';
-import { listPosts } from '../views/list-posts.ts';
+import { langOf, TextLink } from '../parts/page-text.tsx';
+import { sitePath, siteState } from '../queries/site-state.ts';
+import { listPosts, territoryOfPost } from '../views/list-posts.ts';
 import { siteWords } from '../words.ts';
+import { canEdit } from './in-site.ts';
 
 /** GET /actualites/:slug: one post, its dates and its source. */
 export const showPost: Screen = async (visit) => {
   const w = inLang(siteWords, visit.lang);
-  const post = found((await listPosts(visit.ctx, { slug: visit.params['slug'] ?? '', limit: 1 }))[0]);
+  const slug = visit.params['slug'] ?? '';
+  const writes = await canEdit(visit, 'post.write');
+  const [post] = await listPosts(visit.ctx, { slug, limit: 1, ...(writes && { state: 'any' }) });
+  if (!post) return redirectToOwner(visit, slug);
   return page(visit, {
     title: post.title[visit.lang],
     crumbs: [{ path: '/actualites', label: w.posts }],
@@ -23,12 +30,29 @@ export const showPost: Screen = async (visit) => {
               {w.happened} {formatPartialDate(post.happenedOn, visit.lang)}
             </p>
           )}
-          <h1>{post.title[visit.lang]}</h1>
+          <h1 lang={langOf(post.title, visit)}>{post.title[visit.lang]}</h1>
+          {writes && (
+            <div class="page-actions">
+              <a class="button" data-kind="secondary" href={visit.href(`${visit.path}/modifier`)}>
+                {w.edit}
+              </a>
+              <a
+                class="button"
+                data-kind="secondary"
+                href={visit.href(`${visit.path}/${post.withdrawn ? 'republier' : 'depublier'}`)}
+              >
+                {post.withdrawn ? w.republish : w.unpublish}
+              </a>
+            </div>
+          )}
         </header>
-        <div class="prose">
-          {paragraphsOf(post.body[visit.lang]).map((paragraph) => (
-            <p key={paragraph}>{paragraph}</p>
-          ))}
+        {post.withdrawn && (
+          <p class="notice" data-kind="warning">
+            {w.unpublished}
+          </p>
+        )}
+        <div class="prose" lang={langOf(post.body, visit)}>
+          <TypedText text={post.body[visit.lang]} />
         </div>
         <dl class="facts">
           <div>
@@ -42,9 +66,9 @@ export const showPost: Screen = async (visit) => {
             <div>
               <dt>{w.source}</dt>
               <dd>
-                <a href={post.source.url} rel="noopener">
+                <TextLink visit={visit} address={post.source.url}>
                   {post.source.title}
-                </a>
+                </TextLink>
               </dd>
             </div>
           )}
@@ -53,3 +77,10 @@ export const showPost: Screen = async (visit) => {
     ),
   });
 };
+
+/** Every territory's posts once had an address without a prefix: those links keep working. */
+async function redirectToOwner(visit: Visit, slug: string): Promise<Response> {
+  const id = visit.address === visit.path ? await territoryOfPost(visit.ctx, slug) : null;
+  const state = await siteState(visit.ctx);
+  return redirect(visit, sitePath(state, found(state.territories.find((one) => one.id === id)), visit.path));
+}

@@ -1,16 +1,20 @@
 import { page } from '#kit/http/page.tsx';
 import type { Screen } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
 import { PostList } from '../parts/post-list.tsx';
-import { sitePermissions } from '../permissions.ts';
 import { listPosts } from '../views/list-posts.ts';
 import { siteWords } from '../words.ts';
+import { canEdit } from './in-site.ts';
+
+const pageSize = 100;
 
 /** GET /actualites: every post, newest first, with its feed. */
 export const showPosts: Screen = async (visit) => {
   const w = inLang(siteWords, visit.lang);
-  const posts = await listPosts(visit.ctx, { limit: 100 });
+  const number = Number(/^[1-9]\d{0,4}$/.exec(visit.url.searchParams.get('page') ?? '')?.[0] ?? 1);
+  const posts = await listPosts(visit.ctx, { limit: pageSize + 1, offset: (number - 1) * pageSize });
+  const writes = await canEdit(visit, 'post.write');
+  const withdrawn = writes ? await listPosts(visit.ctx, { limit: pageSize, state: 'withdrawn' }) : [];
   return page(visit, {
     title: w.posts,
     description: w.postsLead,
@@ -21,7 +25,7 @@ export const showPosts: Screen = async (visit) => {
           <h1>{w.posts}</h1>
           <p class="lead">{w.postsLead}</p>
           <div class="page-actions">
-            {may(visit.viewer, sitePermissions, 'post.write') && (
+            {writes && (
               <a class="button" href={visit.href('/actualites/nouvelle')}>
                 {w.write}
               </a>
@@ -37,7 +41,18 @@ export const showPosts: Screen = async (visit) => {
             <p>{w.noPostHint}</p>
           </div>
         ) : (
-          <PostList visit={visit} posts={posts} />
+          <PostList visit={visit} posts={posts.slice(0, pageSize)} />
+        )}
+        {posts.length > pageSize && (
+          <p>
+            <a href={visit.href(`/actualites?page=${number + 1}`)}>{w.older}</a>
+          </p>
+        )}
+        {withdrawn.length > 0 && (
+          <section aria-labelledby="unpublished">
+            <h2 id="unpublished">{w.unpublishedPosts}</h2>
+            <PostList visit={visit} posts={withdrawn} level="h3" />
+          </section>
         )}
       </>
     ),

@@ -1,7 +1,9 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/ctx.ts';
 import type { Said } from '#kit/i18n.ts';
+import { timeZone } from '#kit/instant.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
+import { ownedBySite } from '../queries/site-state.ts';
 import type { PostSource, SiteTables } from '../tables.ts';
 
 export interface Post {
@@ -15,12 +17,13 @@ export interface Post {
   readonly title: Said;
   readonly body: Said;
   readonly source: PostSource | null;
+  readonly withdrawn: boolean;
 }
 
-/** The posts that were not withdrawn, newest first, each in its last version. */
+/** The posts of the site being read, newest first, each in its last version. */
 export async function listPosts(
-  ctx: Pick<Ctx, 'db'>,
-  options: { slug?: string; limit: number },
+  ctx: Ctx,
+  options: { slug?: string; limit: number; offset?: number; state?: 'withdrawn' | 'any' },
 ): Promise<Post[]> {
   let query = ctx.db
     .withTables<SiteTables>()
@@ -29,7 +32,8 @@ export async function listPosts(
     .leftJoin('site.post_withdrawal as withdrawal', 'withdrawal.post_id', 'post.id')
     .selectAll('version')
     .select(['post.id', 'post.slug', 'post.happened_on', 'post.published_at', 'post.source'])
-    .where('withdrawal.post_id', 'is', null)
+    .select('withdrawal.at as withdrawn_at')
+    .where(await ownedBySite(ctx))
     .where('version.number', '=', (last) =>
       last
         .selectFrom('site.post_version as later')
@@ -37,9 +41,15 @@ export async function listPosts(
         .whereRef('later.post_id', '=', 'post.id'),
     )
     // The day the thing happened orders the page; the day it was written only when the former is not known.
-    .orderBy(sql`coalesce(post.happened_on, to_char(post.published_at, 'YYYY-MM-DD'))`, 'desc')
+    .orderBy(
+      sql`coalesce(post.happened_on, to_char(post.published_at at time zone ${timeZone()}, 'YYYY-MM-DD'))`,
+      'desc',
+    )
     .orderBy('post.id', 'desc')
-    .limit(options.limit);
+    .limit(options.limit)
+    .offset(options.offset ?? 0);
+  if (options.state !== 'any')
+    query = query.where('withdrawal.post_id', options.state ? 'is not' : 'is', null);
   if (options.slug !== undefined) query = query.where('post.slug', '=', options.slug);
   const rows = await query.execute();
   return rows.map((row) => ({
@@ -52,5 +62,17 @@ export async function listPosts(
     title: { fr: row.title_fr, en: row.title_en },
     body: { fr: row.body_fr, en: row.body_en },
     source: row.source,
+    withdrawn: row.withdrawn_at !== null,
   }));
+}
+
+/** The territory that first published a post at this slug, if it is still published. */
+export async function territoryOfPost(ctx: Pick<Ctx, 'db'>, slug: string): Promise<string | null> {
+  const { rows } = await sql<{ territory_id: string | null }>`
+    select territory_id from site.post
+    where slug = ${slug} and id not in (select post_id from site.post_withdrawal)
+      and id = (select id from site.post where slug = ${slug} order by published_at, id limit 1)`.execute(
+    ctx.db,
+  );
+  return rows[0]?.territory_id ?? null;
 }

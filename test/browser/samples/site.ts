@@ -1,1 +1,19 @@
-export const siteSamples: Readonly<Record<string, string | null>> = {};
+export const siteSamples: Readonly<Record<string, string | null>> = {
+  // The example has no logo, and is already set up.
+  '/logos/:hash': null,
+  '/installation/:token': null,
+  '/actualites/:slug/modifier': '/actualites/le-totem-ouvre/modifier',
+  '/actualites/:slug/depublier': '/actualites/le-totem-ouvre/depublier',
+  '/actualites/:slug/republier': '/actualites/le-totem-ouvre/republier',
+  '/territoire/pages/:page': '/territoire/pages/accueil',
+  '/territoire/pages/:page/en-tete': '/territoire/pages/accueil/en-tete',
+  '/territoire/pages/:page/ajouter/:kind': '/territoire/pages/accueil/ajouter/text',
+  '/territoire/pages/:page/sections/:section': '/territoire/pages/accueil/sections/axes',
+  '/territoire/pages/:page/sections/:section/retrait': '/territoire/pages/accueil/sections/axes/retrait',
+  '/site/pages/:page': '/site/pages/programme',
+  // The same screens as a territory's.
+  '/site/pages/:page/en-tete': null,
+  '/site/pages/:page/ajouter/:kind': null,
+  '/site/pages/:page/sections/:section': null,
+  '/site/pages/:page/sections/:section/retrait': null,
+};

@@ -1,0 +1,35 @@
+/** Fixed words of the public pages. */
+export const pageWords = {
+  edit: { fr: 'Modifier cette page', en: 'Edit this page' },
+  source: { fr: 'Source', en: 'Source' },
+  sourceIs: { fr: 'Source :', en: 'Source:' },
+  unknownDate: { fr: 'date non connue', en: 'date not known' },
+  between: {
+    fr: (a: string, b: string) => `entre le ${a} et le ${b}`,
+    en: (a: string, b: string) => `between ${a} and ${b}`,
+  },
+  from: { fr: 'depuis', en: 'since' },
+  until: { fr: 'jusqu’à', en: 'until' },
+  attested: { fr: 'attesté', en: 'attested' },
+  startUnknown: { fr: 'début non connu', en: 'start not known' },
+  endUnknown: { fr: 'fin non connue', en: 'end not known' },
+  nameErased: { fr: 'nom effacé', en: 'name erased' },
+  byKind: { fr: 'Par type d’acteur', en: 'By kind of actor' },
+  listedNote: {
+    fr: 'Ces nombres comptent les fiches du registre. Ils ne disent pas la taille de l’écosystème.',
+    en: 'These numbers count the profiles of the register. They do not tell the size of the ecosystem.',
+  },
+  kind: { fr: 'Type d’acteur', en: 'Kind of actor' },
+  count: { fr: 'Listées ici', en: 'Listed here' },
+  total: { fr: 'Total', en: 'Total' },
+  listedOne: { fr: 'organisation listée ici', en: 'organisation listed here' },
+  listedMany: { fr: 'organisations listées ici', en: 'organisations listed here' },
+  noActor: { fr: 'Le registre est vide pour l’instant.', en: 'The register is empty for now.' },
+  closes: { fr: 'Clôture :', en: 'Closes:' },
+  territories: { fr: 'Les territoires', en: 'The territories' },
+  territoriesLead: {
+    fr: 'Chaque territoire tient ses pages, ses acteurs, ses chiffres et ses actualités.',
+    en: 'Each territory keeps its own pages, actors, figures and news.',
+  },
+  noTerritory: { fr: 'Aucun territoire pour l’instant.', en: 'No territory yet.' },
+} as const;

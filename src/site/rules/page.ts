@@ -1,0 +1,105 @@
+import type { Mark } from '#evidence/public.ts';
+import type { Said } from '#kit/i18n.ts';
+import type { PartialDate } from '#kit/partial-date.ts';
+
+/** The editable pages: where each is read and edited. Each territory has the first two. */
+export const pages = {
+  home: { path: '/', editor: '/territoire/pages/accueil' },
+  territory: { path: '/territoire', editor: '/territoire/pages/territoire' },
+  programme: { path: '/programme', editor: '/site/pages/programme' },
+  legal: { path: '/mentions-legales', editor: '/site/pages/mentions-legales' },
+  privacy: { path: '/confidentialite', editor: '/site/pages/confidentialite' },
+} as const;
+export type PageName = keyof typeof pages;
+
+/** Sections that lay out items typed by the editor. */
+export const itemKinds = ['cards', 'highlights', 'layers', 'steps'] as const;
+
+export const sectionKinds = [
+  'text',
+  'column',
+  ...itemKinds,
+  // The rest show what the instance already holds.
+  'figures',
+  'posts',
+  'timeline',
+  'actors',
+  'perimeter',
+  'calls',
+  'functions',
+  'roles',
+  'contents',
+] as const;
+export type SectionKind = (typeof sectionKinds)[number];
+
+export const illustrations = ['waves', 'mountains'] as const;
+export const sourceMarks: readonly Mark[] = ['S', 'P', 'I', '?'];
+
+export interface PageLink {
+  readonly label: Said;
+  readonly address: string;
+}
+
+export interface PageHeading {
+  readonly kicker?: Said | undefined;
+  /** The site's name when absent. */
+  readonly title?: Said | undefined;
+  readonly lead?: Said | undefined;
+  readonly links?: readonly PageLink[] | undefined;
+  readonly illustration?: (typeof illustrations)[number] | undefined;
+}
+
+export interface SectionItem {
+  readonly title: Said;
+  readonly text?: Said | undefined;
+  readonly address?: string | undefined;
+  /** The slug of an indicator whose values open the text. */
+  readonly indicator?: string | undefined;
+  /** `<facet>=<value>`: shows how many listed actors match. */
+  readonly filter?: string | undefined;
+  /** Slugs of actors to name. */
+  readonly actors?: readonly string[] | undefined;
+  readonly unknown?: true | undefined;
+}
+
+export interface SectionSource {
+  readonly publisher: string;
+  readonly url?: string | undefined;
+  readonly published?: PartialDate | undefined;
+  readonly mark?: Mark | undefined;
+}
+
+export interface Section {
+  /** Unique in its page; also its anchor. */
+  readonly id: string;
+  readonly kind: SectionKind;
+  readonly title?: Said | undefined;
+  readonly text?: Said | undefined;
+  readonly items?: readonly SectionItem[] | undefined;
+  readonly indicators?: readonly { readonly slug: string }[] | undefined;
+  readonly actors?: readonly string[] | undefined;
+  readonly links?: readonly PageLink[] | undefined;
+  readonly sources?: readonly SectionSource[] | undefined;
+}
+
+export interface PageContent {
+  readonly heading: PageHeading;
+  readonly sections: readonly Section[];
+}
+
+/** The page with this section at `position` (from 1), in place of its earlier self if any. */
+export function withSection(content: PageContent, section: Section, position: number): PageContent {
+  return {
+    ...content,
+    sections: withoutSection(content, section.id).sections.toSpliced(position - 1, 0, section),
+  };
+}
+
+export function withoutSection(content: PageContent, id: string): PageContent {
+  return { ...content, sections: content.sections.filter((section) => section.id !== id) };
+}
+
+/** The slugs of every actor that a section names. */
+export function actorsNamed(section: Section): string[] {
+  return [section, ...(section.items ?? [])].flatMap((one) => one.actors ?? []);
+}

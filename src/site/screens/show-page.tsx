@@ -1,0 +1,46 @@
+import { page } from '#kit/http/page.tsx';
+import type { Screen } from '#kit/http/visit.ts';
+import { Hero, PageHead } from '../parts/page-heading.tsx';
+import { drawSections } from '../parts/page-sections.tsx';
+import { pageVerbs } from '../permissions.ts';
+import { type PageName, pages } from '../rules/page.ts';
+import { findPage } from '../views/find-page.ts';
+import { canEdit } from './in-site.ts';
+
+/** The screen that shows one of the editable pages. */
+export function showPage(name: PageName): Screen {
+  return async (visit) => {
+    const { heading, sections } = (await findPage(visit.ctx, name)).content;
+    const top = {
+      visit,
+      heading,
+      editor: (await canEdit(visit, pageVerbs[name])) ? pages[name].editor : null,
+    };
+    const drawn = await drawSections(visit, sections);
+    const about = {
+      title: heading.title?.[visit.lang] ?? visit.site.identity.name,
+      description: heading.lead?.[visit.lang] ?? '',
+    };
+    if (name !== 'home')
+      return page(visit, {
+        ...about,
+        body: (
+          <>
+            <PageHead {...top} />
+            {drawn}
+          </>
+        ),
+      });
+    return page(visit, {
+      ...about,
+      layout: 'home',
+      feed: '/actualites.atom',
+      body: (
+        <>
+          <Hero {...top} />
+          <div class="page">{drawn}</div>
+        </>
+      ),
+    });
+  };
+}

@@ -1,0 +1,96 @@
+/** Words of the set-up, identity and settings forms. */
+export const settingsWords = {
+  setUp: { fr: 'Installer votre site', en: 'Set up your site' },
+  setUpLead: {
+    fr: 'Ce formulaire crée votre compte, vos organisations et votre site public. Tout se modifie ensuite depuis « Mon espace ».',
+    en: 'This form creates your account, your organisations and your public site. You can change all of it later from "My workspace".',
+  },
+  create: { fr: 'Créer le site', en: 'Create the site' },
+  linkClosed: { fr: 'Ce lien d’installation n’est plus valable', en: 'This set-up link is no longer valid' },
+  home: { fr: 'Accueil', en: 'Home' },
+  you: { fr: 'Qui êtes-vous ?', en: 'Who are you?' },
+  personName: { fr: 'Votre nom', en: 'Your name' },
+  email: { fr: 'Votre adresse électronique', en: 'Your e-mail address' },
+  emailHint: { fr: 'Elle sert à vous connecter.', en: 'You sign in with it.' },
+  runs: { fr: 'Que gérez-vous ?', en: 'What do you run?' },
+  runsHint: {
+    fr: 'Cochez une ou plusieurs cases. Le menu ne montre que ce que vous gérez.',
+    en: 'Tick one or more. The menu shows only what you run.',
+  },
+  territory: { fr: 'Un territoire', en: 'A territory' },
+  territoryHint: {
+    fr: 'Un registre d’acteurs, des chiffres, une candidature à un label.',
+    en: 'A register of actors, figures, a candidature for a label.',
+  },
+  programme: { fr: 'Un programme', en: 'A programme' },
+  programmeHint: {
+    fr: 'Des appels, l’instruction des dossiers, des labels, des financements.',
+    en: 'Calls, the examination of dossiers, labels, funding.',
+  },
+  council: { fr: 'Un conseil', en: 'A council' },
+  councilHint: { fr: 'Des séances, des votes, des délibérations.', en: 'Sittings, votes, deliberations.' },
+  names: { fr: 'Vos organisations', en: 'Your organisations' },
+  namesHint: {
+    fr: 'Seules celles des cases cochées sont créées, avec un mandat pour vous. Sans nom, elles reprennent celui du site.',
+    en: 'Only those of the ticked boxes are created, each with a mandate for you. Left unnamed, they are named after the site.',
+  },
+  partners: { fr: 'Nommer les partenaires du programme', en: 'Name the programme’s partners' },
+  territoryName: { fr: 'Nom du territoire', en: 'Name of the territory' },
+  programmeName: { fr: 'Nom du programme', en: 'Name of the programme' },
+  councilName: { fr: 'Nom du conseil', en: 'Name of the council' },
+  authorityName: { fr: 'Autorité qui décide du label', en: 'Authority that decides the label' },
+  operatorName: { fr: 'Opérateur des financements', en: 'Operator of the funding' },
+  fundManagerName: { fr: 'Gestionnaire de fonds', en: 'Fund manager' },
+  where: { fr: 'Où êtes-vous ?', en: 'Where are you?' },
+  perimeter: { fr: 'Périmètre du territoire', en: 'Perimeter of the territory' },
+  timeZone: { fr: 'Fuseau horaire', en: 'Time zone' },
+  timeZoneHint: {
+    fr: 'Celui des heures de séance et des échéances, pour toute l’instance.',
+    en: 'That of sitting times and deadlines, for the whole instance.',
+  },
+  site: { fr: 'Votre site', en: 'Your site' },
+  name: { fr: 'Nom du site', en: 'Name of the site' },
+  signature: { fr: 'Signature', en: 'Signature' },
+  signatureHint: {
+    fr: 'Une devise ou un mot-dièse, sous le nom.',
+    en: 'A motto or a hashtag, under the name.',
+  },
+  colour: { fr: 'Couleur', en: 'Colour' },
+  colourHint: {
+    fr: 'Un code comme #0b5c8a (bleu), #17623f (vert) ou #a0113a (rouge). Elle est éclaircie pour le thème sombre.',
+    en: 'A code such as #0b5c8a (blue), #17623f (green) or #a0113a (red). It is lightened for the dark theme.',
+  },
+  logo: { fr: 'Logo', en: 'Logo' },
+  logoHint: { fr: 'PNG, JPEG ou SVG, 500 ko au plus.', en: 'PNG, JPEG or SVG, 500 kB at most.' },
+  removeLogo: { fr: 'Retirer le logo actuel', en: 'Remove the current logo' },
+  homeLabel: { fr: 'Libellé de l’accueil dans le menu', en: 'Menu label of the home page' },
+  identity: { fr: 'Nom, logo et couleur du site', en: 'Name, logo and colour of the site' },
+  identityLead: {
+    fr: 'Ils apparaissent en tête des pages. Sans nouveau fichier, le logo reste le même.',
+    en: 'They appear at the top of the pages. Without a new file, the logo stays the same.',
+  },
+  settings: { fr: 'Activités et fuseau horaire', en: 'Activities and time zone' },
+  settingsLead: {
+    fr: 'Une activité décochée quitte le menu ; rien n’est effacé.',
+    en: 'An unticked activity leaves the menu; nothing is deleted.',
+  },
+  becomesRoot: {
+    fr: (name: string) => `L’accueil du site deviendra celui de ${name}.`,
+    en: (name: string) => `The site’s home page will become that of ${name}.`,
+  },
+  save: { fr: 'Enregistrer', en: 'Save' },
+} as const;
+
+/** The checklist that follows the set-up. */
+export const checklistWords = {
+  perimeter: { fr: 'Indiquer le périmètre du territoire', en: 'Give the territory’s perimeter' },
+  actors: { fr: 'Importer vos premiers acteurs', en: 'Import your first actors' },
+  figure: { fr: 'Publier un premier chiffre', en: 'Publish a first figure' },
+  home: { fr: 'Vous présenter sur la page d’accueil', en: 'Introduce yourselves on the home page' },
+  post: { fr: 'Publier une première actualité', en: 'Publish a first post' },
+  call: { fr: 'Publier un premier appel', en: 'Publish a first call' },
+  programme: { fr: 'Présenter le programme', en: 'Present the programme' },
+  invite: { fr: 'Inviter vos collègues', en: 'Invite your colleagues' },
+  legal: { fr: 'Compléter les mentions légales', en: 'Complete the legal notice' },
+  privacy: { fr: 'Adapter la page des données personnelles', en: 'Adapt the privacy page' },
+} as const;
