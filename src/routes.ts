@@ -33,6 +33,7 @@ import { showActorsCsv } from './register/screens/show-actors-csv.ts';
 import { showActorsJson } from './register/screens/show-actors-json.ts';
 import { showActorsReadme } from './register/screens/show-actors-readme.ts';
 import { showRelationsCsv } from './register/screens/show-relations-csv.ts';
+import { registerEditRoutes } from './register-edit-routes.ts';
 import { registerImportRoutes } from './register-import-routes.ts';
 import { leadingOn } from './register-moved-routes.ts';
 import { registerOutRoutes } from './register-out-routes.ts';
@@ -67,6 +68,7 @@ const firstRoutes: readonly Route[] = [
 
 /** After the pages of imports and of matching, some of which may ask outside. */
 const lastRoutes: readonly Route[] = [
+  ...registerEditRoutes,
   at('GET', '/acteurs/:slug', everybody(), showActor, steady),
   at('GET', '/relations.csv', everybody(), showRelationsCsv, steady),
   ...registerOutRoutes,

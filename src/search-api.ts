@@ -37,7 +37,7 @@ export const searchOperations: readonly ApiOperation[] = [
         fr: 'Les unités légales de la référence lue ici, par mots ou par numéro',
         en: 'The legal units of the reference read here, by words or number',
       },
-      parameters: [query('grenoble')],
+      parameters: [query('universite')],
     },
     foundUnitsShape,
   ),

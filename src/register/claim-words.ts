@@ -44,11 +44,11 @@ export const claimWords = {
     fr: 'Si cette adresse peut recevoir un lien pour cette fiche, il est parti. Il ouvre 7 jours, une seule fois. Rien reçu ? Regardez les indésirables ; au-delà de quelques demandes par jour, attendez demain.',
     en: 'If this address can receive a link for this profile, it has left. It opens for 7 days, once. Nothing came? Look among the unwanted; beyond a few requests a day, wait for tomorrow.',
   },
-  demoInstead: {
-    fr: 'Ceci est une démonstration : aucun courriel ne part. Le lien est dans la boîte locale.',
-    en: 'This is a demonstration: no mail leaves. The link is in the local outbox.',
+  notSentTitle: { fr: 'Demande enregistrée', en: 'Request recorded' },
+  notSent: {
+    fr: 'Demandez votre lien à l’équipe du territoire. Il ouvre 7 jours, une seule fois.',
+    en: 'Ask the territory’s team for your link. It opens for 7 days, once.',
   },
-  outbox: { fr: 'Ouvrir la boîte locale', en: 'Open the local outbox' },
   back: { fr: 'Revenir à la fiche', en: 'Back to the profile' },
   again: { fr: 'Demander un nouveau lien', en: 'Ask for a new link' },
   unknownTitle: { fr: 'Ce lien n’existe pas', en: 'This link does not exist' },
@@ -64,9 +64,9 @@ export const claimWords = {
   usedTitle: { fr: 'Votre demande est bien partie', en: 'What you asked has left' },
   usedText: {
     fr: (day: string) =>
-      `Envoyée le ${day} par ce lien, qui ne sert qu’une fois. L’équipe du territoire vous répond par courriel. Pour ajouter quelque chose, demandez un autre lien.`,
+      `Envoyée le ${day} par ce lien, qui ne sert qu’une fois. L’équipe du territoire va l’examiner. Pour ajouter quelque chose, demandez un autre lien.`,
     en: (day: string) =>
-      `Sent on ${day} by this link, which works once. The team of the territory answers you by mail. To add something, ask for another link.`,
+      `Sent on ${day} by this link, which works once. The team of the territory will review it. To add something, ask for another link.`,
   },
   goneTitle: { fr: 'Cette fiche a quitté le registre', en: 'This profile has left the register' },
   goneText: { fr: 'Il n’y a plus rien à corriger.', en: 'There is nothing left to correct.' },
@@ -149,8 +149,8 @@ export const claimWords = {
     en: 'Town not recognised, or several bear this name: add the postcode.',
   },
   DATE_INVALID: {
-    fr: 'Une date : 2014, juin 2014 ou 24/06/2014.',
-    en: 'A date: 2014, June 2014 or 24/06/2014.',
+    fr: 'Une date : 2024, juin 2024 ou 24/06/2024.',
+    en: 'A date: 2024, June 2024 or 24/06/2024.',
   },
   WEBSITE_INVALID: {
     fr: 'Une adresse de site, par exemple https://exemple.fr.',

@@ -1,4 +1,5 @@
 import { readFile } from 'node:fs/promises';
+import { sql } from 'kysely';
 import type { Ctx } from '#kit/ctx.ts';
 import { assert } from '#kit/result.ts';
 import { importContours } from './actions/import-contours.ts';
@@ -7,9 +8,13 @@ const file = new URL('../../example/communes.geojson', import.meta.url);
 
 /** Where the communes of the example's actors are: one point each, so that the map has something to show before any contour. */
 export async function loadContoursExample(ctx: Ctx): Promise<number> {
+  const source =
+    'IGN, ADMIN EXPRESS COG 2018, INSEE ; simplification G. David ; un point dans chaque commune';
+  const before = await sql`select from register.contour_set where source = ${source}`.execute(ctx.db);
+  if (before.rows.length > 0) return 0;
   const done = await importContours(ctx, {
     text: await readFile(file, 'utf8'),
-    source: 'IGN, ADMIN EXPRESS COG 2018, INSEE ; simplification G. David ; un point dans chaque commune',
+    source,
     licence: 'Licence Ouverte',
     published: '2018',
   });

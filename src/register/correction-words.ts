@@ -16,8 +16,12 @@ export const correctionWords = {
     en: (label: string, count: string) => `${label} (${count})`,
   },
   lead: {
-    fr: 'Corrections, confirmations et retraits demandés par les organisations elles-mêmes. Rien ne change avant votre réponse ; elle part par courriel, puis l’adresse est effacée.',
-    en: 'Corrections, confirmations and withdrawals asked by the organisations themselves. Nothing changes before your answer; it leaves by mail, then the address is erased.',
+    fr: 'Corrections, confirmations et retraits demandés par les organisations elles-mêmes. Rien ne change avant votre réponse ; l’adresse du demandeur est ensuite effacée.',
+    en: 'Corrections, confirmations and withdrawals asked by the organisations themselves. Nothing changes before your answer; the sender’s address is then erased.',
+  },
+  noMail: {
+    fr: 'Ce site n’envoie pas de courriel : prévenez vous-même l’organisation. Notez son adresse, qui est effacée dès votre réponse.',
+    en: 'This site sends no e-mail: tell the organisation yourself. Note its address, which is erased once you answer.',
   },
   emptyTitle: { fr: 'Personne n’a rien demandé', en: 'Nobody asked anything' },
   emptyWhy: {

@@ -7,6 +7,7 @@ import { exampleId } from '#kit/ids.ts';
 import { isPartialDate } from '#kit/partial-date.ts';
 import { assert, ok } from '#kit/result.ts';
 import { isSiren } from '#sirene/public.ts';
+import { loadDescriptionExample } from './description-example.ts';
 import { codesOf, domains, kinds, layers, relationTypes } from './rules/vocabulary.ts';
 import type { RegisterTables } from './tables.ts';
 import { insertExampleValues } from './values-example.ts';
@@ -69,13 +70,14 @@ const actorId = (slug: string): string => exampleId(`actor/${slug}`);
  * Ids are `exampleId('source/<slug>' | 'actor/<slug>' | 'relation/<from>/<type>/<to>')`. Answers the rows added, 0 when loaded before.
  */
 export async function loadRegisterExample(ctx: Ctx): Promise<number> {
+  const described = await loadDescriptionExample(ctx);
   const before = await ctx.db
     .withTables<RegisterTables>()
     .selectFrom('register.source')
     .select('id')
     .where('id', '=', sourceId('seed'))
     .executeTakeFirst();
-  if (before) return 0;
+  if (before) return described;
   const example = exampleShape.parse(JSON.parse(await readFile(file, 'utf8')));
   const event = {
     event: 'example.loaded',
@@ -84,7 +86,7 @@ export async function loadRegisterExample(ctx: Ctx): Promise<number> {
   };
   const done = await record<number, never>(ctx, event, async (tx) => ok(await insertAll(tx, example)));
   assert(done.ok, 'loading the actors of the example cannot be refused');
-  return done.value;
+  return done.value + described;
 }
 
 /** A few statements, whatever the number of rows. */

@@ -141,8 +141,8 @@ export const figureFormWords = {
   },
   period: { fr: 'Année', en: 'Year' },
   periodHint: {
-    fr: '2014 ; pour une année universitaire, celle de la rentrée ; une date (2014-06) seulement pour un chiffre « à la date dite ».',
-    en: '2014; for an academic year, the one in which it begins; a date (2014-06) only for a figure "on the date told".',
+    fr: '2024 ; pour une année universitaire, celle de la rentrée ; une date (2024-06) seulement pour un chiffre « à la date dite ».',
+    en: '2024; for an academic year, the one in which it begins; a date (2024-06) only for a figure "on the date told".',
   },
   sayOne: {
     fr: 'Ce que dit la source : remplissez une seule de ces trois cases',
@@ -186,8 +186,8 @@ export const figureFaultWords = {
   },
   INDICATOR_MISSING: { fr: 'Choisissez ce qui est compté.', en: 'Choose what is counted.' },
   PERIOD_INVALID: {
-    fr: 'Écrivez une année, comme 2014 ; une date seulement pour un chiffre « à la date dite ».',
-    en: 'Write a year, such as 2014; a date only for a figure "on the date told".',
+    fr: 'Écrivez une année, comme 2024 ; une date seulement pour un chiffre « à la date dite ».',
+    en: 'Write a year, such as 2024; a date only for a figure "on the date told".',
   },
   PERIOD_TO_COME: { fr: 'Cette année n’est pas encore venue.', en: 'This year has not come yet.' },
   SAYS_NOTHING: {

@@ -55,6 +55,23 @@ export const importStepsWords = {
   },
   FIELD_TWICE: { fr: 'Deux colonnes ont le même contenu', en: 'Two columns have the same content' },
   SHEET_UNKNOWN: { fr: 'Cette feuille n’est pas dans le fichier.', en: 'This sheet is not in the file.' },
+  filter: { fr: 'N’importer qu’une partie des lignes', en: 'Import only some of the rows' },
+  filterColumn: { fr: 'Colonne à filtrer', en: 'Column to filter on' },
+  filterNone: { fr: 'Aucune : toutes les lignes', en: 'None: all rows' },
+  filterValues: { fr: 'Valeurs à garder', en: 'Values to keep' },
+  filterHint: {
+    fr: 'Par exemple votre région dans un fichier national. Séparez plusieurs valeurs par un point-virgule.',
+    en: 'For instance your region in a national file. Separate several values with a semicolon.',
+  },
+  filtered: { fr: 'Lignes retenues', en: 'Rows kept' },
+  FILTER_INCOMPLETE: {
+    fr: 'Pour filtrer les lignes, donnez à la fois la colonne et les valeurs à garder.',
+    en: 'To filter rows, give both the column and the values to keep.',
+  },
+  NO_ROW_KEPT: {
+    fr: 'Aucune ligne n’a l’une de ces valeurs dans la colonne à filtrer.',
+    en: 'No row has one of these values in the column to filter on.',
+  },
   NO_ROW_BELOW: { fr: 'Il n’y a aucune ligne sous cet en-tête.', en: 'There is no row below this header.' },
   NO_LONGER_A_DRAFT: { fr: 'Cet import n’est plus un brouillon.', en: 'This import is no longer a draft.' },
 
@@ -145,7 +162,10 @@ export const importStepsWords = {
     fr: 'l’équipe a choisi d’afficher une de ses valeurs',
     en: 'the team chose to show one of its values',
   },
-  LATER_IMPORT: { fr: 'une autre source l’a complétée depuis', en: 'another source has completed it since' },
+  LATER_IMPORT: {
+    fr: 'une autre source l’a complétée depuis (si elle a été modifiée à la main, archivez-la d’abord)',
+    en: 'another source has completed it since (if it was edited by hand, archive it first)',
+  },
   MERGED: {
     fr: 'cette fiche a été réunie à une autre depuis ; défaites d’abord la réunion',
     en: 'this profile has been merged with another since; undo the merge first',

@@ -17,8 +17,8 @@ export const importWords = {
     en: 'a .csv, .txt or .xlsx file with a header row and a column of names;',
   },
   emptySource: {
-    fr: 'l’adresse où il a été publié, et qui le publie : chaque valeur garde sa source.',
-    en: 'the address where it was published, and who publishes it: each value keeps its source.',
+    fr: 'son titre et qui l’a établi, même si c’est un document interne : chaque valeur garde sa source.',
+    en: 'its title and who made it, even for an internal document: each value keeps its source.',
   },
   number: { fr: (n: string) => `Import n° ${n}`, en: (n: string) => `Import no. ${n}` },
   colNumber: { fr: 'Import', en: 'Import' },

@@ -48,7 +48,7 @@ export const inclusionWords = {
   noListReason: { fr: 'Ne rien énoncer', en: 'State nothing' },
   listReasonOf: { fr: 'De quoi, où, lequel', en: 'Of what, where, which' },
   listReasonOfHint: {
-    fr: 'Par exemple « Minalogic », « i-Lab 2014 », « Inovallée ».',
-    en: 'For instance "Minalogic", "i-Lab 2014", "Inovallée".',
+    fr: 'Le nom du réseau, du prix ou du lieu.',
+    en: 'The name of the network, the award or the place.',
   },
 } as const;

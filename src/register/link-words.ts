@@ -35,8 +35,8 @@ export const linkWords = {
   from: { fr: 'Depuis', en: 'Since' },
   until: { fr: 'Jusqu’à', en: 'Until' },
   dateHint: {
-    fr: 'Jour, mois ou année, comme la source le dit : 10/12/2014, 2014-12 ou 2014.',
-    en: 'Day, month or year, as the source says: 10/12/2014, 2014-12 or 2014.',
+    fr: 'Jour, mois ou année, comme la source le dit : 10/12/2024, 2024-12 ou 2024.',
+    en: 'Day, month or year, as the source says: 10/12/2024, 2024-12 or 2024.',
   },
   optional: { fr: '(facultatif)', en: '(optional)' },
   whereRead: { fr: 'Où c’est écrit', en: 'Where it is written' },

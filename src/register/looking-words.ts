@@ -121,12 +121,12 @@ export const mapWords = {
     en: 'By keyboard: arrows to move, + and − to zoom, Tab to go from one town to the next. The table says the same.',
   },
   noContour: {
-    fr: 'Aucun contour n’est chargé : les communes sont des points. « totem register contours FICHIER » dessine leurs limites à partir d’un fichier GeoJSON.',
-    en: 'No contour is loaded: towns are points. "totem register contours FILE" draws their borders from a GeoJSON file.',
+    fr: 'Aucun contour n’est chargé : les communes sont des points. L’outil « Contours des communes » de l’équipe (ou « totem register contours FICHIER ») dessine leurs limites à partir d’un fichier GeoJSON.',
+    en: 'No contour is loaded: towns are points. The team’s "Commune contours" tool (or "totem register contours FILE") draws their borders from a GeoJSON file.',
   },
   noPlace: {
-    fr: 'Aucune commune n’est placée : voici la liste. « totem register contours FICHIER » dessine la carte à partir d’un fichier GeoJSON.',
-    en: 'No town is placed: here is the list. "totem register contours FILE" draws the map from a GeoJSON file.',
+    fr: 'Aucune commune n’est placée : voici la liste. L’outil « Contours des communes » de l’équipe (ou « totem register contours FICHIER ») dessine la carte à partir d’un fichier GeoJSON.',
+    en: 'No town is placed: here is the list. The team’s "Commune contours" tool (or "totem register contours FILE") draws the map from a GeoJSON file.',
   },
   basemap: {
     fr: (credit: string) => `Fond de carte : ${credit}.`,

@@ -1,6 +1,8 @@
 import type { PermissionTable } from '#kit/viewer.ts';
 
-/** The territory's team keeps views under a name; anybody looks. */
+/** The territory's team edits its actors and the settings of its register, and saves views; anybody looks. */
 export const registerPermissions = {
+  'actor.edit': ['territory_lead', 'territory_editor'],
+  'register.configure': ['territory_lead', 'territory_editor'],
   'view.save': ['territory_lead', 'territory_editor'],
 } as const satisfies PermissionTable;

@@ -71,8 +71,8 @@ export const unitLinkWords = {
   fromDate: { fr: 'Depuis', en: 'From' },
   untilDate: { fr: 'Jusqu’à', en: 'Until' },
   dateHint: {
-    fr: 'Jour, mois ou année : 2014-05-12, 2014-05 ou 2014.',
-    en: 'Day, month or year: 2014-05-12, 2014-05 or 2014.',
+    fr: 'Jour, mois ou année : 2024-05-12, 2024-05 ou 2024.',
+    en: 'Day, month or year: 2024-05-12, 2024-05 or 2024.',
   },
   optional: { fr: '(facultatif)', en: '(optional)' },
   save: { fr: 'Lier cette unité', en: 'Link this unit' },
@@ -101,12 +101,12 @@ export const unitLinkWords = {
     en: 'No legal unit of this SIREN is in the reference imported here nor in what the online register told for a day, or it may not be told (natural person).',
   },
   FROM_UNREAD: {
-    fr: 'Écrivez « Depuis » comme 2014, 2014-05 ou 2014-05-12.',
-    en: 'Write "From" as 2014, 2014-05 or 2014-05-12.',
+    fr: 'Écrivez « Depuis » comme 2024, 2024-05 ou 2024-05-12.',
+    en: 'Write "From" as 2024, 2024-05 or 2024-05-12.',
   },
   UNTIL_UNREAD: {
-    fr: 'Écrivez « Jusqu’à » comme 2014, 2014-05 ou 2014-05-12.',
-    en: 'Write "Until" as 2014, 2014-05 or 2014-05-12.',
+    fr: 'Écrivez « Jusqu’à » comme 2024, 2024-05 ou 2024-05-12.',
+    en: 'Write "Until" as 2024, 2024-05 or 2024-05-12.',
   },
   DATES_REVERSED: { fr: 'Le lien finirait avant de commencer.', en: 'The link would end before it begins.' },
 } as const;

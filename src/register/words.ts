@@ -2,17 +2,17 @@
 export const listWords = {
   title: { fr: 'Les acteurs', en: 'The actors' },
   lead: {
-    fr: 'Du matériel au logiciel, à tous les domaines : des organisations réelles de l’écosystème grenoblois, chacune avec la source qui la nomme.',
-    en: 'From hardware to software to every field: real organisations of the Grenoble ecosystem, each with the source that names it.',
+    fr: 'Les organisations du territoire, chacune avec la source qui la nomme.',
+    en: 'The organisations of the territory, each with the source that names it.',
   },
   description: {
-    fr: 'Organisations de l’écosystème numérique grenoblois : recherche, filtres, sources, CSV et JSON.',
-    en: 'Organisations of the Grenoble digital ecosystem: search, filters, sources, CSV and JSON.',
+    fr: 'Organisations du territoire : recherche, filtres, sources, CSV et JSON.',
+    en: 'Organisations of the territory: search, filters, sources, CSV and JSON.',
   },
   search: { fr: 'Nom, activité, commune ou SIREN', en: 'Name, activity, town or SIREN' },
   searchHint: {
-    fr: 'Sans accents ni majuscules si vous voulez : « energie », « stmicro », « meylan ».',
-    en: 'Accents and capitals do not matter: "energie", "stmicro", "meylan".',
+    fr: 'Sans accents ni majuscules si vous voulez : « energie », « sante », un nom, une commune.',
+    en: 'Accents and capitals do not matter: "energie", "sante", a name, a town.',
   },
   searchButton: { fr: 'Chercher', en: 'Search' },
   filterButton: { fr: 'Filtrer', en: 'Filter' },
@@ -113,8 +113,8 @@ export const aboutWords = {
   reference: { fr: 'Chercher dans le répertoire Sirene', en: 'Search the Sirene business register' },
   emptyTitle: { fr: 'Aucune organisation ne répond à tout cela', en: 'No organisation answers all of this' },
   emptyWhy: {
-    fr: 'Ne pas être listé ici ne veut pas dire ne pas exister : cet exemple ne garde que des organisations dont le lien avec Grenoble a été lu dans une source.',
-    en: 'Not being listed here does not mean not existing: this example keeps only organisations whose link with Grenoble was read in a source.',
+    fr: 'Ne pas être listé ici ne veut pas dire ne pas exister : le registre ne garde que des organisations dont le lien avec le territoire a été lu dans une source.',
+    en: 'Not being listed here does not mean not existing: the register keeps only organisations whose link with the territory was read in a source.',
   },
   emptyFilters: {
     fr: 'Les valeurs d’un même filtre s’ajoutent ; deux filtres différents se croisent. Retirez-en un :',
@@ -131,8 +131,8 @@ export const aboutWords = {
   emptyAll: { fr: 'Voir toutes les organisations', en: 'See all organisations' },
   noActor: { fr: 'Le registre est vide', en: 'The register is empty' },
   noActorHint: {
-    fr: 'Il dira qui existe sur le territoire, où, et lié à qui : entreprises, laboratoires, écoles, pôles, lieux. L’exemple de Grenoble se charge par « totem example load ».',
-    en: 'It will say who exists on the territory, where, and linked to whom: companies, laboratories, schools, clusters, places. The Grenoble example is loaded with "totem example load".',
+    fr: 'Il dira qui existe sur le territoire, où, et lié à qui : entreprises, laboratoires, écoles, pôles, lieux. L’équipe du territoire le remplit en important un tableur, ou fiche par fiche.',
+    en: 'It will say who exists on the territory, where, and linked to whom: companies, laboratories, schools, clusters, places. The territory’s team fills it by importing a spreadsheet, or one profile at a time.',
   },
   dataTitle: { fr: 'Reprendre ces données', en: 'Reuse these data' },
   dataLead: {
@@ -147,21 +147,16 @@ export const aboutWords = {
   aboutTitle: { fr: 'Ce que cette liste est, et n’est pas', en: 'What this list is, and is not' },
   about: {
     fr: [
-      'Des organisations réelles autour de 2014, choisies à la main pour l’exemple. Certaines ont disparu, fusionné ou changé de nom : la fiche le dit quand une source le dit.',
-      'Ce n’est pas un recensement. Les totaux comptent les lignes de cet exemple ; ils ne mesurent pas l’écosystème.',
-      '« Non connu » veut dire que la source ne le dit pas. Un SIREN manque quand aucun fichier lu ne le donne : un laboratoire ou un lieu n’en a pas.',
-      'La source d’une organisation porte son résumé ; sa commune, son année ou un détail peuvent venir d’une source citée par ses liens. Les communes tirées de l’annuaire Minalogic sont celles de février 2025.',
-      'Une adhésion datée du 1er janvier dans l’annuaire Minalogic est lue comme une année seule. Un « issu de » tiré d’i-Lab est déduit : la source dit « structure liée au projet », et l’année est celle du premier concours.',
-      'Une entreprise de taille intermédiaire est rangée avec les grandes entreprises. Aucune personne n’est nommée.',
+      'Des organisations recensées par l’équipe du territoire, chacune avec sa source.',
+      'La liste n’est pas exhaustive. Les totaux comptent ses fiches ; ils ne mesurent pas tout l’écosystème.',
+      'Un même SIREN peut porter plusieurs fiches ; un laboratoire ou un lieu n’en a pas toujours.',
+      '« Non connu » veut dire qu’aucune source ne le dit.',
     ],
     en: [
-      'Real organisations around 2014, chosen by hand for the example. Some have closed, merged or changed name: the profile says so when a source does.',
-      'It is not a census. Totals count the rows of this example; they do not measure the ecosystem.',
-      'A profile is not a company: one SIREN may carry several organisations that the territory names apart.',
-      '"Not known" means that the source does not say. A SIREN is missing when no file read gives it: a laboratory or a place has none.',
-      'The source of an organisation carries its summary; its town, its year or a detail may come from a source cited by its links. Towns taken from the Minalogic directory are those of February 2025.',
-      'A membership dated 1 January in the Minalogic directory is read as a year alone. A "spun off from" taken from i-Lab is inferred: the source says "structure linked to the project", and the year is that of the first award.',
-      'A mid-size company is counted with the large companies. No person is named.',
+      'Organisations listed by the territory’s team, each with its source.',
+      'The list is not exhaustive. Totals count its profiles; they do not measure the whole ecosystem.',
+      'Several profiles may share one SIREN; a laboratory or a place may have none.',
+      '"Not known" means that no source says.',
     ],
   },
 } as const;

@@ -53,10 +53,10 @@ export const searchWords = {
     en: 'Type a name or a number. Natural persons are not here, unless the import said why.',
   },
   beginFacets: {
-    fr: 'Ou ouvrez une adresse avec un filtre, par exemple les unités actives de l’Isère.',
-    en: 'Or open an address with a filter, such as the active units of Isère.',
+    fr: 'Ou ouvrez une adresse avec un filtre, par exemple les unités actives.',
+    en: 'Or open an address with a filter, such as the active units.',
   },
-  example: { fr: 'Unités actives de l’Isère', en: 'Active units of Isère' },
+  example: { fr: 'Unités actives', en: 'Active units' },
   nobody: {
     fr: 'Personne ne porte ces mots dans les éditions importées.',
     en: 'Nobody bears these words in the editions imported.',

@@ -50,8 +50,8 @@ export async function addSubdomain(
       await claimOnce(tx, given.once, at);
       await sql`insert into register.subdomain
           (id, domain, name_fr, name_en, definition_fr, definition_en, key, turn, added_at, mandate_id, territory_id)
-        select ${id}::uuid, ${given.domain}, ${given.nameFr}, ${given.nameEn}, ${given.definitionFr || null},
-          ${given.definitionEn || null}, ${key}, 1 + count(w.subdomain_id)::int, ${at}::timestamptz, ${acting.id}::uuid, ${territoryOf(ctx)}
+        select ${id}::uuid, ${given.domain}, ${given.nameFr}, ${given.nameEn || given.nameFr}, ${given.definitionFr || null},
+          ${given.definitionEn || given.definitionFr || null}, ${key}, 1 + count(w.subdomain_id)::int, ${at}::timestamptz, ${acting.id}::uuid, ${territoryOf(ctx)}
         from register.subdomain as s join register.subdomain_withdrawal as w on w.subdomain_id = s.id
         where s.key = ${key} and ${owned(ctx, 's')}`.execute(tx);
       return ok(id);
@@ -67,6 +67,7 @@ function faultsOf(given: GivenSubdomain): SubdomainRefusal[] {
   const faults: SubdomainRefusal[] = [];
   if (!isDomain(given.domain)) faults.push({ field: 'domain', code: 'DOMAIN_UNKNOWN' });
   for (const field of ['nameFr', 'nameEn'] as const) {
+    if (field === 'nameEn' && given.nameEn === '') continue;
     if (headingKey(given[field]) === '') faults.push({ field, code: 'NAME_REQUIRED' });
     else if (given[field].length > 100) faults.push({ field, code: 'TEXT_TOO_LONG' });
     else if (isDomainName(given[field])) faults.push({ field, code: 'NAME_OF_DOMAIN' });

@@ -1,3 +1,4 @@
+import { listIndicators } from '#evidence/public.ts';
 import { claimOnce, onceConstraint } from '#journal/once.ts';
 import { record } from '#journal/record.ts';
 import type { Ctx } from '#kit/ctx.ts';
@@ -29,6 +30,8 @@ export type DefineRefusal =
 
 export interface IndicatorDraft extends GivenIndicator {
   readonly source: GivenFigureSource;
+  /** The slug of the territory's own figure to show beside the total. */
+  readonly beside?: string;
   readonly once: string;
 }
 
@@ -46,6 +49,7 @@ export async function defineIndicator(
   const source = { ...fullSource(draft.source, known), mark: 'S' };
   const faults = [...indicatorFaults(draft), ...sourceFaults(source, civilDay(at))];
   if (faults.length > 0) return { ok: false, refusals: faults };
+  const beside = (await listIndicators(ctx, 'fr')).find((one) => one.slug === draft.beside);
   const id = newId(at);
   const code = indicatorCode(draft.nameFr);
   return record<string, DefineRefusal>(
@@ -62,17 +66,17 @@ export async function defineIndicator(
           id,
           code,
           name_fr: draft.nameFr,
-          name_en: draft.nameEn,
+          name_en: draft.nameEn || draft.nameFr,
           definition_fr: draft.definitionFr,
-          definition_en: draft.definitionEn,
+          definition_en: draft.definitionEn || draft.definitionFr,
           counted_fr: draft.countedFr,
-          counted_en: draft.countedEn,
+          counted_en: draft.countedEn || draft.countedFr,
           unit_fr: draft.unitFr,
-          unit_en: draft.unitEn,
+          unit_en: draft.unitEn || draft.unitFr,
           measure: draft.measure as Measure,
           currency: draft.measure === 'money' ? 'EUR' : null,
           kind: draft.kind as FigureKind,
-          beside: null,
+          beside: beside?.slug ?? null,
           source_id: sourceId,
           entered_at: at,
           mandate_id: acting.id,

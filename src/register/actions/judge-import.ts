@@ -13,6 +13,7 @@ import { type ChosenColumns, type ImportPlan, planOfImport } from '../queries/pl
 import { type FigureMappingFault, figureMappingFaults } from '../rules/figure-columns.ts';
 import { columnMemory, type MappedColumn, type MappingFault, mappingFaults } from '../rules/import-fields.ts';
 import { mayImport } from '../rules/import-state.ts';
+import { rowFilter } from '../rules/row-filter.ts';
 import { rowsOfSheet } from '../rules/sheets/read-sheets.ts';
 import type { SheetRow } from '../rules/sheets/sheet.ts';
 import { sourceWords } from '../rules/source-words.ts';
@@ -22,7 +23,7 @@ import { withProgress } from './import-progress.ts';
 export type JudgeRefusal =
   | MappingFault
   | FigureMappingFault
-  | { readonly code: 'SHEET_UNKNOWN' | 'NO_ROW_BELOW' | 'NO_LONGER_A_DRAFT' };
+  | { readonly code: 'SHEET_UNKNOWN' | 'NO_ROW_BELOW' | 'NO_ROW_KEPT' | 'NO_LONGER_A_DRAFT' };
 
 export interface GivenColumns {
   readonly id: string;
@@ -51,8 +52,11 @@ export async function judgeImport(
     refusals.push({ code: 'SHEET_UNKNOWN' });
   if (refusals.length > 0) return { ok: false, refusals };
   return withProgress(ctx, given.id, async (tell) => {
-    const rows = await readRows(ctx, draft, given, (done) => tell('reading', done, null));
-    if (rows.length === 0) return refuse({ code: 'NO_ROW_BELOW' as const });
+    const all = await readRows(ctx, draft, given, (done) => tell('reading', done, null));
+    if (all.length === 0) return refuse({ code: 'NO_ROW_BELOW' as const });
+    const isKept = rowFilter(given.columns);
+    const rows = all.filter((row) => isKept(row.cells));
+    if (rows.length === 0) return refuse({ code: 'NO_ROW_KEPT' as const });
     tell('judging', 0, rows.length);
     const plan = await planOfImport(ctx, draft.source, given, rows);
     return record<null, JudgeRefusal>(ctx, eventOf(given.id, plan), async (tx) => {

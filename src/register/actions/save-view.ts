@@ -50,7 +50,7 @@ export async function saveView(
           id,
           slug,
           name_fr: draft.nameFr,
-          name_en: draft.nameEn,
+          name_en: draft.nameEn || draft.nameFr,
           picture: draft.picture,
           query,
           saved_at: at,

@@ -1,5 +1,7 @@
-import { ErrorSummary, type Sentences } from '#kit/http/fields.tsx';
+import type { VNode } from 'preact';
+import { ErrorSummary, SelectField, type Sentences, TextField } from '#kit/http/fields.tsx';
 import type { FormState } from '#kit/http/form.ts';
+import { formWords } from '#kit/http/form-words.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { importFieldNames } from '../import-row-words.ts';
@@ -113,12 +115,44 @@ export function ColumnsForm({ visit, shown, state, sentences }: Props) {
         </select>
       </div>
       <ListInclusion visit={visit} kept={shown.defaultInclusion} />
+      <RowFilter visit={visit} shown={shown} state={state} sentences={sentences} />
       <div class="form-actions">
         <button class="button" type="submit">
           {w.check}
         </button>
       </div>
     </form>
+  );
+}
+
+function RowFilter({ visit, shown, ...field }: Props): VNode {
+  const w = inLang(importStepsWords, visit.lang);
+  const optional = formWords.optional[visit.lang];
+  const filtered = shown.columns.find((one) => one.keep);
+  const columns = shown.columns.map(({ index, heading }) => ({
+    value: String(index),
+    label: heading || columnLetters(index + 1),
+  }));
+  return (
+    <fieldset class="form question-group">
+      <legend>{w.filter}</legend>
+      <SelectField
+        {...field}
+        name="filterColumn"
+        label={w.filterColumn}
+        optional={optional}
+        value={String(filtered?.index ?? '')}
+        choices={[{ value: '', label: w.filterNone }, ...columns]}
+      />
+      <TextField
+        {...field}
+        name="filterValues"
+        label={w.filterValues}
+        hint={w.filterHint}
+        optional={optional}
+        value={filtered?.keep ?? ''}
+      />
+    </fieldset>
   );
 }
 
@@ -150,6 +184,9 @@ function ColumnLine({ visit, shown, column }: { visit: Visit; shown: ColumnsShow
         )}
       </td>
       <td data-label={w.holds}>
+        <label class="visually-hidden" for={`f-c${column.index}`}>
+          {w.holdsOf(name)}
+        </label>
         <select name={`c${column.index}`} id={`f-c${column.index}`} aria-label={w.holdsOf(name)}>
           <option value="">{w.ignored}</option>
           {importFields.map((field) => (

@@ -2,6 +2,7 @@ import { Mark } from '#evidence/parts.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatBytes } from '#kit/numbers.ts';
+import { importStepsWords } from '../import-steps-words.ts';
 import { importWords } from '../import-words.ts';
 import type { ImportNow } from '../queries/find-import.ts';
 import { SourceLine } from './source-line.tsx';
@@ -11,6 +12,7 @@ export function ImportSource({ visit, one }: { visit: Visit; one: ImportNow }) {
   const { lang } = visit;
   const w = inLang(importWords, lang);
   const { readOn, mark, ...source } = one.source;
+  const filtered = one.judged?.columns.find((column) => column.keep);
   return (
     <dl class="facts">
       <div>
@@ -27,6 +29,14 @@ export function ImportSource({ visit, one }: { visit: Visit; one: ImportNow }) {
           <code class="hash">{one.fileSha256.slice(0, 16)}</code>
         </dd>
       </div>
+      {filtered && (
+        <div>
+          <dt>{importStepsWords.filtered[lang]}</dt>
+          <dd>
+            <bdi>{filtered.heading}</bdi> = <bdi>{filtered.keep}</bdi>
+          </dd>
+        </div>
+      )}
     </dl>
   );
 }

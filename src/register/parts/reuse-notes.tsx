@@ -12,7 +12,15 @@ const around = [
 ] as const;
 
 /** How to take the list away, and what it is and is not. */
-export function ReuseNotes({ visit, request }: { visit: Visit; request: ActorRequest }) {
+export function ReuseNotes({
+  visit,
+  request,
+  about,
+}: {
+  visit: Visit;
+  about: readonly string[];
+  request: ActorRequest;
+}) {
   const w = inLang(aboutWords, visit.lang);
   const { filters, sort } = request;
   const file = (path: string) => visit.href(addressOf(path, { filters, sort }));
@@ -50,7 +58,7 @@ export function ReuseNotes({ visit, request }: { visit: Visit; request: ActorReq
         <details>
           <summary>{w.aboutTitle}</summary>
           <ul class="prose">
-            {w.about.map((sentence) => (
+            {about.map((sentence) => (
               <li key={sentence}>{sentence}</li>
             ))}
           </ul>

@@ -22,7 +22,7 @@ export function SubdomainForm({ visit, state }: { visit: Visit; state: FormState
         choices={codesOf(domains).map((code) => ({ value: code, label: domains[code][lang] }))}
       />
       <TextField {...field} name="nameFr" label={w.nameFr} maxlength={100} />
-      <TextField {...field} name="nameEn" label={w.nameEn} maxlength={100} />
+      <TextField {...field} name="nameEn" label={w.nameEn} optional={w.optional} maxlength={100} />
       <TextArea
         {...field}
         name="definitionFr"

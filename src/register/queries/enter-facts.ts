@@ -20,8 +20,8 @@ export interface NewFact {
 export interface FactsOrigin {
   readonly mandateId: string;
   readonly at: Date;
-  /** Whether each is shown even where the rule of values would show another one, or by the rule alone. */
-  readonly shown: 'chosen' | 'by rule';
+  /** Whether each is shown even where the rule of values would show another one, or by the rule alone; `pinned`: even against later imports. */
+  readonly shown: 'chosen' | 'by rule' | 'pinned';
 }
 
 /** Enters values that the team accepted, with their sources, and shows them or leaves it to the rule, in one transaction. */
@@ -46,7 +46,7 @@ export async function enterFacts(
     await storeValues(tx, values, { sourceId, mark, readOn, importId: null, mandateId, at });
   }
   const actors = [...new Set(facts.map((one) => one.actorId))];
-  if (shown === 'chosen') await chooseAgainstRule(tx, facts, actors, mandateId, at);
+  if (shown !== 'by rule') await chooseAgainstRule(tx, facts, actors, { mandateId, at, shown });
   await showValues(tx, actors);
 }
 
@@ -54,12 +54,12 @@ async function chooseAgainstRule(
   tx: Tx,
   facts: readonly NewFact[],
   actors: readonly string[],
-  mandateId: string,
-  at: Date,
+  { mandateId, at, shown }: FactsOrigin,
 ): Promise<void> {
   const standing = await standingValues(tx, actors);
   const chosen = facts.filter(({ id, actorId, field }) => {
     if (addsUp(field)) return false;
+    if (shown === 'pinned') return true;
     const own = standing.get(actorId);
     const values = (own?.values ?? []).filter((one) => one.field === field);
     return shownValue(values, own?.choices.get(field) ?? null)?.value.id !== id;

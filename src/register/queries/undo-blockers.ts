@@ -32,6 +32,7 @@ export async function undoBlockers(db: ReadDb, importId: string): Promise<UndoBl
         and not exists (select from register.unit_decision as d where d.value_id = v.id)
       join register.actor as a on a.id = created.actor_id
       left join register.import as i on i.id = v.import_id
+    where v.import_id is not null or a.archive_reason is null
     union all
     select distinct 'LATER_IMPORT', a.slug, a.name, i.number::text
       from created join register.standing_figure as f on f.actor_id = created.actor_id

@@ -117,9 +117,9 @@ function removedOf(
     .map((before) => ({ before, after: { not: addsUp(field) ? removalOf(before) : null } }));
 }
 
-type ReadField = { readonly content: FieldContent } | { readonly fault: CorrectionFaultCode };
+export type ReadField = { readonly content: FieldContent } | { readonly fault: CorrectionFaultCode };
 
-function readField(field: CorrectableField, text: string, postcode: string): ReadField {
+export function readField(field: CorrectableField, text: string, postcode: string): ReadField {
   const or = (content: FieldContent | null, fault: CorrectionFaultCode): ReadField =>
     content === null ? { fault } : { content };
   switch (field) {

@@ -34,11 +34,11 @@ const lengths = {
   unitEn: 40,
 } as const;
 
-/** Everything that keeps an indicator from being defined: without a definition and a perimeter, in both languages, nothing counts. */
+/** Everything that keeps an indicator from being defined: without a definition and a perimeter, nothing counts. */
 export function indicatorFaults(given: GivenIndicator): IndicatorFault[] {
   const faults: IndicatorFault[] = [];
   for (const [field, max] of Object.entries(lengths) as [keyof typeof lengths, number][]) {
-    if (given[field] === '') faults.push({ field, code: 'REQUIRED' });
+    if (given[field] === '' && field.endsWith('Fr')) faults.push({ field, code: 'REQUIRED' });
     if (given[field].length > max) faults.push({ field, code: 'TEXT_TOO_LONG' });
   }
   if (given.nameFr !== '' && indicatorCode(given.nameFr) === '')

@@ -167,6 +167,8 @@ export interface MappedColumn {
   readonly field: ImportField | null;
   /** Set where it holds a figure of a year; its field is then null. */
   readonly figure?: FigureColumn;
+  /** Set where only some rows are imported: the values to keep in this column, separated by semicolons. */
+  readonly keep?: string;
 }
 
 /** What is remembered of a column, whatever its place in the next edition of the list. */

@@ -64,6 +64,11 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
     body: (
       <>
         <Facts visit={visit} asked={asked} />
+        {asked.answers.length === 0 && visit.site.mail === 'none' && (
+          <div class="notice" data-kind="warning">
+            <p>{w.noMail}</p>
+          </div>
+        )}
         {asked.answers.length === 0 ? (
           <AnswerForm visit={visit} asked={asked} state={state} />
         ) : (

@@ -5,6 +5,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { newId } from '#kit/ids.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { requestClaim } from '../actions/request-claim.ts';
 import { claimWords } from '../claim-words.ts';
 import { shownActor } from '../queries/shown-facts.ts';
@@ -39,19 +40,13 @@ export const showClaimSent: Screen = async (visit) => {
   const w = inLang(claimWords, visit.lang);
   const actor = found(await shownActor(visit.ctx.db, visit.params['slug'] ?? ''));
   return livingPage(visit, {
-    title: w.sentTitle,
+    title: visit.site.mail === 'none' ? w.notSentTitle : w.sentTitle,
     kicker: actor.name,
-    lead: w.sent,
+    lead: visit.site.mail === 'none' ? w.notSent : w.sent,
     below: [{ path: `/acteurs/${actor.slug}`, label: actor.name }],
     body: (
       <>
-        {visit.site.demo && (
-          <div class="notice" data-kind="info">
-            <p>
-              {w.demoInstead} <a href={visit.href('/boite-locale')}>{w.outbox}</a>
-            </p>
-          </div>
-        )}
+        <MailNotice visit={visit} />
         <p>
           <a class="button" data-kind="secondary" href={visit.href(`/acteurs/${actor.slug}`)}>
             {w.back}
@@ -76,6 +71,7 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
     body: (
       <>
         {moved}
+        {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         {own === null && <h2>{w.noneTitle}</h2>}
         <p>{own === null ? w.none : w.own(own.domain)}</p>
         <form

@@ -1,3 +1,4 @@
+import { listIndicators } from '#evidence/public.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { ErrorSummary, SelectField, TextArea, TextField } from '#kit/http/fields.tsx';
 import { type FormState, untouched } from '#kit/http/form.ts';
@@ -12,6 +13,7 @@ import { FigureSourceFields } from '../parts/figure-source-fields.tsx';
 import { listedSources } from '../queries/listed-sources.ts';
 import { figureKinds } from '../rules/indicator.ts';
 import { codesOf } from '../rules/vocabulary.ts';
+import { settingsWords } from '../settings-words.ts';
 import { listWords } from '../words.ts';
 import { sourceGiven } from './enter-figure.tsx';
 import { onceOf } from './import-of-visit.tsx';
@@ -33,6 +35,7 @@ export const postIndicatorForm: Screen = async (visit) => {
     unitEn: form.text('unitEn'),
     measure: form.text('measure'),
     kind: form.text('kind'),
+    beside: form.text('beside'),
     source: sourceGiven(form),
     once: onceOf(visit, form),
   });
@@ -46,6 +49,7 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
   const w = inLang(figureFormWords, lang);
   const sources = await listedSources(visit.ctx);
   const sentences = { ...inLang(importFaultWords, lang), ...inLang(figureFaultWords, lang) };
+  const published = await listIndicators(visit.ctx, lang);
   const field = { state, sentences };
   const none = { value: '', label: w.choose };
   return page(visit, {
@@ -66,11 +70,11 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
           <ErrorSummary lang={lang} state={state} sentences={sentences} />
           <input type="hidden" name="once" value={state.values['once'] ?? newId(visit.ctx.now())} />
           <TextField {...field} name="nameFr" label={w.nameFr} hint={w.nameHint} maxlength={120} />
-          <TextField {...field} name="nameEn" label={w.nameEn} maxlength={120} />
+          <TextField {...field} name="nameEn" label={w.nameEn} optional={w.optional} maxlength={120} />
           <TextArea {...field} name="definitionFr" label={w.definitionFr} hint={w.definitionHint} rows={3} />
-          <TextArea {...field} name="definitionEn" label={w.definitionEn} rows={3} />
+          <TextArea {...field} name="definitionEn" label={w.definitionEn} optional={w.optional} rows={3} />
           <TextArea {...field} name="countedFr" label={w.countedFr} hint={w.countedHint} rows={2} />
-          <TextArea {...field} name="countedEn" label={w.countedEn} rows={2} />
+          <TextArea {...field} name="countedEn" label={w.countedEn} optional={w.optional} rows={2} />
           <TextField
             {...field}
             name="unitFr"
@@ -79,7 +83,14 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
             width="medium"
             maxlength={40}
           />
-          <TextField {...field} name="unitEn" label={w.unitEn} width="medium" maxlength={40} />
+          <TextField
+            {...field}
+            name="unitEn"
+            label={w.unitEn}
+            optional={w.optional}
+            width="medium"
+            maxlength={40}
+          />
           <SelectField
             {...field}
             name="measure"
@@ -95,6 +106,18 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
               ...codesOf(figureKinds).map((code) => ({ value: code, label: figureKinds[code][lang] })),
             ]}
           />
+          {published.length > 0 && (
+            <SelectField
+              {...field}
+              name="beside"
+              label={settingsWords.besideTotal[lang]}
+              optional={w.optional}
+              choices={[
+                { value: '', label: settingsWords.none[lang] },
+                ...published.map(({ slug, name }) => ({ value: slug, label: name })),
+              ]}
+            />
+          )}
           <FigureSourceFields {...field} visit={visit} sources={sources} worth={false} />
           <div class="form-actions">
             <button class="button" type="submit">

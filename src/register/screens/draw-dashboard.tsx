@@ -12,10 +12,10 @@ import { GroupTables, YearsTable } from '../parts/dashboard-tables.tsx';
 import type { Drawing, Href } from '../parts/drawing.ts';
 import { PictureKey } from '../parts/picture-key.tsx';
 import { PublishedBeside } from '../parts/published-beside.tsx';
+import { readDescription } from '../queries/description.ts';
 import { boardFile } from '../rules/board-file.ts';
 import type { ActorFilters } from '../rules/filters.ts';
 import { addressWith } from '../rules/pictures.ts';
-import { besideCount } from '../rules/published-beside.ts';
 import { viewPerimeters } from '../views/perimeters.ts';
 import { type Board, type BoardNotice, readBoard, yearsOfBoard } from '../views/read-board.ts';
 
@@ -25,7 +25,8 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
   const w = inLang(dashboardWords, lang);
   const today = civilDay(visit.ctx.now());
   const board = await readBoard(visit.ctx, visit.url.searchParams, filters, today);
-  const slugs = [...besideCount, ...board.indicators.flatMap((one) => one.beside ?? [])];
+  const beside = (await readDescription(visit.ctx))?.beside;
+  const slugs = [...(beside ? [beside] : []), ...board.indicators.flatMap((one) => one.beside ?? [])];
   const published = await figuresOf(visit.ctx, [...new Set(slugs)]);
   const views = await viewPerimeters(visit.ctx);
   return {

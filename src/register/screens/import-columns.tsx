@@ -47,11 +47,23 @@ export const postColumns: Screen = async (visit) => {
       const chosen = form.text(`c${index}`);
       const figure = figureChosen(chosen, heading, indicators);
       const field = importFields.find((one) => one === chosen) ?? null;
-      return { index, heading, nth, field, ...(figure && { figure }) };
+      const keep = form.text('filterColumn') === String(index) ? form.text('filterValues') : '';
+      return { index, heading, nth, field, ...(figure && { figure }), ...(keep && { keep }) };
     }),
     defaultKind: codesOf(kinds).find((kind) => kind === form.text('kind')) ?? null,
     defaultInclusion: inclusionOf(form.text('reason'), form.text('reasonOf')),
   };
+  if ((form.text('filterColumn') || form.text('filterValues')) && !chosen.columns.some((one) => one.keep)) {
+    const faults = [{ field: 'filterValues', code: 'FILTER_INCOMPLETE' }];
+    return draw(
+      visit,
+      draft,
+      chosen,
+      memory,
+      { values: form.values, faults },
+      { FILTER_INCOMPLETE: importStepsWords.FILTER_INCOMPLETE[visit.lang] },
+    );
+  }
   const work = judgeImport(visit.ctx, visit.viewer, { ...chosen, sheet: chosen.sheet.name });
   const judged = await inAMoment(work);
   if (judged === 'later' || judged.ok) return redirect(visit, `${importsPath}/${draft.id}`);
@@ -107,6 +119,7 @@ interface SaidFault {
 function faultOf(visit: Visit, refusal: JudgeRefusal, columns: readonly MappedColumn[]): SaidFault {
   const w = inLang(importStepsWords, visit.lang);
   const said = w[refusal.code];
+  if (refusal.code === 'NO_ROW_KEPT') return { field: 'filterValues', code: refusal.code, sentence: said };
   if ('column' in refusal) return { field: `c${refusal.column}`, code: refusal.code, sentence: said };
   if (!('field' in refusal)) return { field: null, code: refusal.code, sentence: said };
   const twice = columns.filter((column) => column.field === refusal.field)[1];

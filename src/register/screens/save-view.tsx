@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { redirect } from '#kit/http/answers.ts';
 import { ErrorSummary, TextField } from '#kit/http/fields.tsx';
 import { type Fault, type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { formWords } from '#kit/http/form-words.ts';
 import { page } from '#kit/http/page.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -21,7 +22,7 @@ import { listWords } from '../words.ts';
 const name = z.string().trim().min(1, 'REQUIRED').max(100, 'TOO_LONG');
 const schema = z.object({
   nameFr: name,
-  nameEn: name,
+  nameEn: z.string().trim().max(100, 'TOO_LONG').default(''),
   picture: z.enum(codesOf(picturePaths)),
   query: z.string().max(4000),
   once: z.string().min(8).max(200),
@@ -90,7 +91,13 @@ async function form(
             </div>
           </dl>
           <TextField {...shared} name="nameFr" label={w.nameFr} hint={w.nameHint} maxlength={100} />
-          <TextField {...shared} name="nameEn" label={w.nameEn} maxlength={100} />
+          <TextField
+            {...shared}
+            name="nameEn"
+            label={w.nameEn}
+            optional={formWords.optional[lang]}
+            maxlength={100}
+          />
           <div class="form-actions">
             <button class="button" type="submit">
               {w.save}

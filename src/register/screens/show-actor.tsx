@@ -5,7 +5,9 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { civilDay, formatDay } from '#kit/instant.ts';
+import { may } from '#kit/viewer.ts';
 import { correctionWords } from '../correction-words.ts';
+import { editWords } from '../edit-words.ts';
 import { mergeActWords } from '../merge-act-words.ts';
 import { ActorFacts } from '../parts/actor-facts.tsx';
 import { ActorUnitsSection } from '../parts/actor-units.tsx';
@@ -14,13 +16,14 @@ import { ProfileFigures } from '../parts/profile-figures.tsx';
 import { ProfileLife } from '../parts/profile-life.tsx';
 import { ProfileLinks, ProfileSites } from '../parts/profile-places.tsx';
 import { WhyHere } from '../parts/why-here.tsx';
+import { registerPermissions } from '../permissions.ts';
 import { profileWords } from '../profile-words.ts';
 import { isSupervised } from '../rules/is-supervised.ts';
 import { jsonLd } from '../rules/json-ld.ts';
 import { summaryIn } from '../rules/summary-in.ts';
 import { kinds } from '../rules/vocabulary.ts';
 import { valueWords } from '../value-words.ts';
-import { whyWithdrawn, withdrawnAt } from '../views/actor-standing.ts';
+import { type WithdrawalCause, whyWithdrawn, withdrawnAt } from '../views/actor-standing.ts';
 import { type ActorProfile, findActor } from '../views/find-actor.ts';
 import { listWords } from '../words.ts';
 import { territoryUrl } from './territory-url.ts';
@@ -122,6 +125,12 @@ function ProfileHead({ visit, actor, mayMerge }: HeadProps) {
       )}
       {mayMerge && (
         <div class="page-actions">
+          <a class="button" href={visit.href(`/acteurs/${actor.slug}/modifier`)}>
+            {editWords.edit[lang]}
+          </a>
+          <a class="button" data-kind="secondary" href={visit.href(`/acteurs/${actor.slug}/archiver`)}>
+            {editWords.archive[lang]}
+          </a>
           <a class="button" data-kind="secondary" href={visit.href(`/acteurs/${actor.slug}/fusion`)}>
             {mergeActWords.mergeWith[lang]}
           </a>
@@ -146,9 +155,14 @@ function ProfileAside({ visit, slug }: { visit: Visit; slug: string }) {
 }
 
 /** The address of a profile that left the list goes on answering, and says nothing more of it. */
-function withdrawnPage(visit: Visit, at: Date, why: 'asked to leave' | 'list undone'): Response {
+function withdrawnPage(visit: Visit, at: Date, why: WithdrawalCause): Response {
   const { lang } = visit;
   const w = inLang(valueWords, lang);
+  const sentences = {
+    archived: editWords.archivedNotice,
+    'asked to leave': correctionWords.leftOn,
+    'list undone': valueWords.withdrawnOn,
+  };
   return page(visit, {
     title: w.withdrawn,
     status: 410,
@@ -156,11 +170,12 @@ function withdrawnPage(visit: Visit, at: Date, why: 'asked to leave' | 'list und
     body: (
       <div class="empty">
         <h1>{w.withdrawn}</h1>
-        <p>
-          {why === 'asked to leave'
-            ? correctionWords.leftOn[lang](formatDay(at, lang))
-            : w.withdrawnOn(formatDay(at, lang))}
-        </p>
+        <p>{sentences[why][lang](formatDay(at, lang))}</p>
+        {why === 'archived' && may(visit.viewer, registerPermissions, 'actor.edit') && (
+          <p>
+            <a href={visit.href('/territoire/archives')}>{editWords.archived[lang]}</a>
+          </p>
+        )}
         <p>
           <a class="button" data-kind="secondary" href={visit.href('/acteurs')}>
             {w.backToList}

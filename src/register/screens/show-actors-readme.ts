@@ -7,24 +7,25 @@ import { attributionsOf, sourcesOf } from '../rules/actor-json.ts';
 import { actorFileColumns, type Column, relationFileColumns } from '../rules/file-columns.ts';
 import { everyActor } from '../rules/filters.ts';
 import { registerFile } from '../views/register-file.ts';
-import { aboutWords } from '../words.ts';
+import { registerTexts } from './register-texts.ts';
 
 /** GET /acteurs-lisezmoi.txt: what stands beside the files: perimeter, columns, sources, attributions to repeat. */
 export const showActorsReadme: Screen = async (visit) => {
   const file = await registerFile(visit.ctx, { filters: everyActor, sort: 'name', page: 1 });
-  const text = readmeText(sourcesOf(file.actors, file.relations), visit.lang);
+  const { about } = await registerTexts(visit.ctx, visit.lang);
+  const text = readmeText(sourcesOf(file.actors, file.relations), visit.lang, about);
   return new Response(text, { headers: { 'content-type': 'text/plain; charset=utf-8' } });
 };
 
 /** What stands beside the files, in one language. */
-export function readmeText(sources: readonly FactSource[], lang: Lang): string {
+export function readmeText(sources: readonly FactSource[], lang: Lang, about: readonly string[]): string {
   const w = inLang(readmeWords, lang);
   const columnLines = <Row>(columns: readonly Column<Row>[]) =>
     columns.map((one) => `  ${one.name.padEnd(18)}${one.meaning[lang]}`);
   const lines = [
     w.title,
     '',
-    ...inLang(aboutWords, lang).about.map((sentence) => `- ${sentence}`),
+    ...about.map((sentence) => `- ${sentence}`),
     '',
     w.format,
     '',

@@ -3,6 +3,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatNumber } from '#kit/numbers.ts';
 import { may } from '#kit/viewer.ts';
+import { editWords } from '../edit-words.ts';
 import { importPermissions } from '../import-permissions.ts';
 import { importWords } from '../import-words.ts';
 import { lookingWords } from '../looking-words.ts';
@@ -26,12 +27,14 @@ import { addressWith } from '../rules/pictures.ts';
 import { ignoredNotices, readFilters } from '../rules/read-filters.ts';
 import { type ActorList, listActors, pageSize } from '../views/list-actors.ts';
 import { listWords } from '../words.ts';
+import { registerTexts } from './register-texts.ts';
 
 /** GET /acteurs?q=&kind=&layer=&domain=&commune=&inclusion=&sort=&page=: search, facets that count under each other, the landscape. */
 export const showActors: Screen = async (visit) => {
   const w = inLang(listWords, visit.lang);
   const asked = readFilters(visit.url.searchParams);
   const list = await listActors(visit.ctx, asked.request);
+  const { lead, about } = await registerTexts(visit.ctx, visit.lang);
   const { ignored } = list.counts;
   const notices = [...asked.notices, ...ignoredNotices(ignored)];
   const filters = withoutValues(asked.request.filters, ignored);
@@ -43,9 +46,12 @@ export const showActors: Screen = async (visit) => {
       <>
         <header class="page-head">
           <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
+          <p class="lead">{lead}</p>
           {may(visit.viewer, importPermissions, 'import.keep') && (
             <div class="page-actions">
+              <a class="button" href={visit.href('/acteurs/nouveau')}>
+                {editWords.add[visit.lang]}
+              </a>
               <a class="button" data-kind="secondary" href={visit.href('/acteurs/imports')}>
                 {importWords.title[visit.lang]}
               </a>{' '}
@@ -82,7 +88,7 @@ export const showActors: Screen = async (visit) => {
             </a>
           </p>
         )}
-        <ReuseNotes visit={visit} request={request} />
+        <ReuseNotes about={about} visit={visit} request={request} />
       </>
     ),
   });

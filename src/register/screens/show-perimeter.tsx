@@ -2,10 +2,14 @@ import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatNumber } from '#kit/numbers.ts';
+import { may } from '#kit/viewer.ts';
 import { inclusionWords } from '../inclusion-words.ts';
 import { ImportPages } from '../parts/import-pages.tsx';
+import { registerPermissions } from '../permissions.ts';
+import { territoryPerimeter } from '../queries/territory-perimeter.ts';
 import { addressOf, everyActor } from '../rules/filters.ts';
 import { inclusionReasons } from '../rules/inclusion.ts';
+import { settingsWords } from '../settings-words.ts';
 import { territoryWords } from '../territory-words.ts';
 import {
   type Perimeter,
@@ -26,6 +30,7 @@ export const showPerimeter: Screen = async (visit) => {
   const number = Math.max(1, Math.min(10_000, Math.trunc(Number(asked.get('page'))) || 1));
   const found = await perimeter(visit.ctx, { part, page: number });
   const pages = Math.max(1, Math.ceil(found.counts[part] / perimeterPageSize));
+  const places = visit.ctx.territory ? await territoryPerimeter(visit.ctx, visit.ctx.territory.id) : [];
   const without = found.counts.none + found.counts.activity_alone;
   return page(visit, {
     title: w.title,
@@ -36,7 +41,24 @@ export const showPerimeter: Screen = async (visit) => {
           <h1>{w.title}</h1>
           <p class="lead">{w.lead}</p>
           <p>{w.withReason(formatNumber(found.total - without, lang), formatNumber(found.total, lang))}</p>
+          {may(visit.viewer, registerPermissions, 'register.configure') && (
+            <div class="page-actions">
+              <a class="button" data-kind="secondary" href={visit.href(`${path}/modifier`)}>
+                {settingsWords.editPerimeter[lang]}
+              </a>
+            </div>
+          )}
         </header>
+        {places.length > 0 && (
+          <section class="stack" aria-labelledby="places">
+            <h2 id="places">{settingsWords.places[lang]}</h2>
+            <ul>
+              {places.map(({ code, name }) => (
+                <li key={code}>{name}</li>
+              ))}
+            </ul>
+          </section>
+        )}
         <PartTable visit={visit} found={found} part={part} />
         <section class="stack" aria-labelledby="actors">
           <h2 id="actors">{partName(visit, part)}</h2>

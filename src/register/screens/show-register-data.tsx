@@ -18,7 +18,7 @@ import { versionWords } from '../version-words.ts';
 import { listFigures } from '../views/list-figures.ts';
 import { listVersions } from '../views/list-versions.ts';
 import { registerFile } from '../views/register-file.ts';
-import { aboutWords } from '../words.ts';
+import { registerTexts } from './register-texts.ts';
 import { readmeText } from './show-actors-readme.ts';
 import { territoryUrl } from './territory-url.ts';
 
@@ -52,13 +52,13 @@ async function draw(visit: Visit): Promise<DrawnRegister> {
   const { request } = readFilters(new URLSearchParams());
   const file = await registerFile(visit.ctx, request);
   const w = inLang(versionWords, 'fr');
-  const { about } = inLang(aboutWords, 'fr');
+  const { about } = await registerTexts(visit.ctx, 'fr');
   return drawRegister(
     file,
     await listFigures(visit.ctx, request.filters),
     {
       notes: { about, filters: request.filters, ignored: [] },
-      readme: readmeText(sourcesOf(file.actors, file.relations), 'fr'),
+      readme: readmeText(sourcesOf(file.actors, file.relations), 'fr', about),
       title: w.datasetTitle,
       description: about.join(' '),
     },
@@ -96,10 +96,14 @@ async function body(visit: Visit, state: FormState, status: number): Promise<Res
               </li>
             ))}
           </ul>
-          <h3>{w.command}</h3>
-          <pre class="code-block">
-            <code>npx totem register export --out ./registre</code>
-          </pre>
+          {visit.ctx.territory?.main !== false && (
+            <>
+              <h3>{w.command}</h3>
+              <pre class="code-block">
+                <code>npx totem register export --out ./registre</code>
+              </pre>
+            </>
+          )}
         </section>
         <section class="stack" data-gap="small" aria-labelledby="licence">
           <h2 id="licence">{w.licence}</h2>

@@ -16,12 +16,16 @@ export async function withdrawnAt(ctx: Reader, slug: string): Promise<Date | nul
   return row?.withdrawn_at ?? null;
 }
 
-/** Did this actor leave because it asked to, rather than because a list was undone? */
-export async function whyWithdrawn(ctx: Reader, slug: string): Promise<'asked to leave' | 'list undone'> {
-  const { rows } =
-    await sql`select from register.actor_left as gone join register.actor as a on a.id = gone.actor_id
-    where a.slug = ${slug}`.execute(ctx.db);
-  return rows.length > 0 ? 'asked to leave' : 'list undone';
+export type WithdrawalCause = 'archived' | 'asked to leave' | 'list undone';
+
+/** Why a withdrawn actor, or the one it was merged into, left the list. */
+export async function whyWithdrawn(ctx: Reader, slug: string): Promise<WithdrawalCause> {
+  const { rows } = await sql<{ cause: WithdrawalCause | null }>`
+    select case when a.archive_reason is not null then 'archived'
+      when exists (select from register.actor_left where actor_id = a.id) then 'asked to leave' end as cause
+    from register.actor as asked join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id)
+    where asked.slug = ${slug}`.execute(ctx.db);
+  return rows[0]?.cause ?? 'list undone';
 }
 
 /** Other actors listed that bear this SIREN: one legal unit may carry several institutions. */

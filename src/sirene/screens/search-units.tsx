@@ -199,7 +199,7 @@ function NothingRead({ visit }: { readonly visit: Visit }) {
 
 function Beginning({ visit }: { readonly visit: Visit }) {
   const w = inLang(searchWords, visit.lang);
-  const example = unitQueryAddress({ text: '', facets: { state: 'active', department: '38' }, page: 1 });
+  const example = unitQueryAddress({ text: '', facets: { state: 'active' }, page: 1 });
   return (
     <div class="empty">
       <p>{w.begin}</p>

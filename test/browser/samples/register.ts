@@ -1,1 +1,4 @@
-export const registerSamples: Readonly<Record<string, string | null>> = {};
+export const registerSamples: Readonly<Record<string, string | null>> = {
+  '/acteurs/:slug/modifier': '/acteurs/minalogic/modifier',
+  '/acteurs/:slug/archiver': '/acteurs/minalogic/archiver',
+};

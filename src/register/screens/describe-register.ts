@@ -1,0 +1,56 @@
+import { listIndicators } from '#evidence/public.ts';
+import { type ActScreens, actScreens } from '#kit/http/act-screens.tsx';
+import { FormReader } from '#kit/http/form-reader.ts';
+import type { Question } from '#kit/http/questions.tsx';
+import { inLang } from '#kit/i18n.ts';
+import { describeRegister } from '../actions/describe-register.ts';
+import { editWords } from '../edit-words.ts';
+import { readDescription } from '../queries/description.ts';
+import { settingsWords } from '../settings-words.ts';
+import { listWords } from '../words.ts';
+
+/** /territoire/registre */
+export const descriptionForm: ActScreens = actScreens({
+  load: async ({ ctx, lang }) => ({
+    description: await readDescription(ctx),
+    choices: (await listIndicators(ctx, lang)).map(({ slug, name }) => ({ value: slug, label: name })),
+  }),
+  page: ({ lang }, { description, choices }) => {
+    const w = inLang(settingsWords, lang);
+    const beside: Question = {
+      kind: 'choice',
+      name: 'beside',
+      label: w.besideCount,
+      choices,
+      optional: true,
+    };
+    return {
+      title: w.describe,
+      lead: w.describeLead,
+      crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+      questions: [
+        { kind: 'long', name: 'leadFr', label: w.leadFr, optional: true },
+        { kind: 'long', name: 'leadEn', label: w.leadEn, optional: true },
+        { kind: 'long', name: 'notesFr', label: w.notesFr, hint: w.notesHint, optional: true },
+        { kind: 'long', name: 'notesEn', label: w.notesEn, optional: true },
+        ...(choices.length > 0 ? [beside] : []),
+      ],
+      values: { ...description },
+      button: editWords.save[lang],
+    };
+  },
+  act: async ({ ctx }, { choices }, { form }) => {
+    const reader = new FormReader(form);
+    const text = (field: string, max: number): string => (reader.has(field) ? reader.text(field, max) : '');
+    const slugs = choices.map((one) => one.value);
+    const read = reader.result({
+      leadFr: text('leadFr', 500),
+      leadEn: text('leadEn', 500),
+      notesFr: text('notesFr', 5000),
+      notesEn: text('notesEn', 5000),
+      beside: reader.has('beside') ? reader.choice('beside', slugs) : '',
+    });
+    return read.ok ? describeRegister(ctx, read.value) : read;
+  },
+  refusals: {},
+});

@@ -1,0 +1,80 @@
+/** Texts of the forms for a register's perimeter, description and contours. */
+export const settingsWords = {
+  editPerimeter: { fr: 'Modifier le périmètre', en: 'Edit the perimeter' },
+  perimeterLead: {
+    fr: 'Les lieux que couvre le territoire. Ils sont affichés sur ses pages et cadrent sa carte ; un acteur situé ailleurs reste listé.',
+    en: 'The places that the territory covers. They are shown on its pages and frame its map; an actor located elsewhere stays listed.',
+  },
+  places: { fr: 'Lieux couverts', en: 'Places covered' },
+  describe: { fr: 'Présentation du registre', en: 'Description of the register' },
+  describeLead: {
+    fr: 'Ces textes accompagnent la liste des acteurs et ses exports. Sans texte anglais, le français est affiché ; sans aucun texte, celui par défaut.',
+    en: 'These texts go with the list of actors and its exports. Without English, French is shown; without any text, the default one.',
+  },
+  leadFr: { fr: 'Introduction, en français', en: 'Introduction, in French' },
+  leadEn: { fr: 'Introduction, en anglais', en: 'Introduction, in English' },
+  notesFr: { fr: 'Notes de méthode, en français', en: 'Notes on method, in French' },
+  notesEn: { fr: 'Notes de méthode, en anglais', en: 'Notes on method, in English' },
+  notesHint: {
+    fr: 'Ce que la liste contient, et ses limites. Une note par ligne.',
+    en: 'What the list holds, and its limits. One note per line.',
+  },
+  besideCount: {
+    fr: 'Chiffre du territoire à afficher à côté du nombre d’acteurs',
+    en: 'Territory figure to show beside the number of actors',
+  },
+  besideTotal: {
+    fr: 'Chiffre du territoire à afficher à côté de ce total',
+    en: 'Territory figure to show beside this total',
+  },
+  none: { fr: 'Aucun', en: 'None' },
+  contours: { fr: 'Contours des communes', en: 'Commune contours' },
+  contoursLead: {
+    fr: 'La carte se dessine à partir d’un fichier de communes, par exemple celui de geo.api.gouv.fr. Pour une même commune, le dernier contour importé l’emporte.',
+    en: 'The map is drawn from a file of communes, such as the one from geo.api.gouv.fr. For a given commune, the contour imported last is used.',
+  },
+  contoursFile: { fr: 'Fichier GeoJSON', en: 'GeoJSON file' },
+  contoursHint: {
+    fr: '.geojson ou .json, 30 Mo au plus : des polygones ou des points en WGS 84, chacun avec son code Insee (propriété « code »).',
+    en: '.geojson or .json, at most 30 MB: polygons or points in WGS 84, each with its INSEE code (property “code”).',
+  },
+  contoursSource: { fr: 'Source, citée sous la carte', en: 'Source, credited under the map' },
+  importContours: { fr: 'Importer les contours', en: 'Import the contours' },
+  seeMap: { fr: 'Voir la carte', en: 'See the map' },
+  contoursDone: {
+    fr: (placed: string, ignored: string) =>
+      `Communes placées : ${placed}. Codes ignorés, qu’aucune commune ne porte aujourd’hui : ${ignored}.`,
+    en: (placed: string, ignored: string) =>
+      `Communes placed: ${placed}. Codes ignored because no commune has them today: ${ignored}.`,
+  },
+} as const;
+
+export const contourRefusals = {
+  SAME_FILE: { fr: 'Ce fichier est déjà importé.', en: 'This file is already imported.' },
+  SOURCE_MISSING: { fr: 'Indiquez la source.', en: 'Give the source.' },
+  DATE_INVALID: { fr: 'Écrivez 2024, 2024-10 ou 2024-10-16.', en: 'Write 2024, 2024-10 or 2024-10-16.' },
+  NOT_GEOJSON: {
+    fr: 'Ce fichier n’est pas une collection GeoJSON (FeatureCollection).',
+    en: 'This file is not a GeoJSON FeatureCollection.',
+  },
+  NO_FEATURE: {
+    fr: 'Ce fichier ne contient aucune commune actuelle.',
+    en: 'This file holds no current commune.',
+  },
+  NO_CODE: {
+    fr: 'Objet {text} : il manque un code Insee à cinq caractères.',
+    en: 'Feature {text}: a five-character INSEE code is missing.',
+  },
+  BAD_GEOMETRY: {
+    fr: 'Objet {text} : ni point, ni polygone lisible.',
+    en: 'Feature {text}: neither a point nor a readable polygon.',
+  },
+  NOT_DEGREES: {
+    fr: 'Objet {text} : les coordonnées ne sont pas en degrés. Convertissez le fichier en WGS 84.',
+    en: 'Feature {text}: the coordinates are not degrees. Convert the file to WGS 84.',
+  },
+  CODE_TWICE: {
+    fr: 'Objet {text} : cette commune figure deux fois dans le fichier.',
+    en: 'Feature {text}: this commune is in the file twice.',
+  },
+} as const;
