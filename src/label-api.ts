@@ -9,7 +9,7 @@ export const labelOperations: readonly ApiOperation[] = [
     title: { fr: 'Qui portait le label un jour donné', en: 'Who held the label on a given day' },
     parameters: [
       {
-        ...{ name: 'au', in: 'query', shape: z.iso.date(), example: '2015-06-30' },
+        ...{ name: 'au', in: 'query', shape: z.iso.date(), example: '2026-06-30' },
         said: { fr: 'Le jour ; aujourd’hui sans lui', en: 'The day; today without it' },
       },
     ],

@@ -7,12 +7,13 @@ import {
   postSittingAgenda,
   showCommitteeSitting,
 } from './label/screens/committee-sitting.tsx';
+import { guarded } from './label/screens/route-guards.ts';
 import { at, signedIn, those } from './route-line.ts';
 
 const keep = those(officePermissions, 'jury.keep');
 
 /** The committee's sitting and its advice. */
-export const committeeRoutes: readonly Route[] = [
+export const committeeRoutes: readonly Route[] = guarded([
   at('GET', '/jury/:session/seance', keep, showCommitteeSitting),
   at('POST', '/jury/:session/seance', keep, postSittingAgenda),
   at('POST', '/jury/:session/seance/comite', keep, postCommittee),
@@ -21,4 +22,4 @@ export const committeeRoutes: readonly Route[] = [
   at('GET', '/jury/:session/avis/:slug', signedIn(), showAdvice),
   at('POST', '/jury/:session/avis/:slug', keep, postAdvice),
   at('GET', '/jury/:session/avis/:slug/avis.pdf', signedIn(), downloadAdvice),
-];
+]);

@@ -9,6 +9,7 @@ import {
   postSuspension,
   postWithdrawalDrop,
 } from './label/screens/post-decision-acts.ts';
+import { guarded } from './label/screens/route-guards.ts';
 import { showDecision } from './label/screens/show-decision.tsx';
 import { showDecisions } from './label/screens/show-decisions.tsx';
 import { postAppeal, postReply, showTeamDecision } from './label/screens/show-team-decision.tsx';
@@ -16,7 +17,7 @@ import { postDecisionForm, showDecisionForm } from './label/screens/write-decisi
 import { at, hidden, signedIn } from './route-line.ts';
 
 /** The decision on a candidature: prepared, approved, taken, notified, contested. */
-export const decisionRoutes: readonly Route[] = [
+export const decisionRoutes: readonly Route[] = guarded([
   at('GET', '/decisions', office(), showDecisions),
   at('GET', '/decisions/circuit', office(), showChain),
   at('POST', '/decisions/circuit', office(), postChain),
@@ -33,7 +34,7 @@ export const decisionRoutes: readonly Route[] = [
   at('POST', '/candidatures/:slug/decision/reponse', signedIn(), postReply),
   at('POST', '/candidatures/:slug/decision/recours', signedIn(), postAppeal),
   at('GET', '/candidatures/:slug/decisions/:number/acte.pdf', signedIn(), downloadDecision),
-];
+]);
 
 /** Those who examine and decide. A draft decision does not exist for anybody else. */
 function office(): Gate {

@@ -2,6 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { officePermissions } from './label/office-permissions.ts';
 import { postOwnProfile, showOwnProfile } from './label/screens/own-profile.tsx';
 import { postDossierPlace, showDossierPlace } from './label/screens/place-dossier.tsx';
+import { guarded } from './label/screens/route-guards.ts';
 import { postDossierRemoval, postExpertRemoval, postInvitation } from './label/screens/session-acts.ts';
 import {
   postAssignment,
@@ -29,7 +30,7 @@ const expert = those(officePermissions, 'review.write');
 const team = those(supportPermissions, 'letter.manage');
 
 /** The jury's preparation, for the programme office; an expert's own pages; what a team says of who should not judge it. */
-export const labelExpertsRoutes: readonly Route[] = [
+export const labelExpertsRoutes: readonly Route[] = guarded([
   at('GET', '/jury', office, showSessions),
   at('POST', '/jury', office, postSession),
   // Before `/jury/:session` and `/expertise/:assignment`: the first line that fits answers.
@@ -60,4 +61,4 @@ export const labelExpertsRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/dossier/recusations', team, showChallenges),
   at('POST', '/candidatures/:slug/dossier/recusations', team, postChallenge),
   at('POST', '/candidatures/:slug/dossier/recusations/:id/fin', team, postChallengeEnd),
-];
+]);

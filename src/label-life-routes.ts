@@ -10,12 +10,14 @@ import {
   postFollowCommitment,
   showFollowCommitment,
 } from './label/screens/follow-commitment.tsx';
+import { pastCandidatureForm, pastCommitmentForm, pastStepForm } from './label/screens/record-past.ts';
+import { guarded } from './label/screens/route-guards.ts';
 import { postAudit, postFinding, postReport, showAudit } from './label/screens/show-audit.tsx';
 import { showDeadlines } from './label/screens/show-deadlines.tsx';
 import { postEngagementDocument, showEngagementDocument } from './label/screens/show-engagement-document.tsx';
 import { postMeeting, showFollowUp } from './label/screens/show-follow-up.tsx';
 import { showNetwork } from './label/screens/show-network.tsx';
-import { at, everybody, signedIn, those } from './route-line.ts';
+import { at, everybody, form, signedIn, those } from './route-line.ts';
 
 const steady = { steady: true } as const;
 const follow = those(lifePermissions, 'follow-up.write');
@@ -24,7 +26,7 @@ const keep = those(officePermissions, 'instruction.keep');
 const act = those(lifePermissions, 'label.act');
 
 /** The life of a label after the decision. */
-export const labelLifeRoutes: readonly Route[] = [
+export const labelLifeRoutes: readonly Route[] = guarded([
   at('GET', '/candidatures/:slug/engagements', everybody(), showEngagementDocument, steady),
   at('POST', '/candidatures/:slug/engagements', signedIn(), postEngagementDocument),
   at('GET', '/candidatures/:slug/suivi', everybody(), showFollowUp, steady),
@@ -48,7 +50,10 @@ export const labelLifeRoutes: readonly Route[] = [
     those(officePermissions, 'decision.take'),
     postNonRenewalNotice,
   ),
+  ...form('/labels/anterieurs', keep, pastCandidatureForm),
+  ...form('/labels/anterieurs/:slug', keep, pastStepForm),
+  ...form('/labels/anterieurs/:slug/engagement', keep, pastCommitmentForm),
   at('GET', '/labels/echeances', read, showDeadlines),
   at('GET', '/labels/reseau', everybody(), showNetwork, steady),
   at('GET', '/labels/reseau/comparaison', everybody(), showNetworkComparison, steady),
-];
+]);

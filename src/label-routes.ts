@@ -12,6 +12,7 @@ import { postPieceBlank } from './label/screens/post-piece-blank.ts';
 import { postPieceWithdrawal } from './label/screens/post-piece-withdrawal.ts';
 import { postCallForm, showCallForm } from './label/screens/publish-call.tsx';
 import { redirectCandidature } from './label/screens/redirect-candidature.ts';
+import { guarded } from './label/screens/route-guards.ts';
 import { showCall } from './label/screens/show-call.tsx';
 import { showCalls } from './label/screens/show-calls.tsx';
 import { showCandidature } from './label/screens/show-candidature.tsx';
@@ -33,7 +34,7 @@ import { at, everybody, signedIn, those } from './route-line.ts';
 const steady = { steady: true } as const;
 
 /** Calls, candidatures, the file that a team writes. */
-export const labelRoutes: readonly Route[] = [
+export const labelRoutes: readonly Route[] = guarded([
   at('GET', '/appels', everybody(), showCalls, steady),
   at('GET', '/appels/nouveau', those(callPermissions, 'call.publish'), showCallForm),
   at('POST', '/appels/nouveau', those(callPermissions, 'call.publish'), postCallForm),
@@ -54,10 +55,10 @@ export const labelRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/depot', signedIn(), showFiling),
   at('POST', '/candidatures/:slug/depot', signedIn(), postFiling),
   at('GET', '/candidatures/:slug/depots/:number', signedIn(), showDeposit),
-];
+]);
 
 /** What supports a candidature: pieces, letters, commitments, the receipt. */
-export const labelSupportRoutes: readonly Route[] = [
+export const labelSupportRoutes: readonly Route[] = guarded([
   at('GET', '/candidatures/:slug/dossier/pieces', team('piece.manage'), showPieces),
   at('POST', '/candidatures/:slug/dossier/pieces', team('piece.manage'), postPiece, {
     upload: true,
@@ -83,7 +84,7 @@ export const labelSupportRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/lettres', everybody(), showPublicLetters),
   at('GET', '/lettres/:token', everybody(), showLetterLink),
   at('POST', '/lettres/:token', everybody(), postLetterLink),
-];
+]);
 
 /** The team of a candidature, for its pieces, letters and commitments. */
 function team(verb: keyof typeof supportPermissions): Gate {

@@ -10,6 +10,7 @@ import {
   postPlanChange,
   postSending,
 } from './label/screens/post-site-visit.ts';
+import { guarded } from './label/screens/route-guards.ts';
 import { showSiteVisit } from './label/screens/show-site-visit.tsx';
 import { postSiteVisit, showSiteVisits } from './label/screens/show-site-visits.tsx';
 import { postVisitReply, showTeamVisit } from './label/screens/show-team-visit.tsx';
@@ -19,7 +20,7 @@ const reads = hidden(officePermissions, 'instruction.read');
 const keeps = hidden(officePermissions, 'instruction.keep');
 
 /** The site visits of a candidature: the office’s side, then what the team and the other readers of a report find. */
-export const siteVisitRoutes: readonly Route[] = [
+export const siteVisitRoutes: readonly Route[] = guarded([
   at('GET', '/instruction/:slug/visites', reads, showSiteVisits),
   at('POST', '/instruction/:slug/visites', keeps, postSiteVisit),
   at('GET', '/instruction/:slug/visites/:id', reads, showSiteVisit),
@@ -33,4 +34,4 @@ export const siteVisitRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/dossier/visites/:id', signedIn(), showTeamVisit),
   at('POST', '/candidatures/:slug/dossier/visites/:id', signedIn(), postVisitReply),
   at('GET', '/candidatures/:slug/dossier/visites/:id/photos/:photo', signedIn(), downloadVisitPhoto),
-];
+]);

@@ -97,8 +97,8 @@ export const adviceWords = {
   print: { fr: 'Empreinte', en: 'Fingerprint' },
   pdf: { fr: 'L’avis (PDF)', en: 'The advice (PDF)' },
   pdfFooter: {
-    fr: 'Avis consultatif : la décision appartient à l’État.',
-    en: 'An advice: the decision is the State’s.',
+    fr: 'Avis consultatif : la décision appartient à l’autorité.',
+    en: 'An advice: the decision is the authority’s.',
   },
   call: { fr: 'Appel', en: 'Call' },
   carrier: { fr: 'Porteur', en: 'Carrier' },

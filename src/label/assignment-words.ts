@@ -56,8 +56,8 @@ export const assignmentWords = {
   chosen: { fr: 'Nouveau', en: 'New' },
   apply: { fr: 'Confier ces dossiers', en: 'Entrust these dossiers' },
   applyMeans: {
-    fr: 'Chaque expert concerné reçoit un message.',
-    en: 'Each expert concerned receives a message.',
+    fr: 'Chaque expert concerné le voit dans son espace.',
+    en: 'Each expert concerned sees it in their workspace.',
   },
   allKept: { fr: 'Tout est déjà confié.', en: 'Everything is already entrusted.' },
   hand: { fr: 'Fixer un couple à la main', en: 'Fix a pair by hand' },

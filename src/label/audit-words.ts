@@ -1,6 +1,6 @@
 /** What the audit of a label's first year says (T18, F1.14). */
 export const auditWords = {
-  title: { fr: 'Bilan de l’année', en: 'Audit of the year' },
+  title: { fr: 'Bilan du label', en: 'Audit of the label' },
   lead: {
     fr: 'Ce que le territoire disait quand le label lui a été donné, et ce qui est vrai aujourd’hui, côte à côte. Les deux copies sont figées à l’ouverture du bilan.',
     en: 'What the territory said when it was given the label, and what is true today, side by side. Both copies are frozen when the audit opens.',
@@ -8,8 +8,8 @@ export const auditWords = {
   open: { fr: 'Ouvrir le bilan', en: 'Open the audit' },
   notYet: { fr: 'Le bilan n’est pas ouvert', en: 'The audit is not open' },
   notYetHint: {
-    fr: 'La Mission l’ouvre à la fin de l’année d’expérimentation.',
-    en: 'The Mission opens it at the end of the year of experimentation.',
+    fr: 'La Mission l’ouvre à la fin de la première période.',
+    en: 'The Mission opens it at the end of the first period.',
   },
   opensOn: {
     fr: (day: string) => `Il peut s’ouvrir à partir du ${day}.`,
@@ -95,16 +95,16 @@ export const auditWords = {
   decide: { fr: 'Confirmer le label ou non', en: 'Confirm the label or not' },
   // Refusals.
   NOT_FROM_THIS_STATE: {
-    fr: 'Le bilan ne s’ouvre qu’à la fin de l’année d’expérimentation d’un label suivi ici.',
-    en: 'The audit is only opened at the end of the year of experimentation of a label followed here.',
+    fr: 'Le bilan ne s’ouvre qu’à la fin de la première période d’un label suivi ici.',
+    en: 'The audit is only opened at the end of the first period of a label followed here.',
   },
   AUDIT_OPEN: {
     fr: 'Un bilan est déjà ouvert pour ce label.',
     en: 'An audit of this label is already open.',
   },
   PERIOD_RUNNING: {
-    fr: (day: string) => `L’année d’expérimentation court jusqu’au ${day}.`,
-    en: (day: string) => `The year of experimentation runs until ${day}.`,
+    fr: (day: string) => `La première période court jusqu’au ${day}.`,
+    en: (day: string) => `The first period runs until ${day}.`,
   },
   NO_OPEN_AUDIT: { fr: 'Aucun bilan n’est ouvert.', en: 'No audit is open.' },
   COMMITMENT_REQUIRED: { fr: 'Choisissez l’engagement.', en: 'Choose the commitment.' },

@@ -7,8 +7,8 @@ export const callWords = {
   },
   noCall: { fr: 'Aucun appel ici', en: 'No call here' },
   noCallHint: {
-    fr: 'Un appel est un fichier de données, lu et vérifié avant d’être publié. L’exemple en apporte quatre.',
-    en: 'A call is a file of data, read and checked before it is published. The example brings four.',
+    fr: 'Les appels paraissent ici dès que le programme les publie.',
+    en: 'Calls appear here once the programme publishes them.',
   },
   compared: { fr: 'Ce qui change d’une édition à l’autre', en: 'What changes from one edition to the next' },
   edition: { fr: 'Édition', en: 'Edition' },

@@ -43,3 +43,13 @@ export type CandidatureTables = {
     edited_at: Date;
   };
 };
+
+export type CouncilRequestTables = {
+  'label.council_request': {
+    candidature_id: string;
+    organisation_id: string;
+    at: Date;
+    person_id: string;
+    mandate_id: string;
+  };
+};

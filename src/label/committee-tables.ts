@@ -28,3 +28,17 @@ export type CommitteeTables = LabelTables &
       sha256: string;
     };
   };
+
+export type OutsideAdviceTables = {
+  'label.outside_advice': {
+    candidature_id: string;
+    step: number;
+    held_on: string;
+    outcome: AdviceOutcome;
+    synthesis: string;
+    minutes: string;
+    at: Date;
+    person_id: string;
+    mandate_id: string;
+  };
+};

@@ -174,6 +174,10 @@ export const committeeWords = {
     fr: 'Aucun expert n’a encore accepté : le comité n’a personne à faire siéger.',
     en: 'No expert accepted yet: the committee has nobody to seat.',
   },
+  OFFICER_IN_TEAM: {
+    fr: 'Conflit d’intérêts : une personne de l’équipe de cette candidature tient le secrétariat ou la présidence du comité. Confiez d’abord ce mandat à quelqu’un d’autre.',
+    en: 'Conflict of interest: a member of this candidature’s team is the committee’s secretary or president. Give that mandate to somebody else first.',
+  },
   PRESIDENT_REQUIRED: { fr: 'Dites quel expert préside.', en: 'Say which expert presides.' },
   SEATS_INVALID: {
     fr: 'Donnez un nombre de sièges, de 1 à 500.',

@@ -4,7 +4,7 @@ import type { DeadlineKind } from './rules/label-deadlines.ts';
 
 /** What each deadline is. */
 export const deadlineNames: Readonly<Record<DeadlineKind, Said>> = {
-  trial_end: { fr: 'Fin de l’année d’expérimentation', en: 'End of the year of experimentation' },
+  trial_end: { fr: 'Fin de la première période', en: 'End of the first period' },
   period_end: { fr: 'Fin de la période du label', en: 'End of the label’s period' },
   renewal_end: { fr: 'Dernier jour pour renouveler le label', en: 'Last day to renew the label' },
   reply_end: { fr: 'Dernier jour des observations de l’équipe', en: 'Last day for the team’s observations' },
@@ -13,8 +13,8 @@ export const deadlineNames: Readonly<Record<DeadlineKind, Said>> = {
 /** What is expected, and of whom, once the day has come. */
 export const deadlineNext: Readonly<Record<DeadlineKind, Said>> = {
   trial_end: {
-    fr: 'La Mission ouvre le bilan de l’année. Un label encore suspendu ce jour-là expire le lendemain.',
-    en: 'The Mission opens the audit of the year. A label still suspended on that day expires the next.',
+    fr: 'La Mission ouvre le bilan du label. Un label encore suspendu ce jour-là expire le lendemain.',
+    en: 'The Mission opens the audit of the label. A label still suspended on that day expires the next.',
   },
   period_end: {
     fr: 'La Mission remet le label en jeu au plus tard ce jour-là. Sinon, il expire le lendemain, de lui-même.',
@@ -25,8 +25,8 @@ export const deadlineNext: Readonly<Record<DeadlineKind, Said>> = {
     en: 'Without an act of renewal, the label expires the next day, by itself.',
   },
   reply_end: {
-    fr: 'Ensuite, l’État peut décider sans attendre la réponse.',
-    en: 'After that, the State may decide without waiting for the answer.',
+    fr: 'Ensuite, l’autorité peut décider sans attendre la réponse.',
+    en: 'After that, the authority may decide without waiting for the answer.',
   },
 };
 
@@ -52,7 +52,7 @@ export const deadlineWords = {
   next: { fr: 'Ensuite', en: 'Then' },
   reminders: { fr: 'Rappels', en: 'Reminders' },
   noReminder: { fr: 'aucun', en: 'none' },
-  sent: { fr: (day: string) => `envoyé le ${day}`, en: (day: string) => `sent on ${day}` },
+  sent: { fr: (day: string) => `émis le ${day}`, en: (day: string) => `issued on ${day}` },
   planned: { fr: (day: string) => `prévu le ${day}`, en: (day: string) => `planned on ${day}` },
   daysLeft: {
     fr: (days: number) => (days === 0 ? 'aujourd’hui' : days === 1 ? 'demain' : `dans ${days} jours`),

@@ -31,9 +31,9 @@ export const actWords = {
   },
   report: {
     fr: (version: number, day: string) =>
-      `le rapport du bilan de l’année, version ${version}, donné au candidat le ${day} ;`,
+      `le rapport du bilan du label, version ${version}, donné au candidat le ${day} ;`,
     en: (version: number, day: string) =>
-      `the report of the year’s audit, version ${version}, given to the candidate on ${day};`,
+      `the report of the label’s audit, version ${version}, given to the candidate on ${day};`,
   },
   replied: {
     fr: (told: string, day: string) => `la réponse que le candidat, prévenu le ${told}, a donnée le ${day} ;`,

@@ -12,6 +12,10 @@ export const decisionWords = {
   },
   appealsAwaited: { fr: 'Recours à traiter', en: 'Appeals to answer' },
   labels: { fr: 'Labels en cours', en: 'Labels in force' },
+  onePersonPerStep: {
+    fr: 'Chaque étape demande une personne différente : si vous transmettez ce projet, quelqu’un d’autre devra le signer. Si l’autorité décide seule dans votre programme, modifiez le circuit, puis rédigez le projet (s’il est déjà transmis, demandez-en d’abord la modification).',
+    en: 'Each step takes a different person: if you hand this draft on, somebody else must sign it. If the authority decides alone in your programme, edit the chain, then write the draft (if it was already handed on, first ask for it to be modified).',
+  },
   chainLink: { fr: 'Circuit d’approbation', en: 'Approval chain' },
   candidature: { fr: 'Candidature', en: 'Candidature' },
   waits: { fr: 'Attend', en: 'Waits for' },
@@ -207,8 +211,8 @@ export const decisionRefusals = {
     en: 'The draft changed since you read it. Here is the saved version: read it again.',
   },
   SIGNED_ALREADY: {
-    fr: 'Vous avez déjà approuvé ce texte à une autre étape, sous ce mandat. Quelqu’un d’autre doit le faire ici.',
-    en: 'You already approved this text at another step, under this mandate. Somebody else must do it here.',
+    fr: 'Vous avez déjà approuvé ce texte à une autre étape. Quelqu’un d’autre doit le faire ici, quels que soient vos mandats.',
+    en: 'You already approved this text at another step. Somebody else must do it here, whatever your mandates.',
   },
   NOTHING_TO_DECIDE: {
     fr: 'Rien ne peut être décidé dans l’état de la candidature.',

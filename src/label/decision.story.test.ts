@@ -206,7 +206,9 @@ story('three steps take three mandates: nobody approves twice under the same one
   const { fields, action } = (await first.get('/decisions/circuit')).form('Enregistrer le circuit');
   await first.post(action, { ...fields, ...three });
   const { office } = await handOn(world, 'labelled');
-  const twice = await office.submit(await office.get(decided), 'Approuver');
+  const waiting = await office.get(decided);
+  assert.throws(() => waiting.form('Approuver'));
+  const twice = await office.post(`${decided}/reponse`, { answer: 'approved', version: '1' });
   assert.equal(twice.status, 422);
   assert.match(twice.text, /déjà approuvé ce texte à une autre étape/);
   const authority = await world.enter('mandate/deciding-authority');

@@ -49,12 +49,12 @@ export const dossierWords = {
     en: 'The file can no longer be changed in the present state of the candidature.',
   },
   historicalEmpty: {
-    fr: 'Le texte des dossiers de 2014 n’est pas connu',
-    en: 'The text of the 2014 files is not known',
+    fr: 'Le texte du dossier n’est pas connu',
+    en: 'The text of the file is not known',
   },
   historicalEmptyHint: {
-    fr: 'Un premier dossier a été déposé en juin 2014, un autre plus complet était prévu à l’automne. Aucun des deux n’a été retrouvé : rien n’est inventé ici. Pour essayer l’outil, ouvrez la répétition fictive.',
-    en: 'A first file was filed in June 2014, a fuller one was planned for the autumn. Neither was found: nothing is invented here. To try the tool, open the fictitious rehearsal.',
+    fr: 'Cette candidature a été menée hors de Totem. Sa page publique dit ce que les sources en rapportent.',
+    en: 'This candidature was handled outside Totem. Its public page tells what the sources report.',
   },
   seeOthers: { fr: 'Voir les candidatures', en: 'See the candidatures' },
   questionNumber: {
@@ -136,6 +136,11 @@ export const dossierWords = {
   },
   figureChoose: { fr: 'Chiffre présenté', en: 'Figure presented' },
   figureNone: { fr: 'Aucun : laisser vide avec une raison', en: 'None: leave blank with a reason' },
+  figureNew: { fr: 'Saisir un chiffre', en: 'Enter a figure' },
+  figureOthers: {
+    fr: 'Choisir parmi les autres chiffres du territoire',
+    en: 'Choose among the territory’s other figures',
+  },
   figureNoEvidence: {
     fr: 'Aucun chiffre n’a encore été recueilli pour cet indicateur. Il peut être laissé vide avec une raison.',
     en: 'No figure was collected for this indicator yet. It may be left blank with a reason.',

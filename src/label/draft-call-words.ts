@@ -22,11 +22,16 @@ export const draftCallWords = {
   nameFr: { fr: 'Nom en français', en: 'Name in French' },
   nameEn: { fr: 'Nom en anglais', en: 'Name in English' },
   from: { fr: 'Partir de', en: 'Begin with' },
+  template: { fr: 'Modèle :', en: 'Template:' },
+  fromHint: {
+    fr: 'Un modèle prend le nom de votre appel. Tout y reste modifiable avant la publication.',
+    en: 'A template takes the name of your call. All of it can be edited before publication.',
+  },
   blank: { fr: 'une page blanche', en: 'a blank page' },
   openEdition: { fr: 'Ouvrir le brouillon', en: 'Open the draft' },
   NAME_MISSING: {
-    fr: 'Donnez le nom de l’édition dans les deux langues.',
-    en: 'Give the name of the edition in both languages.',
+    fr: 'Donnez le nom de l’édition en français.',
+    en: 'Give the name of the edition in French.',
   },
   NAME_TAKEN: {
     fr: 'Une édition publiée porte déjà ce nom : préparez plutôt un erratum.',

@@ -2,8 +2,8 @@
 export const engagementWords = {
   title: { fr: 'Document d’engagement', en: 'Commitment document' },
   lead: {
-    fr: 'Ce que le territoire promet pour l’année de son label, qui promet, et pour quand. Il vaut engagement moral ; chacun peut le lire, l’imprimer et suivre ce qu’il devient.',
-    en: 'What the territory promises for the year of its label, who promises, and by when. It is a moral commitment; anybody may read it, print it and follow what becomes of it.',
+    fr: 'Ce que le territoire promet pour la durée de son label, qui promet, et pour quand. Il vaut engagement moral ; chacun peut le lire, l’imprimer et suivre ce qu’il devient.',
+    en: 'What the territory promises for the duration of its label, who promises, and by when. It is a moral commitment; anybody may read it, print it and follow what becomes of it.',
   },
   publishedOn: {
     fr: (days: readonly string[]) => `Publié le ${days.join(', complété le ')}.`,
@@ -44,8 +44,8 @@ export const engagementWords = {
   },
   // Refusals.
   NOT_FROM_THIS_STATE: {
-    fr: 'Le document se publie pendant l’année d’expérimentation du label, pas dans l’état actuel.',
-    en: 'The document is published during the label’s year of experimentation, not in the present state.',
+    fr: 'Le document se publie pendant la première période du label, pas dans l’état actuel.',
+    en: 'The document is published during the label’s first period, not in the present state.',
   },
   NO_COMMITMENT: {
     fr: 'Aucun engagement n’est écrit : écrivez-en au moins un.',

@@ -38,22 +38,22 @@ const acts: Readonly<Record<ExpectedAct, Said>> = {
     en: 'The Mission puts the project on a session of the committee',
   },
   give_advice: { fr: 'Le comité d’experts rend son avis', en: 'The committee of experts gives its advice' },
-  decide: { fr: 'L’État décide', en: 'The State decides' },
+  decide: { fr: 'L’autorité décide', en: 'The authority decides' },
   keep_commitments: {
-    fr: 'L’équipe tient ses engagements de l’année',
-    en: 'The team keeps its commitments of the year',
+    fr: 'L’équipe tient ses engagements',
+    en: 'The team keeps its commitments',
   },
   decide_confirmation: {
-    fr: 'L’État confirme le label ou le retire',
-    en: 'The State confirms the label or withdraws it',
+    fr: 'L’autorité confirme le label ou le retire',
+    en: 'The authority confirms the label or withdraws it',
   },
   decide_renewal: {
-    fr: 'L’État renouvelle le label ou le laisse expirer',
-    en: 'The State renews the label or lets it expire',
+    fr: 'L’autorité renouvelle le label ou le laisse expirer',
+    en: 'The authority renews the label or lets it expire',
   },
   lift_or_end: {
-    fr: 'L’État lève la suspension ou met fin au label',
-    en: 'The State lifts the suspension or ends the label',
+    fr: 'L’autorité lève la suspension ou met fin au label',
+    en: 'The authority lifts the suspension or ends the label',
   },
 };
 

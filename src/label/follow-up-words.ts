@@ -99,8 +99,8 @@ export const followUpWords = {
   heldOn: { fr: 'Jour de la réunion', en: 'Day of the meeting' },
   present: { fr: 'Qui était là', en: 'Who was there' },
   presentHint: {
-    fr: 'Des fonctions, pas des noms : « la Mission, l’équipe, la métropole ».',
-    en: 'Roles, not names: “the Mission, the team, the métropole”.',
+    fr: 'Des fonctions, pas des noms : « la Mission, l’équipe, la collectivité ».',
+    en: 'Roles, not names: “the Mission, the team, the local authority”.',
   },
   saidThen: { fr: 'Ce qui a été dit', en: 'What was said' },
   saveMeeting: { fr: 'Ajouter la réunion', en: 'Add the meeting' },

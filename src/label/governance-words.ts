@@ -23,7 +23,7 @@ export const governanceWords = {
     fr: 'Sert à montrer qui dirige, rien d’autre. Laissez vide dans le doute : la qualité suffit.',
     en: 'Serves to show who leads, nothing else. Leave blank when in doubt: the capacity is enough.',
   },
-  laureates: { fr: 'Dont lauréats du Pass French Tech', en: 'Of whom Pass French Tech laureates' },
+  laureates: { fr: 'Dont lauréats du programme', en: 'Of whom programme laureates' },
   presides: { fr: 'Préside', en: 'Presides' },
   byRight: { fr: 'Membre de droit', en: 'Member by right' },
   means: { fr: 'Les moyens', en: 'The means' },

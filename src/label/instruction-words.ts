@@ -54,7 +54,7 @@ export const instructionWords = {
   visits: { fr: 'Visites', en: 'Visits' },
   proposal: { fr: 'Présentation au jury', en: 'Before the jury' },
   decision: { fr: 'Décision', en: 'Decision' },
-  audit: { fr: 'Bilan de l’année', en: 'Year’s audit' },
+  audit: { fr: 'Bilan du label', en: 'Audit of the label' },
   label: { fr: 'Suite du label', en: 'What the label becomes' },
   publicPage: { fr: 'Page publique', en: 'Public page' },
   youMay: { fr: 'Ce que vous pouvez faire maintenant', en: 'What you can do now' },
@@ -160,8 +160,8 @@ export const instructionRefusals = {
     en: 'Name a contact: without one, co-construction does not begin.',
   },
   CONTACT_NOT_OF_OFFICE: {
-    fr: 'Cette personne ne tient pas aujourd’hui de mandat de la Mission.',
-    en: 'This person holds no mandate of the Mission today.',
+    fr: 'Cette personne ne tient pas aujourd’hui de mandat de la Mission, ou fait partie de l’équipe candidate (conflit d’intérêts).',
+    en: 'This person holds no mandate of the Mission today, or belongs to the candidate’s team (conflict of interest).',
   },
   SAME_CONTACT: { fr: 'Cette personne suit déjà ce dossier.', en: 'This person already follows this file.' },
   NO_CONTACT_YET: {

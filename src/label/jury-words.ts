@@ -3,9 +3,13 @@ const plural = (n: number, one: string, many: string) => `${n} ${n > 1 ? many : 
 /** What the programme office reads of its sessions and of who sits there. */
 export const juryWords = {
   sessions: { fr: 'Séances du comité', en: 'Sessions of the committee' },
+  callFirst: {
+    fr: 'Publiez un appel avant d’ouvrir une séance',
+    en: 'Publish a call before opening a session',
+  },
   sessionsLead: {
-    fr: 'Le comité d’experts donne un avis sur les candidatures que la Mission juge mûres. Au moins deux séances par an.',
-    en: 'The committee of experts advises on the candidatures that the programme office deems mature. At least two sessions a year.',
+    fr: 'Le comité d’experts donne un avis sur les candidatures que la Mission juge mûres.',
+    en: 'The committee of experts advises on the candidatures that the programme office deems mature.',
   },
   none: { fr: 'Aucune séance pour l’instant', en: 'No session yet' },
   noneHint: {

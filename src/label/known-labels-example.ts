@@ -3,8 +3,9 @@ import { z } from 'zod';
 import type { Tx } from '#kit/db/database.ts';
 import { exampleId } from '#kit/ids.ts';
 import { isPartialDate } from '#kit/partial-date.ts';
-import type { LifeTables } from './life-tables.ts';
-import type { LabelTables } from './tables.ts';
+import type { PastCandidature } from './queries/store-past.ts';
+import { storePastCandidature, storePastStep } from './queries/store-past.ts';
+import type { PastStep } from './rules/past-step.ts';
 
 const said = z.object({ fr: z.string().min(1), en: z.string().min(1) });
 const step = z.object({
@@ -39,60 +40,50 @@ type KnownFile = z.output<typeof knownFile>;
 export async function addKnownLabels(tx: Tx, editionId: string, at: Date): Promise<number> {
   const text = await readFile(new URL('../../example/labels.json', import.meta.url), 'utf8');
   const file = knownFile.parse(JSON.parse(text));
-  const db = tx.withTables<LabelTables>();
-  await db
-    .insertInto('label.candidature')
-    .values(
-      file.candidatures.map((one) => ({
-        id: exampleId(`candidature/${one.slug}`),
-        slug: one.slug,
-        edition_id: editionId,
-        organisation_id: exampleId('organisation/porteur-non-connu'),
-        carrier: '',
-        ...{ title_fr: one.title.fr, title_en: one.title.en, about_fr: one.about.fr, about_en: one.about.en },
-        standing: 'historical' as const,
-        state: one.steps.at(-1)?.to ?? 'draft',
-        version: 0,
-        added_at: at,
-      })),
-    )
-    .execute();
-  const steps = file.candidatures.flatMap((one) => stepRows(file, one));
-  await db.insertInto('label.candidature_transition').values(steps).execute();
-  const places = file.candidatures.flatMap(({ slug, departments }) =>
-    departments.map((department) => ({
-      ...{ candidature_id: exampleId(`candidature/${slug}`), department, mark: 'I' as const },
-    })),
-  );
-  await tx.withTables<LifeTables>().insertInto('label.place').values(places).execute();
-  return file.candidatures.length + steps.length + places.length;
+  const organisationId = exampleId('organisation/porteur-non-connu');
+  let rows = 0;
+  for (const one of file.candidatures)
+    rows += await addPastExample(
+      tx,
+      at,
+      { ...one, editionId, organisationId, carrier: '' },
+      stepsOf(file, one),
+    );
+  return rows;
 }
 
-function stepRows(file: KnownFile, { slug, steps, outsideCall, kind }: KnownFile['candidatures'][number]) {
-  return steps.map((one, rank) => ({
-    id: exampleId(`transition/${slug}/${rank + 1}`),
-    candidature_id: exampleId(`candidature/${slug}`),
-    number: rank + 1,
-    from_state: one.from,
-    event: one.event,
-    to_state: one.to,
-    actor: one.actor,
-    at: null,
-    known_date: one.knownDate,
-    date_fr: one.dateWords?.fr ?? null,
-    date_en: one.dateWords?.en ?? null,
-    basis_fr: one.basis.fr,
-    basis_en: one.basis.en,
-    mark: one.sources[0]?.mark ?? null,
-    sources: JSON.stringify(
-      one.sources.map(({ ref, mark }) => ({ ...(file.sources[ref] ?? { name: ref, url: null }), mark })),
-    ),
-    details: JSON.stringify({
+/** Stores a past candidature as its form does, under the example's stable ids. Answers the rows added. */
+export async function addPastExample(
+  tx: Tx,
+  at: Date,
+  past: Omit<PastCandidature, 'id'>,
+  steps: readonly PastStep[],
+): Promise<number> {
+  const candidatureId = exampleId(`candidature/${past.slug}`);
+  await storePastCandidature(tx, at, { ...past, id: candidatureId });
+  for (const [rank, one] of steps.entries())
+    await storePastStep(
+      tx,
+      { id: exampleId(`transition/${past.slug}/${rank + 1}`), candidatureId, number: rank + 1 },
+      one,
+    );
+  return 1 + past.departments.length + steps.length;
+}
+
+function stepsOf(
+  file: KnownFile,
+  { steps, outsideCall, kind }: KnownFile['candidatures'][number],
+): PastStep[] {
+  return steps.map((one) => ({
+    ...one,
+    sources: one.sources.map(({ ref, mark }) => ({
+      ...(file.sources[ref] ?? { name: ref, url: null }),
+      mark,
+    })),
+    details: {
       ...(one.until !== null && { until: one.until }),
       ...(outsideCall && { outsideCall }),
       ...(kind === 'thematique' && { thematic: true }),
-    }),
-    person_id: null,
-    mandate_id: null,
+    },
   }));
 }

@@ -7,8 +7,11 @@ export const actBases: Readonly<Record<LabelAct, Said>> = {
     fr: 'La période arrive à son terme : le label est remis en jeu, comme pour tous.',
     en: 'The period comes to its end: the label is put back in play, as for all.',
   },
-  renewed: { fr: 'L’État renouvelle le label.', en: 'The State renews the label.' },
-  not_renewed: { fr: 'L’État ne renouvelle pas le label.', en: 'The State does not renew the label.' },
+  renewed: { fr: 'L’autorité renouvelle le label.', en: 'The authority renews the label.' },
+  not_renewed: {
+    fr: 'L’autorité ne renouvelle pas le label.',
+    en: 'The authority does not renew the label.',
+  },
 };
 
 /** The button of each act. */

@@ -59,7 +59,7 @@ story(
     );
     assert.match(wrong.text, /ne donne rien de ce nom/);
     assert.match(wrong.text, /« Part d’entrepreneurs de start-up dans les instances » attend un nombre/);
-    assert.match(wrong.text, /« Entreprises du Pass French Tech sur le territoire » attend un nombre/);
+    assert.match(wrong.text, /« Entreprises en hypercroissance sur le territoire » attend un nombre/);
     assert.match(wrong.body, /value="beaucoup"/);
     const none = await visitor().get('/appels/french-tech-2014/gouvernance');
     assert.match(none.text, /Aucune règle vérifiable n’est connue/);

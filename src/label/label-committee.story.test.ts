@@ -122,7 +122,7 @@ story('five dossiers with two members in conflict, from the order to a final adv
   assert.match((await team.get(adviceOf('brest'))).text, /Favorable.*Un projet porté par ses entrepreneurs/);
   assert.equal((await team.get(adviceOf('angers'))).status, 404, 'nor another one');
   const list = (await keeper.get(sittingPath)).text;
-  assert.match(list, /Candidature de Brest \(fictive\) labellisée pour un an voté Lire l’avis/);
+  assert.match(list, /Candidature de Brest \(fictive\) labellisée voté Lire l’avis/);
 
   const file = await keeper.raw(`${adviceOf('brest')}/avis.pdf`);
   assert.equal(file.headers.get('content-type'), 'application/pdf');
@@ -130,7 +130,9 @@ story('five dossiers with two members in conflict, from the order to a final adv
   for (const rank of [2, 3, 5]) await hall.press(`Reporter le point ${rank}`);
   await hall.press('Lever la séance');
   const closed = await keeper.get(sittingPath);
-  const minutes = await keeper.submit(closed, 'Lire le procès-verbal');
+  const minutes = await keeper.get(
+    closed.root.querySelector('a[href$="/proces-verbal"]')?.getAttribute('href') ?? '',
+  );
   assert.equal(minutes.path, '/conseil/seances/seance-1/proces-verbal');
   assert.match(minutes.text, /Siège 2|Expert 2/);
   const { rows } = await sql<{ content: unknown }>`select content from label.advice`.execute(

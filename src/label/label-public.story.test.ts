@@ -18,7 +18,7 @@ story(
       text,
       /Label accordé pour un an.*12 novembre 2014|12 novembre 2014.*Label accordé pour un an/s,
     );
-    assert.match(text, /bilan de fin d’année ouvert/i, 'deduced, never dated');
+    assert.match(text, /bilan du label ouvert/i, 'deduced, never dated');
     assert.match(text, /été 2016.*confirmé pour deux ans de plus, et non trois/s);
     assert.match(text, /unanimité moins deux abstentions/i);
     assert.ok(!/122|86 (pour|votes|voix)/.test(text), 'no invented count of votes');
@@ -38,7 +38,7 @@ story('the same in English, and the list of candidatures tells fact from rehears
 story('no answer of 2014 is invented: the historical file is empty and says why', async ({ enter }) => {
   const lead = await enter('mandate/territory-lead');
   const page = await lead.get('/candidatures/digital-grenoble-2014/dossier');
-  assert.match(page.text, /Le texte des dossiers de 2014 n’est pas connu/);
+  assert.match(page.text, /Le texte du dossier n’est pas connu/);
   const question = '/candidatures/digital-grenoble-2014/dossier/questions/projet';
   const forced = await lead.post(question, { act: 'save', text: 'inventé', version: '0' });
   assert.equal(forced.status, 422);

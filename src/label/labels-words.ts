@@ -8,8 +8,8 @@ export const labelsWords = {
   day: { fr: 'Le jour', en: 'The day' },
   show: { fr: 'Voir ce jour-là', en: 'See that day' },
   badDay: {
-    fr: 'Ce jour n’existe pas : écrivez par exemple 2015-06-30. Voici aujourd’hui.',
-    en: 'There is no such day: write for instance 2015-06-30. Here is today.',
+    fr: 'Ce jour n’existe pas : écrivez par exemple 2026-06-30. Voici aujourd’hui.',
+    en: 'There is no such day: write for instance 2026-06-30. Here is today.',
   },
   on: { fr: (day: string) => `Le ${day}`, en: (day: string) => `On ${day}` },
   count: {
@@ -34,8 +34,8 @@ export const labelsWords = {
   thematic: { fr: 'label thématique pilote', en: 'pilot thematic label' },
   others: { fr: 'Sans label ce jour-là', en: 'Without a label on that day' },
   dayInvalid: {
-    fr: 'Donnez un jour qui existe, comme au=2015-06-30.',
-    en: 'Give a day that exists, such as au=2015-06-30.',
+    fr: 'Donnez un jour qui existe, comme au=2026-06-30.',
+    en: 'Give a day that exists, such as au=2026-06-30.',
   },
   asJson: { fr: 'Cette liste en JSON', en: 'This list as JSON' },
   carrierUnknown: { fr: 'porteur non connu', en: 'carrier not known' },

@@ -4,7 +4,7 @@ import { inLang, type Lang } from '#kit/i18n.ts';
 export const letterWords = {
   title: { fr: 'Lettres de soutien', en: 'Letters of support' },
   lead: {
-    fr: 'Invitez une structure à soutenir la candidature : son signataire reçoit un lien personnel, écrit et signe sans compte.',
+    fr: 'Invitez une structure à soutenir la candidature : par un lien personnel, son signataire écrit et signe sans compte.',
     en: 'Invite a structure to support the candidature: its signatory gets a personal link, writes and signs without an account.',
   },
   ruleOne: {
@@ -64,8 +64,8 @@ export const letterWords = {
     en: 'Its address name in the register of actors',
   },
   inviteActorHint: {
-    fr: 'La fin de l’adresse de sa fiche : pour /acteurs/minalogic, écrivez minalogic.',
-    en: 'The end of its page’s address: for /acteurs/minalogic, write minalogic.',
+    fr: 'La fin de l’adresse de sa fiche : pour /acteurs/mon-entreprise, écrivez mon-entreprise.',
+    en: 'The end of its page’s address: for /acteurs/mon-entreprise, write mon-entreprise.',
   },
   email: { fr: 'Adresse électronique du signataire', en: 'Signatory’s e-mail address' },
   emailPurpose: {

@@ -29,7 +29,7 @@ story(
     world.at('2027-11-22T22:59:00Z');
     const early = await (await world.enter('mandate/programme-office')).post(audit, {});
     assert.equal(early.status, 422);
-    assert.match(early.text, /L’année d’expérimentation court jusqu’au 23 novembre 2027/);
+    assert.match(early.text, /La première période court jusqu’au 23 novembre 2027/);
     world.at('2027-11-22T23:00:00Z');
     const office = await world.enter('mandate/programme-office');
     const opened = await office.submit(await office.get(audit), 'Ouvrir le bilan');
@@ -100,7 +100,7 @@ story(
     world.at('2027-12-16T22:59:00Z');
     office = await world.enter('mandate/programme-office');
     const second = await office.post(`${audit}/rapport`, { report: 'Second rapport.' });
-    assert.match(second.text, /Rapport du bilan de l’année, version 2.*31 décembre 2027/s);
+    assert.match(second.text, /Rapport du bilan du label, version 2.*31 décembre 2027/s);
     world.at('2027-12-16T23:00:00Z');
     const late = await office.post(`${audit}/rapport`, { report: 'Troisième.' });
     assert.equal(late.status, 422);

@@ -20,7 +20,7 @@ story(
     assert.deepEqual(await settle(), { reminded: 1, acted: 0 });
     assert.deepEqual(await settle(), { reminded: 0, acted: 0 });
     const [first, ...others] = await mailTo(world, lead);
-    assert.equal(first, 'Candidature essai : fin de l’année d’expérimentation, 23 novembre 2027');
+    assert.equal(first, 'Candidature essai : fin de la première période, 23 novembre 2027');
     assert.deepEqual(others, []);
     world.at('2027-11-23T09:00:00Z');
     assert.deepEqual(await settle(), { reminded: 1, acted: 0 });
@@ -108,5 +108,5 @@ story('the State refuses to renew only once the territory could answer its reaso
   world.at('2026-12-09T09:00:00Z');
   assert.equal((await end()).status, 200);
   const known = await world.visitor().get('/candidatures/essai');
-  assert.match(known.text, /L’État ne renouvelle pas le label\. La feuille de route n’est pas tenue\./);
+  assert.match(known.text, /L’autorité ne renouvelle pas le label\. La feuille de route n’est pas tenue\./);
 });

@@ -59,7 +59,7 @@ story(
     const { text } = await (await world.enter('mandate/programme-office')).get('/labels/echeances');
     assert.match(
       text,
-      /En retard.*Candidature essai Fin de l’année d’expérimentation 23 novembre 2027 passé de 2 jours/s,
+      /En retard.*Candidature essai Fin de la première période 23 novembre 2027 passé de 2 jours/s,
     );
     assert.match(
       text,

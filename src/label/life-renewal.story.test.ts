@@ -50,7 +50,7 @@ story('each period is renewed on a file of its own, that was not withdrawn', asy
   assert.match((await renew(world)).text, /n’est pas automatique/);
   await askAndFile(world);
   assert.equal((await renew(world)).status, 200);
-  assert.match(await mailed(world), /L’État renouvelle le label.*23 novembre 2029/);
+  assert.match(await mailed(world), /L’autorité renouvelle le label.*23 novembre 2029/);
   world.at('2029-11-23T09:00:00Z');
   await (await world.enter('mandate/programme-office')).post(acts, {
     act: 'put_back_in_play',

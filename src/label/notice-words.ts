@@ -10,13 +10,13 @@ export const noticeWords = {
   },
   none: { fr: 'Rien n’attend votre réponse', en: 'Nothing awaits your answer' },
   noneHint: {
-    fr: 'Le rapport du bilan de l’année, ou ce que l’État envisage, se lira ici.',
-    en: 'The report of the year’s audit, or what the State is considering, will be read here.',
+    fr: 'Le rapport du bilan du label, ou ce que l’autorité envisage, se lira ici.',
+    en: 'The report of the label’s audit, or what the authority is considering, will be read here.',
   },
-  audit_report: { fr: 'Rapport du bilan de l’année', en: 'Report of the year’s audit' },
+  audit_report: { fr: 'Rapport du bilan du label', en: 'Report of the label’s audit' },
   non_renewal: {
-    fr: 'Pourquoi l’État envisage de ne pas renouveler le label',
-    en: 'Why the State is considering not renewing the label',
+    fr: 'Pourquoi l’autorité envisage de ne pas renouveler le label',
+    en: 'Why the authority is considering not renewing the label',
   },
   saidToYou: { fr: 'Ce qui vous est dit', en: 'What you are told' },
   version: { fr: (n: number) => `version ${n}`, en: (n: number) => `version ${n}` },

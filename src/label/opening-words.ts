@@ -1,3 +1,4 @@
+import { timeZoneName } from '#kit/instant.ts';
 /** Opening a candidature, the summary that some calls want first, and what stands on the same territory. */
 export const openingWords = {
   title: { fr: 'Ouvrir une candidature', en: 'Open a candidature' },
@@ -14,18 +15,18 @@ export const openingWords = {
       open: (until: string | null) =>
         until === null
           ? 'Permanent, sans date butoir.'
-          : `Ouvert jusqu’au ${until} à minuit, heure de Paris. Un dépôt reçu à minuit pile arrive trop tard.`,
+          : `Ouvert jusqu’au ${until} à minuit, ${timeZoneName('fr')}. Un dépôt reçu à minuit pile arrive trop tard.`,
       to_come: (day: string) => `Ouvre le ${day}.`,
-      closed: (day: string) => `Fermé depuis le ${day} à minuit, heure de Paris.`,
+      closed: (day: string) => `Fermé depuis le ${day} à minuit, ${timeZoneName('fr')}.`,
       not_known: 'Sa date de clôture n’est pas connue : il ne peut rien recevoir.',
     },
     en: {
       open: (until: string | null) =>
         until === null
           ? 'Permanent, without a deadline.'
-          : `Open until midnight at the end of ${until}, Paris time. What arrives at midnight sharp arrives too late.`,
+          : `Open until midnight at the end of ${until}, ${timeZoneName('en')}. What arrives at midnight sharp arrives too late.`,
       to_come: (day: string) => `Opens on ${day}.`,
-      closed: (day: string) => `Closed since midnight at the end of ${day}, Paris time.`,
+      closed: (day: string) => `Closed since midnight at the end of ${day}, ${timeZoneName('en')}.`,
       not_known: 'Its closing date is not known: it can receive nothing.',
     },
   },
@@ -40,9 +41,16 @@ export const openingWords = {
       `The file will follow version ${version} of this call’s template, even if another one comes out later.`,
   },
   titleFr: { fr: 'Titre en français', en: 'Title in French' },
+  aboutFr: { fr: 'Présentation publique en français', en: 'Public introduction in French' },
+  aboutEn: { fr: 'Présentation publique en anglais', en: 'Public introduction in English' },
+  ABOUT_TOO_LONG: {
+    fr: 'La présentation dépasse 2 000 caractères.',
+    en: 'The introduction is over 2,000 characters.',
+  },
+  applyFor: { fr: 'Répondre plutôt pour', en: 'Apply instead for' },
   titleFrHint: {
-    fr: 'Par exemple « Digital Grenoble 2026 ». Il donne l’adresse de la candidature.',
-    en: 'For instance “Digital Grenoble 2026”. It gives the address of the candidature.',
+    fr: 'Il donne l’adresse de la candidature.',
+    en: 'It gives the address of the candidature.',
   },
   titleEn: { fr: 'Titre en anglais', en: 'Title in English' },
   carrier: { fr: 'Qui porte la candidature', en: 'Who carries the candidature' },
@@ -52,8 +60,8 @@ export const openingWords = {
   },
   territory: { fr: 'Territoire', en: 'Territory' },
   territoryHint: {
-    fr: 'Codes INSEE ou noms de communes, d’intercommunalités ou de départements, séparés par des virgules : 200040715, Grenoble, 38.',
-    en: 'INSEE codes or names of communes, groups of communes or departments, parted by commas: 200040715, Grenoble, 38.',
+    fr: 'Codes INSEE ou noms de communes, d’intercommunalités ou de départements, séparés par des virgules.',
+    en: 'INSEE codes or names of communes, groups of communes or departments, parted by commas.',
   },
   abroadHint: {
     fr: 'À l’étranger, la ville puis le pays : Montréal, Canada.',

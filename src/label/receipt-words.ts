@@ -1,3 +1,4 @@
+import { timeZoneName } from '#kit/instant.ts';
 /** What the receipt of a deposit says, on paper. */
 export const receiptWords = {
   title: { fr: 'Récépissé de dépôt', en: 'Receipt of filing' },
@@ -8,8 +9,8 @@ export const receiptWords = {
   number: { fr: 'Numéro de dépôt', en: 'Filing number' },
   at: { fr: 'Reçu le', en: 'Received on' },
   time: {
-    fr: (moment: string, universal: string) => `${moment}, heure de Paris (${universal})`,
-    en: (moment: string, universal: string) => `${moment}, Paris time (${universal})`,
+    fr: (moment: string, universal: string) => `${moment}, ${timeZoneName('fr')} (${universal})`,
+    en: (moment: string, universal: string) => `${moment}, ${timeZoneName('en')} (${universal})`,
   },
   by: { fr: 'Déposé par', en: 'Filed by' },
   erased: { fr: 'personne effacée', en: 'erased person' },

@@ -5,6 +5,14 @@ export const registerCountWords = {
     fr: (day: string) => `Compté dans le registre le ${day}`,
     en: (day: string) => `Counted in the register on ${day}`,
   },
+  actors: {
+    fr: 'Acteurs de toute nature listés dans le registre du territoire. Un acteur que personne n’y a inscrit n’est pas compté.',
+    en: 'Actors of every kind listed in the territory’s register. An actor that nobody entered is not counted.',
+  },
+  nothing: {
+    fr: 'Le registre n’a rien à compter pour ce chiffre : il y faut des acteurs, avec leur nature, leur commune et, pour les emplois, leurs effectifs.',
+    en: 'The register has nothing to count for this figure: it needs actors, with their kind, their commune and, for jobs, their headcount.',
+  },
   companies: {
     fr: 'Start-up, PME, ETI et grandes entreprises listées dans le registre des acteurs. Une entreprise que personne n’y a inscrite n’est pas comptée.',
     en: 'Startups, small, mid-size and large companies listed in the register of actors. A company that nobody entered is not counted.',

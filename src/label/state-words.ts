@@ -13,7 +13,7 @@ export const stateNames: Readonly<Record<CandidatureState, Said>> = {
   proposed: { fr: 'proposée par la Mission', en: 'proposed by the Mission' },
   in_committee: { fr: 'devant le comité', en: 'before the committee' },
   advised: { fr: 'avis rendu', en: 'advice given' },
-  labelled_trial: { fr: 'labellisée pour un an', en: 'labelled for one year' },
+  labelled_trial: { fr: 'labellisée', en: 'labelled' },
   in_audit: { fr: 'en audit', en: 'under audit' },
   confirmed: { fr: 'confirmée', en: 'confirmed' },
   back_in_play: { fr: 'remise en jeu', en: 'put back in play' },
@@ -42,11 +42,11 @@ export const eventNames: Readonly<Record<CandidatureEvent, Said>> = {
   proposed: { fr: 'Projet proposé par la Mission', en: 'Project proposed by the Mission' },
   put_on_session: { fr: 'Inscription à une session du comité', en: 'Put on a committee session' },
   advice_given: { fr: 'Avis du comité', en: 'Advice of the committee' },
-  labelled: { fr: 'Label accordé pour un an', en: 'Label granted for one year' },
+  labelled: { fr: 'Label accordé', en: 'Label granted' },
   sent_back: { fr: 'Renvoi en co-construction avec recommandations', en: 'Sent back with recommendations' },
   refused: { fr: 'Refus', en: 'Refused' },
   commitments_published: { fr: 'Document d’engagement publié', en: 'Commitment document published' },
-  audit_opened: { fr: 'Bilan de fin d’année ouvert', en: 'End-of-year audit opened' },
+  audit_opened: { fr: 'Bilan du label ouvert', en: 'Audit of the label opened' },
   confirmed: { fr: 'Label confirmé', en: 'Label confirmed' },
   not_confirmed: { fr: 'Label non confirmé', en: 'Label not confirmed' },
   put_back_in_play: { fr: 'Label remis en jeu', en: 'Label put back in play' },
@@ -61,9 +61,9 @@ export const eventNames: Readonly<Record<CandidatureEvent, Said>> = {
 
 export const actorNames: Readonly<Record<Actor, Said>> = {
   carrier: { fr: 'l’équipe qui porte la candidature', en: 'the team carrying the candidature' },
-  mission: { fr: 'la Mission French Tech', en: 'the Mission French Tech' },
+  mission: { fr: 'la Mission du programme', en: 'the programme office' },
   committee: { fr: 'le comité d’experts', en: 'the committee of experts' },
-  state: { fr: 'l’État', en: 'the State' },
+  state: { fr: 'l’autorité', en: 'the authority' },
   clock: { fr: 'l’échéance', en: 'the calendar' },
 };
 

@@ -3,8 +3,8 @@ export const teamDecisionWords = {
   title: { fr: 'La décision', en: 'The decision' },
   none: { fr: 'Pas encore de décision', en: 'No decision yet' },
   noneHint: {
-    fr: 'Vous êtes prévenus par message dès qu’une décision est prise, ou avant si elle risque de vous être défavorable.',
-    en: 'You are told by message as soon as a decision is taken, or before if it may go against you.',
+    fr: 'Vous êtes prévenus ici dès qu’une décision est prise, ou avant si elle risque de vous être défavorable.',
+    en: 'You are told here as soon as a decision is taken, or before if it may go against you.',
   },
   decision: {
     fr: (number: number) => `Décision n° ${number}`,

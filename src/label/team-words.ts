@@ -55,7 +55,7 @@ export const teamWords = {
   lend: { fr: 'Envoyer un lien de lecture', en: 'Send a reading link' },
   state: { fr: 'État', en: 'State' },
   ends: { fr: 'Expire le', en: 'Expires on' },
-  waiting: { fr: 'envoyé', en: 'sent' },
+  waiting: { fr: 'créé', en: 'created' },
   opened: { fr: 'ouvert', en: 'opened' },
   expired: { fr: 'expiré', en: 'expired' },
   closed: { fr: 'fermé', en: 'closed' },
@@ -104,6 +104,10 @@ export const teamWords = {
     en: 'Write a whole address: name@example.com.',
   },
   DAYS_UNKNOWN: { fr: 'Choisissez une durée de la liste.', en: 'Choose a duration from the list.' },
+  DEMO_ADDRESS: {
+    fr: 'En démonstration, utilisez une adresse en .invalid.',
+    en: 'In a demonstration, use an address ending in .invalid.',
+  },
   ALREADY_HELD: {
     fr: 'Cette personne écrit déjà avec vous. Si vous avez mis fin à son mandat aujourd’hui, invitez à nouveau demain.',
     en: 'This person already writes with you. If you ended their mandate today, invite again tomorrow.',

@@ -29,7 +29,7 @@ export const visitWords = {
   when: { fr: 'Quand', en: 'When' },
   day: { fr: 'Jour', en: 'Day' },
   hour: { fr: 'Heure', en: 'Hour' },
-  hourHint: { fr: 'Heure de Paris, par exemple 09:30.', en: 'Paris time, for instance 09:30.' },
+  hourHint: { fr: 'Heure locale, par exemple 09:30.', en: 'Local time, for instance 09:30.' },
   places: { fr: 'Lieux, dans l’ordre', en: 'Places, in order' },
   placesHint: { fr: 'Un lieu par ligne.', en: 'One place a line.' },
   criteria: { fr: 'Ce qui sera regardé', en: 'What will be looked at' },

@@ -33,6 +33,10 @@ export const labelWords = {
     en: 'Deduced from the process of the call; no source read gives the date.',
   },
   by: { fr: (who: string) => `Par ${who}`, en: (who: string) => `By ${who}` },
+  forYears: {
+    fr: (years: number) => (years === 1 ? 'pour un an' : `pour ${years} ans`),
+    en: (years: number) => (years === 1 ? 'for one year' : `for ${years} years`),
+  },
   participants: { fr: 'Présents :', en: 'Present:' },
   rivalDate: {
     fr: (date: string, source: string) => `Une autre date est donnée : « ${date} » (${source}).`,
@@ -110,8 +114,8 @@ export const labelWords = {
   looksAt: { fr: 'Ce qui est regardé', en: 'What is looked at' },
   questions: { fr: 'Questions', en: 'Questions' },
   questionsOurs: {
-    fr: 'Le modèle de dossier de 2014 n’a pas été retrouvé : ces questions sont rédigées d’après les critères.',
-    en: 'The 2014 template was not found: these questions are written from the criteria.',
+    fr: 'Le modèle de dossier n’est pas connu : ces questions sont rédigées d’après les critères.',
+    en: 'The file’s template is not known: these questions are written from the criteria.',
   },
   indicators: { fr: 'Indicateurs à renseigner', en: 'Indicators to fill in' },
   indicator: { fr: 'Indicateur', en: 'Indicator' },

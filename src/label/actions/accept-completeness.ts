@@ -45,7 +45,7 @@ export async function acceptCompleteness(
     async (tx) => {
       await claimOnce(tx, input.once, at);
       const file = await holdFile(ctx, tx, { id, slug });
-      const people = await officePeople({ db: readOnly(tx), now: ctx.now }, office);
+      const people = await officePeople({ db: readOnly(tx), now: ctx.now }, office, id);
       const refusals: AcceptCompletenessRefusal[] = [];
       if (!eventsFor('programme_office', file.state).includes('completeness_accepted'))
         refusals.push('NOT_NOW');

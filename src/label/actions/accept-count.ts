@@ -1,4 +1,4 @@
-import { type Figure, figuresOf } from '#evidence/public.ts';
+import type { Figure, Indicator } from '#evidence/public.ts';
 import { claimOnce, onceConstraint } from '#journal/once.ts';
 import { record } from '#journal/record.ts';
 import type { Ctx } from '#kit/ctx.ts';
@@ -12,7 +12,8 @@ import type { Viewer } from '#kit/viewer.ts';
 import type { CandidatureTables } from '../candidature-tables.ts';
 import { ownCandidature } from '../permissions.ts';
 import { findCandidature } from '../queries/find-candidature.ts';
-import { type RegisterCount, registerCount } from '../queries/register-count.ts';
+import { evidenceSlug } from '../queries/offered-figures.ts';
+import { isCounted, type RegisterCount, registerCount } from '../queries/register-count.ts';
 import { registerCountWords } from '../register-count-words.ts';
 import { mayStillChange } from '../rules/support-window.ts';
 import { signature } from '../support-permissions.ts';
@@ -44,14 +45,23 @@ export async function acceptCount(
     state,
     call,
   } = present(await findCandidature(ctx, slug), 'an owned candidature exists');
-  const { evidence } = found(call.content.indicators.find((one) => one.key === indicator));
-  if (evidence === null) throw new Stop('NOT_FOUND');
+  const asked = found(call.content.indicators.find((one) => one.key === indicator));
+  const evidence = evidenceSlug(asked);
+  if (!isCounted(evidence)) throw new Stop('NOT_FOUND');
   if (!mayStillChange(state)) return refuse('DRAFT_CLOSED');
   const count = await registerCount(ctx, candidatureId, evidence);
   if (count === null || String(count.value) !== seen) return refuse('COUNT_CHANGED');
-  const [counted] = await figuresOf(ctx, [evidence]);
   const at = ctx.now();
-  const cited = found(counted).indicator;
+  const { name, definition, unit } = asked;
+  const cited: Indicator = {
+    id: newId(at),
+    slug: evidence,
+    name,
+    definition,
+    unit,
+    reading: 'rivals',
+    note: null,
+  };
   const figure = figureOf(count, cited.id, at, publicUrl);
   return record<null, AcceptCountRefusal>(
     ctx,
@@ -94,8 +104,8 @@ function saidCount(count: RegisterCount): { readonly definition: Said; readonly 
   const w = registerCountWords;
   const names = count.territories.map((one) => `${one.name} (${one.code})`).join(', ');
   const definition =
-    count.counted === 'companies'
-      ? w.companies
+    count.counted !== 'jobs'
+      ? w[count.counted]
       : {
           fr: w.jobs.fr(count.year, count.known, count.all),
           en: w.jobs.en(count.year, count.known, count.all),

@@ -39,7 +39,7 @@ export async function changeContact(
     async (tx) => {
       await claimOnce(tx, input.once, at);
       const file = await holdFile(ctx, tx, { id, slug });
-      const people = await officePeople({ db: readOnly(tx), now: ctx.now }, office);
+      const people = await officePeople({ db: readOnly(tx), now: ctx.now }, office, id);
       const refusals: ChangeContactRefusal[] = [];
       if (file.contactId === null) refusals.push('NO_CONTACT_YET');
       if (contactId === '') refusals.push('CONTACT_REQUIRED');

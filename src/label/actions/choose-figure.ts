@@ -1,13 +1,14 @@
-import { figuresOf, isUnknown } from '#evidence/public.ts';
 import { record } from '#journal/record.ts';
 import type { Ctx } from '#kit/ctx.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { ok, present, type Result, refuse } from '#kit/result.ts';
 import type { Viewer } from '#kit/viewer.ts';
 import { ownCandidature } from '../permissions.ts';
-import { countedFigures } from '../queries/counted-figures.ts';
+import type { Candidature } from '../queries/find-candidature.ts';
 import { findCandidature } from '../queries/find-candidature.ts';
+import { figuresForFile, otherFigures } from '../queries/offered-figures.ts';
 import { findFigureChoice, type SavedFigure } from '../queries/read-draft.ts';
+import type { CallIndicator } from '../rules/call-content.ts';
 import { mayStillChange } from '../rules/support-window.ts';
 import type { LabelTables } from '../tables.ts';
 
@@ -42,7 +43,7 @@ export async function chooseFigure(
     return ok({ version: before.version });
   }
   if (!mayStillChange(candidature.state)) return refuse({ code: 'DRAFT_CLOSED' });
-  if (figureId !== null && !(await isOffered(ctx, candidature.id, indicator.evidence, figureId))) {
+  if (figureId !== null && !(await isOffered(ctx, candidature, indicator, figureId))) {
     return refuse({ code: 'FIGURE_NOT_OFFERED' });
   }
   const version = input.version + 1;
@@ -89,13 +90,13 @@ export async function chooseFigure(
 
 async function isOffered(
   ctx: Ctx,
-  candidatureId: string,
-  evidence: string | null,
+  candidature: Candidature,
+  indicator: CallIndicator,
   figureId: string,
 ): Promise<boolean> {
-  if (evidence === null) return false;
-  const own = await countedFigures(ctx, candidatureId);
-  if (own.some((one) => one.figure.id === figureId && one.indicator.slug === evidence)) return true;
-  const [found] = await figuresOf(ctx, [evidence]);
-  return found?.figures.some((figure) => figure.id === figureId && !isUnknown(figure)) ?? false;
+  const offered = [
+    ...(await figuresForFile(ctx, candidature, indicator)),
+    ...(await otherFigures(ctx, candidature.organisationId, indicator)),
+  ];
+  return offered.some((one) => one.id === figureId);
 }

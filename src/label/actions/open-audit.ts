@@ -56,8 +56,8 @@ export async function openAudit(
         })
         .execute();
       const basis = {
-        fr: 'L’année d’expérimentation est finie : la Mission fait le bilan avec le territoire.',
-        en: 'The year of experimentation is over: the Mission takes stock with the territory.',
+        fr: 'La première période est finie : la Mission fait le bilan avec le territoire.',
+        en: 'The first period is over: the Mission takes stock with the territory.',
       };
       const step = { candidatureId: id, event: 'audit_opened', basis } as const;
       assert((await takeStep(tx, at, viewer, step)).ok, 'the table let this step through');

@@ -1,4 +1,4 @@
-import { findFigures } from '#evidence/public.ts';
+import { allFigures, findFigures } from '#evidence/public.ts';
 import { claimOnce, onceConstraint } from '#journal/once.ts';
 import { record } from '#journal/record.ts';
 import type { Ctx } from '#kit/ctx.ts';
@@ -8,7 +8,7 @@ import type { Said } from '#kit/i18n.ts';
 import { newId } from '#kit/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
-import { personCards } from '#people/public.ts';
+import { findScope, personCards } from '#people/public.ts';
 import type { CandidatureTables } from '../candidature-tables.ts';
 import { instructionMail } from '../instruction-mail-words.ts';
 import { openingWords } from '../opening-words.ts';
@@ -62,7 +62,7 @@ export async function openCandidature(
   // The dates are those in force: a form names its version, and an older one must not reopen a call.
   const door = callDoor((await lastEdition(ctx, input.call.slug)) ?? input.call, at);
   if (door.kind !== 'open') return refuse({ code: 'CALL_NOT_OPEN', door });
-  const summary = await summaryOf(ctx, input);
+  const summary = await summaryOf(ctx, organisation.organisationId, input);
   if (!summary.ok) return summary;
   const card = (await personCards(ctx, [viewer.personId ?? ''])).get(viewer.personId ?? '');
   // Those who act here under a name that everybody may read are the numbered people of the rehearsal.
@@ -132,7 +132,9 @@ async function addCandidature(tx: Tx, viewer: Viewer, kept: Kept & { id: string 
     .values({
       ...{ id, slug: kept.slug, edition_id: call.id, organisation_id: organisationId },
       ...{ carrier: opening.carrier, title_fr: opening.title.fr, title_en: opening.title.en },
-      ...{ about_fr: '', about_en: '', standing: kept.standing, state: to, version: 0, added_at: at },
+      about_fr: opening.about?.fr ?? '',
+      about_en: opening.about?.en ?? '',
+      ...{ standing: kept.standing, state: to, version: 0, added_at: at },
       known_from: 'deposit',
       ...{ variant: opening.variant, ...opening.abroad },
     })
@@ -188,14 +190,19 @@ async function addSummary(
     .execute();
 }
 
-async function summaryOf(ctx: Ctx, input: Input): Promise<Result<SummaryContent | null, OpenRefusal>> {
+async function summaryOf(
+  ctx: Ctx,
+  organisationId: string,
+  input: Input,
+): Promise<Result<SummaryContent | null, OpenRefusal>> {
   const { call, opening } = input;
   if (opening.summary === null) return ok(null);
   const { figures, text } = opening.summary;
   const wanted = figures.flatMap((one) => (one.figureId === null ? [] : [one.figureId]));
   const found = await findFigures(ctx, wanted);
-  if (wanted.some((id) => !found.some((one) => one.figure.id === id)))
-    return refuse({ code: 'FIGURE_NOT_OFFERED' });
+  const territory = await findScope(ctx, 'territory', organisationId);
+  const own = territory ? (await allFigures({ ...ctx, territory })).flatMap((one) => one.figures) : [];
+  if (wanted.some((id) => !own.some((one) => one.id === id))) return refuse({ code: 'FIGURE_NOT_OFFERED' });
   return ok({
     format: 'totem-summary-1',
     call: { slug: call.slug, version: call.version },

@@ -7,6 +7,7 @@ import { slugOf } from '#kit/slug-of.ts';
 import type { Viewer } from '#kit/viewer.ts';
 import type { CallsTables } from '../calls-tables.ts';
 import { assertPreparesCalls } from '../permissions.ts';
+import { callTemplates } from '../queries/call-templates.ts';
 import { lastEdition } from '../queries/last-edition.ts';
 import type { JsonObject } from '../rules/draft-field.ts';
 import { blankFile, erratumFile, nextEditionFile } from '../rules/draft-start.ts';
@@ -71,18 +72,23 @@ async function begin(ctx: Ctx, asked: DraftAsked): Promise<Result<Begun, OpenDra
   const source = asked.kind === 'erratum' ? asked.of : asked.from;
   const from = source === null ? null : await lastEdition(ctx, source);
   const refusals: OpenDraftRefusal[] = [];
-  if (source !== null && from === null) refusals.push({ code: 'UNKNOWN_EDITION', slug: source });
+  const templates = asked.kind === 'edition' ? await callTemplates() : [];
+  const template = templates.find((one) => one.key === source);
+  if (source !== null && from === null && !template) refusals.push({ code: 'UNKNOWN_EDITION', slug: source });
   if (asked.kind === 'erratum') {
     if (from === null) return refuse(...refusals);
     return ok({ file: erratumFile(from), fromEditionId: from.id });
   }
   const { name } = asked;
   const slug = slugOf(name.fr).slice(0, 60).replace(/-$/, '');
-  if (name.fr === '' || name.en === '') refusals.push({ code: 'NAME_MISSING', slug: '' });
+  if (name.fr === '') refusals.push({ code: 'NAME_MISSING', slug: '' });
   // Published editions are looked up: the constraint only knows the drafts, and `edition_version` guards at publication.
   else if (await lastEdition(ctx, slug)) refusals.push({ code: 'NAME_TAKEN', slug });
   if (refusals.length > 0) return refuse(...refusals);
   const started = { slug, name };
-  const file = from === null ? blankFile(started) : nextEditionFile(from, started);
+  const file =
+    from === null
+      ? { ...blankFile(started), ...template?.file, name: { ...name } }
+      : nextEditionFile(from, started);
   return ok({ file, fromEditionId: from?.id ?? null });
 }

@@ -10,6 +10,7 @@ import type { Said } from '#kit/i18n.ts';
 import { civilDay } from '#kit/instant.ts';
 import { ok, type Result, refuse } from '#kit/result.ts';
 import type { Viewer } from '#kit/viewer.ts';
+import { teamOf } from '#people/public.ts';
 import { agendaWords } from '../committee-agenda-words.ts';
 import type { CommitteeTables } from '../committee-tables.ts';
 import { mayKeepJury } from '../office-permissions.ts';
@@ -23,6 +24,7 @@ import {
   subjectOf,
 } from '../queries/read-committee-session.ts';
 import { takeStep } from '../queries/take-step.ts';
+import { teamMemberIds } from '../queries/team-membership.ts';
 
 export interface SittingTyped {
   readonly session: string;
@@ -57,6 +59,17 @@ export async function putOnSitting(
   if (draft === null)
     faults.push(...planFaults({ notice: 'first', day }, { follows: 'nothing', today: civilDay(at) }));
   const assembly = committee?.assembly;
+  const officers = committee ? await teamOf(ctx, committee.organisation.id) : [];
+  const candidates: { subject: string; personId: string }[] = [];
+  for (const { candidatureId, slug, conflicts } of toPlace) {
+    const team = await teamMemberIds(ctx, candidatureId);
+    const held = officers.filter((one) => team.includes(one.personId));
+    if (held.some(({ role }) => role === 'council_secretariat' || role === 'council_president'))
+      faults.push({ field: `pin-${slug}`, code: 'OFFICER_IN_TEAM' });
+    for (const { role, personId } of held)
+      if (role === 'council_member' && !conflicts.includes(personId))
+        candidates.push({ subject: subjectOf(candidatureId), personId });
+  }
   if (!assembly || faults.length > 0) return refuse(...faults);
   const ordered = plan.items.flatMap((item) => toPlace.find((one) => one.slug === item.slug) ?? []);
   return record<readonly JournalEvent[], Fault>(
@@ -79,7 +92,7 @@ export async function putOnSitting(
       const interests = ordered.flatMap((one) =>
         one.conflicts.map((personId) => ({ subject: subjectOf(one.candidatureId), personId })),
       );
-      await noteKnownInterests(tx, sitting.sittingId, interests, at);
+      await noteKnownInterests(tx, sitting.sittingId, [...interests, ...candidates], at);
       if (draft === null) await setDay(tx, session.id, day);
       const placed = ordered.filter((one) => one.state === 'proposed');
       const refused = await takeThere(tx, at, viewer, placed, day);

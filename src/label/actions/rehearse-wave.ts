@@ -15,7 +15,7 @@ import { lastEdition } from '../queries/last-edition.ts';
 import { readFiling } from '../queries/read-filing.ts';
 import type { CallContent } from '../rules/call-content.ts';
 import { depositOf } from '../rules/deposit-content.ts';
-import { type WaveFile, waveFiles, waveSlug } from '../rules/wave-files.ts';
+import { type WaveFile, wave, waveFiles, waveSlug } from '../rules/wave-files.ts';
 import { signature } from '../support-permissions.ts';
 import type { SupportTables } from '../support-tables.ts';
 import type { LabelTables } from '../tables.ts';
@@ -27,7 +27,7 @@ import { waveWords } from '../wave-words.ts';
  */
 export async function rehearseWave(ctx: Ctx, viewer: Viewer): Promise<Result<null, 'ALREADY_REHEARSED'>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
-  const call = present(await lastEdition(ctx, 'french-tech-2014'), 'the example tells the call of 2014');
+  const call = present(await lastEdition(ctx, wave.call), 'the example has the call of its wave');
   const grantedBy = present(viewer.acting, 'the office acts under a mandate').id;
   const filed: JournalEvent[] = [];
   return record<null, 'ALREADY_REHEARSED'>(
@@ -82,7 +82,7 @@ async function fileOne(ctx: Ctx, tx: Tx, lead: Viewer, file: WaveFile, call: Edi
   return {
     event: 'candidature.filed',
     subject: `label/candidature/${id}`,
-    data: { number: 1, sha256, from: 'draft', to: 'filed', rehearses: 'wave-2014' },
+    data: { number: 1, sha256, from: 'draft', to: 'filed', rehearses: wave.key },
   };
 }
 

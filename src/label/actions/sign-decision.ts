@@ -11,7 +11,7 @@ import { type MailPlace, takenMail } from '../decision-mail-words.ts';
 import { noticeWords, outcomeNames } from '../decision-notice-words.ts';
 import type { DecisionTables } from '../decision-tables.ts';
 import { officePermissions } from '../office-permissions.ts';
-import { presentText, standingOf } from '../queries/decision-standing.ts';
+import { presentText, signaturesBy, standingOf } from '../queries/decision-standing.ts';
 import { type DecisionFile, findDecisionFile } from '../queries/find-decision-file.ts';
 import { holdCandidature } from '../queries/hold-support.ts';
 import type { Decision, SavedText } from '../queries/read-decisions.ts';
@@ -98,6 +98,8 @@ function judge(
   if (presentText(draft).version !== input.version) return refuse('TEXT_CHANGED');
   const faults = signFaults(standing, viewer.acting, input, ctx.now());
   if (faults.length > 0) return refuse(...faults);
+  if (input.answer === 'approved' && signaturesBy(draft, viewer.personId).length > 0)
+    return refuse('SIGNED_ALREADY');
   return ok({ draft, reports, last: input.answer === 'approved' && isLast(standing) });
 }
 

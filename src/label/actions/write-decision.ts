@@ -7,7 +7,7 @@ import { ok, type Result, refuse } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
 import type { DecisionTables } from '../decision-tables.ts';
 import { officePermissions } from '../office-permissions.ts';
-import { chainFor, writtenChains } from '../queries/chain-for.ts';
+import { chainFor, stepsToWrite, writtenChains } from '../queries/chain-for.ts';
 import { presentText } from '../queries/decision-standing.ts';
 import { findDecisionFile } from '../queries/find-decision-file.ts';
 import { holdCandidature } from '../queries/hold-support.ts';
@@ -54,7 +54,11 @@ export async function writeDecision(
       const { state } = await holdCandidature(tx, candidature.id);
       const held = { db: readOnly(tx) };
       const { draft, decisions } = found(await findDecisionFile(held, slug));
-      const steps = draft?.steps ?? chainFor(await writtenChains(held), candidature.call.slug);
+      const steps = stepsToWrite(
+        draft?.steps,
+        chainFor(await writtenChains(held), candidature.call.slug),
+        viewer,
+      );
       const refusals: WriteDecisionRefusal[] = [];
       if (outcomesFrom(state).length === 0) refusals.push('NOTHING_TO_DECIDE');
       if (!steps[0] || !answersFor(steps[0], viewer.acting)) refusals.push('NOT_YOUR_STEP');
@@ -65,6 +69,13 @@ export async function writeDecision(
       const number = decisions.length + 1;
       if (!draft)
         await open(tx, { id, candidature_id: candidature.id, number, steps: JSON.stringify(steps) });
+      else if (steps !== draft.steps)
+        await tx
+          .withTables<DecisionTables>()
+          .updateTable('label.decision')
+          .set({ steps: JSON.stringify(steps) })
+          .where('id', '=', id)
+          .execute();
       await tx
         .withTables<DecisionTables>()
         .insertInto('label.decision_text')

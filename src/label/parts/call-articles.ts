@@ -3,11 +3,13 @@ import { formatNumber } from '#kit/numbers.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import type { PdfBlock, PdfFact } from '#kit/pdf-document.ts';
 import { callWords } from '../call-words.ts';
+import { outsideAdviceWords } from '../outside-advice-words.ts';
 import { printCallWords } from '../print-call-words.ts';
 import type { Call } from '../queries/find-candidature.ts';
 import type { CallFact } from '../rules/call-content.ts';
 import { auditDelays } from '../rules/right-of-reply.ts';
 import { replyDaysElse } from '../rules/site-visit.ts';
+import { eventNames } from '../state-words.ts';
 import { labelWords } from '../words.ts';
 import { durationSaid } from './call-duration.ts';
 import { ruleArticles } from './call-rule-articles.ts';
@@ -65,6 +67,9 @@ function frameRows({ call, lang }: Composed): PdfFact[] {
     { label: w.whom, value: territory[lang] },
     { label: w.kind, value: w[call.kind] },
     { label: label.opensOn, value: formatPartialDate(call.opens, lang) },
+    ...(call.content.parameters.outsideAdvice
+      ? [{ label: eventNames.advice_given[lang], value: outsideAdviceWords.allowed[lang] }]
+      : []),
     {
       label: label.closesOn,
       value: call.kind === 'permanent' ? label.noDeadline : formatPartialDate(call.closes, lang),

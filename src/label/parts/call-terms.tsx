@@ -3,6 +3,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate, type PartialDate } from '#kit/partial-date.ts';
 import { callWords } from '../call-words.ts';
+import { outsideAdviceWords } from '../outside-advice-words.ts';
 import type { Call } from '../queries/find-candidature.ts';
 import { labelWords } from '../words.ts';
 import { durationSaid } from './call-duration.ts';
@@ -19,6 +20,7 @@ export function CallTerms({ visit, call }: Props) {
     <section class="panel" aria-label={w.call}>
       {call.kind === 'permanent' && <p>{w.permanent}</p>}
       {call.opens !== null && call.closes !== null && <p>{w.dated(day(call.opens), day(call.closes))}</p>}
+      {call.content.parameters.outsideAdvice && <p>{outsideAdviceWords.allowed[lang]}</p>}
       <dl class="facts">
         <Fact term={w.opensOn}>{call.opens === null ? <Unknown text={day(null)} /> : day(call.opens)}</Fact>
         <Fact term={w.closesOn}>

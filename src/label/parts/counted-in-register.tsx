@@ -31,7 +31,7 @@ export function CountedInRegister({ visit, action, count, unit }: Props) {
         </strong>
         . {w.countedOn(formatPartialDate(civilDay(ctx.now()), lang))}.
       </p>
-      <p>{count.counted === 'companies' ? w.companies : w.jobs(count.year, count.known, count.all)}</p>
+      <p>{count.counted !== 'jobs' ? w[count.counted] : w.jobs(count.year, count.known, count.all)}</p>
       <p>
         {w.perimeter} {places || w.wholeRegister}. <a href={visit.href(count.path)}>{w.see}</a>
       </p>

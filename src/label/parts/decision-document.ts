@@ -65,9 +65,12 @@ export function decisionDocument(lang: Lang, facts: ActFacts): PdfDocument {
 function regards(lang: Lang, { candidature, record, notice, report }: ActFacts): string[] {
   const w = inLang(actWords, lang);
   const { call } = candidature;
-  const { deposit, advice, written } = record;
+  const { deposit, advice, outside } = record;
+  const written = outside ?? record.written;
   const day = (at: Date) => formatDay(at, lang);
-  const adviceDay = advice && (advice.at ? day(advice.at) : formatPartialDate(advice.knownDate, lang));
+  const adviceDay = outside
+    ? formatPartialDate(outside.heldOn, lang)
+    : advice && (advice.at ? day(advice.at) : formatPartialDate(advice.knownDate, lang));
   return [
     w.call(call.name[lang], call.version),
     ...(deposit ? [w.deposit(deposit.number, day(deposit.at), deposit.sha256)] : []),

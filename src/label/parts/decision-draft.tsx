@@ -2,14 +2,15 @@ import { type FormState, untouched } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { noticeWords, outcomeNames } from '../decision-notice-words.ts';
 import { decisionWords } from '../decision-words.ts';
 import { officePermissions } from '../office-permissions.ts';
-import { presentText, standingOf } from '../queries/decision-standing.ts';
+import { presentText, signaturesBy, standingOf } from '../queries/decision-standing.ts';
 import type { DecisionFile } from '../queries/find-decision-file.ts';
 import { renewalWords } from '../renewal-words.ts';
-import { answersFor, type ChainStep } from '../rules/approval-chain.ts';
+import type { ChainStep } from '../rules/approval-chain.ts';
+import { mandateFor } from '../rules/approval-chain.ts';
 import { outcomesFrom } from '../rules/decision-outcomes.ts';
 import { withdrawalWords } from '../withdrawal-words.ts';
 import { DecisionApprovals } from './decision-approvals.tsx';
@@ -34,7 +35,7 @@ export function DecisionDraft({ visit, path, file, steps, names, refused }: Draf
   const w = inLang(decisionWords, lang);
   const { draft, candidature, reports } = file;
   const first = (draft?.steps ?? steps)[0];
-  const mayWrite = draft?.state !== 'in_approval' && first !== undefined && answersFor(first, viewer.acting);
+  const mayWrite = draft?.state !== 'in_approval' && mandateFor(first, viewer) !== null;
   const text = draft && presentText(draft);
   const idle = !draft && outcomesFrom(candidature.state).includes('revoked');
   return (
@@ -57,6 +58,11 @@ export function DecisionDraft({ visit, path, file, steps, names, refused }: Draf
       )}
       {text?.until && <p>{noticeWords.until[lang](formatPartialDate(text.until, lang))}</p>}
       {text && <DecisionSaid visit={visit} call={candidature.call.content} text={text} />}
+      {mandateFor(first, viewer) && steps.slice(1).some((step) => mandateFor(step, viewer)) && (
+        <p class="notice" data-kind="info">
+          {w.onePersonPerStep} <a href={visit.href('/decisions/circuit')}>{w.chainLink}</a>
+        </p>
+      )}
       {mayWrite && (
         <p>
           <a class="button" data-kind={idle ? 'secondary' : undefined} href={visit.href(`${path}/projet`)}>
@@ -70,10 +76,11 @@ export function DecisionDraft({ visit, path, file, steps, names, refused }: Draf
           <DecisionReply {...{ visit, path, candidature, draft }} />
           <DecisionSignForm
             {...{ visit, path, version: text.version }}
+            own={signaturesBy(draft, viewer.personId)}
             standing={standingOf(draft, candidature, reports)}
             state={refused?.act === 'sign' ? refused.state : untouched}
           />
-          {text.outcome === 'revoked' && may(viewer, officePermissions, 'decision.take') && (
+          {text.outcome === 'revoked' && mayWithAny(viewer, officePermissions, 'decision.take') && (
             <form method="post" action={visit.href(`${path}/abandon`)}>
               <button class="button" data-kind="secondary" type="submit">
                 {withdrawalWords.drop[lang]}

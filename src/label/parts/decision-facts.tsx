@@ -5,6 +5,7 @@ import { formatPartialDate } from '#kit/partial-date.ts';
 import { decisionWords } from '../decision-words.ts';
 import type { DecisionRecord } from '../views/decision-record.ts';
 import { DecisionAdvice } from './decision-advice.tsx';
+import { OutsideAdviceText } from './outside-advice.tsx';
 
 type Props = { readonly visit: Visit; readonly slug: string; readonly record: DecisionRecord };
 
@@ -42,6 +43,7 @@ export function DecisionFacts({ visit, slug, record }: Props) {
             ) : (
               <span class="unknown">{w.adviceNone}</span>
             )}
+            {record.outside && <OutsideAdviceText lang={lang} advice={record.outside} />}
             {written && <DecisionAdvice visit={visit} advice={written} />}
           </dd>
         </div>

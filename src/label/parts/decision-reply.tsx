@@ -3,7 +3,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatDay, formatInstant } from '#kit/instant.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { decisionWords } from '../decision-words.ts';
 import { officePermissions } from '../office-permissions.ts';
 import { presentText } from '../queries/decision-standing.ts';
@@ -30,7 +30,7 @@ export function DecisionReply({ visit, path, candidature, draft }: Props) {
     outcome !== null &&
     isAdverse(outcome) &&
     !draft.notices.some((one) => one.version === version) &&
-    may(visit.viewer, officePermissions, 'decision.take');
+    mayWithAny(visit.viewer, officePermissions, 'decision.take');
   if (!mayTell && draft.notices.length === 0) return null;
   const days = candidature.call.content.parameters.replyDays ?? null;
   return (

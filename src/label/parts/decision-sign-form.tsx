@@ -3,7 +3,7 @@ import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { decisionRefusals, decisionWords } from '../decision-words.ts';
-import { answersFor, stepWaited } from '../rules/approval-chain.ts';
+import { mandateFor, stepWaited } from '../rules/approval-chain.ts';
 import { type DraftStanding, isLast, isProposed, signFaults } from '../rules/decision-signing.ts';
 
 interface Props {
@@ -11,6 +11,8 @@ interface Props {
   readonly path: string;
   readonly standing: DraftStanding;
   readonly version: number;
+  /** The earlier signatures of this text by the reader. */
+  readonly own: readonly { readonly mandateId: string }[];
   readonly state: FormState;
 }
 
@@ -18,14 +20,21 @@ interface Props {
  * The answer of whoever is waited for. What keeps them from approving is said beside the button by the same rule that refuses
  * the act (JRY-01). Nothing for anybody else, nor for the writer, who approves by handing the draft on.
  */
-export function DecisionSignForm({ visit, path, standing, version, state }: Props) {
+export function DecisionSignForm({ visit, path, standing, version, state, own }: Props) {
   const { lang, viewer, ctx } = visit;
   const w = inLang(decisionWords, lang);
   const sentences = inLang(decisionRefusals, lang);
   const step = stepWaited(standing.steps, standing.signed);
-  if (!isProposed(standing) || step === null || !answersFor(step, viewer.acting)) return null;
+  const mandate = mandateFor(step, viewer);
+  if (!isProposed(standing) || step === null || mandate === null) return null;
+  if (own.some((one) => one.mandateId === mandate.id))
+    return (
+      <p class="notice" data-kind="info">
+        {sentences.SIGNED_ALREADY}
+      </p>
+    );
   const approval = { answer: 'approved', comment: '' } as const;
-  const blocked = signFaults(standing, viewer.acting, approval, ctx.now());
+  const blocked = own.length > 0 ? ['SIGNED_ALREADY'] : signFaults(standing, mandate, approval, ctx.now());
   const last = isLast(standing);
   const label = last ? w.decide : w.approve;
   return (

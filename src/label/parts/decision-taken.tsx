@@ -2,7 +2,7 @@ import { TextArea } from '#kit/http/fields.tsx';
 import { type FormState, untouched } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { decisionRefusals, decisionWords } from '../decision-words.ts';
 import { officePermissions } from '../office-permissions.ts';
 import type { Candidature } from '../queries/find-candidature.ts';
@@ -20,7 +20,7 @@ type Props = Pick<DraftProps, 'visit' | 'path' | 'refused'> & {
 /** The decisions taken, each with its act and the appeals against it, which the authority answers here. */
 export function DecisionsTaken({ visit, path, refused, candidature, decisions }: Props) {
   const w = inLang(decisionWords, visit.lang);
-  const authority = may(visit.viewer, officePermissions, 'decision.take');
+  const authority = mayWithAny(visit.viewer, officePermissions, 'decision.take');
   return (
     <>
       {notified(decisions).map((decision) => (

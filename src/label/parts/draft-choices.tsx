@@ -4,7 +4,7 @@ import { inLang } from '#kit/i18n.ts';
 import { callWords } from '../call-words.ts';
 import { draftCallWords } from '../draft-call-words.ts';
 import { type Measure, measureKeys, measures } from '../rules/call-rule.ts';
-import { type DraftField, listUnder, textUnder, under } from '../rules/draft-field.ts';
+import { type DraftField, listUnder, textIn, textUnder, under } from '../rules/draft-field.ts';
 import { sourceList } from '../rules/draft-parts.ts';
 import type { OneProps } from './draft-drawn.ts';
 
@@ -17,7 +17,7 @@ export function AmongField({ drawn, field, at, value }: Of<'among'>) {
   const w = inLang(draftCallWords, lang);
   const choices = listUnder(file, field.of).map((one) => ({
     value: textUnder(one, 'key'),
-    label: textUnder(under(one, field.of === 'rules' ? 'says' : 'name'), lang) || textUnder(one, 'key'),
+    label: textIn(under(one, field.of === 'rules' ? 'says' : 'name'), lang) || textUnder(one, 'key'),
   }));
   const label = field.label[lang];
   if (!field.many) {

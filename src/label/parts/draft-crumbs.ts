@@ -3,7 +3,7 @@ import type { Lang } from '#kit/i18n.ts';
 import { callWords } from '../call-words.ts';
 import { draftCallWords } from '../draft-call-words.ts';
 import type { EditionDraft } from '../queries/find-edition-draft.ts';
-import { textUnder, under } from '../rules/draft-field.ts';
+import { textIn, under } from '../rules/draft-field.ts';
 
 /** The way back from a page of a draft; without a draft, from the list of drafts. */
 export function draftCrumbs(lang: Lang, draft?: EditionDraft): Crumb[] {
@@ -19,5 +19,5 @@ export function draftCrumbs(lang: Lang, draft?: EditionDraft): Crumb[] {
 }
 
 export function draftName({ file, slug }: EditionDraft, lang: Lang): string {
-  return textUnder(under(file, 'name'), lang) || slug;
+  return textIn(under(file, 'name'), lang) || slug;
 }

@@ -4,7 +4,7 @@ import { callWords } from '../call-words.ts';
 import { draftCallWords } from '../draft-call-words.ts';
 import { publishCallWords } from '../publish-call-words.ts';
 import type { PublishFault } from '../queries/check-call-file.ts';
-import { type JsonObject, listUnder, textUnder, under } from '../rules/draft-field.ts';
+import { type JsonObject, listUnder, textIn, textUnder, under } from '../rules/draft-field.ts';
 import { isCriterion } from '../rules/draft-parts.ts';
 import { faultPlace } from '../rules/fault-place.ts';
 import type { CallFault } from '../rules/read-call-file.ts';
@@ -68,7 +68,7 @@ function inWords(file: JsonObject, at: string, lang: Lang): string {
     .split(/( × |: |, )/)
     .map((token) => {
       const one = named.find((each) => textUnder(each, 'key') === token);
-      return (one && textUnder(under(one, 'says') ?? under(one, 'name'), lang)) || token;
+      return (one && textIn(under(one, 'says') ?? under(one, 'name'), lang)) || token;
     })
     .join('');
 }

@@ -2,9 +2,17 @@ import type { ComponentChildren } from 'preact';
 import type { Json } from '#kit/canonical-json.ts';
 import { SelectField, TextArea, TextField } from '#kit/http/fields.tsx';
 import { untouched } from '#kit/http/form.ts';
+import { formWords } from '#kit/http/form-words.ts';
 import { inLang } from '#kit/i18n.ts';
 import { draftCallWords } from '../draft-call-words.ts';
-import { type DraftField, type DraftList, listUnder, textUnder, under } from '../rules/draft-field.ts';
+import {
+  type DraftField,
+  type DraftList,
+  listUnder,
+  textIn,
+  textUnder,
+  under,
+} from '../rules/draft-field.ts';
 import { AmongField, CitesField, DeclaredField } from './draft-choices.tsx';
 import type { Drawn, OneProps } from './draft-drawn.ts';
 
@@ -85,14 +93,19 @@ function OneField({ drawn, field, at, value }: OneProps<DraftField>) {
   }
 }
 
-/** Both languages side by side: one alone is never published. */
+/** Both languages side by side: English left empty is published as the French text. */
 function SaidField({ drawn, field, at, value }: OneProps<DraftField & { kind: 'said' }>) {
   const { lang } = drawn.visit;
   const w = inLang(draftCallWords, lang);
   const control = (language: 'fr' | 'en', label: string) => {
     const shared = {
       ...{ name: `${at}.${language}`, label, state: untouched, sentences: {} },
-      ...{ value: textUnder(value, language) },
+      // A copy of the French text is not shown as a translation: it would stay behind when the French changes.
+      value:
+        language === 'en' && textUnder(value, 'en') === textUnder(value, 'fr')
+          ? ''
+          : textUnder(value, language),
+      ...(language === 'en' && { optional: formWords.optional[lang] }),
       ...(field.hint && { hint: field.hint[lang] }),
     };
     return field.rows ? <TextArea {...shared} rows={field.rows} /> : <TextField {...shared} />;
@@ -157,7 +170,7 @@ function Folded({ title, children }: { title: string; children: ComponentChildre
 function titleOf(field: DraftList, item: Json, lang: 'fr' | 'en'): string {
   const first = field.fields.find((one) => one.kind === 'said' || one.kind === 'text');
   const said = under(item, first?.name ?? '');
-  return typeof said === 'string' ? said : textUnder(said, lang);
+  return typeof said === 'string' ? said : textIn(said, lang);
 }
 
 /** Saves the page, then moves, takes away or adds: nothing typed is lost on the way. */

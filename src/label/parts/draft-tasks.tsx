@@ -4,7 +4,7 @@ import { inLang } from '#kit/i18n.ts';
 import { draftCallWords } from '../draft-call-words.ts';
 import type { PublishFault } from '../queries/check-call-file.ts';
 import type { EditionDraft } from '../queries/find-edition-draft.ts';
-import { listUnder, textUnder, under } from '../rules/draft-field.ts';
+import { listUnder, textIn, textUnder, under } from '../rules/draft-field.ts';
 import { draftPages } from '../rules/draft-parts.ts';
 import { placeOf } from './draft-faults.tsx';
 
@@ -37,7 +37,7 @@ export function DraftTasks({ visit, draft, faults }: Props) {
         <ol class="tasks">
           {criteria.map((one, rank) => {
             const key = textUnder(one, 'key');
-            const name = `${key}. ${textUnder(under(one, 'name'), lang) || w.unnamed}`;
+            const name = `${key}. ${textIn(under(one, 'name'), lang) || w.unnamed}`;
             const weight = textUnder(one, 'weight');
             return (
               <TaskLine key={key} {...line} page={key} name={name}>

@@ -3,9 +3,9 @@ import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { dossierWords } from '../dossier-words.ts';
+import type { OfferedFigure } from '../queries/offered-figures.ts';
 import type { SavedFigure } from '../queries/read-draft.ts';
 import { reasonMax } from '../rules/answer-form.ts';
-import type { OfferedFigure } from '../views/rival-figures.ts';
 import { FigureProof, figureText, type SaidFigure } from './figure-said.tsx';
 
 type Props = {
@@ -20,8 +20,9 @@ type Props = {
 export function FigureForm({ visit, action, offered, saved, state }: Props) {
   const { lang } = visit;
   const w = inLang(dossierWords, lang);
-  const kept = saved === null ? (offered.length === 0 ? 'none' : '') : (saved.figureId ?? 'none');
-  const chosen = state.values['figure'] ?? kept;
+  const kept =
+    saved === null ? (offered.length > 1 ? '' : (offered[0]?.id ?? 'none')) : (saved.figureId ?? 'none');
+  const chosen = state.values['figure'] ?? visit.url.searchParams.get('chiffre') ?? kept;
   const fault = state.faults.find((one) => one.field === 'figure');
   return (
     <form class="form" method="post" action={action}>
@@ -43,7 +44,10 @@ export function FigureForm({ visit, action, offered, saved, state }: Props) {
                 checked={chosen === figure.id}
                 aria-describedby={`${id}-proof`}
               />
-              <label for={id}>{figureText(said, lang)}</label>
+              <label for={id}>
+                {figureText(said, lang)}
+                {figure.recordedAs && ` (${figure.recordedAs[lang]})`}
+              </label>
               <FigureProof visit={visit} figure={said} id={`${id}-proof`} />
             </div>
           );

@@ -5,18 +5,21 @@ import { formatNumber } from '#kit/numbers.ts';
 import { expectedSentence, expectedWords } from '../expected-words.ts';
 import { instructionWords } from '../instruction-words.ts';
 import type { FileNow } from '../queries/files-now.ts';
+import type { TeamConflicts } from '../queries/team-membership.ts';
 import { type FileFilters, fileListAddress } from '../rules/file-filters.ts';
 import { FileBadges } from './file-badges.tsx';
+import { OfficeLink } from './office-link.tsx';
 
 export interface FileTableProps {
   readonly visit: Visit;
   readonly files: readonly FileNow[];
   readonly filters: FileFilters;
+  readonly conflicts: TeamConflicts;
   readonly names: ReadonlyMap<string, string | null>;
 }
 
 /** The filed candidatures, one line each: where, since when, who follows it, what is expected and of whom. */
-export function FileTable({ visit, files, filters, names }: FileTableProps) {
+export function FileTable({ visit, files, filters, names, conflicts }: FileTableProps) {
   const w = inLang(instructionWords, visit.lang);
   return (
     <section class="table-scroll" aria-labelledby="files" tabindex={0}>
@@ -37,7 +40,12 @@ export function FileTable({ visit, files, filters, names }: FileTableProps) {
           {files.map((file) => (
             <tr key={file.id}>
               <th scope="row">
-                <a href={visit.href(`/instruction/${file.slug}`)}>{file.title[visit.lang]}</a>
+                <OfficeLink
+                  visit={visit}
+                  path={`/instruction/${file.slug}`}
+                  title={file.title}
+                  conflict={conflicts.get(file.slug)}
+                />
                 {file.carrier !== '' && <p class="muted">{file.carrier}</p>}
               </th>
               <td data-label={w.state}>
@@ -69,7 +77,12 @@ function Expected({ visit, file }: { visit: Visit; file: FileNow }) {
   });
 }
 
-function Contact({ visit, file, filters, names }: Omit<FileTableProps, 'files'> & { file: FileNow }) {
+function Contact({
+  visit,
+  file,
+  filters,
+  names,
+}: Omit<FileTableProps, 'files' | 'conflicts'> & { file: FileNow }) {
   const w = inLang(instructionWords, visit.lang);
   const { contactId } = file;
   if (contactId === null) return <span class="unknown">{w.noContact}</span>;

@@ -1,26 +1,32 @@
 import { Mark } from '#evidence/parts.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang, type Lang } from '#kit/i18n.ts';
-import { formatInstant } from '#kit/instant.ts';
+import { civilDay, formatInstant } from '#kit/instant.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
+import type { CallParameters } from '../rules/call-content.ts';
 import type { Step } from '../rules/candidature-states.ts';
 import type { HistoryItem } from '../rules/known-history.ts';
+import { labelYears } from '../rules/label-period.ts';
 import { actorNames, eventNames } from '../state-words.ts';
 import type { RecordedStep } from '../views/candidature-history.ts';
 import { labelWords } from '../words.ts';
 import { Cited } from './cited.tsx';
 
-type Props = { readonly visit: Visit; readonly history: readonly HistoryItem<RecordedStep>[] };
+type Props = {
+  readonly parameters: CallParameters;
+  readonly visit: Visit;
+  readonly history: readonly HistoryItem<RecordedStep>[];
+};
 
 /** What happened to a candidature, in order: dates as precise as the sources, gaps said instead of hidden. */
-export function History({ visit, history }: Props) {
+export function History({ visit, history, parameters }: Props) {
   const w = inLang(labelWords, visit.lang);
   if (history.length === 0) return <p>{w.historyNone}</p>;
   return (
     <ol class="timeline" data-wide="yes">
       {history.map((item, rank) =>
         item.kind === 'known' ? (
-          <Known key={item.step.number} visit={visit} step={item.step} />
+          <Known key={item.step.number} visit={visit} step={item.step} parameters={parameters} />
         ) : (
           <li key={item.steps.map((one) => one.id).join()} class="moment" data-certainty="unknown">
             <p class="moment-date">
@@ -38,21 +44,29 @@ export function History({ visit, history }: Props) {
   );
 }
 
-function Known({ visit, step }: { visit: Visit; step: RecordedStep }) {
+function Known({ visit, step, parameters }: Omit<Props, 'history'> & { step: RecordedStep }) {
   const { lang } = visit;
   const w = inLang(labelWords, lang);
   const { participants = [], quotes = [], rivalDates = [], notes = [] } = step.details;
+  const given = step.at === null ? step.knownDate : civilDay(step.at);
+  const years =
+    step.event === 'labelled' && given !== null
+      ? labelYears(parameters, given, step.details.until ?? null)
+      : null;
   const exact = step.at !== null || (step.knownDate?.length ?? 0) === 10;
   return (
     <li class="moment" data-certainty={exact ? 'exact' : 'between'}>
       <p class="moment-date">
         <StepDate visit={visit} step={step} />
       </p>
-      <h3>{eventNames[step.event][lang]}</h3>
+      <h3>
+        {eventNames[step.event][lang]}
+        {years !== null && ` ${w.forYears(years)}`}
+      </h3>
       <p>
         {step.basis[lang]} {step.mark && <Mark visit={visit} mark={step.mark} />}
       </p>
-      <p class="moment-note">{w.by(actorNames[step.actor][lang])}</p>
+      <p class="moment-note">{w.by((step.by ?? actorNames[step.actor])[lang])}</p>
       {participants.length > 0 && (
         <p class="moment-note">
           {w.participants} {participants.map((one) => one[lang]).join(', ')}

@@ -4,7 +4,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { decisionRefusals, decisionWords } from '../decision-words.ts';
 import type { CandidatureState } from '../rules/candidature-states.ts';
-import { eventsFor } from '../rules/step-roles.ts';
+import { programmeEvents } from '../rules/step-roles.ts';
 
 interface Props {
   readonly visit: Visit;
@@ -17,7 +17,7 @@ interface Props {
 export function LabelSuspension({ visit, path, candidatureState, state }: Props) {
   const w = inLang(decisionWords, visit.lang);
   const sentences = inLang(decisionRefusals, visit.lang);
-  const events = eventsFor(visit.viewer.acting?.role, candidatureState);
+  const events = programmeEvents(visit.viewer, candidatureState);
   const event = (['suspended', 'suspension_lifted'] as const).find((one) => events.includes(one));
   if (event === undefined) return null;
   const suspends = event === 'suspended';

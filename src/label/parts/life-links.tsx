@@ -8,6 +8,8 @@ import { followUpWords } from '../follow-up-words.ts';
 import { labelActWords } from '../label-act-words.ts';
 import { lifePermissions } from '../life-permissions.ts';
 import { noticeWords } from '../notice-words.ts';
+import { mayInstruct } from '../office-permissions.ts';
+import { pastWords } from '../past-words.ts';
 import { labelPermissions } from '../permissions.ts';
 import type { Candidature } from '../queries/find-candidature.ts';
 import { renewalWords } from '../renewal-words.ts';
@@ -24,6 +26,12 @@ export function LifeLinks({ visit, candidature }: { visit: Visit; candidature: C
   const links = [
     { path: `/candidatures/${slug}/engagements`, said: inLang(engagementWords, lang).title },
     { path: `/candidatures/${slug}/suivi`, said: inLang(followUpWords, lang).title },
+    ...(standing === 'historical' && mayInstruct(viewer)
+      ? [
+          { path: `/labels/anterieurs/${slug}`, said: pastWords.addStep[lang] },
+          { path: `/labels/anterieurs/${slug}/engagement`, said: pastWords.addCommitment[lang] },
+        ]
+      : []),
     ...(ours && lasts
       ? [{ path: `/candidatures/${slug}/dossier/observations`, said: inLang(noticeWords, lang).title }]
       : []),

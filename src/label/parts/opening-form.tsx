@@ -1,12 +1,13 @@
 import { ErrorSummary, SelectField, TextArea, TextField } from '#kit/http/fields.tsx';
 import type { FormState } from '#kit/http/form.ts';
+import { formWords } from '#kit/http/form-words.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang, type Lang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { openingWords } from '../opening-words.ts';
 import type { Call } from '../queries/find-candidature.ts';
+import type { OfferedFigure } from '../queries/offered-figures.ts';
 import { type OpeningFault, summaryMax } from '../rules/opening-form.ts';
-import type { OfferedFigure } from '../views/rival-figures.ts';
 import { saidFigure } from './figure-form.tsx';
 import { figureText } from './figure-said.tsx';
 import { Once } from './support-once.tsx';
@@ -31,10 +32,17 @@ export function OpeningForm({ visit, call, state: typed, carrier, offered }: Pro
     <form class="form" method="post" action={visit.href('/candidatures/nouvelle')} novalidate>
       <ErrorSummary lang={lang} state={state} sentences={sentences} />
       <Once visit={visit} state={state} />
+      <input type="hidden" name="organisation" value={visit.viewer.acting?.organisationSlug} />
       <input type="hidden" name="call" value={call.slug} />
       <input type="hidden" name="version" value={String(call.version)} />
       <TextField {...shared} name="titleFr" label={w.titleFr} hint={w.titleFrHint} maxlength={150} />
-      <TextField {...shared} name="titleEn" label={w.titleEn} maxlength={150} />
+      <TextField
+        {...shared}
+        name="titleEn"
+        label={w.titleEn}
+        optional={formWords.optional[lang]}
+        maxlength={150}
+      />
       <TextField
         {...shared}
         name="carrier"
@@ -44,6 +52,17 @@ export function OpeningForm({ visit, call, state: typed, carrier, offered }: Pro
         maxlength={150}
       />
       <AimFields {...shared} lang={lang} call={call} />
+      {(['aboutFr', 'aboutEn'] as const).map((name) => (
+        <TextArea
+          {...shared}
+          key={name}
+          name={name}
+          label={w[name]}
+          optional={formWords.optional[lang]}
+          rows={3}
+          maxlength={2000}
+        />
+      ))}
       {wantsSummary && (
         <>
           <h2>{w.indicators}</h2>

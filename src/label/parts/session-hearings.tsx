@@ -90,13 +90,11 @@ export function SittingPanel({ visit, dossiers }: Omit<Props, 'session'>) {
         {w.asSecretariat} {sitting.state === 'closed' && w.minutesHold}
       </p>
       {mandate ? (
-        <form method="post" action={visit.href('/mandat')}>
-          <input type="hidden" name="mandate" value={mandate.id} />
-          <input type="hidden" name="to" value={next.to} />
-          <button class="button" type="submit">
+        <p>
+          <a class="button" href={visit.href(next.to)}>
             {next.label}
-          </button>
-        </form>
+          </a>
+        </p>
       ) : (
         <p>{w.otherSecretariat}</p>
       )}

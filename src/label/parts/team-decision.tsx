@@ -9,13 +9,16 @@ import { appealLines } from '../decision-mail-words.ts';
 import { noticeWords } from '../decision-notice-words.ts';
 import { labelPermissions } from '../permissions.ts';
 import type { Candidature } from '../queries/find-candidature.ts';
+import type { OutsideAdvice } from '../queries/outside-advice.ts';
 import type { Decision, DecisionAct } from '../queries/read-decisions.ts';
 import type { AdviceContent } from '../rules/advice-content.ts';
 import { writtenMax } from '../rules/written-letter.ts';
+import { eventNames } from '../state-words.ts';
 import { teamDecisionWords } from '../team-decision-words.ts';
 import { AppealList } from './appeal-list.tsx';
 import { ActLink } from './decision-act-link.tsx';
 import { DecisionNotified } from './decision-notified.tsx';
+import { OutsideAdviceText } from './outside-advice.tsx';
 import { Once } from './support-once.tsx';
 
 interface Props {
@@ -24,22 +27,30 @@ interface Props {
   readonly decision: Decision & { readonly act: DecisionAct };
   /** The committee's last advice before it; null where none was written here. */
   readonly advice: AdviceContent | null;
+  readonly outside?: OutsideAdvice | undefined;
   /** The form of an appeal; null where another decision came after. */
   readonly state: FormState | null;
 }
 
 /** A decision as the team receives it: why, how to contest it and until when, the act, the appeals and their clocks. */
-export function TeamDecision({ visit, candidature, decision, advice, state }: Props) {
+export function TeamDecision({ visit, candidature, decision, advice, outside, state }: Props) {
   const { lang } = visit;
   const w = inLang(teamDecisionWords, lang);
   const { act, appeals, number } = decision;
+  const isOutside = outside !== undefined && outside.at.toISOString() >= (advice?.at ?? '');
   const appealed = appeals.some((one) => one.standing === 'in_time');
   return (
     <section aria-labelledby={`decision-${number}`}>
       <h2 id={`decision-${number}`}>{w.decision(number)}</h2>
       <DecisionNotified visit={visit} candidature={candidature} decision={decision} />
       <ActLink visit={visit} slug={candidature.slug} number={number} />
-      {advice && (
+      {isOutside && (
+        <>
+          <h3>{eventNames.advice_given[lang]}</h3>
+          <OutsideAdviceText lang={lang} advice={outside} />
+        </>
+      )}
+      {advice && !isOutside && (
         <p>
           <a href={visit.href(`/jury/${advice.session.slug}/avis/${candidature.slug}`)}>{w.advice}</a>
         </p>

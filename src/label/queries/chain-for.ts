@@ -1,6 +1,7 @@
 import type { Ctx } from '#kit/ctx.ts';
+import type { Viewer } from '#kit/viewer.ts';
 import type { DecisionTables } from '../decision-tables.ts';
-import { type ChainStep, defaultChain } from '../rules/approval-chain.ts';
+import { type ChainStep, defaultChain, mandateFor } from '../rules/approval-chain.ts';
 
 /** A chain as it was last written for a call, or for the whole programme when `call` is null. `version` 0: nobody wrote one. */
 export interface WrittenChain {
@@ -28,4 +29,20 @@ export async function writtenChains(ctx: Pick<Ctx, 'db'>): Promise<WrittenChain[
 export function chainFor(chains: readonly WrittenChain[], call: string): readonly ChainStep[] {
   const own = chains.find((one) => one.call === call) ?? chains.find((one) => one.call === null);
   return own?.steps ?? defaultChain;
+}
+
+/**
+ * The steps under which this person writes a draft. A draft keeps the chain it was opened with, unless that chain would wait for
+ * its writer's second mandate: nobody approves twice, so rewriting it takes the chain now in force.
+ */
+export function stepsToWrite(
+  kept: readonly ChainStep[] | undefined,
+  inForce: readonly ChainStep[],
+  writer: Viewer,
+): readonly ChainStep[] {
+  const first = mandateFor(kept?.[0], writer);
+  const last = mandateFor(kept?.at(-1), writer);
+  return kept === undefined || (first && last && first !== last && mandateFor(inForce[0], writer))
+    ? inForce
+    : kept;
 }

@@ -30,3 +30,9 @@ export function standingOf(
     notice: last ? { lastDay: last.lastDay, repliedAt: last.reply?.at ?? null } : null,
   };
 }
+
+/** What this person signed of the present text at earlier steps, under any mandate. */
+export function signaturesBy(decision: Decision, personId: string | null): Decision['signatures'] {
+  const { version } = presentText(decision);
+  return decision.signatures.filter((one) => one.version === version && one.personId === personId);
+}

@@ -91,3 +91,19 @@ async function one(ctx: Pick<Ctx, 'db' | 'now'>, where: RawBuilder<unknown>): Pr
   const { rows } = await sql<Row>`${withEditions} select ${filesNow} where ${where}`.execute(ctx.db);
   return rows[0] ? fileOf(rows[0], ctx.now()) : null;
 }
+
+/** The files of one team; or, for the programme (null), every file that was sent to it. */
+export async function filesInProgress(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  organisationId: string | null,
+): Promise<FileNow[]> {
+  const whose =
+    organisationId === null
+      ? sql`c.state not in ('invited', 'draft')`
+      : sql`c.organisation_id = ${organisationId}`;
+  const { rows } = await sql<Row>`${withEditions} select ${filesNow}
+    where c.standing <> 'historical' and c.state not in ('abandoned', 'closed') and ${whose} order by c.slug`.execute(
+    ctx.db,
+  );
+  return rows.map((row) => fileOf(row, ctx.now()));
+}

@@ -1,4 +1,6 @@
+import { conflictOfInterest } from '#kit/conflict.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { Stop } from '#kit/http/stop.ts';
 import type { Said } from '#kit/i18n.ts';
 import { newId } from '#kit/ids.ts';
 import { ok, present, type Result } from '#kit/result.ts';
@@ -14,6 +16,7 @@ import { endExamination } from './end-examination.ts';
 import { holdJury } from './hold-session.ts';
 import { keepDeadlines } from './keep-deadlines.ts';
 import { renewalsOf } from './read-renewal.ts';
+import { teamCandidatures } from './team-membership.ts';
 
 export interface StepToTake {
   readonly candidatureId: string;
@@ -49,6 +52,13 @@ export async function takeStep(
     .executeTakeFirstOrThrow();
   const step = transition(state, event, actorOf(viewer, event, state), await before(tx, candidatureId));
   if (!step.ok) return step;
+  const actor = actorOf(viewer, event, state);
+  if (viewer !== 'clock' && actor !== 'carrier') {
+    const own = (await teamCandidatures({ db: readOnly(tx), now: () => at }, viewer)).find(
+      (one) => one.id === candidatureId,
+    );
+    if (own) throw new Stop('FORBIDDEN', conflictOfInterest(own.organisationName));
+  }
   const last = await db
     .selectFrom('label.candidature_transition')
     .select('number')
@@ -60,7 +70,7 @@ export async function takeStep(
     .insertInto('label.candidature_transition')
     .values({
       ...{ id: newId(at), candidature_id: candidatureId, number: made.number },
-      ...{ from_state: made.from, event, to_state: made.to, actor: actorOf(viewer, event, state), at },
+      ...{ from_state: made.from, event, to_state: made.to, actor, at },
       ...{ known_date: null, date_fr: null, date_en: null, basis_fr: basis.fr, basis_en: basis.en },
       ...{ mark: null, sources: JSON.stringify([]), details: JSON.stringify(details) },
       person_id: viewer === 'clock' ? null : present(viewer.personId, 'a step has an author'),

@@ -1,4 +1,4 @@
-import type { Mandate } from '#kit/viewer.ts';
+import type { Mandate, Viewer } from '#kit/viewer.ts';
 
 /** Who may stand in a chain: those who read every file that was filed. */
 export const chainRoles = ['programme_office', 'deciding_authority'] as const;
@@ -42,4 +42,9 @@ export function answersFor(step: ChainStep, mandate: Mandate | null): boolean {
 /** The step that is waited for, after so many signatures of the present text. Null when all signed. */
 export function stepWaited(steps: readonly ChainStep[], signed: number): ChainStep | null {
   return steps[signed] ?? null;
+}
+
+/** The mandate of this person that answers for this step, or null. */
+export function mandateFor(step: ChainStep | null | undefined, viewer: Viewer): Mandate | null {
+  return (step && viewer.mandates.find((one) => answersFor(step, one))) ?? null;
 }

@@ -69,6 +69,8 @@ export interface CallParameters {
   readonly replyDays?: number | null;
   /** A « document de synthèse » comes before a full file, as in 2015 (T1, F1.15). */
   readonly summaryFirst?: boolean;
+  /** The committee may meet outside Totem; the office then records its advice. */
+  readonly outsideAdvice?: boolean | null | undefined;
   /** For how many days an audit’s report may be replaced (JRY-24); see `auditDelays`. */
   readonly auditReportDays?: number | null;
   /** How long a team may answer the draft report of a site visit, in days; absent where the edition says nothing. */

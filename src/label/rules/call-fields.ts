@@ -24,8 +24,8 @@ const indicator: DraftList = {
       ...{ kind: 'text', name: 'evidence', optional: true },
       label: said('Chiffre du site qui y répond', 'Figure of the site that answers it'),
       hint: said(
-        'La fin de son adresse, par exemple emplois-numeriques.',
-        'The end of its address, emplois-numeriques for instance.',
+        'La fin de son adresse, facultative. Avec acteurs, entreprises ou emplois, le registre du territoire propose aussi son décompte.',
+        'The end of its address, optional. With acteurs, entreprises or emplois, the territory’s register also offers its count.',
       ),
     },
     cites,

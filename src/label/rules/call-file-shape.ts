@@ -2,7 +2,9 @@ import { z } from 'zod';
 import { isPartialDate } from '#kit/partial-date.ts';
 import { measureKeys } from './call-rule.ts';
 
-const said = z.object({ fr: z.string().min(1), en: z.string().min(1) });
+const said = z
+  .object({ fr: z.string().min(1), en: z.string().nullish() })
+  .transform(({ fr, en }) => ({ fr, en: en || fr }));
 const key = z.string().regex(/^[a-z0-9-]{1,60}$/);
 const partialDate = z.string().refine(isPartialDate).nullable();
 export const cited = z.array(z.object({ ref: z.string(), mark: z.enum(['S', 'P', 'I', '?']) })).min(1);
@@ -62,6 +64,7 @@ export const callFile = z.object({
     confirmationYears: years,
     replyDays: years.optional(),
     summaryFirst: z.boolean().default(false),
+    outsideAdvice: z.boolean().nullish(),
     auditReportDays: years.optional(),
     visitReplyDays: years.optional(),
     validUntil: partialDate.default(null),

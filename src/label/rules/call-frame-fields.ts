@@ -91,6 +91,15 @@ export const frameFields: readonly DraftField[] = [
         ],
       },
       {
+        kind: 'choice',
+        name: 'outsideAdvice',
+        label: said('Avis du comité', 'Advice of the committee'),
+        choices: [
+          { value: null, label: said('délibéré dans Totem', 'deliberated in Totem') },
+          { value: true, label: said('peut être rendu hors de Totem', 'may be given outside Totem') },
+        ],
+      },
+      {
         ...{ kind: 'number', name: 'visitReplyDays' },
         label: said(
           'Jours pour répondre au compte rendu d’une visite',

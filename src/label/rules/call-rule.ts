@@ -12,8 +12,8 @@ export const measures = {
   boardEntrepreneurs: measure('count', 'Entrepreneurs au board', 'Entrepreneurs on the board'),
   passLaureates: measure(
     'count',
-    'Lauréats du Pass French Tech dans la gouvernance',
-    'Pass French Tech laureates in the governance',
+    'Lauréats du programme dans la gouvernance',
+    'Programme laureates in the governance',
   ),
   presidentIsEntrepreneur: measure(
     'yes',
@@ -30,8 +30,8 @@ export const measures = {
   startups: measure('count', 'Start-up à fédérer', 'Startups to federate'),
   champions: measure(
     'count',
-    'Entreprises du Pass French Tech sur le territoire',
-    'Pass French Tech companies on the territory',
+    'Entreprises en hypercroissance sur le territoire',
+    'High-growth companies on the territory',
   ),
   memberHours: measure(
     'time',

@@ -1,5 +1,5 @@
 import type { Json } from '#kit/canonical-json.ts';
-import type { Said } from '#kit/i18n.ts';
+import type { Lang, Said } from '#kit/i18n.ts';
 
 interface Named {
   /** The key in the call file, and the name of its control in a form. */
@@ -59,4 +59,9 @@ export function listUnder(value: Json | undefined, name: string | number): reado
 export function textUnder(value: Json | undefined, name: string | number): string {
   const found = under(value, name);
   return typeof found === 'string' || typeof found === 'number' ? String(found) : '';
+}
+
+/** A draft's text in this language, or in French where it has no translation. */
+export function textIn(said: Json | undefined, lang: Lang): string {
+  return textUnder(said, lang) || textUnder(said, 'fr');
 }

@@ -82,7 +82,7 @@ test('every fault of a blank page leads to a field that exists on a page that ex
   assert.ok(!read.ok);
   const places = read.refusals.map((fault) => faultPlace(file, fault));
   assert.ok(places.every((one) => one.empty && one.named !== null));
-  assert.ok(places.some((one) => one.page === 'C1' && one.field === 'looksAt.en'));
+  assert.ok(places.some((one) => one.page === 'C1' && one.field === 'looksAt.fr'));
   const figure = { ...blank, indicators: [{ key: 'x', criterion: 'C1', name: { fr: '', en: 'x' } }] };
   const place = faultPlace(figure, { code: 'SHAPE', at: 'indicators.0.name.fr' });
   assert.deepEqual(

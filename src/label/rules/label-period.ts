@@ -20,3 +20,15 @@ export function periodEnd(
 export function renewalEnd(parameters: Parameters<typeof periodEnd>[0], given: string): PartialDate | null {
   return periodEnd(parameters, 'then', given) ?? periodEnd(parameters, 'first', given);
 }
+
+/** How many years a first label lasts; null where its end is not known or is not a whole number of years away. */
+export function labelYears(
+  parameters: Parameters<typeof periodEnd>[0],
+  given: PartialDate,
+  until: PartialDate | null,
+): number | null {
+  const end = until ?? periodEnd(parameters, 'first', given);
+  if (end === null || end.slice(4) !== given.slice(4)) return null;
+  const years = Number(end.slice(0, 4)) - Number(given.slice(0, 4));
+  return years > 0 ? years : null;
+}

@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import type { Fault, Form } from '#kit/http/form.ts';
+import type { Said } from '#kit/i18n.ts';
 import { ok, type Result, refuse } from '#kit/result.ts';
 import type { NamedTerritory } from '#register/public.ts';
 import { type PlaceAbroad, readPlaceAbroad } from './abroad.ts';
@@ -17,6 +18,8 @@ export interface SummaryFigure {
 export interface Opening {
   readonly title: { readonly fr: string; readonly en: string };
   readonly carrier: string;
+  /** Shown on its public page. */
+  readonly about?: Said;
   /** The key of what it asks to become; null where the call names nothing. */
   readonly variant: string | null;
   /** Empty for a candidature abroad. */
@@ -31,9 +34,12 @@ export type OpeningFault = Fault & { readonly territory?: TerritoryFault };
 export const summaryMax = 8_000;
 
 const line = z.string().trim().min(1, 'REQUIRED').max(150, 'TOO_LONG');
+const about = z.string().trim().max(2000, 'ABOUT_TOO_LONG').prefault('');
 const named = z.object({
   titleFr: line.prefault(''),
-  titleEn: line.prefault(''),
+  titleEn: z.string().trim().max(150, 'TOO_LONG').prefault(''),
+  aboutFr: about,
+  aboutEn: about,
   carrier: line.prefault(''),
 });
 
@@ -50,9 +56,10 @@ export function readOpening(form: Form, call: CallContent): Result<Opening, Open
     ...(summary === null || summary.ok ? [] : summary.refusals),
   ];
   if (faults.length > 0 || !names.success || !aim.ok) return { ok: false, refusals: faults };
-  const { titleFr, titleEn, carrier } = names.data;
+  const { titleFr, titleEn, carrier, aboutFr, aboutEn } = names.data;
   return ok({
-    ...{ title: { fr: titleFr, en: titleEn }, carrier, ...aim.value },
+    ...{ title: { fr: titleFr, en: titleEn || titleFr }, carrier, ...aim.value },
+    ...((aboutFr || aboutEn) && { about: { fr: aboutFr, en: aboutEn || aboutFr } }),
     summary: summary?.ok ? summary.value : null,
   });
 }

@@ -1,4 +1,4 @@
-import type { Role } from '#kit/viewer.ts';
+import type { Role, Viewer } from '#kit/viewer.ts';
 import type { Actor, CandidatureEvent, CandidatureState } from './candidature-states.ts';
 import { candidatureSteps } from './candidature-steps.ts';
 
@@ -25,4 +25,9 @@ export function eventsFor(role: Role | undefined, state: CandidatureState): read
   const here = candidatureSteps.filter((step) => step.from.includes(state)).map((step) => step.event);
   // T27 follows from another step: it is nobody's button.
   return [...new Set(here)].filter((event) => event !== 'closed' && actorFor(role, event, state) !== null);
+}
+
+/** What a person may do now for the programme, under any of their mandates. */
+export function programmeEvents({ mandates }: Viewer, state: CandidatureState): readonly CandidatureEvent[] {
+  return mandates.flatMap(({ role }) => (role === 'territory_lead' ? [] : eventsFor(role, state)));
 }

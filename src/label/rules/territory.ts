@@ -12,7 +12,14 @@ export interface TerritoryFault {
  * another one typed is dropped: a commune of a typed EPCI adds nothing. Every fault at once.
  */
 export function readTerritories(text: string): Result<readonly NamedTerritory[], TerritoryFault> {
-  const typed = [...new Set(text.split(/[\n,;]+/).map((one) => one.trim()))].filter((one) => one !== '');
+  const typed = [
+    ...new Set(
+      text
+        .split('\n')
+        .flatMap((line) => (isOnePlace(line) ? [line] : line.split(/[,;]+/)))
+        .map((one) => one.trim()),
+    ),
+  ].filter((one) => one !== '');
   const read = typed.map((one) => ({ typed: one, choices: meant(one) }));
   const faults = read.filter((one) => one.choices.length !== 1);
   if (faults.length > 0) return { ok: false, refusals: faults };
@@ -20,8 +27,13 @@ export function readTerritories(text: string): Result<readonly NamedTerritory[],
   return ok(all.filter((one) => !all.some((other) => other !== one && isWithin(one, other))));
 }
 
+/** « Name (code) », as the territory's perimeter is written: the name may hold commas. */
+function isOnePlace(line: string): boolean {
+  return meant(line.trim()).some(({ name, code }) => line.trim() === `${name} (${code})`);
+}
+
 function meant(typed: string): readonly NamedTerritory[] {
-  const code = findTerritory(typed.replaceAll(' ', ''));
+  const code = findTerritory(/\((\w+)\)$/.exec(typed)?.[1] ?? typed.replaceAll(' ', ''));
   return code === null ? territoriesNamed(typed) : [code];
 }
 

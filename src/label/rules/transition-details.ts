@@ -4,6 +4,8 @@ import type { SourceRef } from './source-ref.ts';
 
 /** What a step of the history carries besides its date and basis. Everything is optional: absent means not recorded. */
 export interface TransitionDetails {
+  /** Who took a step of the past, as its sources say. */
+  readonly by?: Said;
   /** Who was there, by role: persons are not named (GRE-21, GRE-22). */
   readonly participants?: readonly Said[];
   /** Words reported by a source, attributed. */

@@ -19,8 +19,9 @@ import { publicCrumbs } from '../parts/support-crumbs.ts';
 import { readNotices } from '../queries/read-notices.ts';
 import { renewalsOf } from '../queries/read-renewal.ts';
 import { decidedActs, type LabelAct, labelActs } from '../rules/label-act.ts';
-import { eventsFor } from '../rules/step-roles.ts';
+import { programmeEvents } from '../rules/step-roles.ts';
 import { knownCandidature } from './eyes-of.ts';
+import { asAuthority } from './route-guards.ts';
 
 const actPath = (slug: string) => `/instruction/${slug}/label`;
 
@@ -45,7 +46,8 @@ export const postLabelAct: Screen = async (visit) => {
   const { publicUrl } = visit.site;
   const link = { fr: `${publicUrl}/candidatures/${slug}`, en: `${publicUrl}/en/candidatures/${slug}` };
   const input = { slug, act, reasons: form.text('reasons'), until: until || null, place: { title, link } };
-  const done = await actOnLabel(visit.ctx, visit.viewer, input);
+  const { ctx, viewer } = act === 'put_back_in_play' ? visit : asAuthority(visit);
+  const done = await actOnLabel(ctx, viewer, input);
   if (done.ok) return redirect(visit, `/candidatures/${slug}`);
   const sentences = done.refusals.map((one) => sentenceFor(visit, one));
   return actsPage(visit, { sentences, act, state: { values: form.values, faults: [] } }, 422);
@@ -76,7 +78,7 @@ async function actsPage(visit: Visit, refused: Refused, status: number): Promise
   const w = inLang(labelActWords, lang);
   const candidature = await knownCandidature(visit);
   const { id, slug, state } = candidature;
-  const possible = candidature.standing === 'historical' ? [] : eventsFor(viewer.acting?.role, state);
+  const possible = candidature.standing === 'historical' ? [] : programmeEvents(viewer, state);
   const acts = labelActs.filter((one) => possible.includes(one));
   const elsewhere = decidedActs.some((one) => possible.includes(one));
   const notices = await readNotices(ctx, id);

@@ -74,7 +74,7 @@ async function draw(visit: Visit, state: FormState, ticked: Ticked, status: numb
         <ErrorSummary lang={lang} state={state} sentences={inLang(instructionRefusals, lang)} />
         {possible ? (
           <>
-            <Acceptance {...forms} people={await contactsOf(visit)} />
+            <Acceptance {...forms} people={await contactsOf(visit, file)} />
             <Missing {...forms} items={callItems(call.content)} ticked={ticked} />
           </>
         ) : (

@@ -4,6 +4,8 @@ import { page } from '#kit/http/page.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
+import { linkScope, scopedPath } from '#kit/scope.ts';
+import { findScope } from '#people/public.ts';
 import { chooseFigure } from '../actions/choose-figure.ts';
 import { dossierWords } from '../dossier-words.ts';
 import { Cited } from '../parts/cited.tsx';
@@ -15,12 +17,18 @@ import { fileCrumbs } from '../parts/support-crumbs.ts';
 import { WaiverNote } from '../parts/waiver-note.tsx';
 import type { Candidature } from '../queries/find-candidature.ts';
 import { listWaivers } from '../queries/list-waivers.ts';
+import {
+  evidenceSlug,
+  figuresForFile,
+  type OfferedFigure,
+  otherFigures,
+} from '../queries/offered-figures.ts';
 import { findFigureChoice, type SavedFigure } from '../queries/read-draft.ts';
-import { registerCount } from '../queries/register-count.ts';
+import { isCounted, registerCount } from '../queries/register-count.ts';
+import { registerCountWords } from '../register-count-words.ts';
 import { figureForm } from '../rules/answer-form.ts';
 import type { CallIndicator } from '../rules/call-content.ts';
 import { mayStillChange } from '../rules/support-window.ts';
-import { figuresForFile, type OfferedFigure } from '../views/rival-figures.ts';
 import { ownDossier } from './own-dossier.ts';
 
 interface Shown {
@@ -76,9 +84,14 @@ async function draw(
   const { ctx, lang } = visit;
   const w = inLang(dossierWords, lang);
   const { slug } = candidature;
-  const offered = await figuresForFile(ctx, candidature.id, indicator.evidence);
+  const offered = await figuresForFile(ctx, candidature, indicator);
+  const others = (await otherFigures(ctx, candidature.organisationId, indicator)).filter(
+    ({ id }) => !offered.some((one) => one.id === id),
+  );
+  const showsOthers = visit.url.searchParams.has('autres');
+  const path = `/candidatures/${slug}/dossier/chiffres/${indicator.key}`;
   const saved = await findFigureChoice(ctx, candidature.id, indicator.key);
-  const count = await registerCount(ctx, candidature.id, indicator.evidence);
+  const count = await registerCount(ctx, candidature.id, evidenceSlug(indicator));
   const waiver = (await listWaivers(ctx, candidature.id)).find((one) => one.item === indicator.key);
   const gone = saved !== null && saved.figureId !== null && !offered.some((one) => one.id === saved.figureId);
   return page(visit, {
@@ -98,18 +111,35 @@ async function draw(
           {waiver && <WaiverNote visit={visit} waiver={waiver} />}
         </header>
         <p>{offered.length === 0 ? w.figureNoEvidence : w.figureLead}</p>
+        {mayStillChange(candidature.state) && (
+          <p class="row">
+            <a
+              class="button"
+              data-kind="secondary"
+              href={visit.href(await newFigurePath(visit, { candidature, indicator }, path))}
+            >
+              {w.figureNew}
+            </a>
+            {others.length > 0 && !showsOthers && (
+              <a href={visit.href(`${path}?autres=oui`)}>{w.figureOthers}</a>
+            )}
+          </p>
+        )}
         {gone && <Notice text={w.figureReplaced} />}
         {theirs !== undefined && <Notice text={`${w.figureTheirs} ${choiceText(visit, offered, theirs)}`} />}
         {mayStillChange(candidature.state) ? (
           <FigureForm
             visit={visit}
             action={visit.href(`/candidatures/${slug}/dossier/chiffres/${indicator.key}`)}
-            offered={offered}
+            offered={showsOthers ? [...offered, ...others] : offered}
             saved={saved}
             state={state}
           />
         ) : (
           <Notice text={w.closed} />
+        )}
+        {count === null && isCounted(evidenceSlug(indicator)) && (
+          <p class="muted">{registerCountWords.nothing[lang]}</p>
         )}
         {count !== null && mayStillChange(candidature.state) && (
           <CountedInRegister
@@ -125,6 +155,27 @@ async function draw(
       </>
     ),
   });
+}
+
+/** The territory's form for a new figure, filled in from the call, which comes back to `back`. */
+async function newFigurePath(
+  { ctx, viewer }: Visit,
+  { candidature, indicator }: Shown,
+  back: string,
+): Promise<string> {
+  const territory = found(await findScope(ctx, 'territory', candidature.organisationId));
+  const { name, definition, unit } = indicator;
+  const query = new URLSearchParams({
+    indicateur: evidenceSlug(indicator),
+    nom: name.fr,
+    nomEn: name.en,
+    definition: definition.fr,
+    definitionEn: definition.en,
+    unite: unit.fr,
+    uniteEn: unit.en,
+    retour: back,
+  });
+  return `${scopedPath('territory', linkScope('territory', territory, viewer.mandates), '/chiffres/gestion/nouveau')}?${query}`;
 }
 
 function Notice({ text }: { text: string }) {

@@ -4,7 +4,7 @@ import { inLang } from '#kit/i18n.ts';
 import { civilDay } from '#kit/instant.ts';
 import { formatNumber } from '#kit/numbers.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { labelsWords } from '../labels-words.ts';
 import { networkWords } from '../network-words.ts';
 import { dayAsked } from '../parts/day-choice.tsx';
@@ -22,7 +22,7 @@ export const showNetworkComparison: Screen = async (visit) => {
   const asked = new Set(visit.url.searchParams.getAll('avec'));
   const chosen = (await listNetwork(ctx, day)).filter((one) => asked.has(one.slug));
   const isCounted = asked.size >= comparedMin && asked.size <= comparedMax && chosen.length === asked.size;
-  const reader = may(visit.viewer, examinerPermissions, 'deposit.read') ? 'examiner' : 'public';
+  const reader = mayWithAny(visit.viewer, examinerPermissions, 'deposit.read') ? 'examiner' : 'public';
   const rows = isCounted ? await compareNetwork(ctx, chosen, reader) : [];
   return page(visit, {
     title: w.comparison,

@@ -13,8 +13,8 @@ export async function deskOf(visit: Visit): Promise<FileNow> {
 }
 
 /** Who may be named contact by whoever looks. */
-export function contactsOf({ ctx, viewer }: Visit): Promise<readonly TeamMember[]> {
-  return officePeople(ctx, present(viewer.acting, 'the gate asks for a mandate').organisationId);
+export function contactsOf({ ctx, viewer }: Visit, file: FileNow): Promise<readonly TeamMember[]> {
+  return officePeople(ctx, present(viewer.acting, 'the gate asks for a mandate').organisationId, file.id);
 }
 
 /** What every act on a file receives besides its form: which file, the key of the submission, how to write links in mails. */

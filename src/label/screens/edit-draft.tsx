@@ -15,7 +15,7 @@ import { checkCallFile } from '../queries/check-call-file.ts';
 import { type EditionDraft, findEditionDraft } from '../queries/find-edition-draft.ts';
 import { callDifferences } from '../rules/call-difference.ts';
 import { criterionFields } from '../rules/call-fields.ts';
-import { type DraftField, type JsonObject, listUnder, textUnder, under } from '../rules/draft-field.ts';
+import { type DraftField, type JsonObject, listUnder, textIn, under } from '../rules/draft-field.ts';
 import { readFields } from '../rules/draft-form.ts';
 import { type ItemAct, readItemAct } from '../rules/draft-items.ts';
 import { actOnPart, isCriterion, isDraftPage, pageFields, partOf, withPart } from '../rules/draft-parts.ts';
@@ -89,7 +89,7 @@ async function draw(visit: Visit, shown: Shown, status: number): Promise<Respons
   const at = pageOf(visit);
   const title = isDraftPage(at)
     ? w[at]
-    : `${w.criterion(at)}. ${textUnder(under(part, 'name'), lang) || w.unnamed}`;
+    : `${w.criterion(at)}. ${textIn(under(part, 'name'), lang) || w.unnamed}`;
   const checked = await checkCallFile(ctx, file);
   const faults = checked.ok ? [] : checked.refusals.filter((fault) => placeOf(file, fault).page === at);
   const who = await nameOf(visit, draft);

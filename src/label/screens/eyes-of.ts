@@ -1,10 +1,11 @@
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { may, type Viewer } from '#kit/viewer.ts';
+import { may, mayWithAny, type Viewer } from '#kit/viewer.ts';
 import { officePermissions } from '../office-permissions.ts';
 import { labelPermissions } from '../permissions.ts';
 import type { Candidature } from '../queries/find-candidature.ts';
 import type { Eyes } from '../queries/known-to.ts';
+import { isTeamRole } from '../queries/team-membership.ts';
 import { findKnownCandidature } from '../views/list-candidatures.ts';
 
 /** What this viewer may know of candidatures that were not filed yet. */
@@ -13,7 +14,8 @@ export function eyesOf(viewer: Viewer): Eyes {
   const ofTeam = may(viewer, labelPermissions, 'candidature.edit', organisationId);
   return {
     organisationId: ofTeam ? organisationId : null,
-    examines: may(viewer, officePermissions, 'instruction.read'),
+    teams: viewer.mandates.filter((one) => isTeamRole(one.role)).map((one) => one.organisationId),
+    examines: mayWithAny(viewer, officePermissions, 'instruction.read'),
   };
 }
 

@@ -3,20 +3,25 @@ import { type FormState, untouched } from '#kit/http/form.ts';
 import { page } from '#kit/http/page.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { withMandate } from '#kit/http/with-mandate.ts';
 import { inLang } from '#kit/i18n.ts';
+import { present } from '#kit/result.ts';
+import { may } from '#kit/viewer.ts';
+import { perimeterText, territoryPerimeter } from '#register/public.ts';
 import { openCandidature } from '../actions/open-candidature.ts';
 import { openingWords } from '../opening-words.ts';
 import { doorSaid } from '../parts/door-said.ts';
 import { OpeningForm } from '../parts/opening-form.tsx';
 import { onceOf } from '../parts/support-once.tsx';
 import { Unsent } from '../parts/unsent.tsx';
+import { labelPermissions } from '../permissions.ts';
 import type { Call } from '../queries/find-candidature.ts';
 import { lastEdition } from '../queries/last-edition.ts';
+import { type OfferedFigure, rivalFigures } from '../queries/offered-figures.ts';
 import { callDoor } from '../rules/call-door.ts';
 import { readOpening } from '../rules/opening-form.ts';
 import { findCall } from '../views/find-call.ts';
 import { listCalls } from '../views/list-calls.ts';
-import { type OfferedFigure, rivalFigures } from '../views/rival-figures.ts';
 import { labelWords } from '../words.ts';
 
 /** GET /candidatures/nouvelle?appel=french-tech-2014: the calls to choose from, then the form of the chosen one. */
@@ -24,12 +29,13 @@ export const showOpening: Screen = async (visit) => {
   const asked = visit.url.searchParams.get('appel');
   if (asked === null) return drawCalls(visit);
   const { call } = found(await findCall(visit.ctx, asked));
-  return drawForm(visit, call, untouched, 200);
+  return drawForm(forTerritory(visit, visit.url.searchParams.get('pour')), call, untouched, 200);
 };
 
 /** POST /candidatures/nouvelle: opens the draft, or files the summary; every fault at once. */
-export const postOpening: Screen = async (visit) => {
-  const form = await visit.form();
+export const postOpening: Screen = async (asked) => {
+  const form = await asked.form();
+  const visit = forTerritory(asked, form.text('organisation'));
   const version = /^\d{1,6}$/.test(form.text('version')) ? Number(form.text('version')) : undefined;
   const { call } = found(await findCall(visit.ctx, form.text('call'), version));
   const refused = (faults: FormState['faults']) =>
@@ -49,6 +55,14 @@ export const postOpening: Screen = async (visit) => {
     done.refusals.map(({ code }) => ({ field: code === 'TITLE_TAKEN' ? 'titleFr' : null, code })),
   );
 };
+
+/** A person who leads several territories says which one applies. */
+function forTerritory(visit: Visit, slug: string | null): Visit {
+  return withMandate(
+    visit,
+    (viewer) => viewer.acting?.organisationSlug === slug && may(viewer, labelPermissions, 'candidature.open'),
+  );
+}
 
 async function drawCalls(visit: Visit): Promise<Response> {
   const { lang, ctx } = visit;
@@ -105,7 +119,9 @@ async function drawForm(visit: Visit, call: Call, state: FormState, status: numb
   const door = callDoor((await lastEdition(ctx, call.slug)) ?? call, ctx.now());
   const wanted = call.content.parameters.summaryFirst ? call.content.indicators : [];
   const offered = new Map<string, readonly OfferedFigure[]>();
-  for (const { key, evidence } of wanted) offered.set(key, await rivalFigures(ctx, evidence));
+  const { organisationId } = present(viewer.acting, 'the gate asks for a mandate');
+  const territory = perimeterText(await territoryPerimeter(ctx, organisationId));
+  for (const one of wanted) offered.set(one.key, await rivalFigures(ctx, organisationId, one));
   return page(visit, {
     title: w.answer(call.name[lang]),
     status,
@@ -124,12 +140,21 @@ async function drawForm(visit: Visit, call: Call, state: FormState, status: numb
           <p>{doorSaid(door, lang)}</p>
           {door.kind === 'open' && wanted.length > 0 && <p>{w.summaryFirst}</p>}
         </div>
+        {viewer.mandates
+          .filter((one) => one.role === 'territory_lead' && one.organisationId !== organisationId)
+          .map((one) => (
+            <p key={one.id}>
+              <a href={visit.href(`/candidatures/nouvelle?appel=${call.slug}&pour=${one.organisationSlug}`)}>
+                {w.applyFor} {one.organisationName}
+              </a>
+            </p>
+          ))}
         {door.kind !== 'open' && <Unsent lang={lang} state={state} fields={/^summary$/} />}
         {door.kind === 'open' && (
           <OpeningForm
             visit={visit}
             call={call}
-            state={state}
+            state={{ ...state, values: { territory, ...state.values } }}
             carrier={viewer.acting?.organisationName ?? ''}
             offered={offered}
           />

@@ -9,13 +9,20 @@ import { dropWithdrawal } from '../actions/drop-withdrawal.ts';
 import { signDecision } from '../actions/sign-decision.ts';
 import { suspendLabel } from '../actions/suspend-label.ts';
 import { tellIntention } from '../actions/tell-intention.ts';
+import { standingOf } from '../queries/decision-standing.ts';
+import { stepWaited } from '../rules/approval-chain.ts';
 import { decisionPlace } from './decision-place.ts';
 import { keepAct } from './keep-decision-act.ts';
+import { asAuthority, forStep } from './route-guards.ts';
 import { decisionPage, decisionPath, fileOfVisit } from './show-decision.tsx';
 
 /** POST /decisions/:slug/reponse: approves the draft, or asks for a modification; the last approval takes the decision. */
 export const postDecisionAnswer: Screen = async (visit) => {
-  const { candidature } = await fileOfVisit(visit);
+  const { candidature, draft, reports } = await fileOfVisit(visit);
+  const signer = forStep(
+    visit,
+    draft && stepWaited(draft.steps, standingOf(draft, candidature, reports).signed),
+  );
   const form = await visit.form();
   const input = {
     slug: candidature.slug,
@@ -24,7 +31,12 @@ export const postDecisionAnswer: Screen = async (visit) => {
     comment: form.text('comment'),
     place: decisionPlace(visit, candidature),
   };
-  return answer(visit, 'sign', 'comment', await signDecision(visit.ctx, visit.viewer, input, keepAct(visit)));
+  return answer(
+    visit,
+    'sign',
+    'comment',
+    await signDecision(signer.ctx, signer.viewer, input, keepAct(signer)),
+  );
 };
 
 /** POST /decisions/:slug/intention: tells the candidate that an unfavourable decision is intended. */
@@ -32,7 +44,8 @@ export const postIntention: Screen = async (visit) => {
   const { candidature } = await fileOfVisit(visit);
   const version = Number((await visit.form()).text('version'));
   const input = { slug: candidature.slug, version, place: decisionPlace(visit, candidature) };
-  return answer(visit, 'tell', null, await tellIntention(visit.ctx, visit.viewer, input));
+  const { ctx, viewer } = asAuthority(visit);
+  return answer(visit, 'tell', null, await tellIntention(ctx, viewer, input));
 };
 
 /** POST /decisions/:slug/recours/:id: upholds or dismisses an appeal. */
@@ -45,7 +58,8 @@ export const postAppealAnswer: Screen = async (visit) => {
     ...{ slug: candidature.slug, appealId, answer: form.text('answer') },
     ...{ reasons: form.text('answer-reasons'), place: decisionPlace(visit, candidature) },
   };
-  return answer(visit, appealId, 'answer-reasons', await answerAppeal(visit.ctx, visit.viewer, input));
+  const { ctx, viewer } = asAuthority(visit);
+  return answer(visit, appealId, 'answer-reasons', await answerAppeal(ctx, viewer, input));
 };
 
 /** POST /decisions/:slug/suspension: suspends the label, or lifts its suspension. */
@@ -58,14 +72,16 @@ export const postSuspension: Screen = async (visit) => {
     reasons: form.text('reasons'),
     place: decisionPlace(visit, candidature),
   };
-  return answer(visit, 'suspend', 'reasons', await suspendLabel(visit.ctx, visit.viewer, input));
+  const { ctx, viewer } = asAuthority(visit);
+  return answer(visit, 'suspend', 'reasons', await suspendLabel(ctx, viewer, input));
 };
 
 /** POST /decisions/:slug/abandon: gives up withdrawing the label. */
 export const postWithdrawalDrop: Screen = async (visit) => {
   const { candidature } = await fileOfVisit(visit);
   const input = { slug: candidature.slug, place: decisionPlace(visit, candidature) };
-  return answer(visit, 'drop', null, await dropWithdrawal(visit.ctx, visit.viewer, input));
+  const { ctx, viewer } = asAuthority(visit);
+  return answer(visit, 'drop', null, await dropWithdrawal(ctx, viewer, input));
 };
 
 const typed: readonly string[] = ['COMMENT_REQUIRED', 'TEXT_REQUIRED', 'TEXT_TOO_LONG'];

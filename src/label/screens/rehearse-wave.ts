@@ -5,7 +5,7 @@ import { rehearseWave } from '../actions/rehearse-wave.ts';
 
 /** POST /instruction: files the rehearsal of the first wave. Only in a demonstration; done already, the list shows it. */
 export const postWaveRehearsal: Screen = async (visit) => {
-  if (!visit.site.demo) throw new Stop('NOT_FOUND');
+  if (!visit.site.demo || !visit.site.example) throw new Stop('NOT_FOUND');
   await rehearseWave(visit.ctx, visit.viewer);
   return redirect(visit, '/instruction');
 };

@@ -5,6 +5,7 @@ import { page } from '#kit/http/page.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { applyAssignment, withdrawAssignments } from '../actions/apply-assignment.ts';
 import { choosePair, endPairChoice } from '../actions/choose-pair.ts';
 import { recomputeConflicts } from '../actions/recompute-conflicts.ts';
@@ -107,6 +108,7 @@ async function draw(visit: Visit, state: FormState, text: (name: string) => stri
           <h1>{w.title}</h1>
           <p class="lead">{w.lead}</p>
         </header>
+        <MailNotice visit={visit} />
         <ErrorSummary lang={lang} state={state} sentences={{ ...inLang(juryRefusals, lang), ...w }} />
         {isEmpty ? (
           <div class="notice" data-kind="info">

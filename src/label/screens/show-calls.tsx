@@ -4,7 +4,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatNumber } from '#kit/numbers.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { callWords } from '../call-words.ts';
 import { draftCallWords } from '../draft-call-words.ts';
 import { CallClosing, CallDuration } from '../parts/call-terms.tsx';
@@ -27,7 +27,7 @@ export const showCalls: Screen = async (visit) => {
         <header class="page-head">
           <h1>{w.calls}</h1>
           <p class="lead">{w.callsLead}</p>
-          {may(visit.viewer, callPermissions, 'call.publish') && (
+          {mayWithAny(visit.viewer, callPermissions, 'call.publish') && (
             <div class="page-actions">
               <a class="button" href={visit.href('/appels/brouillons')}>
                 {draftCallWords.drafts[lang]}

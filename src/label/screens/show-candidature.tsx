@@ -94,7 +94,7 @@ export const showCandidature: Screen = async (visit) => {
         <CommitteeDay visit={visit} day={await committeeDay(ctx, candidature)} />
         <section aria-labelledby="history">
           <h2 id="history">{w.history}</h2>
-          <History visit={visit} history={history} />
+          <History visit={visit} history={history} parameters={candidature.call.content.parameters} />
         </section>
         <CouncilSupport visit={visit} deliberations={deliberations} />
         <PublicCommitments visit={visit} commitments={commitments} />

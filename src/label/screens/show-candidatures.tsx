@@ -1,7 +1,7 @@
 import { page } from '#kit/http/page.tsx';
 import type { Screen } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { callWords } from '../call-words.ts';
 import { labelsWords } from '../labels-words.ts';
 import { openingWords } from '../opening-words.ts';
@@ -33,7 +33,7 @@ export const showCandidatures: Screen = async (visit) => {
             <a href={visit.href('/labels')}>{labelsWords.title[lang]}</a>{' '}
             <a href={visit.href('/appels')}>{callWords.calls[lang]}</a>
           </p>
-          {may(visit.viewer, labelPermissions, 'candidature.open') && (
+          {mayWithAny(visit.viewer, labelPermissions, 'candidature.open') && (
             <p class="page-actions">
               <a class="button" href={visit.href('/candidatures/nouvelle')}>
                 {openingWords.title[lang]}

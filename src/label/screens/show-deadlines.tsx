@@ -6,6 +6,9 @@ import { civilDay, formatDay } from '#kit/instant.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { deadlineNames, deadlineNext, deadlineWords } from '../deadline-words.ts';
 import { labelsWords } from '../labels-words.ts';
+import { OfficeLink } from '../parts/office-link.tsx';
+import type { TeamConflicts } from '../queries/team-membership.ts';
+import { candidatureConflicts } from '../queries/team-membership.ts';
 import { labelsWithoutEnd, listDeadlines, type OpenDeadline } from '../views/list-deadlines.ts';
 
 /** GET /labels/echeances: what comes and what is late, for the office and the State. */
@@ -14,6 +17,7 @@ export const showDeadlines: Screen = async (visit) => {
   const w = inLang(deadlineWords, lang);
   const today = civilDay(ctx.now());
   const all = await listDeadlines(ctx);
+  const conflicts = await candidatureConflicts(ctx, visit.viewer);
   const endless = await labelsWithoutEnd(ctx);
   const parts = [
     { id: 'retard', title: w.late, none: w.lateNone, rows: all.filter((one) => one.due < today) },
@@ -34,7 +38,7 @@ export const showDeadlines: Screen = async (visit) => {
             {rows.length === 0 ? (
               <p>{none}</p>
             ) : (
-              <Table visit={visit} rows={rows} labelledBy={id} today={today} />
+              <Table visit={visit} rows={rows} conflicts={conflicts} labelledBy={id} today={today} />
             )}
           </section>
         ))}
@@ -61,9 +65,10 @@ interface TableProps {
   readonly rows: readonly OpenDeadline[];
   readonly labelledBy: string;
   readonly today: string;
+  readonly conflicts: TeamConflicts;
 }
 
-function Table({ visit, rows, labelledBy, today }: TableProps) {
+function Table({ visit, rows, labelledBy, today, conflicts }: TableProps) {
   const { lang } = visit;
   const w = inLang(deadlineWords, lang);
   return (
@@ -82,13 +87,12 @@ function Table({ visit, rows, labelledBy, today }: TableProps) {
           {rows.map((one) => (
             <tr key={one.id}>
               <th scope="row">
-                <a
-                  href={visit.href(
-                    `/instruction/${one.slug}/${one.kind === 'trial_end' ? 'audit' : 'label'}`,
-                  )}
-                >
-                  {one.title[lang]}
-                </a>
+                <OfficeLink
+                  visit={visit}
+                  path={`/instruction/${one.slug}/${one.kind === 'trial_end' ? 'audit' : 'label'}`}
+                  title={one.title}
+                  conflict={conflicts.get(one.slug)}
+                />
               </th>
               <td data-label={w.what}>{deadlineNames[one.kind][lang]}</td>
               <td data-label={w.day}>

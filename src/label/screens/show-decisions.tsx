@@ -5,6 +5,8 @@ import { formatPartialDate } from '#kit/partial-date.ts';
 import { decisionWords } from '../decision-words.ts';
 import { StandingBadge, StateBadge } from '../parts/candidature-signs.tsx';
 import { chainStepName } from '../parts/chain-step-name.ts';
+import { OfficeLink } from '../parts/office-link.tsx';
+import { candidatureConflicts } from '../queries/team-membership.ts';
 import { silenceDay } from '../rules/appeal-clock.ts';
 import type { DecisionWaits } from '../rules/decision-waits.ts';
 import { type DecisionLine, listDecisionFiles } from '../views/list-decision-files.ts';
@@ -12,7 +14,9 @@ import { type DecisionLine, listDecisionFiles } from '../views/list-decision-fil
 /** GET /decisions: what waits for a decision, for an answer to an appeal, and for whom; the labels in force. */
 export const showDecisions: Screen = async (visit) => {
   const w = inLang(decisionWords, visit.lang);
-  const lines = await listDecisionFiles(visit.ctx);
+  const conflicts = await candidatureConflicts(visit.ctx, visit.viewer);
+  const all = await listDecisionFiles(visit.ctx);
+  const lines = all.filter((one) => !conflicts.has(one.candidature.slug));
   const toDecide = lines.filter((one) => one.waits !== null);
   const appeals = lines.filter((one) => one.appeals.length > 0);
   const labels = lines.filter((one) => one.waits === null && one.appeals.length === 0);
@@ -27,6 +31,18 @@ export const showDecisions: Screen = async (visit) => {
             <a href={visit.href('/decisions/circuit')}>{w.chainLink}</a>
           </p>
         </header>
+        {all
+          .filter((one) => conflicts.has(one.candidature.slug))
+          .map(({ candidature: { slug, title } }) => (
+            <p key={slug} class="notice" data-kind="info">
+              <OfficeLink
+                visit={visit}
+                path={`/decisions/${slug}`}
+                title={title}
+                conflict={conflicts.get(slug)}
+              />
+            </p>
+          ))}
         <section aria-labelledby="to-decide">
           <h2 id="to-decide">{w.toDecide}</h2>
           {toDecide.length === 0 && <p>{w.toDecideNone}</p>}

@@ -11,12 +11,14 @@ import { addOfficeNote } from '../actions/add-office-note.ts';
 import { changeContact } from '../actions/change-contact.ts';
 import { instructionRefusals, instructionWords } from '../instruction-words.ts';
 import { mayInstruct } from '../office-permissions.ts';
+import { outsideAdviceWords } from '../outside-advice-words.ts';
 import { ContactField } from '../parts/contact-field.tsx';
 import { DepositList } from '../parts/deposit-list.tsx';
 import { DeskHead } from '../parts/desk-head.tsx';
 import { OfficeNotes } from '../parts/office-notes.tsx';
 import { Once } from '../parts/support-once.tsx';
 import type { FileNow } from '../queries/files-now.ts';
+import { takesOutsideAdvice } from '../queries/outside-advice.ts';
 import type { CandidatureEvent } from '../rules/candidature-states.ts';
 import { noteForm } from '../rules/request-form.ts';
 import { eventsFor } from '../rules/step-roles.ts';
@@ -50,7 +52,7 @@ async function draw(visit: Visit, state: FormState, status: number): Promise<Res
   const { ctx, lang, viewer } = visit;
   const file = await deskOf(visit);
   const deposits = await listDeposits(ctx, file.id);
-  const office = mayInstruct(viewer) ? await contactsOf(visit) : [];
+  const office = mayInstruct(viewer) ? await contactsOf(visit, file) : [];
   const names = await personName(ctx, file.contactId === null ? [] : [file.contactId]);
   return page(visit, {
     title: file.title[lang],
@@ -62,6 +64,18 @@ async function draw(visit: Visit, state: FormState, status: number): Promise<Res
         <DeskHead visit={visit} file={file} title={file.title[lang]} />
         <ErrorSummary lang={lang} state={state} sentences={inLang(instructionRefusals, lang)} />
         <Possible visit={visit} file={file} />
+        {file.state === 'proposed' && mayInstruct(viewer) && (
+          <p class="row">
+            {(await takesOutsideAdvice(ctx, file.slug)) && (
+              <a class="button" href={visit.href(`/instruction/${file.slug}/avis`)}>
+                {outsideAdviceWords.title[lang]}
+              </a>
+            )}
+            <a class="button" data-kind="secondary" href={visit.href('/jury')}>
+              {outsideAdviceWords.toSession[lang]}
+            </a>
+          </p>
+        )}
         <Facts visit={visit} file={file} contact={names.get(file.contactId ?? '') ?? null} />
         {mayInstruct(viewer) && file.contactId !== null && (
           <ContactForm visit={visit} file={file} people={office} state={state} />

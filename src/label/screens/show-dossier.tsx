@@ -4,7 +4,9 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { roleNames } from '#kit/role-names.ts';
-import { type TeamMember, teamOf } from '#people/public.ts';
+import { may } from '#kit/viewer.ts';
+import { hiddenFromDemo, type TeamMember, teamOf } from '#people/public.ts';
+import { councilRequestWords } from '../council-request-words.ts';
 import { dossierWords } from '../dossier-words.ts';
 import { StandingNotice, StateBadge } from '../parts/candidature-signs.tsx';
 import { DossierNav } from '../parts/dossier-nav.tsx';
@@ -13,6 +15,7 @@ import { newerCall } from '../parts/newer-call.tsx';
 import { publicCrumbs } from '../parts/support-crumbs.ts';
 import { TaskList } from '../parts/task-list.tsx';
 import { TeamVisits } from '../parts/team-visits.tsx';
+import { labelPermissions } from '../permissions.ts';
 import { fileNow } from '../queries/files-now.ts';
 import type { Candidature } from '../queries/find-candidature.ts';
 import { readDraft } from '../queries/read-draft.ts';
@@ -34,7 +37,8 @@ export const showDossier: Screen = async (visit) => {
   if (candidature.state === 'summary_received' || candidature.state === 'invited')
     return redirect(visit, `/candidatures/${slug}/synthese`);
   const draft = await readDraft(ctx, candidature.id);
-  const team = await teamOf(ctx, candidature.organisationId);
+  const hiddenIds = await hiddenFromDemo(visit);
+  const team = (await teamOf(ctx, candidature.organisationId)).filter((one) => !hiddenIds.has(one.mandateId));
   const file = await fileNow(ctx, candidature.slug);
   const missing = missingFrom(call.content, draft);
   const open = mayStillChange(candidature.state);
@@ -76,6 +80,13 @@ export const showDossier: Screen = async (visit) => {
                   {w.check}
                 </a>
               </p>
+              {candidature.state === 'draft' && may(visit.viewer, labelPermissions, 'candidature.lend') && (
+                <p>
+                  <a href={visit.href(`/candidatures/${slug}/dossier/assemblee`)}>
+                    {councilRequestWords.title[lang]}
+                  </a>
+                </p>
+              )}
               <Team visit={visit} team={team} />
               <p>
                 <a href={visit.href(`/candidatures/${slug}/dossier/equipe`)}>{teamWords.manage[lang]}</a>

@@ -1,6 +1,7 @@
 import { redirect } from '#kit/http/answers.ts';
 import { ErrorSummary, SelectField, TextField } from '#kit/http/fields.tsx';
 import { type Form, type FormState, untouched } from '#kit/http/form.ts';
+import { formWords } from '#kit/http/form-words.ts';
 import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
@@ -10,6 +11,7 @@ import { type DraftAsked, openEditionDraft } from '../actions/open-edition-draft
 import { draftCallWords } from '../draft-call-words.ts';
 import { draftCrumbs, draftName } from '../parts/draft-crumbs.ts';
 import { assertPreparesCalls } from '../permissions.ts';
+import { callTemplates } from '../queries/call-templates.ts';
 import { listEditionDrafts } from '../queries/find-edition-draft.ts';
 import { listCalls } from '../views/list-calls.ts';
 
@@ -40,6 +42,10 @@ async function draw(visit: Visit, state: FormState, status: number): Promise<Res
   const { ctx, lang } = visit;
   const w = inLang(draftCallWords, lang);
   const calls = (await listCalls(ctx)).map((one) => ({ value: one.slug, label: one.name[lang] }));
+  const templates = (await callTemplates()).map(({ key, file }) => ({
+    value: key,
+    label: `${w.template} ${file.name[lang]}`,
+  }));
   const shared = { state, sentences: w };
   const action = visit.href('/appels/brouillons');
   return page(visit, {
@@ -67,12 +73,19 @@ async function draw(visit: Visit, state: FormState, status: number): Promise<Res
         <form class="form" method="post" action={action}>
           <h2>{w.edition}</h2>
           <TextField {...shared} name="nameFr" label={w.nameFr} maxlength={200} />
-          <TextField {...shared} name="nameEn" label={w.nameEn} maxlength={200} />
+          <TextField
+            {...shared}
+            name="nameEn"
+            label={w.nameEn}
+            optional={formWords.optional[lang]}
+            maxlength={200}
+          />
           <SelectField
             {...shared}
             name="from"
             label={w.from}
-            choices={[{ value: '', label: w.blank }, ...calls]}
+            hint={w.fromHint}
+            choices={[{ value: '', label: w.blank }, ...templates, ...calls]}
           />
           <button class="button" type="submit" name="act" value="edition">
             {w.openEdition}

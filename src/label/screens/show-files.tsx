@@ -9,6 +9,7 @@ import { mayInstruct } from '../office-permissions.ts';
 import { FileTable } from '../parts/file-table.tsx';
 import { WaitingSummaries } from '../parts/waiting-summaries.tsx';
 import { WaveRehearsal } from '../parts/wave-rehearsal.tsx';
+import { candidatureConflicts } from '../queries/team-membership.ts';
 import {
   type FileFilters,
   filedStates,
@@ -35,6 +36,7 @@ export const showFiles: Screen = async (visit) => {
     ctx,
     files.flatMap((one) => one.contactId ?? []),
   );
+  const conflicts = await candidatureConflicts(ctx, visit.viewer);
   return page(visit, {
     title: w.title,
     headers: { 'cache-control': 'private, no-store' },
@@ -44,7 +46,10 @@ export const showFiles: Screen = async (visit) => {
           <h1>{w.title}</h1>
           <p class="lead">{w.lead}</p>
         </header>
-        <WaitingSummaries visit={visit} summaries={await waitingSummaries(ctx)} />
+        <WaitingSummaries
+          visit={visit}
+          summaries={(await waitingSummaries(ctx)).filter((one) => !conflicts.has(one.slug))}
+        />
         <Filters visit={visit} filters={filters} names={names} />
         {files.length === 0 ? (
           <div class="empty">
@@ -57,11 +62,11 @@ export const showFiles: Screen = async (visit) => {
         ) : (
           <>
             <p class="results-count">{w.count(formatNumber(total, lang), total > 1)}</p>
-            <FileTable visit={visit} files={files} filters={filters} names={names} />
+            <FileTable visit={visit} files={files} conflicts={conflicts} filters={filters} names={names} />
             <Pages visit={visit} filters={filters} pages={Math.ceil(total / filesPerPage)} />
           </>
         )}
-        {visit.site.demo && mayInstruct(visit.viewer) && (
+        {visit.site.demo && visit.site.example && mayInstruct(visit.viewer) && (
           <WaveRehearsal visit={visit} rehearsed={await waveRehearsed(ctx)} />
         )}
       </>

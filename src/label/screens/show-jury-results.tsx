@@ -1,6 +1,7 @@
 import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { juryResultsWords } from '../jury-results-words.ts';
 import { JuryCriteria, JuryFigures, JuryWatch } from '../parts/jury-figures.tsx';
 import { JuryOpinions, WithdrawnOpinions } from '../parts/jury-opinions.tsx';
@@ -73,6 +74,7 @@ export async function drawResults(
             </a>
           </div>
         </header>
+        <MailNotice visit={visit} />
         {refused && (
           <div class="notice" data-kind="error" role="alert">
             <p class="notice-title">{w.refused}</p>

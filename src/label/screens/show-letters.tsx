@@ -4,6 +4,7 @@ import { page } from '#kit/http/page.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { inviteLetter } from '../actions/invite-letter.ts';
 import { letterWords } from '../letter-words.ts';
 import { DossierNav } from '../parts/dossier-nav.tsx';
@@ -67,6 +68,7 @@ export async function lettersPage(visit: Visit, state: FormState, status: number
           <h1>{w.title}</h1>
           <p class="lead">{w.lead}</p>
         </header>
+        <MailNotice visit={visit} />
         <DossierNav visit={visit} slug={slug} />
         {link && (
           <div class="notice" data-kind="success" role="status">

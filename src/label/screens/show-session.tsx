@@ -6,11 +6,13 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { juryResultsWords } from '../jury-results-words.ts';
 import { juryRefusals, juryWords } from '../jury-words.ts';
 import { SessionDossiers } from '../parts/session-dossiers.tsx';
 import { SessionExperts } from '../parts/session-experts.tsx';
 import { findSession } from '../queries/find-session.ts';
+import { candidatureConflicts } from '../queries/team-membership.ts';
 import { awaitingSession, type SessionDesk, sessionDesk } from '../views/session-desk.ts';
 
 export const sessionPath = (visit: Visit) => `/jury/${visit.params['session'] ?? ''}`;
@@ -24,7 +26,10 @@ export async function sessionPage(visit: Visit, faults: readonly Fault[]): Promi
   const w = inLang(juryWords, lang);
   const session = found(await findSession(visit.ctx, visit.params['session'] ?? ''));
   const desk = await sessionDesk(visit.ctx, session.id);
-  const awaiting = await awaitingSession(visit.ctx, session.standing);
+  const conflicts = await candidatureConflicts(visit.ctx, visit.viewer);
+  const awaiting = (await awaitingSession(visit.ctx, session.standing)).filter(
+    (one) => !conflicts.has(one.slug),
+  );
   const path = `/jury/${session.slug}`;
   return page(visit, {
     title: session.title[lang],
@@ -54,6 +59,7 @@ export async function sessionPage(visit: Visit, faults: readonly Fault[]): Promi
             </a>
           </div>
         </header>
+        <MailNotice visit={visit} />
         <ErrorSummary lang={lang} state={{ values: {}, faults }} sentences={inLang(juryRefusals, lang)} />
         <Progress visit={visit} desk={desk} />
         <SessionDossiers visit={visit} path={path} dossiers={desk.dossiers} awaiting={awaiting} />

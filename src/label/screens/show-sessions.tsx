@@ -7,8 +7,10 @@ import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate, isPartialDate } from '#kit/partial-date.ts';
 import { type CreateSessionRefusal, createSession } from '../actions/create-session.ts';
 import { juryRefusals, juryWords } from '../jury-words.ts';
+import { OfficeLink } from '../parts/office-link.tsx';
 import { type JurySession, listSessions, sessionDossiers } from '../queries/find-session.ts';
 import { acceptedExperts } from '../queries/read-jury.ts';
+import { sessionConflicts } from '../queries/team-membership.ts';
 import { listCalls } from '../views/list-calls.ts';
 
 /** GET /jury: the sessions of the committee, and the form that opens one. */
@@ -45,9 +47,11 @@ const fieldOf: Readonly<Record<CreateSessionRefusal, string>> = {
 async function draw(visit: Visit, state: FormState): Promise<Response> {
   const w = inLang(juryWords, visit.lang);
   const sessions = await listSessions(visit.ctx);
+  const conflicts = await sessionConflicts(visit.ctx, visit.viewer);
   const rows = await Promise.all(
     sessions.map(async (session) => ({
       session,
+      conflict: conflicts.get(session.slug),
       dossiers: (await sessionDossiers(visit.ctx, session.id)).length,
       experts: (await acceptedExperts(visit.ctx, session.id)).length,
     })),
@@ -85,7 +89,12 @@ async function callChoices(visit: Visit) {
   return calls.map((one) => ({ value: one.slug, label: one.name[visit.lang] }));
 }
 
-type Row = { readonly session: JurySession; readonly dossiers: number; readonly experts: number };
+type Row = {
+  readonly conflict: string | undefined;
+  readonly session: JurySession;
+  readonly dossiers: number;
+  readonly experts: number;
+};
 
 function SessionTable({ visit, rows }: { visit: Visit; rows: readonly Row[] }) {
   const w = inLang(juryWords, visit.lang);
@@ -105,10 +114,15 @@ function SessionTable({ visit, rows }: { visit: Visit; rows: readonly Row[] }) {
           </tr>
         </thead>
         <tbody>
-          {rows.map(({ session, dossiers, experts }) => (
+          {rows.map(({ session, dossiers, experts, conflict }) => (
             <tr key={session.id}>
               <th scope="row">
-                <a href={visit.href(`/jury/${session.slug}`)}>{session.title[visit.lang]}</a>{' '}
+                <OfficeLink
+                  visit={visit}
+                  path={`/jury/${session.slug}`}
+                  title={session.title}
+                  conflict={conflict}
+                />{' '}
                 {session.standing === 'rehearsal' && (
                   <span class="badge" data-tone="warning">
                     {w.rehearsal}
@@ -139,6 +153,12 @@ function OpenSession({
   calls: readonly { value: string; label: string }[];
 }) {
   const w = inLang(juryWords, visit.lang);
+  if (calls.length === 0)
+    return (
+      <p>
+        <a href={visit.href('/appels/brouillons')}>{w.callFirst}</a>
+      </p>
+    );
   const shared = { state, sentences: inLang(juryRefusals, visit.lang) };
   return (
     <section aria-labelledby="open">
@@ -168,7 +188,7 @@ function OpenSession({
           {...shared}
           name="standing"
           label={w.standing}
-          value={visit.site.demo ? 'rehearsal' : 'real'}
+          value={visit.site.demo && visit.site.example ? 'rehearsal' : 'real'}
           choices={[
             { value: 'rehearsal', label: w.rehearsal },
             { value: 'real', label: w.real },

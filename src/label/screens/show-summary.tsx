@@ -1,3 +1,4 @@
+import { conflictOfInterest } from '#kit/conflict.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { page } from '#kit/http/page.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -5,7 +6,7 @@ import { TypedText } from '#kit/http/typed-text.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatInstant } from '#kit/instant.ts';
-import { may } from '#kit/viewer.ts';
+import { may, mayWithAny } from '#kit/viewer.ts';
 import { inviteFullFile, openInvitedDraft } from '../actions/invite-full-file.ts';
 import { mayInstruct, officePermissions } from '../office-permissions.ts';
 import { openingWords } from '../opening-words.ts';
@@ -15,6 +16,7 @@ import { WhereItApplies } from '../parts/on-the-map.tsx';
 import { publicCrumbs } from '../parts/support-crumbs.ts';
 import { labelPermissions } from '../permissions.ts';
 import type { Candidature } from '../queries/find-candidature.ts';
+import { candidatureConflicts } from '../queries/team-membership.ts';
 import { onTheMap } from '../views/competing-candidatures.ts';
 import { findSummary, type Summary } from '../views/find-summary.ts';
 import { eyesOf, knownCandidature } from './eyes-of.ts';
@@ -28,6 +30,10 @@ export const postSummary: Screen = async (visit) => {
   const { slug } = candidature;
   const { lang, site, ctx, viewer } = visit;
   if ((await visit.form()).text('act') === 'invite') {
+    const conflict =
+      mayWithAny(viewer, officePermissions, 'instruction.keep') &&
+      (await candidatureConflicts(ctx, viewer)).get(slug);
+    if (conflict) throw new Stop('FORBIDDEN', conflictOfInterest(conflict));
     const done = await inviteFullFile(ctx, viewer, candidature, { lang, publicUrl: site.publicUrl });
     return done.ok
       ? redirect(visit, `/candidatures/${slug}/synthese`)

@@ -15,6 +15,7 @@ import { onceOf } from '../parts/support-once.tsx';
 import { TeamDecision } from '../parts/team-decision.tsx';
 import { TeamIntention } from '../parts/team-intention.tsx';
 import type { Candidature } from '../queries/find-candidature.ts';
+import { outsideAdvices } from '../queries/outside-advice.ts';
 import { givenAdvices } from '../queries/read-advice.ts';
 import { readDecisions } from '../queries/read-decisions.ts';
 import { outcomesFrom } from '../rules/decision-outcomes.ts';
@@ -78,6 +79,7 @@ async function draw(
   const decisions = await readDecisions(ctx, [candidature.id]);
   const taken = notified(decisions);
   const advices = taken.length === 0 ? [] : await givenAdvices(ctx, { candidatureId: candidature.id });
+  const outside = taken.length === 0 ? [] : await outsideAdvices(ctx, candidature.id);
   const open = outcomesFrom(candidature.state).length > 0;
   const intended = open && decisions.find((one) => one.state !== 'taken' && one.notices.length > 0);
   // Where its form is gone, what was typed is given back all the same.
@@ -114,6 +116,7 @@ async function draw(
           <TeamDecision
             {...{ visit, candidature, decision }}
             key={decision.id}
+            outside={outside.find((one) => one.at <= decision.act.at)}
             advice={advices.find((one) => one.at <= decision.act.at)?.content ?? null}
             // Only the last decision still binds: an appeal against it is the one that counts.
             state={rank === 0 ? stateOf('appeal') : null}

@@ -1,10 +1,12 @@
 import { redirect } from '#kit/http/answers.ts';
 import { type FormState, readForm, untouched } from '#kit/http/form.ts';
 import { page } from '#kit/http/page.tsx';
+import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { may } from '#kit/viewer.ts';
-import { invitedTeam, mayKeepMandate } from '#people/public.ts';
+import { MailNotice } from '#people/parts.tsx';
+import { hiddenFromDemo, invitedTeam, mayInvite, mayKeepMandate } from '#people/public.ts';
 import { endEditor, inviteEditor } from '../actions/keep-editors.ts';
 import { closeReading, lendDraft } from '../actions/lend-draft.ts';
 import { DossierNav } from '../parts/dossier-nav.tsx';
@@ -35,6 +37,7 @@ export const postTeam: Screen = async (visit) => {
   const refused = (faults: FormState['faults']) => draw(visit, candidature, { values: form.values, faults });
   const shared = { slug, lang, once: onceOf(visit, form.text('once')) };
   const act = form.text('act');
+  if (act === 'end' && (await hiddenFromDemo(visit)).has(form.text('mandate'))) throw new Stop('NOT_FOUND');
   if (act === 'end') await endEditor(ctx, viewer, { slug, mandateId: form.text('mandate') });
   else if (act === 'close') await closeReading(ctx, viewer, { slug, linkId: form.text('link') });
   else if (act === 'lend') {
@@ -46,6 +49,8 @@ export const postTeam: Screen = async (visit) => {
   } else {
     const read = readForm(form, editorForm);
     if (!read.ok) return refused(read.refusals);
+    if (!(await mayInvite(visit, read.value.email)))
+      return refused([{ field: 'email', code: 'DEMO_ADDRESS' }]);
     const done = await inviteEditor(ctx, viewer, { ...read.value, ...shared, publicUrl: site.publicUrl });
     if (!done.ok && !done.refusals.includes('ALREADY_DONE'))
       return refused(done.refusals.map((code) => ({ field: 'email', code })));
@@ -60,6 +65,7 @@ async function draw(visit: Visit, candidature: Candidature, state: FormState): P
   const keeps = mayKeepMandate(viewer, 'territory_editor', organisationId);
   const lends = may(viewer, labelPermissions, 'candidature.lend', organisationId);
   const path = teamPath(slug);
+  const hiddenIds = await hiddenFromDemo(visit);
   const link = takeLetterLink(visit, path);
   // Each form shows its own faults: the other one is as it was.
   const lending = state.values['act'] === 'lend';
@@ -75,6 +81,7 @@ async function draw(visit: Visit, candidature: Candidature, state: FormState): P
           <h1>{w.title}</h1>
           <p class="lead">{w.lead}</p>
         </header>
+        <MailNotice visit={visit} />
         <DossierNav visit={visit} slug={slug} />
         {link && (
           <div class="notice" data-kind="success" role="status">
@@ -88,7 +95,7 @@ async function draw(visit: Visit, candidature: Candidature, state: FormState): P
         <TeamMembers
           visit={visit}
           path={path}
-          team={await invitedTeam(ctx, organisationId)}
+          team={(await invitedTeam(ctx, organisationId)).filter((one) => !hiddenIds.has(one.mandateId))}
           keeps={keeps ? 'yes' : 'no'}
         />
         {keeps ? (

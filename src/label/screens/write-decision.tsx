@@ -9,25 +9,28 @@ import { writeDecision } from '../actions/write-decision.ts';
 import { decisionWords } from '../decision-words.ts';
 import { DecisionForm } from '../parts/decision-form.tsx';
 import { DecisionSaid } from '../parts/decision-said.tsx';
-import { chainFor, writtenChains } from '../queries/chain-for.ts';
+import { chainFor, stepsToWrite, writtenChains } from '../queries/chain-for.ts';
 import { presentText } from '../queries/decision-standing.ts';
 import type { DecisionFile } from '../queries/find-decision-file.ts';
-import { givenAdvices } from '../queries/read-advice.ts';
-import { answersFor } from '../rules/approval-chain.ts';
+import type { ChainStep } from '../rules/approval-chain.ts';
+import { mandateFor } from '../rules/approval-chain.ts';
 import { readDecisionForm } from '../rules/decision-form.ts';
 import { firstReasons } from '../rules/decision-reasons.ts';
+import { decisionRecord } from '../views/decision-record.ts';
 import { writeDecisionWords } from '../write-decision-words.ts';
 import { decisionPlace } from './decision-place.ts';
 import { keepAct } from './keep-decision-act.ts';
+import { forStep } from './route-guards.ts';
 import { decisionPath, fileOfVisit } from './show-decision.tsx';
 
 /** GET /decisions/:slug/projet: the draft, for whoever the chain asks to write it. */
 export const showDecisionForm: Screen = async (visit) => draw(visit, await fileOfVisit(visit), null, 200);
 
 /** POST of the same: saves; and hands the draft on, when asked to and nothing is missing. */
-export const postDecisionForm: Screen = async (visit) => {
+export const postDecisionForm: Screen = async (asked) => {
+  const file = await fileOfVisit(asked);
+  const visit = forStep(asked, (await stepsOf(asked, file))[0]);
   const { ctx, viewer } = visit;
-  const file = await fileOfVisit(visit);
   const { candidature } = file;
   const { slug } = candidature;
   const form = await visit.form();
@@ -41,6 +44,13 @@ export const postDecisionForm: Screen = async (visit) => {
   const handed = await signDecision(ctx, viewer, { ...approval, slug, version }, keepAct(visit));
   return handed.ok ? redirect(visit, decisionPath(slug)) : refusal(visit, ['saved', ...handed.refusals]);
 };
+
+async function stepsOf(
+  { ctx, viewer }: Visit,
+  { draft, candidature }: DecisionFile,
+): Promise<readonly ChainStep[]> {
+  return stepsToWrite(draft?.steps, chainFor(await writtenChains(ctx), candidature.call.slug), viewer);
+}
 
 async function refusal(visit: Visit, codes: readonly string[]): Promise<Response> {
   const faults = codes.map((code): Fault => ({ field: null, code }));
@@ -56,15 +66,14 @@ async function draw(
   const { ctx, lang, viewer } = visit;
   const w = inLang(writeDecisionWords, lang);
   const { candidature, draft } = file;
-  const steps = draft?.steps ?? chainFor(await writtenChains(ctx), candidature.call.slug);
+  const steps = await stepsOf(visit, file);
   // Whoever does not write has the draft on the page of the decision; a refused act is told why all the same.
-  const writer = steps[0] !== undefined && answersFor(steps[0], viewer.acting);
+  const writer = mandateFor(steps[0], viewer) !== null;
   if (!writer && state === null) throw new Stop('FORBIDDEN');
   const theirs = state?.faults.some((one) => one.code === 'TEXT_CHANGED') ? draft : null;
   const path = decisionPath(candidature.slug);
   // The advice was on the label: it says nothing of what an audit found.
-  const [advice] =
-    candidature.state === 'advised' ? await givenAdvices(ctx, { candidatureId: candidature.id }) : [];
+  const advice = candidature.state === 'advised' ? (await decisionRecord(ctx, candidature)).written : null;
   return page(visit, {
     title: w.title,
     status,
@@ -87,7 +96,7 @@ async function draw(
         <DecisionForm
           {...{ visit, path, candidature, alone: steps.length === 1 }}
           saved={draft && presentText(draft)}
-          first={firstReasons(advice?.content ?? null)}
+          first={firstReasons(advice)}
           state={state}
         />
       </>

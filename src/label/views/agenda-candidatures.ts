@@ -1,23 +1,25 @@
+import { sql } from 'kysely';
 import type { Ctx } from '#kit/ctx.ts';
 import type { Said } from '#kit/i18n.ts';
-import { may, type Viewer } from '#kit/viewer.ts';
-import { labelPermissions } from '../permissions.ts';
+import type { Viewer } from '#kit/viewer.ts';
+import type { CouncilRequestTables } from '../candidature-tables.ts';
 import { selectCandidatures } from '../queries/find-candidature.ts';
 import { isKnownTo, publicEyes } from '../queries/known-to.ts';
+import { isTeamRole } from '../queries/team-membership.ts';
 
-/** The candidatures that this person may put on a council's agenda: the public ones, and the drafts of their own teams. */
+/** The candidatures that this person may put on a council's agenda: the public ones, their own teams' drafts and those offered to it. */
 export async function agendaCandidatures(
   ctx: Pick<Ctx, 'db'>,
   viewer: Viewer,
 ): Promise<{ readonly subject: string; readonly title: Said }[]> {
-  const teams = viewer.mandates.filter((acting) =>
-    may({ ...viewer, acting }, labelPermissions, 'candidature.edit'),
-  );
+  const teams = viewer.mandates.filter((one) => isTeamRole(one.role));
   const rows = await selectCandidatures(ctx)
     .where('candidature.state', 'not in', ['abandoned', 'closed'])
     .where((where) =>
       where.or([
         isKnownTo(publicEyes),
+        sql<boolean>`candidature.id in (select candidature_id from label.council_request
+          where organisation_id = ${viewer.acting?.organisationId ?? null}::uuid)`,
         ...teams.map((one) => where('candidature.organisation_id', '=', one.organisationId)),
       ]),
     )
@@ -26,4 +28,15 @@ export async function agendaCandidatures(
     subject: `label/candidature/${row.id}`,
     title: { fr: row.title_fr, en: row.title_en },
   }));
+}
+
+/** The ids of the councils that a candidature was offered to. */
+export async function requestedCouncils(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<string[]> {
+  const rows = await ctx.db
+    .withTables<CouncilRequestTables>()
+    .selectFrom('label.council_request')
+    .select('organisation_id')
+    .where('candidature_id', '=', candidatureId)
+    .execute();
+  return rows.map((row) => row.organisation_id);
 }

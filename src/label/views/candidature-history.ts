@@ -1,6 +1,7 @@
 import type { Ctx } from '#kit/ctx.ts';
 import type { Said } from '#kit/i18n.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
+import { findMandate } from '#people/public.ts';
 import type { Actor, CandidatureEvent, CandidatureState } from '../rules/candidature-states.ts';
 import { type HistoryItem, historyWithGaps } from '../rules/known-history.ts';
 import type { Mark, SourceRef } from '../rules/source-ref.ts';
@@ -14,6 +15,8 @@ export interface RecordedStep {
   readonly event: CandidatureEvent;
   readonly to: CandidatureState;
   readonly actor: Actor;
+  /** The organisation that acted for the programme, where it is known. */
+  readonly by?: Said | undefined;
   readonly at: Date | null;
   readonly knownDate: PartialDate | null;
   readonly dateWords: Said | null;
@@ -35,6 +38,12 @@ export async function candidatureHistory(
     .where('candidature_id', '=', candidatureId)
     .orderBy('number')
     .execute();
+  const names = new Map<string | null, Said>();
+  for (const { actor, mandate_id: id } of rows) {
+    const mandate =
+      id && !names.has(id) && (actor === 'mission' || actor === 'state') && (await findMandate(ctx, id));
+    if (mandate) names.set(id, { fr: mandate.organisationName, en: mandate.organisationName });
+  }
   return historyWithGaps(
     rows.map((row) => ({
       number: row.number,
@@ -42,6 +51,7 @@ export async function candidatureHistory(
       event: row.event,
       to: row.to_state,
       actor: row.actor,
+      by: row.details.by ?? (row.actor === 'committee' ? undefined : names.get(row.mandate_id)),
       at: row.at,
       knownDate: row.known_date,
       dateWords: row.date_fr !== null && row.date_en !== null ? { fr: row.date_fr, en: row.date_en } : null,

@@ -1,6 +1,8 @@
 import type { Ctx } from '#kit/ctx.ts';
 import type { Said } from '#kit/i18n.ts';
 import type { Candidature } from '../queries/find-candidature.ts';
+import type { OutsideAdvice } from '../queries/outside-advice.ts';
+import { outsideAdvices } from '../queries/outside-advice.ts';
 import { givenAdvices } from '../queries/read-advice.ts';
 import type { AdviceContent } from '../rules/advice-content.ts';
 import type { Filled } from '../rules/deposit-content.ts';
@@ -21,6 +23,8 @@ export interface DecisionRecord {
   readonly advice: RecordedStep | null;
   /** What the committee wrote in it; null when it was not written here. */
   readonly written: AdviceContent | null;
+  /** The last advice, when it was given outside Totem. */
+  readonly outside?: OutsideAdvice | undefined;
 }
 
 export async function decisionRecord(
@@ -31,11 +35,17 @@ export async function decisionRecord(
   const deposit = last ? await findDeposit(ctx, candidature.id, last.number) : null;
   const history = await candidatureHistory(ctx, candidature.id);
   const advice = history.findLast((item) => item.kind === 'known' && item.step.event === 'advice_given');
+  const outside = (await outsideAdvices(ctx, candidature.id)).find(
+    (one) => advice?.kind === 'known' && one.step === advice.step.number,
+  );
   return {
+    outside,
     deposit,
     open: deposit ? openPoints(candidature, deposit) : [],
     advice: advice?.kind === 'known' ? advice.step : null,
-    written: (await givenAdvices(ctx, { candidatureId: candidature.id }))[0]?.content ?? null,
+    written: outside
+      ? null
+      : ((await givenAdvices(ctx, { candidatureId: candidature.id }))[0]?.content ?? null),
   };
 }
 

@@ -3,6 +3,7 @@ import { chainFor, writtenChains } from '../queries/chain-for.ts';
 import { standingOf } from '../queries/decision-standing.ts';
 import { type Candidature, candidatureOf, selectCandidatures } from '../queries/find-candidature.ts';
 import { decidedStates, reportsOf } from '../queries/find-decision-file.ts';
+import type { Decision } from '../queries/read-decisions.ts';
 import { type Appeal, readDecisions } from '../queries/read-decisions.ts';
 import { type DecisionWaits, decisionWaits } from '../rules/decision-waits.ts';
 
@@ -12,6 +13,7 @@ export interface DecisionLine {
   readonly waits: DecisionWaits | null;
   /** Made in time and not answered yet. */
   readonly appeals: readonly Appeal[];
+  readonly draft: Decision | undefined;
 }
 
 /** Every candidature that the authority decides on, suspends, or is asked to think again about; facts of the past left out. */
@@ -42,6 +44,7 @@ export async function listDecisionFiles(ctx: Pick<Ctx, 'db' | 'now'>): Promise<D
     const standing = draft ? standingOf(draft, candidature, await reportsOf(ctx, candidature)) : null;
     const steps = chainFor(chains, candidature.call.slug);
     lines.push({
+      draft,
       candidature,
       waits: awaited ? decisionWaits(standing, steps, ctx.now()) : null,
       appeals: own.flatMap((one) => one.appeals).filter((one) => one.standing === 'in_time' && !one.answer),

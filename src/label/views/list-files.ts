@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/ctx.ts';
-import { civilDay } from '#kit/instant.ts';
+import { civilDay, timeZone } from '#kit/instant.ts';
 import { type FileNow, fileOf, filesNow, isFiled, withEditions } from '../queries/files-now.ts';
 import type { FileFilters, FileSort } from '../rules/file-filters.ts';
 import { soughtText } from '../rules/sought.ts';
@@ -14,16 +14,17 @@ export interface FileList {
 }
 
 /** The first day that anything is due. It orders and filters only: what people read comes from `expectedNow`. */
-const due = sql`least(owed.due, case when c.state = 'filed' then ((c.clock_from at time zone 'Europe/Paris')::date
+const due =
+  (): RawBuilder<unknown> => sql`least(owed.due, case when c.state = 'filed' then ((c.clock_from at time zone ${timeZone()}::text)::date
   + make_interval(months => (select months from edition where id = c.edition_id)))::date end)`;
 
 const contacts = sql`select from label.contact where candidature_id = c.id and ended_at is null`;
 
-const orders: Readonly<Record<FileSort, RawBuilder<unknown>>> = {
-  echeance: sql`${due} nulls last, since, slug`,
+const orders = (): Readonly<Record<FileSort, RawBuilder<unknown>>> => ({
+  echeance: sql`${due()} nulls last, since, slug`,
   depuis: sql`since nulls last, slug`,
   nom: sql`sought, slug`,
-};
+});
 
 /** One page of the filed candidatures, for the office only, in one statement. `me`: who looks. */
 export async function listFiles(
@@ -39,14 +40,14 @@ export async function listFiles(
   else if (contact !== null)
     kept.push(sql`exists (${contacts} and contact_id = ${contact === 'me' ? me : contact})`);
   for (const word of soughtText(q).split(/\s+/)) if (word) kept.push(sql`strpos(c.sought, ${word}) > 0`);
-  if (late !== null) kept.push(sql`${due} < ${civilDay(today)}`);
+  if (late !== null) kept.push(sql`${due()} < ${civilDay(today)}`);
   // The page is cut from ids alone; only its fifty are read whole.
   const all = sql`from label.candidature as c left join (
       select candidature_id, min(due) as due from label.request where state not in ('resolved', 'answered') group by 1
     ) as owed on owed.candidature_id = c.id where ${sql.join(kept, sql` and `)}`;
   const { rows } = await sql<Parameters<typeof fileOf>[0] & { total: number }>`
     ${withEditions} select (select count(*)::int ${all}) as total, ${filesNow}
-    join unnest(array(select c.id ${all} order by ${orders[sort]} limit ${filesPerPage} offset ${(page - 1) * filesPerPage}))
+    join unnest(array(select c.id ${all} order by ${orders()[sort]} limit ${filesPerPage} offset ${(page - 1) * filesPerPage}))
       with ordinality as page (id, rank) on page.id = c.id order by page.rank`.execute(ctx.db);
   return { files: rows.map((row) => fileOf(row, today)), total: rows[0]?.total ?? 0 };
 }

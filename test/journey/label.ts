@@ -1,0 +1,90 @@
+import assert from 'node:assert/strict';
+import type { Journey, User } from './user.ts';
+
+type Cast = Pick<Journey, 'user'>;
+export const candidatureTitle = 'Armor Numérique, territoire d’innovation';
+
+/** Bruno publishes a call for a three-year label; Anna answers it with a register count and a typed figure. */
+export async function prepareCandidature(journey: Cast): Promise<void> {
+  const bruno = await journey.user('Bruno');
+  await bruno.follow('Mon espace', 'Préparer un appel');
+  await bruno.submit('Ouvrir le brouillon', {
+    'Nom en français': 'Label Cap Innovation',
+    'Partir de': /Appel court/,
+  });
+  await bruno.submit('Publier cette version');
+  bruno.sees('Label Cap Innovation', '3 ans');
+
+  const anna = await journey.user('Anna');
+  await anna.follow('Mon espace', 'Répondre à l’appel');
+  await anna.submit('Ouvrir le brouillon', {
+    'Titre en français': candidatureTitle,
+    Territoire: '22, 29, 35, 56',
+  });
+  for (const [question, answer] of [
+    ['Quels sont les atouts', 'Des laboratoires proches des jeunes entreprises.'],
+    ['Que ferez-vous', 'Ouvrir un atelier partagé par département.'],
+  ] as const) {
+    await anna.follow('Liste des tâches', question);
+    await anna.submit('Enregistrer', { 'Votre réponse': answer, 'Cette réponse est prête': true });
+  }
+  await anna.follow('Liste des tâches', 'Acteurs recensés');
+  await anna.submit('Ajouter ce chiffre');
+  await anna.submit('Enregistrer');
+  await anna.follow('Emplois de l’écosystème', 'Saisir un chiffre');
+  await anna.submit('Enregistrer le chiffre', {
+    Valeur: '1250',
+    'Date du chiffre': '2025',
+    'Titre du document': 'Enquête auprès des adhérents',
+  });
+  await anna.submit('Enregistrer');
+}
+
+export async function fileCandidature(journey: Cast): Promise<void> {
+  const anna = await journey.user('Anna');
+  await anna.follow('Mon espace', 'Compléter le dossier de candidature', 'Dépôt');
+  await anna.submit('Déposer', { 'J’atteste': true });
+  anna.sees(/\d+ acteurs/, 'Compté dans le registre', '1 250 emplois', 'Enquête auprès des adhérents');
+}
+
+export async function examine(bruno: User): Promise<void> {
+  await bruno.follow('Mon espace', 'Vérifier la complétude');
+  await bruno.submit('Accepter la complétude', { Interlocuteur: /Bruno/ });
+  await bruno.follow('Présenter au jury');
+  await bruno.submit('Présenter ce dossier au jury');
+  await bruno.follow('Consigner l’avis du comité');
+  await bruno.submit('Consigner l’avis du comité', {
+    'Sens de l’avis': 'Favorable',
+    'Motifs de l’avis': 'Un projet solide et chiffré.',
+    'Référence du compte rendu': 'Compte rendu n° 1',
+    'J’atteste': true,
+  });
+}
+
+export const grant = {
+  'Label accordé': true,
+  'C1 > Ce critère': 'pèse pour',
+  'C1 > Motif': 'Des acteurs nombreux.',
+};
+
+/** Nobody approves twice, and Bruno is the only one without a conflict: in this programme the authority decides alone. */
+export async function signAlone(bruno: User): Promise<void> {
+  await bruno.follow('Mon espace', 'Circuit d’approbation');
+  await bruno.submit('Enregistrer le circuit', { 'Étape 1 > Mandat': 'pas d’étape' });
+  await bruno.follow('Mon espace', 'Rédiger la décision', /^(Rédiger|Reprendre|Modifier) le projet/);
+  await bruno.submit('Enregistrer et signer la décision', grant);
+}
+
+/** Anna is refused on her own candidature; Bruno examines it and signs the label. */
+export async function grantLabel(journey: Cast): Promise<void> {
+  const anna = await journey.user('Anna');
+  await anna.follow('Mon espace', 'Instruire les dossiers déposés');
+  anna.sees(candidatureTitle, 'Conflit d’intérêts');
+  assert.equal(anna.root.querySelectorAll('a[href^="/instruction/"]').length, 0);
+  const bruno = await journey.user('Bruno');
+  await examine(bruno);
+  assert.equal((await anna.window.fetch(bruno.path)).status, 403);
+  await signAlone(bruno);
+  await anna.follow('Mon espace', 'Lire les candidatures', candidatureTitle);
+  anna.sees('Label accordé pour 3 ans');
+}
