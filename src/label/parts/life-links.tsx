@@ -14,23 +14,33 @@ import { labelPermissions } from '../permissions.ts';
 import type { Candidature } from '../queries/find-candidature.ts';
 import { renewalWords } from '../renewal-words.ts';
 import { isFollowed } from '../rules/follow-up-form.ts';
+import { pastMoves } from '../rules/past-step.ts';
 import { mayAskRenewal } from '../rules/renewal.ts';
 
 /** From a candidature to what follows its label: for everybody its commitments, for its team and the office what waits for them. */
-export function LifeLinks({ visit, candidature }: { visit: Visit; candidature: Candidature }) {
+export function LifeLinks({
+  visit,
+  candidature,
+  hasSources,
+}: {
+  hasSources: boolean;
+  visit: Visit;
+  candidature: Candidature;
+}) {
   const { lang, viewer } = visit;
   const { slug, standing, organisationId } = candidature;
   const lasts = isFollowed(candidature);
   if (!lasts && standing !== 'historical') return null;
   const ours = may(viewer, labelPermissions, 'candidature.edit', organisationId);
+  const recordsPast = standing === 'historical' && mayInstruct(viewer);
   const links = [
     { path: `/candidatures/${slug}/engagements`, said: inLang(engagementWords, lang).title },
     { path: `/candidatures/${slug}/suivi`, said: inLang(followUpWords, lang).title },
-    ...(standing === 'historical' && mayInstruct(viewer)
-      ? [
-          { path: `/labels/anterieurs/${slug}`, said: pastWords.addStep[lang] },
-          { path: `/labels/anterieurs/${slug}/engagement`, said: pastWords.addCommitment[lang] },
-        ]
+    ...(recordsPast && pastMoves(candidature.state).length > 0
+      ? [{ path: `/labels/anterieurs/${slug}`, said: pastWords.addStep[lang] }]
+      : []),
+    ...(recordsPast && hasSources
+      ? [{ path: `/labels/anterieurs/${slug}/engagement`, said: pastWords.addCommitment[lang] }]
       : []),
     ...(ours && lasts
       ? [{ path: `/candidatures/${slug}/dossier/observations`, said: inLang(noticeWords, lang).title }]

@@ -6,7 +6,9 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatInstant } from '#kit/instant.ts';
 import { may } from '#kit/viewer.ts';
+import { pastSources } from '../actions/record-past.ts';
 import { labelsWords } from '../labels-words.ts';
+import { mayInstruct } from '../office-permissions.ts';
 import { openingWords } from '../opening-words.ts';
 import { StandingBadge, StandingNotice, StateBadge } from '../parts/candidature-signs.tsx';
 import { Cited } from '../parts/cited.tsx';
@@ -49,6 +51,7 @@ export const showCandidature: Screen = async (visit) => {
   const commitments = await commitmentsOf(ctx, subject);
   const decisions = await readDecisions(ctx, [candidature.id]);
   const ours = may(visit.viewer, labelPermissions, 'candidature.edit', candidature.organisationId);
+  const hasSources = mayInstruct(visit.viewer) && (await pastSources(ctx, candidature)).length > 0;
   return page(visit, {
     title: candidature.title[lang],
     description: candidature.about[lang] || candidature.title[lang],
@@ -98,7 +101,7 @@ export const showCandidature: Screen = async (visit) => {
         </section>
         <CouncilSupport visit={visit} deliberations={deliberations} />
         <PublicCommitments visit={visit} commitments={commitments} />
-        <LifeLinks visit={visit} candidature={candidature} />
+        <LifeLinks hasSources={hasSources} visit={visit} candidature={candidature} />
         <p>
           <a href={visit.href(`/candidatures/${candidature.slug}/lettres`)}>{w.letters}</a>
         </p>

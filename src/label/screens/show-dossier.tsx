@@ -5,7 +5,7 @@ import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { roleNames } from '#kit/role-names.ts';
 import { may } from '#kit/viewer.ts';
-import { hiddenFromDemo, type TeamMember, teamOf } from '#people/public.ts';
+import { hiddenFromDemo, listOrganisations, type TeamMember, teamOf } from '#people/public.ts';
 import { councilRequestWords } from '../council-request-words.ts';
 import { dossierWords } from '../dossier-words.ts';
 import { StandingNotice, StateBadge } from '../parts/candidature-signs.tsx';
@@ -25,6 +25,7 @@ import { eventsFor } from '../rules/step-roles.ts';
 import { mayStillChange } from '../rules/support-window.ts';
 import { missingFrom, tasksOf } from '../rules/tasks.ts';
 import { teamWords } from '../team-words.ts';
+import { requestedCouncils } from '../views/agenda-candidatures.ts';
 import { ownDossier } from './own-dossier.ts';
 
 /** GET /candidatures/:slug/dossier: the team's task list, criterion by criterion. */
@@ -41,6 +42,10 @@ export const showDossier: Screen = async (visit) => {
   const team = (await teamOf(ctx, candidature.organisationId)).filter((one) => !hiddenIds.has(one.mandateId));
   const file = await fileNow(ctx, candidature.slug);
   const missing = missingFrom(call.content, draft);
+  const requested = await requestedCouncils(ctx, candidature.id);
+  const mayOffer = (await listOrganisations(ctx)).some(
+    ({ id, kind }) => kind === 'council' && !requested.includes(id),
+  );
   const open = mayStillChange(candidature.state);
   return page(visit, {
     title: w.dossier,
@@ -80,13 +85,15 @@ export const showDossier: Screen = async (visit) => {
                   {w.check}
                 </a>
               </p>
-              {candidature.state === 'draft' && may(visit.viewer, labelPermissions, 'candidature.lend') && (
-                <p>
-                  <a href={visit.href(`/candidatures/${slug}/dossier/assemblee`)}>
-                    {councilRequestWords.title[lang]}
-                  </a>
-                </p>
-              )}
+              {mayOffer &&
+                candidature.state === 'draft' &&
+                may(visit.viewer, labelPermissions, 'candidature.lend') && (
+                  <p>
+                    <a href={visit.href(`/candidatures/${slug}/dossier/assemblee`)}>
+                      {councilRequestWords.title[lang]}
+                    </a>
+                  </p>
+                )}
               <Team visit={visit} team={team} />
               <p>
                 <a href={visit.href(`/candidatures/${slug}/dossier/equipe`)}>{teamWords.manage[lang]}</a>

@@ -50,7 +50,7 @@ const toolPages: readonly (readonly [path: string, label: Said, roles: readonly 
   ['/decisions', w.decisions, examiners],
   ['/decisions/circuit', chainWords.title, examiners],
   ['/labels/echeances', w.deadlines, examiners],
-  ['/labels/anterieurs', pastWords.title, office],
+
   ['/expertise', w.expertise, ['expert']],
   ['/expertise/profil', w.profile, ['expert']],
   ['/candidatures', w.candidatures, [...team, ...examiners, 'expert']],
@@ -86,11 +86,13 @@ export const workspace: WorkspaceSource = {
   async tools({ acting }, ctx) {
     if (!acting) return [];
     const files = isTeamRole(acting.role) ? await filesInProgress(ctx, acting.organisationId) : [];
+    const hasCalls = office.includes(acting.role) && (await listCalls(ctx)).length > 0;
     return [
       ...files.map((file) => task(w.dossier, file, '/candidatures/:slug/dossier')),
       ...toolPages
         .filter(([, , roles]) => roles.includes(acting.role))
         .map(([path, label]) => ({ path, label })),
+      ...(hasCalls ? [{ path: '/labels/anterieurs', label: pastWords.title }] : []),
     ];
   },
   async tasks(ctx, viewer) {
