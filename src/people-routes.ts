@@ -1,11 +1,14 @@
 import type { Route } from '#kit/http/route.ts';
-import { peoplePermissions } from './people/permissions.ts';
+import { directoryPermissions, peoplePermissions } from './people/permissions.ts';
 import { accountForm, confirmEmailForm } from './people/screens/account-forms.tsx';
+import { functionForm, publicRoleForm } from './people/screens/function-forms.ts';
 import { postGrantForm, showGrantForm } from './people/screens/grant-form.tsx';
 import { postOrganisationForm, showOrganisationForm } from './people/screens/organisation-form.tsx';
 import { postLeave } from './people/screens/post-leave.ts';
 import { postMandateChoice } from './people/screens/post-mandate-choice.ts';
+import { renameOrganisationForm } from './people/screens/rename-organisation.ts';
 import { postEnterAs, showEnterAs } from './people/screens/show-enter-as.tsx';
+import { showFunctions } from './people/screens/show-functions.tsx';
 import { showLinkSent } from './people/screens/show-link-sent.tsx';
 import { postMandateEnd, showMandate } from './people/screens/show-mandate.tsx';
 import { showMandates } from './people/screens/show-mandates.tsx';
@@ -15,6 +18,8 @@ import { showWorkspace } from './people/screens/show-workspace.tsx';
 import { postUseLink, showUseLink } from './people/screens/use-link.tsx';
 import { at, everybody, form, signedIn, those } from './route-line.ts';
 import { workspaceOf } from './workspace.ts';
+
+const functionEditors = those(directoryPermissions, 'function.edit');
 
 export const peopleRoutes: readonly Route[] = [
   at('GET', '/entrer-comme', everybody(), showEnterAs),
@@ -35,6 +40,16 @@ export const peopleRoutes: readonly Route[] = [
   at('POST', '/mandats/nouveau', those(peoplePermissions, 'mandates.list'), postGrantForm),
   at('GET', '/mandats/organisation', those(peoplePermissions, 'organisation.add'), showOrganisationForm),
   at('POST', '/mandats/organisation', those(peoplePermissions, 'organisation.add'), postOrganisationForm),
+  ...form(
+    '/mandats/organisation/nom',
+    those(directoryPermissions, 'organisation.rename'),
+    renameOrganisationForm,
+  ),
+  at('GET', '/mandats/fonctions', functionEditors, showFunctions),
+  ...form('/mandats/fonctions/nouvelle', functionEditors, functionForm),
+  ...form('/mandats/fonctions/:id', functionEditors, functionForm),
+  ...form('/mandats/roles-publics/nouveau', functionEditors, publicRoleForm),
+  ...form('/mandats/roles-publics/:id', functionEditors, publicRoleForm),
   at('GET', '/mandats/:id', those(peoplePermissions, 'mandates.list'), showMandate),
   at('POST', '/mandats/:id/fin', those(peoplePermissions, 'mandates.list'), postMandateEnd),
 ];

@@ -24,17 +24,17 @@ export const mailWords = {
     en: 'A mandate is entrusted to you in Totem',
   },
   mandateBody: {
-    fr: (role: string, organisation: string, from: string, href: string) =>
+    fr: (titles: readonly string[], from: string, href: string) =>
       [
         'Bonjour,',
-        `Vous recevez un mandat : ${role}, ${organisation}, à partir du ${from}.`,
+        ...titles.map((title) => `Vous recevez un mandat : ${title}, à partir du ${from}.`),
         'Pour agir, demandez un lien de connexion à cette adresse, avec l’adresse électronique qui reçoit ce message :',
         href,
       ].join('\n\n'),
-    en: (role: string, organisation: string, from: string, href: string) =>
+    en: (titles: readonly string[], from: string, href: string) =>
       [
         'Hello,',
-        `You receive a mandate: ${role}, ${organisation}, from ${from}.`,
+        ...titles.map((title) => `You receive a mandate: ${title}, from ${from}.`),
         'To act, ask for a sign-in link at this address, with the e-mail address that receives this message:',
         href,
       ].join('\n\n'),

@@ -9,14 +9,34 @@ export const mandateWords = {
   invite: { fr: 'Inviter une personne', en: 'Invite a person' },
   keep: { fr: 'Tenir les mandats', en: 'Keep the mandates' },
   grantLead: {
-    fr: 'La personne est créée si son adresse n’est pas connue, et reçoit un message.',
-    en: 'The person is created when the address is not known, and receives a message.',
+    fr: 'La personne est créée si son adresse n’est pas connue.',
+    en: 'The person is created when the address is not known.',
   },
   addOrganisation: { fr: 'Ajouter une organisation', en: 'Add an organisation' },
   addOrganisationLead: {
-    fr: 'Une organisation pour laquelle des personnes vont agir ici.',
-    en: 'An organisation for which people are going to act here.',
+    fr: 'Un territoire, une assemblée ou toute autre organisation pour laquelle des personnes vont agir ici.',
+    en: 'A territory, an assembly or any other organisation for which people are going to act here.',
   },
+  grantMail: { fr: 'Elle reçoit un message.', en: 'They receive a message.' },
+  positions: { fr: 'Mandats à confier', en: 'Mandates to entrust' },
+  positionsHint: { fr: 'Cochez-en autant qu’il faut.', en: 'Tick as many as needed.' },
+  unlisted: { fr: 'Un mandat absent de cette liste', en: 'A mandate missing from this list' },
+  otherMandates: { fr: 'Ses autres mandats', en: 'Their other mandates' },
+  lastAdministrator: {
+    fr: 'Ce mandat ne peut prendre fin qu’une fois un autre administrateur nommé.',
+    en: 'This mandate can end only once another administrator is appointed.',
+  },
+  firstPerson: { fr: 'Sa première personne', en: 'Its first person' },
+  firstPersonHint: {
+    fr: 'Vous ou quelqu’un d’autre. Elle en reçoit le mandat principal : responsable d’un territoire, secrétariat d’une assemblée, etc.',
+    en: 'You or somebody else. They get its main mandate: lead of a territory, secretariat of an assembly, and so on.',
+  },
+  rename: { fr: 'Renommer une organisation', en: 'Rename an organisation' },
+  renameLead: {
+    fr: 'Les adresses de ses pages ne changent pas.',
+    en: 'The addresses of its pages do not change.',
+  },
+  newName: { fr: 'Nouveau nom', en: 'New name' },
   organisationName: { fr: 'Nom de l’organisation', en: 'Name of the organisation' },
   organisationKind: { fr: 'Ce qu’elle est dans le programme', en: 'What it is in the programme' },
   kinds: {
@@ -72,8 +92,8 @@ export const mandateWords = {
   },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   emailHint: {
-    fr: 'La personne y reçoit ses liens de connexion.',
-    en: 'The person receives sign-in links there.',
+    fr: 'Elle identifie la personne quand celle-ci se connecte.',
+    en: 'It identifies the person when they sign in.',
   },
   name: { fr: 'Prénom et nom', en: 'First and last name' },
   nameHint: {
@@ -138,6 +158,14 @@ export const mandateWords = {
   LAST_ADMINISTRATOR: {
     fr: 'C’est le dernier administrateur : nommez-en un autre avant',
     en: 'This is the last administrator: appoint another one first',
+  },
+  ONE_ALREADY_HELD: {
+    fr: 'Cette personne a déjà l’un de ces mandats : ne cochez que les nouveaux',
+    en: 'This person already holds one of these mandates: tick the new ones only',
+  },
+  KIND_WITHOUT_ROLE: {
+    fr: 'Ce genre d’organisation n’a aucun mandat : choisissez-en un autre, ou ne nommez personne',
+    en: 'This kind of organisation has no mandate: choose another, or name nobody',
   },
   KIND_MISSING: { fr: 'Choisissez ce qu’elle est', en: 'Choose what it is' },
   ORGANISATION_EXISTS: {

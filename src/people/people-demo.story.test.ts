@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { exampleId } from '#kit/ids.ts';
 import { Visitor } from '../../test/harness/visitor.ts';
@@ -7,6 +8,8 @@ import { type AppParts, createApp } from '../app.ts';
 import { readCall } from '../commands/read-call.ts';
 import { appointAdministrator } from './actions/appoint-administrator.ts';
 import { endDemo } from './actions/end-demo.ts';
+import { requestSignInLink } from './actions/request-sign-in-link.ts';
+import { listMandates } from './views/list-mandates.ts';
 import { listMessages } from './views/list-messages.ts';
 
 const lead = 'territory-lead@exemple.invalid';
@@ -82,4 +85,72 @@ onPeople('demo sessions and outbox links end with the demo; a real session goes 
   await endDemo(world.ctx);
   assert.deepEqual(await statuses(), [303, 303, 200]);
   assert.equal((await world.visitor().post(unused, {})).status, 410);
+});
+
+const asAdministrator = {
+  name: 'Camille',
+  organisation: exampleId('organisation/instance'),
+  role: 'administrator',
+  starts: '2026-11-23',
+};
+
+onPeople(
+  'the demo administrator neither sees, ends nor adds to the mandates of a real account',
+  async (world) => {
+    const email = 'anna@example.org';
+    await appointAdministrator(world.ctx, { email, name: 'Anna Kerbrat' });
+    const real = (await listMandates(world.ctx, null)).find((one) => one.email === email) ?? assert.fail();
+    const demo = await world.enter('mandate/administrator');
+    assert.doesNotMatch((await demo.get('/mandats')).text, /Kerbrat/);
+    assert.equal((await demo.get(`/mandats/${real.id}`)).status, 404);
+    assert.equal((await demo.post(`/mandats/${real.id}/fin`, { day: '2026-11-23' })).status, 404);
+    assert.match(
+      (await demo.post('/mandats/nouveau', { ...asAdministrator, email })).text,
+      /donnez-en une fictive/,
+    );
+    assert.equal(
+      (await demo.post('/mandats/nouveau', { ...asAdministrator, email: 'camille@example.org' })).status,
+      200,
+    );
+    assert.deepEqual(await endDemo(world.ctx), ['camille@example.org']);
+  },
+);
+
+onPeople('a visitor of a public demo cannot tie an account to a real address', async (world) => {
+  const stranger = visitorOf(world, { publicDemo: true });
+  await stranger.post('/entrer-comme', { mandate: exampleId('mandate/administrator') });
+  const fields = { ...asAdministrator, person: 'Camille', kind: 'instance', email: 'camille@example.org' };
+  for (const path of ['/mandats/nouveau', '/mandats/organisation', '/mon-compte'])
+    assert.match((await stranger.post(path, fields)).text, /donnez-en une fictive/, path);
+  assert.equal(
+    (await stranger.post('/mandats/nouveau', { ...fields, email: 'camille@exemple.invalid' })).status,
+    200,
+  );
+});
+
+onPeople('the migration finds the sessions and links that an earlier demo handed out', async (world) => {
+  const email = 'anna@example.org';
+  const [entered, printed, leaked] = [await world.enter('mandate/expert'), world.visitor(), world.visitor()];
+  await printed.post(`/connexion/${await appointAdministrator(world.ctx, { email, name: 'Anna' })}`, {});
+  world.at('2026-11-23T09:01:00Z');
+  const links: string[] = [];
+  const linkHref = (token: string): string => {
+    links.push(`/connexion/${token}`);
+    return token;
+  };
+  for (const lang of ['fr', 'en'] as const)
+    await requestSignInLink(world.ctx, { email, lang, returnPath: '/mon-compte', linkHref });
+  const [used = '', unused = ''] = links;
+  assert.equal((await leaked.post(used, {})).path, '/mon-compte');
+  const connection = await world.source.acquire();
+  await connection.exec(`insert into totem.instance (content, created_at) values ('example', now());
+    alter table people.session drop demo; alter table people.sign_in_link drop demo;
+    alter table people.outbox_message drop confidential;
+    ${readFileSync(new URL('../../migrations/0161-people-demo-sessions.sql', import.meta.url), 'utf8')}`);
+  world.source.release(connection);
+  assert.equal((await entered.raw('/mon-compte')).status, 200);
+  assert.equal((await entered.raw('/mon-compte', forwarded)).status, 303);
+  assert.equal((await printed.raw('/mon-compte', forwarded)).status, 200);
+  assert.equal((await leaked.raw('/mon-compte')).status, 303);
+  assert.equal((await leaked.post(unused, {})).status, 404);
 });

@@ -1,4 +1,4 @@
-import { may, type PermissionTable, type Role, roles, type Viewer } from '#kit/viewer.ts';
+import { eachMandate, may, type PermissionTable, type Role, roles, type Viewer } from '#kit/viewer.ts';
 
 /** Who may do what with accounts and mandates. What is not here is refused. */
 export const peoplePermissions = {
@@ -35,4 +35,27 @@ export function keptRoles(viewer: Viewer): Role[] {
 export function keptOrganisation(viewer: Viewer): string | null {
   if (may(viewer, peoplePermissions, 'mandate.keep')) return null;
   return viewer.acting?.organisationId ?? '';
+}
+
+/** Who edits what is published about organisations. */
+export const directoryPermissions = {
+  'function.edit': ['administrator', 'programme_office'],
+  'organisation.rename': ['administrator', 'council_secretariat', 'territory_lead'],
+} as const satisfies PermissionTable;
+
+/** An administrator renames any organisation, the others their own. */
+export function mayRename(viewer: Viewer, organisationId: string): boolean {
+  return (
+    may(viewer, peoplePermissions, 'organisation.add') ||
+    may(viewer, directoryPermissions, 'organisation.rename', organisationId)
+  );
+}
+
+/** Whether any of this person's mandates lists the mandates of this organisation. */
+export function listsMandatesOf(viewer: Viewer, organisationId: string): boolean {
+  return eachMandate(viewer).some(
+    (one) =>
+      may(one, peoplePermissions, 'mandates.list') &&
+      (keptOrganisation(one) ?? organisationId) === organisationId,
+  );
 }

@@ -12,8 +12,8 @@ export async function enterOrganisation(
   tx: Tx,
   organisation: { readonly slug: string; readonly name: string; readonly kind: OrganisationKind },
   at: Date,
+  id: string = newId(at),
 ): Promise<string> {
-  const id = newId(at);
   await tx
     .withTables<PeopleTables>()
     .insertInto('people.organisation')
@@ -40,15 +40,16 @@ export async function enterPerson(
   tx: Tx,
   person: { readonly name: string; readonly email: string | null; readonly standing: 'user' | 'fictitious' },
   at: Date,
+  id: string = newId(at),
 ): Promise<string> {
   const db = tx.withTables<PeopleTables>();
-  const id = newId(at);
-  await db
+  const added = await db
     .insertInto('people.person')
     .values({ id, ...person, created_at: at })
     .onConflict((conflict) => conflict.column('email').doNothing())
-    .execute();
-  if (person.email === null) return id;
+    .returning('id')
+    .executeTakeFirst();
+  if (added) return id;
   const known = await db
     .selectFrom('people.person')
     .select('id')
@@ -68,17 +69,21 @@ export interface HeldMandate {
 }
 
 /**
- * Gives a new mandate, without an end. One that is open already violates `mandate_held_once`, one that began and ended the same day
+ * Gives a new mandate. One that is open already violates `mandate_held_once`, one that began and ended the same day
  * `mandate_same_start`: the caller says what that means. Answers its id.
  */
-export async function entrustMandate(tx: Tx, mandate: HeldMandate, at: Date): Promise<string> {
-  const id = newId(at);
+export async function entrustMandate(
+  tx: Tx,
+  mandate: HeldMandate & { readonly endsOn?: string | null },
+  at: Date,
+  id: string = newId(at),
+): Promise<string> {
   await tx
     .withTables<PeopleTables>()
     .insertInto('people.mandate')
     .values({
       ...{ id, person_id: mandate.personId, organisation_id: mandate.organisationId, role: mandate.role },
-      ...{ starts_on: mandate.startsOn, ends_on: null, granted_by: mandate.grantedBy },
+      ...{ starts_on: mandate.startsOn, ends_on: mandate.endsOn ?? null, granted_by: mandate.grantedBy },
     })
     .execute();
   return id;

@@ -2,36 +2,52 @@ import { record } from '#journal/record.ts';
 import type { Ctx } from '#kit/ctx.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { newId } from '#kit/ids.ts';
-import { ok, type Result } from '#kit/result.ts';
+import { civilDay } from '#kit/instant.ts';
+import type { Result } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
 import { peoplePermissions } from '../permissions.ts';
+import type { Grant } from '../rules/grant.ts';
 import { organisationSlug } from '../rules/organisation-slug.ts';
 import type { OrganisationKind } from '../rules/role-fits.ts';
-import type { PeopleTables } from '../tables.ts';
+import { enterOrganisation } from '../writes.ts';
+import { type Granted, grantEvent, type Notice, storeGrants } from './grant-mandate.ts';
 
-/** Adds an organisation for which people will act. Its address is its name; two cannot share one (ORGANISATION_EXISTS). */
+interface NewOrganisation {
+  readonly name: string;
+  readonly kind: OrganisationKind;
+  /** Its first person, invited in the same transaction. */
+  readonly first: Pick<Grant, 'name' | 'email' | 'role'> | null;
+}
+
+type Refusal = 'ORGANISATION_EXISTS' | 'ROLE_DOES_NOT_FIT';
+
+/**
+ * Adds an organisation for which people will act. Its address is its name; two cannot share one (ORGANISATION_EXISTS).
+ * Answers the mandate of its first person, if any.
+ */
 export async function addOrganisation(
   ctx: Ctx,
   viewer: Viewer,
-  input: { readonly name: string; readonly kind: OrganisationKind },
-): Promise<Result<string, 'ORGANISATION_EXISTS'>> {
+  input: NewOrganisation,
+  notice: Notice,
+): Promise<Result<Granted[], Refusal>> {
   if (!may(viewer, peoplePermissions, 'organisation.add')) throw new Stop('FORBIDDEN');
   const id = newId(ctx.now());
   const event = {
     event: 'organisation.added',
     subject: `people/organisation/${id}`,
+    topic: 'people/organisations',
     data: { name: input.name, kind: input.kind },
   };
-  return record<string, 'ORGANISATION_EXISTS'>(
+  return record<Granted[], Refusal>(
     ctx,
-    event,
+    (granted) => [event, ...granted.map(grantEvent)],
     async (tx) => {
-      await tx
-        .withTables<PeopleTables>()
-        .insertInto('people.organisation')
-        .values({ id, slug: organisationSlug(input.name), name: input.name, kind: input.kind })
-        .execute();
-      return ok(id);
+      const { name, kind, first } = input;
+      const at = ctx.now();
+      await enterOrganisation(tx, { slug: organisationSlug(name), name, kind }, at, id);
+      const grants = first ? [{ ...first, organisationId: id, startsOn: civilDay(at), endsOn: null }] : [];
+      return storeGrants(tx, viewer, { grants, notice }, at);
     },
     { organisation_slug_key: 'ORGANISATION_EXISTS' },
   );

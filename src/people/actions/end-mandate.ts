@@ -1,12 +1,13 @@
 import { record } from '#journal/record.ts';
 import type { Ctx } from '#kit/ctx.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { isId } from '#kit/ids.ts';
 import { civilDay } from '#kit/instant.ts';
 import { ok, type Result, refuse } from '#kit/result.ts';
 import type { Viewer } from '#kit/viewer.ts';
 import { mayKeepMandate } from '../permissions.ts';
+import { isLastAdministrator } from '../queries/administrators.ts';
 import { type EndCode, judgeEnd } from '../rules/mandate-life.ts';
 import type { PeopleTables } from '../tables.ts';
 
@@ -33,8 +34,10 @@ export async function endMandate(
       day,
       today,
     );
-    if (mandate.role === 'administrator' && !(await otherAdministrator(tx, mandateId, today))) {
-      codes.push('LAST_ADMINISTRATOR');
+    if (mandate.role === 'administrator') {
+      await lockAdministrators(tx);
+      if (await isLastAdministrator({ db: readOnly(tx), now: ctx.now }, mandateId))
+        codes.push('LAST_ADMINISTRATOR');
     }
     if (codes.length > 0) return refuse(...codes);
     await tx
@@ -57,20 +60,14 @@ function lockMandate(tx: Tx, id: string) {
     .executeTakeFirst();
 }
 
-/**
- * Is there another administrator in force, without an end? An instance with none could give no mandate any more. All their
- * rows are locked in one order, so that two administrators who end each other's mandate at once do not both succeed.
- */
-async function otherAdministrator(tx: Tx, mandateId: string, today: string): Promise<boolean> {
-  const rows = await tx
+/** Locked in one order, so that two administrators who end each other's mandate at once do not both succeed. */
+async function lockAdministrators(tx: Tx): Promise<void> {
+  await tx
     .withTables<PeopleTables>()
     .selectFrom('people.mandate')
     .select('id')
     .where('role', '=', 'administrator')
-    .where('starts_on', '<=', today)
-    .where('ends_on', 'is', null)
     .orderBy('id')
     .forUpdate()
     .execute();
-  return rows.some((row) => row.id !== mandateId);
 }

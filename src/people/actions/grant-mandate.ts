@@ -1,10 +1,9 @@
 import { claimOnce } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { type JournalEvent, record } from '#journal/record.ts';
 import type { Ctx } from '#kit/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addressIn, inLang, type Lang } from '#kit/i18n.ts';
-import { newId } from '#kit/ids.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { ok, type Result, refuse } from '#kit/result.ts';
 import { roleNames } from '#kit/role-names.ts';
@@ -14,7 +13,7 @@ import { mayKeepMandate } from '../permissions.ts';
 import type { Grant } from '../rules/grant.ts';
 import { roleFits } from '../rules/role-fits.ts';
 import type { PeopleTables } from '../tables.ts';
-import { addMessage } from '../writes.ts';
+import { addMessage, enterPerson, entrustMandate } from '../writes.ts';
 
 export type GrantRefusal = 'ALREADY_HELD' | 'ALREADY_DONE' | 'ROLE_DOES_NOT_FIT';
 
@@ -27,50 +26,61 @@ export interface Notice {
 /** After this long, the news of a mandate is no longer news. */
 const noticeDays = 30;
 
+export interface Granted extends Grant {
+  readonly id: string;
+}
+
 /**
- * Gives a mandate to the person of this address, who is created when unknown, and writes to them. Answers the mandate's id.
- * Outside what the viewer keeps, the organisation does not exist for them (NOT_FOUND).
+ * Gives one person these mandates, all or none. Outside what the viewer keeps, the organisation does not exist for them
+ * (NOT_FOUND).
  */
-export async function grantMandate(
+export function grantMandates(
   ctx: Ctx,
   viewer: Viewer,
-  grant: Grant & { readonly once: string },
+  { grants, once }: { readonly grants: readonly Grant[]; readonly once: string },
   notice: Notice,
-): Promise<Result<string, GrantRefusal>> {
-  if (!mayKeepMandate(viewer, grant.role, grant.organisationId)) throw new Stop('NOT_FOUND');
-  const at = ctx.now();
-  const id = newId(at);
-  const { email, name, organisationId, role, startsOn, endsOn, once } = grant;
-  const event = {
+): Promise<Result<Granted[], GrantRefusal>> {
+  return record<Granted[], GrantRefusal>(
+    ctx,
+    (granted) => granted.map(grantEvent),
+    async (tx) => {
+      await claimOnce(tx, once, ctx.now());
+      return storeGrants(tx, viewer, { grants, notice }, ctx.now());
+    },
+    { mandate_held_once: 'ALREADY_HELD', mandate_same_start: 'ALREADY_HELD', once_pkey: 'ALREADY_DONE' },
+  );
+}
+
+/** Stores the mandates of one person, who is created when unknown, and one message that lists them. */
+export async function storeGrants(
+  tx: Tx,
+  viewer: Viewer,
+  { grants, notice }: { readonly grants: readonly Grant[]; readonly notice: Notice },
+  at: Date,
+): Promise<Result<Granted[], 'ROLE_DOES_NOT_FIT'>> {
+  const [first] = grants;
+  if (!first) return ok([]);
+  const personId = await enterPerson(tx, { name: first.name, email: first.email, standing: 'user' }, at);
+  const granted: Granted[] = [];
+  const titles: string[] = [];
+  for (const grant of grants) {
+    if (!mayKeepMandate(viewer, grant.role, grant.organisationId)) throw new Stop('NOT_FOUND');
+    const organisation = await organisationOf(tx, grant.organisationId);
+    if (!roleFits(grant.role, organisation.kind)) return refuse('ROLE_DOES_NOT_FIT');
+    const id = await entrustMandate(tx, { ...grant, personId, grantedBy: viewer.acting?.id ?? '' }, at);
+    granted.push({ ...grant, id });
+    titles.push(`${roleNames[grant.role][notice.lang]}, ${organisation.name}`);
+  }
+  await addMessage(tx, message(first, titles, notice, at), at);
+  return ok(granted);
+}
+
+export function grantEvent({ id, organisationId, role, startsOn, endsOn }: Granted): JournalEvent {
+  return {
     event: 'mandate.granted',
     subject: `people/mandate/${id}`,
     data: { organisation: organisationId, role, starts_on: startsOn, ends_on: endsOn },
   };
-  return record<string, GrantRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, once, at);
-      const organisation = await organisationOf(tx, organisationId);
-      if (!roleFits(role, organisation.kind)) return refuse('ROLE_DOES_NOT_FIT');
-      await tx
-        .withTables<PeopleTables>()
-        .insertInto('people.mandate')
-        .values({
-          id,
-          person_id: await personOf(tx, { email, name }, at),
-          organisation_id: organisationId,
-          role,
-          starts_on: startsOn,
-          ends_on: endsOn,
-          granted_by: viewer.acting?.id ?? '',
-        })
-        .execute();
-      await addMessage(tx, message(grant, organisation.name, notice, at), at);
-      return ok(id);
-    },
-    { mandate_held_once: 'ALREADY_HELD', mandate_same_start: 'ALREADY_HELD', once_pkey: 'ALREADY_DONE' },
-  );
 }
 
 async function organisationOf(tx: Tx, id: string) {
@@ -84,34 +94,13 @@ async function organisationOf(tx: Tx, id: string) {
   return organisation;
 }
 
-/** The person of this address; a known one keeps the name they have. The unique address settles two grants at once. */
-async function personOf(tx: Tx, { email, name }: { email: string; name: string }, at: Date): Promise<string> {
-  const db = tx.withTables<PeopleTables>();
-  await db
-    .insertInto('people.person')
-    .values({ id: newId(at), name, email, standing: 'user', created_at: at })
-    .onConflict((conflict) => conflict.column('email').doNothing())
-    .execute();
-  const person = await db
-    .selectFrom('people.person')
-    .select('id')
-    .where('email', '=', email)
-    .executeTakeFirstOrThrow();
-  return person.id;
-}
-
-function message(grant: Grant, organisation: string, { lang, publicUrl }: Notice, at: Date) {
+function message(grant: Grant, titles: readonly string[], { lang, publicUrl }: Notice, at: Date) {
   const w = inLang(mailWords, lang);
   const signIn = publicUrl + addressIn(lang, '/connexion');
   return {
     recipient: grant.email,
     subject: w.mandateSubject,
-    body: w.mandateBody(
-      roleNames[grant.role][lang],
-      organisation,
-      formatPartialDate(grant.startsOn, lang),
-      signIn,
-    ),
+    body: w.mandateBody(titles, formatPartialDate(grant.startsOn, lang), signIn),
     usefulUntil: new Date(at.getTime() + noticeDays * 86_400_000),
   };
 }

@@ -2,7 +2,9 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { roleNames } from '#kit/role-names.ts';
+import { eachMandate } from '#kit/viewer.ts';
 import { mandateWords } from '../mandate-words.ts';
+import { mayKeepMandate } from '../permissions.ts';
 import type { MandateState } from '../rules/mandate-life.ts';
 import type { MandateHeld } from '../views/list-mandates.ts';
 
@@ -19,7 +21,7 @@ export function MandateBadge({ visit, state }: { visit: Visit; state: MandateSta
   );
 }
 
-/** The mandates of one organisation, each opening on its own page. */
+/** The mandates of one organisation, linked to their page where the viewer keeps them. */
 export function MandateTable({
   visit,
   rows,
@@ -49,7 +51,13 @@ export function MandateTable({
           {rows.map((row) => (
             <tr key={row.id}>
               <th scope="row">
-                <a href={visit.href(`/mandats/${row.id}`)}>{row.name ?? w.nameErased}</a>
+                {eachMandate(visit.viewer).some((one) =>
+                  mayKeepMandate(one, row.role, row.organisationId),
+                ) ? (
+                  <a href={visit.href(`/mandats/${row.id}`)}>{row.name ?? w.nameErased}</a>
+                ) : (
+                  (row.name ?? w.nameErased)
+                )}
               </th>
               <td>{roleNames[row.role][visit.lang]}</td>
               <td>{formatPartialDate(row.startsOn, visit.lang)}</td>

@@ -71,3 +71,26 @@ export function isEmail(text: string): boolean {
 export function isDay(text: string): boolean {
   return text.length === 10 && isPartialDate(text);
 }
+
+export type Position = Pick<Grant, 'organisationId' | 'role'>;
+
+/** One grant per ticked position, and one for the two lists if they were used or nothing is ticked. */
+export function readGrants(
+  text: (field: string) => string,
+  choices: GrantChoices,
+  ticked: readonly Position[],
+): Result<Grant[], GrantFault> {
+  const listed = { organisationId: text('organisation'), role: text('role') };
+  const unused = ticked.length > 0 && listed.organisationId === '' && listed.role === '';
+  const repeated = ticked.some(
+    (one) => one.organisationId === listed.organisationId && one.role === listed.role,
+  );
+  const grants: Grant[] = [];
+  for (const { organisationId, role } of unused || repeated ? ticked : [listed, ...ticked]) {
+    const fields: Readonly<Record<string, string>> = { organisation: organisationId, role };
+    const read = readGrant((field) => fields[field] ?? text(field), choices);
+    if (!read.ok) return read;
+    grants.push(read.value);
+  }
+  return ok(grants);
+}

@@ -37,3 +37,18 @@ const kindsOf: Readonly<Record<Role, readonly OrganisationKind[]>> = {
 export function roleFits(role: Role, kind: OrganisationKind): boolean {
   return kindsOf[role].includes(kind);
 }
+
+/** The role that the first person of a new organisation needs; a kind without any role is absent. */
+export const firstRoles: Readonly<Partial<Record<OrganisationKind, Role>>> = {
+  territory: 'territory_lead',
+  council: 'council_secretariat',
+  ministry: 'deciding_authority',
+  programme_office: 'programme_office',
+  operator: 'operator',
+  fund_manager: 'fund_manager',
+  agency: 'fund_manager',
+  jury: 'expert',
+  applicant: 'beneficiary',
+  audit: 'auditor',
+  instance: 'administrator',
+};

@@ -4,15 +4,21 @@ import { type Fault, type FormState, untouched } from '#kit/http/form.ts';
 import { page } from '#kit/http/page.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { withMandate } from '#kit/http/with-mandate.ts';
 import { inLang } from '#kit/i18n.ts';
 import { newId } from '#kit/ids.ts';
 import { civilDay } from '#kit/instant.ts';
 import { roleNames } from '#kit/role-names.ts';
-import type { Role } from '#kit/viewer.ts';
-import { type GrantRefusal, grantMandate } from '../actions/grant-mandate.ts';
+import { eachMandate, mayWithAny, type Role } from '#kit/viewer.ts';
+import { grantMandates } from '../actions/grant-mandate.ts';
 import { mandateWords } from '../mandate-words.ts';
-import { keptOrganisation, keptRoles } from '../permissions.ts';
-import { readGrant } from '../rules/grant.ts';
+import { MailNotice } from '../parts/mail-notice.tsx';
+import { organisationChoices } from '../parts/organisation-choices.ts';
+import { PositionBoxes, positionField } from '../parts/position-boxes.tsx';
+import { keptRoles, listsMandatesOf, mayKeepMandate, peoplePermissions } from '../permissions.ts';
+import { readGrants } from '../rules/grant.ts';
+import { roleFits } from '../rules/role-fits.ts';
+import { mayInvite } from '../views/demo-limits.ts';
 import { listOrganisations, type Organisation } from '../views/find-organisation.ts';
 
 /** What this viewer may choose among. */
@@ -24,7 +30,7 @@ interface Choices {
 /** GET /mandats/nouveau: to whom, for which organisation, which role, from when. */
 export const showGrantForm: Screen = async (visit) => draw(visit, await choicesOf(visit), untouched);
 
-/** POST /mandats/nouveau: entrusts the mandate, or shows everything that is wrong at once. */
+/** POST /mandats/nouveau: entrusts one or several mandates, or shows everything that is wrong at once. */
 export const postGrantForm: Screen = async (visit) => {
   const form = await visit.form();
   const choices = await choicesOf(visit);
@@ -32,34 +38,64 @@ export const postGrantForm: Screen = async (visit) => {
   const asked = form.text('organisation');
   if (asked !== '' && !kinds.has(asked)) throw new Stop('NOT_FOUND');
   const refused = (faults: readonly Fault[]) => draw(visit, choices, { values: form.values, faults });
-  const read = readGrant((field) => form.text(field), { kinds, roles: choices.roles });
+  const ticked = choices.organisations
+    .flatMap(({ id, kind }) =>
+      choices.roles.filter((role) => roleFits(role, kind)).map((role) => ({ organisationId: id, role })),
+    )
+    .filter((position) => form.text(positionField(position)) !== '');
+  const read = readGrants((field) => form.text(field), { kinds, roles: choices.roles }, ticked);
   if (!read.ok) return refused(read.refusals);
-  const grant = { ...read.value, once: form.text('once') || newId(visit.ctx.now()) };
+  if (!(await mayInvite(visit, form.text('email').toLowerCase())))
+    return refused([{ field: 'email', code: 'DEMO_ADDRESS_ONLY' }]);
+  const grants = read.value;
+  const { ctx, viewer } = withMandate(visit, (one) =>
+    grants.every((grant) => mayKeepMandate(one, grant.role, grant.organisationId)),
+  );
   const notice = { lang: visit.lang, publicUrl: visit.site.publicUrl };
-  const granted = await grantMandate(visit.ctx, visit.viewer, grant, notice);
-  if (granted.ok) return redirect(visit, `/mandats/${granted.value}`);
+  const granted = await grantMandates(
+    ctx,
+    viewer,
+    { grants, once: form.text('once') || newId(ctx.now()) },
+    notice,
+  );
+  if (granted.ok) return redirect(visit, `/mandats/${granted.value[0]?.id}`);
   if (granted.refusals.includes('ALREADY_DONE')) return redirect(visit, '/mandats');
-  return refused(granted.refusals.map((code) => ({ field: fieldOf[code], code })));
+  if (ticked.length > 0) return refused([{ field: 'email', code: 'ONE_ALREADY_HELD' }]);
+  return refused(granted.refusals.map((code) => ({ field: 'role', code })));
 };
 
-const fieldOf: Readonly<Record<GrantRefusal, string>> = {
-  ALREADY_HELD: 'role',
-  ROLE_DOES_NOT_FIT: 'role',
-  ALREADY_DONE: 'role',
-};
-
-async function choicesOf(visit: Visit): Promise<Choices> {
-  const own = keptOrganisation(visit.viewer);
-  const all = await listOrganisations(visit.ctx);
+async function choicesOf({ ctx, viewer }: Visit): Promise<Choices> {
   return {
-    organisations: own === null ? all : all.filter((one) => one.id === own),
-    roles: keptRoles(visit.viewer),
+    organisations: (await listOrganisations(ctx)).filter((one) => listsMandatesOf(viewer, one.id)),
+    roles: [...new Set(eachMandate(viewer).flatMap(keptRoles))],
   };
 }
 
 function draw(visit: Visit, choices: Choices, state: FormState): Response {
   const w = inLang(mandateWords, visit.lang);
   const shared = { state, sentences: w };
+  const lists = (
+    <>
+      <SelectField
+        {...shared}
+        name="organisation"
+        label={w.organisation}
+        choices={[
+          ...blank(w.choose, choices.organisations.length),
+          ...organisationChoices(choices.organisations, visit.lang),
+        ]}
+      />
+      <SelectField
+        {...shared}
+        name="role"
+        label={w.role}
+        choices={[
+          ...blank(w.choose, choices.roles.length),
+          ...choices.roles.map((role) => ({ value: role, label: roleNames[role][visit.lang] })),
+        ]}
+      />
+    </>
+  );
   return page(visit, {
     title: w.grant,
     status: state.faults.length > 0 ? 422 : 200,
@@ -67,7 +103,10 @@ function draw(visit: Visit, choices: Choices, state: FormState): Response {
     body: (
       <>
         <h1>{w.grant}</h1>
-        <p class="lead">{w.grantLead}</p>
+        <p class="lead">
+          {w.grantLead} {visit.site.mail === 'smtp' && w.grantMail}
+        </p>
+        <MailNotice visit={visit} />
         <form class="form" method="post" action={visit.href('/mandats/nouveau')} novalidate>
           <ErrorSummary lang={visit.lang} state={state} sentences={w} />
           <input type="hidden" name="once" value={state.values['once'] ?? newId(visit.ctx.now())} />
@@ -80,24 +119,17 @@ function draw(visit: Visit, choices: Choices, state: FormState): Response {
             inputmode="email"
           />
           <TextField {...shared} name="name" label={w.name} hint={w.nameHint} />
-          <SelectField
-            {...shared}
-            name="organisation"
-            label={w.organisation}
-            choices={[
-              ...blank(w.choose, choices.organisations.length),
-              ...choices.organisations.map((one) => ({ value: one.id, label: one.name })),
-            ]}
-          />
-          <SelectField
-            {...shared}
-            name="role"
-            label={w.role}
-            choices={[
-              ...blank(w.choose, choices.roles.length),
-              ...choices.roles.map((role) => ({ value: role, label: roleNames[role][visit.lang] })),
-            ]}
-          />
+          {choices.organisations.length > 1 && mayWithAny(visit.viewer, peoplePermissions, 'mandate.keep') ? (
+            <>
+              <PositionBoxes visit={visit} organisations={choices.organisations} state={state} />
+              <fieldset class="form question-group">
+                <legend>{w.unlisted}</legend>
+                {lists}
+              </fieldset>
+            </>
+          ) : (
+            lists
+          )}
           <TextField
             {...shared}
             name="starts"

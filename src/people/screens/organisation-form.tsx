@@ -1,14 +1,16 @@
 import { z } from 'zod';
 import { redirect } from '#kit/http/answers.ts';
 import { ErrorSummary, SelectField, TextField } from '#kit/http/fields.tsx';
-import { type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { type Fault, type FormState, readForm, untouched } from '#kit/http/form.ts';
 import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { addOrganisation } from '../actions/add-organisation.ts';
 import { mandateWords } from '../mandate-words.ts';
+import { isEmail } from '../rules/grant.ts';
 import { organisationSlug } from '../rules/organisation-slug.ts';
-import { organisationKinds } from '../rules/role-fits.ts';
+import { firstRoles, organisationKinds } from '../rules/role-fits.ts';
+import { mayInvite } from '../views/demo-limits.ts';
 
 const schema = z.object({
   name: z
@@ -23,16 +25,38 @@ const schema = z.object({
 /** GET /mandats/organisation: the name and the kind of an organisation to add. */
 export const showOrganisationForm: Screen = (visit) => draw(visit, untouched);
 
-/** POST /mandats/organisation: adds it, then goes on to the mandates. */
+/** POST /mandats/organisation: adds it, with its first person if one is named, then goes on to the mandates. */
 export const postOrganisationForm: Screen = async (visit) => {
   const form = await visit.form();
   const read = readForm(form, schema);
-  if (!read.ok) return draw(visit, { values: form.values, faults: read.refusals });
-  const added = await addOrganisation(visit.ctx, visit.viewer, read.value);
-  if (added.ok) return redirect(visit, '/mandats/nouveau');
-  const faults = added.refusals.map((code) => ({ field: 'name', code }));
-  return draw(visit, { values: form.values, faults });
+  const person = { name: form.text('person'), email: form.text('email').toLowerCase() };
+  const invited = person.name !== '' || person.email !== '';
+  const refused = (faults: readonly Fault[]): Response => draw(visit, { values: form.values, faults });
+  const faults = [...(read.ok ? [] : read.refusals), ...(invited ? await personFaults(visit, person) : [])];
+  if (!read.ok || faults.length > 0) return refused(faults);
+  const role = invited ? firstRoles[read.value.kind] : null;
+  if (role === undefined) return refused([{ field: 'kind', code: 'KIND_WITHOUT_ROLE' }]);
+  const notice = { lang: visit.lang, publicUrl: visit.site.publicUrl };
+  const added = await addOrganisation(
+    visit.ctx,
+    visit.viewer,
+    { ...read.value, first: role && { ...person, role } },
+    notice,
+  );
+  if (!added.ok) return refused(added.refusals.map((code) => ({ field: 'name', code })));
+  return redirect(visit, `/mandats/${added.value[0]?.id ?? 'nouveau'}`);
 };
+
+async function personFaults(
+  visit: Visit,
+  { name, email }: { name: string; email: string },
+): Promise<Fault[]> {
+  const faults: Fault[] = [];
+  if (name === '' || name.length > 200) faults.push({ field: 'person', code: 'NAME_MISSING' });
+  if (!isEmail(email)) faults.push({ field: 'email', code: 'EMAIL_INVALID' });
+  else if (!(await mayInvite(visit, email))) faults.push({ field: 'email', code: 'DEMO_ADDRESS_ONLY' });
+  return faults;
+}
 
 function draw(visit: Visit, state: FormState): Response {
   const w = inLang(mandateWords, visit.lang);
@@ -63,6 +87,14 @@ function draw(visit: Visit, state: FormState): Response {
               ...organisationKinds.map((kind) => ({ value: kind, label: w.kinds[kind] })),
             ]}
           />
+          <fieldset class="form question-group">
+            <legend>
+              {w.firstPerson} {w.optional}
+            </legend>
+            <p class="field-hint">{w.firstPersonHint}</p>
+            <TextField name="person" label={w.name} state={state} sentences={w} />
+            <TextField name="email" label={w.email} type="email" state={state} sentences={w} />
+          </fieldset>
           <div class="form-actions">
             <button type="submit" class="button">
               {w.add}

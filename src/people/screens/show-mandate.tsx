@@ -10,9 +10,12 @@ import { formatPartialDate } from '#kit/partial-date.ts';
 import { roleNames } from '#kit/role-names.ts';
 import { endMandate } from '../actions/end-mandate.ts';
 import { mandateWords } from '../mandate-words.ts';
+import { MailNotice } from '../parts/mail-notice.tsx';
 import { MandateBadge } from '../parts/mandate-table.tsx';
 import { mayKeepMandate } from '../permissions.ts';
-import { findMandate, type MandateHeld } from '../views/list-mandates.ts';
+import { isLastAdministrator } from '../queries/administrators.ts';
+import { hiddenFromDemo } from '../views/demo-limits.ts';
+import { findMandate, type MandateHeld, mandatesOfPerson } from '../views/list-mandates.ts';
 
 /** GET /mandats/:id: one mandate, and the form that ends it. */
 export const showMandate: Screen = (visit) => draw(visit, untouched);
@@ -21,17 +24,33 @@ export const showMandate: Screen = (visit) => draw(visit, untouched);
 export const postMandateEnd: Screen = async (visit) => {
   const form = await visit.form();
   const ended = await endMandate(visit.ctx, visit.viewer, {
-    mandateId: visit.params['id'] ?? '',
+    mandateId: (await keptMandate(visit)).id,
     day: form.text('day'),
   });
   if (ended.ok) return redirect(visit, `/mandats/${visit.params['id']}`);
   return draw(visit, { values: form.values, faults: ended.refusals.map((code) => ({ field: 'day', code })) });
 };
 
-async function draw(visit: Visit, state: FormState): Promise<Response> {
-  const w = inLang(mandateWords, visit.lang);
+async function keptMandate(visit: Visit): Promise<MandateHeld> {
   const mandate = found(await findMandate(visit.ctx, visit.params['id'] ?? ''));
   if (!mayKeepMandate(visit.viewer, mandate.role, mandate.organisationId)) throw new Stop('NOT_FOUND');
+  if ((await hiddenFromDemo(visit)).has(mandate.id)) throw new Stop('NOT_FOUND');
+  return mandate;
+}
+
+async function draw(visit: Visit, state: FormState): Promise<Response> {
+  const w = inLang(mandateWords, visit.lang);
+  const mandate = await keptMandate(visit);
+  const others = (await mandatesOfPerson(visit.ctx, mandate.personId)).filter(
+    (one) =>
+      one.id !== mandate.id &&
+      one.state !== 'ended' &&
+      mayKeepMandate(visit.viewer, one.role, one.organisationId),
+  );
+  const last =
+    mandate.role === 'administrator' &&
+    mandate.state !== 'ended' &&
+    (await isLastAdministrator(visit.ctx, mandate.id));
   const title = `${mandate.name ?? w.nameErased}, ${roleNames[mandate.role][visit.lang]}`;
   const today = civilDay(visit.ctx.now());
   return page(visit, {
@@ -42,12 +61,30 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
       <>
         <h1>{title}</h1>
         <MandateFacts visit={visit} mandate={mandate} />
+        {mandate.state !== 'ended' && mandate.email !== null && (
+          <MailNotice visit={visit} email={mandate.email} />
+        )}
+        {others.length > 0 && (
+          <section aria-labelledby="others">
+            <h2 id="others">{w.otherMandates}</h2>
+            <ul class="tool-links">
+              {others.map((one) => (
+                <li key={one.id}>
+                  <a href={visit.href(`/mandats/${one.id}`)}>
+                    {roleNames[one.role][visit.lang]}, {one.organisationName}
+                  </a>
+                </li>
+              ))}
+            </ul>
+          </section>
+        )}
         <p>
           <a href={visit.href(`/journal?sujet=${encodeURIComponent(`people/mandate/${mandate.id}`)}`)}>
             {w.history}
           </a>
         </p>
-        {mandate.state === 'ended' ? (
+        {last && <p>{w.lastAdministrator}</p>}
+        {mandate.state === 'ended' || last ? (
           <ErrorSummary lang={visit.lang} state={withoutField(state)} sentences={w} />
         ) : (
           <section aria-labelledby="end">

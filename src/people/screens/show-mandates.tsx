@@ -1,16 +1,20 @@
 import { page } from '#kit/http/page.tsx';
 import type { Screen } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { mandateWords } from '../mandate-words.ts';
 import { MandateTable } from '../parts/mandate-table.tsx';
-import { keptOrganisation, peoplePermissions } from '../permissions.ts';
+import { listsMandatesOf, peoplePermissions } from '../permissions.ts';
+import { hiddenFromDemo } from '../views/demo-limits.ts';
 import { listMandates, type MandateHeld } from '../views/list-mandates.ts';
 
 /** GET /mandats: who holds what since when, ended ones too: of the viewer's organisation, or of all for an administrator. */
 export const showMandates: Screen = async (visit) => {
   const w = inLang(mandateWords, visit.lang);
-  const rows = await listMandates(visit.ctx, keptOrganisation(visit.viewer));
+  const hidden = await hiddenFromDemo(visit);
+  const rows = (await listMandates(visit.ctx, null)).filter(
+    (row) => listsMandatesOf(visit.viewer, row.organisationId) && !hidden.has(row.id),
+  );
   return page(visit, {
     title: w.title,
     crumbs: [],
@@ -23,11 +27,14 @@ export const showMandates: Screen = async (visit) => {
             <a class="button" href={visit.href('/mandats/nouveau')}>
               {w.grant}
             </a>
-            {may(visit.viewer, peoplePermissions, 'organisation.add') && (
+            {mayWithAny(visit.viewer, peoplePermissions, 'organisation.add') && (
               <a class="button" data-kind="secondary" href={visit.href('/mandats/organisation')}>
                 {w.addOrganisation}
               </a>
             )}
+            <a class="button" data-kind="secondary" href={visit.href('/mandats/organisation/nom')}>
+              {w.rename}
+            </a>
           </div>
         </header>
         {rows.length === 0 && (

@@ -1,7 +1,8 @@
 import { may } from '#kit/viewer.ts';
 import type { WorkspaceSource } from '#kit/workspace.ts';
+import { functionWords } from '../function-words.ts';
 import { mandateWords } from '../mandate-words.ts';
-import { peoplePermissions } from '../permissions.ts';
+import { directoryPermissions, peoplePermissions } from '../permissions.ts';
 import { peopleWords } from '../words.ts';
 
 export const workspace: WorkspaceSource = {
@@ -14,6 +15,12 @@ export const workspace: WorkspaceSource = {
       : []),
     ...(may(viewer, peoplePermissions, 'organisation.add')
       ? [{ path: '/mandats/organisation', label: mandateWords.addOrganisation }]
+      : []),
+    ...(may(viewer, directoryPermissions, 'organisation.rename')
+      ? [{ path: '/mandats/organisation/nom', label: mandateWords.rename }]
+      : []),
+    ...(may(viewer, directoryPermissions, 'function.edit')
+      ? [{ path: '/mandats/fonctions', label: functionWords.title }]
       : []),
     ...(['administrator', 'operator', 'auditor'].includes(viewer.acting?.role ?? '')
       ? [{ path: '/journal', label: peopleWords.journal }]

@@ -8,6 +8,7 @@ import type { PeopleTables } from '../tables.ts';
 /** A mandate with who holds it; `name` and `email` are null once the person is erased. */
 export interface MandateHeld {
   readonly id: string;
+  readonly personId: string;
   readonly name: string | null;
   readonly email: string | null;
   readonly role: Role;
@@ -38,6 +39,15 @@ export async function listMandates(
   return rows.map((row) => ({ ...row, state: mandateState(row, civilDay(ctx.now())) }));
 }
 
+/** The mandates of one person, ended ones too. */
+export async function mandatesOfPerson(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  personId: string,
+): Promise<MandateHeld[]> {
+  const rows = await mandates(ctx).where('person.id', '=', personId).orderBy('mandate.role').execute();
+  return rows.map((row) => ({ ...row, state: mandateState(row, civilDay(ctx.now())) }));
+}
+
 /** One mandate, or null. */
 export async function findMandate(ctx: Pick<Ctx, 'db' | 'now'>, id: string): Promise<MandateHeld | null> {
   if (!isId(id)) return null;
@@ -53,6 +63,7 @@ function mandates(ctx: Pick<Ctx, 'db'>) {
     .innerJoin('people.organisation as organisation', 'organisation.id', 'mandate.organisation_id')
     .select([
       'mandate.id',
+      'person.id as personId',
       'person.name',
       'person.email',
       'mandate.role',

@@ -1,0 +1,67 @@
+/** The pages that edit institutions' functions and people's public roles. */
+export const functionWords = {
+  title: { fr: 'Fonctions et rôles publics', en: 'Functions and public roles' },
+  lead: {
+    fr: 'Qui fait quoi, tel que la page du programme le publie, avec sa source. Cela ne donne aucun droit sur le site.',
+    en: 'Who does what, as the programme page publishes it, with its source. It gives no right on the site.',
+  },
+  functions: { fr: 'Fonctions des institutions', en: 'Functions of institutions' },
+  roles: { fr: 'Rôles publics des personnes', en: 'Public roles of people' },
+  noFunction: { fr: 'Aucune fonction n’est publiée.', en: 'No function is published.' },
+  noRole: { fr: 'Aucun rôle public n’est publié.', en: 'No public role is published.' },
+  addFunction: { fr: 'Ajouter une fonction', en: 'Add a function' },
+  editFunction: { fr: 'Modifier une fonction', en: 'Edit a function' },
+  addRole: { fr: 'Ajouter un rôle public', en: 'Add a public role' },
+  editRole: { fr: 'Modifier un rôle public', en: 'Edit a public role' },
+  function: { fr: 'Fonction', en: 'Function' },
+  of: { fr: 'Autre organisation concernée', en: 'Other organisation concerned' },
+  ofHint: {
+    fr: 'Celle qu’elle accueille, qui la coordonne ou dont elle porte la candidature.',
+    en: 'The one it hosts, is coordinated by, or whose candidature it carries.',
+  },
+  roleTitle: { fr: 'Titre', en: 'Title' },
+  starts: { fr: 'Début', en: 'Start' },
+  ends: { fr: 'Fin', en: 'End' },
+  attested: { fr: 'Date à laquelle la source l’atteste', en: 'Date at which the source attests it' },
+  dateHint: {
+    fr: 'Une année, un mois ou un jour : 2026, 2026-06, 2026-06-20.',
+    en: 'A year, a month or a day: 2026, 2026-06, 2026-06-20.',
+  },
+  source: { fr: 'Source', en: 'Source' },
+  url: { fr: 'Adresse web de la source', en: 'Web address of the source' },
+  urlHint: { fr: 'Laissez vide pour un document interne.', en: 'Leave blank for an internal document.' },
+  mark: { fr: 'Comment le sait-on ?', en: 'How is it known?' },
+  marks: {
+    fr: { S: 'lu dans la source', P: 'rapporté par la presse', I: 'déduit de la source', '?': 'non établi' },
+    en: {
+      S: 'read in the source',
+      P: 'reported by the press',
+      I: 'inferred from the source',
+      '?': 'not established',
+    },
+  },
+  remove: {
+    fr: 'Retirer cette ligne de la page du programme',
+    en: 'Remove this entry from the programme page',
+  },
+} as const;
+
+export const functionRefusals = {
+  DATE_INVALID: {
+    fr: 'Écrivez une date réelle, sous la forme 2026, 2026-06 ou 2026-06-20.',
+    en: 'Write a real date, as 2026, 2026-06 or 2026-06-20.',
+  },
+  END_BEFORE_START: { fr: 'La fin vient avant le début.', en: 'The end comes before the start.' },
+  URL_INVALID: {
+    fr: 'Donnez une adresse qui commence par https:// ou http://.',
+    en: 'Give an address that starts with https:// or http://.',
+  },
+  OTHER_NEEDED: {
+    fr: 'Cette fonction demande une seconde organisation, différente de la première.',
+    en: 'This function needs a second organisation, different from the first.',
+  },
+  OTHER_UNUSED: {
+    fr: 'Cette fonction ne concerne pas d’autre organisation : laissez ce champ vide.',
+    en: 'This function concerns no other organisation: leave this field blank.',
+  },
+} as const;
