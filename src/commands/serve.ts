@@ -4,7 +4,7 @@ import { wallClock } from '#kit/clock.ts';
 import type { Ctx } from '#kit/ctx.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import { openBasemap } from '#kit/http/basemap.ts';
-import { inLang } from '#kit/i18n.ts';
+import { addressIn, inLang } from '#kit/i18n.ts';
 import { nobody } from '#kit/viewer.ts';
 import { type AppParts, contextOf, createApp } from '../app.ts';
 import { loadExample } from '../example.ts';
@@ -13,6 +13,8 @@ import { endDemo } from '../people/actions/end-demo.ts';
 import { issuePersonalLinks } from '../people/actions/issue-personal-links.ts';
 import { everyActor, listActors } from '../register/public.ts';
 import type { Settings } from '../settings.ts';
+import { issueSetUpLink } from '../site/actions/issue-set-up-link.ts';
+import { followTimeZone } from '../site/public.ts';
 import { startControl } from './control.ts';
 import { fileStoreOf } from './file-store-of.ts';
 import { declareInstance, instanceContent } from './instance.ts';
@@ -61,6 +63,7 @@ export async function serve(
     ...contextOf(parts, nobody),
     author: { kind: 'system', id: 'command-line', mandateId: null },
   };
+  const stopTimeZone = await followTimeZone(ctx);
   await settleDemo(ctx, parts, io);
   const server = await listen(settings, (port) => {
     const actual = settings.publicUrl ? parts : { ...parts, publicUrl: `http://localhost:${port}` };
@@ -85,12 +88,16 @@ export async function serve(
       name: options.administrator,
     });
     io.out(w.administratorLink(`${publicUrl}/connexion/${token}`));
-  } else if (content === 'own') io.err(w.administratorHint);
+  } else if (content === 'own') {
+    const setUp = await issueSetUpLink(ctx);
+    if (setUp !== null) io.out(w.setUpLink(publicUrl + addressIn(io.lang, setUp)));
+  }
   await stopped;
   io.err(w.stopping);
   await stopDelivery();
   await stopDeadlines();
   await server.close();
+  stopTimeZone();
   await relay.close();
   await stopControl?.();
   await home.close();

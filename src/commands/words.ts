@@ -21,9 +21,9 @@ export const commandWords = {
     fr: (link: string) => `Lien de l’administrateur, valable 15 minutes, une seule fois : ${link}`,
     en: (link: string) => `The administrator's link, good for 15 minutes, once: ${link}`,
   },
-  administratorHint: {
-    fr: 'Pour entrer dans une instance sans exemple : totem start --administrator vous@exemple.fr',
-    en: 'To enter an instance without the example: totem start --administrator you@example.org',
+  setUpLink: {
+    fr: (link: string) => `Pour installer votre site, ouvrez ce lien, qui sert une seule fois : ${link}`,
+    en: (link: string) => `To set up your site, open this link, which works once: ${link}`,
   },
   emptyIgnored: {
     fr: '--empty ne change rien : cette base contient déjà l’exemple. Pour une instance vide, choisissez un autre dossier avec --data (ou une autre DATABASE_URL).',
@@ -128,7 +128,7 @@ Usage : totem COMMANDE [OPTIONS]
 Commandes
   start            sert le programme sur http://localhost:3000
       --port N       autre port (0 : un port libre)      --host H   adresse d'écoute (localhost)
-      --empty        premier démarrage sans l'exemple Digital Grenoble
+      --empty        premier démarrage sans l'exemple : affiche le lien d'installation de votre site
       --administrator ADRESSE  nomme un administrateur et affiche son lien de connexion
       --demo         ouvre la démonstration aux autres machines (sinon : en local seulement)
   sign-in-link ADRESSE  affiche le lien de connexion d'une personne et ses liens non distribués ; noté au journal
@@ -172,7 +172,7 @@ Usage: totem COMMAND [OPTIONS]
 Commands
   start            serves the program on http://localhost:3000
       --port N       another port (0: a free one)        --host H   listening address (localhost)
-      --empty        first start without the Digital Grenoble example
+      --empty        first start without the example: prints the link that sets up your site
       --administrator ADDRESS  appoints an administrator and prints their sign-in link
       --demo         opens the demo to other machines (otherwise: local only)
   sign-in-link ADDRESS  prints a person's sign-in link and their undelivered links; recorded in the journal

@@ -154,3 +154,17 @@ onPeople('the migration finds the sessions and links that an earlier demo handed
   assert.equal((await leaked.raw('/mon-compte')).status, 303);
   assert.equal((await leaked.post(unused, {})).status, 404);
 });
+
+onPeople('a change of address is confirmed through the outbox for a demo account only', async (world) => {
+  const [demo, real] = [await world.enter('mandate/expert'), world.visitor()];
+  await real.post(
+    `/connexion/${await appointAdministrator(world.ctx, { email: 'anna@example.org', name: 'Anna' })}`,
+    {},
+  );
+  await real.post('/mon-compte', { name: 'Anna', email: 'kerbrat@example.org' });
+  await demo.post('/mon-compte', { name: 'Camille', email: 'camille@exemple.invalid' });
+  const links = (await demo.get('/boite-locale')).root.querySelectorAll('article a');
+  assert.equal(links.length, 1);
+  const account = await demo.post(links[0]?.getAttribute('href') ?? '', {});
+  assert.equal(account.form('Enregistrer').fields['email'], 'camille@exemple.invalid');
+});

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/ids.ts';
-import { story } from '../../test/harness/world.ts';
+import { onPeople, story } from '../../test/harness/world.ts';
 import { findOrganisation } from './views/find-organisation.ts';
 import { listFunctions } from './views/list-functions.ts';
 import { listPublicRoles } from './views/list-public-roles.ts';
@@ -45,4 +45,41 @@ story('a person is named by id, an erased or unknown one is not invented', async
   assert.deepEqual([...names], [[expert, 'Expert 1 (fictif)']]);
   assert.equal((await findOrganisation(world.ctx, 'digital-grenoble'))?.kind, 'territory');
   assert.equal(await findOrganisation(world.ctx, 'ailleurs'), null);
+});
+
+onPeople('the programme office edits functions and public roles, which a territory cannot', async (world) => {
+  const [office, lead] = [
+    await world.enter('mandate/programme-office'),
+    await world.enter('mandate/territory-lead'),
+  ];
+  const fields = {
+    organisation: exampleId('organisation/afii'),
+    function: 'steers',
+    name: 'Maud Riou',
+    titleFr: 'directrice',
+    source: 'Arrêté',
+    mark: 'S',
+  };
+  for (const path of [
+    '/mandats/fonctions/nouvelle',
+    `/mandats/fonctions/${exampleId('function/afii/manages_fund')}`,
+    '/mandats/roles-publics/nouveau',
+    `/mandats/roles-publics/${exampleId('public-role/jean-pierre-verjus/lead')}`,
+  ]) {
+    assert.equal((await lead.post(path, fields)).status, 403);
+    assert.equal((await office.post(path, fields)).path, '/mandats/fonctions');
+  }
+  assert.equal((await world.visitor().get('/programme')).text.match(/Arrêté/g)?.length, 4);
+});
+
+onPeople('a lead renames their own territory only, and its slug stays', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  for (const [slug, status] of [
+    ['afii', 404],
+    ['digital-grenoble', 200],
+  ] as const) {
+    const fields = { organisation: exampleId(`organisation/${slug}`), name: 'Alpes' };
+    assert.equal((await lead.post('/mandats/organisation/nom', fields)).status, status);
+  }
+  assert.equal((await findOrganisation(world.ctx, 'digital-grenoble'))?.name, 'Alpes');
 });

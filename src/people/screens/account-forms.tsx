@@ -47,7 +47,7 @@ export const accountForm: ActScreens = actScreens({
       ),
       questions: [
         { kind: 'text', name: 'name', label: labels.name },
-        { kind: 'text', name: 'email', label: labels.email, hint: w.emailHint },
+        { kind: 'email', name: 'email', label: labels.email, hint: w.emailHint },
       ],
       values: { name: account.name ?? '', email: account.email ?? '' },
     };

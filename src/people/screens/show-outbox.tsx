@@ -4,6 +4,7 @@ import type { Screen } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatInstant } from '#kit/instant.ts';
 import { MessageText } from '../parts/message-text.tsx';
+import { isDemoAddress } from '../rules/demo.ts';
 import { signInWords } from '../sign-in-words.ts';
 import { listMessages } from '../views/list-messages.ts';
 
@@ -13,7 +14,10 @@ const shownMax = 50;
 export const showOutbox: Screen = async (visit) => {
   if (!visit.site.demo) throw new Stop('NOT_FOUND');
   const w = inLang(signInWords, visit.lang);
-  const messages = await listMessages(visit.ctx, shownMax);
+  // Strangers read a public demo: no real address appears there, with or without an account.
+  const messages = (await listMessages(visit.ctx, shownMax)).filter(
+    (one) => !visit.site.publicDemo || isDemoAddress(one.recipient),
+  );
   return page(visit, {
     title: w.outboxTitle,
     headers: { 'cache-control': 'no-store' },
