@@ -44,7 +44,7 @@ export function AwardThread({ visit, award }: { readonly visit: Visit; readonly 
   );
 }
 
-export function DecisionFacts(reading: Reading) {
+export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly linksMinutes: boolean }) {
   const { visit, application, reader } = reading;
   const { decision, agreedOn } = application;
   if (decision === null) return null;
@@ -67,7 +67,7 @@ export function DecisionFacts(reading: Reading) {
               {vote.committee}, {formatPartialDate(vote.day, lang)}
             </p>
             <p>{vote.wording[lang]}</p>
-            {reader === 'overseer' && <a href={visit.href(vote.minutesPath)}>{w.minutes}</a>}
+            {linksMinutes && <a href={visit.href(vote.minutesPath)}>{w.minutes}</a>}
           </Fact>
         )}
         {vote && (

@@ -13,12 +13,13 @@ import { fundingRefusals } from '../refusal-words.ts';
 import { standings } from '../rules/envelope.ts';
 import { handOf } from '../rules/hand.ts';
 import { inKindBookPath, inKindPath } from '../rules/in-kind.ts';
+import { isInterested } from '../rules/rights.ts';
 import { fundingWords } from '../words.ts';
 
 const refusals = { ...fundingRefusals, ...inKindRefusals };
 
 export const inKindForm = actScreens({
-  load: (visit) => readAwards(visit.ctx),
+  load: async (visit) => (await readAwards(visit.ctx)).filter((one) => !isInterested(handOf(visit), one)),
   page: ({ lang }, awards) => {
     const w = inLang({ ...fundingWords, ...inKindWords }, lang);
     const choices = awards.map((one) => ({ value: one.id, label: `${one.beneficiary} — ${one.title}` }));

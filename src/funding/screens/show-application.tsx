@@ -21,7 +21,9 @@ import { Reports } from '../parts/report-card.tsx';
 import { RequestFacts } from '../parts/request-facts.tsx';
 import { Terms } from '../parts/terms.tsx';
 import { TotalFigures } from '../parts/total-figures.tsx';
+import { isKeptOut } from '../queries/committee-files.ts';
 import { findApplication } from '../queries/read-applications.ts';
+import { committeeOf } from '../queries/read-committee.ts';
 import { awardObstacle } from '../queries/read-obstacles.ts';
 import { fundingRefusals } from '../refusal-words.ts';
 import { type Application, isAward } from '../rules/application.ts';
@@ -34,6 +36,7 @@ import {
   steps,
 } from '../rules/application-life.ts';
 import { inBooks } from '../rules/bank-paths.ts';
+import { minutesPath } from '../rules/committee.ts';
 import { hasLapsed } from '../rules/dues.ts';
 import { type Hand, handOf } from '../rules/hand.ts';
 import { applicationPath, applicationSubject, envelopePath, paymentsPath } from '../rules/paths.ts';
@@ -104,7 +107,7 @@ export const showApplication: Screen = async (visit) => {
         {award && <p class="muted">{ledgerSource(handOf(visit).today, lang)}</p>}
         {award && <AwardThread visit={visit} award={award} />}
         {(award || reader === 'overseer') && <Terms {...reading} />}
-        <DecisionFacts {...reading} />
+        <DecisionFacts {...reading} linksMinutes={await mayReadMinutes(reading)} />
         {application.agreedOn && (
           <Reports
             {...reading}
@@ -135,6 +138,16 @@ export const showApplication: Screen = async (visit) => {
     ),
   });
 };
+
+async function mayReadMinutes({ visit, reader, application: { call, decision } }: Reading): Promise<boolean> {
+  const cited = decision?.vote?.minutesPath;
+  if (reader !== 'overseer' || !cited) return false;
+  const agendas = (await committeeOf(visit.ctx, call.envelope))?.agendas ?? [];
+  return !isKeptOut(
+    handOf(visit),
+    agendas.filter((one) => minutesPath(call.envelope, one.sitting.id) === cited),
+  );
+}
 
 function actionsOf({ visit, application, reader }: Reading, isAwardable: boolean): Crumb[] {
   const hand = handOf(visit);
