@@ -97,8 +97,8 @@ test('a vote that interrupts a half-read refresh raises no error', async () => {
     window.fetch = async (_url, { signal }) => {
       window.fetch = real;
       window.halfRead = true;
-      const body = new ReadableStream({ start: (stream) => signal.addEventListener('abort', () => stream.error(signal.reason)) });
-      return new Response(body, { headers: { 'content-type': 'text/html' } });
+      const text = () => new Promise((_, reject) => signal.addEventListener('abort', () => reject(signal.reason)));
+      return Object.assign(new Response('', { headers: { 'content-type': 'text/html' } }), { clone: () => ({ text }) });
     };
     addEventListener('unhandledrejection', ({ reason }) => { window.rejected = reason.name; });
   }`);
