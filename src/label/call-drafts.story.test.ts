@@ -11,7 +11,7 @@ story(
     const office = await enter('mandate/programme-office');
     const begun = await office.submit(await office.get(drafts), 'Ouvrir le brouillon', names);
     assert.equal(begun.path, draft);
-    assert.match(begun.text, /6 choses empêchent de publier/);
+    assert.match(begun.text, /3 choses empêchent de publier/);
     assert.match(begun.text, /C1 › Ce qui est regardé \(français\) : à écrire/);
     await office.submit(begun, 'Ajouter un critère');
     await office.submit(await office.get(`${draft}/cadre`), 'Enregistrer', {
@@ -87,7 +87,8 @@ story(
     const kept = page.form('Ajouter : question').fields;
     assert.deepEqual([kept[ask(0)], kept[ask(1)]], ['Seconde ?', 'Première ?']);
     assert.equal(kept['questions.0.key'], 'c1-question-2', 'a question keeps its key when it moves');
-    assert.match(page.text, /Question 1 › Question \(anglais\) : à écrire/);
+    assert.match(page.text, /Question 1 › Pourquoi elle est posée \(français\) : à écrire/);
+    assert.doesNotMatch(page.text, /\(anglais\) : à écrire/);
     await office.post(action, { ...kept, act: 'remove:questions.0' });
     await office.post(action, {
       ...(await office.get(`${draft}/C1`)).form('Ajouter : question').fields,

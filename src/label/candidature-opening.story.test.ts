@@ -97,7 +97,7 @@ story('everything wrong with an opening is told at once, and an editor opens non
   assert.equal(refused.status, 422);
   assert.match(refused.text, /« Nulle-Part » n’est ni un code ni un nom de territoire connu/);
   assert.match(refused.text, /« Saint-Denis » désigne plusieurs territoires ; écrivez un code : /);
-  assert.equal(refused.root.querySelectorAll('.error-summary li').length, 5);
+  assert.equal(refused.root.querySelectorAll('.error-summary li').length, 4);
   const editor = await world.enter('mandate/territory-editor');
   assert.equal((await editor.get('/candidatures/nouvelle')).status, 403);
 });

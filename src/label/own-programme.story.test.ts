@@ -1,13 +1,11 @@
 import assert from 'node:assert/strict';
-import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/ids.ts';
-import { ok, present } from '#kit/result.ts';
+import { present } from '#kit/result.ts';
 import { slugOf } from '#kit/slug-of.ts';
 import type { Role, Viewer } from '#kit/viewer.ts';
 import { mandatesInForce } from '#people/public.ts';
-import { openSession } from '../../test/harness/committee-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
-import { Visitor } from '../../test/harness/visitor.ts';
+import type { Visitor } from '../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../test/harness/world.ts';
 import { crawl } from '../../test/journey/crawl.ts';
 import { windowOf } from '../../test/journey/in-process.ts';
@@ -21,10 +19,11 @@ import {
   signAlone,
 } from '../../test/journey/label.ts';
 import { User } from '../../test/journey/user.ts';
-import { createApp } from '../app.ts';
 import { routes } from '../routes.ts';
 import { commitmentWords } from './commitment-words.ts';
 import { callTemplates } from './queries/call-templates.ts';
+import { findCandidature } from './queries/find-candidature.ts';
+import { registerCount } from './queries/register-count.ts';
 import { workspace } from './screens/workspace.ts';
 import { agendaCandidatures } from './views/agenda-candidatures.ts';
 import { labelsOn } from './views/labels-on.ts';
@@ -55,12 +54,16 @@ async function ownProgramme(world: World) {
       name,
       kind,
     ]);
+  await sqlOn(world, 'insert into register.perimeter (territory_id, codes, set_at) values ($1, $2, now())', [
+    exampleId('Armor Numérique'),
+    ['35'],
+  ]);
   const users = new Map<string, User>();
   const submissions: string[] = [];
   for (const [name, held] of Object.entries(people)) {
     await sqlOn(
       world,
-      `insert into people.person (id, name, standing, created_at) values ($1, $2, 'user', now())`,
+      `insert into people.person (id, name, email, standing, created_at) values ($1, $2, lower($2) || '@armor.example', 'user', now())`,
       [exampleId(name), name],
     );
     for (const [role, organisation] of Object.entries(held))
@@ -77,17 +80,16 @@ async function ownProgramme(world: World) {
       );
   }
   const visitors = new Map<string, Visitor>();
-  const app = createApp({ ...world.parts, demo: false });
+
   for (const name of Object.keys(people)) {
-    const personId = exampleId(name);
-    const session = await record(world.ctx, [], async (tx) =>
-      ok(await openSession(tx, { personId, mandateId: null }, world.ctx.now())),
+    const visitor = world.visitor();
+    const email = `${name.toLowerCase()}@armor.example`;
+    await visitor.post('/connexion', { email });
+    const mails = await sqlOn(world, 'select body from people.outbox_message where recipient = $1', [email]);
+    await visitor.submit(
+      await visitor.get(/\/connexion\/[\w-]+/.exec(JSON.stringify(mails))?.[0] ?? ''),
+      'Me connecter',
     );
-    assert.ok(session.ok);
-    const visitor = new Visitor((request) => {
-      request.headers.set('cookie', `totem_session=${session.value}`);
-      return app(request);
-    });
     const user = new User(name, windowOf(visitor), submissions);
     await user.open('/mon-espace');
     users.set(name, user);
@@ -95,7 +97,7 @@ async function ownProgramme(world: World) {
   }
   const anna = present(users.get('Anna'), 'Anna');
   await anna.follow('Ajouter un acteur');
-  await anna.submit(/^(Ajouter|Enregistrer)/, { Nom: 'Atelier Kerlann' });
+  await anna.submit('Enregistrer', { Nom: 'Atelier Kerlann', Type: 'Start-up' });
   submissions.length = 0;
   return {
     submissions,
@@ -182,7 +184,6 @@ onEmpty(
     await sqlOn(world, `update people.mandate set ends_on = '2026-11-23' where id = $1`, [
       exampleId('Anna/territory_lead'),
     ]);
-    world.at('2026-11-24T09:00:00Z');
     for (const path of [desk, `/jury/hiver/avis/${slug}`, `/candidatures/${slug}/depots/1`])
       assert.match((await anna.get(path)).text, /Conflit d’intérêts/, path);
   },
@@ -245,6 +246,9 @@ onEmpty(
     erwan.sees('310 emplois');
     await erwan.follow('Liste des tâches', 'Acteurs recensés', 'Choisir parmi les autres chiffres');
     await erwan.submit('Enregistrer', { '310 emplois': true });
+    const { id } = present(await findCandidature(world.ctx, slug), slug);
+    const unplaced = await registerCount(world.ctx, id, 'entreprises');
+    assert.deepEqual([unplaced?.value, unplaced?.territories], [1, []]);
     const clerk = await own.viewer('Fanny', 'council_secretariat');
     assert.deepEqual(await agendaCandidatures(world.ctx, clerk), []);
     await anna.follow('Proposer la candidature');
@@ -283,19 +287,25 @@ onEmpty(
     await bruno.follow('Mon espace', 'Enregistrer un label antérieur');
     await bruno.submit(
       'Enregistrer un label',
-      { ...told, Titre: 'Armor 2020', Territoire: 'Armor', Date: 'hier', 'Adresse web': 'ftp://actes' },
+      {
+        ...told,
+        Titre: 'Armor 2020',
+        Territoire: 'Armor',
+        'Date (facultatif)': 'hier',
+        'Adresse web': 'ftp://actes',
+      },
       { status: 422 },
     );
     bruno.sees('Écrivez une date comme', 'doit commencer par https');
-    await bruno.submit('Enregistrer un label', { Date: '2020-06-01', 'Adresse web': '' });
+    await bruno.submit('Enregistrer un label', { 'Date (facultatif)': '2020-06-01', 'Adresse web': '' });
     bruno.sees('Label accordé pour 3 ans', 'Recueil des actes');
     await bruno.follow('Ajouter une étape');
     await bruno.submit(
       'Ajouter une étape',
-      { ...told, Étape: 'Label confirmé', Date: '2019' },
+      { ...told, Étape: 'Label confirmé', 'Date (facultatif)': '2019' },
       { status: 422 },
     );
-    await bruno.submit('Ajouter une étape', { Date: '2023-06' });
+    await bruno.submit('Ajouter une étape', { 'Date (facultatif)': '2023-06' });
     await bruno.follow('Ajouter un engagement');
     await bruno.submit('Ajouter un engagement', {
       Texte: 'Ouvrir un lieu',

@@ -19,7 +19,6 @@ export async function prepareCandidature(journey: Cast): Promise<void> {
   await anna.follow('Mon espace', 'Répondre à l’appel');
   await anna.submit('Ouvrir le brouillon', {
     'Titre en français': candidatureTitle,
-    Territoire: '22, 29, 35, 56',
   });
   for (const [question, answer] of [
     ['Quels sont les atouts', 'Des laboratoires proches des jeunes entreprises.'],
