@@ -1,4 +1,4 @@
-// Node 20 is enough to install, but the program is TypeScript read as it is, which needs 22.18 or newer.
+// Totem runs on Node 20, but its tests and benchmarks are TypeScript read as it is, which needs 22.18 or newer.
 // The platform package of Node 24 that `npm install` brings is used when the machine's own Node is older.
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
@@ -15,8 +15,8 @@ export async function onCapableNode() {
     return false;
   }
   process.stderr.write(
-    `Totem : Node ${process.versions.node} est trop ancien, il faut 22.18 ou plus récent (« npm install » en apporte un).\n` +
-      `Totem: Node ${process.versions.node} is too old, 22.18 or newer is needed ("npm install" brings one).\n`,
+    `Totem : Node ${process.versions.node} est trop ancien pour les tests, il faut 22.18 ou plus récent (« npm install » en apporte un sous Linux).\n` +
+      `Totem: Node ${process.versions.node} is too old for the tests, 22.18 or newer is needed ("npm install" brings one on Linux).\n`,
   );
   process.exitCode = 1;
   return false;

@@ -1,7 +1,23 @@
 #!/usr/bin/env node
-import { onCapableNode } from './node-version.mjs';
+import { existsSync, readFileSync } from 'node:fs';
 
-if (await onCapableNode()) {
-  await import('./types.mjs');
-  await import('../src/start.ts');
+const root = new URL('../', import.meta.url);
+const [major, minor] = process.versions.node.split('.').map(Number);
+
+if (process.argv.slice(2).includes('--version')) {
+  process.stdout.write(`${JSON.parse(readFileSync(new URL('package.json', root), 'utf8')).version}\n`);
+} else if (major < 20 || (major === 20 && minor < 12)) {
+  process.stderr.write(
+    `Totem : Node ${process.versions.node} est trop ancien, il faut 20.12 ou plus récent.\n` +
+      `Totem: Node ${process.versions.node} is too old, 20.12 or newer is needed.\n`,
+  );
+  process.exitCode = 1;
+} else {
+  await import('./engine.mjs');
+  if (major < 22) await import('./polyfills.mjs');
+  const isCheckout = existsSync(new URL('src/start.ts', root));
+  const build = isCheckout
+    ? await (await import('./current-build.mjs')).currentBuild()
+    : new URL('dist/', root);
+  await import(new URL('start.js', build).href);
 }

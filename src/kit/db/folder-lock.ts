@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
-import { realpath } from 'node:fs/promises';
-import { createServer } from 'node:net';
+import { realpath, rm } from 'node:fs/promises';
+import { connect, createServer, type Server } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
@@ -15,22 +15,54 @@ export class FolderInUse extends Error {
 
 /**
  * Takes the data folder for this process, until the answer is called or the process ends, however it ends.
- * On Linux the lock is a socket in the kernel's abstract namespace: a kill -9 frees it, no stale file is left.
- * Elsewhere it is a named socket in the temporary folder, with the same address for the same folder.
+ * The lock is an abstract socket on Linux and a named pipe on Windows: the system frees both when the process dies.
+ * Elsewhere it is a socket file in the temporary folder, taken over when nobody listens on it any more.
  */
-export async function lockFolder(folder: string): Promise<() => Promise<void>> {
+export async function lockFolder(
+  folder: string,
+  platform: NodeJS.Platform = process.platform,
+): Promise<() => Promise<void>> {
   const name = `totem-${createHash('sha256')
     .update(await realpath(folder))
     .digest('hex')
     .slice(0, 32)}`;
-  const address = process.platform === 'linux' ? `\0${name}` : join(tmpdir(), `${name}.sock`);
-  const server = createServer((socket) => socket.destroy());
-  await new Promise<void>((resolve, reject) => {
-    server.once('error', (error: NodeJS.ErrnoException) =>
-      reject(error.code === 'EADDRINUSE' ? new FolderInUse(folder) : error),
-    );
-    server.listen(address, () => resolve());
-  });
-  server.unref();
+  const file = join(tmpdir(), `${name}.sock`);
+  const address = { linux: `\0${name}`, win32: `\\\\.\\pipe\\${name}` }[platform as string] ?? file;
+  const server = (await listenOn(address)) ?? (address === file ? await takeOver(file) : null);
+  if (!server) throw new FolderInUse(folder);
   return () => new Promise((resolve) => server.close(() => resolve()));
+}
+
+/** Null when the address is taken. */
+function listenOn(address: string): Promise<Server | null> {
+  const server = createServer((socket) => socket.destroy());
+  return new Promise((resolve, reject) => {
+    server.once('error', (error: NodeJS.ErrnoException) =>
+      error.code === 'EADDRINUSE' ? resolve(null) : reject(error),
+    );
+    server.listen(address, () => resolve(server.unref()));
+  });
+}
+
+/** Replaces the socket file of a dead process. A second lock keeps two newcomers from removing each other's. */
+async function takeOver(file: string): Promise<Server | null> {
+  if (!(await isAbandoned(file))) return null;
+  const guard = (await listenOn(`${file}~`)) ?? (await takeOver(`${file}~`));
+  if (!guard) return null;
+  try {
+    if (await isAbandoned(file)) await rm(file, { force: true });
+    return await listenOn(file);
+  } finally {
+    guard.close();
+  }
+}
+
+function isAbandoned(file: string): Promise<boolean> {
+  return new Promise((resolve) => {
+    const socket = connect(file, () => {
+      socket.destroy();
+      resolve(false);
+    });
+    socket.once('error', (error: NodeJS.ErrnoException) => resolve(error.code === 'ECONNREFUSED'));
+  });
 }

@@ -32,7 +32,7 @@ async function put(
   const written = await writeHashed(chunksOf(bytes), unfinished);
   try {
     if (written.sha256 !== hash) throw new Error(`the bytes have the hash ${written.sha256}, not ${hash}`);
-    await flush(unfinished);
+    await flush(unfinished, 'r+');
     await rename(unfinished, path);
   } catch (error) {
     await rm(unfinished, { force: true });
@@ -43,7 +43,9 @@ async function put(
 
 /** The name and the two folders above it are entries of folders too: without this a power cut may lose them. */
 async function flushAbove(root: string, path: string): Promise<void> {
-  for (const each of [dirname(path), dirname(dirname(path)), root]) await flush(each);
+  // Windows syncs only what is open for writing, which a folder cannot be.
+  if (process.platform === 'win32') return;
+  for (const each of [dirname(path), dirname(dirname(path)), root]) await flush(each, 'r');
 }
 
 async function get(path: string): Promise<ReadableStream<Uint8Array> | null> {
@@ -51,8 +53,8 @@ async function get(path: string): Promise<ReadableStream<Uint8Array> | null> {
   return Readable.toWeb(createReadStream(path)) as ReadableStream<Uint8Array>;
 }
 
-async function flush(path: string): Promise<void> {
-  const handle = await open(path, 'r');
+async function flush(path: string, mode: 'r' | 'r+'): Promise<void> {
+  const handle = await open(path, mode);
   try {
     await handle.sync();
   } finally {

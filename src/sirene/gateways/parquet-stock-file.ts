@@ -1,14 +1,15 @@
 import { open } from 'node:fs/promises';
-import { brotliDecompressSync, gunzipSync, zstdDecompressSync } from 'node:zlib';
+import { brotliDecompressSync, gunzipSync } from 'node:zlib';
 import { type Compressors, parquetMetadataAsync, parquetScan, parquetSchema } from 'hyparquet';
 import type { CsvRecord } from '#kit/csv-records.ts';
+import { zstdDecompress } from '#kit/zstd.ts';
 import { batchRows, type StockFile, StockFileFault } from './stock-file.ts';
 
 // Snappy is the reader’s own; the others come with Node.
 const compressors: Compressors = {
   GZIP: (input) => gunzipSync(input),
   BROTLI: (input) => brotliDecompressSync(input),
-  ZSTD: (input) => zstdDecompressSync(input),
+  ZSTD: (input) => zstdDecompress(input),
 };
 
 /**

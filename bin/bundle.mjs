@@ -1,0 +1,115 @@
+// Turns src/ into JavaScript that Node 20 runs as it is, with the browser's files already built.
+import { readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join, relative, sep } from 'node:path';
+import { pathToFileURL } from 'node:url';
+import { build } from 'esbuild';
+
+/** The command line, then the files that it starts as a thread or a process. */
+const entryPoints = ['src/start.ts', 'src/kit/db/pglite-worker.ts', 'src/kit/pdf-press-child.ts'];
+
+/** These load native code, WebAssembly or data from their own folder. */
+const external = [
+  '@electric-sql/pglite',
+  '@myriaddreamin/typst-ts-node-compiler',
+  'libxml2-wasm',
+  'esbuild',
+  'pg-native',
+];
+
+/** @type {(root: string, outdir: string) => Promise<void>} */
+export async function bundle(root, outdir) {
+  /** @type {import('esbuild').BuildOptions} */
+  const options = {
+    absWorkingDir: root,
+    outdir,
+    external,
+    entryNames: '[name]',
+    bundle: true,
+    format: 'esm',
+    platform: 'node',
+    target: 'node20.12',
+    logLevel: 'error',
+  };
+  const locations = sourceLocations(root, outdir);
+
+  await build({ ...options, entryPoints: ['src/kit/http/build-assets.ts'], plugins: [locations] });
+  const builder = join(outdir, 'build-assets.js');
+  const { buildAssets } = await import(pathToFileURL(builder).href);
+  writeFileSync(
+    join(outdir, 'assets.json'),
+    JSON.stringify(buildAssets(pathToFileURL(join(root, 'src/client.ts')))),
+  );
+  rmSync(builder);
+
+  const { metafile } = await build({
+    ...options,
+    entryPoints,
+    splitting: true,
+    metafile: true,
+    plugins: [prebuiltAssets, locations],
+    // CommonJS dependencies call `require` for Node's own modules.
+    banner: {
+      js: "import { createRequire as __createRequire } from 'node:module'; const require = __createRequire(import.meta.url);",
+    },
+  });
+  writeFileSync(join(outdir, 'THIRD-PARTY-LICENSES.txt'), licences(root, Object.keys(metafile.inputs)));
+}
+
+/**
+ * Keeps `import.meta.url` meaning the source file's place, from which it finds migrations, data and layouts.
+ * The address of an entry point becomes that of its built file.
+ * @type {(root: string, outdir: string) => import('esbuild').Plugin}
+ */
+function sourceLocations(root, outdir) {
+  /** @param {string} path */
+  const urlOf = (path) =>
+    `new URL(${JSON.stringify(relative(outdir, path).replaceAll(sep, '/'))}, import.meta.url)`;
+  const uses = /new URL\('([^']+\.ts)', import\.meta\.url\)|import\.meta\.(url|dirname|filename)/g;
+  return {
+    name: 'source-locations',
+    setup: ({ onLoad }) =>
+      onLoad({ filter: /\.tsx?$/ }, ({ path }) => ({
+        loader: 'default',
+        contents: readFileSync(path, 'utf8').replace(uses, (_, named, property) => {
+          if (property === 'url') return `${urlOf(path)}.href`;
+          if (property)
+            return `require('node:url').fileURLToPath(${urlOf(property === 'dirname' ? dirname(path) : path)})`;
+          const file = join(dirname(path), named);
+          const entry = entryPoints.find((one) => join(root, one) === file);
+          return urlOf(entry ? join(outdir, entry.replace(/^.*\/(.*)\.ts$/, '$1.js')) : file);
+        }),
+      })),
+  };
+}
+
+/** @type {import('esbuild').Plugin} */
+const prebuiltAssets = {
+  name: 'prebuilt-assets',
+  setup: ({ onLoad }) =>
+    onLoad({ filter: /[\\/]build-assets\.ts$/ }, () => ({
+      contents: `import { readFileSync } from 'node:fs';
+        export const buildAssets = () => JSON.parse(readFileSync(new URL('assets.json', import.meta.url), 'utf8'));`,
+    })),
+};
+
+/**
+ * The licence texts of the packages whose code is copied into the build.
+ * @type {(root: string, inputs: string[]) => string}
+ */
+function licences(root, inputs) {
+  const folders = new Set(
+    inputs.flatMap((input) => /^.*node_modules\/(@[^/]+\/)?[^/]+/.exec(input)?.[0] ?? []),
+  );
+  return [...folders]
+    .sort()
+    .map((folder) => {
+      /** @param {string} file */
+      const read = (file) => readFileSync(join(root, folder, file), 'utf8');
+      const { name, version, license } = JSON.parse(read('package.json'));
+      const texts = readdirSync(join(root, folder))
+        .filter((file) => /^(licen[sc]e|notice)/i.test(file))
+        .map(read);
+      return [`== ${name} ${version} (${license ?? 'see below'}) ==`, ...texts].join('\n\n');
+    })
+    .join('\n\n');
+}

@@ -1,0 +1,11 @@
+// V8 settings shared by the program, its tests and its benchmarks.
+import module from 'node:module';
+import { fileURLToPath } from 'node:url';
+import { setFlagsFromString } from 'node:v8';
+
+// Now and then V8 aborts the whole process while it frees WebAssembly code it no longer needs (« Check failed:
+// jit_page.has_value() », nodejs/node#64500). The embedded database and Node's type stripping are WebAssembly: keep their code.
+setFlagsFromString('--no-wasm-code-gc');
+
+// Absent from Node 20. A folder that cannot be written only makes starts slower.
+module.enableCompileCache?.(fileURLToPath(new URL('../node_modules/.cache/totem/compile/', import.meta.url)));

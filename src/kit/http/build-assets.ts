@@ -1,0 +1,89 @@
+// A build replaces this module by its result (bin/bundle.mjs), so that a start needs no bundler.
+import { readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { buildSync, transformSync } from 'esbuild';
+import { sha256 } from '../ids.ts';
+
+export interface Asset {
+  readonly body: string;
+  readonly type: string;
+  /** The same body packed, once somebody who can unpack it has asked. */
+  packed?: Uint8Array<ArrayBuffer>;
+}
+
+/** The addresses of the library of live maps, which only a page that shows one fetches. */
+export interface MapLibrary {
+  readonly script: string;
+  readonly worker: string;
+  readonly style: string;
+}
+
+export interface BuiltAssets {
+  readonly styleHref: string;
+  readonly scriptHref: string;
+  readonly mapLibrary: MapLibrary;
+  readonly files: readonly (readonly [address: string, asset: Asset])[];
+}
+
+const script = 'text/javascript; charset=utf-8';
+const sheet = 'text/css; charset=utf-8';
+
+/** Gathers the style sheets and bundles the small client behaviours. */
+export function buildAssets(clientEntry: URL): BuiltAssets {
+  const styles = new URL('../styles/', import.meta.url);
+  const order = JSON.parse(readFileSync(new URL('order.json', styles), 'utf8')) as string[];
+  const css = order.map((name) => readFileSync(new URL(name, styles), 'utf8')).join('\n');
+  const style = transformSync(css, { loader: 'css', minify: true }).code;
+  const bundle = buildSync({
+    entryPoints: [fileURLToPath(clientEntry)],
+    bundle: true,
+    minify: true,
+    format: 'esm',
+    target: 'es2022',
+    write: false,
+  });
+  const code = bundle.outputFiles[0]?.text ?? '';
+  const styleHref = `/assets/totem-${sha256(style).slice(0, 12)}.css`;
+  const scriptHref = `/assets/totem-${sha256(code).slice(0, 12)}.js`;
+  const map = readMapLibrary();
+  return {
+    styleHref,
+    scriptHref,
+    mapLibrary: map.addresses,
+    files: [
+      ...map.files,
+      [styleHref, { body: style, type: sheet }],
+      [scriptHref, { body: code, type: script }],
+      [
+        '/assets/mark.svg',
+        { body: readFileSync(new URL('mark.svg', styles), 'utf8'), type: 'image/svg+xml' },
+      ],
+    ],
+  };
+}
+
+/** MapLibre as its authors built it: served from here, so that no map calls anybody else. */
+function readMapLibrary(): { addresses: MapLibrary; files: [string, Asset][] } {
+  const from = (name: string) =>
+    readFileSync(new URL(import.meta.resolve(`maplibre-gl/dist/${name}`)), 'utf8');
+  const named = (name: string, end: string, body: string) =>
+    `/assets/${name}-${sha256(body).slice(0, 12)}.${end}`;
+  const [code, worker, style] = [
+    from('maplibre-gl.mjs'),
+    from('maplibre-gl-worker.mjs'),
+    from('maplibre-gl.css'),
+  ];
+  const addresses = {
+    script: named('map', 'js', code),
+    worker: named('map-worker', 'js', worker),
+    style: named('map', 'css', style),
+  };
+  return {
+    addresses,
+    files: [
+      [addresses.script, { body: code, type: script }],
+      [addresses.worker, { body: worker, type: script }],
+      [addresses.style, { body: style, type: sheet }],
+    ],
+  };
+}
