@@ -45,6 +45,10 @@ export async function bundle(root, outdir) {
     ...options,
     entryPoints,
     splitting: true,
+    // Less to parse at each start. Names stay, for stack traces.
+    minifyWhitespace: true,
+    minifySyntax: true,
+    lineLimit: 200,
     metafile: true,
     plugins: [prebuiltAssets, locations],
     // CommonJS dependencies call `require` for Node's own modules.

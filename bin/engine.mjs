@@ -7,5 +7,9 @@ import { setFlagsFromString } from 'node:v8';
 // jit_page.has_value() », nodejs/node#64500). The embedded database and Node's type stripping are WebAssembly: keep their code.
 setFlagsFromString('--no-wasm-code-gc');
 
+// By default V8 optimises much of PostgreSQL while it merely starts, which takes up to half of a start's processor time.
+// With a larger budget it optimises only what stays busy.
+setFlagsFromString('--wasm-tiering-budget=200000000');
+
 // Absent from Node 20. A folder that cannot be written only makes starts slower.
 module.enableCompileCache?.(fileURLToPath(new URL('../node_modules/.cache/totem/compile/', import.meta.url)));

@@ -6,7 +6,6 @@ import { type Database, openDatabase } from '#kit/db/database.ts';
 import { lockFolder } from '#kit/db/folder-lock.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
-import { openServer } from '#kit/db/server-source.ts';
 import type { Settings } from '../settings.ts';
 
 /** The data this process works on: opened, locked if embedded, and migrated. */
@@ -24,6 +23,7 @@ export interface Home {
  */
 export async function openHome(settings: Settings, tell: (line: HomeStep) => void): Promise<Home> {
   if (settings.databaseUrl !== null) {
+    const { openServer } = await import('#kit/db/server-source.ts');
     const source = openServer(settings.databaseUrl);
     return migrated(source, async () => {}, tell);
   }

@@ -14,8 +14,8 @@ type Command = (call: Call, around: Surroundings) => Promise<ExitCode>;
 
 // Each brings only what it needs: a rule asked of standard input answers before the whole program would be read.
 const commands: Readonly<Record<string, Command>> = {
-  start: async ({ settings, empty, administrator }, { io, untilStopped }) =>
-    (await import('./serve.ts')).serve(settings, io, { empty, administrator, untilStopped }),
+  start: async (call, { io, untilStopped }) =>
+    (await import('./start-command.ts')).startCommand(call, io, untilStopped),
   'sign-in-link': async ({ settings, words }, { io }) =>
     (await import('./sign-in-link.ts')).signInLinkCommand(settings, io, words.slice(1)),
   migrate: async ({ settings }, { io }) =>

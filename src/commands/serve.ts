@@ -3,7 +3,7 @@ import { getRequestListener } from '@hono/node-server';
 import { wallClock } from '#kit/clock.ts';
 import type { Ctx } from '#kit/ctx.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
-import { openBasemap } from '#kit/http/basemap.ts';
+import type { Basemap } from '#kit/http/basemap.ts';
 import { addressIn, inLang } from '#kit/i18n.ts';
 import { nobody } from '#kit/viewer.ts';
 import { type AppParts, contextOf, createApp } from '../app.ts';
@@ -21,7 +21,7 @@ import { declareInstance, instanceContent } from './instance.ts';
 import type { ExitCode, Io } from './io.ts';
 import { connectLive } from './live-relay.ts';
 import { onlineRegisterOf } from './online-register-of.ts';
-import { type Home, openHome } from './open-home.ts';
+import type { Home } from './open-home.ts';
 import { startDeadlines } from './start-deadlines.ts';
 import { startDelivery } from './start-delivery.ts';
 import { commandWords } from './words.ts';
@@ -29,18 +29,21 @@ import { commandWords } from './words.ts';
 /** A person waits in front of a page: three attempts of this many milliseconds at most, where the command line has twice as long. */
 const onlinePatience = 4_000;
 
-/** `totem start`: opens, migrates, installs the example on a first start, serves until told to stop. */
+/** Installs the example on a first start, then serves until told to stop. */
 export async function serve(
   settings: Settings,
   io: Io,
-  options: { empty: boolean; administrator: string | null; untilStopped: () => Promise<void> },
+  options: {
+    home: Home;
+    basemap: Basemap | null;
+    empty: boolean;
+    administrator: string | null;
+    untilStopped: () => Promise<void>;
+  },
 ): Promise<ExitCode> {
   const w = inLang(commandWords, io.lang);
-  const basemap = settings.basemap === null ? null : await openBasemap(settings.basemap);
-  const opening = openHome(settings, (step) => io.err(step.detail ? w.migrating(step.detail) : w.opening));
-  // The database opens in its own thread meanwhile.
+  const { home, basemap } = options;
   const assets = gatherAssets(new URL('../client.ts', import.meta.url));
-  const home = await opening;
   const content = await prepare(home, settings, io, options.empty);
   const relay = await connectLive(settings);
   const onlineRegister = onlineRegisterOf(settings, onlinePatience);
@@ -80,8 +83,12 @@ export async function serve(
   // Heard from before the address is told: whoever reads it may ask to stop at once.
   const stopped = options.untilStopped();
   io.out(w.serving(url));
-  // The index of the actors is read whole once: better before somebody waits for it. Who comes first reads it otherwise.
-  listActors(contextOf(parts, nobody), { filters: everyActor, sort: 'name', page: 1 }).catch(() => {});
+  // The index of the actors is read whole once: after the first page, before somebody waits for it.
+  const warmUp = setTimeout(
+    () =>
+      listActors(contextOf(parts, nobody), { filters: everyActor, sort: 'name', page: 1 }).catch(() => {}),
+    1000,
+  );
   if (options.administrator !== null) {
     const token = await appointAdministrator(ctx, {
       email: options.administrator,
@@ -93,6 +100,7 @@ export async function serve(
     if (setUp !== null) io.out(w.setUpLink(publicUrl + addressIn(io.lang, setUp)));
   }
   await stopped;
+  clearTimeout(warmUp);
   io.err(w.stopping);
   await stopDelivery();
   await stopDeadlines();

@@ -51,16 +51,18 @@ export async function startApp(
     args?: readonly string[];
     env?: Readonly<Record<string, string>>;
     program?: readonly string[];
+    node?: string;
+    cwd?: string;
     timeoutMs?: number;
   } = {},
 ): Promise<RunningApp> {
   const dataFolder = options.dataFolder ?? dataFolderOf();
   const program = options.program ?? ['--import', './bin/types.mjs', 'bin/totem.mjs'];
   const child = spawn(
-    process.execPath,
+    options.node ?? process.execPath,
     [...program, 'start', '--port', '0', '--data', dataFolder, ...(options.args ?? [])],
     {
-      cwd: root,
+      cwd: options.cwd ?? root,
       env: { ...cleanEnvironment(), ...options.env },
       stdio: ['ignore', 'pipe', 'pipe'],
     },

@@ -1,0 +1,25 @@
+import { openBasemap } from '#kit/http/basemap.ts';
+import { inLang } from '#kit/i18n.ts';
+import type { ExitCode, Io } from './io.ts';
+import { openHome } from './open-home.ts';
+import type { Call } from './read-call.ts';
+import { commandWords } from './words.ts';
+
+/** `totem start`. Opening the database and loading the site's code are the two long steps: they run at the same time. */
+export async function startCommand(
+  { settings, empty, administrator }: Call,
+  io: Io,
+  untilStopped: () => Promise<void>,
+): Promise<ExitCode> {
+  const w = inLang(commandWords, io.lang);
+  const basemap = settings.basemap === null ? null : await openBasemap(settings.basemap);
+  const threadStarted = Promise.withResolvers<void>();
+  const opening = openHome(settings, (step) => {
+    io.err(step.detail ? w.migrating(step.detail) : w.opening);
+    threadStarted.resolve();
+  });
+  // Loading code blocks this thread, so the database's must be started first.
+  await Promise.race([threadStarted.promise, opening]);
+  const [home, { serve }] = await Promise.all([opening, import('./serve.ts')]);
+  return serve(settings, io, { home, basemap, empty, administrator, untilStopped });
+}

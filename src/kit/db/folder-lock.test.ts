@@ -1,0 +1,30 @@
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { FolderInUse, lockFolder } from './folder-lock.ts';
+
+for (const platform of new Set([process.platform, 'darwin'] as const)) {
+  test(`the lock used on ${platform} goes to exactly one newcomer after its holder was killed`, async (t) => {
+    const folder = mkdtempSync(join(tmpdir(), 'totem-lock-'));
+    t.after(() => rmSync(folder, { recursive: true }));
+    const holder = `const [, module, ...args] = process.argv;
+      import(module).then((lock) => lock.lockFolder(...args)).then(() => process.kill(process.pid, 'SIGKILL'));`;
+    const { signal } = spawnSync(process.execPath, [
+      '-e',
+      holder,
+      import.meta.resolve('./folder-lock.ts'),
+      folder,
+      platform,
+    ]);
+    assert.equal(signal, 'SIGKILL');
+    const tries = await Promise.allSettled([1, 2, 3].map(() => lockFolder(folder, platform)));
+    const held = tries.filter((one) => one.status === 'fulfilled');
+    assert.equal(held.length, 1);
+    await assert.rejects(lockFolder(folder, platform), FolderInUse);
+    await held[0]?.value();
+    await (await lockFolder(folder, platform))();
+  });
+}

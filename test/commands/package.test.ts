@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { after, test } from 'node:test';
+import { zstdCompressSync } from 'node:zlib';
+import { parquetWriteBuffer } from 'hyparquet-writer';
+import { migrationFiles } from '#kit/db/migrate.ts';
+import { gatherAssets } from '#kit/http/assets.ts';
+import { exampleId } from '#kit/ids.ts';
+import manifest from '../../package.json' with { type: 'json' };
+import { camt053 } from '../harness/bank-statement.ts';
+import { upload } from '../harness/bank-steps.ts';
+import { visitorAt } from '../harness/http-visitor.ts';
+import { asUser, installPackage } from '../harness/installed-package.ts';
+import { manyUnits, unitColumns } from '../harness/stock-files.ts';
+
+const installed = await installPackage();
+after(installed.remove);
+const at = (file: string): string => join(installed.folder, file);
+const totem = (line: string, input?: string): Promise<string> => installed.run(line.split(' '), input);
+
+test('the archive holds built code, assets and migrations, and no TypeScript, test or benchmark', async () => {
+  const migrations = (await migrationFiles()).map((name) => `migrations/${name}`);
+  for (const file of [
+    'LICENSE',
+    'dist/start.js',
+    'dist/assets.json',
+    'dist/THIRD-PARTY-LICENSES.txt',
+    ...migrations,
+  ])
+    assert.ok(installed.files.includes(file), file);
+  assert.deepEqual(
+    installed.files.filter((file) => /^(test|bench|data)\/|\.tsx?$|\.test\./.test(file)),
+    [],
+  );
+  assert.equal(existsSync(at('node_modules/.bin/node')), false, 'it brings no Node of its own');
+});
+
+test('npx finds the command, which tells its version', async () => {
+  assert.equal(
+    await asUser(installed.folder, 'npx', ['--offline', 'totem', '--version']),
+    `${manifest.version}\n`,
+  );
+});
+
+test('the installed package serves the example with its assets, map and PDFs, and reads XML', async (t) => {
+  const app = await installed.start();
+  t.after(app.stop);
+  const visitor = visitorAt(app.url);
+  assert.match((await visitor.get('/')).text, /Digital Grenoble/);
+  for (const path of ['/acteurs', '/acteurs/carte', '/conseil', '/financements', '/api/openapi.json'])
+    assert.equal((await visitor.get(path)).status, 200, path);
+  for (const [path, { body }] of gatherAssets(new URL('../../src/client.ts', import.meta.url)).files)
+    assert.ok((await (await visitor.raw(path)).text()) === body, path);
+  assert.match(await (await visitor.raw('/international/presse.pdf')).text(), /^%PDF-/);
+
+  await visitor.post('/entrer-comme', { mandate: exampleId('mandate/operator') });
+  const iban = 'FR1420041010050500013M02606';
+  const read = await upload(visitor, camt053({ iban, day: '2026-01-05', lines: [] }));
+  assert.match(read.text.replaceAll(' ', ''), new RegExp(iban));
+
+  await assert.rejects(totem('migrate'), { code: 3 }, 'the data folder is locked');
+  assert.match(await totem('verify'), /intact/i);
+  await totem('export --out out');
+  assert.match(readFileSync(at('out/chiffres.csv'), 'utf8'), /entreprises-numeriques/);
+  assert.match(await totem('funding export --format fec'), /JournalCode/);
+});
+
+test('the installed package imports Parquet compressed with Zstandard, which Node 20 cannot read by itself', async () => {
+  const units = [...manyUnits(37)];
+  const columnData = unitColumns.map((name) => ({
+    name,
+    type: 'STRING' as const,
+    data: units.map((unit) => unit[name] ?? ''),
+  }));
+  const compressors = { ZSTD: (bytes: Uint8Array) => zstdCompressSync(bytes) };
+  writeFileSync(
+    at('units.parquet'),
+    new Uint8Array(parquetWriteBuffer({ columnData, codec: 'ZSTD', compressors })),
+  );
+  assert.match(await totem('register import --legal-units units.parquet --published 2026-01-01'), /\b37\b/);
+});
