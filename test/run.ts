@@ -31,7 +31,7 @@ interface Counts {
 
 /** Run before any test; each counts as one. Scripts are named from `node_modules`. */
 const checks = [
-  { label: 'types (tsc)', script: 'typescript/bin/tsc', args: ['-p', 'test/tsconfig.source.json'] },
+  { label: 'types (tsc)', script: 'typescript/bin/tsc', args: ['-p', 'tsconfig.json'] },
   { label: 'lint (Biome)', script: '@biomejs/biome/bin/biome', args: ['check', '.'] },
   { label: 'unused code (Knip)', script: 'knip/bin/knip.js', args: [] },
 ] as const;

@@ -2,11 +2,12 @@ import { mkdir } from 'node:fs/promises';
 import { join } from 'node:path';
 import { wallClock } from '#kit/clock.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
-import { type Database, openDatabase } from '#kit/db/database.ts';
+import { type Database, openDatabase, readOnly } from '#kit/db/database.ts';
 import { lockFolder } from '#kit/db/folder-lock.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
 import type { Settings } from '../settings.ts';
+import { loadTimeZone } from '../site/views/time-zone.ts';
 
 /** The data this process works on: opened, locked if embedded, and migrated. */
 export interface Home {
@@ -55,6 +56,7 @@ async function migrated(
     throw error;
   }
   const database = openDatabase(source);
+  await loadTimeZone({ db: readOnly(database) });
   return {
     source,
     database,
