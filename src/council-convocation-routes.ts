@@ -23,6 +23,7 @@ import * as files from './council/screens/show-convened-files.ts';
 import { postConvocation, showConvocation } from './council/screens/show-convocation.tsx';
 import { showConvocations } from './council/screens/show-convocations.tsx';
 import { postDraftRank, postDraftRemoval, showPreparation } from './council/screens/show-preparation.tsx';
+import { agendaCandidatures } from './label/public.ts';
 import { at, everybody, those } from './route-line.ts';
 
 const prepare = those(convocationPermissions, 'sitting.prepare');
@@ -42,16 +43,16 @@ export const convocationRoutes: readonly Route[] = [
   at('GET', `${sitting}/preparation`, prepare, showPreparation),
   at('GET', `${sitting}/preparation/seance`, prepare, showPlan),
   at('POST', `${sitting}/preparation/seance`, prepare, postPlan),
-  at('GET', `${sitting}/preparation/points/nouveau`, prepare, showNewItem),
-  at('POST', `${sitting}/preparation/points/nouveau`, prepare, postNewItem),
-  at('GET', item, prepare, showDraftItem),
-  at('POST', item, prepare, postDraftItem),
-  at('POST', `${item}/note`, prepare, postItemNote),
+  at('GET', `${sitting}/preparation/points/nouveau`, prepare, showNewItem(agendaCandidatures)),
+  at('POST', `${sitting}/preparation/points/nouveau`, prepare, postNewItem(agendaCandidatures)),
+  at('GET', item, prepare, showDraftItem(agendaCandidatures)),
+  at('POST', item, prepare, postDraftItem(agendaCandidatures)),
+  at('POST', `${item}/note`, prepare, postItemNote(agendaCandidatures)),
   at('POST', `${item}/rang`, prepare, postDraftRank),
   at('POST', `${item}/retrait`, prepare, postDraftRemoval),
-  at('POST', `${item}/pieces`, prepare, postItemPiece, { upload: true }),
+  at('POST', `${item}/pieces`, prepare, postItemPiece(agendaCandidatures), { upload: true }),
   at('GET', `${item}/pieces/:piece`, prepare, downloadDraftPiece),
-  at('POST', `${item}/pieces/:piece/retrait`, prepare, postPieceWithdrawal),
+  at('POST', `${item}/pieces/:piece/retrait`, prepare, postPieceWithdrawal(agendaCandidatures)),
   at('GET', `${sitting}/convocation`, prepare, showConvocation),
   at('POST', `${sitting}/convocation`, prepare, postConvocation),
   at(

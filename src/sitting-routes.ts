@@ -19,6 +19,7 @@ import { showSecretariat } from './council/screens/show-secretariat.tsx';
 import { showSitting } from './council/screens/show-sitting.tsx';
 import { postRehearsal, showSittings } from './council/screens/show-sittings.tsx';
 import { showVoices } from './council/screens/show-voices.tsx';
+import { whyVoteApprovesNothing } from './funding/public.ts';
 import { at, everybody, those } from './route-line.ts';
 
 const conduct = those(councilPermissions, 'sitting.conduct');
@@ -71,7 +72,12 @@ export const sittingRoutes: readonly Route[] = [
   at('POST', '/conseil/seances/:slug/points/:rank/scrutin', conduct, items.postVote),
   at('POST', '/conseil/seances/:slug/points/:rank/cloture', conduct, items.postVoteClosing),
   at('POST', '/conseil/seances/:slug/points/:rank/annulation', conduct, items.postVoteAnnulment),
-  at('POST', '/conseil/seances/:slug/points/:rank/proclamation', conduct, items.postProclamation),
+  at(
+    'POST',
+    '/conseil/seances/:slug/points/:rank/proclamation',
+    conduct,
+    items.postProclamation(whyVoteApprovesNothing),
+  ),
   at('POST', '/conseil/seances/:slug/points/:rank/prise-acte', conduct, items.postItemNoting),
   at('POST', '/conseil/seances/:slug/points/:rank/retrait', conduct, items.postItemWithdrawal),
   at('POST', '/conseil/seances/:slug/points/:rank/report', conduct, items.postItemPostponement),

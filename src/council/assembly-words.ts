@@ -6,6 +6,12 @@ export const assemblyWords = {
       `L’assemblée de ${name} : qui la compose, quand elle peut décider, ce qu’elle a décidé.`,
     en: (name: string) => `The assembly of ${name}: who sits in it, when it may decide, what it decided.`,
   },
+  assemblies: { fr: 'Les assemblées', en: 'The assemblies' },
+  allAssemblies: { fr: 'Toutes les assemblées', en: 'All the assemblies' },
+  seatCount: {
+    fr: (count: number) => `${count} siège${count > 1 ? 's' : ''}`,
+    en: (count: number) => `${count} seat${count > 1 ? 's' : ''}`,
+  },
   sittings: { fr: 'Les séances', en: 'The sittings' },
   sittingsHint: {
     fr: 'Suivre une séance en direct, ou la répétition d’une séance.',
@@ -60,7 +66,7 @@ export const assemblyWords = {
   source: { fr: 'Source', en: 'Source' },
   empty: { fr: 'Aucune assemblée n’est décrite', en: 'No assembly is described' },
   emptyHint: {
-    fr: 'Une assemblée a un nom, un nombre de sièges, des groupes datés et sourcés. L’exemple de Grenoble se charge par « totem example load ».',
-    en: 'An assembly has a name, a number of seats, groups with a date and a source. The Grenoble example is loaded with "totem example load".',
+    fr: 'Une assemblée a un nom, un nombre de sièges, des groupes datés et sourcés. Son secrétariat la crée depuis son espace.',
+    en: 'An assembly has a name, a number of seats, groups with a date and a source. Its secretariat creates it from their workspace.',
   },
 } as const;

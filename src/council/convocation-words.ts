@@ -212,7 +212,7 @@ export const convocationWords = {
   feed: { fr: 'Séances et délibérations (Atom)', en: 'Sittings and deliberations (Atom)' },
   note: { fr: 'Note explicative', en: 'Explanatory note' },
   carriedFrom: { fr: 'Repris du point', en: 'Taken up from item' },
-  fictitious: { fr: 'membres fictifs de l’exemple', en: 'fictitious members of the example' },
+  fictitious: { fr: 'membres fictifs', en: 'fictitious members' },
   registerTitle: { fr: 'Registre des convocations', en: 'Register of convocations' },
   registerLead: {
     fr: 'Chaque convocation y est mentionnée (L2121-10 CGCT) : son délai, ce qu’elle a figé.',

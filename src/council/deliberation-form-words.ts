@@ -36,7 +36,7 @@ export const deliberationFormWords = {
     en: 'Minutes, a register found again: what it says is added, with its source; what was shown before stays readable. Leave blank what the source does not say.',
   },
   date: { fr: 'Jour de la délibération', en: 'Day of the deliberation' },
-  dateHint: { fr: 'Année, mois, jour : 2014-07-11.', en: 'Year, month, day: 2014-07-11.' },
+  dateHint: { fr: 'Année, mois, jour : 2025-07-11.', en: 'Year, month, day: 2025-07-11.' },
   wordingFr: { fr: 'Résultat, en français', en: 'Result, in French' },
   wordingEn: { fr: 'Résultat, en anglais', en: 'Result, in English' },
   reason: { fr: 'Pourquoi cette version', en: 'Why this version' },

@@ -137,6 +137,10 @@ export const deskWords = {
     fr: (present: number, seats: number) => `${present} présents sur ${seats} sièges`,
     en: (present: number, seats: number) => `${present} present of ${seats} seats`,
   },
+  recountNote: {
+    fr: 'Résultat provisoire : à la proclamation, une adoption est recomptée parmi les membres nommés, tout bulletin manquant comptant contre.',
+    en: 'Provisional result: at the proclamation an adoption is counted again among the named members, and every missing ballot counts against.',
+  },
   newRehearsal: { fr: 'Lancer une nouvelle répétition', en: 'Start a new rehearsal' },
   newRehearsalHint: {
     fr: 'Une séance neuve, avec le même ordre du jour et personne encore arrivé.',

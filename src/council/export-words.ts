@@ -23,8 +23,8 @@ export const exportWords = {
   },
   department: { fr: 'Département', en: 'Department' },
   departmentHint: {
-    fr: 'Trois caractères, comme 038 ou 02A : ils entrent dans le nom des fichiers.',
-    en: 'Three characters, such as 038 or 02A: they go into the names of the files.',
+    fr: 'Trois caractères, comme 001 ou 02A : ils entrent dans le nom des fichiers.',
+    en: 'Three characters, such as 001 or 02A: they go into the names of the files.',
   },
   classification: { fr: 'Date de la classification', en: 'Date of the classification' },
   classificationHint: {

@@ -92,6 +92,19 @@ export const memberFormWords = {
   },
   NAME_REQUIRED: { fr: 'Donnez le nom.', en: 'Give the name.' },
   NAME_TOO_LONG: { fr: 'Le nom dépasse 200 signes.', en: 'The name is over 200 characters.' },
+  presidentLead: {
+    fr: 'Le membre que l’assemblée a élu. Lui seul proclame les résultats ; il lui faut une adresse électronique pour se connecter.',
+    en: 'The member whom the assembly elected. They alone proclaim results, and need an e-mail address to sign in.',
+  },
+  member: { fr: 'Membre', en: 'Member' },
+  PRESIDENT_EXISTS: {
+    fr: 'L’assemblée a déjà un président, ou ce mandat vient de prendre fin : voyez la page des mandats.',
+    en: 'The assembly already has a president, or this mandate has just ended: see the mandates page.',
+  },
+  demoAddress: {
+    fr: 'En démonstration, utilisez une adresse en .invalid.',
+    en: 'In the demo, use an address that ends in .invalid.',
+  },
   EMAIL_INVALID: {
     fr: 'Cette adresse électronique n’est pas complète.',
     en: 'This e-mail address is not complete.',

@@ -100,8 +100,14 @@ export const preparationWords = {
   rapporteur: { fr: 'Rapporteur', en: 'Rapporteur' },
   subject: { fr: 'Dossier concerné', en: 'File concerned' },
   subjectHint: {
-    fr: 'L’adresse qui finit par label/candidature/… : la délibération paraîtra sur la page de cette candidature.',
-    en: 'The address that ends with label/candidature/…: the deliberation will appear on the page of that candidature.',
+    fr: 'La délibération paraîtra sur la page de cette candidature.',
+    en: 'The deliberation will appear on the page of that candidature.',
+  },
+  subjectNone: { fr: 'Aucun', en: 'None' },
+  subjectAttached: { fr: 'Le dossier déjà rattaché', en: 'The file already attached' },
+  noteLater: {
+    fr: 'Elle peut être écrite plus tard, mais la convocation ne part pas sans elle.',
+    en: 'It can be written later, but the convocation cannot be sent without it.',
   },
   matter: { fr: 'Matière de la nomenclature ACTES', en: 'Matter of the ACTES nomenclature' },
   matterNone: { fr: 'À choisir plus tard', en: 'To be chosen later' },
@@ -153,8 +159,8 @@ export const preparationWords = {
   NOTICE_REQUIRED: { fr: 'Choisissez la convocation.', en: 'Choose the kind of convocation.' },
   OBJECT_REQUIRED: { fr: 'Dites l’objet du point.', en: 'Say the object of the item.' },
   SUBJECT_INVALID: {
-    fr: 'Cette adresse n’est pas celle d’un dossier : elle finit par label/candidature/ puis un identifiant.',
-    en: 'This address is not that of a file: it ends with label/candidature/ and an identifier.',
+    fr: 'Cette adresse n’est pas celle d’un dossier : choisissez-le dans la liste.',
+    en: 'This address is not that of a file: choose one from the list.',
   },
   MATTER_UNKNOWN: {
     fr: 'Cette matière n’est pas dans la nomenclature.',

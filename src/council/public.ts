@@ -12,6 +12,7 @@ export { quorumOf } from './rules/quorum.ts';
 export { statutesSay } from './rules/statutes-say.ts';
 export { agendasOf, type OnAgenda } from './views/agendas-of.ts';
 export { amendmentsOf } from './views/amendments-of.ts';
+export { failedRecount } from './views/failed-recount.ts';
 export { type Committee, findCommittee } from './views/find-committee.ts';
 export { deliberationsOf, findDeliberation, listDeliberations } from './views/find-deliberation.ts';
 export { followedSubjects } from './views/followed-subjects.ts';

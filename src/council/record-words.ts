@@ -69,6 +69,10 @@ export const recordWords = {
   writeItem: { fr: (rank: number) => `Écrire le point ${rank}`, en: (rank: number) => `Write item ${rank}` },
   preview: { fr: 'Aperçu du projet', en: 'Preview of the draft' },
   settle: { fr: 'Arrêter le projet', en: 'Settle the draft' },
+  settleBlocked: {
+    fr: 'Possible une fois la séance levée et toutes les mentions réunies.',
+    en: 'Possible once the sitting is closed and every required field is there.',
+  },
   settleHint: {
     fr: 'Arrêter garde cette version mot pour mot avec son empreinte : c’est elle que la prochaine séance adopte. Le brouillon reste modifiable jusque-là.',
     en: 'Settling keeps this version word for word with its print: it is the one that the next sitting adopts. The draft can be changed until then.',

@@ -1,4 +1,5 @@
 import type { Lang, Said } from '#kit/i18n.ts';
+import { formatInstant } from '#kit/instant.ts';
 import { debateRefusalWords, sayCounted } from './debate-refusal-words.ts';
 import { nominationRefusalWords } from './nomination-refusal-words.ts';
 import type { RefusalCode, Refused } from './rules/council-refused.ts';
@@ -17,6 +18,14 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   QUORUM_NOT_REQUIRED: {
     fr: 'Aucun quorum n’est exigé pour les points repris : ouvrez la séance.',
     en: 'No quorum is required for the items taken up: open the sitting.',
+  },
+  SITTING_NOT_DUE: {
+    fr: 'La séance ne peut pas se tenir avant la date fixée par la convocation',
+    en: 'The sitting cannot be held before the date it was convened for',
+  },
+  PERSONAL_VOTES_ONLY: {
+    fr: 'Dans ce comité, chaque membre vote lui-même au scrutin public : ni pouvoir, ni main levée, ni scrutin secret.',
+    en: 'In this committee each member votes in person by public ballot: no proxy, show of hands or secret ballot.',
   },
   BROADCAST_MISSING: {
     fr: 'L’adresse de la diffusion en direct n’est pas donnée : sans elle, une séance en visioconférence ne s’ouvre pas.',
@@ -245,5 +254,7 @@ export function sayRefusal(refused: Refused, lang: Lang): string {
     const sentence = quorumSentence({ ...refused.quorum, proxies: 0 })[lang];
     return `${sentence.charAt(0).toUpperCase()}${sentence.slice(1)}.`;
   }
+  if (refused.plannedAt)
+    return `${refusalWords[refused.code][lang]}, ${formatInstant(refused.plannedAt, lang)}.`;
   return sayCounted(refused, lang) ?? refusalWords[refused.code][lang];
 }

@@ -8,6 +8,7 @@ import type { BallotState } from './rules/ballot-state.ts';
 import type { ItemState } from './rules/item-state.ts';
 import type { Choice } from './rules/outcome.ts';
 import type { OpenTo, ProfileName } from './rules/profile.ts';
+import type { PlannedItem } from './rules/rehearsal-plan.ts';
 import type { ItemKind } from './rules/sitting-now.ts';
 import type { SittingState } from './rules/sitting-state.ts';
 import type { Counted, ProclamationNow } from './rules/votes-now.ts';
@@ -35,6 +36,11 @@ export type CouncilTables = {
     profile: ProfileName;
     source: Json;
     open_to: Defaulted<OpenTo>;
+    personal_votes: Defaulted<boolean>;
+  };
+  'council.rehearsal_plan': {
+    assembly_id: string;
+    items: Jsonb<readonly PlannedItem[]>;
   };
   'council.group_description': {
     id: string;

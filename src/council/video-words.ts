@@ -1,5 +1,5 @@
 import type { Lang } from '#kit/i18n.ts';
-import { formatDay } from '#kit/instant.ts';
+import { formatPartialDate } from '#kit/partial-date.ts';
 import type { SemesterAnswer } from './rules/semester.ts';
 
 /** What pages say of a sitting by video: its broadcast, and the sitting in one place of each semester. Capitals: refusals. */
@@ -102,7 +102,7 @@ export const videoWords = {
 
 function said(day: string, lang: Lang): string {
   // Noon: the same civil day in Paris all year round.
-  return formatDay(new Date(`${day}T12:00:00Z`), lang);
+  return formatPartialDate(day, lang);
 }
 
 function semesterSaid(found: SemesterAnswer, lang: Lang): string {

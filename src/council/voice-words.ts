@@ -141,6 +141,7 @@ export const voiceWords = {
   countNone: { fr: 'Ne prennent pas part', en: 'Not taking part' },
   countChair: { fr: 'Vote de qui préside', en: 'Vote of the chair' },
   countChairNone: { fr: 'N’a pas pris part, ou non noté', en: 'Took no part, or not noted' },
+  enterAndClose: { fr: 'Clore sur ce compte', en: 'Close on this count' },
   enter: { fr: 'Noter le compte', en: 'Enter the count' },
   derived: {
     fr: (pour: number, against: number, abstain: number) =>

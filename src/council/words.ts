@@ -10,13 +10,13 @@ export const councilWords = {
   },
   none: { fr: 'Aucune séance', en: 'No sitting' },
   noneHint: {
-    fr: 'Le secrétariat de l’assemblée convoque une séance ; dans l’exemple, il lance une répétition.',
-    en: 'The council’s secretariat convenes a sitting; in the example, it starts a rehearsal.',
+    fr: 'Le secrétariat de l’assemblée convoque les séances.',
+    en: 'The council’s secretariat convenes the sittings.',
   },
   rehearsal: { fr: 'Répétition, sièges fictifs', en: 'Rehearsal, fictitious seats' },
   rehearsalNote: {
-    fr: 'Séance de répétition : les sièges, les groupes et les votes sont fictifs. Les sept groupes ont les effectifs du 25 avril 2014 (28, 27, 24, 23, 11, 9 et 2), et rien d’autre d’eux.',
-    en: 'Rehearsal sitting: seats, groups and votes are fictitious. The seven groups have the sizes of 25 April 2014 (28, 27, 24, 23, 11, 9 and 2), and nothing else of them.',
+    fr: 'Séance de répétition : les sièges, les groupes et les votes sont fictifs.',
+    en: 'Rehearsal sitting: seats, groups and votes are fictitious.',
   },
   realSitting: { fr: 'Séance', en: 'Sitting' },
   noDate: { fr: 'sans date : elle se joue quand on veut', en: 'no date: it is played at will' },

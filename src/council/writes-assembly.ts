@@ -12,6 +12,8 @@ export async function storeAssembly(
     readonly id: string;
     readonly organisation: { readonly id: string; readonly slug: string };
     readonly openTo: OpenTo;
+    /** Members vote themselves, by public ballot only. */
+    readonly personalVotes?: boolean;
   },
 ): Promise<void> {
   const db = tx.withTables<ProfileTables>();
@@ -29,6 +31,7 @@ export async function storeAssembly(
       profile: given.profile,
       source: JSON.stringify(given.source),
       open_to: given.openTo,
+      personal_votes: given.personalVotes ?? false,
     })
     .execute();
   if (given.statutes === null) return;

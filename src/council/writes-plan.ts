@@ -4,7 +4,7 @@ import type { PlanTyped } from './rules/draft-form.ts';
 
 /**
  * Writes a sitting in preparation, under the next free address of the instance: « seance-7 ». The caller holds the
- * assembly's row; two assemblies at the same second meet at `sitting_slug_key`. Answers the slug.
+ * assembly's row. Answers the slug.
  */
 export async function storePlan(
   tx: Tx,
@@ -19,6 +19,7 @@ export async function storePlan(
   at: Date,
 ): Promise<string> {
   const db = tx.withTables<ConvocationTables>();
+  await lockSittingSlugs(tx);
   const { count } = await db
     .selectFrom('council.sitting')
     .select(({ fn }) => fn.countAll<bigint>().as('count'))
@@ -54,4 +55,13 @@ export async function storePlan(
     })
     .execute();
   return slug;
+}
+
+/** Sitting addresses are numbered across the instance: two assemblies take theirs one after the other. */
+export async function lockSittingSlugs(tx: Tx): Promise<void> {
+  await tx
+    .selectNoFrom(({ fn, val }) =>
+      fn('pg_advisory_xact_lock', [fn('hashtext', [val('council.sitting.slug')])]).as('locked'),
+    )
+    .execute();
 }

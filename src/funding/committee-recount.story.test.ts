@@ -56,28 +56,37 @@ story('the casting vote does not follow the chair that the secretariat moves', a
   assert.deepEqual(refusals, ['VOTE_SHORT']);
 });
 
-story('an opponent kept away and a proxy recorded in their name make no majority', async (world) => {
-  const refusals = await refusalsAfter(world, {
-    convened: (clerk, base) =>
-      post(clerk, `${base}/pouvoirs`, { grantor: '4', holder: '2', writtenOn: '2026-11-23' }),
-    ballots: ['against', 'for', 'for'],
-    voting: async (_, base, [, holder]) => {
-      assert.ok(holder);
-      const vote =
-        (await holder.get(`${base}/ma-place`)).root.querySelector('[name=vote]')?.getAttribute('value') ?? '';
-      await post(holder, `${base}/ma-place/bulletin`, { vote, seat: '4', choice: 'for' });
-    },
-  });
-  assert.deepEqual(refusals, ['VOTE_SHORT']);
+story('a majority of the room that fails the recount is not « adopté » in the minutes', async (world) => {
+  assert.deepEqual(await refusalsAfter(world, { ballots: ['against', 'for', 'for'] }), ['VOTE_SHORT']);
+  const manager = await world.enter('mandate/fund-manager');
+  const { text } = await manager.get('/conseil/seances/seance-1/proces-verbal');
+  assert.match(text, /non adopté.*pas la majorité parmi les membres nommés/i);
+  assert.doesNotMatch(text, /adopté à la majorité/i);
 });
 
-story('hands that the secretariat counted approve nothing', async (world) => {
-  const refusals = await refusalsAfter(world, {
-    mode: 'ordinary',
-    voting: (clerk, base) =>
-      post(clerk, `${base}/points/1/compte`, { against: '0', abstain: '0', notTakingPart: '0' }),
-  });
-  assert.deepEqual(refusals, ['VOTE_INQUORATE']);
+story('proxies, shows of hands and secret ballots are neither offered nor accepted', async (world) => {
+  await propose(world, '100 000');
+  await press(await operatorOf(world), `${path}/constitution`, 'Constituer le comité');
+  const discussed = async (clerk: Visitor, base: string) => {
+    const modes = (await clerk.get(`${base}/secretariat`)).root.querySelectorAll('[name=mode]');
+    assert.deepEqual(
+      modes.map((one) => one.getAttribute('value')),
+      ['public'],
+    );
+    assert.doesNotMatch((await clerk.get(`${base}/pouvoirs`)).body, /name="(grantor|wanted)"/);
+    for (const [to, fields] of [
+      ['pouvoirs', { grantor: '4', holder: '2', writtenOn: '2026-11-23' }],
+      ['demandes', { rank: '1', seats: '1-3', wanted: 'secret' }],
+      ['points/1/scrutin', { mode: 'ordinary' }],
+      ['points/1/scrutin', { mode: 'secret' }],
+    ] as const) {
+      const page = await clerk.post(`${base}/${to}`, fields);
+      assert.equal(page.status, 422, to);
+      assert.match(page.text, /chaque membre vote lui-même/);
+    }
+  };
+  await committeeVotes(world, slug, 'for', { discussed, ballots: ['for', 'for', 'for'] });
+  assert.deepEqual(await award(world), []);
 });
 
 story('the operator alone revokes, once, and may name the same person again', async (world) => {

@@ -30,12 +30,12 @@ export async function constituteCommittee(world: World, envelopeSlug: string): P
 interface Twist {
   convened?(clerk: Visitor, base: string): Promise<unknown>;
   opened?(clerk: Visitor, base: string): Promise<unknown>;
+  discussed?(clerk: Visitor, base: string): Promise<unknown>;
   readonly amendment?: string;
   /** By seat, in place of everybody's choice; further seats stay away. */
   readonly ballots?: readonly string[];
   /** Before the close. */
   voting?(clerk: Visitor, base: string, members: readonly Visitor[]): Promise<unknown>;
-  readonly mode?: 'ordinary';
 }
 
 /** Every waiting file goes on a sitting, from its convocation to its settled minutes. The clock moves eight days on. */
@@ -66,13 +66,14 @@ export async function committeeVotes(
   await twist.opened?.(clerk, base);
   for (const { rank, keptOut } of items) {
     await preside(`Ouvrir le point ${rank}`);
+    await twist.discussed?.(clerk, base);
     const text = twist.amendment;
     if (text) await clerk.post(`${base}/points/${rank}/amendements`, { seat: '2', text });
     const item = [`le point ${rank}`, `du point ${rank}`];
     for (const [it, ofIt] of text ? [['l’amendement 1', 'de l’amendement 1'], item] : [item]) {
-      await press(chair, `${base}/bureau`, `Mettre aux voix ${it}`, { mode: twist.mode ?? 'public' });
+      await press(chair, `${base}/bureau`, `Mettre aux voix ${it}`, { mode: 'public' });
       for (const [index, [personId, member]] of there.entries())
-        if (!twist.mode && !keptOut.includes(personId))
+        if (!keptOut.includes(personId))
           await press(member, `${base}/ma-place`, 'Voter', { choice: twist.ballots?.[index] ?? choice });
       await twist.voting?.(clerk, base, [...members.values()]);
       await preside(`Clore le scrutin ${ofIt}`);

@@ -10,10 +10,11 @@ import { storeCandidateCounts } from '../queries/store-candidate-counts.ts';
 import { sittingEvent } from '../queries/store-steps.ts';
 import { ballotStates } from '../rules/ballot-state.ts';
 import { type Refused, sittingConstraints } from '../rules/council-refused.ts';
+import { countRefusals } from '../rules/count-refusals.ts';
 import { takeStep } from '../rules/offered-steps.ts';
 import { quorumCountNow } from '../rules/sitting-checks.ts';
-import { type ItemNow, itemAt, lastVote, type SittingNow } from '../rules/sitting-now.ts';
-import { countVote, fitsRoom, type SecretBox } from '../rules/vote-count.ts';
+import { itemAt, lastVote, type SittingNow } from '../rules/sitting-now.ts';
+import { countVote, type SecretBox } from '../rules/vote-count.ts';
 import { statutesOf } from '../rules/votes-law.ts';
 import type { VoteNow } from '../rules/votes-now.ts';
 import type { CouncilTables } from '../tables.ts';
@@ -86,13 +87,6 @@ export function closeVote(
     },
     sittingConstraints,
   );
-}
-
-/** An ordinary vote closes on numbers that add up to the room as it is now: never completed, asked about. */
-function* countRefusals(sitting: SittingNow, item: ItemNow, vote: VoteNow): Generator<Refused> {
-  if (vote.mode !== 'ordinary') return;
-  if (!vote.entered) yield { code: 'COUNT_MISSING' };
-  else if (!fitsRoom(sitting, item, vote.entered)) yield { code: 'COUNTS_OVER_VOICES' };
 }
 
 /** What was voted in secret, in numbers; the box says nothing else. */

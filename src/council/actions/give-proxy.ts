@@ -79,6 +79,7 @@ function* formRefusals(
   const verb = given.grantor === 'own' ? 'seat.take' : 'presence.note';
   if (!may(viewer, councilPermissions, verb, sitting.assembly.organisationId))
     yield { code: 'ROLE_NOT_ALLOWED' };
+  if (sitting.personalVotes) yield { code: 'PERSONAL_VOTES_ONLY' };
   if (sitting.state === 'drafted' || sitting.state === 'closed') yield { code: 'VOICES_NOT_NOW' };
   if (given.writtenOn === null) yield { code: 'DATE_INVALID' };
   else if (given.writtenOn > today) yield { code: 'WRITTEN_LATER' };

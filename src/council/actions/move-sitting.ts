@@ -1,15 +1,15 @@
 import { claimOnce } from '#journal/once.ts';
 import { type JournalEvent, record } from '#journal/record.ts';
 import type { Ctx } from '#kit/ctx.ts';
-import { ok, type Result } from '#kit/result.ts';
+import { ok, type Result, refuse } from '#kit/result.ts';
 import type { Viewer } from '#kit/viewer.ts';
 import { lockSitting } from '../queries/lock-sitting.ts';
 import { sittingEvent, stopSpeeches, storeSittingStep } from '../queries/store-steps.ts';
 import { type Refused, sittingConstraints } from '../rules/council-refused.ts';
-import { takeStep } from '../rules/offered-steps.ts';
-import { quorumCountNow, sittingChecks } from '../rules/sitting-checks.ts';
+import { quorumCountNow } from '../rules/sitting-checks.ts';
 import { currentItem } from '../rules/sitting-now.ts';
-import { type SittingEvent, sittingStates } from '../rules/sitting-state.ts';
+import type { SittingEvent } from '../rules/sitting-state.ts';
+import { sittingSteps } from '../rules/sitting-steps.ts';
 
 /** Cancelling is an act of its own: it wants a reason, and tells the members. */
 export type SittingMove = Exclude<SittingEvent, 'cancel'>;
@@ -37,12 +37,14 @@ export function moveSitting(
       const sitting = await lockSitting(tx, viewer, given.slug, at);
       await claimOnce(tx, given.once, at);
       const quorum = quorumCountNow(sitting);
-      const asking = { role: viewer.acting?.role ?? null, quorum };
-      const taken = takeStep(sittingStates, sitting.state, given.event, sittingChecks(sitting), asking);
-      if (!taken.ok) return taken;
+      const step = sittingSteps(sitting, viewer.acting?.role ?? null, at).find(
+        (one) => one.event === given.event,
+      );
+      if (!step) return refuse<Refused>({ code: 'EVENT_NOT_ALLOWED' });
+      if (step.refusals.length > 0) return refuse(...step.refusals);
       const item = currentItem(sitting);
       if (given.event === 'suspend' && item) await stopSpeeches(tx, item, 'pause', at);
-      await storeSittingStep(tx, sitting, taken.value, at);
+      await storeSittingStep(tx, sitting, step, at);
       return ok([
         sittingEvent(sitting, journalNames[given.event], {
           present: quorum.present,

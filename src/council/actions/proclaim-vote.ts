@@ -7,6 +7,8 @@ import { newId } from '#kit/ids.ts';
 import { ok, type Result, refuse } from '#kit/result.ts';
 import type { Viewer } from '#kit/viewer.ts';
 import { lockSitting } from '../queries/lock-sitting.ts';
+import type { Recount } from '../queries/recount-adoption.ts';
+import { recountAdoption } from '../queries/recount-adoption.ts';
 import { sittingEvent, storeItemStep } from '../queries/store-steps.ts';
 import { statesOf } from '../rules/amendment-state.ts';
 import { ballotStates } from '../rules/ballot-state.ts';
@@ -37,6 +39,7 @@ export function proclaimVote(
     readonly once: string;
     readonly event?: 'proclaim' | 'proclaim_round';
   },
+  recount?: Recount,
 ): Promise<Result<readonly JournalEvent[], Refused>> {
   const at = ctx.now();
   const { event = 'proclaim' } = given;
@@ -54,7 +57,8 @@ export function proclaimVote(
       if (!vote?.count) return refuse<Refused>({ code: 'BALLOT_NOT_CLOSED' });
       const proclaimed = takeStep(ballotStates, vote.state, 'proclaim', {}, asking);
       if (!proclaimed.ok) return proclaimed;
-      const proclamation = proclamationOf(sitting, item, vote, vote.count, at);
+      const proposed = proclamationOf(sitting, item, vote, vote.count, at);
+      const proclamation = await recountAdoption(tx, { sitting, item, vote }, proposed, recount);
       await storeProclamation(tx, vote, proclamation);
       await storeItemStep(tx, item, taken.value, at);
       const { outcome, reason, counted } = proclamation;

@@ -69,6 +69,7 @@ function* refusalsOf(
   const verb = given.seats === 'own' ? 'seat.take' : 'sitting.conduct';
   if (!may(viewer, councilPermissions, verb, sitting.assembly.organisationId))
     yield { code: 'ROLE_NOT_ALLOWED' };
+  if (sitting.personalVotes) yield { code: 'PERSONAL_VOTES_ONLY' };
   if (!item) yield { code: 'ITEM_UNKNOWN' };
   else if (item.state !== 'under_discussion') yield { code: 'REQUEST_NOT_NOW' };
   const asked = given.seats === 'own' ? 1 : new Set(given.seats).size;

@@ -40,6 +40,12 @@ export function saveDraftItem(
         .insertInto('council.draft_item')
         .values({ id, sitting_id: draft.id, rank, carried_from: null, ...values })
         .execute();
+      const { note } = given.item;
+      if (note)
+        await db
+          .insertInto('council.item_note')
+          .values({ item_id: id, version: 1, text: note, at })
+          .execute();
       return ok(id);
     }
     const { id } = found(draft.items.find((one) => one.id === given.itemId));

@@ -2,7 +2,7 @@ import { claimOnce } from '#journal/once.ts';
 import { record } from '#journal/record.ts';
 import type { Ctx } from '#kit/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { exampleId, newId } from '#kit/ids.ts';
+import { newId } from '#kit/ids.ts';
 import { civilDay } from '#kit/instant.ts';
 import { ok, present, type Result, refuse } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
@@ -11,6 +11,7 @@ import { storeRehearsal } from '../queries/store-rehearsal.ts';
 import { sittingEvent } from '../queries/store-steps.ts';
 import { type Refused, sittingConstraints } from '../rules/council-refused.ts';
 import type { CouncilTables } from '../tables.ts';
+import { lockSittingSlugs } from '../writes-plan.ts';
 
 /**
  * Starts another rehearsal in the viewer's assembly: same agenda, nobody arrived yet. Only where every group is
@@ -32,8 +33,8 @@ export async function startRehearsal(
       await claimOnce(tx, once, at);
       const hall = await rehearsalHall(tx, acting.organisationId, civilDay(at));
       if (!hall) return refuse<Refused>({ code: 'REHEARSAL_ONLY' });
-      const candidatureId = exampleId('candidature/digital-grenoble-repetition');
-      return ok(await storeRehearsal(tx, { ...hall, candidatureId, idFor: () => newId(at) }, at));
+      await lockSittingSlugs(tx);
+      return ok(await storeRehearsal(tx, { ...hall, idFor: () => newId(at) }, at));
     },
     sittingConstraints,
   );
@@ -67,14 +68,10 @@ async function rehearsalHall(tx: Tx, organisationId: string, today: string) {
     .orderBy('number')
     .limit(1)
     .executeTakeFirst();
-  const { count } = await db
-    .selectFrom('council.sitting')
-    .select(({ fn }) => fn.countAll<bigint>().as('count'))
-    .where('standing', '=', 'rehearsal')
-    .executeTakeFirstOrThrow();
+
   return {
     assemblyId: assembly.id,
-    rank: Number(count) + 1,
+
     chairSeatId: present(chair, 'somebody sits in a rehearsal hall').id,
     groupIds: groups.map((group) => group.id),
   };

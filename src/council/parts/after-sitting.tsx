@@ -1,6 +1,6 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { deadlineWords } from '../deadline-words.ts';
 import { recordPermissions } from '../record-permissions.ts';
 import { minutesStates, recordWords } from '../record-words.ts';
@@ -29,7 +29,7 @@ export function AfterSitting({
   const w = inLang(recordWords, lang);
   const { slug, assembly, state } = sitting;
   const mine = (verb: keyof typeof recordPermissions) =>
-    may(visit.viewer, recordPermissions, verb, assembly.organisationId);
+    mayWithAny(visit.viewer, recordPermissions, verb, assembly.organisationId);
   if (state === 'drafted' || state === 'convened' || state === 'cancelled') return null;
   const base = `/conseil/seances/${slug}`;
   const named = secretaries.map((seat) => ({ seat, name: null }));

@@ -26,7 +26,7 @@ export function BallotPanel({ visit, sitting, item }: Given) {
   const vote = lastVote(item);
   if (!vote) return null;
   if (vote.count) {
-    const proposal = { title: d.proposed, note: d.proposedNote };
+    const proposal = { title: d.proposed, note: sitting.personalVotes ? d.recountNote : d.proposedNote };
     return (
       <section class="panel stack" data-wide="yes" data-state="live">
         <h2 class="panel-title">{d.votePanel}</h2>

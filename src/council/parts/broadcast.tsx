@@ -1,6 +1,6 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { convocationPermissions } from '../convocation-permissions.ts';
 import { broadcastShown, mustBroadcast } from '../rules/broadcast.ts';
 import type { SittingNow } from '../rules/sitting-now.ts';
@@ -32,7 +32,7 @@ export function Broadcast({ visit, sitting }: Given) {
 /** On a desk: what is missing of the broadcast, and where it is given. */
 export function BroadcastDesk({ visit, sitting }: Given) {
   const w = inLang(videoWords, visit.lang);
-  if (!may(visit.viewer, convocationPermissions, 'broadcast.keep', sitting.assembly.organisationId))
+  if (!mayWithAny(visit.viewer, convocationPermissions, 'broadcast.keep', sitting.assembly.organisationId))
     return null;
   if (sitting.state === 'cancelled') return null;
   const path = visit.href(`/conseil/seances/${sitting.slug}/diffusion`);

@@ -30,7 +30,13 @@ export function BulkPresence({ visit, sitting }: { visit: Visit; sitting: Sittin
           </div>
           <div class="field" data-width="short">
             <label for="last-seat">{w.lastSeat}</label>
-            <input id="last-seat" name="last" type="text" inputmode="numeric" value="62" />
+            <input
+              id="last-seat"
+              name="last"
+              type="text"
+              inputmode="numeric"
+              value={Math.ceil(sitting.seats.length / 2)}
+            />
           </div>
         </div>
         <div class="row">

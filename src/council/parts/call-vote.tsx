@@ -42,32 +42,34 @@ export function CallVote({ visit, sitting, item }: Given) {
       <Once visit={visit} />
       <fieldset>
         <legend>{w.mode}</legend>
-        {order.map((mode) => {
-          const [name, hint] = words[mode];
-          const refusals = modes[mode].map((code) => ({ code }));
-          const id = `mode-${item.rank}-${mode}`;
-          return (
-            <div class="choice" key={mode}>
-              <input
-                type="radio"
-                name="mode"
-                value={mode}
-                id={id}
-                checked={mode === proposed && refusals.length === 0}
-                disabled={refusals.length > 0}
-                aria-describedby={`${id}-why`}
-              />
-              <label for={id}>{name}</label>
-              {refusals.length > 0 ? (
-                <BlockedReason visit={visit} id={`${id}-why`} refusals={refusals} />
-              ) : (
-                <p class="field-hint" id={`${id}-why`}>
-                  {hint}
-                </p>
-              )}
-            </div>
-          );
-        })}
+        {order
+          .filter((mode) => !modes[mode].includes('PERSONAL_VOTES_ONLY'))
+          .map((mode) => {
+            const [name, hint] = words[mode];
+            const refusals = modes[mode].map((code) => ({ code }));
+            const id = `mode-${item.rank}-${mode}`;
+            return (
+              <div class="choice" key={mode}>
+                <input
+                  type="radio"
+                  name="mode"
+                  value={mode}
+                  id={id}
+                  checked={mode === proposed && refusals.length === 0}
+                  disabled={refusals.length > 0}
+                  aria-describedby={`${id}-why`}
+                />
+                <label for={id}>{name}</label>
+                {refusals.length > 0 ? (
+                  <BlockedReason visit={visit} id={`${id}-why`} refusals={refusals} />
+                ) : (
+                  <p class="field-hint" id={`${id}-why`}>
+                    {hint}
+                  </p>
+                )}
+              </div>
+            );
+          })}
       </fieldset>
       <RequestCounters visit={visit} sitting={sitting} item={item} />
       <button class="button" type="submit">
@@ -80,6 +82,7 @@ export function CallVote({ visit, sitting, item }: Given) {
 /** The two counters on members present, shown at all times (L2121-21 CGCT). */
 export function RequestCounters({ visit, sitting, item }: Given) {
   const w = inLang(voiceWords, visit.lang);
+  if (sitting.personalVotes) return null;
   const requests = requestsNow(sitting, item);
   return (
     <p class="muted">

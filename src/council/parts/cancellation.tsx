@@ -1,7 +1,7 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatInstant } from '#kit/instant.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { cancellationWords } from '../cancellation-words.ts';
 import { convocationPermissions } from '../convocation-permissions.ts';
 import type { SittingNow } from '../rules/sitting-now.ts';
@@ -34,7 +34,7 @@ export function CancelledNotice({ visit, sitting }: Given) {
 export function CancelLink({ visit, sitting }: Given) {
   const { organisationId } = sitting.assembly;
   if (sitting.state !== 'convened' || sitting.convocation === null) return null;
-  if (!may(visit.viewer, convocationPermissions, 'sitting.cancel', organisationId)) return null;
+  if (!mayWithAny(visit.viewer, convocationPermissions, 'sitting.cancel', organisationId)) return null;
   return (
     <p>
       <a href={visit.href(`/conseil/seances/${sitting.slug}/annulation`)}>
@@ -60,7 +60,7 @@ export function AnotherDate({ visit, sitting, other }: Given & { other: Replacem
       </div>
     );
   const { organisationId } = sitting.assembly;
-  if (!may(visit.viewer, convocationPermissions, 'sitting.prepare', organisationId)) return null;
+  if (!mayWithAny(visit.viewer, convocationPermissions, 'sitting.prepare', organisationId)) return null;
   const path = other ? `${base}/${other.slug}/preparation` : `${base}/${sitting.slug}/nouvelle-date`;
   return (
     <p>

@@ -1,13 +1,13 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { deskWords } from '../desk-words.ts';
-import { offeredSteps } from '../rules/offered-steps.ts';
 import { quorumOf } from '../rules/quorum.ts';
 import { quorumAlarm } from '../rules/quorum-alarm.ts';
 import { quorumRequiredToSit } from '../rules/quorum-required.ts';
-import { quorumCountNow, sittingChecks } from '../rules/sitting-checks.ts';
+import { quorumCountNow } from '../rules/sitting-checks.ts';
 import { currentItem, type ItemNow, type SittingNow } from '../rules/sitting-now.ts';
 import { type SittingEvent, sittingIsOver, sittingStates } from '../rules/sitting-state.ts';
+import { sittingSteps } from '../rules/sitting-steps.ts';
 import { councilWords } from '../words.ts';
 import { ActButton } from './act-button.tsx';
 import { Agenda } from './agenda.tsx';
@@ -18,6 +18,7 @@ import { CallVote } from './call-vote.tsx';
 import { CancelLink } from './cancellation.tsx';
 import { ClosedSessionDesk } from './closed-session.tsx';
 import { ConvocationConduct } from './convocation-conduct.tsx';
+import { fromDesk } from './from-desk.ts';
 import { GroupsTime } from './groups-time.tsx';
 import { ItemActs } from './item-acts.tsx';
 import { itemHeading } from './item-name.ts';
@@ -41,7 +42,8 @@ const sittingNouns: Readonly<Record<SittingEvent, string>> = {
 };
 
 /** Everything that runs a sitting: the sitting, the item under discussion, who speaks, the ballot, the agenda. */
-export function Conduct({ visit, sitting }: Given) {
+export function Conduct({ visit: request, sitting }: Given) {
+  const visit = fromDesk(request);
   const w = inLang(deskWords, visit.lang);
   const item = currentItem(sitting);
   return (
@@ -112,8 +114,7 @@ function ItemPanel({ visit, sitting, item }: Given & { item: ItemNow }) {
 
 function SittingPanel({ visit, sitting }: Given) {
   if (sittingIsOver(sitting.state)) return null;
-  const asking = { role: visit.viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
-  const offered = offeredSteps(sittingStates, sitting.state, sittingChecks(sitting), asking);
+  const offered = sittingSteps(sitting, visit.viewer.acting?.role ?? null, visit.ctx.now());
   // Cancelling wants a reason: it has a page of its own.
   const steps = offered.filter((step) => step.event !== 'cancel');
   const label = (event: SittingEvent) => {

@@ -1,6 +1,6 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { convocationPermissions } from '../convocation-permissions.ts';
 import { convocationWords } from '../convocation-words.ts';
 import { leftWithoutQuorum } from '../rules/left-without-quorum.ts';
@@ -15,7 +15,7 @@ export function ConvocationConduct({ visit, sitting }: { visit: Visit; sitting: 
   const { convocation } = sitting;
   if (convocation === null) return null;
   const left = leftWithoutQuorum(sitting);
-  const prepares = may(
+  const prepares = mayWithAny(
     visit.viewer,
     convocationPermissions,
     'sitting.prepare',

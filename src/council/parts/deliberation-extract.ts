@@ -63,7 +63,7 @@ export function extractOf(lang: Lang, deliberation: Deliberation, publicity: Act
       `${positionWords[one.position][lang]} (${markWords[one.mark][lang]})`,
     ]),
     unknown: unknownOf(deliberation).map((code) => unknownWords[code][lang]),
-    sources: sources.map(({ title, url }) => `${title}, ${url}`),
+    sources: sources.map(({ title, url }) => (url === '' ? title : `${title}, ${url}`)),
     stamp,
     at: publicity.notedAt !== null && publicity.notedAt > last.at ? publicity.notedAt : last.at,
   };

@@ -1,6 +1,6 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { nominationWords } from '../nomination-words.ts';
 import { councilPermissions } from '../permissions.ts';
 import { recordWords } from '../record-words.ts';
@@ -17,7 +17,7 @@ export function DeskLinks({ visit, sitting }: { visit: Visit; sitting: SittingNo
   const w = inLang(councilWords, visit.lang);
   const base = `/conseil/seances/${sitting.slug}`;
   const mine = (verb: keyof typeof councilPermissions) =>
-    may(visit.viewer, councilPermissions, verb, sitting.assembly.organisationId);
+    mayWithAny(visit.viewer, councilPermissions, verb, sitting.assembly.organisationId);
   const seat = seatOf(sitting, visit.viewer.personId);
   const substitute = seat !== null && isSubstituteOf(seat, visit.viewer.personId);
   const begun = !['drafted', 'convened', 'cancelled'].includes(sitting.state);
@@ -37,7 +37,7 @@ export function DeskLinks({ visit, sitting }: { visit: Visit; sitting: SittingNo
       path: `${base}/ma-convocation`,
       label: w.ownConvocation,
       // A substitute receives a copy, to which there is nothing to answer.
-      shown: mine('seat.take') && sitting.convocation !== null && !substitute,
+      shown: mine('seat.take') && sitting.convocation !== null && seat !== null && !substitute,
     },
     // Nothing to record before the opening; the page of the sitting has these two in its own section.
     {

@@ -1,3 +1,4 @@
+import type { Choice } from '#kit/http/fields.tsx';
 import { ErrorSummary, SelectField, TextArea, TextField } from '#kit/http/fields.tsx';
 import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -12,10 +13,12 @@ export function DraftItemForm({
   visit,
   state,
   item,
+  dossiers,
 }: {
   visit: Visit;
   state: FormState;
   item: DraftItem | null;
+  dossiers: readonly Choice[];
 }) {
   const w = inLang(preparationWords, visit.lang);
   const shared = { state, sentences: w };
@@ -54,9 +57,10 @@ export function DraftItemForm({
         value={item?.rapporteur ?? ''}
         maxlength={200}
       />
-      <TextField
+      <SelectField
         {...shared}
         name="subject"
+        choices={[{ value: '', label: w.subjectNone }, ...dossiers]}
         label={w.subject}
         hint={w.subjectHint}
         optional={w.optional}
@@ -70,6 +74,17 @@ export function DraftItemForm({
         value={item?.matterCode ?? ''}
         choices={[{ value: '', label: w.matterNone }, ...matters]}
       />
+      {item === null && (
+        <TextArea
+          {...shared}
+          name="note"
+          label={w.note}
+          hint={w.noteLater}
+          optional={w.optional}
+          rows={6}
+          maxlength={50_000}
+        />
+      )}
       <div class="form-actions">
         <button class="button" type="submit">
           {w.saveItem}

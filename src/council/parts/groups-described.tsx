@@ -4,6 +4,7 @@ import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { assemblyWords } from '../assembly-words.ts';
 import type { GroupDescribed, GroupsDescribed, GroupsDiscrepancy } from '../rules/assembly.ts';
+import { SourceTitle } from './source-title.tsx';
 
 type InLang = { readonly visit: Pick<Visit, 'lang'> };
 
@@ -54,9 +55,7 @@ export function GroupsTable({ visit, description }: InLang & { description: Grou
       <p class="muted">
         {w.source}
         {visit.lang === 'fr' ? '\u00a0: ' : ': '}
-        <a href={source.url} rel="external">
-          {source.title}
-        </a>
+        <SourceTitle source={source} />
       </p>
     </div>
   );

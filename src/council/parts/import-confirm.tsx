@@ -2,6 +2,7 @@ import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { newId } from '#kit/ids.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { membersImportWords } from '../members-import-words.ts';
 import type { JudgedFile } from '../queries/judge-members-file.ts';
 import { plainWords } from '../rules/members-table.ts';
@@ -46,6 +47,7 @@ export function ImportConfirm({
         </fieldset>
       )}
       <p class="field-hint">{w.confirmHint}</p>
+      <MailNotice visit={visit} />
       <div class="form-actions">
         <button class="button" type="submit">
           {w.confirm(judged.rows.length)}

@@ -1,10 +1,13 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang, type Lang } from '#kit/i18n.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { debateWords } from '../debate-words.ts';
 import { deskWords } from '../desk-words.ts';
+import { councilPermissions } from '../permissions.ts';
 import { statesOf } from '../rules/amendment-state.ts';
 import { type BallotEvent, ballotStates } from '../rules/ballot-state.ts';
 import type { Refused } from '../rules/council-refused.ts';
+import { countRefusals } from '../rules/count-refusals.ts';
 
 import type { ItemEvent } from '../rules/item-state.ts';
 import { standing } from '../rules/nomination-now.ts';
@@ -61,7 +64,16 @@ const kinds: Partial<Record<ItemEvent, 'quiet' | 'secondary' | 'danger'>> = {
  */
 export function ItemActs({ visit, sitting, item, only }: Given & { only?: readonly ItemEvent[] }) {
   const w = inLang(deskWords, visit.lang);
-  const asking = { role: visit.viewer.acting?.role ?? null, quorum: quorumCountNow(sitting, item) };
+  const presides = mayWithAny(
+    visit.viewer,
+    councilPermissions,
+    'chair_desk.keep',
+    sitting.assembly.organisationId,
+  );
+  const asking = {
+    role: presides ? 'council_president' : (visit.viewer.acting?.role ?? null),
+    quorum: quorumCountNow(sitting, item),
+  };
   const steps = offeredSteps(statesOf(item), item.state, itemChecks(sitting, item), asking)
     .filter((step) => step.event !== 'call_vote' && concerns(item, step.event))
     .toSorted((a, b) => shownOrder.indexOf(a.event) - shownOrder.indexOf(b.event));
@@ -141,7 +153,7 @@ export function BallotActs({ visit, sitting, item }: Given) {
             label={
               item.amends ? debateWords.close_vote[visit.lang](item.amends.number) : w.close_vote(item.rank)
             }
-            refusals={step.refusals}
+            refusals={[...step.refusals, ...countRefusals(sitting, item, vote)]}
           />
         ))}
     </div>

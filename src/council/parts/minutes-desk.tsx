@@ -1,7 +1,7 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatInstant } from '#kit/instant.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { recordPermissions } from '../record-permissions.ts';
 import { recordWords } from '../record-words.ts';
 import { minutesFaults } from '../rules/minutes-faults.ts';
@@ -22,7 +22,12 @@ export function MinutesDesk({ visit, found }: Props) {
   const { lang } = visit;
   const w = inLang(recordWords, lang);
   const { sitting } = found.record;
-  const writes = may(visit.viewer, recordPermissions, 'minutes.write', sitting.assembly.organisationId);
+  const writes = mayWithAny(
+    visit.viewer,
+    recordPermissions,
+    'minutes.write',
+    sitting.assembly.organisationId,
+  );
   const minutes = minutesOf(found.record);
   const text = minutesText(minutes, lang);
   const open = found.life.adoption === null;
@@ -88,6 +93,8 @@ function Versions({ visit, found, writes }: Props & { writes: boolean }) {
   const { lang } = visit;
   const w = inLang(recordWords, lang);
   const { versions, adoption } = found.life;
+  const ready =
+    found.record.sitting.state === 'closed' && minutesFaults(minutesOf(found.record)).length === 0;
   const base = `/conseil/seances/${found.record.sitting.slug}/proces-verbal`;
   return (
     <section class="panel" aria-labelledby="versions">
@@ -113,9 +120,20 @@ function Versions({ visit, found, writes }: Props & { writes: boolean }) {
           <Once visit={visit} />
           <input type="hidden" name="version" value={versions.length} />
           <p>{w.settleHint}</p>
-          <button class="button" type="submit">
-            {w.settle}
-          </button>
+          {ready ? (
+            <button class="button" type="submit">
+              {w.settle}
+            </button>
+          ) : (
+            <>
+              <button class="button" type="button" aria-disabled="true" aria-describedby="settle-blocked">
+                {w.settle}
+              </button>
+              <p class="blocked-reason" id="settle-blocked">
+                {w.settleBlocked}
+              </p>
+            </>
+          )}
         </form>
       )}
       {versions.length > 0 && adoption === null && (

@@ -1,6 +1,7 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatDay } from '#kit/instant.ts';
+import { formatPartialDate } from '#kit/partial-date.ts';
 import { convocationWords } from '../convocation-words.ts';
 import { citation } from '../rules/citation.ts';
 import type { ConvocationNotice } from '../rules/convocation-notice.ts';
@@ -90,5 +91,5 @@ function LawfulWays({ visit, draft, notice }: Props) {
 
 function dayOf(day: string, visit: Visit): string {
   // Noon: the same civil day in Paris all year round.
-  return formatDay(new Date(`${day}T12:00:00Z`), visit.lang);
+  return formatPartialDate(day, visit.lang);
 }

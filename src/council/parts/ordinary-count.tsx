@@ -49,9 +49,14 @@ export function OrdinaryCountForm({ visit, sitting, item, vote }: Given) {
           </select>
         </div>
       </div>
-      <button class="button" data-kind="secondary" type="submit">
-        {w.enter}
-      </button>
+      <div class="row">
+        <button class="button" data-kind="secondary" type="submit">
+          {w.enter}
+        </button>
+        <button class="button" data-kind="secondary" type="submit" name="close" value="yes">
+          {w.enterAndClose}
+        </button>
+      </div>
     </form>
   );
 }

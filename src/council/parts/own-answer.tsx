@@ -55,7 +55,8 @@ export function OwnReply({
   sending,
   state,
   sitting,
-}: Props & { state: FormState; sitting: SittingState }) {
+  proxies,
+}: Props & { state: FormState; sitting: SittingState; proxies: boolean }) {
   const w = inLang(convocationWords, visit.lang);
   const last = sending.replies.at(-1) ?? null;
   const open = sitting === 'convened';
@@ -70,7 +71,7 @@ export function OwnReply({
         </p>
       )}
       {open ? (
-        <ReplyForm visit={visit} base={base} sending={sending} state={state} />
+        <ReplyForm visit={visit} base={base} sending={sending} state={state} proxies={proxies} />
       ) : (
         <p class="muted">{sitting === 'cancelled' ? cancellationWords.replyOver[visit.lang] : w.replyOver}</p>
       )}
@@ -91,17 +92,19 @@ export function OwnReply({
   );
 }
 
-function ReplyForm({ visit, base, sending, state }: Props & { state: FormState }) {
+function ReplyForm({ visit, base, sending, state, proxies }: Props & { state: FormState; proxies: boolean }) {
   const w = inLang(convocationWords, visit.lang);
   const last = sending.replies.at(-1) ?? null;
   const sentences = Object.fromEntries(
     Object.entries(convocationRefusals).map(([code, said]) => [code, said[visit.lang]]),
   );
   const shared = { state, sentences };
-  const answers = (['present', 'late', 'absent', 'represented'] as const).map((value) => ({
-    value,
-    label: w[value],
-  }));
+  const answers = (['present', 'late', 'absent', 'represented'] as const)
+    .filter((value) => proxies || value !== 'represented')
+    .map((value) => ({
+      value,
+      label: w[value],
+    }));
   return (
     <form class="form" method="post" action={visit.href(`${base}/reponse`)}>
       <ErrorSummary lang={visit.lang} state={state} sentences={sentences} />
@@ -115,15 +118,17 @@ function ReplyForm({ visit, base, sending, state }: Props & { state: FormState }
         value={last?.answer ?? ''}
         choices={[...(last ? [] : [{ value: '', label: w.choose }]), ...answers]}
       />
-      <TextField
-        {...shared}
-        name="holder"
-        width="short"
-        inputmode="numeric"
-        label={w.holder}
-        hint={w.holderHint}
-        value={last?.holderNumber ? String(last.holderNumber) : ''}
-      />
+      {proxies && (
+        <TextField
+          {...shared}
+          name="holder"
+          width="short"
+          inputmode="numeric"
+          label={w.holder}
+          hint={w.holderHint}
+          value={last?.holderNumber ? String(last.holderNumber) : ''}
+        />
+      )}
       <div class="form-actions">
         <button class="button" type="submit" data-kind={last ? 'secondary' : undefined}>
           {last ? w.changeButton : w.replyButton}

@@ -6,7 +6,7 @@ import { sittingIsOver } from '../rules/sitting-state.ts';
 import { isSubstituteOf } from '../rules/substitute.ts';
 import { substituteWords } from '../substitute-words.ts';
 import { voiceWords } from '../voice-words.ts';
-import { Once } from './act-button.tsx';
+import { ActButton, Once } from './act-button.tsx';
 import { RequestCounters } from './call-vote.tsx';
 
 interface Given {
@@ -59,7 +59,7 @@ function OwnProxy({ visit, sitting, seat }: Given) {
           </button>
         </form>
       )}
-      {!given && seat.presence === 'absent' && (
+      {!given && !sitting.personalVotes && seat.presence === 'absent' && (
         <details>
           <summary>{w.ownGive}</summary>
           <form class="form" method="post" action={`${base}/pouvoir`} id="own-proxy">
@@ -82,7 +82,7 @@ function OwnProxy({ visit, sitting, seat }: Given) {
 
 function OwnRequest({ visit, sitting, seat, item }: Given & { item: ItemNow }) {
   const w = inLang(voiceWords, visit.lang);
-  if (seat.presence === 'absent') return null;
+  if (seat.presence === 'absent' || sitting.personalVotes) return null;
   const asked = item.requests.find((one) => one.seatId === seat.id)?.wanted ?? null;
   const granted = requestsNow(sitting, item).secret.granted;
   const offers = [
@@ -136,7 +136,15 @@ function OwnInterest({ visit, sitting, seat, item }: Given & { item: ItemNow }) 
         {w.item} {item.rank}, {item.title[visit.lang]}
         {declared && ` (${w[declared.kind]})`}
       </p>
-      {declared ? (
+      {declared?.known ? (
+        <ActButton
+          visit={visit}
+          action={`${visit.path}/interet/${item.rank}`}
+          label={w.ownTakeBack(item.rank)}
+          kind="quiet"
+          refusals={[{ code: 'INTEREST_KNOWN' }]}
+        />
+      ) : declared ? (
         <button class="button" data-kind="quiet" type="submit" name="kind" value="withdrawn">
           {w.ownTakeBack(item.rank)}
         </button>

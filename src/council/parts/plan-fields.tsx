@@ -3,7 +3,8 @@ import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { newId } from '#kit/ids.ts';
-import { civilDay, formatDay, formatHour } from '#kit/instant.ts';
+import { civilDay, formatHour } from '#kit/instant.ts';
+import { formatPartialDate } from '#kit/partial-date.ts';
 import { preparationWords } from '../preparation-words.ts';
 import { convocationNotice } from '../rules/convocation-notice.ts';
 import type { Draft } from '../rules/draft.ts';
@@ -115,6 +116,6 @@ function earliest(visit: Visit, profile: ProfileName, kinds: readonly NoticeType
   const today = civilDay(visit.ctx.now());
   const days = { sent: today, sitting: today, newItems: 0 };
   const { earliest: day } = convocationNotice({ profile, notice: second ? 'second' : 'first', ...days });
-  const said = formatDay(new Date(`${day}T12:00:00Z`), visit.lang);
+  const said = formatPartialDate(day, visit.lang);
   return second ? w.daySecond(said) : w.dayFirst(said);
 }

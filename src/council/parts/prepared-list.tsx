@@ -6,6 +6,7 @@ import { convocationPermissions } from '../convocation-permissions.ts';
 import { convocationWords } from '../convocation-words.ts';
 import { preparationWords } from '../preparation-words.ts';
 import type { PreparedLine } from '../views/list-prepared.ts';
+import { ownHref } from './own-href.ts';
 
 /** What the secretariat prepares and how to begin another; nothing for anybody else. */
 export function PreparedList({ visit, prepared }: { visit: Visit; prepared: readonly PreparedLine[] }) {
@@ -28,7 +29,7 @@ export function PreparedList({ visit, prepared }: { visit: Visit; prepared: read
         </ul>
       )}
       <p>
-        <a class="button" href={visit.href('/conseil/seances/nouvelle')}>
+        <a class="button" href={ownHref(visit, '/conseil/seances/nouvelle')}>
           {w.prepareNew}
         </a>
       </p>

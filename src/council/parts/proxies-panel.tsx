@@ -2,6 +2,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { cancellationWords } from '../cancellation-words.ts';
+import { sayRefusal } from '../refusal-words.ts';
 import type { SittingNow } from '../rules/sitting-now.ts';
 import { sittingIsOver } from '../rules/sitting-state.ts';
 import { sitterOf } from '../rules/substitute.ts';
@@ -26,10 +27,12 @@ export function ProxiesPanel({ visit, sitting, typed }: VoicesPanel) {
       <h2 class="panel-title" id="proxies">
         {w.proxies}
       </h2>
-      <p>{w.proxiesLead}</p>
+      <p>{sitting.personalVotes ? sayRefusal({ code: 'PERSONAL_VOTES_ONLY' }, visit.lang) : w.proxiesLead}</p>
       {sitting.rules.substitutes.value !== 'none' && <p>{substituteWords.proxyWarning[visit.lang]}</p>}
       {sitting.proxies.length === 0 ? <p>{w.noProxy}</p> : <ProxyTable visit={visit} sitting={sitting} />}
-      {!sittingIsOver(sitting.state) && <ProxyForm visit={visit} sitting={sitting} typed={typed} />}
+      {!sittingIsOver(sitting.state) && !sitting.personalVotes && (
+        <ProxyForm visit={visit} sitting={sitting} typed={typed} />
+      )}
     </section>
   );
 }

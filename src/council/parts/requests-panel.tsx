@@ -8,6 +8,7 @@ import type { VoicesPanel } from './proxies-panel.tsx';
 /** Who asks for a particular ballot on the item under discussion, against the two thresholds. */
 export function RequestsPanel({ visit, sitting, typed }: VoicesPanel) {
   const w = inLang(voiceWords, visit.lang);
+  if (sitting.personalVotes) return null;
   const item = currentItem(sitting);
   const discussed = item?.state === 'under_discussion' ? item : null;
   return (

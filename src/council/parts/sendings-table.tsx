@@ -1,6 +1,7 @@
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { civilDay, formatDay, formatInstant } from '#kit/instant.ts';
+import { civilDay, formatInstant } from '#kit/instant.ts';
+import { formatPartialDate } from '#kit/partial-date.ts';
 import { cancellationWords } from '../cancellation-words.ts';
 import { convocationWords } from '../convocation-words.ts';
 import { addDays } from '../rules/plain-date.ts';
@@ -156,5 +157,5 @@ function lastDay(convocation: Convocation): string {
 }
 
 function dayOf(day: string, visit: Visit): string {
-  return formatDay(new Date(`${day}T12:00:00Z`), visit.lang);
+  return formatPartialDate(day, visit.lang);
 }

@@ -9,7 +9,7 @@ type Db = ReadDb<DeliberationTables>;
 
 /** Which deliberations: all of them (null), or those at this address, about this subject, with this id. */
 export type DeliberationFilter = {
-  readonly column: 'slug' | 'subject' | 'id';
+  readonly column: 'slug' | 'subject' | 'id' | 'organisation';
   readonly value: string;
 } | null;
 
@@ -69,7 +69,8 @@ function readHeads(db: Db, filter: DeliberationFilter, reader: InsideReader | nu
     .select(['a.profile', 'a.open_to'])
     .select(['s.slug as sitting_slug', 's.title_fr as sitting_fr', 's.title_en as sitting_en'])
     .select(['i.rank as item_rank', 'n.source as number_source']);
-  if (filter !== null) query = query.where(`d.${filter.column}`, '=', filter.value);
+  if (filter?.column === 'organisation') query = query.where('a.organisation_id', '=', filter.value);
+  else if (filter !== null) query = query.where(`d.${filter.column}`, '=', filter.value);
   if (reader === null) return query.where('a.open_to', '=', 'everybody').execute();
   const { organisationId, personId } = reader;
   return query

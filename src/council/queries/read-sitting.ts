@@ -21,7 +21,13 @@ export async function readSitting(db: ReadDb<CouncilTables>, id: string, today: 
     .innerJoin('council.assembly as assembly', 'assembly.id', 'sitting.assembly_id')
     .selectAll('sitting')
     .select(['assembly.slug as assembly_slug', 'assembly.name as assembly_name', 'assembly.organisation_id'])
-    .select(['assembly.siret', 'assembly.seats', 'assembly.profile', 'assembly.open_to'])
+    .select([
+      'assembly.siret',
+      'assembly.seats',
+      'assembly.profile',
+      'assembly.open_to',
+      'assembly.personal_votes',
+    ])
     .where('sitting.id', '=', id)
     .executeTakeFirstOrThrow();
   const transitions = await db
@@ -48,6 +54,7 @@ export async function readSitting(db: ReadDb<CouncilTables>, id: string, today: 
     version: row.version,
     plannedAt: row.planned_at,
     convocation: await readConvocationNow(db, id),
+    personalVotes: row.personal_votes,
     profile: row.profile,
     rules: await readRules(db.withTables<ProfileTables>(), { id: row.assembly_id, profile: row.profile }),
     assembly: {

@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import type { ItemNow, SittingNow } from '../rules/sitting-now.ts';
 import type { OrdinaryCount } from '../rules/voices-now.ts';
@@ -52,6 +53,9 @@ export async function readItemVoices(
   const recusals = await db
     .selectFrom('council.recusal')
     .selectAll()
+    .select(
+      sql<boolean>`(item_id, seat_id) in (select item_id, seat_id from council.known_interest)`.as('known'),
+    )
     .where('item_id', 'in', itemIds)
     .distinctOn(['item_id', 'seat_id'])
     .orderBy('item_id')
@@ -74,7 +78,15 @@ export async function readItemVoices(
       chairChanges: chaired.length,
       recusals: recusals.flatMap((row) =>
         row.item_id === itemId && row.kind !== 'withdrawn'
-          ? [{ seatId: row.seat_id, kind: row.kind, declaredAt: row.declared_at, number: row.number }]
+          ? [
+              {
+                seatId: row.seat_id,
+                kind: row.kind,
+                declaredAt: row.declared_at,
+                known: row.known,
+                number: row.number,
+              },
+            ]
           : [],
       ),
       requests: requests.flatMap((row) =>

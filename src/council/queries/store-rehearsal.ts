@@ -1,14 +1,10 @@
 import type { Tx } from '#kit/db/database.ts';
-import { rehearsalItems, rehearsalSlug, rehearsalTitle } from '../rules/rehearsal-plan.ts';
+import { rehearsalItem, rehearsalSlug, rehearsalTitle } from '../rules/rehearsal-plan.ts';
 import type { CouncilTables } from '../tables.ts';
 import { storePresenceCode } from './store-presence-code.ts';
 
 export interface NewRehearsal {
   readonly assemblyId: string;
-  /** 1 for the one that ships with the example. */
-  readonly rank: number;
-  /** The fictitious candidature that the second item supports. */
-  readonly candidatureId: string;
   readonly chairSeatId: string;
   readonly groupIds: readonly string[];
   /** Gives an id to each thing made, by a name that is its own. */
@@ -22,9 +18,15 @@ export async function storeRehearsal(
   at: Date,
 ): Promise<{ readonly id: string; readonly slug: string }> {
   const db = tx.withTables<CouncilTables>();
-  const slug = rehearsalSlug(asked.rank);
+  const { count } = await db
+    .selectFrom('council.sitting')
+    .select(({ fn }) => fn.countAll<bigint>().as('count'))
+    .where('standing', '=', 'rehearsal')
+    .executeTakeFirstOrThrow();
+  const rank = Number(count) + 1;
+  const slug = rehearsalSlug(rank);
   const id = asked.idFor(`sitting/${slug}`);
-  const title = rehearsalTitle(asked.rank);
+  const title = rehearsalTitle(rank);
   await db
     .insertInto('council.sitting')
     .values({
@@ -57,7 +59,15 @@ export async function storeRehearsal(
 
 async function storeAgenda(tx: Tx, asked: NewRehearsal, sittingId: string, slug: string): Promise<void> {
   const db = tx.withTables<CouncilTables>();
-  const planned = rehearsalItems(asked.candidatureId).map((item, index) => ({
+  const plan = await db
+    .selectFrom('council.rehearsal_plan')
+    .select('items')
+    .where('assembly_id', '=', asked.assemblyId)
+    .executeTakeFirst();
+  const items = plan?.items ?? [
+    rehearsalItem({ fr: 'Approbation du procès-verbal', en: 'Approval of the minutes' }),
+  ];
+  const planned = items.map((item, index) => ({
     ...item,
     rank: index + 1,
     id: asked.idFor(`item/${slug}/${index + 1}`),
@@ -94,5 +104,5 @@ async function storeAgenda(tx: Tx, asked: NewRehearsal, sittingId: string, slug:
       asked_by: 'desk' as const,
     })),
   );
-  await db.insertInto('council.intervention').values(speeches).execute();
+  if (speeches.length > 0) await db.insertInto('council.intervention').values(speeches).execute();
 }

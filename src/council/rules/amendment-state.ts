@@ -33,7 +33,7 @@ export const amendmentStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
       from: ['voting'],
       event: 'annul_vote',
       to: 'scheduled',
-      who: desk,
+      who: ['council_president'],
       guards: ['BALLOT_NOT_ANNULLED'],
     },
     {

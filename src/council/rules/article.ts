@@ -10,7 +10,11 @@ export interface Article extends Said {
   readonly article: string;
 }
 
-export type CouncilRefusal = BallotRefusal | ItemGuard | ModeRefusal | SittingGuard;
+export type CouncilRefusal =
+  | BallotRefusal
+  | ItemGuard
+  | Exclude<ModeRefusal, 'PERSONAL_VOTES_ONLY'>
+  | SittingGuard;
 
 const police: Article = {
   article: 'L2121-16 CGCT',

@@ -11,6 +11,7 @@ export type ModeRefusal =
   | 'NOMINATION_SECRET'
   | 'NOMINATION_BY_PAPER'
   | 'COLLEGES_BY_NAME'
+  | 'PERSONAL_VOTES_ONLY'
   | 'VIDEO_ITEM_EXCLUDED'
   | 'VIDEO_SECRET_POSTPONED'
   | 'VIDEO_PUBLIC_BALLOT_ONLY';
@@ -22,7 +23,7 @@ export interface RequestsNow {
   readonly secret: { readonly asking: number; readonly required: number; readonly granted: boolean };
 }
 
-type Hall = Pick<SittingNow, 'seats' | 'proxies' | 'venue' | 'rules'>;
+type Hall = Pick<SittingNow, 'seats' | 'proxies' | 'venue' | 'rules' | 'personalVotes'>;
 type Item = ItemVoice & Pick<ItemNow, 'requests' | 'nomination'>;
 
 /** The two counters of an item, shown at all times: a quarter for a public ballot, a third for a secret one. */
@@ -70,6 +71,10 @@ function* modeRefusals(
   mode: BallotMode,
   requests: RequestsNow,
 ): Generator<ModeRefusal> {
+  if (sitting.personalVotes) {
+    if (mode !== 'public') yield 'PERSONAL_VOTES_ONLY';
+    return;
+  }
   if (sitting.rules.majority.value === 'each_college') {
     if (mode !== 'public') yield 'COLLEGES_BY_NAME';
     return;

@@ -17,6 +17,8 @@ export type RefusalCode =
   | 'ROLE_NOT_ALLOWED'
   | 'ALREADY_DONE'
   | 'SITTING_CANCELLED'
+  | 'SITTING_NOT_DUE'
+  | 'PERSONAL_VOTES_ONLY'
   | 'TOO_MANY_WAITING'
   | 'SEAT_NOT_YOURS'
   | 'SEAT_UNKNOWN'
@@ -54,6 +56,8 @@ export interface Refused {
   /** Where a number is the reason: members, voices, tries left. */
   readonly count?: number;
   readonly quorum?: QuorumCount;
+  /** When the sitting is due, where that is the reason. */
+  readonly plannedAt?: Date;
   /** The text behind it where the assembly's profile has its own. */
   readonly law?: Article;
 }
@@ -125,6 +129,8 @@ const own: Readonly<Record<Exclude<RefusalCode, LawRefusal>, Article | null>> = 
   EVENT_NOT_ALLOWED: null,
   ALREADY_DONE: null,
   SITTING_CANCELLED: null,
+  SITTING_NOT_DUE: null,
+  PERSONAL_VOTES_ONLY: null,
   TOO_MANY_WAITING: null,
   SEAT_UNKNOWN: null,
   CHOICE_MISSING: null,

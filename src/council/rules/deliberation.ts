@@ -9,6 +9,7 @@ export type Mark = 'S' | 'P' | 'I' | '?';
 /** Where a fact was read. */
 export interface NamedSource {
   readonly title: string;
+  /** Empty for a document that is not online. */
   readonly url: string;
 }
 

@@ -42,6 +42,8 @@ export const itemForm = z.object({
   titleEn: optional(300),
   object: z.string().trim().min(1, 'OBJECT_REQUIRED').max(2000, 'TOO_LONG'),
   rapporteur: optional(200),
+  /** The first version of the note of a new item. */
+  note: z.string().trim().max(50_000, 'TOO_LONG').optional(),
   // The address of a file's page or its reference: both end alike.
   subject: z
     .string()

@@ -102,7 +102,7 @@ export const itemStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
       from: ['voting'],
       event: 'annul_vote',
       to: 'under_discussion',
-      who: desk,
+      who: ['council_president'],
       guards: ['BALLOT_NOT_ANNULLED'],
     },
     {

@@ -27,7 +27,7 @@ export type AssemblyFault = Fault<
 >;
 
 /** The greatest assembly a hall screen draws; a city of Paris has 163 seats. */
-const seatsMax = 500;
+export const seatsMax = 500;
 
 /** Reads a new assembly from what was typed, and tells everything that is wrong at once. */
 export function readNewAssembly(text: (field: string) => string): Result<NewAssembly, AssemblyFault> {
@@ -43,7 +43,7 @@ export function readNewAssembly(text: (field: string) => string): Result<NewAsse
   if (title === '' || title.length > 200)
     faults.push({ field: 'sourceTitle', code: 'SOURCE_TITLE_REQUIRED' });
   const url = text('sourceUrl');
-  if (!isWebAddress(url)) faults.push({ field: 'sourceUrl', code: 'URL_INVALID' });
+  if (url !== '' && !isWebAddress(url)) faults.push({ field: 'sourceUrl', code: 'URL_INVALID' });
   const statutes = readStatutes(text);
   faults.push(...statutesFaults(profile, statutes));
   if (faults.length > 0 || profile === undefined) return { ok: false, refusals: faults };
@@ -74,6 +74,6 @@ function* statutesFaults(
     yield { field: 'statutesArticle', code: 'STATUTES_ARTICLE_REQUIRED' };
 }
 
-function isWebAddress(text: string): boolean {
+export function isWebAddress(text: string): boolean {
   return /^https?:\/\//.test(text) && URL.canParse(text);
 }

@@ -1,15 +1,15 @@
 import type { Lang } from '#kit/i18n.ts';
+import { timeZone } from '#kit/instant.ts';
 
-// The hall's hour, in France wherever the server is.
-const timeZone = 'Europe/Paris';
-
-// Made once: a full hall reads its receipts at the same second.
-const hours = {
-  fr: new Intl.DateTimeFormat('fr-FR', { timeStyle: 'medium', timeZone }),
-  en: new Intl.DateTimeFormat('en-GB', { timeStyle: 'medium', timeZone }),
-} as const;
+// Made once per zone and language: a full hall reads its receipts at the same second.
+const formats = new Map<string, Intl.DateTimeFormat>();
 
 /** An hour to the second, for a receipt: « 19:42:07 ». */
 export function preciseHour(at: Date, lang: Lang): string {
-  return hours[lang].format(at);
+  const key = `${lang} ${timeZone()}`;
+  const format =
+    formats.get(key) ??
+    new Intl.DateTimeFormat(lang === 'fr' ? 'fr-FR' : 'en-GB', { timeStyle: 'medium', timeZone: timeZone() });
+  formats.set(key, format);
+  return format.format(at);
 }

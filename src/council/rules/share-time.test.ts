@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { rehearsalGroupSizes } from './rehearsal-plan.ts';
 import { readMinutes, shareTime } from './share-time.ts';
+
+const rehearsalGroupSizes = [28, 27, 24, 23, 11, 9, 2];
 
 test('twenty minutes among the seven groups of 124 seats, by the largest remainder', () => {
   assert.deepEqual(shareTime(20 * 60, rehearsalGroupSizes), [270, 270, 240, 210, 90, 90, 30]);

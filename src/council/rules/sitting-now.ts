@@ -132,6 +132,8 @@ export interface SittingNow {
   readonly profile: ProfileName;
   /** What the assembly's profile, and its statutes for an association, make the rules apply. */
   readonly rules: ProfileRules;
+  /** Members vote themselves, by public ballot only: no proxy, show of hands or secret ballot. */
+  readonly personalVotes?: boolean;
   readonly assembly: {
     readonly id: string;
     readonly slug: string;

@@ -22,6 +22,8 @@ export interface RecusalNow {
   readonly seatId: string;
   readonly kind: 'personal_interest' | 'designated_by_law';
   readonly declaredAt: Date;
+  /** Established by somebody else: the member cannot take it back. */
+  readonly known?: boolean;
   /** How many declarations this seat has made on this item: the next one's number is one more. */
   readonly number: number;
 }

@@ -60,7 +60,7 @@ export interface ProclamationNow {
   readonly represented: number;
   readonly counted: Counted;
   readonly outcome: OutcomeName | NominationOutcome;
-  readonly reason: OutcomeReason | NominationReason;
+  readonly reason: OutcomeReason | NominationReason | 'failed_recount';
   readonly prose: Said;
 }
 

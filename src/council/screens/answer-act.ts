@@ -2,6 +2,7 @@ import { redirect } from '#kit/http/answers.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Result } from '#kit/result.ts';
+import { keepsBothDesks } from '../parts/from-desk.ts';
 import type { Refused } from '../rules/council-refused.ts';
 import { drawChairDesk } from './show-chair-desk.tsx';
 import { drawSecretariat } from './show-secretariat.tsx';
@@ -12,10 +13,16 @@ import { addressOf, sittingOf } from './sitting-of-visit.ts';
  * The desk is the one of the role: the president's, else the secretariat's.
  */
 export async function answerAct(visit: Visit, done: Result<unknown, Refused>): Promise<Response> {
-  const chair = visit.viewer.acting?.role === 'council_president';
+  const query = new URLSearchParams(visit.url.search);
+  const fromSecretariat = query.get('depuis') === 'secretariat' && keepsBothDesks(visit.viewer);
+  const chair = visit.viewer.acting?.role === 'council_president' && !fromSecretariat;
+  query.delete('depuis');
   if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE')) {
     const slug = visit.params['slug'] ?? '';
-    return redirect(visit, addressOf({ slug }, chair ? '/bureau' : '/secretariat') + visit.url.search);
+    return redirect(
+      visit,
+      addressOf({ slug }, chair ? '/bureau' : '/secretariat') + (query.size > 0 ? `?${query}` : ''),
+    );
   }
   const sitting = await sittingOf(visit);
   if (sitting.assembly.organisationId !== visit.viewer.acting?.organisationId) throw new Stop('NOT_FOUND');

@@ -7,6 +7,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { newId } from '#kit/ids.ts';
 import { formatInstant } from '#kit/instant.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { cancelSitting } from '../actions/cancel-sitting.ts';
 import { handConvocation } from '../actions/hand-convocation.ts';
 import { cancellationWords } from '../cancellation-words.ts';
@@ -83,6 +84,7 @@ async function draw(
           <h1>{w.title}</h1>
           {standing.length === 0 && <p class="lead">{w.lead}</p>}
         </header>
+        <MailNotice visit={visit} />
         {refusals.length > 0 && standing.length > 0 && (
           <ConvocationRefusals visit={visit} refusals={refusals} />
         )}

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { redirect } from '#kit/http/answers.ts';
 import { ErrorSummary, TextField } from '#kit/http/fields.tsx';
 import { type Fault, type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { formWords } from '#kit/http/form-words.ts';
 import { page } from '#kit/http/page.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -14,6 +15,7 @@ import { deliberationPermissions } from '../deliberation-permissions.ts';
 import { blockWords } from '../deliberation-words.ts';
 import { readDeliberation } from '../queries/read-deliberations.ts';
 import { type CountName, countNames, type Deliberation } from '../rules/deliberation.ts';
+import { sourceFields } from './source-fields.ts';
 
 const count = z
   .string()
@@ -32,10 +34,10 @@ const schema = z.object({
   against: count,
   abstain: count,
   wordingFr: z.string().trim().min(1, 'WORDING_REQUIRED').max(300, 'TOO_LONG'),
-  wordingEn: z.string().trim().min(1, 'WORDING_REQUIRED').max(300, 'TOO_LONG'),
+  wordingEn: z.string().trim().max(300, 'TOO_LONG').default(''),
   reason: z.string().trim().min(1, 'REASON_REQUIRED').max(300, 'TOO_LONG'),
   sourceTitle: z.string().trim().min(1, 'SOURCE_TITLE_REQUIRED').max(200, 'TOO_LONG'),
-  sourceUrl: z.url({ protocol: /^https?$/, error: 'URL_INVALID' }),
+  sourceUrl: sourceFields.sourceUrl,
   version: z.coerce.number().int().min(1),
   once: z.string().min(8).max(200),
 });
@@ -56,6 +58,7 @@ export const postCompletion: Screen = async (visit) => {
   const done = await completeDeliberation(visit.ctx, visit.viewer, {
     ...typed,
     slug,
+    wordingEn: typed.wordingEn || typed.wordingFr,
     counts: {
       inOffice,
       present,
@@ -125,10 +128,22 @@ function form(visit: Visit, deliberation: Deliberation, state: FormState, status
             />
           ))}
           <TextField {...shared} name="wordingFr" label={w.wordingFr} value={wording.fr} />
-          <TextField {...shared} name="wordingEn" label={w.wordingEn} value={wording.en} />
+          <TextField
+            {...shared}
+            name="wordingEn"
+            label={w.wordingEn}
+            optional={formWords.optional[visit.lang]}
+            value={wording.en}
+          />
           <TextField {...shared} name="reason" label={w.reason} hint={w.reasonHint} />
           <TextField {...shared} name="sourceTitle" label={w.sourceTitle} hint={w.sourceTitleHint} />
-          <TextField {...shared} name="sourceUrl" label={w.sourceUrl} type="url" />
+          <TextField
+            {...shared}
+            name="sourceUrl"
+            label={w.sourceUrl}
+            optional={formWords.optional[visit.lang]}
+            type="url"
+          />
           <div class="form-actions">
             <button class="button" type="submit">
               {w.save}

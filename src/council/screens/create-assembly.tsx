@@ -1,6 +1,7 @@
 import { redirect } from '#kit/http/answers.ts';
 import { ErrorSummary, SelectField, TextField } from '#kit/http/fields.tsx';
 import { type FormState, untouched } from '#kit/http/form.ts';
+import { formWords } from '#kit/http/form-words.ts';
 import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang, type Lang } from '#kit/i18n.ts';
@@ -79,7 +80,14 @@ function draw(visit: Visit, state: FormState): Response {
             ))}
           </ul>
           <TextField {...shared} name="sourceTitle" label={w.sourceTitle} hint={w.sourceTitleHint} />
-          <TextField {...shared} name="sourceUrl" label={w.sourceUrl} type="url" inputmode="url" />
+          <TextField
+            {...shared}
+            name="sourceUrl"
+            label={w.sourceUrl}
+            optional={formWords.optional[visit.lang]}
+            type="url"
+            inputmode="url"
+          />
           <StatutesFields visit={visit} state={state} sentences={w} />
           <div class="form-actions">
             <button class="button" type="submit">

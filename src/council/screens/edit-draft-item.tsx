@@ -11,6 +11,8 @@ import { DraftPieces } from '../parts/draft-pieces.tsx';
 import { preparationWords } from '../preparation-words.ts';
 import { itemForm, noteForm } from '../rules/draft-form.ts';
 import { titleSaid } from '../rules/title-said.ts';
+import type { Dossiers } from './dossier-choices.ts';
+import { dossierChoices } from './dossier-choices.ts';
 import { draftCrumbs, draftOf, itemOf, preparationPath } from './draft-of-visit.ts';
 import { onceOf } from './sitting-of-visit.ts';
 
@@ -24,38 +26,54 @@ export interface ItemStates {
 const blank: ItemStates = { item: untouched, note: untouched, piece: untouched };
 
 /** GET …/preparation/points/nouveau: one more item. */
-export const showNewItem: Screen = (visit) => newItemPage(visit, untouched, 200);
+export const showNewItem =
+  (dossiers: Dossiers): Screen =>
+  (visit) =>
+    newItemPage(visit, dossiers, untouched, 200);
 
 /** GET …/preparation/points/:id: the item, its note, its pieces. */
-export const showDraftItem: Screen = (visit) => itemPage(visit, blank, 200);
+export const showDraftItem =
+  (dossiers: Dossiers): Screen =>
+  (visit) =>
+    itemPage(visit, dossiers, blank, 200);
 
 /** POST …/preparation/points/nouveau: adds it, then its own page, where note and pieces are. */
-export const postNewItem: Screen = (visit) => saveItem(visit, null);
+export const postNewItem =
+  (dossiers: Dossiers): Screen =>
+  (visit) =>
+    saveItem(visit, dossiers, null);
 
 /** POST …/preparation/points/:id: rewrites it. */
-export const postDraftItem: Screen = (visit) => saveItem(visit, visit.params['id'] ?? '');
+export const postDraftItem =
+  (dossiers: Dossiers): Screen =>
+  (visit) =>
+    saveItem(visit, dossiers, visit.params['id'] ?? '');
 
 /** POST …/preparation/points/:id/note: another version of its note. */
-export const postItemNote: Screen = async (visit) => {
-  const form = await visit.form();
-  const read = readForm(form, noteForm);
-  const again = (faults: readonly Fault[]) =>
-    itemPage(visit, { ...blank, note: { values: form.values, faults } }, 422);
-  if (!read.ok) return again(read.refusals);
-  const { slug = '', id = '' } = visit.params;
-  const given = { slug, itemId: id, ...read.value, once: await onceOf(visit) };
-  const done = await writeNote(visit.ctx, visit.viewer, given);
-  if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, preparationPath(slug, `/points/${id}#note`));
-  return again(done.refusals);
-};
+export const postItemNote =
+  (dossiers: Dossiers): Screen =>
+  async (visit) => {
+    const form = await visit.form();
+    const read = readForm(form, noteForm);
+    const again = (faults: readonly Fault[]) =>
+      itemPage(visit, dossiers, { ...blank, note: { values: form.values, faults } }, 422);
+    if (!read.ok) return again(read.refusals);
+    const { slug = '', id = '' } = visit.params;
+    const given = { slug, itemId: id, ...read.value, once: await onceOf(visit) };
+    const done = await writeNote(visit.ctx, visit.viewer, given);
+    if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE'))
+      return redirect(visit, preparationPath(slug, `/points/${id}#note`));
+    return again(done.refusals);
+  };
 
-async function saveItem(visit: Visit, itemId: string | null): Promise<Response> {
+async function saveItem(visit: Visit, dossiers: Dossiers, itemId: string | null): Promise<Response> {
   const form = await visit.form();
   const read = readForm(form, itemForm);
   const again = (faults: readonly Fault[]) => {
     const state = { values: form.values, faults };
-    return itemId === null ? newItemPage(visit, state, 422) : itemPage(visit, { ...blank, item: state }, 422);
+    return itemId === null
+      ? newItemPage(visit, dossiers, state, 422)
+      : itemPage(visit, dossiers, { ...blank, item: state }, 422);
   };
   if (!read.ok) return again(read.refusals);
   const slug = visit.params['slug'] ?? '';
@@ -66,7 +84,12 @@ async function saveItem(visit: Visit, itemId: string | null): Promise<Response> 
   return again(done.refusals);
 }
 
-async function newItemPage(visit: Visit, state: FormState, status: number): Promise<Response> {
+async function newItemPage(
+  visit: Visit,
+  dossiers: Dossiers,
+  state: FormState,
+  status: number,
+): Promise<Response> {
   const w = inLang(preparationWords, visit.lang);
   const draft = await draftOf(visit);
   return page(visit, {
@@ -79,14 +102,24 @@ async function newItemPage(visit: Visit, state: FormState, status: number): Prom
           <h1>{w.itemNew}</h1>
           <p class="lead">{w.agendaEmptyHint}</p>
         </header>
-        <DraftItemForm visit={visit} state={state} item={null} />
+        <DraftItemForm
+          visit={visit}
+          state={state}
+          item={null}
+          dossiers={await dossierChoices(visit, dossiers)}
+        />
       </>
     ),
   });
 }
 
 /** The page of an item of the draft, after a visit or a refusal of one of its forms. */
-export async function itemPage(visit: Visit, states: Partial<ItemStates>, status: number): Promise<Response> {
+export async function itemPage(
+  visit: Visit,
+  dossiers: Dossiers,
+  states: Partial<ItemStates>,
+  status: number,
+): Promise<Response> {
   const w = inLang(preparationWords, visit.lang);
   const draft = await draftOf(visit);
   const item = itemOf(visit, draft);
@@ -106,7 +139,14 @@ export async function itemPage(visit: Visit, states: Partial<ItemStates>, status
           {changes === 'closed' && <p class="lead">{w.frozen}</p>}
         </header>
         {item.carriedFrom === null ? (
-          changes === 'possible' && <DraftItemForm visit={at} state={own} item={item} />
+          changes === 'possible' && (
+            <DraftItemForm
+              visit={at}
+              state={own}
+              item={item}
+              dossiers={await dossierChoices(visit, dossiers, item.subject)}
+            />
+          )
         ) : (
           <div class="notice" data-kind="info">
             <p>{w.carriedNote}</p>

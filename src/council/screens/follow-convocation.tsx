@@ -3,7 +3,8 @@ import { page } from '#kit/http/page.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { handConvocation } from '../actions/hand-convocation.ts';
 import { convocationPermissions } from '../convocation-permissions.ts';
 import { convocationWords } from '../convocation-words.ts';
@@ -55,7 +56,12 @@ export async function drawFollowUp(
   const convocation = found(await findConvocation(visit.ctx, draft.id));
   const sendings = await followSendings(visit.ctx, convocation.id);
   const copies = await followSubstitutes(visit.ctx, convocation.id);
-  const follows = may(visit.viewer, convocationPermissions, 'sending.follow', draft.assembly.organisationId);
+  const follows = mayWithAny(
+    visit.viewer,
+    convocationPermissions,
+    'sending.follow',
+    draft.assembly.organisationId,
+  );
   return page(visit, {
     title: w.followTitle,
     status,
@@ -71,6 +77,7 @@ export async function drawFollowUp(
           <h1>{w.followTitle}</h1>
           <p class="lead">{follows ? w.followLead : w.followTotals}</p>
         </header>
+        <MailNotice visit={visit} />
         <ConvocationRefusals visit={visit} refusals={refusals} />
         <CancelledNotice visit={visit} sitting={sitting} />
         <AnotherDate visit={visit} sitting={sitting} other={await findReplacement(visit.ctx, sitting)} />

@@ -16,7 +16,7 @@ import { RehearsalNotice } from '../parts/rehearsal-notice.tsx';
 import { judgeMembersFile } from '../queries/judge-members-file.ts';
 import type { TableFault } from '../rules/members-table.ts';
 import { membersText } from '../rules/members-text.ts';
-import { membersPath, noticeOf, ownMembersOf } from './members-of-visit.ts';
+import { checkInvited, membersPath, noticeOf, ownMembersOf } from './members-of-visit.ts';
 import { onceIn } from './seat-form-values.ts';
 
 /** As long as a form can carry it back, accents written in three signs included. */
@@ -50,6 +50,12 @@ export const postImportConfirmation: Screen = async (visit) => {
   const form = await visit.form();
   const text = form.values['text'] ?? '';
   const ticked = form.all('create');
+  const judged = visit.site.demo ? await judgeMembersFile(visit.ctx.db, assembly, text) : null;
+  if (judged?.ok)
+    await checkInvited(
+      visit,
+      judged.value.rows.map((row) => row.cells.email),
+    );
   const given = { text, acceptedGroups: ticked, once: onceIn(visit, form) };
   const done = await importMembers(visit.ctx, visit.viewer, given, noticeOf(visit, assembly));
   if (done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, membersPath);

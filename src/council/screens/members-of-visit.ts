@@ -2,7 +2,8 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { addressIn, inLang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
+import { hiddenFromDemo, mayInvite } from '#people/public.ts';
 import { memberFormWords } from '../member-form-words.ts';
 import { memberPermissions } from '../member-permissions.ts';
 import type { Notice } from '../queries/store-holding.ts';
@@ -13,10 +14,30 @@ import { findMembers, type MembersFound } from '../views/find-members.ts';
 export const membersPath = '/conseil/membres';
 
 /** The members that this visit is about: `?assemblee=` names another assembly than the reader's. Null: none was entered. */
-export function membersOf(visit: Visit): Promise<MembersFound | null> {
+export async function membersOf(visit: Visit): Promise<MembersFound | null> {
   const organisationId = insideOrganisation(visit.viewer);
   const slug = visit.url.searchParams.get('assemblee');
-  return findMembers(visit.ctx, slug === null ? { organisationId } : { organisationId, slug });
+  const members = await findMembers(visit.ctx, slug === null ? { organisationId } : { organisationId, slug });
+  return members && withoutRealAccounts(visit, members);
+}
+
+/** A demo visitor reads neither the name nor the address of a real account. */
+async function withoutRealAccounts(visit: Visit, members: MembersFound): Promise<MembersFound> {
+  const hidden = await hiddenFromDemo(visit);
+  const people = new Map(
+    [...members.people].map(([id, card]) => [
+      id,
+      hidden.has(id) ? { ...card, name: null, email: null } : card,
+    ]),
+  );
+  return { ...members, people };
+}
+
+/** Refuses a demo visitor who would give a seat, hence a mandate, to a real address. */
+export async function checkInvited(visit: Visit, emails: readonly string[]): Promise<void> {
+  for (const email of emails)
+    if (email !== '' && !(await mayInvite(visit, email.toLowerCase())))
+      throw new Stop('FORBIDDEN', memberFormWords.demoAddress);
 }
 
 /** The members of the secretariat's own assembly; that of another organisation does not exist for it. */
@@ -24,11 +45,11 @@ export async function ownMembersOf(visit: Visit): Promise<MembersFound> {
   const organisationId = insideOrganisation(visit.viewer);
   const members = found(await findMembers(visit.ctx, { organisationId }));
   if (!mayKeep(visit, members.assembly)) throw new Stop('NOT_FOUND');
-  return members;
+  return withoutRealAccounts(visit, members);
 }
 
 export function mayKeep(visit: Visit, assembly: Pick<AssemblyNow, 'organisationId'>): boolean {
-  return may(visit.viewer, memberPermissions, 'members.keep', assembly.organisationId);
+  return mayWithAny(visit.viewer, memberPermissions, 'members.keep', assembly.organisationId);
 }
 
 /** The seat that the address names, if the assembly has it, or « introuvable ». */

@@ -94,7 +94,14 @@ async function draw(from: Visit, state: FormState, status: number): Promise<Resp
         </header>
         <CancelledNotice visit={visit} sitting={sitting} />
         <OwnReading visit={visit} base={base} sending={sending} />
-        <OwnReply visit={visit} base={base} sending={sending} state={state} sitting={sitting.state} />
+        <OwnReply
+          proxies={!sitting.personalVotes}
+          visit={visit}
+          base={base}
+          sending={sending}
+          state={state}
+          sitting={sitting.state}
+        />
         <Broadcast visit={visit} sitting={sitting} />
         <ConvocationFacts visit={visit} slug={sitting.slug} convocation={convocation} />
         <section class="stack" aria-labelledby="agenda">

@@ -9,6 +9,7 @@ import { openItem } from '../actions/open-item.ts';
 import { proclaimVote } from '../actions/proclaim-vote.ts';
 import { settleItem } from '../actions/settle-item.ts';
 import { simulateBallots } from '../actions/simulate-ballots.ts';
+import type { Recount } from '../queries/recount-adoption.ts';
 import type { BallotMode } from '../rules/ballot-mode.ts';
 import type { Refused } from '../rules/council-refused.ts';
 import { answerAct } from './answer-act.ts';
@@ -47,7 +48,8 @@ export const postVoteClosing = act(closeVote);
 /** POST …/points/:rank/annulation */
 export const postVoteAnnulment = act(annulVote);
 /** POST …/points/:rank/proclamation */
-export const postProclamation = act(proclaimVote);
+export const postProclamation = (recount: Recount): Screen =>
+  act((ctx, viewer, given) => proclaimVote(ctx, viewer, given, recount));
 /** POST …/points/:rank/prise-acte */
 export const postItemNoting = act((ctx, viewer, given) =>
   settleItem(ctx, viewer, { ...given, event: 'take_note' }),

@@ -1,6 +1,7 @@
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { classifyItem } from '../actions/classify-item.ts';
+import { closeVote } from '../actions/close-vote.ts';
 import { declareInterest } from '../actions/declare-interest.ts';
 import { endProxy } from '../actions/end-proxy.ts';
 import { enterCount } from '../actions/enter-count.ts';
@@ -93,7 +94,12 @@ export const postCount: Screen = async (visit) => {
     notTakingPart: countIn(form.text('notTakingPart')),
     chairChoice: choiceIn(form.text('chair')),
   };
-  return answerAct(visit, await enterCount(visit.ctx, visit.viewer, given));
+  const entered = await enterCount(visit.ctx, visit.viewer, given);
+  if (!entered.ok || form.text('close') === '') return answerAct(visit, entered);
+  return answerAct(
+    visit,
+    await closeVote(visit.ctx, visit.viewer, { ...given, once: `${given.once} close` }),
+  );
 };
 
 function wishIn(text: string): 'public' | 'secret' | 'none' {

@@ -3,10 +3,13 @@ import { redirect } from '#kit/http/answers.ts';
 import { ErrorSummary } from '#kit/http/fields.tsx';
 import type { Form, FormState } from '#kit/http/form.ts';
 import { page } from '#kit/http/page.tsx';
+import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { newId } from '#kit/ids.ts';
 import type { Result } from '#kit/result.ts';
+import { MailNotice } from '#people/parts.tsx';
+import { hiddenFromDemo } from '#people/public.ts';
 import { memberFormWords } from '../member-form-words.ts';
 import { memberWords } from '../member-words.ts';
 import { MemberName } from '../parts/member-name.tsx';
@@ -14,7 +17,7 @@ import { RehearsalNotice } from '../parts/rehearsal-notice.tsx';
 import { openHolding } from '../rules/holding.ts';
 import type { MemberFault } from '../rules/member-faults.ts';
 import type { MembersFound } from '../views/find-members.ts';
-import { membersPath, ownMembersOf, seatOfVisit } from './members-of-visit.ts';
+import { checkInvited, membersPath, ownMembersOf, seatOfVisit } from './members-of-visit.ts';
 
 /** What a form on one seat of the secretariat's own assembly is drawn from. */
 export interface SeatForm {
@@ -26,7 +29,13 @@ export interface SeatForm {
 
 export async function seatForm(visit: Visit, state: FormState): Promise<SeatForm> {
   const members = await ownMembersOf(visit);
-  return { visit, members, number: seatOfVisit(visit, members.assembly), state };
+  const number = seatOfVisit(visit, members.assembly);
+  const hidden = await hiddenFromDemo(visit);
+  const { holdings, substitutes } = members.assembly;
+  if ([...holdings, ...substitutes].some((one) => one.number === number && hidden.has(one.personId)))
+    throw new Stop('NOT_FOUND');
+  if (visit.request.method === 'POST') await checkInvited(visit, [(await visit.form()).text('email')]);
+  return { visit, members, number, state };
 }
 
 /** After an act on a seat: its page, or the same form with every fault and nothing lost. Sent twice, it is simply done. */
@@ -87,6 +96,10 @@ export function drawSeatForm(
           <input type="hidden" name="once" value={state.values['once'] ?? newId(visit.ctx.now())} />
           <input type="hidden" name="holding" value={state.values['holding'] ?? open?.id ?? ''} />
           {said.body}
+          {members.assembly.standing === 'real' &&
+            ['installation', 'remplacement', 'suppleant'].includes(said.action) && (
+              <MailNotice visit={visit} />
+            )}
           <div class="form-actions">
             <button class="button" type="submit">
               {said.button}

@@ -3,7 +3,7 @@ import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { assemblyWords } from '../assembly-words.ts';
 import { deliberationPermissions } from '../deliberation-permissions.ts';
 import { memberWords } from '../member-words.ts';
@@ -13,12 +13,16 @@ import { profileWords } from '../profile-words.ts';
 import { type AssemblyDescribed, groupsDiscrepancies } from '../rules/assembly.ts';
 import { quorumOf } from '../rules/quorum.ts';
 import { findAssembly } from '../views/find-assembly.ts';
+import { listAssemblies } from '../views/list-assemblies.ts';
 
 /** GET /conseil: who sits, when they may decide, and how two sources describe the groups. */
 export const showAssembly: Screen = async (visit) => {
   const assembly = await findAssembly(visit.ctx);
   const w = inLang(assemblyWords, visit.lang);
-  if (assembly === null) return noAssembly(visit);
+  const others = (await listAssemblies(visit.ctx)).some(
+    (one) => one.openTo === 'everybody' && one.id !== assembly?.organisationId,
+  );
+  if (assembly === null) return noAssembly(visit, others);
   return page(visit, {
     title: w.council,
     description: w.lead(assembly.name),
@@ -28,6 +32,11 @@ export const showAssembly: Screen = async (visit) => {
           <p class="page-kicker">{assembly.name}</p>
           <h1>{w.council}</h1>
           <p class="lead">{w.lead(assembly.name)}</p>
+          {others && (
+            <p>
+              <a href={visit.href('/assemblees')}>{w.allAssemblies}</a>
+            </p>
+          )}
         </header>
         <ul class="cards">
           <li class="card">
@@ -71,7 +80,7 @@ function Numbers({ visit, assembly }: Props) {
   const w = inLang(assemblyWords, visit.lang);
   const { required } = quorumOf({ inOffice: assembly.seats, present: 0, rule: assembly.quorum });
   const dated = assembly.descriptions.find((one) => one.asOf !== null)?.asOf ?? null;
-  const mayIdentify = may(
+  const mayIdentify = mayWithAny(
     visit.viewer,
     deliberationPermissions,
     'assembly.identify',
@@ -142,7 +151,7 @@ function Groups({ visit, assembly }: Props) {
   );
 }
 
-function noAssembly(visit: Visit): Response {
+function noAssembly(visit: Visit, others: boolean): Response {
   const w = inLang(assemblyWords, visit.lang);
   return page(visit, {
     title: w.council,
@@ -154,6 +163,11 @@ function noAssembly(visit: Visit): Response {
         <div class="empty">
           <h2>{w.empty}</h2>
           <p>{w.emptyHint}</p>
+          {others && (
+            <p>
+              <a href={visit.href('/assemblees')}>{w.allAssemblies}</a>
+            </p>
+          )}
           <p>
             <a href={visit.href('/conseil/membres')}>{memberWords.title[visit.lang]}</a>
           </p>

@@ -3,6 +3,7 @@ import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { civilDay } from '#kit/instant.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { sendConvocation } from '../actions/send-convocation.ts';
 import { convocationWords } from '../convocation-words.ts';
 import { Once } from '../parts/act-button.tsx';
@@ -73,6 +74,7 @@ async function drawCheck(
           <h1>{w.title}</h1>
           <p class="lead">{w.checkLead}</p>
         </header>
+        <MailNotice visit={visit} />
         <ConvocationRefusals visit={visit} refusals={refusals} />
         <section class="stack" aria-labelledby="lacks">
           <h2 id="lacks">{w.lacksTitle}</h2>

@@ -6,7 +6,7 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatDay } from '#kit/instant.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { recordSending } from '../actions/record-sending.ts';
 import { deadlineWords } from '../deadline-words.ts';
 import { Once } from '../parts/act-button.tsx';
@@ -97,7 +97,7 @@ function OneSitting({
         <a href={visit.href(`${base}/proces-verbal`)}>{w.minutesLink}</a>
       </p>
       <DeadlineTable visit={visit} caption={w.ofSitting(sitting.title[lang])} deadlines={sitting.deadlines} />
-      {may(visit.viewer, recordPermissions, 'act.transmit') && (
+      {mayWithAny(visit.viewer, recordPermissions, 'act.transmit', visit.viewer.acting?.organisationId) && (
         <SendingForm visit={visit} sitting={sitting} state={state} />
       )}
       {sitting.acts.map((act) => (
@@ -106,7 +106,12 @@ function OneSitting({
             <a href={visit.href(`/conseil/deliberations/${act.slug}`)}>{act.title[lang]}</a>
           </h3>
           <DeadlineTable visit={visit} caption={w.ofAct(act.title[lang])} deadlines={act.deadlines} />
-          {may(visit.viewer, recordPermissions, 'act.transmit') && (
+          {mayWithAny(
+            visit.viewer,
+            recordPermissions,
+            'act.transmit',
+            visit.viewer.acting?.organisationId,
+          ) && (
             <p>
               <a href={visit.href(`/conseil/deliberations/${act.slug}/publicite`)}>{w.manage}</a>
             </p>

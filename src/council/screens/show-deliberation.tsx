@@ -6,7 +6,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { isId } from '#kit/ids.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { deadlineWords } from '../deadline-words.ts';
 import { deliberationPermissions } from '../deliberation-permissions.ts';
 import { deliberationWords, standingWords, unknownWords } from '../deliberation-words.ts';
@@ -21,6 +21,7 @@ import { DeliberationVersions } from '../parts/deliberation-versions.tsx';
 import { GroupPositions } from '../parts/group-positions.tsx';
 import { PublicityStamp } from '../parts/publicity-stamp.tsx';
 import { PublishedFile } from '../parts/published-file.tsx';
+import { SourceTitle } from '../parts/source-title.tsx';
 import { readDeliberations } from '../queries/read-deliberations.ts';
 import { readPublishedExtract } from '../queries/read-published-extract.ts';
 import { recordPermissions } from '../record-permissions.ts';
@@ -35,51 +36,55 @@ import { findPublicity } from '../views/find-publicity.ts';
 import { promisesOf } from '../views/promises-of.ts';
 
 /** GET /conseil/deliberations/:slug: what was decided, who said what, and everything that is not known. */
-export const showDeliberation: Screen = async (visit) => {
-  const deliberation = found(
-    await findDeliberation(visit.ctx, visit.params['slug'] ?? '', insideReader(visit.viewer)),
-  );
-  const amendments = await amendmentsOf(visit.ctx, deliberation.id);
-  const promises = await promisesOf(visit.ctx, deliberation);
-  const publicity = await findPublicity(visit.ctx, deliberation.id);
-  const file = await readPublishedExtract(visit.ctx, deliberation.id, visit.lang);
-  const w = inLang(deliberationWords, visit.lang);
-  const shared = { visit, deliberation };
-  return page(visit, {
-    title: deliberation.title[visit.lang],
-    crumbs: [
-      { path: '/conseil', label: w.council },
-      { path: '/conseil/deliberations', label: w.deliberations },
-    ],
-    body: (
-      <>
-        <Head {...shared} />
-        <DeliberationResult {...shared} />
-        <DeliberationAmendments visit={visit} amendments={amendments} />
-        <DeliberationAct {...shared} />
-        <Publicity {...shared} publicity={publicity} file={file} />
-        <DeliberationDebate {...shared} />
-        <GroupPositions {...shared} />
-        <section aria-labelledby="promises">
-          <h2 id="promises">{w.commitments}</h2>
-          {promises.length === 0 && <p class="muted">{w.commitmentsNone}</p>}
-          <div class="columns">
-            {promises.map((one) => (
-              <CommitmentCard key={one.id} visit={visit} commitment={one} />
-            ))}
-          </div>
-        </section>
-        <DeliberationThread {...shared} promises={promises} />
-        <DeliberationAttendance {...shared} />
-        <Unknowns {...shared} />
-        <DeliberationData {...shared} scdl={deliberationScdl(deliberation, visit.site.publicUrl)} />
-        <DeliberationVersions {...shared} />
-        <Sources {...shared} />
-        <MarksKey visit={visit} />
-      </>
-    ),
-  });
-};
+export const showDeliberation =
+  (mayOpen: (visit: Visit, subject: string) => Promise<boolean>): Screen =>
+  async (visit) => {
+    const deliberation = found(
+      await findDeliberation(visit.ctx, visit.params['slug'] ?? '', insideReader(visit.viewer)),
+    );
+    const amendments = await amendmentsOf(visit.ctx, deliberation.id);
+    const promises = await promisesOf(visit.ctx, deliberation);
+    const publicity = await findPublicity(visit.ctx, deliberation.id);
+    const file = await readPublishedExtract(visit.ctx, deliberation.id, visit.lang);
+    const w = inLang(deliberationWords, visit.lang);
+    // A council may vote on a dossier that is not public yet: no link to it then.
+    const linked = deliberation.subject !== null && (await mayOpen(visit, deliberation.subject));
+    const shared = { visit, deliberation: linked ? deliberation : { ...deliberation, subject: null } };
+    return page(visit, {
+      title: deliberation.title[visit.lang],
+      crumbs: [
+        { path: '/conseil', label: w.council },
+        { path: '/conseil/deliberations', label: w.deliberations },
+      ],
+      body: (
+        <>
+          <Head {...shared} />
+          <DeliberationResult {...shared} />
+          <DeliberationAmendments visit={visit} amendments={amendments} />
+          <DeliberationAct {...shared} />
+          <Publicity {...shared} publicity={publicity} file={file} />
+          <DeliberationDebate {...shared} />
+          <GroupPositions {...shared} />
+          <section aria-labelledby="promises">
+            <h2 id="promises">{w.commitments}</h2>
+            {promises.length === 0 && <p class="muted">{w.commitmentsNone}</p>}
+            <div class="columns">
+              {promises.map((one) => (
+                <CommitmentCard key={one.id} visit={visit} commitment={one} />
+              ))}
+            </div>
+          </section>
+          <DeliberationThread {...shared} promises={promises} />
+          <DeliberationAttendance {...shared} />
+          <Unknowns {...shared} />
+          <DeliberationData {...shared} scdl={deliberationScdl(deliberation, visit.site.publicUrl)} />
+          <DeliberationVersions {...shared} />
+          <Sources {...shared} />
+          <MarksKey visit={visit} />
+        </>
+      ),
+    });
+  };
 
 /** GET /sujets/council/deliberation/:id: where the opaque reference of a deliberation leads. */
 export const redirectDeliberation: Screen = async (visit) => {
@@ -101,10 +106,10 @@ function Head({ visit, deliberation }: Props) {
   // What was decided behind closed doors is neither numbered, nor published, nor sent to the préfet.
   const open = assembly.openTo === 'everybody';
   const mayNumber =
-    open && may(viewer, deliberationPermissions, 'deliberation.number', assembly.organisationId);
+    open && mayWithAny(viewer, deliberationPermissions, 'deliberation.number', assembly.organisationId);
   const mayComplete =
     deliberation.standing === 'historical' &&
-    may(viewer, deliberationPermissions, 'deliberation.complete', assembly.organisationId);
+    mayWithAny(viewer, deliberationPermissions, 'deliberation.complete', assembly.organisationId);
   return (
     <header class="page-head">
       <p class="page-kicker">{standingWords[deliberation.standing][visit.lang]}</p>
@@ -118,11 +123,12 @@ function Head({ visit, deliberation }: Props) {
             {w.numberIt}
           </a>
         )}
-        {open && may(viewer, deliberationPermissions, 'deliberation.transmit', assembly.organisationId) && (
-          <a class="button" data-kind="secondary" href={visit.href(`/conseil/deliberations/${slug}/actes`)}>
-            {exportWords.actes[visit.lang]}
-          </a>
-        )}
+        {open &&
+          mayWithAny(viewer, deliberationPermissions, 'deliberation.transmit', assembly.organisationId) && (
+            <a class="button" data-kind="secondary" href={visit.href(`/conseil/deliberations/${slug}/actes`)}>
+              {exportWords.actes[visit.lang]}
+            </a>
+          )}
         {mayComplete && (
           <a
             class="button"
@@ -161,7 +167,7 @@ function Publicity({
       {standing === 'rehearsal' && <p>{w.rehearsal}</p>}
       <PublicityStamp visit={visit} publicity={publicity} />
       {file !== null && <PublishedFile visit={visit} slug={slug} file={file} />}
-      {may(visit.viewer, recordPermissions, 'act.transmit', assembly.organisationId) && (
+      {mayWithAny(visit.viewer, recordPermissions, 'act.transmit', assembly.organisationId) && (
         <p>
           <a href={visit.href(`/conseil/deliberations/${slug}/publicite`)}>{w.manage}</a>
         </p>
@@ -196,10 +202,8 @@ function Sources({ visit, deliberation }: Props) {
       <h2 id="sources">{w.sources}</h2>
       <ul>
         {deliberation.sources.map(({ title, url }) => (
-          <li key={url}>
-            <a href={url} rel="external">
-              {title}
-            </a>
+          <li key={title}>
+            <SourceTitle source={{ title, url }} />
           </li>
         ))}
         <li>

@@ -8,6 +8,7 @@ import { memberWords } from '../member-words.ts';
 import { memberName } from '../parts/member-name.tsx';
 import { MembersFigures } from '../parts/members-figures.tsx';
 import { GroupMembers, HoldingsTable } from '../parts/members-table.tsx';
+import { ownHref } from '../parts/own-href.ts';
 import { RehearsalNotice } from '../parts/rehearsal-notice.tsx';
 import { VacantSeats } from '../parts/vacant-seats.tsx';
 import type { HoldingNow } from '../rules/assembly-now.ts';
@@ -60,7 +61,7 @@ function OwnToCreate({ visit, members }: Props) {
     <div class="notice" data-kind="info">
       <p>{w.notYours(members.assembly.name, acting.organisationName)}</p>
       <p>
-        <a class="button" href={visit.href('/conseil/assemblee')}>
+        <a class="button" href={ownHref(visit, '/conseil/assemblee')}>
           {w.createAssembly}
         </a>
       </p>
@@ -193,7 +194,7 @@ function noAssembly(visit: Visit): Response {
           <p>{w.noAssemblyHint}</p>
           {may(visit.viewer, memberPermissions, 'assembly.create') && (
             <p>
-              <a class="button" href={visit.href('/conseil/assemblee')}>
+              <a class="button" href={ownHref(visit, '/conseil/assemblee')}>
                 {w.createAssembly}
               </a>
             </p>

@@ -2,7 +2,7 @@ import { page } from '#kit/http/page.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
-import { may } from '#kit/viewer.ts';
+import { mayWithAny } from '#kit/viewer.ts';
 import { convocationPermissions } from '../convocation-permissions.ts';
 import { memberWords } from '../member-words.ts';
 import { RuleCard } from '../parts/rule-card.tsx';
@@ -57,7 +57,12 @@ export const showRules: Screen = async (visit) => {
         ))}
         {found !== null &&
           rules.semester.value !== 'not_asked' &&
-          may(visit.viewer, convocationPermissions, 'semester.choose', found.assembly.organisationId) && (
+          mayWithAny(
+            visit.viewer,
+            convocationPermissions,
+            'semester.choose',
+            found.assembly.organisationId,
+          ) && (
             <p>
               <a class="button" data-kind="secondary" href={visit.href('/conseil/regles/semestre')}>
                 {videoWords.chooseTitle[visit.lang]}

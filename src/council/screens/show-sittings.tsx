@@ -1,16 +1,20 @@
 import { redirect } from '#kit/http/answers.ts';
 import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { withMandate } from '#kit/http/with-mandate.ts';
 import { inLang } from '#kit/i18n.ts';
 import { formatInstant } from '#kit/instant.ts';
 import { may } from '#kit/viewer.ts';
 import { startRehearsal } from '../actions/start-rehearsal.ts';
+import { convocationPermissions } from '../convocation-permissions.ts';
 import { deskWords } from '../desk-words.ts';
 import { Once } from '../parts/act-button.tsx';
+import { ownHref } from '../parts/own-href.ts';
 import { PreparedList, SittingFeeds } from '../parts/prepared-list.tsx';
 import { RefusalNotice } from '../parts/refusal-notice.tsx';
 import { sittingTones } from '../parts/sitting-head.tsx';
 import { councilPermissions } from '../permissions.ts';
+import { assemblyOfOrganisation } from '../queries/assembly-of-organisation.ts';
 import { insideOrganisation } from '../rules/closed-doors.ts';
 import type { Refused } from '../rules/council-refused.ts';
 import { sittingStates } from '../rules/sitting-state.ts';
@@ -20,7 +24,14 @@ import { councilWords } from '../words.ts';
 import { addressOf, onceOf } from './sitting-of-visit.ts';
 
 /** GET /conseil/seances: every sitting, rehearsals marked as such. */
-export const showSittings: Screen = (visit) => draw(visit, [], 200);
+export const showSittings: Screen = (visit) => {
+  const own = visit.viewer.acting?.organisationId;
+  return draw(
+    withMandate(visit, (one) => may(one, convocationPermissions, 'sitting.prepare', own)),
+    [],
+    200,
+  );
+};
 
 /** POST /conseil/seances: a fresh rehearsal, then its first page. */
 export const postRehearsal: Screen = async (visit) => {
@@ -38,7 +49,9 @@ async function draw(visit: Visit, refusals: readonly Refused[], status: number):
   const w = inLang(councilWords, visit.lang);
   const { acting } = visit.viewer;
   const sittings = await listSittings(visit.ctx, insideOrganisation(visit.viewer));
-  const rehearsing = sittings.find((one) => one.standing === 'rehearsal');
+  const rehearsing = sittings.find(
+    (one) => one.standing === 'rehearsal' && one.assembly.organisationId === acting?.organisationId,
+  );
   return page(visit, {
     title: w.sittings,
     description: w.sittingsLead,
@@ -52,10 +65,9 @@ async function draw(visit: Visit, refusals: readonly Refused[], status: number):
           <p class="lead">{w.sittingsLead}</p>
         </header>
         <RefusalNotice lang={visit.lang} refusals={refusals} />
-        <PreparedList
-          visit={visit}
-          prepared={await listPrepared(visit.ctx, acting?.organisationId ?? null)}
-        />
+        {acting && (await assemblyOfOrganisation(visit.ctx, acting.organisationId)) && (
+          <PreparedList visit={visit} prepared={await listPrepared(visit.ctx, acting.organisationId)} />
+        )}
         {sittings.length === 0 ? (
           <div class="empty">
             <h2>{w.none}</h2>
@@ -105,7 +117,7 @@ function SittingCard({ visit, sitting }: { visit: Visit; sitting: SittingLine })
 function NewRehearsal({ visit }: { visit: Visit }) {
   const w = inLang(deskWords, visit.lang);
   return (
-    <form class="panel stack" method="post" action={visit.href('/conseil/seances')}>
+    <form class="panel stack" method="post" action={ownHref(visit, '/conseil/seances')}>
       <Once visit={visit} />
       <p>{w.newRehearsalHint}</p>
       <button class="button" data-kind="secondary" type="submit">

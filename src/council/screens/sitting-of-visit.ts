@@ -1,7 +1,7 @@
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { newId } from '#kit/ids.ts';
-import { may } from '#kit/viewer.ts';
+import { may, mayWithAny } from '#kit/viewer.ts';
 import { councilPermissions } from '../permissions.ts';
 import { placeIn, withoutOwnInterests } from '../rules/closed-doors.ts';
 import type { SittingNow } from '../rules/sitting-now.ts';
@@ -39,8 +39,8 @@ export async function ownSittingOf(visit: Visit, verb: keyof typeof councilPermi
 export function keepsDesk(visit: Visit, sitting: SittingNow): boolean {
   const { organisationId } = sitting.assembly;
   return (
-    may(visit.viewer, councilPermissions, 'presence.note', organisationId) ||
-    may(visit.viewer, councilPermissions, 'chair_desk.keep', organisationId)
+    mayWithAny(visit.viewer, councilPermissions, 'presence.note', organisationId) ||
+    mayWithAny(visit.viewer, councilPermissions, 'chair_desk.keep', organisationId)
   );
 }
 

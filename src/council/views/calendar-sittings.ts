@@ -27,7 +27,7 @@ export interface CalendarSitting {
  * behind closed doors are among them.
  */
 export async function calendarSittings(
-  ctx: Pick<Ctx, 'db' | 'now'>,
+  ctx: Pick<Ctx, 'db' | 'now' | 'council'>,
   which: { readonly slug: string } | 'coming' | 'all',
 ): Promise<CalendarSitting[]> {
   const db = ctx.db.withTables<ConvocationTables>();
@@ -42,6 +42,8 @@ export async function calendarSittings(
     .where('assembly.open_to', '=', 'everybody')
     .orderBy('convocation.planned_at')
     .orderBy('sitting.slug');
+  if (typeof which === 'string')
+    query = query.where('assembly.organisation_id', '=', ctx.council?.id ?? null);
   if (which === 'coming') query = query.where('convocation.sitting_on', '>=', civilDay(ctx.now()));
   else if (which !== 'all') query = query.where('sitting.slug', '=', which.slug);
   const rows = await query.execute();

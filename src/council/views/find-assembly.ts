@@ -4,11 +4,17 @@ import type { ProfileTables } from '../profile-tables.ts';
 import { readRules } from '../queries/read-rules.ts';
 import type { AssemblyDescribed } from '../rules/assembly.ts';
 
-/** The assembly of this instance with its groups as each source describes them; null when none was entered. */
-export async function findAssembly(ctx: Pick<Ctx, 'db'>, slug?: string): Promise<AssemblyDescribed | null> {
+/** The assembly being read with its groups as each source describes them; null when none was entered. */
+export async function findAssembly(
+  ctx: Pick<Ctx, 'db' | 'council'>,
+  slug?: string,
+): Promise<AssemblyDescribed | null> {
   const db = ctx.db.withTables<DeliberationTables>();
-  let query = db.selectFrom('council.assembly').selectAll().orderBy('name').orderBy('slug').limit(1);
-  query = slug === undefined ? query.where('open_to', '=', 'everybody') : query.where('slug', '=', slug);
+  let query = db.selectFrom('council.assembly').selectAll();
+  query =
+    slug === undefined
+      ? query.where('organisation_id', '=', ctx.council?.id ?? null)
+      : query.where('slug', '=', slug);
   const assembly = await query.executeTakeFirst();
   if (!assembly) return null;
   const descriptions = await db

@@ -23,7 +23,7 @@ export async function findCommittee(
   organisationId: string,
 ): Promise<Committee | null> {
   const found = await findMembers(ctx, { organisationId });
-  // Without an assembly of its own, an organisation is shown the first of the instance.
+  // Without an assembly of its own, an organisation is shown the one being read.
   if (found?.assembly.organisationId !== organisationId) return null;
   const { assembly, today, quorumRule } = found;
   const { castingVote } = await readRules(ctx.db.withTables<ProfileTables>(), assembly);

@@ -12,9 +12,9 @@ export function findDeliberation(
   return readDeliberation(ctx, slug, reader);
 }
 
-/** Every deliberation of this instance, newest first, rehearsals included: `standing` tells them apart. */
-export function listDeliberations(ctx: Pick<Ctx, 'db'>): Promise<Deliberation[]> {
-  return readDeliberations(ctx, null);
+/** The public deliberations of the assembly being read (elsewhere, of all), newest first, rehearsals included: `standing` tells them apart. */
+export function listDeliberations(ctx: Pick<Ctx, 'db' | 'council'>): Promise<Deliberation[]> {
+  return readDeliberations(ctx, ctx.council ? { column: 'organisation', value: ctx.council.id } : null);
 }
 
 /**

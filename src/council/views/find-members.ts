@@ -21,11 +21,11 @@ export interface MembersFound {
 }
 
 /**
- * The members of an assembly: the one of this address, else of the reader's organisation, else the first of the instance.
+ * The members of an assembly: the one of this address, else of the reader's organisation, else the one being read.
  * A name that is for the organisation alone is blank (null) for anybody else.
  */
 export async function findMembers(
-  ctx: Pick<Ctx, 'db' | 'now'>,
+  ctx: Pick<Ctx, 'db' | 'now' | 'council'>,
   asked: { readonly organisationId: string | null; readonly slug?: string },
 ): Promise<MembersFound | null> {
   const id = await assemblyId(ctx, asked);
@@ -49,7 +49,7 @@ export async function findMembers(
 }
 
 async function assemblyId(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db' | 'council'>,
   asked: { readonly organisationId: string | null; readonly slug?: string },
 ): Promise<string | null> {
   const assemblies = await ctx.db
@@ -64,5 +64,5 @@ async function assemblyId(
     .execute();
   if (asked.slug !== undefined) return assemblies.find((one) => one.slug === asked.slug)?.id ?? null;
   const own = assemblies.find((one) => one.organisation_id === asked.organisationId);
-  return (own ?? assemblies[0])?.id ?? null;
+  return (own ?? assemblies.find((one) => one.organisation_id === ctx.council?.id))?.id ?? null;
 }

@@ -9,9 +9,9 @@ export interface RulesFound {
   readonly rules: ProfileRules;
 }
 
-/** The rules of an assembly: the one of this address, else of the reader's organisation, else the first of the instance. */
+/** The rules of an assembly: the one of this address, else of the reader's organisation, else the one being read. */
 export async function findRules(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db' | 'council'>,
   asked: { readonly organisationId: string | null; readonly slug: string | null },
 ): Promise<RulesFound | null> {
   const db = ctx.db.withTables<ProfileTables>();
@@ -25,7 +25,10 @@ export async function findRules(
     .orderBy('slug')
     .execute();
   const own = rows.find((row) => row.organisation_id === asked.organisationId);
-  const row = asked.slug === null ? (own ?? rows[0]) : rows.find((one) => one.slug === asked.slug);
+  const row =
+    asked.slug === null
+      ? (own ?? rows.find((one) => one.organisation_id === ctx.council?.id))
+      : rows.find((one) => one.slug === asked.slug);
   if (!row) return null;
   const { name, slug, profile, organisation_id: organisationId } = row;
   return { assembly: { name, slug, organisationId }, profile, rules: await readRules(db, row) };

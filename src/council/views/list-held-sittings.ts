@@ -3,7 +3,7 @@ import type { CouncilTables } from '../tables.ts';
 
 /** The sittings that were opened, by address: those of which there is something to give to everybody. */
 export async function listHeldSittings(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db' | 'council'>,
 ): Promise<{ readonly slug: string; readonly transitions: readonly { readonly event: string }[] }[]> {
   const rows = await ctx.db
     .withTables<CouncilTables>()
@@ -12,6 +12,7 @@ export async function listHeldSittings(
     .select(['sitting.slug', 'step.event'])
     .innerJoin('council.assembly as assembly', 'assembly.id', 'sitting.assembly_id')
     .where('assembly.open_to', '=', 'everybody')
+    .where('assembly.organisation_id', '=', ctx.council?.id ?? null)
     .where('step.event', '=', 'open')
     .orderBy('sitting.slug')
     .execute();

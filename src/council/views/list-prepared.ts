@@ -53,7 +53,7 @@ export interface RegisterLine {
 }
 
 /** The register of convocations, the last one first. Public. */
-export async function listConvocations(ctx: Pick<Ctx, 'db'>): Promise<RegisterLine[]> {
+export async function listConvocations(ctx: Pick<Ctx, 'db' | 'council'>): Promise<RegisterLine[]> {
   const rows = await ctx.db
     .withTables<ConvocationTables>()
     .selectFrom('council.convocation as convocation')
@@ -67,6 +67,7 @@ export async function listConvocations(ctx: Pick<Ctx, 'db'>): Promise<RegisterLi
     .select(['sitting.slug', 'sitting.title_fr', 'sitting.title_en', 'assembly.name'])
     .select(({ fn }) => fn.count<bigint>('sending.id').as('members'))
     .where('assembly.open_to', '=', 'everybody')
+    .where('assembly.organisation_id', '=', ctx.council?.id ?? null)
     .groupBy(['convocation.id', 'sitting.id', 'assembly.id', 'gone.sitting_id'])
     .orderBy('convocation.sent_at', 'desc')
     .orderBy('convocation.number', 'desc')

@@ -17,11 +17,11 @@ export interface SittingLine {
 }
 
 /**
- * Every sitting, those under way first, then the one that moved last. Those behind closed doors are listed for their own
+ * The sittings of the assembly being read and of the reader's own, those under way first, then the one that moved last. Those behind closed doors are listed for their own
  * organisation only.
  */
 export async function listSittings(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db' | 'council'>,
   organisationId: string | null,
 ): Promise<SittingLine[]> {
   const rows = await ctx.db
@@ -36,7 +36,11 @@ export async function listSittings(
     .where('sitting.state', '!=', 'drafted')
     .where((where) =>
       where.or([
-        where('assembly.open_to', '=', 'everybody'),
+        where('assembly.open_to', '=', 'everybody').and(
+          'assembly.organisation_id',
+          '=',
+          ctx.council?.id ?? null,
+        ),
         where('assembly.organisation_id', '=', organisationId),
       ]),
     )

@@ -1,5 +1,6 @@
 import type { Ctx } from '#kit/ctx.ts';
 import type { Said } from '#kit/i18n.ts';
+import { mainOrganisation } from '#people/public.ts';
 import { readDeliberations } from '../queries/read-deliberations.ts';
 import { deliberationScdl } from '../rules/deliberation-scdl.ts';
 
@@ -10,12 +11,13 @@ export interface MissingFromScdl {
   readonly reasons: readonly Said[];
 }
 
-/** What one of the two SCDL files leaves out: that of what was decided, or that of rehearsals. */
+/** What one of the main assembly's two SCDL files leaves out: that of what was decided, or that of rehearsals. */
 export async function missingFromScdl(
   ctx: Pick<Ctx, 'db'>,
   file: 'decided' | 'rehearsals',
 ): Promise<MissingFromScdl[]> {
-  const all = await readDeliberations(ctx, null);
+  const main = await mainOrganisation(ctx, 'council');
+  const all = main ? await readDeliberations(ctx, { column: 'organisation', value: main.id }) : [];
   return all
     .filter((one) => (one.standing === 'rehearsal') === (file === 'rehearsals'))
     .flatMap((one) => {

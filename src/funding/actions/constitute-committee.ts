@@ -41,6 +41,7 @@ export async function constituteCommittee(hand: Hand, envelope: Envelope, sent: 
         seats: members.length,
         profile: 'association',
         openTo: 'members',
+        personalVotes: true,
         organisation: { id: organisationId, slug },
         statutes: { quorum, castingVote, majority: 'all', article: act },
         source: { title: act, url: `${hand.publicUrl}${committeePath(envelope)}` },

@@ -3,6 +3,7 @@ import {
   agendasOf,
   amendmentsOf,
   deliberationsOf,
+  failedRecount,
   findCommittee,
   type OnAgenda,
   ownBallots,
@@ -98,12 +99,13 @@ export async function lastVote(ctx: Db, committee: InvestmentCommittee, file: Ap
   });
   const last = votes.toSorted((a, b) => a.at.getTime() - b.at.getTime()).at(-1);
   if (!last) return null;
-  if (last.outcome !== 'adopted') return { ...last, outcome: 'rejected' as const };
+  const failed = last.outcome === 'not_adopted' && (await failedRecount(ctx, last.id));
+  if (last.outcome !== 'adopted' && !failed) return { ...last, outcome: 'rejected' as const };
   // An award judged its vote once and for all: a mandate backdated since does not undo it.
   const flaw = file.decision?.vote
     ? null
     : await flawOf(ctx, committee, file, { ...last, ballots: await ownBallots(ctx, last.id) });
-  if (flaw) return { ...last, outcome: 'void', flaw } as const;
+  if (flaw || failed) return { ...last, outcome: 'void', flaw: flaw ?? 'VOTE_SHORT' } as const;
   // Adopted with an amendment, they are other terms than those that would be awarded.
   const isAmended = (await amendmentsOf(ctx, last.id)).some((one) => one.outcome === 'adopted');
   return { ...last, outcome: isAmended ? 'amended' : 'approved' } as const;

@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { deliberation2014, descriptions2014, seatsAddUp } from './deliberation-2014.ts';
+import { readCouncilExample } from './read-example.ts';
+import { seatsAddUp } from './rules/groups-description.ts';
+
+const { deliberation: deliberation2014, descriptions: descriptions2014 } = readCouncilExample();
 
 test('GRE-09: the seats of the seven groups add up to 124, and a wrong seat is seen', () => {
   const [dated, account] = descriptions2014;
@@ -15,7 +18,7 @@ test('GRE-09: the seats of the seven groups add up to 124, and a wrong seat is s
 test('GRE-10: each group of the account points to a group of the dated description, ADIS is pointed to by none', () => {
   const [dated, account] = descriptions2014;
   const names = dated?.groups.map((group) => group.name) ?? [];
-  const pointed = account?.groups.map((group) => group.mappedTo) ?? [];
+  const pointed = account?.groups.map((group) => group.mappedTo?.split('/')[1] ?? null) ?? [];
   assert.ok(pointed.every((name) => name !== null && names.includes(name)));
   assert.deepEqual(
     names.filter((name) => !pointed.includes(name)),
