@@ -28,7 +28,7 @@ drop index register.actor_sort_name;
 create index actor_sort_name on register.actor (territory_id, sort_name collate "C", rank);
 
 alter table register.indicator      disable trigger indicator_only_added;
-alter table register.actor_figure   disable trigger actor_figure_only_added;
+alter table register.actor          disable trigger actor_change_noted;
 alter table register.subdomain      disable trigger subdomain_only_added;
 alter table register.saved_view     disable trigger saved_view_only_added;
 alter table register.import_mapping disable trigger import_mapping_only_added;
@@ -49,19 +49,32 @@ update register.saved_view as v set territory_id = pg_temp.territory_of(e.mandat
 from journal.entry as e where e.event = 'view.saved' and e.subject = 'register/view/' || v.id;
 
 -- A territory whose actors used another's indicator or subdomain gets its own copy, so that nothing leaves its pages.
+alter table register.indicator add column copy_of uuid references register.indicator (id),
+  add constraint indicator_copied_once unique (copy_of, territory_id);
 insert into register.indicator (id, code, name_fr, name_en, definition_fr, definition_en, counted_fr, counted_en, unit_fr, unit_en,
-  measure, currency, kind, source_id, entered_at, mandate_id, territory_id)
+  measure, currency, kind, source_id, entered_at, mandate_id, territory_id, copy_of)
 select gen_random_uuid(), i.code, i.name_fr, i.name_en, i.definition_fr, i.definition_en, i.counted_fr, i.counted_en, i.unit_fr, i.unit_en,
-  i.measure, i.currency, i.kind, i.source_id, i.entered_at, i.mandate_id, used.territory_id
+  i.measure, i.currency, i.kind, i.source_id, i.entered_at, i.mandate_id, used.territory_id, i.id
 from register.indicator as i
 join (select distinct f.indicator_id, a.territory_id from register.actor_figure as f join register.actor as a on a.id = f.actor_id) as used
   on used.indicator_id = i.id and used.territory_id <> i.territory_id
 where not exists (select from register.indicator_withdrawal as w where w.indicator_id = i.id)
 order by i.rank;
 
-update register.actor_figure as f set indicator_id = own.id
-from register.actor as a, register.indicator as used, register.indicator as own
-where a.id = f.actor_id and used.id = f.indicator_id and own.code = used.code and own.territory_id = a.territory_id and own.id <> used.id;
+-- Figures are never edited: those entered under the original are read as figures of the copy.
+create view register.own_figure as
+  select f.id, f.rank, coalesce(a.survivor_id, f.actor_id) as actor_id, coalesce(own.id, f.indicator_id) as indicator_id, f.measure, f.kind,
+    f.period, f.number, f.amount_cents, f.words, f.unknown_reason, f.note, f.source_id, f.mark, f.read_on, f.replaces, f.import_id, f.line,
+    f.mandate_id, f.entered_at
+  from register.actor_figure as f
+  join register.actor as a on a.id = f.actor_id
+  left join register.indicator as own on own.copy_of = f.indicator_id and own.territory_id = a.territory_id;
+
+create or replace view register.standing_figure as
+  select f.* from register.own_figure as f
+  where not exists (select from register.figure_withdrawal as w where w.figure_id = f.id)
+    and not exists (select from register.actor_figure as c where c.replaces = f.id
+      and not exists (select from register.figure_withdrawal as w where w.figure_id = c.id));
 
 create or replace view register.standing_subdomain as
   select s.* from register.subdomain as s
@@ -83,7 +96,7 @@ begin
 end $$;
 
 alter table register.indicator      enable trigger indicator_only_added;
-alter table register.actor_figure   enable trigger actor_figure_only_added;
+alter table register.actor          enable trigger actor_change_noted;
 alter table register.subdomain      enable trigger subdomain_only_added;
 alter table register.saved_view     enable trigger saved_view_only_added;
 alter table register.import_mapping enable trigger import_mapping_only_added;

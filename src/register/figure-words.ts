@@ -75,6 +75,7 @@ export const figureWords = {
     en: 'Define first what you count ("employees on 31 December, sites of the territory"): the figure comes next.',
   },
   define: { fr: 'Définir un chiffre', en: 'Define a figure' },
+  indicatorInUse: { fr: 'Retirez d’abord ses chiffres.', en: 'Withdraw its figures first.' },
   withdrawIndicator: { fr: 'Retirer cette définition', en: 'Withdraw this definition' },
   seeTable: { fr: 'Voir le tableau de bord', en: 'See the dashboard' },
 } as const;

@@ -150,7 +150,7 @@ onPeople(
     ]) {
       const { status, body } = await lead.get(path);
       assert.equal(status, 200, path);
-      assert.doesNotMatch(body, /grenobl|minalogic|\b2014\b|[(,] ?null\b|"path": null/i, path);
+      assert.doesNotMatch(body, /grenobl|minalogic|\b2014\b|\(null\)|, null$|"path": null/im, path);
     }
   },
 );

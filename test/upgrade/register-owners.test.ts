@@ -2,9 +2,10 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { migrate } from '#kit/db/migrate.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
+import { exampleId } from '#kit/ids.ts';
 import { listedNames } from '../harness/actor-steps.ts';
 import { worldOn } from '../harness/world.ts';
-import { readSnapshot, restore } from './snapshot.ts';
+import { readSnapshot, restore, select } from './snapshot.ts';
 
 // In the released schema: a second team's actor, which uses an indicator and a subdomain of the first team.
 const secondTerritory = `do $$
@@ -44,4 +45,17 @@ test('a register that two territories shared is split between them, and old addr
     /ventomer.*etudiants.*4321/,
   );
   assert.match((await visitor.get('/territoires/littoral/acteurs.csv')).body, /Houle marine/);
+
+  const [row] = await select<{ id: string }>(
+    source,
+    `select id from people.organisation where slug = 'littoral'`,
+  );
+  const id = row?.id ?? '';
+  await visitor.post('/entrer-comme', { mandate: exampleId('mandate/territory-lead') });
+  const corrected = await visitor.submit(
+    await visitor.get(`/territoires/littoral/acteurs/ventomer/chiffres/nouveau?corrige=${id}`),
+    'Enregistrer ce chiffre',
+    { 'Un nombre': '4322' },
+  );
+  assert.match(corrected.text, /4 322.*Corrigés et retirés \(1\)/);
 });

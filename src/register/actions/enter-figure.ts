@@ -9,7 +9,6 @@ import { civilDay } from '#kit/instant.ts';
 import { ok, present, type Result, refuse } from '#kit/result.ts';
 import { may, type Viewer } from '#kit/viewer.ts';
 import { figurePermissions } from '../figure-permissions.ts';
-import type { FigureTables } from '../figure-tables.ts';
 import { listedSources } from '../queries/listed-sources.ts';
 import { readIndicators } from '../queries/read-indicators.ts';
 import { storeFigures } from '../queries/store-figures.ts';
@@ -97,13 +96,9 @@ interface Before {
 
 async function figureOf(tx: Tx, id: string, actorId: string): Promise<Before> {
   if (!isId(id)) throw new Stop('NOT_FOUND');
-  const one = await tx
-    .withTables<FigureTables>()
-    .selectFrom('register.actor_figure')
-    .select(['id', 'indicator_id', 'period'])
-    .where('id', '=', id)
-    .where(sql<boolean>`register.survivor(actor_id) = ${actorId}::uuid`)
-    .executeTakeFirst();
+  const { rows } = await sql<Before>`select id, indicator_id, period from register.own_figure
+    where id = ${id}::uuid and actor_id = ${actorId}::uuid`.execute(tx);
+  const [one] = rows;
   if (one === undefined) throw new Stop('NOT_FOUND');
   return one;
 }

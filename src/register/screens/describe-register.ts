@@ -31,8 +31,8 @@ export const descriptionForm: ActScreens = actScreens({
       questions: [
         { kind: 'long', name: 'leadFr', label: w.leadFr, optional: true },
         { kind: 'long', name: 'leadEn', label: w.leadEn, optional: true },
-        { kind: 'long', name: 'notesFr', label: w.notesFr, hint: w.notesHint, optional: true },
-        { kind: 'long', name: 'notesEn', label: w.notesEn, optional: true },
+        { kind: 'long', name: 'notesFr', lines: 8, label: w.notesFr, hint: w.notesHint, optional: true },
+        { kind: 'long', name: 'notesEn', lines: 8, label: w.notesEn, optional: true },
         ...(choices.length > 0 ? [beside] : []),
       ],
       values: { ...description },

@@ -86,6 +86,7 @@ function factQuestions({ domains }: EditableActor, lang: Lang): Question[] {
     {
       kind: 'group',
       name: 'domains',
+      folded: true,
       label: names.domains,
       questions: domains.map((one) => ({
         kind: 'tick',

@@ -19,6 +19,7 @@ export const perimeterForm: ActScreens = actScreens({
       {
         kind: 'long',
         name: 'perimeter',
+        lines: 8,
         label: settingsWords.places[lang],
         hint: perimeterHint[lang],
         optional: true,

@@ -12,6 +12,7 @@ import { figureFaultWords, figureWords } from '../figure-words.ts';
 import { SourceLink } from '../parts/source-link.tsx';
 import { readIndicators } from '../queries/read-indicators.ts';
 import { figureKinds, type Indicator } from '../rules/indicator.ts';
+import { usedIndicators } from '../views/used-indicators.ts';
 import { listWords } from '../words.ts';
 
 /** GET /acteurs/indicateurs: what the territory counts, each with its definition, perimeter, unit and source. */
@@ -29,6 +30,7 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
   const w = inLang(figureWords, lang);
   const indicators = await readIndicators(visit.ctx.db, visit.ctx.territory);
   const defines = may(visit.viewer, figurePermissions, 'indicator.define');
+  const used = defines ? await usedIndicators(visit.ctx) : [];
   return page(visit, {
     title: w.indicators,
     description: w.indicatorsLead,
@@ -61,10 +63,11 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
             <IndicatorFacts visit={visit} indicator={one} />
             {defines && (
               <form method="post" action={visit.href(`/acteurs/indicateurs/${one.code}/retrait`)}>
-                <button class="button" data-kind="quiet" type="submit">
+                <button class="button" data-kind="quiet" type="submit" disabled={used.includes(one.id)}>
                   {w.withdrawIndicator}
                   <span class="visually-hidden"> ({one.name[lang]})</span>
                 </button>
+                {used.includes(one.id) && <p class="muted">{w.indicatorInUse}</p>}
               </form>
             )}
           </section>

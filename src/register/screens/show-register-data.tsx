@@ -12,9 +12,11 @@ import { publicationPermissions } from '../publication-permissions.ts';
 import { sourcesOf } from '../rules/actor-json.ts';
 import { openLicence } from '../rules/data-package.ts';
 import { type DrawnRegister, drawRegister } from '../rules/draw-register.ts';
+import { everyActor } from '../rules/filters.ts';
 import { versionPath } from '../rules/published-version.ts';
 import { readFilters } from '../rules/read-filters.ts';
 import { versionWords } from '../version-words.ts';
+import { countActors } from '../views/count-actors.ts';
 import { listFigures } from '../views/list-figures.ts';
 import { listVersions } from '../views/list-versions.ts';
 import { registerFile } from '../views/register-file.ts';
@@ -68,6 +70,9 @@ async function draw(visit: Visit): Promise<DrawnRegister> {
 
 async function body(visit: Visit, state: FormState, status: number): Promise<Response> {
   const w = inLang(versionWords, visit.lang);
+  const mayPublish =
+    may(visit.viewer, publicationPermissions, 'register.publish') &&
+    (await countActors(visit.ctx, everyActor)).total > 0;
   const versions = await listVersions(visit.ctx);
   return page(visit, {
     title: w.title,
@@ -84,7 +89,7 @@ async function body(visit: Visit, state: FormState, status: number): Promise<Res
         <section class="stack" aria-labelledby="versions">
           <h2 id="versions">{w.versions}</h2>
           <VersionTable visit={visit} versions={versions} />
-          {may(visit.viewer, publicationPermissions, 'register.publish') && <PublishForm visit={visit} />}
+          {mayPublish && <PublishForm visit={visit} />}
         </section>
         <section class="stack" data-gap="small" aria-labelledby="now">
           <h2 id="now">{w.now}</h2>

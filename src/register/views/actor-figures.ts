@@ -60,7 +60,8 @@ interface Row extends ContentColumns {
 /** Every figure of an actor, by indicator and year; those that no longer stand apart. */
 export async function actorFigures(ctx: Pick<Ctx, 'db'>, slug: string): Promise<FiguresOfIndicator[]> {
   const { rows } = await sql<Row>`
-    select f.id, f.indicator_id, f.period, f.number::text as number, f.amount_cents, f.words, f.unknown_reason, f.note,
+    select f.id, (select o.indicator_id from register.own_figure as o where o.id = f.id) as indicator_id,
+      f.period, f.number::text as number, f.amount_cents, f.words, f.unknown_reason, f.note,
       to_jsonb(s) as source, f.mark, f.read_on, f.rank, f.replaces, i.number::text as import_number, f.entered_at,
       f.mandate_id is not null as by_hand,
       exists (select from register.standing_figure as one where one.id = f.id) as standing, w.at as withdrawn_at
