@@ -111,8 +111,8 @@ story(
     assert.equal(empty.status, 422);
     assert.equal(
       empty.text.match(/Ce champ est à remplir/g)?.length,
-      20,
-      'ten fields, at the top and at the field',
+      12,
+      'six fields (English is optional), at the top and at the field',
     );
     const filled = {
       'Nom en français': 'Levées de fonds',

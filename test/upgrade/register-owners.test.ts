@@ -53,7 +53,7 @@ test('a register that two territories shared is split between them, and old addr
   const id = row?.id ?? '';
   await visitor.post('/entrer-comme', { mandate: exampleId('mandate/territory-lead') });
   const corrected = await visitor.submit(
-    await visitor.get(`/territoires/littoral/acteurs/ventomer/chiffres/nouveau?corrige=${id}`),
+    await visitor.get(`/territoires/littoral/acteurs/ventomer/chiffres/nouveau?remplace=${id}`),
     'Enregistrer ce chiffre',
     { 'Un nombre': '4322' },
   );
