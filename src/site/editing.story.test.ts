@@ -123,3 +123,19 @@ for (const runs of ['Un territoire', 'Un programme'])
     for (const path of ['actualites/bonjour/modifier', 'territoire/identite', 'territoire/pages/accueil'])
       assert.equal((await anna.window.fetch(`/territoires/leon/${path}`)).status, 403);
   });
+
+onPeople('the programme office writes the programme’s page, but not the legal notice', async (world) => {
+  const office = newUser(world, await world.enter('mandate/programme-office'));
+  await office.open('/programme');
+  await office.follow('Modifier cette page', 'Cartes');
+  await office.submit('Enregistrer', {
+    'Titre, en français': 'Nos priorités',
+    'Élément 1 > Titre, en français': 'La mer',
+    Rang: '1',
+  });
+  office.sees('Nos priorités La mer');
+  await office.follow('Modifier cette page', 'Retirer');
+  await office.submit('Retirer la section');
+  assert.doesNotMatch(office.text, /Nos priorités/);
+  assert.equal((await office.window.fetch('/site/pages/mentions-legales')).status, 403);
+});

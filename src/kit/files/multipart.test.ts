@@ -202,8 +202,9 @@ test('what was typed before an oversized file is kept', async () => {
   form.append('letter', new File([Buffer.alloc(2_000_000)], 'a.pdf'));
   const encoded = new Response(form);
   const body = await encoded.arrayBuffer();
-  for (const announced of [{ 'content-length': String(body.byteLength) }, {}]) {
-    const headers = { ...Object.fromEntries(encoded.headers), ...announced };
+  for (const announced of [true, false]) {
+    const headers = new Headers(encoded.headers);
+    if (announced) headers.set('content-length', String(body.byteLength));
     const texts = new URLSearchParams();
     const request = new Request('http://localhost/', { method: 'POST', body, headers });
     const read = await readUpload(request, { letter: { maxBytes: 1000, allowed: ['pdf'] } }, texts);

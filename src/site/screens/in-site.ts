@@ -1,8 +1,9 @@
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { addressIn } from '#kit/i18n.ts';
+import { scopedPath } from '#kit/scope.ts';
 import { eachMandate } from '#kit/viewer.ts';
 import { mayEditSite, type SiteVerb } from '../permissions.ts';
-import { sitePath, siteState } from '../queries/site-state.ts';
+import { isRoot, siteState } from '../queries/site-state.ts';
 import { territoryRead } from '../views/site-frame.ts';
 
 /**
@@ -16,7 +17,8 @@ export function inSite(screen: Screen): Screen {
     const state = await siteState(visit.ctx);
     if (!territoryRead(state, visit))
       return screen({ ...visit, ctx: instance, href: (path) => addressIn(visit.lang, path) });
-    return screen({ ...visit, href: (path) => visit.href(sitePath(state, territory, path)) });
+    const linked = { ...territory, main: isRoot(state, territory) && visit.address === visit.path };
+    return screen({ ...visit, href: (path) => visit.href(scopedPath('territory', linked, path)) });
   };
 }
 

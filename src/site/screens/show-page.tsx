@@ -1,5 +1,6 @@
 import { page } from '#kit/http/page.tsx';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { scopedPath } from '#kit/scope.ts';
 import { Hero, PageHead } from '../parts/page-heading.tsx';
 import { drawSections } from '../parts/page-sections.tsx';
 import { pageVerbs } from '../permissions.ts';
@@ -14,7 +15,7 @@ export function showPage(name: PageName): Screen {
     const top = {
       visit,
       heading,
-      editor: (await canEdit(visit, pageVerbs[name])) ? pages[name].editor : null,
+      editor: (await canEdit(visit, pageVerbs[name])) ? editorPath(visit, name) : null,
     };
     const drawn = await drawSections(visit, sections);
     const about = {
@@ -43,4 +44,10 @@ export function showPage(name: PageName): Screen {
       ),
     });
   };
+}
+
+/** An administrator's link names the territory: without a prefix it would open another one that they lead. */
+function editorPath({ ctx: { territory }, viewer }: Visit, name: PageName): string {
+  const main = viewer.acting?.role !== 'administrator';
+  return scopedPath('territory', territory && { ...territory, main }, pages[name].editor);
 }

@@ -1,6 +1,7 @@
 import { allFigures } from '#evidence/public.ts';
 import type { Ctx } from '#kit/ctx.ts';
 import type { Said } from '#kit/i18n.ts';
+import { scopedPath, scopeKindOfMandate } from '#kit/scope.ts';
 import { roles, type Viewer } from '#kit/viewer.ts';
 import type { Task, Tool, WorkspaceSource } from '#kit/workspace.ts';
 import { listCalls } from '#label/public.ts';
@@ -20,8 +21,14 @@ export const workspace: WorkspaceSource = { tools, tasks };
 async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
   const state = await siteState(ctx);
   const territory = ctx.territory ?? state.root;
+  // Without a prefix, a tool opens on whichever territory the person works for.
+  const main = viewer.mandates.every(
+    (one) => scopeKindOfMandate(one) !== 'territory' || one.organisationId === state.root?.id,
+  );
   const tool = (owner: Ctx['territory'], verb: SiteVerb, path: string, label: Said): Tool[] =>
-    mayEditSite(viewer, verb, state, owner) ? [{ path: sitePath(state, owner, path), label }] : [];
+    mayEditSite(viewer, verb, state, owner)
+      ? [{ path: scopedPath('territory', owner && { ...owner, main }, path), label }]
+      : [];
   const editor = (name: PageName, owner?: Ctx['territory']): Tool[] =>
     tool(owner, pageVerbs[name], pages[name].editor, pageNames[name]);
   return [

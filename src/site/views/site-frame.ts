@@ -8,7 +8,7 @@ const instancePaths = /^\/($|actualites|territoire\/(identite|pages\/accueil))/;
 
 /** The territory whose site this request reads; undefined for the instance's own. */
 export function territoryRead(state: SiteState, { ctx, address }: Visit): Scope | undefined {
-  return !ctx.territory || (ctx.territory.main && instancePaths.test(address)) ? state.root : ctx.territory;
+  return !ctx.territory || (!state.root && instancePaths.test(address)) ? state.root : ctx.territory;
 }
 
 export function siteMenu(state: SiteState, territory: Scope | undefined): MenuEntry[] {
