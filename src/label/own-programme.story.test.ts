@@ -5,6 +5,7 @@ import { slugOf } from '#kit/slug-of.ts';
 import type { Role, Viewer } from '#kit/viewer.ts';
 import { mandatesInForce } from '#people/public.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
+import { signIn } from '../../test/harness/territories.ts';
 import type { Visitor } from '../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../test/harness/world.ts';
 import { crawl } from '../../test/journey/crawl.ts';
@@ -82,14 +83,7 @@ async function ownProgramme(world: World) {
   const visitors = new Map<string, Visitor>();
 
   for (const name of Object.keys(people)) {
-    const visitor = world.visitor();
-    const email = `${name.toLowerCase()}@armor.example`;
-    await visitor.post('/connexion', { email });
-    const mails = await sqlOn(world, 'select body from people.outbox_message where recipient = $1', [email]);
-    await visitor.submit(
-      await visitor.get(/\/connexion\/[\w-]+/.exec(JSON.stringify(mails))?.[0] ?? ''),
-      'Me connecter',
-    );
+    const visitor = await signIn(world, `${name.toLowerCase()}@armor.example`);
     const user = new User(name, windowOf(visitor), submissions);
     await user.open('/mon-espace');
     users.set(name, user);

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { sqlOn } from './other-file.ts';
 import type { Visitor } from './visitor.ts';
 import type { World } from './world.ts';
 
@@ -20,14 +21,16 @@ export async function territoryLead(world: World, name: string, email: string): 
   return signIn(world, email);
 }
 
-/** Somebody who asks for a link, reads it in the local outbox and presses its button. */
+/** Somebody who asks for a link, reads it in their mail and presses its button. */
 export async function signIn(world: World, email: string): Promise<Visitor> {
   const visitor = world.visitor();
   await visitor.post('/connexion', { email });
-  const box = await visitor.get('/boite-locale');
-  const own = box.root.querySelectorAll('main article').filter((one) => one.text.includes(email));
-  const links = own.flatMap((one) => one.querySelectorAll('a')).map((one) => one.getAttribute('href') ?? '');
-  const href = links.find((one) => /^\/connexion\/.{20}/.test(one)) ?? '';
+  const mails = await sqlOn(
+    world,
+    'select body from people.outbox_message where recipient = $1 order by id desc',
+    [email],
+  );
+  const href = /\/connexion\/[\w-]{20,}/.exec(JSON.stringify(mails))?.[0] ?? '';
   const space = await visitor.submit(await visitor.get(href), 'Me connecter');
   assert.equal(space.path, '/mon-espace');
   return visitor;

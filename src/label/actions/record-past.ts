@@ -1,6 +1,6 @@
 import { commitmentsOf, listSources } from '#evidence/public.ts';
 import type { NewCommitment } from '#evidence/writes.ts';
-import { addCommitment } from '#evidence/writes.ts';
+import { addCommitment, publishCommitments } from '#evidence/writes.ts';
 import { claimOnce, onceConstraint } from '#journal/once.ts';
 import { record } from '#journal/record.ts';
 import { lastDay } from '#kit/civil-days.ts';
@@ -200,6 +200,7 @@ export async function recordPastCommitment(
         ...commitment,
         amountReason: commitment.amountCents === null ? (commitment.amountReason ?? null) : null,
       });
+      await publishCommitments(tx, { subject, at, by: commitment.addedBy });
       return checked;
     },
     constraints,

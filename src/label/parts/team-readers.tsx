@@ -29,7 +29,8 @@ export function TeamReaders({ visit, path, links, state }: Props) {
       <ul class="stack">
         {links.map((one) => (
           <li key={one.id}>
-            <strong>{one.reader ?? w.erased}</strong>, {w[one.state]}. {w.ends}{' '}
+            <strong>{one.reader ?? w.erased}</strong>,{' '}
+            {one.state === 'waiting' && visit.site.mail === 'none' ? w.notSent : w[one.state]}. {w.ends}{' '}
             {formatDay(one.expiresAt, lang)}.
             {(one.state === 'waiting' || one.state === 'opened') && (
               <form method="post" action={visit.href(path)}>

@@ -7,5 +7,6 @@ import { rehearseWave } from '../actions/rehearse-wave.ts';
 export const postWaveRehearsal: Screen = async (visit) => {
   if (!visit.site.demo || !visit.site.example) throw new Stop('NOT_FOUND');
   await rehearseWave(visit.ctx, visit.viewer);
+  visit.ctx.live.publish('people/organisations');
   return redirect(visit, '/instruction');
 };

@@ -108,7 +108,7 @@ async function draw(visit: Visit, state: FormState, text: (name: string) => stri
           <h1>{w.title}</h1>
           <p class="lead">{w.lead}</p>
         </header>
-        <MailNotice visit={visit} />
+        {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         <ErrorSummary lang={lang} state={state} sentences={{ ...inLang(juryRefusals, lang), ...w }} />
         {isEmpty ? (
           <div class="notice" data-kind="info">

@@ -74,7 +74,7 @@ export async function drawResults(
             </a>
           </div>
         </header>
-        <MailNotice visit={visit} />
+        {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         {refused && (
           <div class="notice" data-kind="error" role="alert">
             <p class="notice-title">{w.refused}</p>

@@ -68,7 +68,7 @@ export async function lettersPage(visit: Visit, state: FormState, status: number
           <h1>{w.title}</h1>
           <p class="lead">{w.lead}</p>
         </header>
-        <MailNotice visit={visit} />
+        {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         <DossierNav visit={visit} slug={slug} />
         {link && (
           <div class="notice" data-kind="success" role="status">

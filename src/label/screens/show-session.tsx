@@ -59,7 +59,7 @@ export async function sessionPage(visit: Visit, faults: readonly Fault[]): Promi
             </a>
           </div>
         </header>
-        <MailNotice visit={visit} />
+        {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         <ErrorSummary lang={lang} state={{ values: {}, faults }} sentences={inLang(juryRefusals, lang)} />
         <Progress visit={visit} desk={desk} />
         <SessionDossiers visit={visit} path={path} dossiers={desk.dossiers} awaiting={awaiting} />

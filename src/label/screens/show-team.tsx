@@ -81,7 +81,7 @@ async function draw(visit: Visit, candidature: Candidature, state: FormState): P
           <h1>{w.title}</h1>
           <p class="lead">{w.lead}</p>
         </header>
-        <MailNotice visit={visit} />
+        {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         <DossierNav visit={visit} slug={slug} />
         {link && (
           <div class="notice" data-kind="success" role="status">
