@@ -109,17 +109,17 @@ onPeople(
       /donnez-en une fictive/,
     );
     assert.equal(
-      (await demo.post('/mandats/nouveau', { ...asAdministrator, email: 'camille@example.org' })).status,
+      (await demo.post('/mandats/nouveau', { ...asAdministrator, email: 'camille@exemple.fr' })).status,
       200,
     );
-    assert.deepEqual(await endDemo(world.ctx), ['camille@example.org']);
+    assert.deepEqual(await endDemo(world.ctx), ['camille@exemple.fr']);
   },
 );
 
 onPeople('a visitor of a public demo cannot tie an account to a real address', async (world) => {
   const stranger = visitorOf(world, { publicDemo: true });
   await stranger.post('/entrer-comme', { mandate: exampleId('mandate/administrator') });
-  const fields = { ...asAdministrator, person: 'Camille', kind: 'instance', email: 'camille@example.org' };
+  const fields = { ...asAdministrator, person: 'Camille', kind: 'instance', email: 'camille@exemple.fr' };
   for (const path of ['/mandats/nouveau', '/mandats/organisation', '/mon-compte'])
     assert.match((await stranger.post(path, fields)).text, /donnez-en une fictive/, path);
   assert.equal(
@@ -167,4 +167,14 @@ onPeople('a change of address is confirmed through the outbox for a demo account
   assert.equal(links.length, 1);
   const account = await demo.post(links[0]?.getAttribute('href') ?? '', {});
   assert.equal(account.form('Enregistrer').fields['email'], 'camille@exemple.invalid');
+});
+
+onPeople('an account made in the demo leaves it once the operator appoints it', async (world) => {
+  const email = 'camille@example.org';
+  await (await world.enter('mandate/administrator')).post('/mandats/nouveau', { ...asAdministrator, email });
+  const squatter = world.visitor();
+  assert.equal((await squatter.post(await outboxLink(world, email), {})).path, '/mon-espace');
+  await appointAdministrator(world.ctx, { email, name: 'Camille' });
+  assert.equal((await squatter.raw('/mon-compte')).status, 303);
+  assert.deepEqual(await listMessages(world.ctx, 50), []);
 });

@@ -32,8 +32,8 @@ export const signInWords = {
   },
   demoMailLink: { fr: 'ses messages se lisent sur le site', en: 'its messages are read on the site' },
   realAccountLink: {
-    fr: 'Ceux d’un compte réel (adresse qui ne finit pas par « .invalid ») n’y figurent pas : ses liens s’obtiennent sur le serveur, avec',
-    en: 'Those of a real account (an address that does not end in ".invalid") are left out: its links are printed on the server, with',
+    fr: 'Ceux d’un compte réel (pour un essai, prenez une adresse en « .invalid ») n’y figurent pas : ses liens s’obtiennent sur le serveur, avec',
+    en: 'Those of a real account (for a trial, use an address ending in ".invalid") are left out: its links are printed on the server, with',
   },
   sentTitle: { fr: 'Regardez votre courriel', en: 'Look at your mail' },
   sentLead: {

@@ -18,7 +18,12 @@ export function changeOrganisationName(
   { id, name }: { readonly id: string; readonly name: string },
 ): Promise<Result<null, Refusal>> {
   if (!mayRename(viewer, id)) throw new Stop('NOT_FOUND');
-  const event = { event: 'organisation.renamed', subject: `people/organisation/${id}`, data: { name }, topic: 'people/organisations' };
+  const event = {
+    event: 'organisation.renamed',
+    subject: `people/organisation/${id}`,
+    data: { name },
+    topic: 'people/organisations',
+  };
   return record<null, Refusal>(ctx, event, async (tx) => {
     // Stored names may already repeat, so a lock stands in for a unique index.
     const all = await tx

@@ -16,11 +16,9 @@ export function MailNotice({ visit, email }: Props): VNode | null {
   const address = email && /^\w[\w.+-]*@[\w.-]+$/.test(email) ? email : w.addressArgument;
   const command = <code>totem sign-in-link {address}</code>;
   return visit.site.mail === 'outbox' ? (
-    <div class="notice" data-kind="info">
-      <p>
-        {w.demoMail} <a href={visit.href('/boite-locale')}>{w.demoMailLink}</a>. {w.realAccountLink} {command}
-      </p>
-    </div>
+    <p class="muted">
+      {w.demoMail} <a href={visit.href('/boite-locale')}>{w.demoMailLink}</a>. {w.realAccountLink} {command}
+    </p>
   ) : (
     <div class="notice" data-kind="warning">
       <p>

@@ -2,22 +2,27 @@ import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/ctx.ts';
 import { demoAddressSuffix } from '../rules/demo.ts';
 
+/** The other domains that RFC 2606 reserves. */
+const exampleDomain = '[@.](example\\.(com|net|org)|example|test)$';
+
 /**
- * SQL condition on the `people.person` row named `alias`: the person is fictitious, or has a `.invalid` address and was
- * not appointed from the command line. Every other account is real.
+ * SQL condition on the `people.person` row named `alias`. A demo account is fictitious, or has a `.invalid` address, or has
+ * an example address and all its mandates from fictitious people. Every other account is real, as is a user appointed from
+ * the command line: the journal tells, since that adds no mandate for somebody who held it already.
  */
 export function demoAccount(alias: string): RawBuilder<boolean> {
   const person = sql.id(alias);
-  return sql<boolean>`(${person}.standing = 'fictitious' or (
-    coalesce(${person}.email, '') like ${`%${demoAddressSuffix}`} and not exists (
-      select from people.mandate as appointed
-      where appointed.person_id = ${person}.id and appointed.granted_by = 'command-line')))`;
-}
-
-/** SQL condition on a session or a link joined to its `person`: a demo one needs demo mode and a demo account. */
-export function usableIn(demoMode: boolean, alias: 'session' | 'link'): RawBuilder<boolean> {
-  const real = sql<boolean>`not ${sql.id(alias)}.demo`;
-  return demoMode ? sql<boolean>`(${real} or ${demoAccount('person')})` : real;
+  return sql<boolean>`(case
+    when ${person}.standing = 'fictitious' then true
+    when exists (select from journal.entry
+      where subject = 'people/person/' || ${person}.id::text and event = 'administrator.appointed') then false
+    when ${person}.email like ${`%${demoAddressSuffix}`} then true
+    when ${person}.email ~ ${exampleDomain} then (
+      select bool_and(held.granted_by in (
+        select played.id::text from people.mandate as played
+        join people.person as player on player.id = played.person_id where player.standing = 'fictitious')) is true
+      from people.mandate as held where held.person_id = ${person}.id)
+    else false end)`;
 }
 
 export async function isDemoAccount(ctx: Pick<Ctx, 'db'>, personId: string | null): Promise<boolean> {

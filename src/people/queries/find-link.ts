@@ -1,7 +1,7 @@
 import type { Ctx } from '#kit/ctx.ts';
 import { sha256 } from '#kit/ids.ts';
 import type { PeopleTables } from '../tables.ts';
-import { usableIn } from './demo-accounts.ts';
+import { isDemoAccount } from './demo-accounts.ts';
 
 interface SignInLink {
   readonly personId: string;
@@ -11,7 +11,7 @@ interface SignInLink {
   readonly demo: boolean;
 }
 
-/** The sign-in link with this token. Outside demo mode, a demo link is unknown. */
+/** The sign-in link with this token. A demo link is unknown outside demo mode, or for a real account. */
 export async function findLink(
   ctx: Pick<Ctx, 'db'>,
   token: string,
@@ -20,7 +20,6 @@ export async function findLink(
   const link = await ctx.db
     .withTables<PeopleTables>()
     .selectFrom('people.sign_in_link as link')
-    .innerJoin('people.person as person', 'person.id', 'link.person_id')
     .leftJoin('people.sign_in_link_use as use', 'use.token_hash', 'link.token_hash')
     .select([
       'link.person_id as personId',
@@ -30,7 +29,7 @@ export async function findLink(
       'link.demo',
     ])
     .where('link.token_hash', '=', sha256(token))
-    .where(usableIn(demoMode, 'link'))
     .executeTakeFirst();
+  if (link?.demo && !(demoMode && (await isDemoAccount(ctx, link.personId)))) return null;
   return link ?? null;
 }

@@ -62,7 +62,8 @@ export const accountForm: ActScreens = actScreens({
       read.object('name', 'SEAT_NAME_FIXED');
     if (email !== account.email && !isEmail(email)) read.object('email', 'EMAIL_INVALID');
     // With a real address, a visitor would keep this account after the demo.
-    if ((demo || fictitious) && !isDemoAddress(email)) read.object('email', 'DEMO_ADDRESS_ONLY');
+    if ((demo || fictitious) && email !== account.email && !isDemoAddress(email))
+      read.object('email', 'DEMO_ADDRESS_ONLY');
     const given = read.result({ personId: account.id, name, email, once, demo, lang: visit.lang });
     if (!given.ok) return given;
     const linkHref = (token: string): string =>

@@ -2,7 +2,7 @@ import type { Ctx } from '#kit/ctx.ts';
 import { sha256 } from '#kit/ids.ts';
 import { civilDay } from '#kit/instant.ts';
 import { type Mandate, nobody, type Viewer } from '#kit/viewer.ts';
-import { usableIn } from '../queries/demo-accounts.ts';
+import { isDemoAccount } from '../queries/demo-accounts.ts';
 import type { PeopleTables } from '../tables.ts';
 
 /**
@@ -32,13 +32,18 @@ export async function findViewers(
     .select(['session.token_hash', 'session.mandate_id as actingId', 'person.id as personId', 'person.name'])
     .select(['mandate.id', 'mandate.role', 'organisation.id as organisationId'])
     .select(['organisation.slug as organisationSlug', 'organisation.name as organisationName'])
+    .select(['session.demo', 'person.standing'])
     .where('session.token_hash', 'in', [...tokens.keys()])
     .where('session.expires_at', '>', ctx.now())
-    .where(usableIn(demoMode, 'session'))
+    .$if(!demoMode, (query) => query.where('session.demo', '=', false))
     .orderBy('mandate.starts_on')
     .orderBy('mandate.id')
     .execute();
   const bySession = Map.groupBy(rows, (row) => row.token_hash);
+  // A demo session never opens a real account. Asked apart, to keep the statement of every request short.
+  for (const [hash, [row]] of bySession)
+    if (row?.demo && row.standing !== 'fictitious' && !(await isDemoAccount(ctx, row.personId)))
+      bySession.delete(hash);
   const viewers = [...bySession].map(([hash, own]) => [tokens.get(hash) ?? '', viewerOf(own)] as const);
   return new Map(viewers);
 }
