@@ -28,11 +28,11 @@ const args = ['--disable-gpu', `--disable-features=${[...disabledByPlaywright, .
  * A headless Chromium: CHROMIUM_PATH, else Debian's, else the one the npm package carries; stderr says which.
  * Web security stays on, whichever it is. The caller closes it.
  */
-export async function launchChromium(): Promise<Browser> {
+export async function launchChromium(extraArgs: readonly string[] = []): Promise<Browser> {
   const own = process.env['CHROMIUM_PATH'] || debian;
   if (existsSync(own)) {
     process.stderr.write(`Chromium: ${own}\n`);
-    return chromium.launch({ executablePath: own, args });
+    return chromium.launch({ executablePath: own, args: [...args, ...extraArgs] });
   }
   const folder = await unpackedChromium();
   process.stderr.write(`Chromium: the one of @sparticuz/chromium, ${folder}\n`);
@@ -41,7 +41,11 @@ export async function launchChromium(): Promise<Browser> {
   // Bare machines lack NSS; the package brings it, but where the system has its own that one is the better match.
   const libraries =
     spawnSync(executablePath, ['--version']).status === 0 ? {} : { LD_LIBRARY_PATH: `${folder}/al2023/lib` };
-  return chromium.launch({ executablePath, args: ['--disable-gpu'], env: { ...fonts, ...libraries } });
+  return chromium.launch({
+    executablePath,
+    args: ['--disable-gpu', ...extraArgs],
+    env: { ...fonts, ...libraries },
+  });
 }
 
 const standards = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];

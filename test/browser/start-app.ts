@@ -11,6 +11,8 @@ export interface RunningApp {
   readonly dataFolder: string;
   /** Everything said on stderr so far. */
   log(): string;
+  /** The same on stdout. */
+  output(): string;
   /** Asks it to end (SIGTERM) and waits; an error when it takes over 15 s or ends with another code than 0. */
   stop(): Promise<void>;
   /** Ends it in the middle of whatever it does, as a power cut would; the data folder stays for a second start. */
@@ -74,12 +76,12 @@ export async function startApp(
   process.once('exit', lastWord);
   ended.then(() => process.removeListener('exit', lastWord));
   let said = '';
+  let out = '';
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
     said += text;
   });
 
   const url = await new Promise<string>((resolve, reject) => {
-    let out = '';
     const fail = (why: string) => {
       child.kill('SIGKILL');
       reject(new Error(`the program ${why}; it said: ${(out + said).slice(-2000)}`));
@@ -103,6 +105,7 @@ export async function startApp(
     url,
     dataFolder,
     log: () => said,
+    output: () => out,
     stop: async () => {
       child.kill('SIGTERM');
       const late = setTimeout(() => child.kill('SIGKILL'), 15_000);

@@ -26,7 +26,7 @@ export function chromiumWindow(page: Page, direct: string): Window {
 
   return {
     open: async (address) => {
-      status = (await page.goto(address))?.status() ?? 0;
+      status = (await page.goto(address.replace(direct, '')))?.status() ?? 0;
     },
     click: (link) => leaveBy(locate(page, link), 'GET'),
     send: async (form, button, entries) => {

@@ -1,0 +1,136 @@
+// A team installs the package, starts it empty and runs its own programme, by links and buttons only.
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { setTimeout } from 'node:timers/promises';
+import { civilDay } from '#kit/instant.ts';
+import { roleNames } from '#kit/role-names.ts';
+import { roles } from '#kit/viewer.ts';
+import { roleTitle } from '#people/role-words.ts';
+import { launchChromium } from '../browser/chromium.ts';
+import { visitorAt } from '../harness/http-visitor.ts';
+import { installPackage } from '../harness/installed-package.ts';
+import { chromiumWindow } from './chromium-window.ts';
+import { councilVotes } from './council.ts';
+import { crawl } from './crawl.ts';
+import { payAward } from './funding.ts';
+import { windowOf } from './in-process.ts';
+import { fileCandidature, grantLabel, prepareCandidature } from './label.ts';
+import { invitePeople } from './people.ts';
+import { editActor, importActors } from './register.ts';
+import { setUpSite } from './site.ts';
+import { type Journey, User } from './user.ts';
+
+// Plain HTTP at a name other than localhost, as on an office network: browsers send no Sec-Fetch headers there.
+const host = 'totem.test';
+const installed = await installPackage();
+const browser = await launchChromium([`--host-resolver-rules=MAP ${host} 127.0.0.1`, '--no-proxy-server']);
+let app = await installed.start({ args: ['--empty'] });
+const { port } = new URL(app.url);
+const users = new Map<string, User>();
+let daysLater = 0;
+
+after(async () => {
+  await browser.close();
+  await app.stop();
+  installed.remove();
+});
+
+const journey: Journey = {
+  submissions: [],
+  user: async (name) => {
+    const known = users.get(name);
+    if (known) return known;
+    // Anna's browser runs scripts; the others send native forms.
+    const page = await browser.newPage({
+      baseURL: `http://${host}:${port}`,
+      locale: 'fr-FR',
+      javaScriptEnabled: name === 'Anna',
+      reducedMotion: 'reduce',
+    });
+    page.setDefaultTimeout(60_000);
+    const user = new User(name, chromiumWindow(page, app.url), journey.submissions);
+    users.set(name, user);
+    return user;
+  },
+  setupLink: async () => {
+    for (let tries = 0; tries < 300; tries += 1) {
+      const link = /http\S+\/installation\/\S+/.exec(app.output());
+      if (link) return link[0].replace('/en/', '/');
+      await setTimeout(100);
+    }
+    assert.fail(`no set-up link in: ${app.output()}`);
+  },
+  signInLink: async (email) => JSON.parse(await installed.run(['sign-in-link', email, '--json'])).link,
+  day: (days = 0) => civilDay(new Date(Date.now() + (daysLater + days) * 86_400_000)),
+  waitDays: async (days) => {
+    daysLater += days;
+    await app.stop();
+    app = await installed.start({
+      args: ['--port', port],
+      nodeArgs: ['--import', import.meta.resolve('./later-clock.mjs')],
+      env: { DAYS_LATER: String(daysLater) },
+    });
+  },
+};
+
+async function signIn(user: User, email: string): Promise<void> {
+  await user.open(await journey.signInLink(email));
+  await user.submit('Me connecter');
+}
+
+test('a Breton territory goes from a spreadsheet to a paid award', async () => {
+  const { submissions } = journey;
+  await setUpSite(journey);
+  await importActors(journey);
+  const untilPublic = submissions.length;
+  await editActor(journey);
+  await invitePeople(journey);
+  await prepareCandidature(journey);
+  await councilVotes(journey);
+  // A week has passed, and their sessions have ended.
+  await signIn(await journey.user('Bruno'), 'bruno@example.org');
+  await signIn(await journey.user('Chloé'), 'chloe@example.org');
+  await fileCandidature(journey);
+  await grantLabel(journey);
+  await payAward(journey);
+
+  process.stderr.write(
+    `Forms sent: ${untilPublic} to a public site, ${submissions.length} to a paid award\n`,
+  );
+  assert.ok(untilPublic <= 8 && submissions.length <= 70, submissions.join('\n'));
+  assert.deepEqual(
+    submissions.filter((one) => one.endsWith('/mandat)')),
+    [],
+  );
+  await assert.doesNotReject(installed.run(['verify']));
+});
+
+test('no role finds a dead link or text from the example on that instance', async () => {
+  const anna = await journey.user('Anna');
+  const readers = [anna, await journey.user('Bruno'), await journey.user('Visitor')];
+  for (const role of roles) {
+    const email = `${role}@example.org`;
+    await anna.follow('Mon espace', 'Inviter une personne');
+    await anna.submit('Confier un mandat', {
+      'Adresse électronique': email,
+      'Prénom et nom': `${roleNames[role].fr} (fictif)`,
+      ...(role.startsWith('council_')
+        ? { Organisation: 'Conseil d’Armor', Rôle: roleNames[role].fr }
+        : { [roleTitle(role, 'fr')]: true }),
+    });
+    const reader = new User(role, windowOf(visitorAt(app.url)), []);
+    await signIn(reader, email);
+    readers.push(reader);
+  }
+  const problems: string[] = [];
+  let requests = 0;
+  for (const { name, window } of readers) {
+    // The imported file has a column of years, which its list of refused rows repeats.
+    const found = await crawl(name, window.fetch, { perShape: name === 'Anna' ? 2 : 1, ownText: /,2014,/ });
+    assert.ok(found.visited.length > 100, `${name} reached ${found.visited.length} addresses`);
+    problems.push(...found.problems);
+    requests += found.visited.length;
+  }
+  process.stderr.write(`Crawl: ${requests} requests as ${readers.length} people\n`);
+  assert.equal(problems.length, 0, problems.join('\n'));
+});
