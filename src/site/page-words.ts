@@ -1,6 +1,10 @@
 /** Fixed words of the public pages. */
 export const pageWords = {
   edit: { fr: 'Modifier cette page', en: 'Edit this page' },
+  notSetUp: {
+    fr: 'Ce site n’est pas encore installé. Si c’est le vôtre, ouvrez le lien que Totem a affiché à son démarrage.',
+    en: 'This site is not set up yet. If it is yours, open the link that Totem printed when it started.',
+  },
   source: { fr: 'Source', en: 'Source' },
   sourceIs: { fr: 'Source :', en: 'Source:' },
   unknownDate: { fr: 'date non connue', en: 'date not known' },

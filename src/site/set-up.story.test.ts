@@ -19,6 +19,7 @@ onEmpty('one form sets up a site, its organisations and a checklist that ticks i
     setupLink: async () => link,
     signInLink: () => assert.fail('nobody else signs in'),
   });
+  assert.match((await world.visitor().get('/')).text, /pas encore installé/);
   await setUpSite(journey);
   assert.deepEqual((await listOrganisations(world.ctx)).map((one) => one.kind).sort(), [
     'council',
@@ -36,7 +37,7 @@ onEmpty('one form sets up a site, its organisations and a checklist that ticks i
   for (const path of ['/', '/en', '/territoire', '/programme', '/actualites.atom', '/confidentialite']) {
     const { body } = await visitor.get(path);
     assert.match(body, /Armor Numérique/);
-    assert.doesNotMatch(body, /Grenoble|French Tech|DigiGre/);
+    assert.doesNotMatch(body, /Grenoble|French Tech|DigiGre|pas encore installé/);
   }
   const anna = await journey.user('Anna');
   const image = await visitor.get(anna.root.querySelector('.brand-logo')?.getAttribute('src') ?? '');

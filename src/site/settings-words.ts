@@ -11,7 +11,10 @@ export const settingsWords = {
   you: { fr: 'Qui êtes-vous ?', en: 'Who are you?' },
   personName: { fr: 'Votre nom', en: 'Your name' },
   email: { fr: 'Votre adresse électronique', en: 'Your e-mail address' },
-  emailHint: { fr: 'Elle sert à vous connecter.', en: 'You sign in with it.' },
+  emailHint: {
+    fr: 'Elle sert à vous connecter. Sans serveur de messagerie, la commande « totem sign-in-link » vous donnera un lien.',
+    en: 'You sign in with it. Without a mail server, the command "totem sign-in-link" gives you a link.',
+  },
   runs: { fr: 'Que gérez-vous ?', en: 'What do you run?' },
   runsHint: {
     fr: 'Cochez une ou plusieurs cases. Le menu ne montre que ce que vous gérez.',
@@ -19,8 +22,8 @@ export const settingsWords = {
   },
   territory: { fr: 'Un territoire', en: 'A territory' },
   territoryHint: {
-    fr: 'Un registre d’acteurs, des chiffres, une candidature à un label.',
-    en: 'A register of actors, figures, a candidature for a label.',
+    fr: 'Un registre d’acteurs et des chiffres. Pour monter ici une candidature, cochez aussi le programme, qui publie l’appel.',
+    en: 'A register of actors and figures. To prepare a candidature here, also tick the programme, which publishes the call.',
   },
   programme: { fr: 'Un programme', en: 'A programme' },
   programmeHint: {

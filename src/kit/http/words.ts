@@ -7,7 +7,6 @@ export const frameWords = {
   signOut: { fr: 'Se déconnecter', en: 'Sign out' },
   actingAs: { fr: 'Vous agissez comme', en: 'You act as' },
   noMandate: { fr: 'sans mandat en cours', en: 'without a current mandate' },
-  changeMandate: { fr: 'Changer de mandat', en: 'Change mandate' },
   workspace: { fr: 'Mon espace', en: 'My workspace' },
   demo: {
     fr: 'Exemple : les personnes numérotées et les répétitions sont fictives ; chaque fait historique porte sa source.',

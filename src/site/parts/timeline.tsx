@@ -3,6 +3,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inLang, type Lang } from '#kit/i18n.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { pageWords } from '../page-words.ts';
+import { TextLink } from './page-text.tsx';
 
 /** What happened, in the order the sources allow; an unknown date keeps its place and says its bounds. */
 export function Timeline({ visit, events }: { visit: Visit; events: readonly TimelineEvent[] }) {
@@ -16,15 +17,12 @@ export function Timeline({ visit, events }: { visit: Visit; events: readonly Tim
           <h3>{event.title[visit.lang]}</h3>
           {event.text && <p>{event.text[visit.lang]}</p>}
           <p class="moment-note">
-            {event.sources.map((source) =>
-              source.url ? (
-                <a key={source.id} href={source.url} rel="noopener">
-                  {source.publisher}
-                </a>
-              ) : (
-                <span key={source.id}>{source.publisher}</span>
-              ),
-            )}
+            {event.sources.map((source, at) => [
+              at > 0 && ', ',
+              <TextLink key={source.id} visit={visit} address={source.url ?? undefined}>
+                {source.publisher}
+              </TextLink>,
+            ])}
           </p>
         </li>
       ))}

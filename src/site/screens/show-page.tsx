@@ -1,6 +1,8 @@
 import { page } from '#kit/http/page.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { scopedPath } from '#kit/scope.ts';
+import { hasAdministrator } from '#people/public.ts';
+import { pageWords } from '../page-words.ts';
 import { Hero, PageHead } from '../parts/page-heading.tsx';
 import { drawSections } from '../parts/page-sections.tsx';
 import { pageVerbs } from '../permissions.ts';
@@ -39,7 +41,14 @@ export function showPage(name: PageName): Screen {
       body: (
         <>
           <Hero {...top} />
-          <div class="page">{drawn}</div>
+          <div class="page">
+            {!(await hasAdministrator(visit.ctx)) && (
+              <p class="notice" data-kind="info">
+                {pageWords.notSetUp[visit.lang]}
+              </p>
+            )}
+            {drawn}
+          </div>
         </>
       ),
     });
