@@ -22,6 +22,8 @@ export interface Reading {
 export async function read(visitor: Visitor, path: string, cookie: string): Promise<Reading> {
   const response = await visitor.raw(path, { headers: { cookie } });
   const { status, headers } = response;
+  const moved = headers.get('location');
+  if (moved?.startsWith('/territoires/') && moved.endsWith(path)) return read(visitor, moved, cookie);
   const type = headers.get('content-type') ?? '';
   if (type.includes('html'))
     return { status, page: new SeenPage(status, path, await response.text(), headers) };

@@ -18,6 +18,7 @@ import { Visitor } from '../harness/visitor.ts';
 import { worldOn } from '../harness/world.ts';
 import { losses, read } from './answers.ts';
 import { postgresMajor, readSnapshot, restore, rowsOf } from './snapshot.ts';
+import { assertSplit, splitLists } from './split-lists.ts';
 
 const fixtures = new URL('fixtures/', import.meta.url);
 const totem = fileURLToPath(new URL('../../bin/totem.mjs', import.meta.url));
@@ -56,7 +57,8 @@ for (const name of readdirSync(fixtures)) {
 
     test(`${label}: every row keeps the value of every column`, async () => {
       const lost: string[] = [];
-      for (const table of snapshot.tables) {
+      // The journal's head moves with each new entry: `totem verify` checks it.
+      for (const table of snapshot.tables.filter((one) => one.name !== 'journal.head')) {
         const now = Map.groupBy(await rowsOf(source, table), (row) => JSON.stringify(row));
         const missing = table.rows.filter((row) => !now.get(JSON.stringify(row))?.pop());
         if (missing.length > 0) lost.push(`${table.name}: ${missing.length} rows, such as ${missing[0]}`);
@@ -75,12 +77,18 @@ for (const name of readdirSync(fixtures)) {
     test(`${label}: pages, exports and downloads give what they gave`, async () => {
       const visitor = new Visitor(createApp(parts));
       const lost: string[] = [];
-      for (const { path, cookie, shows = [], data } of snapshot.answers) {
+      const split = snapshot.answers.filter(
+        ({ path }) => label === '2431bf4-own' && splitLists.includes(path),
+      );
+      for (const answer of split) await assertSplit(visitor, answer);
+      for (const { path, cookie, shows = [], data } of snapshot.answers.filter(
+        (one) => !split.includes(one),
+      )) {
         const now = await read(visitor, path, cookie);
         const text = now.page?.root.structuredText.replace(/\s+/g, ' ') ?? '';
         const missing = [...shows.filter((one) => !text.includes(one)), ...losses(data, now.data)];
         if (now.status !== 200) lost.push(`${path}: status ${now.status}`);
-        else lost.push(...missing.slice(0, 5).map((one) => `${path}: ${one}`));
+        else lost.push(...missing.slice(0, 12).map((one) => `${path}: ${one}`));
       }
       assert.deepEqual(lost, []);
     });
