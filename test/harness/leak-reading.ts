@@ -23,6 +23,8 @@ export interface Reading {
 export async function reading(world: World, mandates: readonly string[]): Promise<Reading> {
   const visitors = new Map<string, Visitor>();
   for (const key of mandates) visitors.set(key, await world.enter(`mandate/${key}`));
+  // A write probe's statements would be counted with the answer's.
+  for (const visitor of visitors.values()) visitor.beforeSending = null;
   const asked = await listened(world);
   const secrets = new RegExp(
     [...hiddenTables()].map((name) => `\\b${name.replace('.', '"?\\."?')}\\b`).join('|'),

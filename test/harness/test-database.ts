@@ -90,7 +90,7 @@ export async function inSandbox<T>(
 }
 
 /** The same connection for everybody, one at a time: a transaction of the program keeps the others waiting. */
-function borrowed(source: ConnectionSource, connection: Connection): ConnectionSource {
+export function borrowed(source: ConnectionSource, connection: Connection): ConnectionSource {
   const queue: (() => void)[] = [];
   let lent = false;
   return {

@@ -6,14 +6,18 @@ export class SeenPage {
   readonly path: string;
   readonly body: string;
   readonly headers: Headers;
-  readonly root: HTMLElement;
+  #root: HTMLElement | undefined;
 
   constructor(status: number, path: string, body: string, headers: Headers) {
     this.status = status;
     this.path = path;
     this.body = body;
     this.headers = headers;
-    this.root = parse(body);
+  }
+
+  get root(): HTMLElement {
+    this.#root ??= parse(this.body);
+    return this.#root;
   }
 
   /** The text a person reads, spaces folded (non-breaking ones too). */
@@ -77,10 +81,19 @@ export class SeenForm {
 
 type Fields = Readonly<Record<string, string>>;
 
+export interface SentForm {
+  readonly url: URL;
+  readonly body: URLSearchParams | FormData;
+  readonly cookie: string;
+}
+
 /** A browser without scripts: keeps cookies, follows redirects, posts forms as browsers do. */
 export class Visitor {
   readonly #app: (request: Request) => Promise<Response>;
   readonly #cookies = new Map<string, string>();
+
+  /** Called with each form before it is sent. */
+  beforeSending: ((form: SentForm) => Promise<void>) | null = null;
 
   constructor(app: (request: Request) => Promise<Response>) {
     this.#app = app;
@@ -108,9 +121,11 @@ export class Visitor {
     if (this.#cookies.size > 0) {
       headers.set('cookie', [...this.#cookies].map(([key, value]) => `${key}=${value}`).join('; '));
     }
-    const response = await this.#app(
-      new Request(new URL(path, 'http://localhost:3000'), { ...init, headers }),
-    );
+    const url = new URL(path, 'http://localhost:3000');
+    const { body } = init;
+    if (this.beforeSending && (body instanceof URLSearchParams || body instanceof FormData))
+      await this.beforeSending({ url, body, cookie: headers.get('cookie') ?? '' });
+    const response = await this.#app(new Request(url, { ...init, headers }));
     for (const cookie of response.headers.getSetCookie()) {
       const [pair = ''] = cookie.split(';');
       const [key = '', value = ''] = pair.split('=');

@@ -9,12 +9,14 @@ import { createLive } from '#kit/live/live.ts';
 import { type AppParts, contextOf, createApp } from '../../src/app.ts';
 import { loadExample } from '../../src/example.ts';
 import { loadPeopleExample } from '../../src/people/example.ts';
+import { probe } from '../write-leaks/probe.ts';
 import { filesFolder } from './files-folder.ts';
 import { closeTestDatabases, exampleDatabase, inSandbox, testDatabase } from './test-database.ts';
 import { Visitor } from './visitor.ts';
 
 const assets = gatherAssets(new URL('../../src/client.ts', import.meta.url));
 const folder = filesFolder();
+const probesFile = process.env['TOTEM_TEST_PROBES'];
 
 /** What a story plays in: the whole program on a real database, a clock it can move, and people who visit. */
 export interface World {
@@ -78,6 +80,11 @@ export function worldOn(
     publicUrl,
   };
   const app = createApp(parts);
+  const newVisitor = (): Visitor => {
+    const visitor = new Visitor(app);
+    if (sandbox && probesFile) visitor.beforeSending = (form) => probe(probesFile, parts, source, form);
+    return visitor;
+  };
   return {
     parts,
     source,
@@ -85,9 +92,9 @@ export function worldOn(
     at: (moment) => {
       clock.now = new Date(moment);
     },
-    visitor: () => new Visitor(app),
+    visitor: newVisitor,
     enter: async (mandate) => {
-      const visitor = new Visitor(app);
+      const visitor = newVisitor();
       const page = await visitor.post('/entrer-comme', { mandate: exampleId(mandate) });
       if (page.status !== 200)
         throw new Error(`could not enter as ${mandate}: ${page.status} ${page.text.slice(0, 200)}`);

@@ -1,0 +1,34 @@
+import type { Role } from '#kit/viewer.ts';
+
+/** POST routes that store nothing, so that no story can show them writing. */
+export const readOnlyRoutes: Readonly<Record<string, string>> = {
+  '/api/reconciliation/acteurs': 'a search',
+  '/api/reconciliation/siren': 'a search',
+};
+
+/** Routes on which anybody may write, and why. */
+export const openRoutes: Readonly<Record<string, string>> = {
+  '/entrer-comme': 'demo entry, as a fictitious person',
+  '/connexion': 'asks for a sign-in link, sent to its owner only',
+  '/connexion/:token': 'the secret link is the right',
+  '/convocations/:token/lecture': 'the secret link is the right',
+  '/convocations/:token/reponse': 'the secret link is the right',
+  '/lettres/:token': 'the secret link is the right',
+  '/acteurs/:slug/correction/:token': 'the secret link is the right',
+  '/acteurs/:slug/revendication': 'anybody may ask to correct an entry',
+};
+
+/** An instance runs one programme: in these sections, these roles act for it whichever organisation gave the mandate. */
+export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
+  administrator: /^\/mandats\b/,
+  programme_office:
+    /^\/(appels|instruction|decisions|jury|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
+  deciding_authority: /^\/(decisions|instruction\/:slug\/label)\b/,
+  operator: /^\/financements\/(enveloppes|ecritures|paiements|releves|nature|faits)\b/,
+};
+
+/** Columns that point to something public, which two organisations may both use in records of their own. */
+export const sharedReferences: ReadonlySet<string> = new Set([
+  'funding.application.call_id',
+  'label.candidature.edition_id',
+]);
