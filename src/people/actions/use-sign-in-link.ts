@@ -4,6 +4,7 @@ import { sha256 } from '#kit/ids.ts';
 import { civilDay } from '#kit/instant.ts';
 import { ok, type Result, refuse } from '#kit/result.ts';
 import { findLink } from '../queries/find-link.ts';
+import { creationOrder } from '../queries/mandate-order.ts';
 import { linkState } from '../rules/sign-in-link.ts';
 import type { PeopleTables } from '../tables.ts';
 import { openSession } from '../writes.ts';
@@ -54,13 +55,13 @@ async function firstMandate(ctx: Ctx, personId: string): Promise<string | null> 
   const today = civilDay(ctx.now());
   const mandate = await ctx.db
     .withTables<PeopleTables>()
-    .selectFrom('people.mandate')
+    .selectFrom('people.mandate as mandate')
     .select('id')
     .where('person_id', '=', personId)
     .where('starts_on', '<=', today)
     .where((where) => where.or([where('ends_on', 'is', null), where('ends_on', '>', today)]))
     .orderBy('starts_on')
-    .orderBy('id')
+    .orderBy(creationOrder)
     .executeTakeFirst();
   return mandate?.id ?? null;
 }

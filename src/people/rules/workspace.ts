@@ -1,3 +1,5 @@
+import type { Lang, Said } from '#kit/i18n.ts';
+import { splitScope } from '#kit/scope.ts';
 import type { MandateWorkspace, Task, Tool } from '#kit/workspace.ts';
 
 export interface ListedTask extends Task {
@@ -5,7 +7,7 @@ export interface ListedTask extends Task {
 }
 
 /** Each link once, in order: two mandates often lead to the same page. */
-export function distinctLinks<T extends Tool>(links: readonly T[]): T[] {
+function distinctLinks<T extends Tool>(links: readonly T[]): T[] {
   const same = Map.groupBy(links, (link) => `${link.path} ${link.label.fr}`);
   return [...same.values()].flatMap((group) => group.slice(0, 1));
 }
@@ -16,4 +18,37 @@ export function tasksByDueDate(workspaces: readonly MandateWorkspace[]): ListedT
     tasks.map((task) => ({ ...task, organisationName: mandate.organisationName })),
   );
   return distinctLinks(all.sort((a, b) => (a.due ?? '9999').localeCompare(b.due ?? '9999')));
+}
+
+/** The menu's sections. A tool goes in the first that matches its path; the last takes the rest. */
+const sections: readonly (readonly [RegExp, Said])[] = [
+  [
+    /^\/(acteurs|relations|vues|donnees|repertoire|chiffres|sources)/,
+    { fr: 'Acteurs et chiffres', en: 'Actors and figures' },
+  ],
+  [
+    /^\/(candidatures|appels|instruction|decisions|jury|labels|expertise)/,
+    { fr: 'Candidatures et labels', en: 'Candidatures and labels' },
+  ],
+  [/^\/(conseil|convocations)/, { fr: 'Conseil', en: 'Council' }],
+  [/^\/financements/, { fr: 'Financements', en: 'Funding' }],
+  [/^\/international/, { fr: 'International', en: 'International' }],
+  [/^\/(mandats|journal)/, { fr: 'Personnes et organisations', en: 'People and organisations' }],
+  [/^/, { fr: 'Site public', en: 'Public site' }],
+];
+
+/** Every tool once, by heading. Tools under the prefix of a territory or a council get a heading that names it. */
+export function toolsByHeading(workspaces: readonly MandateWorkspace[], lang: Lang): Map<string, Tool[]> {
+  const all = workspaces.flatMap(({ mandate, tools }) =>
+    tools.map((tool) => {
+      const { slug, path } = splitScope(tool.path);
+      const rank = sections.findIndex(([pattern]) => pattern.test(path));
+      const owner = slug === mandate.organisationSlug ? ` · ${mandate.organisationName}` : '';
+      return { ...tool, rank, heading: `${sections[rank]?.[1][lang]}${owner}` };
+    }),
+  );
+  return Map.groupBy(
+    distinctLinks(all).sort((a, b) => a.rank - b.rank),
+    (tool) => tool.heading,
+  );
 }

@@ -3,6 +3,7 @@ import { sha256 } from '#kit/ids.ts';
 import { civilDay } from '#kit/instant.ts';
 import { type Mandate, nobody, type Viewer } from '#kit/viewer.ts';
 import { isDemoAccount } from '../queries/demo-accounts.ts';
+import { creationOrder } from '../queries/mandate-order.ts';
 import type { PeopleTables } from '../tables.ts';
 
 /**
@@ -37,7 +38,7 @@ export async function findViewers(
     .where('session.expires_at', '>', ctx.now())
     .$if(!demoMode, (query) => query.where('session.demo', '=', false))
     .orderBy('mandate.starts_on')
-    .orderBy('mandate.id')
+    .orderBy(creationOrder)
     .execute();
   const bySession = Map.groupBy(rows, (row) => row.token_hash);
   // A demo session never opens a real account. Asked apart, to keep the statement of every request short.
@@ -94,6 +95,6 @@ export async function mandatesInForce(ctx: Pick<Ctx, 'db' | 'now'>, personId: st
     .where('mandate.starts_on', '<=', today)
     .where((where) => where.or([where('mandate.ends_on', 'is', null), where('mandate.ends_on', '>', today)]))
     .orderBy('mandate.starts_on')
-    .orderBy('mandate.id')
+    .orderBy(creationOrder)
     .execute();
 }
