@@ -34,8 +34,8 @@ export const deadlineNext: Readonly<Record<DeadlineKind, Said>> = {
 export const deadlineWords = {
   title: { fr: 'Échéances des labels', en: 'Deadlines of the labels' },
   lead: {
-    fr: 'Ce qui vient et ce qui est en retard. Chaque échéance naît de l’acte qui la fait courir, prévient par courriel, et dit ce qui se fera sans personne.',
-    en: 'What is coming and what is late. Each deadline is born of the act that starts it, reminds by e-mail, and says what will happen without anybody.',
+    fr: 'Ce qui vient et ce qui est en retard. Chaque échéance naît de l’acte qui la fait courir, a ses rappels, et dit ce qui se fera sans personne.',
+    en: 'What is coming and what is late. Each deadline is born of the act that starts it, has its reminders, and says what will happen without anybody.',
   },
   late: { fr: 'En retard', en: 'Late' },
   lateNone: { fr: 'Rien n’est en retard.', en: 'Nothing is late.' },

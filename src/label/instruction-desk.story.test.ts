@@ -129,8 +129,9 @@ story('who may do what: the office acts, the State reads, everybody else finds n
     assert.equal((await state.get(path)).status, 200, path);
   }
   for (const path of everyAct) assert.equal((await state.post(path, {})).status, 404, path);
+  const outsiders = await strangers(world);
   const before = (await office.get(request)).text;
-  for (const stranger of await strangers(world)) {
+  for (const stranger of outsiders) {
     for (const path of reads) assert.equal((await stranger.get(path)).status, 404, path);
     for (const path of everyAct) assert.equal((await stranger.post(path, {})).status, 404, path);
     const nowhere = await stranger.get('/instruction/personne');

@@ -105,8 +105,8 @@ export const openingWords = {
   },
   invite: { fr: 'Inviter à ouvrir un dossier complet', en: 'Invite to open a full file' },
   inviteHint: {
-    fr: 'Vous attestez que la synthèse respecte le cahier des charges ; l’équipe est prévenue par courriel.',
-    en: 'You state that the summary respects the specification; the team is told by e-mail.',
+    fr: 'Vous attestez que la synthèse respecte le cahier des charges ; l’équipe le verra dans son espace.',
+    en: 'You state that the summary respects the specification; the team will see it in its workspace.',
   },
   inviteSubject: {
     fr: (title: string) => `${title} : ouvrez votre dossier complet`,

@@ -91,9 +91,7 @@ function Criteria({ visit, call }: Props) {
   return (
     <section aria-labelledby="criteria">
       <h2 id="criteria">{w.criteria}</h2>
-      {call.content.criteria.some((one) =>
-        one.questions.some(({ sources }) => sources.some(({ mark }) => mark === 'I')),
-      ) && <p class="muted">{w.questionsOurs}</p>}
+      {call.content.unknowns.some((one) => one.key === 'questions') && <p class="muted">{w.questionsOurs}</p>}
       <CallScoring visit={visit} call={call} />
       {call.content.criteria.map((one) => (
         <section key={one.key} id={one.key} aria-labelledby={`title-${one.key}`}>

@@ -39,9 +39,13 @@ export async function candidatureHistory(
     .orderBy('number')
     .execute();
   const names = new Map<string | null, Said>();
-  for (const { actor, mandate_id: id } of rows) {
+  for (const { actor, at, mandate_id: id } of rows) {
     const mandate =
-      id && !names.has(id) && (actor === 'mission' || actor === 'state') && (await findMandate(ctx, id));
+      at &&
+      id &&
+      !names.has(id) &&
+      (actor === 'mission' || actor === 'state') &&
+      (await findMandate({ db: ctx.db, now: () => at }, id));
     if (mandate) names.set(id, { fr: mandate.organisationName, en: mandate.organisationName });
   }
   return historyWithGaps(
