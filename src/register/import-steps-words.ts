@@ -162,9 +162,13 @@ export const importStepsWords = {
     fr: 'l’équipe a choisi d’afficher une de ses valeurs',
     en: 'the team chose to show one of its values',
   },
+  archiveFirst: {
+    fr: 'si elle a été modifiée à la main, archivez-la d’abord',
+    en: 'if it was edited by hand, archive it first',
+  },
   LATER_IMPORT: {
-    fr: 'une autre source l’a complétée depuis (si elle a été modifiée à la main, archivez-la d’abord)',
-    en: 'another source has completed it since (if it was edited by hand, archive it first)',
+    fr: 'une autre source l’a complétée depuis',
+    en: 'another source has completed it since',
   },
   MERGED: {
     fr: 'cette fiche a été réunie à une autre depuis ; défaites d’abord la réunion',

@@ -177,7 +177,7 @@ onPeople('the perimeter, the description and the contours are set in forms', asy
   assert.match(await (await upload([146000, 6836000])).text(), /ne sont pas en degrés/);
   assert.equal((await upload([-4.49, 48.39])).status, 303);
   assert.match((await lead.get('/acteurs/carte.geojson')).body, /Relevé maison/);
-  const other = await territoryLead(world, 'Armor', 'lead@armor.example');
+  const other = await territoryLead(world, 'Armor', 'lead@armor.invalid');
   await saveForm(other, '/acteurs/nouveau', { name: 'Algolab', kind: 'sme', commune: 'Brest' });
   assert.doesNotMatch((await other.get('/territoires/armor/acteurs/carte.geojson')).body, /Relevé maison/);
 });

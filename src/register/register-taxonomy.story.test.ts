@@ -32,7 +32,12 @@ story(
       nameEn: 'Online sales',
       definitionFr: 'Vendre en ligne.',
     };
-    const faulty = await lead.post(form.action, { ...typed, domain: 'cuisine', nameFr: 'Santé', nameEn: '' });
+    const faulty = await lead.post(form.action, {
+      ...typed,
+      domain: 'cuisine',
+      nameFr: 'Santé',
+      nameEn: '?',
+    });
     assert.equal(faulty.status, 422);
     for (const said of ['Choisissez un domaine', 'Un domaine porte déjà ce nom', 'Donnez un nom'])
       assert.ok(faulty.text.includes(said), said);

@@ -31,7 +31,7 @@ story('two territories list the same company, and each shows only its own regist
       ].map(async (path) => (await visitor.get(path)).body),
     );
   const before = await mainFiles();
-  const lead = await territoryLead(world, 'Armor', 'lead@armor.example');
+  const lead = await territoryLead(world, 'Armor', 'lead@armor.invalid');
   await confirmImport(
     lead,
     await judgeList(lead, 'Nom,SIREN,Commune,Membre de\nKalray,507620557,Brest,Algolab\nAlgolab,,Brest,\n'),
@@ -91,7 +91,7 @@ story('no write of one territory reaches the records of another', async (world) 
   const main = await world.enter('mandate/territory-lead');
   await main.post('/territoire/taxonomie', { domain: 'energy', nameFr: 'Houle' });
   await main.post('/acteurs/kalray/confirmation', { lookedAt: 'Son site' });
-  const lead = await territoryLead(world, 'Armor', 'lead@armor.example');
+  const lead = await territoryLead(world, 'Armor', 'lead@armor.invalid');
   await saveForm(lead, '/acteurs/nouveau', { name: 'Algolab', kind: 'sme' });
   const { rows } = await sql<Record<'figure' | 'slug' | 'subdomain' | 'confirmation', string>>`
     select f.id as figure, a.slug, s.id as subdomain, c.id as confirmation
@@ -119,9 +119,9 @@ story('no write of one territory reaches the records of another', async (world) 
     `/territoire/taxonomie/${subdomain}/retrait`,
   ];
   for (const path of paths) {
-    assert.equal((await lead.post(path, { id: confirmation })).status, 404, path);
+    assert.equal((await lead.post(path, { confirmation })).status, 404, path);
     assert.equal(
-      (await lead.post(`/territoires/digital-grenoble${path}`, { id: confirmation })).status,
+      (await lead.post(`/territoires/digital-grenoble${path}`, { confirmation })).status,
       403,
       path,
     );
@@ -131,6 +131,6 @@ story('no write of one territory reaches the records of another', async (world) 
     422,
   );
   assert.equal(await journalHead(world.ctx), head);
-  await main.post('/acteurs/kalray/confirmation/annulation', { id: confirmation });
+  await main.post('/acteurs/kalray/confirmation/annulation', { confirmation });
   assert.notEqual(await journalHead(world.ctx), head, 'the same request works for the owner');
 });

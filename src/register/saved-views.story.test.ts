@@ -46,7 +46,7 @@ story(
       assert.match(refused.text, /doit donner une adresse/);
     }
     const empty = await editor.submit(await editor.get('/vues/nouvelle'), 'Garder cette vue', {});
-    assert.equal(empty.root.querySelectorAll('.error-summary li').length, 2);
+    assert.equal(empty.root.querySelectorAll('.error-summary li').length, 1, 'the English name is optional');
   },
 );
 

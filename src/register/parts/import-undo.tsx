@@ -31,6 +31,7 @@ export function ImportUndo({ visit, applied, blockers }: Props) {
                 </a>
                 {visit.lang === 'fr' ? ' : ' : ': '}
                 {w[code]}
+                {code === 'LATER_IMPORT' && number === null && ` (${w.archiveFirst})`}
                 {number !== null && ` (${i.number(number)})`}
               </li>
             ))}

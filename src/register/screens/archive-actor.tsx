@@ -28,7 +28,7 @@ export const archiveForm: ActScreens = actScreens({
           ? { path: `/acteurs/${slug}`, label: name }
           : { path: '/territoire/archives', label: w.archived },
       ],
-      before: (
+      before: state === 'listed' && (
         <h2>
           <bdi>{name}</bdi>
         </h2>

@@ -101,14 +101,11 @@ async function body(visit: Visit, state: FormState, status: number): Promise<Res
               </li>
             ))}
           </ul>
-          {visit.ctx.territory?.main !== false && (
-            <>
-              <h3>{w.command}</h3>
-              <pre class="code-block">
-                <code>npx totem register export --out ./registre</code>
-              </pre>
-            </>
-          )}
+
+          <h3>{w.command}</h3>
+          <pre class="code-block">
+            <code>npx totem register export --out ./registre</code>
+          </pre>
         </section>
         <section class="stack" data-gap="small" aria-labelledby="licence">
           <h2 id="licence">{w.licence}</h2>
