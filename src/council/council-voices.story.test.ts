@@ -226,7 +226,8 @@ story(
     const play = await discussing(world, 64);
     await voices(play, 'Noter ce pouvoir', proxy(100, 5));
     await callIn(play, 'ordinary');
-    const early = await play.president.submit(await play.desk(), 'Clore le scrutin du point 1');
+    assert.doesNotMatch((await play.desk()).body, /action="[^"]*cloture"/);
+    const early = await play.president.post(`${play.base}/points/1/cloture`, {});
     assert.match(early.text, /Notez d’abord les voix contre et les abstentions/);
     const over = await play.secretariat.submit(await play.secretary(), 'Noter le compte', {
       'Voix contre': '66',
