@@ -124,6 +124,11 @@ story('each territory and the programme publish and change their own evidence on
   assert.match(await read('/territoires/armor/chiffres.json'), /\/territoires\/armor\/chiffres\/emplois/);
   assert.doesNotMatch(await read('/sources'), /Enquête bretonne/);
   assert.match(await read('/donnees'), /href="\/territoires\/armor\/chiffres.csv"/);
+  await (await world.enter('mandate/administrator')).post('/mandats/organisation', {
+    name: 'Trégor',
+    kind: 'council',
+  });
+  assert.match(await read('/donnees'), /href="\/assemblees\/tregor\/conseil\/deliberations.csv"/);
   const { files } = JSON.parse(await read('/donnees/autres.json')) as { files: { address: string }[] };
   for (const { address } of files) assert.equal((await world.visitor().raw(address)).status, 200, address);
 
@@ -177,3 +182,31 @@ story(
     assert.deepEqual(await published(), before);
   },
 );
+
+for (const [role, home] of [
+  ['territory-lead', base],
+  ['programme-office', '/programme/chiffres'],
+] as const) {
+  onPeople(`${role}: an indicator and a source are recorded alone, then used and edited`, async (world) => {
+    const who = await world.enter(`mandate/${role}`);
+    const send = async (link: string, button: string, typed: Record<string, string>): Promise<SeenPage> =>
+      who.submit(await who.get(links(await who.get(home), link).at(-1) ?? ''), button, typed);
+    await send('Ajouter un indicateur', 'Enregistrer', { Nom: 'Gestion', Définition: 'Coût annuel' });
+    await send('Ajouter une source', 'Enregistrer', {
+      Titre: 'Bilan',
+      'Adresse web': 'https://example.org/b',
+    });
+    const [source] = await listSources(world.ctx);
+    await send('Ajouter une valeur', save, {
+      Valeur: '0',
+      'Date du chiffre': '2025',
+      'Source déjà': source?.id ?? '',
+    });
+    const list = await send('Modifier', 'Enregistrer', { Titre: 'Bilan révisé' });
+    assert.match(
+      (await world.visitor().get(`/en${links(list, 'Gestion')[0]}`)).text,
+      /Coût annuel.* 0 .*Bilan révisé/,
+    );
+    assert.match((await send('Retirer', 'Retirer le chiffre', { Motif: 'Erreur' })).text, /Aucun chiffre/);
+  });
+}
