@@ -80,7 +80,7 @@ story('the contact changes by an act; the same one, a stranger or nobody is refu
     assert.equal(page.status, 422);
     assert.match(page.text, sentence);
   }
-  const second = exampleId('person/territory-editor-2');
+  const second = exampleId('person/expert-2');
   const connection = await world.source.acquire();
   await connection.query(
     `insert into people.mandate (id, person_id, organisation_id, role, starts_on, granted_by)
@@ -92,7 +92,7 @@ story('the contact changes by an act; the same one, a stranger or nobody is refu
     Interlocuteur: second,
   });
   assert.equal(changed.status, 200);
-  assert.match(changed.text, /Interlocuteur Contributeur 2/);
+  assert.match(changed.text, /Interlocuteur Expert 2/);
   assert.match((await office.get('/instruction?interlocuteur=moi')).text, /Aucun dossier ici/);
   assert.match((await office.get(`/instruction?interlocuteur=${second}`)).text, /1 dossier/);
 });

@@ -9,7 +9,8 @@ story(
   'the office rehearses the wave of 2014: fifteen files, known claims with their source, the facts untouched',
   async (world) => {
     const before = await sqlOn(world, historical);
-    const labels = (await world.visitor().get('/labels?au=2014-11-12')).text;
+    const labels = (await world.visitor().get('/labels?au=2014-11-12')).root.querySelector('main')?.text;
+    assert.ok(labels);
     const office = await world.enter('mandate/programme-office');
     const list = await office.submit(await office.get('/instruction'), 'Répéter la vague de 2014');
     assert.match(list.text, /15 dossiers/);
@@ -34,7 +35,10 @@ story(
     assert.equal(deposits.length, 15);
     for (const { content, sha256 } of deposits) assert.equal(depositHash(content), sha256);
     assert.deepEqual(await sqlOn(world, historical), before);
-    assert.equal((await world.visitor().get('/labels?au=2014-11-12')).text, labels);
+    assert.equal(
+      (await world.visitor().get('/labels?au=2014-11-12')).root.querySelector('main')?.text,
+      labels,
+    );
   },
 );
 
