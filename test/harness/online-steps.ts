@@ -1,5 +1,5 @@
 import { exampleId } from '#kit/ids.ts';
-import { createApp } from '../../src/app.ts';
+import { type AppParts, createApp } from '../../src/app.ts';
 import { rechercheEntreprises } from '../../src/sirene/gateways/recherche-entreprises.ts';
 import { type Played, type PlayedRegister, playRegister } from './online-register.ts';
 import { Visitor } from './visitor.ts';
@@ -9,7 +9,11 @@ import type { World } from './world.ts';
 export async function withOnline(
   world: World,
   play: (url: URL, rank: number) => Played,
-): Promise<{ server: PlayedRegister; enter: (mandate: string) => Promise<Visitor> }> {
+): Promise<{
+  server: PlayedRegister;
+  onlineRegister: AppParts['onlineRegister'];
+  enter: (mandate: string) => Promise<Visitor>;
+}> {
   const server = await playRegister(play);
   const onlineRegister = rechercheEntreprises({
     base: server.base,
@@ -21,6 +25,7 @@ export async function withOnline(
   const app = createApp({ ...world.parts, onlineRegister });
   return {
     server,
+    onlineRegister,
     enter: async (mandate) => {
       const visitor = new Visitor(app);
       await visitor.post('/entrer-comme', { mandate: exampleId(mandate) });

@@ -63,7 +63,12 @@ export function story(name: string, work: (world: World) => Promise<void>): void
 /** The program on this database. What is done in a sandbox is rolled back; `publicUrl`: where a browser reaches it. */
 export function worldOn(
   source: ConnectionSource,
-  options: { example: boolean; sandbox?: boolean; publicUrl?: string },
+  options: {
+    example: boolean;
+    sandbox?: boolean;
+    publicUrl?: string;
+    onlineRegister?: AppParts['onlineRegister'];
+  },
 ): World {
   const { example, sandbox = true, publicUrl = 'http://localhost:3000' } = options;
   const clock = { now: new Date('2026-11-23T09:00:00Z') };
@@ -78,6 +83,7 @@ export function worldOn(
     demo: true,
     example,
     publicUrl,
+    onlineRegister: options.onlineRegister,
   };
   const app = createApp(parts);
   const newVisitor = (): Visitor => {

@@ -2,6 +2,9 @@ import type { Role } from '#kit/viewer.ts';
 
 /** POST routes that store nothing, so that no story can show them writing. */
 export const readOnlyRoutes: Readonly<Record<string, string>> = {
+  '/acteurs/rapprochements/suivante': 'leads to the next question',
+  '/conseil/membres/import': 'previews a file',
+  '/conseil/membres/import/refus': 'gives refused rows back',
   '/api/reconciliation/acteurs': 'a search',
   '/api/reconciliation/siren': 'a search',
 };
@@ -13,6 +16,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/connexion/:token': 'the secret link is the right',
   '/convocations/:token/lecture': 'the secret link is the right',
   '/convocations/:token/reponse': 'the secret link is the right',
+  '/installation/:token': 'the secret link is the right',
   '/lettres/:token': 'the secret link is the right',
   '/acteurs/:slug/correction/:token': 'the secret link is the right',
   '/acteurs/:slug/revendication': 'anybody may ask to correct an entry',
@@ -22,7 +26,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
 export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
   administrator: /^\/mandats\b/,
   programme_office:
-    /^\/(appels|instruction|decisions|jury|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
+    /^\/(appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|jury|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
   deciding_authority: /^\/(decisions|instruction\/:slug\/label)\b/,
   operator: /^\/financements\/(enveloppes|ecritures|paiements|releves|nature|faits)\b/,
 };
@@ -31,4 +35,7 @@ export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
 export const sharedReferences: ReadonlySet<string> = new Set([
   'funding.application.call_id',
   'label.candidature.edition_id',
+  // One person may sit in two assemblies.
+  'people.mandate.person_id',
+  'council.seat.person_id',
 ]);
