@@ -103,4 +103,4 @@ alter table register.import_mapping enable trigger import_mapping_only_added;
 drop function pg_temp.territory_of;
 
 -- Without statistics the planner takes the new column for a selective one.
-do $$ begin if exists (select from register.actor) then analyze register.actor; end if; end $$;
+do $$ begin if (select count(*) from register.actor) >= 500 then analyze register.actor, register.field_value, register.relation; end if; end $$;

@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { claimOnce, onceConstraint } from '#journal/once.ts';
 import { record } from '#journal/record.ts';
 import type { Ctx } from '#kit/ctx.ts';
@@ -29,6 +30,10 @@ export type ApplyRefusal =
   | 'NOT_JUDGED'
   | 'REGISTER_MOVED'
   | 'NOTHING_TO_IMPORT';
+
+// The embedded database never gathers statistics by itself. Without them it expects one actor per territory, and picks
+// quadratic joins. They are refreshed after each import once the instance has this many actors.
+const analysedFrom = 500;
 
 export interface Confirmation {
   readonly id: string;
@@ -67,6 +72,8 @@ export async function applyImport(
         tell('writing', 0, plan.rows.length);
         const sourceId = await writePlan(tx, held, plan, { mandateId: acting.id, at }, given.accepted);
         await settleImport(tx, held.id, plan.counts, sourceId, acting.id, at);
+        if (plan.counts.created > 0 && plan.slugs.size + plan.counts.created >= analysedFrom)
+          await sql`analyze register.actor, register.field_value, register.relation`.execute(tx);
         return ok(plan.counts);
       },
       { [onceConstraint]: 'ALREADY_DONE' },
