@@ -73,7 +73,7 @@ export async function applyImport(
         const sourceId = await writePlan(tx, held, plan, { mandateId: acting.id, at }, given.accepted);
         await settleImport(tx, held.id, plan.counts, sourceId, acting.id, at);
         if (plan.counts.created > 0 && plan.slugs.size + plan.counts.created >= analysedFrom)
-          await sql`analyze register.actor, register.field_value, register.relation`.execute(tx);
+          await sql`analyze register.actor (territory_id, state, survivor_id)`.execute(tx);
         return ok(plan.counts);
       },
       { [onceConstraint]: 'ALREADY_DONE' },
