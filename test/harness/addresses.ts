@@ -80,6 +80,10 @@ const usual: Readonly<Record<string, string>> = {
     piece: exampleId('none'),
     id: exampleId('none'),
     siren: '552032534',
+    hash: '0'.repeat(64),
+    page: 'programme',
+    kind: 'text',
+    section: 'axes',
   },
 };
 const slugs: Readonly<Record<string, string>> = {

@@ -1,15 +1,18 @@
 // Forms that no other story sends successfully. The write-leak test needs one such sending for each route.
 import assert from 'node:assert/strict';
 import { rehearsalIbans } from '#funding/calls-example.ts';
+import { sampleFiles } from '#kit/files/sample-files.ts';
 import { smallPdf } from '../browser/walk.ts';
 import { linkTo } from '../harness/bank-steps.ts';
 import { addItem, draftSitting } from '../harness/convocation-steps.ts';
 import { fileOf, fills, says } from '../harness/funding-steps.ts';
+import { propose, session } from '../harness/jury-steps.ts';
 import { bringIn, questionOf, readReference, runMatching } from '../harness/match-steps.ts';
 import { onlineBody, onlineResult } from '../harness/online-register.ts';
 import { withOnline } from '../harness/online-steps.ts';
 import { sqlOn } from '../harness/other-file.ts';
 import { attachFile } from '../harness/piece-steps.ts';
+import { sendPhoto, withVisit } from '../harness/site-visit-steps.ts';
 import type { SeenPage, Visitor } from '../harness/visitor.ts';
 import { onPeople, story, worldOn } from '../harness/world.ts';
 
@@ -138,3 +141,40 @@ story('the online register is asked for a first legal unit, and for a further on
   for (const path of [questionOf('atelier-d-essai'), '/acteurs/kalray/unites'])
     says(await send(lead, path, {}, /repertoire-en-ligne/), 200, 'Répertoire en ligne interrogé');
 });
+
+story('a photograph is taken out of a visit report', async (world) => {
+  const { page } = await withVisit(world);
+  world.at('2026-12-03T15:00:00Z');
+  const office = await world.enter('mandate/programme-office');
+  await office.submit(await office.get(page.path), 'Enregistrer le compte rendu', { 'C1.': 'Vu.' });
+  says(
+    await sendPhoto(office, page.path, new File([sampleFiles.png], 'hall.png'), {
+      taken: '2026-12-03',
+      caption: 'Le grand hall',
+    }),
+    200,
+    'Le grand hall',
+  );
+  assert.doesNotMatch((await send(office, page.path, {}, /photos\/retrait/)).text, /Le grand hall/);
+});
+
+story(
+  'a team challenges an expert, the office searches for conflicts, and the team takes it back',
+  async (world) => {
+    await propose(world, 'lille');
+    const team = await world.enter('mandate/lille-lead');
+    const page = await team.post('/candidatures/lille/dossier/recusations', {
+      named: 'Expert 7 (fictif)',
+      reason: 'Un concurrent.',
+    });
+    says(
+      await (await world.enter('mandate/programme-office')).post(`${session}/conflits/recherche`, {}),
+      200,
+    );
+    const action = page.root.querySelector('form[action$="/fin"]')?.getAttribute('action') ?? '';
+    says(await team.post(action, { reason: 'Un homonyme.' }), 200);
+    assert.deepEqual(await sqlOn(world, 'select ended_why from label.conflict_declaration'), [
+      { ended_why: 'Un homonyme.' },
+    ]);
+  },
+);

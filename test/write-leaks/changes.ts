@@ -11,6 +11,9 @@ export interface Changes {
   readonly removed: readonly ChangedRow[];
 }
 
+/** Columns that hold no data: they are incremented to lock a row and refresh its open pages. */
+const counters: Readonly<Record<string, string>> = { 'council.sitting': 'version' };
+
 /** Runs `work` in a savepoint, rolls it back, and returns what it had changed in any table. */
 export async function changesOf(connection: Connection, work: () => Promise<void>): Promise<Changes> {
   const counted = await writeCounts(connection);
@@ -40,7 +43,10 @@ async function rowsOf(connection: Connection, tables: readonly string[]): Promis
   // The journal's head moves with each entry, and is one row to compare.
   const selects = tables
     .filter((name) => name !== 'journal.entry')
-    .map((name) => `select '${name}' as table, to_json(t)::text as json from ${name} t`);
+    .map(
+      (name) =>
+        `select '${name}' as table, (to_jsonb(t) - '${counters[name] ?? ''}')::text as json from ${name} t`,
+    );
   return selects.length === 0
     ? []
     : ((await connection.query(selects.join(' union all '), [])).rows as ChangedRow[]);

@@ -24,9 +24,9 @@ export const openRoutes: Readonly<Record<string, string>> = {
 
 /** An instance runs one programme: in these sections, these roles act for it whichever organisation gave the mandate. */
 export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
-  administrator: /^\/mandats\b/,
+  administrator: /^\/(mandats|site|territoire\/(pages|identite))\b/,
   programme_office:
-    /^\/(appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|jury|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
+    /^\/(site\/pages|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|jury|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
   deciding_authority: /^\/(decisions|instruction\/:slug\/label)\b/,
   operator: /^\/financements\/(enveloppes|ecritures|paiements|releves|nature|faits)\b/,
 };
@@ -35,6 +35,8 @@ export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
 export const sharedReferences: ReadonlySet<string> = new Set([
   'funding.application.call_id',
   'label.candidature.edition_id',
+  // Any expert may keep themself away from a candidature.
+  'label.conflict.candidature_id',
   // One person may sit in two assemblies.
   'people.mandate.person_id',
   'council.seat.person_id',

@@ -33,7 +33,7 @@ export interface Attempt {
   readonly altered: readonly string[];
   /** Columns of new rows that point to the same record as the owner's new rows do. */
   readonly shares: readonly string[];
-  /** Whether a new row names the sender or their organisation. */
+  /** Whether a changed row names the sender or their organisation. */
   readonly own: boolean;
 }
 
@@ -149,6 +149,6 @@ function summary(
     wrote: [...new Set([...sent.added, ...sent.removed].map((row) => row.table))],
     altered: [...new Set(sent.removed.filter((row) => isData(row) && !isOwn(row)).map((row) => row.table))],
     shares: [...new Set(shares)],
-    own: sent.added.filter(isData).some(isOwn),
+    own: [...sent.added, ...sent.removed].filter(isData).some(isOwn),
   };
 }
