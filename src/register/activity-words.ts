@@ -2,8 +2,8 @@
 export const activityWords = {
   title: { fr: 'Activités des unités légales', en: 'Activities of legal units' },
   lead: {
-    fr: 'L’activité principale que l’INSEE donne à l’unité légale de chaque fiche. Elle ne dit pas qui est du numérique : une fiche y entre pour une raison, pas pour un code.',
-    en: 'The main activity that INSEE gives to the legal unit of each profile. It does not say who is digital: a profile is here for a reason, not for a code.',
+    fr: 'L’activité principale que l’INSEE donne à l’unité légale de chaque fiche. Elle ne dit pas qui est de l’écosystème : une fiche y entre pour une raison, pas pour un code.',
+    en: 'The main activity that INSEE gives to the legal unit of each profile. It does not say who belongs to the ecosystem: a profile is here for a reason, not for a code.',
   },
   one: {
     fr: 'Une nomenclature à la fois : la même lettre n’y désigne pas la même activité.',

@@ -51,6 +51,7 @@ export const correctionWords = {
   },
   received: { fr: 'Reçue le', en: 'Received on' },
   from: { fr: 'De', en: 'From' },
+  hiddenInDemo: { fr: 'adresse masquée en démonstration', en: 'address hidden in the demo' },
   erased: { fr: 'adresse effacée', en: 'address erased' },
   proof: { fr: 'Ce qui prouve', en: 'What proves' },
   proofOwn: {

@@ -18,6 +18,8 @@ export async function loadDescriptionExample(ctx: Ctx): Promise<number> {
   const shape = z.object({
     leadFr: z.string(),
     leadEn: z.string(),
+    headingFr: z.string(),
+    headingEn: z.string(),
     notesFr: lines,
     notesEn: lines,
     beside: z.string(),

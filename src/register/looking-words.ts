@@ -21,8 +21,8 @@ export const lookingWords = {
     en: 'Where the listed organisations are: one disc for each town, its number written inside.',
   },
   landscapeLead: {
-    fr: 'Du matériel au logiciel, à tous les domaines : qui est listé à chaque croisement.',
-    en: 'From hardware to software to every field: who is listed at each crossing.',
+    fr: (heading: string) => `${heading} : qui est listé à chaque croisement.`,
+    en: (heading: string) => `${heading}: who is listed at each crossing.`,
   },
   graphLead: {
     fr: 'Les liens typés et datés que les sources disent. Deux points proches ont des liens en commun ; la distance ne mesure rien d’autre.',

@@ -108,7 +108,7 @@ story('nothing new is refused with a sentence, and the same submission publishes
   const team = await world.enter('mandate/territory-lead');
   const form = await team.get('/donnees/registre');
   assert.equal((await team.submit(form, button)).path, '/donnees/registre/1');
-  const refused = await team.submit(await team.get('/donnees/registre'), button);
+  const refused = await team.post('/donnees/registre', {});
   assert.equal(refused.status, 422);
   assert.match(refused.text, /Rien n’a changé depuis la dernière version/);
   await rename(world, 'kalray', 'Autre nom');

@@ -2,8 +2,8 @@
 export const taxonomyWords = {
   title: { fr: 'La taxonomie du territoire', en: 'The territory’s taxonomy' },
   lead: {
-    fr: 'Du matériel au logiciel, puis aux domaines qu’ils servent : comment les acteurs sont rangés ici, et combien le sont.',
-    en: 'From hardware to software, then to the fields they serve: how actors are filed here, and how many are.',
+    fr: (heading: string) => `${heading} : comment les acteurs sont rangés ici, et combien le sont.`,
+    en: (heading: string) => `${heading}: how actors are filed here, and how many are.`,
   },
   layers: { fr: 'Les couches', en: 'The layers' },
   layersWhy: {

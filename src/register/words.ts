@@ -70,8 +70,8 @@ export const listWords = {
   oldest: { fr: 'ancienneté', en: 'age' },
   linked: { fr: 'nombre de liens', en: 'number of links' },
   landscape: {
-    fr: 'Du matériel au logiciel, à tous les domaines',
-    en: 'From hardware to software to every field',
+    fr: 'Répartition par couche',
+    en: 'Breakdown by layer',
   },
   landscapeSmall: {
     fr: 'Chaque nombre compte des organisations listées ici, non la taille de l’écosystème. Suivez-le pour les voir.',

@@ -7,13 +7,13 @@ import { codesOf, kinds, layers, unknownValue } from '../rules/vocabulary.ts';
 import type { ActorCounts } from '../views/count-actors.ts';
 import { listWords } from '../words.ts';
 
-type TableProps = { visit: Visit; filters: ActorFilters; cells: ActorCounts['cells'] };
+type TableProps = { visit: Visit; heading: string; filters: ActorFilters; cells: ActorCounts['cells'] };
 
 /**
  * The landscape: layers from the matter up to the uses, kinds across, a count at each crossing. It answers the search, the domains
  * and the communes; the kind and the layer are what it draws, so those two filters do not narrow it.
  */
-export function LandscapeTable({ visit, filters, cells }: TableProps) {
+export function LandscapeTable({ visit, heading, filters, cells }: TableProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
   const count = (kind: string | null, layer: string | null): number =>
@@ -31,7 +31,7 @@ export function LandscapeTable({ visit, filters, cells }: TableProps) {
   );
   return (
     <div class="stack" data-gap="small">
-      <h2 id="landscape">{w.landscape}</h2>
+      <h2 id="landscape">{heading}</h2>
       <p>{w.landscapeSmall}</p>
       <section class="table-scroll" aria-labelledby="landscape" tabindex={0}>
         <table class="table" data-density="dense" aria-labelledby="landscape">

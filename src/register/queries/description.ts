@@ -5,6 +5,9 @@ import { owned, type Reader } from './territory.ts';
 export interface Description {
   readonly leadFr: string;
   readonly leadEn: string;
+  /** Above the table of layers. */
+  readonly headingFr: string;
+  readonly headingEn: string;
   /** One note a line. */
   readonly notesFr: string;
   readonly notesEn: string;
@@ -14,7 +17,8 @@ export interface Description {
 
 export async function readDescription(ctx: Reader): Promise<Description | null> {
   const { rows } = await sql<Description>`
-    select lead_fr as "leadFr", lead_en as "leadEn", notes_fr as "notesFr", notes_en as "notesEn", coalesce(beside, '') as beside
+    select lead_fr as "leadFr", lead_en as "leadEn", notes_fr as "notesFr", notes_en as "notesEn", coalesce(beside, '') as beside,
+      heading_fr as "headingFr", heading_en as "headingEn"
     from register.description where ${owned(ctx)}`.execute(ctx.db);
   return rows[0] ?? null;
 }

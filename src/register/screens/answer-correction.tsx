@@ -6,6 +6,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { newId } from '#kit/ids.ts';
 import { formatDay } from '#kit/instant.ts';
+import { mayInvite } from '#people/public.ts';
 import { answerCorrection } from '../actions/answer-correction.ts';
 import { undoCorrection } from '../actions/undo-correction.ts';
 import { correctionWords } from '../correction-words.ts';
@@ -57,13 +58,17 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
       : [{ actorId: asked.actorId, field: change.field, valueId }];
   });
   const instead = await shownInstead(visit.ctx.db, entered);
+  const email =
+    asked.email === null || (await mayInvite(visit, asked.email.toLowerCase()))
+      ? asked.email
+      : w.hiddenInDemo;
   return livingPage(visit, {
     title: w.oneTitle(asked.name),
     status: state.faults.length > 0 ? 422 : 200,
     below: [{ path: correctionsPath, label: w.title }],
     body: (
       <>
-        <Facts visit={visit} asked={asked} />
+        <Facts visit={visit} asked={{ ...asked, email }} />
         {asked.answers.length === 0 && visit.site.mail === 'none' && (
           <div class="notice" data-kind="warning">
             <p>{w.noMail}</p>

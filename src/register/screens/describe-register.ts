@@ -31,6 +31,8 @@ export const descriptionForm: ActScreens = actScreens({
       questions: [
         { kind: 'long', name: 'leadFr', label: w.leadFr, optional: true },
         { kind: 'long', name: 'leadEn', label: w.leadEn, optional: true },
+        { kind: 'text', name: 'headingFr', label: w.headingFr, optional: true },
+        { kind: 'text', name: 'headingEn', label: w.headingEn, optional: true },
         { kind: 'long', name: 'notesFr', lines: 8, label: w.notesFr, hint: w.notesHint, optional: true },
         { kind: 'long', name: 'notesEn', lines: 8, label: w.notesEn, optional: true },
         ...(choices.length > 0 ? [beside] : []),
@@ -46,6 +48,8 @@ export const descriptionForm: ActScreens = actScreens({
     const read = reader.result({
       leadFr: text('leadFr', 500),
       leadEn: text('leadEn', 500),
+      headingFr: text('headingFr', 120),
+      headingEn: text('headingEn', 120),
       notesFr: text('notesFr', 5000),
       notesEn: text('notesEn', 5000),
       beside: reader.has('beside') ? reader.choice('beside', slugs) : '',

@@ -8,6 +8,7 @@ import { landscapeWords } from '../picture-words.ts';
 import { facetLabel, inReadingOrder } from '../rules/facet-label.ts';
 import { type ActorFilters, addressOf } from '../rules/filters.ts';
 import { type LandscapeCells, landscapeCells } from '../views/landscape-cells.ts';
+import { registerTexts } from './register-texts.ts';
 
 /** The actors asked for, at the crossings of layers and domains. */
 export async function drawLandscape(visit: Visit, filters: ActorFilters, href: Href): Promise<Drawing> {
@@ -20,7 +21,7 @@ export async function drawLandscape(visit: Visit, filters: ActorFilters, href: H
   const cellAt = (layer: string, domain: string) => byPlace.get(`${layer} ${domain}`) ?? null;
   return {
     title: lookingWords.landscapeTitle[lang],
-    lead: lookingWords.landscapeLead[lang],
+    lead: lookingWords.landscapeLead[lang]((await registerTexts(visit.ctx, lang)).heading),
     notices: [],
     extra: [],
     controls: null,

@@ -15,6 +15,7 @@ import { taxonomyWords } from '../taxonomy-words.ts';
 import { territoryWords } from '../territory-words.ts';
 import { countActors } from '../views/count-actors.ts';
 import { onceOf } from './import-of-visit.tsx';
+import { registerTexts } from './register-texts.ts';
 
 const path = '/territoire/taxonomie';
 
@@ -57,7 +58,7 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
       <>
         <header class="page-head">
           <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
+          <p class="lead">{w.lead((await registerTexts(visit.ctx, visit.lang)).heading)}</p>
         </header>
         <LayerTable visit={visit} counts={counts} />
         <DomainTable visit={visit} counts={counts} own={own} keeps={keeps} />

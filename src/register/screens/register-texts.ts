@@ -3,15 +3,16 @@ import { readDescription } from '../queries/description.ts';
 import type { Reader } from '../queries/territory.ts';
 import { aboutWords, listWords } from '../words.ts';
 
-/** The register's introduction and notes: the territory's own in this language, else in French, else the default ones. */
+/** The register's introduction, layer heading and notes: the territory's own in this language, else in French, else the default ones. */
 export async function registerTexts(
   ctx: Reader,
   lang: Lang,
-): Promise<{ readonly lead: string; readonly about: readonly string[] }> {
+): Promise<{ readonly lead: string; readonly heading: string; readonly about: readonly string[] }> {
   const own = await readDescription(ctx);
   const notes = (lang === 'en' && own?.notesEn) || own?.notesFr;
   return {
     lead: (lang === 'en' && own?.leadEn) || own?.leadFr || listWords.lead[lang],
+    heading: (lang === 'en' && own?.headingEn) || own?.headingFr || listWords.landscape[lang],
     about: notes ? notes.split(/\s*\n\s*/) : aboutWords.about[lang],
   };
 }

@@ -25,6 +25,7 @@ import { countWaiting } from '../queries/find-correction.ts';
 import { type ActorRequest, countFilters, withoutValues } from '../rules/filters.ts';
 import { addressWith } from '../rules/pictures.ts';
 import { ignoredNotices, readFilters } from '../rules/read-filters.ts';
+import { unknownValue } from '../rules/vocabulary.ts';
 import { type ActorList, listActors, pageSize } from '../views/list-actors.ts';
 import { listWords } from '../words.ts';
 import { registerTexts } from './register-texts.ts';
@@ -34,7 +35,7 @@ export const showActors: Screen = async (visit) => {
   const w = inLang(listWords, visit.lang);
   const asked = readFilters(visit.url.searchParams);
   const list = await listActors(visit.ctx, asked.request);
-  const { lead, about } = await registerTexts(visit.ctx, visit.lang);
+  const { lead, heading, about } = await registerTexts(visit.ctx, visit.lang);
   const { ignored } = list.counts;
   const notices = [...asked.notices, ...ignoredNotices(ignored)];
   const filters = withoutValues(asked.request.filters, ignored);
@@ -72,7 +73,7 @@ export const showActors: Screen = async (visit) => {
         </header>
         <ViewTabs visit={visit} filters={request.filters} current="list" />
         <ListNotices notices={notices} lang={visit.lang} />
-        <Landscape visit={visit} request={request} list={list} />
+        <Landscape visit={visit} heading={heading} request={request} list={list} />
         <div class="with-aside" data-side="start">
           <FacetForm visit={visit} request={request} counts={list.counts} />
           <Results visit={visit} request={request} list={list} />
@@ -97,10 +98,12 @@ export const showActors: Screen = async (visit) => {
 type Shown = { visit: Visit; request: ActorRequest; list: ActorList };
 
 /** Open on the whole register; folded once somebody searches, because then the answer is what they came for. */
-function Landscape({ visit, request, list }: Shown) {
+function Landscape({ visit, heading, request, list }: Shown & { heading: string }) {
   const w = inLang(listWords, visit.lang);
-  if (list.counts.cells.length === 0) return null;
-  const table = <LandscapeTable visit={visit} filters={request.filters} cells={list.counts.cells} />;
+  if (list.counts.cells.every((one) => one.layer === unknownValue)) return null;
+  const table = (
+    <LandscapeTable visit={visit} heading={heading} filters={request.filters} cells={list.counts.cells} />
+  );
   if (countFilters(request.filters) === 0) return table;
   return (
     <details>

@@ -10,10 +10,10 @@ import { publishRegister } from '../actions/publish-register.ts';
 import { VersionTable } from '../parts/version-table.tsx';
 import { publicationPermissions } from '../publication-permissions.ts';
 import { sourcesOf } from '../rules/actor-json.ts';
-import { openLicence } from '../rules/data-package.ts';
+import { openLicence, printOf } from '../rules/data-package.ts';
 import { type DrawnRegister, drawRegister } from '../rules/draw-register.ts';
 import { everyActor } from '../rules/filters.ts';
-import { versionPath } from '../rules/published-version.ts';
+import { type PublishedVersion, versionPath } from '../rules/published-version.ts';
 import { readFilters } from '../rules/read-filters.ts';
 import { versionWords } from '../version-words.ts';
 import { countActors } from '../views/count-actors.ts';
@@ -68,12 +68,26 @@ async function draw(visit: Visit): Promise<DrawnRegister> {
   );
 }
 
+/** Comparing builds every file, which is too much work for a page view of a larger register. */
+const maxActorsCompared = 2000;
+
+async function isKnownUnchanged(
+  visit: Visit,
+  actors: number,
+  last: PublishedVersion | undefined,
+): Promise<boolean> {
+  if (last?.actors !== actors || actors > maxActorsCompared) return false;
+  return printOf((await draw(visit)).files) === last.print;
+}
+
 async function body(visit: Visit, state: FormState, status: number): Promise<Response> {
   const w = inLang(versionWords, visit.lang);
-  const mayPublish =
-    may(visit.viewer, publicationPermissions, 'register.publish') &&
-    (await countActors(visit.ctx, everyActor)).total > 0;
+  const mayPublish = may(visit.viewer, publicationPermissions, 'register.publish');
+  const actors = mayPublish ? (await countActors(visit.ctx, everyActor)).total : 0;
   const versions = await listVersions(visit.ctx);
+  const isUnchanged =
+    state.faults.some((one) => one.code === 'NOTHING_NEW') ||
+    (await isKnownUnchanged(visit, actors, versions[0]));
   return page(visit, {
     title: w.title,
     description: w.description,
@@ -89,7 +103,7 @@ async function body(visit: Visit, state: FormState, status: number): Promise<Res
         <section class="stack" aria-labelledby="versions">
           <h2 id="versions">{w.versions}</h2>
           <VersionTable visit={visit} versions={versions} />
-          {mayPublish && <PublishForm visit={visit} />}
+          {actors > 0 && (isUnchanged ? <p>{w.NOTHING_NEW}</p> : <PublishForm visit={visit} />)}
         </section>
         <section class="stack" data-gap="small" aria-labelledby="now">
           <h2 id="now">{w.now}</h2>
