@@ -78,9 +78,9 @@ story('every fault at once, with what was typed: no number, no matter, half a so
   assert.equal(long.form('Enregistrer').fields['number'], '2026.00012-SOUTIEN-CANDIDATURE');
   const half = await secretariat.submit(long, 'Enregistrer', {
     [numberLabel]: '2026_00012',
-    'Document où il a été lu': 'Registre',
+    'Adresse de ce document': 'https://exemple.invalid/registre',
   });
-  assert.match(half.text, /Une source a un titre et une adresse/);
+  assert.match(half.text, /Dites dans quel document cela a été lu/);
 });
 
 story(

@@ -100,10 +100,6 @@ export const deliberationFormWords = {
     fr: 'Dites où ce numéro a été lu : la délibération n’a pas été votée ici.',
     en: 'Say where this number was read: the deliberation was not voted here.',
   },
-  SOURCE_INCOMPLETE: {
-    fr: 'Une source a un titre et une adresse.',
-    en: 'A source has a title and an address.',
-  },
   COUNT_INVALID: {
     fr: 'Un nombre entier de 0 à 999, ou rien si la source ne le dit pas.',
     en: 'A whole number from 0 to 999, or nothing if the source does not say.',

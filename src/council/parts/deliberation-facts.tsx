@@ -6,6 +6,7 @@ import { deliberationWords } from '../deliberation-words.ts';
 import { ballotModes } from '../rules/ballot-mode.ts';
 import type { Deliberation } from '../rules/deliberation.ts';
 import { DeliberationDate } from './deliberation-date.tsx';
+import { SourceTitle } from './source-title.tsx';
 
 interface Props {
   readonly visit: Pick<Visit, 'lang' | 'href'>;
@@ -38,7 +39,7 @@ export function DeliberationAct({ visit, deliberation }: Props) {
           {number?.source && (
             <>
               {' '}
-              (<a href={number.source.url}>{number.source.title}</a>)
+              (<SourceTitle source={number.source} />)
             </>
           )}
         </Fact>

@@ -10,11 +10,12 @@ import { newId } from '#kit/ids.ts';
 import { enterSiret } from '../actions/enter-siret.ts';
 import { deliberationFormWords } from '../deliberation-form-words.ts';
 import { assemblyOfOrganisation, type OwnAssembly } from '../queries/assembly-of-organisation.ts';
+import { sourceFields } from './source-fields.ts';
 
 const schema = z.object({
   siret: z.string().trim().min(1, 'SIRET_REQUIRED').max(40, 'SIRET_PATTERN'),
   sourceTitle: z.string().trim().min(1, 'SOURCE_TITLE_REQUIRED').max(200, 'TOO_LONG'),
-  sourceUrl: z.url({ protocol: /^https?$/, error: 'URL_INVALID' }),
+  sourceUrl: sourceFields.sourceUrl,
   once: z.string().min(8).max(200),
 });
 
@@ -76,6 +77,7 @@ function form(visit: Visit, assembly: OwnAssembly, state: FormState, status: num
             name="sourceUrl"
             label={w.sourceUrl}
             type="url"
+            optional={w.optional}
             value={assembly.siretSource?.url ?? ''}
           />
           <div class="form-actions">

@@ -101,13 +101,7 @@ function form(visit: Visit, deliberation: Deliberation, state: FormState, status
                 hint={w.sourceTitleHint}
                 optional={standing === 'historical' ? undefined : w.optional}
               />
-              <TextField
-                {...shared}
-                name="sourceUrl"
-                label={w.sourceUrl}
-                type="url"
-                optional={standing === 'historical' ? undefined : w.optional}
-              />
+              <TextField {...shared} name="sourceUrl" label={w.sourceUrl} type="url" optional={w.optional} />
             </>
           )}
           <div class="form-actions">

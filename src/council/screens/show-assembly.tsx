@@ -9,6 +9,7 @@ import { deliberationPermissions } from '../deliberation-permissions.ts';
 import { memberWords } from '../member-words.ts';
 import { Discrepancy, GroupsTable } from '../parts/groups-described.tsx';
 import { RuleSaid } from '../parts/rule-said.tsx';
+import { SourceTitle } from '../parts/source-title.tsx';
 import { profileWords } from '../profile-words.ts';
 import { type AssemblyDescribed, groupsDiscrepancies } from '../rules/assembly.ts';
 import { quorumOf } from '../rules/quorum.ts';
@@ -117,9 +118,7 @@ function Numbers({ visit, assembly }: Props) {
           <p class="unknown-reason">{w.siretWhy}</p>
         ) : (
           <p class="figure-perimeter">
-            <a href={assembly.siretSource.url} rel="external">
-              {assembly.siretSource.title}
-            </a>
+            <SourceTitle source={assembly.siretSource} />
           </p>
         )}
         {mayIdentify && (

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { NamedSource } from '../rules/deliberation.ts';
 
-/** The two fields of a source, both blank or both filled: `sourceTogether` checks it. */
+/** The two fields of a source, whose address is optional: an internal document has none. */
 export const sourceFields = {
   sourceTitle: z.string().trim().max(200, 'TOO_LONG').default(''),
   sourceUrl: z
@@ -14,14 +14,14 @@ interface Typed {
   readonly sourceUrl: string;
 }
 
-/** A title without an address, or the reverse, is told at the field that is blank. */
+/** An address needs a title. */
 export function sourceTogether(check: { value: Typed; issues: z.core.$ZodRawIssue[] }): void {
   const { sourceTitle, sourceUrl } = check.value;
-  if ((sourceTitle === '') === (sourceUrl === '')) return;
+  if (sourceTitle !== '' || sourceUrl === '') return;
   check.issues.push({
     code: 'custom',
-    message: 'SOURCE_INCOMPLETE',
-    path: [sourceTitle === '' ? 'sourceTitle' : 'sourceUrl'],
+    message: 'SOURCE_TITLE_REQUIRED',
+    path: ['sourceTitle'],
     input: check.value,
   });
 }
