@@ -54,6 +54,11 @@ export const commitmentWords = {
     en: 'Leave empty if not known: it will read “not known”, never zero.',
   },
   due: { fr: 'Pour quand', en: 'By when' },
+  noSource: { fr: 'Aucune', en: 'None' },
+  sourceHint: {
+    fr: 'Parmi celles de la page « Sources » du territoire.',
+    en: 'From the territory’s “Sources” page.',
+  },
   optional: { fr: '(facultatif)', en: '(optional)' },
   add: { fr: 'Ajouter l’engagement', en: 'Add the commitment' },
   open: { fr: 'Suivre', en: 'Follow' },
@@ -104,6 +109,11 @@ export const commitmentWords = {
   DUE_OR_OTHER: {
     fr: 'Vous donnez une nouvelle date : choisissez « la date change », ou videz-la.',
     en: 'You give a new date: choose “the date changes”, or empty it.',
+  },
+  CHOICE_UNKNOWN: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
+  SOURCE_UNKNOWN: {
+    fr: 'Choisissez une des sources du territoire.',
+    en: 'Choose one of the territory’s sources.',
   },
   AT_REQUIRED: { fr: 'Dites depuis quand, au moins l’année.', en: 'Say since when, at least the year.' },
   WHAT_REQUIRED: { fr: 'Choisissez ce qui s’est passé.', en: 'Choose what happened.' },

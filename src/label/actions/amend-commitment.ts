@@ -11,8 +11,13 @@ import { holdCandidature } from '../queries/hold-support.ts';
 import type { Amendment } from '../rules/commitment-form.ts';
 import { mayAmendCommitment } from '../rules/commitment-window.ts';
 import { candidatureFor, signature } from '../support-permissions.ts';
+import { pastSources } from './record-past.ts';
 
-export type AmendCommitmentRefusal = 'FILE_CLOSED' | 'AMOUNT_NOT_FOR_KIND' | 'ALREADY_DONE';
+export type AmendCommitmentRefusal =
+  | 'FILE_CLOSED'
+  | 'AMOUNT_NOT_FOR_KIND'
+  | 'SOURCE_UNKNOWN'
+  | 'ALREADY_DONE';
 
 /** Adds what happened to a commitment: an amount, another date, its fulfilment, a note. The first words stay (GRE-13). */
 export async function amendCommitment(
@@ -27,6 +32,9 @@ export async function amendCommitment(
   const { amendment } = input;
   const money = commitment.kind === 'cash' || commitment.kind === 'in_kind';
   if (amendment.kind === 'amount_set' && !money) return refuse('AMOUNT_NOT_FOR_KIND');
+  const { sourceId } = amendment;
+  if (sourceId && !(await pastSources(ctx, candidature)).some((one) => one.id === sourceId))
+    return refuse('SOURCE_UNKNOWN');
   const at = ctx.now();
   const event = {
     event: 'commitment.amended',

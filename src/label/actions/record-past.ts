@@ -149,8 +149,11 @@ export async function recordPastStep(ctx: Ctx, viewer: Viewer, slug: string, { f
   );
 }
 
-/** The sources that a past commitment may cite: those of its territory, or of the main one when it has none. */
-export async function pastSources(ctx: Ctx, { organisationId }: Candidature): ReturnType<typeof listSources> {
+/** The sources that a commitment may cite: those of its territory, or of the main one when it has none. */
+export async function pastSources(
+  ctx: Ctx,
+  { organisationId }: Pick<Candidature, 'organisationId'>,
+): ReturnType<typeof listSources> {
   const territory = await findScope(ctx, 'territory', organisationId);
   return listSources(territory ? { ...ctx, territory } : ctx);
 }

@@ -1,9 +1,13 @@
+import type { Source } from '#evidence/public.ts';
 import { ErrorSummary, SelectField, TextArea, TextField } from '#kit/http/fields.tsx';
 import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { commitmentWords } from '../commitment-words.ts';
+import { draftCallWords } from '../draft-call-words.ts';
+import { pastWords } from '../past-words.ts';
 import { amendmentKinds, commitmentKinds } from '../rules/commitment-form.ts';
+import { sourceMarks } from '../rules/past-step.ts';
 import { PartialDateField } from './commitment-date-field.tsx';
 import { Once } from './support-once.tsx';
 
@@ -79,7 +83,13 @@ export function CommitmentForm({ visit, path, state }: FormProps) {
 }
 
 /** What happened to a commitment since. */
-export function AmendmentForm({ visit, path, state }: FormProps) {
+export function AmendmentForm({
+  visit,
+  path,
+  state,
+  sources,
+}: FormProps & { readonly sources: readonly Source[] }) {
+  const marks = inLang(draftCallWords, visit.lang);
   const w = inLang(commitmentWords, visit.lang);
   const common = { state, sentences: w };
   return (
@@ -124,6 +134,23 @@ export function AmendmentForm({ visit, path, state }: FormProps) {
           legend={w.newDue}
           optional={w.optional}
           sentences={w}
+        />
+        <SelectField
+          {...common}
+          name="source"
+          label={pastWords.source[visit.lang]}
+          hint={w.sourceHint}
+          optional={w.optional}
+          choices={[
+            { value: '', label: w.noSource },
+            ...sources.map((one) => ({ value: one.id, label: `${one.publisher}, ${one.title[visit.lang]}` })),
+          ]}
+        />
+        <SelectField
+          {...common}
+          name="mark"
+          label={marks.mark}
+          choices={sourceMarks.map((value) => ({ value, label: marks[`mark${value}`] }))}
         />
         <div class="form-actions">
           <button class="button" type="submit">

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { readAmount } from '#kit/money.ts';
 import type { PartialDate } from '#kit/partial-date.ts';
 import { dueFromParts } from './commitment-due.ts';
+import { sourceMarks } from './past-step.ts';
 
 export const commitmentKinds = ['cash', 'in_kind', 'result', 'trajectory'] as const;
 export const amendmentKinds = ['amount_set', 'due_changed', 'fulfilled', 'note'] as const;
@@ -66,6 +67,8 @@ export interface Amendment {
   readonly amountCents: bigint | null;
   readonly due: PartialDate | null;
   readonly words: { readonly fr: string; readonly en: string | null };
+  readonly sourceId?: string;
+  readonly mark?: (typeof sourceMarks)[number];
 }
 
 /** Reads an amendment: an amount now known, another date, the fulfilment, or a note. */
@@ -74,6 +77,8 @@ export const amendmentForm = z
     what: z.enum(['', ...amendmentKinds], { error: 'WHAT_REQUIRED' }).prefault(''),
     words: text(1000).refine((words) => words !== '', 'WORDS_REQUIRED'),
     words_en: text(1000),
+    source: text(40),
+    mark: z.enum(sourceMarks, { error: 'CHOICE_UNKNOWN' }).optional(),
     amount: text(40),
     ...dateParts('at'),
     ...dateParts('due'),
@@ -101,5 +106,7 @@ export const amendmentForm = z
       amountCents: amount.ok ? amount.value : null,
       due: due.ok ? due.value : null,
       words: { fr: typed.words, en: typed.words_en === '' ? null : typed.words_en },
+      ...(typed.source !== '' && { sourceId: typed.source }),
+      ...(typed.mark && { mark: typed.mark }),
     };
   });

@@ -4,8 +4,9 @@ import type { Screen } from '#kit/http/visit.ts';
 import { isId } from '#kit/ids.ts';
 import { remindLetter } from '../actions/remind-letter.ts';
 import { onceOf } from '../parts/support-once.tsx';
+import { candidatureFor } from '../support-permissions.ts';
 import { carryLetterLink, letterAddress } from './letter-link-cookie.ts';
-import { lettersPage, lettersPath } from './show-letters.tsx';
+import { lettersPage, lettersPath, visibleLetters } from './show-letters.tsx';
 
 /** POST /candidatures/:slug/dossier/lettres/:id/rappel: writes again, with a new link. */
 export const postLetterReminder: Screen = async (visit) => {
@@ -20,7 +21,12 @@ export const postLetterReminder: Screen = async (visit) => {
     linkTo: (secret, lang) => letterAddress(visit, secret, lang),
   });
   const path = lettersPath(slug);
-  if (done.ok) return redirect(visit, path, carryLetterLink(visit, path, done.value.secret));
+  if (done.ok) {
+    const own = await candidatureFor(visit.ctx, visit.viewer, 'letter.manage', slug);
+    const letter = (await visibleLetters(visit, own.id)).find((one) => one.invitationId === invitationId);
+    // Whoever may not see the address does not get its personal link either.
+    return redirect(visit, path, letter?.email ? carryLetterLink(visit, path, done.value.secret) : {});
+  }
   if (done.refusals.includes('ALREADY_DONE')) return redirect(visit, path);
   const faults = done.refusals.map((code) => ({ field: null, code }));
   return lettersPage(visit, { values: {}, faults }, 422);

@@ -5,6 +5,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { inLang } from '#kit/i18n.ts';
 import { MailNotice } from '#people/parts.tsx';
+import { mayInvite } from '#people/public.ts';
 import { inviteLetter } from '../actions/invite-letter.ts';
 import { letterWords } from '../letter-words.ts';
 import { DossierNav } from '../parts/dossier-nav.tsx';
@@ -16,7 +17,7 @@ import { findCandidature } from '../queries/find-candidature.ts';
 import { invitationForm } from '../rules/letter-form.ts';
 import { mayStillChange } from '../rules/support-window.ts';
 import { candidatureFor } from '../support-permissions.ts';
-import { teamLetters } from '../views/team-letters.ts';
+import { type TeamLetter, teamLetters } from '../views/team-letters.ts';
 import { carryLetterLink, letterAddress, takeLetterLink } from './letter-link-cookie.ts';
 
 export const lettersPath = (slug: string) => `/candidatures/${slug}/dossier/lettres`;
@@ -45,13 +46,23 @@ export const postLetterInvitation: Screen = async (visit) => {
   return lettersPage(visit, { values: form.values, faults }, 422);
 };
 
+/** The invitations, without the addresses that a demo visitor may not see. */
+export async function visibleLetters(visit: Visit, candidatureId: string): Promise<TeamLetter[]> {
+  const letters: TeamLetter[] = [];
+  for (const one of await teamLetters(visit.ctx, candidatureId))
+    letters.push(
+      one.email === null || (await mayInvite(visit, one.email.toLowerCase())) ? one : { ...one, email: null },
+    );
+  return letters;
+}
+
 /** The page, after a visit or a refusal. */
 export async function lettersPage(visit: Visit, state: FormState, status: number): Promise<Response> {
   const w = inLang(letterWords, visit.lang);
   const slug = visit.params['slug'] ?? '';
   const own = await candidatureFor(visit.ctx, visit.viewer, 'letter.manage', slug);
   const candidature = found(await findCandidature(visit.ctx, slug));
-  const letters = await teamLetters(visit.ctx, own.id);
+  const letters = await visibleLetters(visit, own.id);
   const changes = mayStillChange(candidature.state) ? 'possible' : 'closed';
   const path = lettersPath(slug);
   const link = takeLetterLink(visit, path);

@@ -1,4 +1,4 @@
-import { CommitmentCard, Mark, MarksKey } from '#evidence/parts.tsx';
+import { CommitmentCard, Mark, MarksKey, SourceLine } from '#evidence/parts.tsx';
 import { type Commitment, type CommitmentEvent, findCommitment } from '#evidence/public.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { type FormState, readForm, untouched } from '#kit/http/form.ts';
@@ -9,6 +9,7 @@ import { inLang } from '#kit/i18n.ts';
 import { formatAmount } from '#kit/money.ts';
 import { formatPartialDate } from '#kit/partial-date.ts';
 import { amendCommitment } from '../actions/amend-commitment.ts';
+import { pastSources } from '../actions/record-past.ts';
 import { commitmentWords } from '../commitment-words.ts';
 import { AmendmentForm } from '../parts/commitment-fields.tsx';
 import { fileCrumbs } from '../parts/support-crumbs.ts';
@@ -36,7 +37,7 @@ export const postAmendment: Screen = async (visit) => {
     return redirect(visit, `${commitmentsPath(slug)}/${commitmentId}`);
   }
   const faults = done.refusals.map((code) => ({
-    field: code === 'AMOUNT_NOT_FOR_KIND' ? 'amount' : null,
+    field: code === 'AMOUNT_NOT_FOR_KIND' ? 'amount' : code === 'SOURCE_UNKNOWN' ? 'source' : null,
     code,
   }));
   return commitmentPage(visit, { values: form.values, faults }, 422);
@@ -66,7 +67,12 @@ async function commitmentPage(visit: Visit, state: FormState, status: number): P
         <History visit={visit} commitment={commitment} />
         <MarksKey visit={visit} />
         {mayAmendCommitment(candidature) && (
-          <AmendmentForm visit={visit} path={`${list}/${commitment.id}`} state={state} />
+          <AmendmentForm
+            visit={visit}
+            path={`${list}/${commitment.id}`}
+            state={state}
+            sources={await pastSources(ctx, candidature)}
+          />
         )}
       </>
     ),
@@ -103,7 +109,8 @@ function Happened({ visit, event }: { visit: Visit; event: CommitmentEvent }) {
       {event.amountCents !== null && ` (${formatAmount(event.amountCents, lang)})`}
       {event.due !== null && ` (${formatPartialDate(event.due, lang)})`}
       {lang === 'fr' ? '\u00a0: ' : ': '}
-      {said ?? <span lang="fr">{event.words.fr}</span>} <Mark visit={visit} mark={event.mark} />
+      {said ?? <span lang="fr">{event.words.fr}</span>} <Mark visit={visit} mark={event.mark} />{' '}
+      {event.source && <SourceLine visit={visit} source={event.source} />}
     </p>
   );
 }
