@@ -54,7 +54,7 @@ onPeople('publishing is offered again only once the register has changed', async
 story(
   'a demo visitor does not see the address of a real account that asked for a correction',
   async (world) => {
-    const email = 'camille@armor.example';
+    const email = 'contact@minalogic.com';
     const visitor = world.visitor();
     await visitor.submit(await openLink(visitor, 'minalogic', email), 'Envoyer ces corrections', {
       Commune: 'Meylan',
@@ -68,6 +68,6 @@ story(
     const list = await demo.get('/acteurs/corrections');
     const page = await demo.get(list.root.querySelector('main tbody a')?.getAttribute('href') ?? '');
     assert.match(page.text, /adresse masquée en démonstration/);
-    assert.doesNotMatch(list.body + page.body, /camille@/);
+    assert.doesNotMatch(list.body + page.body, /contact@/);
   },
 );
