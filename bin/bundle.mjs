@@ -27,7 +27,7 @@ export async function bundle(root, outdir) {
     bundle: true,
     format: 'esm',
     platform: 'node',
-    target: 'node20.12',
+    target: 'node20',
     logLevel: 'error',
   };
   const locations = sourceLocations(root, outdir);

@@ -2,14 +2,14 @@
 import { existsSync, readFileSync } from 'node:fs';
 
 const root = new URL('../', import.meta.url);
-const [major, minor] = process.versions.node.split('.').map(Number);
+const [major] = process.versions.node.split('.').map(Number);
 
 if (process.argv.slice(2).includes('--version')) {
   process.stdout.write(`${JSON.parse(readFileSync(new URL('package.json', root), 'utf8')).version}\n`);
-} else if (major < 20 || (major === 20 && minor < 12)) {
+} else if (major < 20) {
   process.stderr.write(
-    `Totem : Node ${process.versions.node} est trop ancien, il faut 20.12 ou plus récent.\n` +
-      `Totem: Node ${process.versions.node} is too old, 20.12 or newer is needed.\n`,
+    `Totem : Node ${process.versions.node} est trop ancien, il faut 20 ou plus récent.\n` +
+      `Totem: Node ${process.versions.node} is too old, 20 or newer is needed.\n`,
   );
   process.exitCode = 1;
 } else {

@@ -16,6 +16,7 @@ export { failedRecount } from './views/failed-recount.ts';
 export { type Committee, findCommittee } from './views/find-committee.ts';
 export { deliberationsOf, findDeliberation, listDeliberations } from './views/find-deliberation.ts';
 export { followedSubjects } from './views/followed-subjects.ts';
+export { listAssemblies } from './views/list-assemblies.ts';
 export { minutesToday } from './views/minutes-today.ts';
 export { type MissingFromScdl, missingFromScdl } from './views/missing-from-scdl.ts';
 export { ownBallots } from './views/own-ballots.ts';

@@ -40,6 +40,11 @@ test('a register that two territories shared is split between them, and old addr
   assert.deepEqual(await listedNames(visitor, '/territoires/littoral/acteurs.json'), ['Ventomer']);
   assert.ok(!(await listedNames(visitor)).includes('Ventomer'));
   assert.equal((await visitor.get('/acteurs/ventomer')).path, '/territoires/littoral/acteurs/ventomer');
+  const claim = await visitor.raw('/acteurs/ventomer/revendication', { method: 'POST' });
+  assert.deepEqual(
+    [claim.status, claim.headers.get('location')],
+    [307, '/territoires/littoral/acteurs/ventomer/revendication'],
+  );
   assert.match(
     (await visitor.get('/territoires/littoral/acteurs/chiffres.csv')).body,
     /ventomer.*etudiants.*4321/,

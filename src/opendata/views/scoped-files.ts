@@ -1,3 +1,4 @@
+import { listAssemblies } from '#council/public.ts';
 import type { Ctx } from '#kit/ctx.ts';
 import { scopedPath, scopeKindOf } from '#kit/scope.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
@@ -14,12 +15,16 @@ export async function scopedFiles(
   ctx: Pick<Ctx, 'db'>,
   datasets: readonly OpenDataset[],
 ): Promise<ScopedFile[]> {
-  const [all, ...main] = await Promise.all([
+  const [all, assemblies, ...main] = await Promise.all([
     listOrganisations(ctx),
+    listAssemblies(ctx),
     mainOrganisation(ctx, 'territory'),
     mainOrganisation(ctx, 'council'),
   ]);
-  const others = all.filter(({ id }) => !main.some((one) => one?.id === id));
+  const open = new Set(assemblies.filter((one) => one.openTo === 'everybody').map((one) => one.id));
+  const others = all.filter(
+    ({ id, kind }) => (kind !== 'council' || open.has(id)) && !main.some((one) => one?.id === id),
+  );
   return datasets.flatMap(({ address: dataset, file, lists }) => {
     const kind = scopeKindOf(dataset);
     if (kind === null) return [];

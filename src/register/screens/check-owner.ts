@@ -17,7 +17,7 @@ export function checkOwner(route: Route): Route {
     for (const param of params) {
       const owner = await ownerOf(visit.ctx, (visit.params[param] ?? '').replace(/\.json$/, ''));
       if (owner === null || owner.id === visit.ctx.territory?.id) continue;
-      if (route.gate.kind !== 'public' || route.method !== 'GET') throw new Stop('NOT_FOUND');
+      if (route.gate.kind !== 'public') throw new Stop('NOT_FOUND');
       const location = addressIn(visit.lang, scopedPath('territory', owner, visit.path)) + visit.url.search;
       return new Response(null, { status: 307, headers: { location, 'access-control-allow-origin': '*' } });
     }
