@@ -33,20 +33,20 @@ const patterns = routes
   }));
 
 /**
- * Follows the site's links from the home page and the workspace, in both languages. It requests at most `perShape`
+ * Follows the site's links from the home page and the workspace, in French and, by default, English. It requests at most `perShape`
  * addresses of one language, route and set of query parameters. `ownText` matches what users entered themselves and
  * would pass for the example's, such as a year in an imported file.
  */
 export async function crawl(
   name: string,
   fetchPage: FetchPage,
-  { perShape = 2, ownText }: { perShape?: number; ownText?: RegExp } = {},
+  { perShape = 2, english = true, ownText }: { perShape?: number; english?: boolean; ownText?: RegExp } = {},
 ): Promise<Crawl> {
   const queue: Link[] = [];
   const shapes = new Map<string, Set<string>>();
   const enqueue = (href: string, from: string, origin: string): void => {
     const url = URL.parse(href, base + from);
-    if (url?.origin !== base) return;
+    if (url?.origin !== base || (!english && /^\/en(\/|$)/.test(url.pathname))) return;
     const [path, shape] = [url.pathname + url.search, shapeOf(url)];
     const known = shapes.get(shape) ?? new Set<string>();
     if (known.has(path) || known.size >= perShape) return;

@@ -48,6 +48,16 @@ const journey: Journey = {
       reducedMotion: 'reduce',
     });
     page.setDefaultTimeout(60_000);
+    // A slow network: « Enregistrer » is pressed while the answer's autosave is still under way.
+    if (name === 'Anna')
+      await page.addInitScript(() => {
+        const send = window.fetch;
+        window.fetch = async (address, options) => {
+          const response = await send(address, options);
+          if (options?.keepalive) await new Promise((resolve) => window.setTimeout(resolve, 1000));
+          return response;
+        };
+      });
     const user = new User(name, chromiumWindow(page, app.url), journey.submissions);
     users.set(name, user);
     return user;
@@ -126,7 +136,11 @@ test('no role finds a dead link or text from the example on that instance', asyn
   let requests = 0;
   for (const { name, window } of readers) {
     // The imported file has a column of years, which its list of refused rows repeats.
-    const found = await crawl(name, window.fetch, { perShape: name === 'Anna' ? 2 : 1, ownText: /,2014,/ });
+    const found = await crawl(name, window.fetch, {
+      perShape: name === 'Anna' ? 2 : 1,
+      english: users.has(name),
+      ownText: /,2014,/,
+    });
     assert.ok(found.visited.length > 100, `${name} reached ${found.visited.length} addresses`);
     problems.push(...found.problems);
     requests += found.visited.length;

@@ -56,14 +56,16 @@ function attach(saved: Saved): void {
   const save = async (): Promise<void> => {
     clearTimeout(timer);
     const now = typed(saved);
-    if (running || now === kept || !part.isConnected) return;
+    if (running || form.ariaBusy === 'true' || now === kept || !part.isConnected) return;
     running = true;
     say('saving');
+    const release = holdSubmission(form);
     const next = await send(saved, now, say);
     if (next === 'kept') kept = now;
     running = false;
     if (next === 'retry') timer = setTimeout(save, retryMs);
     else if (next === 'kept' && typed(saved) !== kept) timer = setTimeout(save, pauseMs);
+    release();
   };
 
   part.addEventListener('input', (event) => {
@@ -74,6 +76,21 @@ function attach(saved: Saved): void {
   });
   part.addEventListener('focusout', () => void save());
   form.addEventListener('submit', () => clearTimeout(timer));
+}
+
+/** Delays the form until the returned function is called: sent during a save, it would carry the old version and conflict with it. */
+function holdSubmission(form: HTMLFormElement): () => void {
+  let held: SubmitEvent | null = null;
+  const hold = (event: SubmitEvent): void => {
+    if (event.defaultPrevented) return;
+    event.preventDefault();
+    held = event;
+  };
+  form.addEventListener('submit', hold);
+  return () => {
+    form.removeEventListener('submit', hold);
+    if (held && form.isConnected) form.requestSubmit(held.submitter);
+  };
 }
 
 /** What autosave sends and compares: the fields it is told to, and nothing else of the form. */
