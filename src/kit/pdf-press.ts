@@ -59,7 +59,7 @@ function running(): ChildProcess {
   const started = fork(fileURLToPath(new URL('./pdf-press-child.ts', import.meta.url)), {
     // Nothing of the program's secrets, test runner or loaders goes with it.
     env: {},
-    execArgv: ['--disable-warning=ExperimentalWarning'],
+    execArgv: [],
     serialization: 'advanced',
     stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
   });
