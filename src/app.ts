@@ -1,5 +1,6 @@
-import { Hono } from 'hono';
+import { type Context, Hono } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
+import { TrieRouter } from 'hono/router/trie-router';
 import { secureHeaders } from 'hono/secure-headers';
 import { getPath } from 'hono/utils/url';
 import { journalHead } from '#journal/public.ts';
@@ -57,8 +58,6 @@ const pageMemoryBytes = 32_000_000;
 
 /** The whole program as one function from request to response: no socket, no environment, no clock of its own. */
 export function createApp(parts: AppParts): (request: Request) => Promise<Response> {
-  const app = new Hono({ getPath: routedPath });
-  const routes = routesWith(parts.onlineRegister ?? null);
   const read = { db: readOnly(parts.database), now: parts.now };
   const shared: Shared = {
     parts,
@@ -68,6 +67,21 @@ export function createApp(parts: AppParts): (request: Request) => Promise<Respon
     demoViewer: readTogether((tokens) => findViewers(read, tokens, true)),
     dispatching: { log: parts.log, findScope: createScopeCache(read), frame: createSiteIdentity() },
   };
+  const router = parts.onlineRegister ? createRouter(routesWith(parts.onlineRegister)) : defaultRouter();
+  return async (request) => router.fetch(request, shared);
+}
+
+type Router = Hono<{ Bindings: Shared }>;
+let builtRouter: Router | undefined;
+
+/** A router holds no state and is slow to build, so the applications of one process share it. */
+function defaultRouter(): Router {
+  builtRouter ??= createRouter(knownRoutes);
+  return builtRouter;
+}
+
+function createRouter(routes: readonly Route[]): Router {
+  const app: Router = new Hono({ getPath: routedPath, router: new TrieRouter() });
   for (const route of routes.filter((one) => one.open === 'framed'))
     for (const lang of languages)
       app.use(addressIn(lang, route.path), async (c, next) => {
@@ -88,26 +102,25 @@ export function createApp(parts: AppParts): (request: Request) => Promise<Respon
     xFrameOptions: false,
   });
   app.use((c, next) => (isFrame(c.req.path) ? lent(c, next) : kept(c, next)));
-  app.get('/assets/*', (c) => answerAsset(parts.assets, c.req.path, c.req.raw));
-  const { basemap } = parts;
-  if (basemap) app.get('/fond-de-carte/*', (c) => basemap.answer(c.req.path));
+  app.get('/assets/*', (c) => answerAsset(c.env.parts.assets, c.req.path, c.req.raw));
+  app.get('/fond-de-carte/*', (c) => c.env.parts.basemap?.answer(c.req.path) ?? c.notFound());
   for (const lang of languages) {
     for (const route of routes) {
       const path = addressIn(lang, route.path);
-      const handler = async (request: Request, params: Record<string, string>) =>
-        answer(shared, route, lang, request, params);
+      const handler = (c: Context<{ Bindings: Shared }>): Promise<Response> =>
+        answer(c.env, route, lang, c.req.raw, c.req.param());
       if (route.open) app.options(path, preflight);
-      if (route.method === 'GET') app.get(path, (c) => handler(c.req.raw, c.req.param()));
-      else if (route.upload) app.post(path, (c) => handler(c.req.raw, c.req.param()));
-      else app.post(path, limit(shared), (c) => handler(c.req.raw, c.req.param()));
+      if (route.method === 'GET') app.get(path, handler);
+      else if (route.upload) app.post(path, handler);
+      else app.post(path, limit, handler);
     }
   }
   app.notFound(
     (c) =>
       withoutTrailingSlash(c.req.raw) ??
-      refuse(shared, c.req.raw, knownPath(c.req.path) ? 'METHOD_NOT_ALLOWED' : 'NOT_FOUND'),
+      refuse(c.env, c.req.raw, knownPath(c.req.path) ? 'METHOD_NOT_ALLOWED' : 'NOT_FOUND'),
   );
-  return async (request) => app.fetch(request);
+  return app;
 }
 
 /** The context of an act signed by this viewer. */
@@ -228,8 +241,10 @@ function withoutTrailingSlash(request: Request): Response | null {
   return new Response(null, { status: 308, headers: { location } });
 }
 
-const limit = (shared: Shared) =>
-  bodyLimit({ maxSize: smallBodyBytes, onError: (c) => refuse(shared, c.req.raw, 'BODY_TOO_LARGE') });
+const limit = bodyLimit({
+  maxSize: smallBodyBytes,
+  onError: (c) => refuse(c.env, c.req.raw, 'BODY_TOO_LARGE'),
+});
 
 function knownPath(path: string): boolean {
   const bare = path.replace(/^\/en(?=\/|$)/, '') || '/';

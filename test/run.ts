@@ -42,8 +42,8 @@ const stories: Kind = { name: 'stories', files: ['src/**/*.story.test.ts', 'test
 const kinds: readonly Kind[] = [
   { name: 'house', files: ['test/house/*.test.ts'] },
   { name: 'rules', files: ['src/**/*.test.ts'] },
-  { ...stories, probes: true },
-  { ...stories, label: 'stories (PostgreSQL server)', serverOnly: true },
+  stories,
+  { ...stories, label: 'stories (PostgreSQL server)', serverOnly: true, probes: true },
   { name: 'races', files: ['test/races/*.test.ts'], serverOnly: true },
   { name: 'crash', files: ['test/crash/*.test.ts'], apart: true, prepared: true },
   { name: 'journey', files: ['test/journey/*.test.ts'], apart: true },
@@ -145,6 +145,8 @@ async function runTests(kind: Kind, files: readonly string[]): Promise<void> {
   const { code, seconds } = await runNode(
     title,
     [
+      // Pages are short-lived garbage: a larger young generation means fewer collections.
+      '--max-semi-space-size=128',
       '--import',
       './bin/types.mjs',
       '--test',
@@ -160,7 +162,10 @@ async function runTests(kind: Kind, files: readonly string[]): Promise<void> {
     {
       ...(kind.serverOnly && server ? await onServer(server) : {}),
       ...(kind.prepared ? { TOTEM_TEST_PREPARED: await preparedFolder() } : {}),
-      ...(kind.probes ? { TOTEM_TEST_PROBES: join(scratch, 'probes.jsonl') } : {}),
+      // Probes are quicker on a server; the embedded database takes them when there is none.
+      ...(kind.probes || (kind === stories && !server)
+        ? { TOTEM_TEST_PROBES: join(scratch, 'probes.jsonl') }
+        : {}),
     },
   );
   runs.push({ label, seconds, counts: countsOf(counted, code) });

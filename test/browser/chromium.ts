@@ -5,7 +5,8 @@ import { fileURLToPath } from 'node:url';
 import { type Browser, chromium, type Page } from 'playwright-core';
 import { unpackedChromium } from './unpacked-chromium.ts';
 
-const debian = '/usr/bin/chromium';
+/** The headless shell is the same engine without the browser's own interface, and opens pages faster. */
+const debian = ['/usr/bin/chromium-headless-shell'].find(existsSync) ?? '/usr/bin/chromium';
 /** The minified one: a page compiles it anew each time. */
 const axeSource = readFileSync(fileURLToPath(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 

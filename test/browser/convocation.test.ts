@@ -35,7 +35,7 @@ async function windowAs(mandate: string | null): Promise<BrowserContext> {
 
 async function lookAt(context: BrowserContext, path: string, name: string): Promise<void> {
   for (const prefix of ['', '/en']) {
-    const page = await context.newPage();
+    const page = context.pages()[0] ?? (await context.newPage());
     const response = await page.goto(app.url + prefix + path);
     assert.equal(response?.status(), 200, prefix + path);
     assert.equal(await page.locator('h1').count(), 1, path);
@@ -43,7 +43,7 @@ async function lookAt(context: BrowserContext, path: string, name: string): Prom
     const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
     assert.ok(wide <= 0, `${prefix}${path} scrolls sideways by ${wide} px at 320 px`);
     if (pictures) await photograph(page, `${name}${prefix.replace('/', '-')}`);
-    await page.close();
+    if (pictures) await page.close();
   }
 }
 

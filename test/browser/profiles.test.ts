@@ -20,13 +20,12 @@ const phone = { width: 320, height: 720 };
 test('the page of the rules on a small phone, scripts off, in both languages', async () => {
   const context = await browser.newContext({ viewport: phone, javaScriptEnabled: false });
   for (const path of ['/conseil/regles', '/en/conseil/regles']) {
-    const page = await context.newPage();
+    const page = context.pages()[0] ?? (await context.newPage());
     assert.equal((await page.goto(app.url + path))?.status(), 200);
     for (const card of await page.locator('.card').all()) {
       const own = await card.boundingBox();
       assert.ok(own && own.x >= 0 && own.x + own.width <= 320, `${path}: a card passes the edge`);
     }
-    await page.close();
   }
   await context.close();
 });

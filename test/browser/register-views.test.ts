@@ -99,11 +99,10 @@ for (const width of [320, 1440]) {
       const context = await opened({ viewport: { width, height: 900 }, colorScheme });
       for (const name of pictures) {
         for (const path of [`/acteurs/${name}?kind=startup`, `/en/acteurs/${name}`, `/integrer/${name}`]) {
-          const page = await context.newPage();
+          const page = context.pages()[0] ?? (await context.newPage());
           assert.equal((await page.goto(app.url + path))?.status(), 200, path);
           if (name === 'carte') await liveMap(page);
           await lookedAt(page, path);
-          await page.close();
         }
       }
       await context.close();
