@@ -126,6 +126,8 @@ async function prepare(): Promise<string> {
 async function filesOf(kind: Kind): Promise<string[]> {
   const found: string[] = [];
   for await (const file of glob([...kind.files], { cwd: root })) found.push(file);
+  // The generated leak tests are long and check rights, not drivers: one database is enough.
+  if (kind === stories && server) return found.filter((file) => !file.endsWith('leaks.test.ts')).sort();
   return found.filter((file) => kind.name !== 'rules' || !file.endsWith('.story.test.ts')).sort();
 }
 

@@ -35,7 +35,7 @@ const listOf = (name: string) => ({
 const source = {
   'Titre de la liste': 'Annuaire des membres 2025 (fictif)',
   'Qui la publie': 'Pôle d’exemple (fictif)',
-  'Adresse où elle a été publiée': 'https://exemple.invalid/annuaire',
+  'Adresse où elle a été publiée (facultatif)': 'https://exemple.invalid/annuaire',
 };
 
 /** The page as it is, in both languages, at the width of a small phone and of a desk: whole, and open to everybody. */

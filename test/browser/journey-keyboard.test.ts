@@ -58,7 +58,7 @@ async function leaveBlank({ page, heading, reads }: Walker, keys: Keyboard, name
 test('a candidature is answered, left blank with reasons, checked and filed by keyboard alone', async () => {
   const { walker, keys } = await comesIn('Entrer comme Responsable 1 (fictif)');
   const { page } = walker;
-  await keys.enters('link', 'Compléter le dossier de candidature');
+  await keys.enters('link', /^Compléter le dossier de candidature/);
   await walker.heading(/^Dossier : /);
   await keys.enters('link', 'Comment les entrepreneurs conduisent-ils la démarche ?');
   await walker.heading('Comment les entrepreneurs conduisent-ils la démarche ?');

@@ -13,7 +13,7 @@ const act = 'Délibération de l’assemblée qui porte la candidature';
 /** Two people write the same file: it saves itself, and a conflict shows both texts. */
 export async function twoWriteOneFile(street: Street): Promise<void> {
   const editor = await street.as('Contributeur 1 (fictif)');
-  await editor.follows('Compléter le dossier de candidature');
+  await editor.follows(/^Compléter le dossier de candidature/);
   await editor.heading('Dossier : Digital Grenoble, répétition');
   await editor.reads('Il manque 14 éléments.');
   await editor.follows(asked);
@@ -44,7 +44,7 @@ export async function twoWriteOneFile(street: Street): Promise<void> {
 /** A figure is chosen among its rivals, a question stays blank with its reason. */
 export async function figureIsChosen(street: Street): Promise<void> {
   const editor = await street.as('Contributeur 1 (fictif)');
-  await editor.follows('Compléter le dossier de candidature');
+  await editor.follows(/^Compléter le dossier de candidature/);
   await editor.follows('Nombre d’emplois');
   await editor.heading('Nombre d’emplois');
   await editor.reads('aucun n’est écarté');

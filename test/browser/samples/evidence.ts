@@ -11,6 +11,7 @@ export const evidenceSamples: Readonly<Record<string, string | null>> = {
   [`${base}/sources/:id`]: `${base}/sources/${exampleId('source/aepi-2014-06')}`,
   [`${base}/evenements/:id`]: event,
   [`${base}/evenements/:id/retrait`]: `${event}/retrait`,
+  '/donnees/autres.json': null,
   // The same screens as a territory's.
   '/programme/chiffres/valeurs/:id': null,
   '/programme/chiffres/valeurs/:id/retrait': null,
