@@ -6,7 +6,6 @@ import type { Sent } from '#kit/http/act-screens.tsx';
 import { formOf } from '#kit/http/form.ts';
 import type { Said } from '#kit/i18n.ts';
 import { exampleId } from '#kit/ids.ts';
-import { civilDay } from '#kit/instant.ts';
 import type { Objection } from '#kit/objection.ts';
 import { present, type Result } from '#kit/result.ts';
 import { slugOf } from '#kit/slug-of.ts';
@@ -44,7 +43,8 @@ export async function loadOutreachExample(ctx: Ctx): Promise<number> {
   const facts: Facts = JSON.parse(
     await readFile(new URL('../../example/outreach.json', import.meta.url), 'utf8'),
   );
-  const hand: Hand = { ctx, viewer: nobody, today: civilDay(ctx.now()), publicUrl: null };
+  // Forms refuse facts dated in the future, but the example must also load on a clock set back to replay it.
+  const hand: Hand = { ctx, viewer: nobody, today: '9999-12-31', publicUrl: null };
   for (const { city, country, since, until, source } of facts.hubs)
     check(
       await recordReportedLabel(
