@@ -21,10 +21,8 @@ export async function scopedFiles(
     mainOrganisation(ctx, 'territory'),
     mainOrganisation(ctx, 'council'),
   ]);
-  const open = new Set(assemblies.filter((one) => one.openTo === 'everybody').map((one) => one.id));
-  const others = all.filter(
-    ({ id, kind }) => (kind !== 'council' || open.has(id)) && !main.some((one) => one?.id === id),
-  );
+  const closed = new Set(assemblies.filter((one) => one.openTo !== 'everybody').map((one) => one.id));
+  const others = all.filter(({ id }) => !closed.has(id) && !main.some((one) => one?.id === id));
   return datasets.flatMap(({ address: dataset, file, lists }) => {
     const kind = scopeKindOf(dataset);
     if (kind === null) return [];
