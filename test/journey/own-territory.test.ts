@@ -2,6 +2,7 @@
 import assert from 'node:assert/strict';
 import { after, test } from 'node:test';
 import { setTimeout } from 'node:timers/promises';
+import type { Page } from 'playwright-core';
 import { civilDay } from '#kit/instant.ts';
 import { roleNames } from '#kit/role-names.ts';
 import { roles } from '#kit/viewer.ts';
@@ -27,6 +28,8 @@ const browser = await launchChromium([`--host-resolver-rules=MAP ${host} 127.0.0
 let app = await installed.start({ args: ['--empty'] });
 const { port } = new URL(app.url);
 const users = new Map<string, User>();
+const pages = new Map<string, Page>();
+let withScripts = false;
 let daysLater = 0;
 
 after(async () => {
@@ -40,16 +43,18 @@ const journey: Journey = {
   user: async (name) => {
     const known = users.get(name);
     if (known) return known;
-    // Anna's browser runs scripts; the others send native forms.
     const page = await browser.newPage({
       baseURL: `http://${host}:${port}`,
       locale: 'fr-FR',
-      javaScriptEnabled: name === 'Anna',
+      javaScriptEnabled: withScripts,
+      storageState: await pages.get(name)?.context().storageState(),
       reducedMotion: 'reduce',
     });
+    await pages.get(name)?.close();
+    pages.set(name, page);
     page.setDefaultTimeout(60_000);
     // A slow network: « Enregistrer » is pressed while the answer's autosave is still under way.
-    if (name === 'Anna')
+    if (withScripts)
       await page.addInitScript(() => {
         const send = window.fetch;
         window.fetch = async (address, options) => {
@@ -83,6 +88,13 @@ const journey: Journey = {
   },
 };
 
+/** Reopens Anna's window on the home page, still signed in. Live pages redraw between a reading and a click, so most steps run without scripts. */
+async function setAnnasScripts(enabled: boolean): Promise<void> {
+  withScripts = enabled;
+  users.delete('Anna');
+  await (await journey.user('Anna')).open('/');
+}
+
 async function signIn(user: User, email: string): Promise<void> {
   await user.open(await journey.signInLink(email));
   await user.submit('Me connecter');
@@ -95,7 +107,9 @@ test('a Breton territory goes from a spreadsheet to a paid award', async () => {
   const untilPublic = submissions.length;
   await editActor(journey);
   await invitePeople(journey);
+  await setAnnasScripts(true);
   await prepareCandidature(journey);
+  await setAnnasScripts(false);
   await councilVotes(journey);
   // A week has passed, and their sessions have ended.
   await signIn(await journey.user('Bruno'), 'bruno@example.org');
