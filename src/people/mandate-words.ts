@@ -9,8 +9,8 @@ export const mandateWords = {
   invite: { fr: 'Inviter une personne', en: 'Invite a person' },
   keep: { fr: 'Tenir les mandats', en: 'Keep the mandates' },
   grantLead: {
-    fr: 'La personne est créée si son adresse n’est pas connue.',
-    en: 'The person is created when the address is not known.',
+    fr: 'Si cette personne n’a pas encore de compte, il sera créé.',
+    en: 'If this person has no account yet, one will be created.',
   },
   addOrganisation: { fr: 'Ajouter une organisation', en: 'Add an organisation' },
   addOrganisationLead: {
