@@ -1,5 +1,6 @@
-// The data of the page benchmark: the example, grown to so many actors and awards.
+// The data of the page benchmark: the example, grown to so many actors and awards, with as many units in the Sirene register as actors.
 
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { sql } from 'kysely';
 import { loadExample } from '#app/example.ts';
@@ -7,10 +8,14 @@ import { played } from '#funding/example/example.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
+import { settleWords } from '#sirene/stock/import.actions.ts';
+import { addJury, dossierSlug } from '../test/harness/jury-rows.ts';
+import { manyUnits, stockCsv, unitColumns } from '../test/harness/stock-files.ts';
 import { analyzeFilledTables } from '../test/harness/test-database.ts';
 import { crowdVerbs, fileCrowd, readyTo } from '../test/ledger/crowd.ts';
 import { openLedger } from '../test/ledger/open-ledger.ts';
 import { addActors } from './many-actors.ts';
+import { importFile } from './stock-import.ts';
 
 export interface Size {
   readonly actors: number;
@@ -29,6 +34,8 @@ export async function grow({ folder, databaseUrl }: Store, from: Size, to: Size)
   const ctx = { ...ledger.ctx, files: createDiskStore(join(folder, 'files')) };
   await migrate(ledger.source, new Date());
   await loadExample(ctx, () => {});
+  if (from.actors === 0) await addAdvised(ctx);
+  await addUnits(ctx, join(folder, 'units.csv'), to.actors);
   await addActors(ctx.writer, from.actors, to.actors);
   await describeActors(ctx, from.actors);
   await analyzeFilledTables(ledger.source);
@@ -38,6 +45,20 @@ export async function grow({ folder, databaseUrl }: Store, from: Size, to: Size)
   }
   await analyzeFilledTables(ledger.source);
   await ledger.source.close();
+}
+
+/** A candidature that waits for its decision. Through forms, its committee would sit only days after being convened. */
+async function addAdvised(ctx: Ctx): Promise<void> {
+  await addJury({ ctx }, [[2, 2]]);
+  await sql`update label.candidature set state = 'advised' where slug = ${dossierSlug(2)}`.execute(
+    ctx.writer,
+  );
+}
+
+async function addUnits(ctx: Ctx, path: string, count: number): Promise<void> {
+  writeFileSync(path, stockCsv(unitColumns, manyUnits(count)));
+  await importFile(ctx, path, '2026-11-01');
+  await settleWords(ctx);
 }
 
 /** Gives the added actors the values behind their profiles; one in two joins an actor of the example, one in five has a figure. */

@@ -8,13 +8,51 @@ import { samplePaths } from '../test/browser/sample-paths.ts';
 import { visitorAt } from '../test/harness/http-visitor.ts';
 import { exampleMandate, readersOf } from '../test/harness/readers.ts';
 import type { Visitor } from '../test/harness/visitor.ts';
+import type { World } from '../test/harness/world.ts';
 
-export type Site = (role: Role) => Visitor;
+/** A role of the example, the clerk of an organisation without a council yet, or whoever sets up an empty instance. */
+export type Reader = Role | 'new_clerk' | 'installer';
+
+export interface Site {
+  (reader: Reader): Visitor;
+  readonly url: string;
+  /** For the steps of stories that only sign people in. */
+  readonly world: World;
+}
 
 export interface Page {
   readonly path: string;
-  readonly role: Role;
+  readonly role: Reader;
 }
+
+const ownReaders: Readonly<Record<string, Reader>> = {
+  '/conseil/assemblee': 'new_clerk',
+  '/installation/:token': 'installer',
+};
+
+/** Routes without an extension that answer a stream, a file or a redirection, never a page. */
+const notPages = [
+  '/en-direct',
+  '/connexion/oidc',
+  '/connexion/oidc/retour',
+  '/sortie/oidc',
+  '/sujets/label/candidature/:id',
+  '/sujets/council/deliberation/:id',
+  '/sujets/funding/proposal/:id',
+  '/journal/horodatages/:number',
+  '/logos/:hash',
+  '/logos/acteurs/:hash',
+  '/territoire/logos/:id',
+  '/actualites/:slug/images/:id',
+  '/candidatures/:slug/dossier/pieces/:id',
+  '/candidatures/:slug/dossier/visites/:id/photos/:photo',
+  '/candidatures/:slug/suivi/preuves/:id',
+  '/expertise/:assignment/pieces/:id',
+  '/conseil/seances/:slug/preparation/points/:id/pieces/:piece',
+  '/conseil/seances/:slug/points/:rank/pieces/:id',
+  '/financements/dossiers/:id/pieces/:piece',
+  '/financements/nature/pieces/:id',
+];
 
 /** Addresses and readers that cost more than the sample of their route. */
 export const alsoRead: readonly Page[] = [
@@ -26,22 +64,28 @@ export const alsoRead: readonly Page[] = [
 ];
 
 /** The example's people, signed in on a running program. */
-export async function signIn(url: string): Promise<Site> {
-  const visitors = new Map<Role, Visitor>();
-  for (const role of roles) {
-    const visitor = visitorAt(url);
-    const mandate = exampleId(exampleMandate(role));
-    await visitor.raw('/entrer-comme', { method: 'POST', body: new URLSearchParams({ mandate }) });
-    visitors.set(role, visitor);
-  }
-  return (role) => visitors.get(role) ?? visitorAt(url);
+export async function signIn(url: string, emptyUrl: string): Promise<Site> {
+  const visitors = new Map<Reader, Visitor>([
+    ['new_clerk', visitorAt(url)],
+    ['installer', visitorAt(emptyUrl)],
+  ]);
+  const visitor = (): Visitor => visitorAt(url);
+  const enter = async (mandate: string): Promise<Visitor> => {
+    const person = visitor();
+    const body = new URLSearchParams({ mandate: exampleId(mandate) });
+    await person.raw('/entrer-comme', { method: 'POST', body });
+    return person;
+  };
+  for (const role of roles) visitors.set(role, await enter(exampleMandate(role)));
+  const as = (reader: Reader): Visitor => visitors.get(reader) ?? visitor();
+  return Object.assign(as, { url, world: { enter, visitor } as World });
 }
 
 /** Routes that may answer a page: files are known by their extension. */
 export function pageRoutes(wanted: RegExp): Route[] {
   return routes.filter(
     ({ method, path }) =>
-      method === 'GET' && !path.includes('.') && path !== '/en-direct' && wanted.test(path),
+      method === 'GET' && !path.includes('.') && !notPages.includes(path) && wanted.test(path),
   );
 }
 
@@ -80,8 +124,9 @@ function addressesOf({ path }: Route, links: ReadonlySet<string>): string[] {
 }
 
 async function readFirst(as: Site, route: Route, paths: readonly string[], found: Found): Promise<boolean> {
+  const own = ownReaders[route.path];
   for (const path of paths)
-    for (const role of readersOf(route)) {
+    for (const role of own ? [own] : readersOf(route)) {
       const answer = await as(role).raw(path);
       const body = await answer.text();
       if (answer.status >= 500) throw new Error(`${path} answered ${answer.status}`);

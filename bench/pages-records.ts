@@ -1,36 +1,61 @@
 // Records that the example lacks, made through forms on a running program so that the page benchmark can read their pages.
 import { randomUUID } from 'node:crypto';
+import sharp from 'sharp';
 import { rehearsalIbans } from '#funding/example/example.ts';
+import { exampleId } from '#kit/base/ids.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { camt053 } from '../test/harness/bank-statement.ts';
-import { press, upload } from '../test/harness/bank-steps.ts';
+import { linkTo, press, upload } from '../test/harness/bank-steps.ts';
 import { openLink } from '../test/harness/claim-steps.ts';
-import { addItem, convene, draftSitting } from '../test/harness/convocation-steps.ts';
+import { path as committee, id as proposed } from '../test/harness/committee-file.ts';
+import {
+  addItem,
+  convene,
+  draftSitting,
+  type PlanTyped,
+  personalLinks,
+} from '../test/harness/convocation-steps.ts';
 import { sendFacts } from '../test/harness/fact-steps.ts';
+import { rehearsalDesk, rehearsalFile } from '../test/harness/filed-candidature.ts';
 import { judgeList } from '../test/harness/import-steps.ts';
-import { inviteLetter } from '../test/harness/letter-steps.ts';
+import { dossierSlug } from '../test/harness/jury-rows.ts';
+import { entrust, place, seat, session } from '../test/harness/jury-steps.ts';
+import { inviteLetter, letters, signLetter } from '../test/harness/letter-steps.ts';
 import { mergeProfiles } from '../test/harness/merge-steps.ts';
-import { withVisit } from '../test/harness/site-visit-steps.ts';
-import type { SeenPage } from '../test/harness/visitor.ts';
-import type { World } from '../test/harness/world.ts';
+import { addKey, allKeys, ownKeys } from '../test/harness/passkey-steps.ts';
+import { rehearsal, seatsFrom } from '../test/harness/rehearsal.ts';
+import { siteVisits, withVisit } from '../test/harness/site-visit-steps.ts';
+import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
 import { linksIn, type Site } from './pages-readers.ts';
 
-/** Answers the addresses of the new records' pages, and of the pages that they link to. */
-export async function addRecords(as: Site): Promise<string[]> {
-  const pages = [...(await inRegister(as)), ...(await inCouncil(as)), ...(await inLabel(as))];
-  pages.push(...(await inFunding(as)), await as('administrator').get('/boite-locale'));
+type Steps = (site: Site) => Promise<SeenPage[]>;
+
+/** Each stage answers the addresses of its new records' pages, and of the pages that they link to. */
+export const recordStages = [
+  [inRegister, inCouncil, inLabel, inFunding, inAccounts, onSite],
+  [heldSitting, beforeJury, summaryFirst, fundCommittee],
+].map((stage: readonly Steps[]) => async (site: Site): Promise<string[]> => {
+  const pages: SeenPage[] = [];
+  for (const steps of stage)
+    pages.push(...(await steps(site)), await site('administrator').get('/boite-locale'));
   return pages.flatMap(({ path, body }) => [path, ...linksIn(body)]);
-}
+});
+
+const inDays = (days: number): string => addDays(civilDay(new Date()), days);
 
 async function inRegister(as: Site): Promise<SeenPage[]> {
-  const lead = as('territory_lead');
+  const [lead, company] = [as('territory_lead'), as('beneficiary')];
   const names = Array.from({ length: 100 }, (_one, rank) => `Atelier fictif ${rank}`);
-  const claimed = await openLink(as('beneficiary'), 'minalogic', 'contact@minalogic.com');
-  await as('beneficiary').submit(claimed, 'Demander le retrait de la fiche', { Pourquoi: 'Essai' });
+  const claimed = await openLink(company, 'minalogic', 'contact@minalogic.com');
+  await company.submit(claimed, 'Demander le retrait de la fiche', { Pourquoi: 'Essai' });
+  const facts = await company.get(`${(await openLink(company, 'soitec', 'contact@soitec.com')).path}/faits`);
+  await company.submit(facts, 'Envoyer la demande', { Date: '2025-06', Montant: '4 M€' });
   return [
-    await openLink(as('beneficiary'), 'minalogic', 'direction@minalogic.com'),
+    await openLink(company, 'minalogic', 'direction@minalogic.com'),
     await lead.get('/acteurs/corrections'),
+    await lead.get('/acteurs/faits-entreprises'),
+    await lead.get('/repertoire?q=atelier'),
     await judgeList(lead, `Nom\n${names.join('\n')}\n`),
     await sendFacts(lead, 'Entreprise;Date;Montant\nSoitec;2024;5000\n'),
     await lead.post('/vues/nouvelle', { nameFr: 'Tous', picture: 'list', query: '', once: randomUUID() }),
@@ -39,26 +64,101 @@ async function inRegister(as: Site): Promise<SeenPage[]> {
   ];
 }
 
-/** One sitting stays a draft, and one is convened. */
+/** One sitting stays a draft, and one is convened as urgent. */
 async function inCouncil(as: Site): Promise<SeenPage[]> {
   const clerk = as('council_secretariat');
-  const plan = { day: addDays(civilDay(new Date()), 20) };
+  const plan: PlanTyped = { day: inDays(3), notice: 'urgent', reason: 'Une échéance.' };
   const [draft, convened] = [await draftSitting(clerk, plan), await draftSitting(clerk, plan)];
   const items = [await addItem(clerk, draft, 'Budget'), await addItem(clerk, convened, 'Budget')];
-  return [...items, await convene(clerk, convened)];
+  const sent = await convene(clerk, convened);
+  const [personal = ''] = await personalLinks(clerk);
+  return [...items, sent, await clerk.get(personal)];
+}
+
+/** The rehearsal sitting, voted by a quorum, closed, with settled minutes. */
+async function heldSitting(as: Site): Promise<SeenPage[]> {
+  const play = await rehearsal(as.world);
+  const { secretariat: clerk, base } = play;
+  await play.arrive(1, 124);
+  await play.press('Ouvrir la séance');
+  await clerk.submit(await clerk.get(`${base}/secretaires`), 'Nommer les secrétaires', {
+    'Sièges des': '12',
+  });
+  await play.press('Ouvrir le point 2');
+  await play.press('Mettre aux voix le point 2');
+  await play.vote(seatsFrom(1, 63), 'for');
+  await play.press('Clore le scrutin du point 2');
+  await play.press('Proclamer le résultat du point 2');
+  await play.press('Lever la séance');
+  await clerk.submit(await clerk.get(`${base}/proces-verbal/points/2`), 'Enregistrer', {
+    'Rapport au vu duquel': 'Rapport n° 2',
+    'Teneur des discussions': 'Le rapporteur présente le projet.',
+  });
+  const settled = await clerk.submit(await clerk.get(`${base}/proces-verbal`), 'Arrêter le projet');
+  return [settled, await clerk.get(base), await clerk.get('/conseil/echeances')];
 }
 
 async function inLabel(as: Site): Promise<SeenPage[]> {
-  const office = as('programme_office');
-  const enter: World['enter'] = async (mandate) =>
-    mandate === 'mandate/programme-office' ? office : as('territory_lead');
-  // These steps use nothing else of a story's world.
-  const world = { enter } as World;
-  const { team, link } = await inviteLetter(world);
+  const [office, lead] = [as('programme_office'), as('territory_lead')];
+  await signLetter(lead, (await inviteLetter(as.world)).link);
+  const { link } = await inviteLetter(as.world, 'Structure 2 (fictive)');
+  const reading = await lead.submit(
+    await lead.get(`${rehearsalFile}/dossier/equipe`),
+    'Envoyer un lien de lecture',
+    {
+      'Pour qui': 'Relecture',
+      'Adresse électronique': 'relecture@exemple.invalid',
+    },
+  );
   const names = { 'Nom en français': 'Essai', 'Nom en anglais': 'Trial' };
   const draft = await office.submit(await office.get('/appels/brouillons'), 'Ouvrir le brouillon', names);
-  const visit = await withVisit(world, addDays(civilDay(new Date()), 10));
-  return [draft, await team.get(link), visit.page, await team.get(visit.team)];
+  const visit = await withVisit(as.world, inDays(10));
+  const request = await office.submit(await office.get(`${rehearsalDesk}/demandes`), 'Envoyer la demande', {
+    'À propos de': 'projet',
+    'Ce que vous demandez': 'outdated',
+    'Message à l’équipe': 'Les axes ont changé.',
+    'Répondre avant': inDays(7),
+  });
+  const seen = [link, letters, visit.team].map((path) => lead.get(path));
+  const decision = await office.get(`/decisions/${dossierSlug(2)}`);
+  return [draft, reading, visit.page, request, decision, ...(await Promise.all(seen))];
+}
+
+/** The rehearsal candidature is proposed, put on the example's session and given to its experts. */
+async function beforeJury(as: Site): Promise<SeenPage[]> {
+  const [office, expert] = [as('programme_office'), as('expert')];
+  const request = await office.get(linkTo(await office.get(`${rehearsalDesk}/demandes`), 'Demande 1'));
+  await office.submit(request, 'Clore', { Comment: 'withdrawn' });
+  await office.submit(
+    await office.get(linkTo(await office.get(siteVisits), 'Visite du')),
+    'Annuler la visite',
+  );
+  await office.submit(await office.get(`${rehearsalDesk}/presentation`), 'Présenter ce dossier au jury');
+  await place(office, dossierSlug(1));
+  await seat(as.world, office, 1, 2);
+  await entrust(office);
+  const review = linkTo(await expert.get('/expertise'), 'Digital Grenoble, répétition');
+  return [await expert.get(review), await office.get(`${session}/avis/${dossierSlug(1)}`)];
+}
+
+/** A call that wants a summary before a full file, and the summary of the example's team. */
+async function summaryFirst(as: Site): Promise<SeenPage[]> {
+  const [office, lead] = [as('programme_office'), as('territory_lead')];
+  const model = (await office.get('/appels/nouveau?depuis=french-tech-2014')).form('Vérifier');
+  const call = JSON.parse(model.fields['file'] ?? '') as { parameters: object };
+  const file = {
+    ...call,
+    slug: 'synthese',
+    version: 1,
+    parameters: { ...call.parameters, summaryFirst: true },
+  };
+  await office.post('/appels/nouveau', { file: JSON.stringify(file), act: 'publish', once: randomUUID() });
+  const { action, fields } = (await lead.get('/candidatures/nouvelle?appel=synthese')).form(
+    'Déposer la synthèse',
+  );
+  for (const name of Object.keys(fields)) if (name.startsWith('reason-')) fields[name] = 'Introuvable';
+  const typed = { titleFr: 'Synthèse', titleEn: 'Summary', territory: '38185', summary: 'Une ville.' };
+  return [await lead.post(action, { ...fields, ...typed })];
 }
 
 async function inFunding(as: Site): Promise<SeenPage[]> {
@@ -67,12 +167,89 @@ async function inFunding(as: Site): Promise<SeenPage[]> {
   await press(operator, 'Approuver l’ordre');
   const file = await press(manager, 'Créer le fichier de virements');
   await press(manager, 'Préparer l’ordre');
+  await press(operator, 'Approuver l’ordre');
+  await press(manager, 'Préparer l’ordre');
   const lines = Array.from({ length: 100 }, (_one, rank) => ({ cents: BigInt(-1000 - rank) }));
-  const statement = await upload(
-    operator,
-    camt053({ iban: rehearsalIbans[0], day: civilDay(new Date()), lines }),
-  );
+  const statement = await upload(operator, camt053({ iban: rehearsalIbans[0], day: inDays(0), lines }));
   const lists = ['/financements/paiements', '/financements/appels/premiers-tickets-repetition'];
   const seen = [manager, operator].flatMap((who) => lists.map((path) => who.get(path)));
   return [file, statement, ...(await Promise.all(seen)), await as('beneficiary').get('/mon-espace')];
+}
+
+/** An investment committee, convened on one proposal. */
+async function fundCommittee(as: Site): Promise<SeenPage[]> {
+  const [manager, operator] = [as('fund_manager'), as('operator')];
+  const terms = (await manager.get(`/financements/dossiers/${proposed}/proposition`)).form(
+    'Proposer des termes',
+  );
+  await manager.post(terms.action, {
+    ...{
+      ...terms.fields,
+      met0: 'yes',
+      met1: 'yes',
+      stake: '20',
+      seat: 'Censeur',
+      finalReportOn: inDays(700),
+    },
+    ...{ 'tranche-1-amount': '100 000', 'tranche-1-day': inDays(60), 'tranche-1-condition': 'Bail signé' },
+  });
+  await operator.submit(await operator.get(`${committee}/constitution`), 'Constituer le comité');
+  const { action, fields } = (await manager.get(`${committee}/seance`)).form('Inscrire à l’ordre du jour');
+  await manager.post(action, { ...fields, day: inDays(8), place: 'Salle 1' });
+  const convocation = await manager.get(linkTo(await manager.get(committee), 'Convoquer le comité'));
+  await manager.submit(convocation, 'Convoquer le conseil');
+  // The minutes are linked only once the sitting is closed, eight days from now.
+  const desk = await manager.get(convocation.path.replace(/convocation$/, 'secretariat'));
+  const id = desk.root.querySelector('body')?.getAttribute('data-live')?.split('/').at(-1);
+  return [await operator.get(`${committee}/seances/${id}`)];
+}
+
+/** Passkeys that wait for approval, a change of address, a sign-in link, and the clerk of a new organisation. */
+async function inAccounts(as: Site): Promise<SeenPage[]> {
+  const [administrator, auditor, clerk] = [as('administrator'), as('auditor'), as('new_clerk')];
+  for (const holder of [administrator, auditor]) await addKey(holder, 'Téléphone', as.url);
+  await auditor.submit(await auditor.get('/mon-compte'), 'Enregistrer', {
+    'Adresse électronique': 'nouvelle@exemple.invalid',
+  });
+  const name = 'Conseil fictif';
+  await administrator.post('/mandats/organisation', { name, kind: 'council' });
+  const page = await administrator.get('/mandats/nouveau');
+  const option = page.root.querySelectorAll('#f-organisation option').find((one) => one.text === name);
+  const { action, fields } = page.form('Confier un mandat');
+  const [email, organisation] = ['council-secretariat@exemple.invalid', option?.getAttribute('value') ?? ''];
+  await administrator.post(action, { ...fields, organisation, email, name, role: 'council_secretariat' });
+  await clerk.post('/entrer-comme', { mandate: exampleId('mandate/council-secretariat') });
+  const space = await clerk.get('/mon-espace');
+  await clerk.post('/mandat', {
+    mandate: space.root.querySelector('[name=mandate]')?.getAttribute('value') ?? '',
+  });
+  await as.world.visitor().post('/connexion', { email });
+  return [await administrator.get(ownKeys), await administrator.get(allKeys)];
+}
+
+/** A post with an image, and a source of the programme's own figures. */
+async function onSite(as: Site): Promise<SeenPage[]> {
+  const [lead, office] = [as('territory_lead'), as('programme_office')];
+  const post = await lead.submit(await lead.get('/actualites/nouvelle'), 'Publier', {
+    'Titre en français': 'Forum',
+    'Texte en français': 'Un forum.',
+  });
+  await addImage(lead, post.path);
+  const source = await office.submit(
+    await office.get('/programme/chiffres/sources/nouvelle'),
+    'Enregistrer',
+    {
+      Titre: 'Bilan',
+      'Adresse web': 'https://example.org/bilan',
+    },
+  );
+  return [await lead.get(post.path), source];
+}
+
+async function addImage(writer: Visitor, post: string): Promise<void> {
+  const image = sharp({ create: { width: 800, height: 600, channels: 3, background: 'teal' } });
+  const body = new FormData();
+  body.set('files', new File([await image.png().toBuffer()], 'salle.png'));
+  body.set('altFr', 'Une salle');
+  await (await writer.raw(`${post}/images`, { method: 'POST', body })).arrayBuffer();
 }

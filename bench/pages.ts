@@ -8,7 +8,7 @@ import { freshDatabase, type PostgresServer, postgresServer } from '../test/post
 import { median, quantile } from './load.ts';
 import { grow, type Size, type Store } from './pages-data.ts';
 import { alsoRead, findPages, type Page, pageRoutes, type Site, signIn, write } from './pages-readers.ts';
-import { addRecords } from './pages-records.ts';
+import { recordStages } from './pages-records.ts';
 
 type Say = (line: string) => void;
 
@@ -22,8 +22,8 @@ const actorList: Page = { path: '/acteurs', role: 'territory_lead' };
 
 /**
  * Every HTML page of the real program over HTTP, signed in, at two sizes side by side. Variables: PAGES (a pattern of routes),
- * ACTORS, AWARDS, TIMES (1 for one size), HOMES (embedded or PostgreSQL), ROUNDS, LINES, HEAVY (0 for none), MISSED (lists
- * the routes not measured), and PAGES_DATA, a folder that keeps the embedded data for the next run.
+ * ACTORS, AWARDS, TIMES (1 for one size), HOMES (embedded or PostgreSQL), ROUNDS, LINES, HEAVY (0 for none), and PAGES_DATA,
+ * a folder that keeps the embedded data for the next run. It names every route that it could not read.
  */
 export async function benchPages(say: Say): Promise<void> {
   const home = process.env['HOMES'] ?? 'embedded';
@@ -40,15 +40,19 @@ export async function benchPages(say: Say): Promise<void> {
       apps.push(
         await startApp({ dataFolder: folder, env: databaseUrl ? { DATABASE_URL: databaseUrl } : {} }),
       );
-    const sites = await Promise.all(apps.map((app) => signIn(app.url)));
+    const urls = apps.map((app) => app.url);
+    const empty = await startApp({ dataFolder: join(scratch, 'empty'), args: ['--empty'] });
+    apps.push(empty);
+    const sites = await Promise.all(urls.map((url) => signIn(url, empty.url)));
     const [site] = sites as [Site];
-    const { lines, missed } = await measureAll(sites, new RegExp(process.env['PAGES'] ?? ''));
+    const setUpLink = /\/installation\/\S+/.exec(empty.output()) ?? [];
+    const { lines, missed } = await measureAll(sites, new RegExp(process.env['PAGES'] ?? ''), setUpLink);
     const said = sizes.map(({ actors, awards }) => `${actors} actors and ${awards} awards`).join(', then ');
     say(
       `pages, ${server ? 'PostgreSQL' : 'embedded'}, ${said}: ${lines.length} pages, medians of ${rounds}, or ${rounds + extraRounds} near a target`,
     );
-    say(`  not measured: ${missed.length} routes, of files or of records that the data lacks`);
-    if (process.env['MISSED']) for (const { path } of missed) say(`    ${path}`);
+    say(`  pages not measured: ${missed.length}`);
+    for (const { path } of missed) say(`    ${path}`);
     report(say, lines);
     if (crowd > 0) await reportHeavy(say, site);
   } finally {
@@ -102,27 +106,30 @@ interface Line {
   readonly timings: readonly Timing[];
 }
 
-/** The example's pages, then those of records added to it, which close some of the first. */
+/** The example's pages, then those of the records that each stage adds, since a stage closes some earlier pages. */
 async function measureAll(
   sites: readonly Site[],
   wanted: RegExp,
+  links: readonly string[],
 ): Promise<{ lines: Line[]; missed: Route[] }> {
-  const example = await findPages(sites[0] as Site, pageRoutes(wanted));
+  const example = await findPages(sites[0] as Site, pageRoutes(wanted), links);
   const pages = [...alsoRead.filter((one) => wanted.test(one.path)), ...example.pages.values()];
   const lines = await measure(
     sites,
     pages.map((page) => sites.map(() => page)),
   );
-  if (example.missed.length === 0) return { lines, missed: [] };
-  const added = await Promise.all(
-    sites.map(async (site) =>
-      findPages(site, example.missed, [...(await addRecords(site)), ...example.links]),
-    ),
-  );
-  const atEachSize = ({ path }: Route) => added.flatMap((one) => one.pages.get(path) ?? []);
-  const later = example.missed.map(atEachSize).filter((each) => each.length === sites.length);
-  const missed = [...new Set(added.flatMap((one) => one.missed))];
-  return { lines: [...lines, ...(await measure(sites, later))], missed };
+  let { missed } = example;
+  for (const addRecords of recordStages) {
+    if (missed.length === 0) break;
+    const added = await Promise.all(
+      sites.map(async (site) => findPages(site, missed, [...(await addRecords(site)), ...example.links])),
+    );
+    const atEachSize = ({ path }: Route) => added.flatMap((one) => one.pages.get(path) ?? []);
+    const readable = missed.map(atEachSize).filter((each) => each.length === sites.length);
+    lines.push(...(await measure(sites, readable)));
+    missed = [...new Set(added.flatMap((one) => one.missed))];
+  }
+  return { lines, missed };
 }
 
 /** Each page is given once for each site. */

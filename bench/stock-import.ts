@@ -106,7 +106,7 @@ async function benchOn(
   say(`id., ${least(times.whole)} s at best, bare COPY ${least(times.bare)} s`);
 }
 
-async function importFile(ctx: Ctx, path: string, publishedOn: string): Promise<void> {
+export async function importFile(ctx: Ctx, path: string, publishedOn: string): Promise<void> {
   const file = await openStockFile(path);
   const header = readHeader(file.header);
   if (!header.ok) throw new Error('the generated file has an unknown header');

@@ -14,8 +14,9 @@ export interface Holder {
   readonly code: string;
 }
 
-export async function addKey(who: Visitor, name = 'Téléphone'): Promise<Holder> {
+export async function addKey(who: Visitor, name = 'Téléphone', origin?: string): Promise<Holder> {
   const key = new Authenticator();
+  if (origin) key.origin = origin;
   const page = await key.submit(who, await who.get(ownKeys), { name });
   const row = page.root.querySelectorAll('tbody tr').find((one) => one.querySelector('th')?.text === name);
   assert.ok(row, page.text);
