@@ -19,10 +19,12 @@ after(installed.remove);
 const at = (file: string): string => join(installed.folder, file);
 const totem = (line: string, input?: string): Promise<string> => installed.run(line.split(' '), input);
 
-test('the archive holds built code, assets and migrations, and no TypeScript, test or benchmark', async () => {
+test('the archive holds built code, assets, migrations and service files, and no TypeScript, test or benchmark', async () => {
   const migrations = (await migrationFiles()).map((name) => `migrations/${name}`);
   for (const file of [
     'LICENSE',
+    'deploy/totem.env',
+    'deploy/totem.service',
     'dist/start.js',
     'dist/assets.json',
     'dist/THIRD-PARTY-LICENSES.txt',
