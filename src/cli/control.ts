@@ -5,7 +5,7 @@ import { randomUUID } from 'node:crypto';
 import { once } from 'node:events';
 import { mkdir, readFile, rm, writeFile } from 'node:fs/promises';
 import { createServer, get, type IncomingMessage, type ServerResponse } from 'node:http';
-import type { AddressInfo } from 'node:net';
+import { type AddressInfo, isIPv6 } from 'node:net';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
@@ -23,6 +23,12 @@ interface ControlFile {
 
 const fileIn = (folder: string): string => join(folder, 'control.json');
 const snapshotsIn = (folder: string): string => join(folder, 'snapshots');
+
+/** Where this machine reaches a site that listens on `host`. `localhost` does not lead to one that took a single other address. */
+export function siteUrlOn(host: string, port: number): string {
+  if (host === '0.0.0.0' || host === '::') return `http://localhost:${port}`;
+  return `http://${isIPv6(host) ? `[${host}]` : host}:${port}`;
+}
 
 /** Listens for commands and writes the control file. Answers how to stop. */
 export async function startControl(

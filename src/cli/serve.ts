@@ -20,7 +20,7 @@ import { followTimeZone } from '#site/public.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { fileStoreOf, onlineRegisterOf } from './adapters.ts';
 import { startDeadlines, startDelivery } from './background-jobs.ts';
-import { startControl } from './control.ts';
+import { siteUrlOn, startControl } from './control.ts';
 import { fileStoreWarning } from './file-store-checks.ts';
 import { type HttpServer, startHttpServer } from './http-server.ts';
 import { declareInstance, instanceContent } from './instance.ts';
@@ -88,7 +88,7 @@ export async function serve(
     settings.databaseUrl === null
       ? await startControl(
           settings.dataFolder,
-          url,
+          siteUrlOn(settings.host, server.port),
           (email) => issuePersonalLinks(ctx, email, publicUrl),
           home.source,
         )
