@@ -101,8 +101,8 @@ export const retentionWords = {
   change: { fr: 'Modifier les durées', en: 'Change the periods' },
   save: { fr: 'Enregistrer', en: 'Save' },
   lead: {
-    fr: 'Chaque jour, ce qui a dépassé sa durée est supprimé définitivement. Un organisme public fixe ces durées avec son service d’archives (L212-3 du code du patrimoine).',
-    en: 'Each day, what is past its period is deleted for good. A public body sets these periods with its archives service (L212-3 code du patrimoine).',
+    fr: 'Chaque jour, ce qui a dépassé sa durée est supprimé définitivement. Un organisme public convient de ces éliminations avec l’administration des archives (L212-2 et L212-3 du code du patrimoine).',
+    en: 'Each day, what is past its period is deleted for good. A public body agrees these deletions with the archives administration (L212-2 and L212-3 code du patrimoine).',
   },
   mailField: { fr: 'Courriels, en jours', en: 'E-mails, in days' },
   mailHint: {
