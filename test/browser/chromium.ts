@@ -20,7 +20,12 @@ const disabledForSpeed = [
   'SpareRendererForSitePerProcess',
   'RenderDocument',
 ];
-const args = ['--disable-gpu', `--disable-features=${[...disabledByPlaywright, ...disabledForSpeed]}`];
+const args = [
+  '--disable-gpu',
+  `--disable-features=${[...disabledByPlaywright, ...disabledForSpeed]}`,
+  // A test's page lives for a second: optimising its scripts costs more than it saves.
+  '--js-flags=--no-opt --no-maglev',
+];
 
 /** A headless Chromium, with web security on. The caller closes it. */
 export async function launchChromium(extraArgs: readonly string[] = []): Promise<Browser> {
@@ -28,6 +33,12 @@ export async function launchChromium(extraArgs: readonly string[] = []): Promise
 }
 
 const standards = ['wcag2a', 'wcag2aa', 'wcag21a', 'wcag21aa', 'wcag22aa', 'best-practice'];
+// Preloading serves two rules: on sound that plays by itself, which Totem has none of, and an experimental one that does not run.
+const axeOptions = {
+  runOnly: { type: 'tag', values: standards },
+  resultTypes: ['violations'],
+  preload: false,
+};
 
 interface AxeOutcome {
   violations: {
@@ -74,8 +85,7 @@ export async function axeViolations(page: Page): Promise<string[]> {
   if (!(await page.evaluate('window.axe?.version'))) await page.evaluate(axeSource);
   await page.evaluate(endTransitions);
   const outcome = await page.evaluate<AxeOutcome>(
-    `axe.run(document, { runOnly: { type: 'tag', values: ${JSON.stringify(standards)} }, resultTypes: ['violations'] })
-      .then(({ violations }) => ({ violations }))`,
+    `axe.run(document, ${JSON.stringify(axeOptions)}).then(({ violations }) => ({ violations }))`,
   );
   if (outcome.violations.length === 0) soundShapes.add(shape);
   return outcome.violations.flatMap((found) =>
