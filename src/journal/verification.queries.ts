@@ -15,7 +15,8 @@ type Reader = Pick<Ctx, 'db'> & { readonly files: FileStore | null };
 /** Compares every sealed row and stored file with the journal, whose chain is verified apart. */
 export async function verifyRecords({ db, files }: Reader): Promise<RecordsVerdict> {
   const findings = [];
-  for (const seal of await declaredSeals()) findings.push({ seal, ...(await verifyTable({ db }, seal)) });
+  for (const seal of await declaredSeals())
+    findings.push({ seal, ...(await pausingIfLong(() => verifyTable({ db }, seal))) });
   const isReadable = findings.every((one) => one.faults[0]?.fault !== 'TABLE_UNREADABLE');
   const stored = files && isReadable ? await verifyFiles({ db, files }) : null;
   const all = [
@@ -33,6 +34,18 @@ export async function verifyRecords({ db, files }: Reader): Promise<RecordsVerdi
     faultCount,
     faults: all.flatMap((one) => one.faults),
   };
+}
+
+const longStatementMs = 25;
+const longestPauseMs = 100;
+
+/** The embedded database has one connection. After a long statement, the pages that waited for it finish before the next begins. */
+async function pausingIfLong<T>(statement: () => Promise<T>): Promise<T> {
+  const began = performance.now();
+  const result = await statement();
+  const took = performance.now() - began;
+  if (took > longStatementMs) await sleep(Math.min(took, longestPauseMs));
+  return result;
 }
 
 export interface FullVerdict {
