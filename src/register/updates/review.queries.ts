@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { NafCode } from '#sirene/public.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -41,23 +41,36 @@ export interface StaleList {
 
 const pageSize = 50;
 
+function staleOn(ctx: Reader, today: string): RawBuilder<unknown> {
+  const limits = JSON.stringify(codesOf(kinds).map((one) => ({ kind: one, day: oldestFresh(one, today) })));
+  return sql`(select one.* from (${confirmed(ctx)}) as one
+    join jsonb_to_recordset(${limits}::jsonb) as limits (kind text, day text) on limits.kind = one.kind
+    where one.day is null or one.day < limits.day) as stale`;
+}
+
+/** How many profiles of each kind are to be looked at again on that day. */
+export const countStale = keptByArguments(
+  async (ctx: Reader, today: string): Promise<StaleList['counts']> => {
+    const { rows } = await sql<{ kind: Kind; count: number }>`
+    select kind, count(*)::int as count from ${staleOn(ctx, today)} group by kind`.execute(ctx.db);
+    return new Map(rows.map((row) => [row.kind, row.count]));
+  },
+);
+
 /** Profiles to be looked at again on that day, the oldest first. */
 export const listStale = keptByArguments(readStale);
 
 async function readStale(ctx: Reader, today: string, kind: Kind | null, page: number): Promise<StaleList> {
-  const limits = JSON.stringify(codesOf(kinds).map((one) => ({ kind: one, day: oldestFresh(one, today) })));
-  const stale = sql`(select one.* from (${confirmed(ctx)}) as one
-    join jsonb_to_recordset(${limits}::jsonb) as limits (kind text, day text) on limits.kind = one.kind
-    where one.day is null or one.day < limits.day) as stale`;
-  const { rows: counted } = await sql<{ kind: Kind; count: number }>`
-    select kind, count(*)::int as count from ${stale} group by kind`.execute(ctx.db);
-  const counts = new Map(counted.map((row) => [row.kind, row.count]));
-  const total = counted.reduce((sum, row) => sum + (kind === null || row.kind === kind ? row.count : 0), 0);
+  const counts = await countStale(ctx, today);
+  const total = [...counts].reduce(
+    (sum, [one, count]) => sum + (kind === null || one === kind ? count : 0),
+    0,
+  );
   const pages = Math.max(1, Math.ceil(total / pageSize));
   const at = Math.min(page, pages);
   const those = kind === null ? sql`true` : sql`kind = ${kind}`;
   const { rows } = await sql<StaleActor>`
-    select slug, name, kind, day from ${stale} where ${those}
+    select slug, name, kind, day from ${staleOn(ctx, today)} where ${those}
     order by day nulls first, slug collate "C" limit ${pageSize} offset ${(at - 1) * pageSize}`.execute(
     ctx.db,
   );

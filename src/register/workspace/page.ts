@@ -21,7 +21,7 @@ import { countWaiting } from '../updates/corrections.queries.ts';
 import { proposalWords } from '../updates/proposals.messages.ts';
 import { keptProposals } from '../updates/proposals.queries.ts';
 import { reviewWords } from '../updates/review.messages.ts';
-import { listStale } from '../updates/review.queries.ts';
+import { countStale } from '../updates/review.queries.ts';
 
 const tools: readonly Tool[] = [
   { path: '/acteurs/nouveau', label: editWords.add },
@@ -52,10 +52,7 @@ export const workspace: WorkspaceSource = {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
     const drafts = (await listImports(ctx.db, ctx.territory.id)).filter((one) => one.state === 'draft');
     const proposals = (await keptProposals(ctx)).proposals.filter((one) => one.state !== 'later');
-    const stale = [...(await listStale(ctx, civilDay(ctx.now()), null, 1)).counts.values()].reduce(
-      (a, b) => a + b,
-      0,
-    );
+    const stale = [...(await countStale(ctx, civilDay(ctx.now()))).values()].reduce((a, b) => a + b, 0);
     return [
       ...drafts.map(({ id, source }) => ({
         path: `/acteurs/imports/${id}`,
