@@ -45,8 +45,8 @@ export const labelsWords = {
 export const networkWords = {
   title: { fr: 'L’équipe de France', en: 'The national network' },
   lead: {
-    fr: 'Les territoires labellisés, sur une carte et en liste, un jour donné. Ce qui n’est pas connu reste non connu.',
-    en: 'The labelled territories, on a map and as a list, on a given day. What is not known stays not known.',
+    fr: 'Les territoires labellisés, sur une carte et en liste, un jour donné.',
+    en: 'The labelled territories, on a map and as a list, on a given day.',
   },
   map: { fr: 'La carte', en: 'The map' },
   mapSaid: {
