@@ -2,7 +2,7 @@ import { readFileSync } from 'node:fs';
 import { parse } from 'csv-parse/sync';
 import { sql } from 'kysely';
 import { type CopyCell, copyInto, copyLine } from '#kit/db/bulk-copy.ts';
-import { type Database, transact } from '#kit/db/database.ts';
+import { type Database, type Tx, transact } from '#kit/db/database.ts';
 import { communeName, perimeterOf } from '#register/places/epci.rules.ts';
 import { sharedData } from '../test/harness/shared-data.ts';
 
@@ -51,25 +51,27 @@ export async function fillActors(database: Database, count: number): Promise<voi
 
 /** Adds to the main territory the actors from place `first` (even) up to `count`, and their relations. */
 export async function addActors(database: Database, first: number, count: number): Promise<void> {
-  await transact(database, async (tx) => {
-    await sql`insert into register.source (id, slug, title, publisher, url, consulted_on)
+  await transact(database, (tx) => insertActors(tx, first, count));
+}
+
+export async function insertActors(tx: Tx, first: number, count: number): Promise<void> {
+  await sql`insert into register.source (id, slug, title, publisher, url, consulted_on)
       values (${sourceId}, 'bench', 'Bench', 'Bench', 'https://example.org/', '2026-11-27') on conflict do nothing`.execute(
-      tx,
-    );
-    const make = actorMaker();
-    for (let from = first; from < count; from += perCopy) {
-      let text = '';
-      for (let at = from; at < Math.min(count, from + perCopy); at += 1) text += copyLine(make(at));
-      await copyInto(tx, `register.actor (${columns})`, text);
-    }
-    await sql`insert into register.relation (id, from_id, to_id, type, source_id, mark)
+    tx,
+  );
+  const make = actorMaker();
+  for (let from = first; from < count; from += perCopy) {
+    let text = '';
+    for (let at = from; at < Math.min(count, from + perCopy); at += 1) text += copyLine(make(at));
+    await copyInto(tx, `register.actor (${columns})`, text);
+  }
+  await sql`insert into register.relation (id, from_id, to_id, type, source_id, mark)
       select gen_random_uuid(), ${sql.raw(idAt('n'))}, ${sql.raw(idAt(`(n::bigint * 7919 + 13) % ${count}`))}, 'member_of', ${sourceId}, 'S'
       from generate_series(${first}::int, ${count}::int - 1, 2) as each(n) where n <> (n::bigint * 7919 + 13) % ${count}::int`.execute(
-      tx,
-    );
-  });
-  await sql`analyze register.actor`.execute(database);
-  await sql`analyze register.relation`.execute(database);
+    tx,
+  );
+  await sql`analyze register.actor`.execute(tx);
+  await sql`analyze register.relation`.execute(tx);
 }
 
 /** The id of the actor at this place, as the rows and the relations both write it. */

@@ -5,7 +5,10 @@ import { join } from 'node:path';
 import { sql } from 'kysely';
 import { loadExample } from '#app/example.ts';
 import { played } from '#funding/example/example.ts';
+import { record } from '#journal/record.ts';
+import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { migrate } from '#kit/db/migrate.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import { settleWords } from '#sirene/stock/import.actions.ts';
@@ -14,7 +17,7 @@ import { manyUnits, stockCsv, unitColumns } from '../test/harness/stock-files.ts
 import { analyzeFilledTables } from '../test/harness/test-database.ts';
 import { crowdVerbs, fileCrowd, readyTo } from '../test/ledger/crowd.ts';
 import { openLedger } from '../test/ledger/open-ledger.ts';
-import { addActors } from './many-actors.ts';
+import { insertActors } from './many-actors.ts';
 import { importFile } from './stock-import.ts';
 
 export interface Size {
@@ -36,8 +39,10 @@ export async function grow({ folder, databaseUrl }: Store, from: Size, to: Size)
   await loadExample(ctx, () => {});
   if (from.actors === 0) await addAdvised(ctx);
   await addUnits(ctx, join(folder, 'units.csv'), to.actors);
-  await addActors(ctx.writer, from.actors, to.actors);
-  await describeActors(ctx, from.actors);
+  await journalled(ctx, async (tx) => {
+    await insertActors(tx, from.actors, to.actors);
+    await describeActors(tx, from.actors);
+  });
   await analyzeFilledTables(ledger.source);
   for (let made = from.awards; made < to.awards; made += 200) {
     await addAwards(ctx, Math.min(200, to.awards - made));
@@ -47,11 +52,19 @@ export async function grow({ folder, databaseUrl }: Store, from: Size, to: Size)
   await ledger.source.close();
 }
 
+/** Rows written in SQL are sealed like any others, so that verifications are timed on intact data. */
+async function journalled(ctx: Ctx, work: (tx: Tx) => Promise<unknown>): Promise<void> {
+  await record(ctx, { event: 'bench.filled', subject: 'register/bench' }, async (tx) => {
+    await work(tx);
+    return ok(null);
+  });
+}
+
 /** A candidature that waits for its decision. Through forms, its committee would sit only days after being convened. */
 async function addAdvised(ctx: Ctx): Promise<void> {
   await addJury({ ctx }, [[2, 2]]);
-  await sql`update label.candidature set state = 'advised' where slug = ${dossierSlug(2)}`.execute(
-    ctx.writer,
+  await journalled(ctx, (tx) =>
+    sql`update label.candidature set state = 'advised' where slug = ${dossierSlug(2)}`.execute(tx),
   );
 }
 
@@ -62,7 +75,7 @@ async function addUnits(ctx: Ctx, path: string, count: number): Promise<void> {
 }
 
 /** Gives the added actors the values behind their profiles; one in two joins an actor of the example, one in five has a figure. */
-async function describeActors({ writer }: Ctx, first: number): Promise<void> {
+async function describeActors(tx: Tx, first: number): Promise<void> {
   const added = sql`(select *, substr(slug, 7)::int as place from register.actor
     where case when slug ~ '^actor-[0-9]+$' then substr(slug, 7)::int >= ${first} end) as a`;
   await sql`insert into register.field_value (id, actor_id, field, content, source_id, mark, read_on, entered_at)
@@ -70,15 +83,15 @@ async function describeActors({ writer }: Ctx, first: number): Promise<void> {
     from ${added}, lateral (values ('name', to_jsonb(name)), ('kind', to_jsonb(kind)), ('layer', to_jsonb(layer)),
       ('commune', case when commune_code is not null then jsonb_build_object('name', commune, 'code', commune_code) end),
       ('domains', to_jsonb(domains[1])), ('active_from', to_jsonb(active_from)), ('summary_fr', to_jsonb(summary_fr))
-    ) as one (field, content) where content is not null`.execute(writer);
+    ) as one (field, content) where content is not null`.execute(tx);
   await sql`insert into register.relation (id, from_id, to_id, type, source_id, mark)
     select gen_random_uuid(), a.id, ids[1 + place / 2 % cardinality(ids)], 'member_of', source_id, mark
     from ${added}, (select array_agg(id order by slug) as ids from register.actor where slug !~ '^actor-') as example
-    where place % 2 = 1`.execute(writer);
+    where place % 2 = 1`.execute(tx);
   await sql`insert into register.actor_figure (id, actor_id, indicator_id, measure, kind, period, number, source_id, mark, read_on, entered_at)
     select gen_random_uuid(), a.id, model.indicator_id, model.measure, model.kind, model.period, place % 90, a.source_id, a.mark, current_date, now()
     from ${added}, (select * from register.actor_figure where number is not null order by rank limit 1) as model
-    where place % 5 = 0`.execute(writer);
+    where place % 5 = 0`.execute(tx);
 }
 
 /** Loans, through the actions of the forms: eight in ten paid, one waiting for its order, one for its report. */

@@ -248,6 +248,8 @@ async function reportHeavy(say: Say, site: Site): Promise<void> {
     while (goesOn(taken.length));
     return taken;
   };
+  // Answers 409, which stops the benchmark, unless the data is intact.
+  await time(site, { path: '/journal/verification?format=json', role: 'operator' });
   say(`  ${ordinary.length} ordinary pages during ${crowd} heavy requests, against the same alone:`);
   for (const [kind, address] of Object.entries(heavy)) {
     await time(site, { path: address(crowd), role: 'operator' });
