@@ -73,11 +73,16 @@ for (const route of routes.filter((one) => one.method === 'GET')) {
       const path: string = prefix !== '' && sample === '/' ? '/en' : prefix + sample;
       const response = await page.goto(app.url + path);
       assert.equal(response?.status(), 200, path);
-      assert.equal(await page.locator('html').getAttribute('lang'), prefix === '' ? 'fr' : 'en');
-      assert.equal(await page.locator('h1').count(), 1, `${path}: one h1`);
+      // Not with locators: Playwright would load their code into each page.
+      const { lang, headings, wide } = await page.evaluate(() => ({
+        lang: document.documentElement.lang,
+        headings: document.querySelectorAll('h1').length,
+        wide: document.documentElement.scrollWidth - window.innerWidth,
+      }));
+      assert.equal(lang, prefix === '' ? 'fr' : 'en');
+      assert.equal(headings, 1, `${path}: one h1`);
       // The markup is the same in both languages, and this is half of the time that a page takes.
       if (prefix === '') assert.deepEqual(await axeViolations(page), [], path);
-      const wide = await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth);
       assert.ok(wide <= 0, `${path} scrolls sideways by ${wide} px at 320 px`);
     }
   });
