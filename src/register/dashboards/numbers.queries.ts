@@ -80,18 +80,19 @@ interface TotalRow {
 export const figureTotals = keptByArguments(readFigureTotals);
 
 async function readFigureTotals(ctx: Reader, filters: ActorFilters): Promise<FigureTotal[]> {
+  // `in` and `not in` read their subquery once. As joins, on tables too small to have statistics, the planner expects one figure
+  // and may group the whole table again for each.
   const { rows } = await sql<TotalRow>`${await passingActors(ctx, filters)},
     shown as (
       select i.code, f.year, f.id, f.actor_id, f.indicator_id, f.number, f.amount_cents, f.words, f.unknown_reason, f.read_on,
-        s.title, coalesce(f.number, f.amount_cents) as value, rivals.actor_id is not null as is_contested
+        s.title, coalesce(f.number, f.amount_cents) as value, (f.actor_id, f.indicator_id, f.year) in (
+          select actor_id, indicator_id, left(period, 4)::int from register.standing_figure
+          group by 1, 2, 3 having count(*) > 1 and count(distinct (number, amount_cents, words, unknown_reason)) > 1
+        ) as is_contested
       from mine as m join register.shown_figure as f on f.actor_id = m.id
       join register.indicator as i on i.id = f.indicator_id
       join register.source as s on s.id = f.source_id
-      left join (
-        select actor_id, indicator_id, left(period, 4)::int as year from register.standing_figure
-        group by 1, 2, 3 having count(*) > 1 and count(distinct (number, amount_cents, words, unknown_reason)) > 1
-      ) as rivals on (rivals.actor_id, rivals.indicator_id, rivals.year) = (f.actor_id, f.indicator_id, f.year)
-      where not exists (select from register.indicator_withdrawal as w where w.indicator_id = i.id)
+      where i.id not in (select indicator_id from register.indicator_withdrawal)
     )
     select code, year, sum(value)::text as sum, (count(value))::int as known, (count(words))::int as in_words,
       (count(unknown_reason))::int as told_unknown,
