@@ -127,8 +127,8 @@ export function EmbedCode({ visit, picture, filters, extra, title }: EmbedProps)
 /** Licence, date of the data, who must be quoted. `at` is when the register last changed. */
 export function creditLines(visit: Visit, at: Date | null, credits: readonly string[]): string[] {
   const w = inLang(lookingWords, visit.lang);
-  const date = at === null ? w.dateUnknown : formatPartialDate(civilDay(at), visit.lang);
-  return [w.licence(date), ...credits.map((line) => `${line}.`)];
+  const licence = at === null ? w.undatedLicence : w.licence(formatPartialDate(civilDay(at), visit.lang));
+  return [licence, ...credits.map((line) => `${line}.`)];
 }
 
 /** The other ways of looking at the same actors: each link keeps the filters. */

@@ -62,7 +62,10 @@ export const lookingWords = {
     fr: (date: string) => `Données du registre au ${date}, Licence Ouverte 2.0.`,
     en: (date: string) => `Data of the register on ${date}, Open Licence 2.0.`,
   },
-  dateUnknown: { fr: 'date non connue', en: 'date not known' },
+  undatedLicence: {
+    fr: 'Données du registre, Licence Ouverte 2.0.',
+    en: 'Data of the register, Open Licence 2.0.',
+  },
   sources: { fr: 'Sources et attributions', en: 'Sources and attributions' },
   table: { fr: 'La même chose en tableau', en: 'The same as a table' },
   whole: { fr: 'Voir la page entière', en: 'See the whole page' },

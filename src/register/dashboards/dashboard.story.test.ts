@@ -227,3 +227,8 @@ onEmpty('without anybody, the dashboard teaches', async (world) => {
   assert.equal(page.status, 200);
   assert.equal((await world.visitor().get('/acteurs/comparaison')).status, 200);
 });
+
+onEmpty('a register that was never written in gives its licence without a date', async (world) => {
+  const { text } = await world.visitor().get('/acteurs/tableau');
+  assert.match(text, /Données du registre, Licence Ouverte 2\.0\./);
+});
