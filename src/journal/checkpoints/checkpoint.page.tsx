@@ -97,12 +97,9 @@ async function draw(visit: Visit, verdict: CheckpointVerdict | null, line: strin
     description: w.lead,
     status: statusOf(verdict),
     crumbs: [{ path: '/journal', label: journalWords.title[lang] }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         {verdict && <Verdict lang={lang} verdict={verdict} />}
         <section>
           <h2>{w.current}</h2>

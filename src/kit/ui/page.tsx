@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { addressIn, inLang, languages, type Said } from '../base/i18n.ts';
 import { assert } from '../base/result.ts';
@@ -8,7 +8,9 @@ import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
 import type { NavLink, Visit } from '../http/visit.ts';
+import { Notice, type NoticeProps } from './notice.tsx';
 import { organisationNameIn } from './organisation-name.ts';
+import { type Heading, type PageAction, PageHead, type Tab, Tabs } from './page-head.tsx';
 import { SharingTags } from './sharing-tags.tsx';
 import { SiteSearch } from './site-search.tsx';
 
@@ -79,6 +81,12 @@ export interface Crumb {
 
 export interface PageOptions {
   readonly title: string;
+  /** With `heading` (even empty) or `actions`, the frame writes the h1 and the body must not. */
+  readonly heading?: Heading | undefined;
+  readonly actions?: readonly PageAction[] | undefined;
+  readonly tabs?: readonly Tab[] | undefined;
+  /** Shown between the heading and the body. */
+  readonly notice?: NoticeProps | false | null | undefined;
   readonly body: ComponentChildren;
   readonly description?: string;
   readonly crumbs?: readonly Crumb[];
@@ -147,12 +155,12 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
       </head>
       {options.frame === 'hall' ? (
         <body class="hall" {...liveOf(visit, options)}>
-          {options.body}
+          <Content visit={visit} options={options} />
         </body>
       ) : options.frame === 'lent' ? (
         <body data-turbo="false" {...brand}>
           <main class="page" id="main" tabindex={-1}>
-            {options.body}
+            <Content visit={visit} options={options} />
           </main>
         </body>
       ) : (
@@ -163,12 +171,26 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
           <Header visit={visit} path={path} />
           <main class={options.layout ?? 'page'} id="main" tabindex={-1}>
             {options.crumbs && <Breadcrumb visit={visit} crumbs={options.crumbs} title={options.title} />}
-            {options.body}
+            <Content visit={visit} options={options} />
           </main>
           <Footer visit={visit} />
         </body>
       )}
     </html>
+  );
+}
+
+function Content({ visit, options }: { visit: Visit; options: PageOptions }): VNode {
+  const { title, heading, actions, tabs, notice, body } = options;
+  return (
+    <>
+      {(heading || actions) && (
+        <PageHead visit={visit} title={title} heading={heading ?? {}} actions={actions ?? []} />
+      )}
+      {tabs && tabs.length > 0 && <Tabs visit={visit} tabs={tabs} />}
+      {notice && <Notice {...notice} />}
+      {body}
+    </>
   );
 }
 
