@@ -1,11 +1,12 @@
 import type { VNode } from 'preact';
-import { inLang } from '../base/i18n.ts';
+import { addressIn, inLang } from '../base/i18n.ts';
 import { formatNumber } from '../base/numbers.ts';
 import type { Visit } from '../http/visit.ts';
 
 const words = {
   previous: { fr: 'Page précédente', en: 'Previous page' },
   next: { fr: 'Page suivante', en: 'Next page' },
+  page: { fr: (page: string) => `Page ${page}`, en: (page: string) => `Page ${page}` },
   label: { fr: (list: string) => `Pages : ${list}`, en: (list: string) => `Pages: ${list}` },
   range: {
     fr: (first: string, last: string, total: string) => `${first} à ${last} sur ${total}`,
@@ -47,32 +48,83 @@ export function askedPage({ url }: Visit, parameter = 'page'): number {
 export function pageLinks(visit: Visit, total: number, options: Options): VNode | null {
   const { label, parameter = 'page', size = 50, anchor } = options;
   if (total <= size) return null;
-  const { lang, url } = visit;
-  const w = inLang(words, lang);
   const pages = Math.ceil(total / size);
   const page = Math.min(askedPage(visit, parameter), pages);
-  const number = (value: number): string => formatNumber(value, lang);
-  const link = (rel: 'prev' | 'next', to: number, text: string): VNode => {
-    const query = new URLSearchParams(url.searchParams);
+  const number = (value: number): string => formatNumber(value, visit.lang);
+  const before = (page - 1) * size;
+  const range = words.range[visit.lang];
+  const address = (to: number): string => {
+    const query = new URLSearchParams(visit.url.searchParams);
     query.set(parameter, String(to));
+    return `${visit.address}?${query}${anchor ? `#${anchor}` : ''}`;
+  };
+  return (
+    <PageLinks
+      visit={{ lang: visit.lang, href: (path) => addressIn(visit.lang, path) }}
+      label={label}
+      page={page}
+      pages={pages}
+      address={address}
+      range={range(number(before + 1), number(Math.min(before + size, total)), number(total))}
+    />
+  );
+}
+
+interface LinksProps {
+  readonly visit: Pick<Visit, 'lang' | 'href'>;
+  /** Names the list for screen readers. */
+  readonly label: string;
+  readonly page: number;
+  readonly pages: number;
+  /** The path and query of a page. */
+  readonly address: (page: number) => string;
+  /** Which rows this page shows. */
+  readonly range?: string;
+}
+
+/** For a list that cuts its own pages and writes its own addresses. Nothing when one page holds everything. */
+export function PageLinks({ visit, label, page, pages, address, range }: LinksProps): VNode | null {
+  if (pages < 2) return null;
+  const w = inLang(words, visit.lang);
+  const step = (rel: 'prev' | 'next', to: number, text: string): VNode => (
+    <li>
+      <a rel={rel} href={visit.href(address(to))}>
+        {text}
+      </a>
+    </li>
+  );
+  const numbered = (to: number): VNode => {
+    const number = formatNumber(to, visit.lang);
     return (
-      <li>
-        <a rel={rel} href={`${url.pathname}?${query}${anchor ? `#${anchor}` : ''}`}>
-          {text}
-        </a>
-      </li>
+      <a
+        href={visit.href(address(to))}
+        aria-label={w.page(number)}
+        aria-current={to === page ? 'page' : undefined}
+      >
+        {number}
+      </a>
     );
   };
-  const before = (page - 1) * size;
   return (
     <nav class="pagination" aria-label={w.label(label)}>
       <ul>
-        {page > 1 && link('prev', page - 1, w.previous)}
-        <li>
-          <span>{w.range(number(before + 1), number(Math.min(before + size, total)), number(total))}</span>
-        </li>
-        {page < pages && link('next', page + 1, w.next)}
+        {page > 1 && step('prev', page - 1, w.previous)}
+        {pagesShown(page, pages).map((one, rank) => (
+          <li key={one ?? `gap-${rank}`}>{one === null ? <span>…</span> : numbered(one)}</li>
+        ))}
+        {page < pages && step('next', page + 1, w.next)}
+        {range && (
+          <li>
+            <span>{range}</span>
+          </li>
+        )}
       </ul>
     </nav>
   );
+}
+
+/** The page numbers offered: the first, the last, this one and its neighbours; null where numbers are skipped. */
+export function pagesShown(page: number, pages: number): (number | null)[] {
+  const shown = [...new Set([1, page - 1, page, page + 1, pages])].filter((one) => one >= 1 && one <= pages);
+  return shown.flatMap((one, rank) => (one - (shown[rank - 1] ?? 0) > 1 ? [null, one] : [one]));
 }

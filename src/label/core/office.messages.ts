@@ -39,13 +39,6 @@ export const instructionWords = {
   erased: { fr: 'personne effacée', en: 'erased person' },
   expected: { fr: 'Attendu maintenant', en: 'Expected now' },
   open: { fr: 'Demandes ouvertes', en: 'Open requests' },
-  pages: { fr: 'Pages', en: 'Pages' },
-  previous: { fr: 'Précédente', en: 'Previous' },
-  next: { fr: 'Suivante', en: 'Next' },
-  pageOf: {
-    fr: (page: string, pages: string) => `Page ${page} sur ${pages}`,
-    en: (page: string, pages: string) => `Page ${page} of ${pages}`,
-  },
   // The desk of one file.
   desk: { fr: 'Vue d’ensemble', en: 'Overview' },
   rooms: { fr: 'Instruction du dossier', en: 'Examination of the file' },

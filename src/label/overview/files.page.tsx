@@ -5,6 +5,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { pageLinks } from '#kit/ui/paged.tsx';
 import { personName } from '#people/public.ts';
 import { candidatureConflicts, type TeamConflicts } from '../candidatures/membership.queries.ts';
 import { OfficeLink } from '../candidatures/navigation.component.tsx';
@@ -167,7 +168,7 @@ export const showFiles: Screen = async (visit) => {
           <>
             <p class="results-count">{w.count(formatNumber(total, lang), total > 1)}</p>
             <FileTable visit={visit} files={files} conflicts={conflicts} filters={filters} names={names} />
-            <Pages visit={visit} filters={filters} pages={Math.ceil(total / filesPerPage)} />
+            {pageLinks(visit, total, { label: w.title, size: filesPerPage })}
           </>
         )}
         {visit.site.demo && visit.site.example && mayInstruct(visit.viewer) && (
@@ -235,36 +236,5 @@ function Select({ name, label, choices }: SelectProps) {
         ))}
       </select>
     </div>
-  );
-}
-
-function Pages({ visit, filters, pages }: FilterProps & { pages: number }) {
-  const { lang } = visit;
-  const w = inLang(instructionWords, lang);
-  const { page: here } = filters;
-  if (pages < 2) return null;
-  const hrefOf = (to: number) => visit.href(fileListAddress({ ...filters, page: to }));
-  return (
-    <nav class="pagination" aria-label={w.pages}>
-      <ul>
-        {here > 1 && (
-          <li>
-            <a rel="prev" href={hrefOf(here - 1)}>
-              {w.previous}
-            </a>
-          </li>
-        )}
-        <li>
-          <span>{w.pageOf(formatNumber(here, lang), formatNumber(pages, lang))}</span>
-        </li>
-        {here < pages && (
-          <li>
-            <a rel="next" href={hrefOf(here + 1)}>
-              {w.next}
-            </a>
-          </li>
-        )}
-      </ul>
-    </nav>
   );
 }

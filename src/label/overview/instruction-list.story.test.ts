@@ -28,7 +28,7 @@ story('fifty a page, the latest first, and a draft on none', async (world) => {
   const office = await world.enter('mandate/programme-office');
   const first = await office.get('/instruction');
   assert.match(first.text, /59 dossiers/);
-  assert.match(first.text, /Page 1 sur 2/);
+  assert.match(first.text, /1 à 50 sur 59/);
   assert.equal(first.root.querySelectorAll('tbody tr').length, 50);
   assert.equal(first.root.querySelector('tbody th a')?.text, 'Essai 1');
   const next = await office.get(first.root.querySelector('a[rel=next]')?.getAttribute('href') ?? '');

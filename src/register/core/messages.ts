@@ -90,15 +90,7 @@ export const listWords = {
     fr: (count: string) => `Aller aux résultats (${count})`,
     en: (count: string) => `Go to the results (${count})`,
   },
-  pages: { fr: 'Pages', en: 'Pages' },
-  page: { fr: (n: number) => `Page ${n}`, en: (n: number) => `Page ${n}` },
   someone: { fr: 'une autre personne', en: 'somebody else' },
-  pageOf: {
-    fr: (page: string, pages: string) => `Page ${page} sur ${pages}`,
-    en: (page: string, pages: string) => `Page ${page} of ${pages}`,
-  },
-  previous: { fr: '← Précédente', en: '← Previous' },
-  next: { fr: 'Suivante →', en: 'Next →' },
   links: {
     fr: (count: number) => (count === 1 ? '1 lien' : `${count} liens`),
     en: (count: number) => (count === 1 ? '1 link' : `${count} links`),

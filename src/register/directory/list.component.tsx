@@ -13,7 +13,6 @@ import type { ActorCounts } from '../search/filters.queries.ts';
 import { correctionWords } from '../updates/corrections.messages.ts';
 import { proposalWords } from '../updates/proposals.messages.ts';
 import { reviewWords } from '../updates/review.messages.ts';
-import { pagesShown } from './pagination.rules.ts';
 
 type CardProps = {
   visit: Visit;
@@ -81,46 +80,6 @@ export function SortLinks({ visit, request }: { visit: Visit; request: ActorRequ
         </>
       ))}
     </p>
-  );
-}
-
-type LinksProps = { visit: Visit; request: ActorRequest; page: number; pages: number };
-
-/** The pages of a list; nothing when one holds it all. */
-export function PageLinks({ visit, request, page, pages }: LinksProps) {
-  const w = inLang(listWords, visit.lang);
-  if (pages < 2) return null;
-  const hrefOf = (to: number) => visit.href(addressOf('/acteurs', { ...request, page: to }));
-  return (
-    <nav class="pagination" aria-label={w.pages}>
-      <ul>
-        {page > 1 && (
-          <li>
-            <a rel="prev" href={hrefOf(page - 1)}>
-              {w.previous}
-            </a>
-          </li>
-        )}
-        {pagesShown(page, pages).map((one, rank) => (
-          <li key={one ?? `gap-${rank}`}>
-            {one === null ? (
-              <span>…</span>
-            ) : (
-              <a href={hrefOf(one)} aria-label={w.page(one)} aria-current={one === page ? 'page' : undefined}>
-                {one}
-              </a>
-            )}
-          </li>
-        ))}
-        {page < pages && (
-          <li>
-            <a rel="next" href={hrefOf(page + 1)}>
-              {w.next}
-            </a>
-          </li>
-        )}
-      </ul>
-    </nav>
   );
 }
 

@@ -3,6 +3,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { PageLinks } from '#kit/ui/paged.tsx';
 import { ViewTabs } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { listWords } from '../core/messages.ts';
@@ -14,21 +15,14 @@ import { editWords } from '../editing/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import { matchingWords } from '../matching/messages.ts';
-import { type ActorRequest, countFilters, withoutValues } from '../model/filters.rules.ts';
+import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { EmptyList, FacetForm, FiltersOn, ListNotices } from '../search/filters.component.tsx';
 import { type ActorList, listActors, pageSize } from '../search/list.queries.ts';
 import { ignoredNotices, readFilters } from '../search/read-filters.rules.ts';
 import { importWords } from '../sources/messages.ts';
 import { countWaiting } from '../updates/corrections.queries.ts';
-import {
-  ActorCard,
-  LandscapeTable,
-  LivingLinks,
-  PageLinks,
-  ReuseNotes,
-  SortLinks,
-} from './list.component.tsx';
+import { ActorCard, LandscapeTable, LivingLinks, ReuseNotes, SortLinks } from './list.component.tsx';
 
 /** GET /acteurs?q=&kind=&layer=&domain=&commune=&inclusion=&sort=&page=: search, facets that count under each other, the landscape. */
 export const showActors: Screen = async (visit) => {
@@ -154,7 +148,13 @@ function Results({ visit, request, list, logos }: Shown & { logos: ReadonlyMap<s
           ))}
         </ul>
       )}
-      <PageLinks visit={visit} request={request} page={number} pages={pages} />
+      <PageLinks
+        visit={visit}
+        label={w.title}
+        page={number}
+        pages={pages}
+        address={(to) => addressOf('/acteurs', { ...request, page: to })}
+      />
     </section>
   );
 }

@@ -4,10 +4,10 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { PageLinks } from '#kit/ui/paged.tsx';
 import { findActor } from '../actors/actor.queries.ts';
 import { actorNames } from '../actors/lookup.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
-import { ImportPages } from '../core/pagination.component.tsx';
 import { kinds } from '../core/vocabulary.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { type PairVerdict, pairVerdicts } from '../model/pair.rules.ts';
@@ -68,7 +68,13 @@ export const showDuplicates: Screen = async (visit) => {
         ) : (
           <PairTable visit={visit} pairs={shown} />
         )}
-        <ImportPages visit={visit} path={`${doublesPath}?voir=${parts[part]}`} page={number} pages={pages} />
+        <PageLinks
+          visit={visit}
+          label={w.title}
+          address={(to) => `${doublesPath}?voir=${parts[part]}&page=${to}#lignes`}
+          page={number}
+          pages={pages}
+        />
         <section class="stack" aria-labelledby="limits">
           <h2 id="limits">{w.limitsTitle}</h2>
           <p>{w.limits}</p>

@@ -7,8 +7,8 @@ import { csvDownload, redirect } from '#kit/http/answers.ts';
 import { type FormState, untouched } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { PageLinks } from '#kit/ui/paged.tsx';
 import { onceOf } from '../core/layout.page.tsx';
-import { ImportPages } from '../core/pagination.component.tsx';
 import { type ImportProgress, importProgress } from '../core/progress.actions.ts';
 import { inAMoment } from '../core/progress.page.ts';
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
@@ -123,7 +123,13 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay
       )}
       <div id="lignes" class="stack">
         <ImportRows visit={visit} outcome={chosen} columns={judged.columns} rows={rows} />
-        <ImportPages visit={visit} path={`${path}?voir=${chosen}`} page={number} pages={pages} />
+        <PageLinks
+          visit={visit}
+          label={draft ? w.whatWould : w.whatHappened}
+          address={(to) => `${path}?voir=${chosen}&page=${to}#lignes`}
+          page={number}
+          pages={pages}
+        />
       </div>
     </>
   );

@@ -6,10 +6,10 @@ import { csvDownload, redirect } from '#kit/http/answers.ts';
 import { type FormState, untouched } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { PageLinks } from '#kit/ui/paged.tsx';
 import { whoText } from '../core/author.component.ts';
 import { type WhoDecided, whoDecided } from '../core/author.queries.ts';
 import { onceOf } from '../core/layout.page.tsx';
-import { ImportPages } from '../core/pagination.component.tsx';
 import { LinkReasons, reasonText, scoreText } from './candidates.component.tsx';
 import { undoDecision } from './decisions.actions.ts';
 import { countDecisions, type Decision, listDecisions } from './decisions.queries.ts';
@@ -231,7 +231,13 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
           ) : (
             <DecisionTable visit={visit} path={path} decisions={shown} who={who} />
           )}
-          <ImportPages visit={visit} path={`${path}?par=${list}`} page={number} pages={pages} />
+          <PageLinks
+            visit={visit}
+            label={w.title}
+            address={(to) => `${path}?par=${list}&page=${to}#lignes`}
+            page={number}
+            pages={pages}
+          />
         </div>
       </>
     ),

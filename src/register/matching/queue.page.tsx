@@ -8,11 +8,11 @@ import { redirect } from '#kit/http/answers.ts';
 import { type FormState, untouched } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { PageLinks } from '#kit/ui/paged.tsx';
 import { type ReferenceStanding, referenceStanding } from '#sirene/public.ts';
 import { whoText } from '../core/author.component.ts';
 import { type WhoDecided, whoDecided } from '../core/author.queries.ts';
 import { onceOf } from '../core/layout.page.tsx';
-import { ImportPages } from '../core/pagination.component.tsx';
 import { type ImportProgress, importProgress } from '../core/progress.actions.ts';
 import { inAMoment } from '../core/progress.page.ts';
 import { codesOf, kinds } from '../core/vocabulary.rules.ts';
@@ -206,7 +206,13 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
           ) : (
             <QueueTable visit={visit} path={matchingPath} state={asked} queue={shown} who={who} />
           )}
-          <ImportPages visit={visit} path={`${matchingPath}?etat=${asked}`} page={number} pages={pages} />
+          <PageLinks
+            visit={visit}
+            label={w.title}
+            address={(to) => `${matchingPath}?etat=${asked}&page=${to}#lignes`}
+            page={number}
+            pages={pages}
+          />
         </div>
       </>
     ),

@@ -5,7 +5,6 @@ import type { Actor, ActorRelation, FactSource } from '../core/actor.rules.ts';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
-import { pagesShown } from '../directory/pagination.rules.ts';
 import { groupRelations } from '../links/links.rules.ts';
 import { actorFileColumns } from '../model/export-columns.rules.ts';
 
@@ -114,10 +113,4 @@ test('in the file, unknown is an empty cell, and each column has one name', () =
     assert.equal(cells[name], null);
   }
   assert.equal(new Set(actorFileColumns.map((one) => one.name)).size, actorFileColumns.length);
-});
-
-test('page numbers: first, last, neighbours, and where numbers are skipped', () => {
-  assert.deepEqual(pagesShown(1, 1), [1]);
-  assert.deepEqual(pagesShown(2, 3), [1, 2, 3]);
-  assert.deepEqual(pagesShown(5, 9), [1, null, 4, 5, 6, null, 9]);
 });

@@ -6,8 +6,8 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { PageLinks } from '#kit/ui/paged.tsx';
 import { territoryWords } from '../core/messages.ts';
-import { ImportPages } from '../core/pagination.component.tsx';
 import { registerPermissions } from '../core/permissions.ts';
 import { inclusionWords } from '../core/profile.messages.ts';
 import { settingsWords } from '../core/settings.messages.ts';
@@ -81,9 +81,10 @@ export const showPerimeter: Screen = async (visit) => {
               ))}
             </ul>
           )}
-          <ImportPages
+          <PageLinks
             visit={visit}
-            path={`${path}?motif=${part}`}
+            label={w.title}
+            address={(to) => `${path}?motif=${part}&page=${to}#actors`}
             page={Math.min(number, pages)}
             pages={pages}
           />

@@ -4,6 +4,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { PageLinks } from '#kit/ui/paged.tsx';
 import { Activity } from '#sirene/parts.tsx';
 import { formatSiren } from '#sirene/public.ts';
 import { contentText } from '../actors/values.component.tsx';
@@ -219,38 +220,16 @@ function Group({ visit, group, alone, ticked }: GroupProps) {
           <a href={visit.href(`${path}?groupe=${group.kind}`)}>{w.wholeGroup(total)}</a>
         </p>
       )}
-      {group.pages > 1 && alone && <Pages visit={visit} group={group} />}
+      {alone && (
+        <PageLinks
+          visit={visit}
+          label={proposalKindWords[group.kind].name[visit.lang]}
+          page={group.page}
+          pages={group.pages}
+          address={(to) => `${path}?groupe=${group.kind}&page=${to}`}
+        />
+      )}
     </div>
-  );
-}
-
-function Pages({ visit, group }: { visit: Visit; group: ProposalGroup }) {
-  const { lang } = visit;
-  const w = inLang(proposalWords, lang);
-  const { page, pages, kind } = group;
-  const hrefOf = (to: number) => visit.href(`${path}?groupe=${kind}&page=${to}`);
-  return (
-    <nav class="pagination" aria-label={proposalKindWords[kind].name[lang]}>
-      <ul>
-        {page > 1 && (
-          <li>
-            <a rel="prev" href={hrefOf(page - 1)}>
-              {w.previous}
-            </a>
-          </li>
-        )}
-        <li>
-          <span>{w.pageOf(formatNumber(page, lang), formatNumber(pages, lang))}</span>
-        </li>
-        {page < pages && (
-          <li>
-            <a rel="next" href={hrefOf(page + 1)}>
-              {w.next}
-            </a>
-          </li>
-        )}
-      </ul>
-    </nav>
   );
 }
 

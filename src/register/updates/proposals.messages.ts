@@ -150,12 +150,6 @@ export const proposalWords = {
     en: (text: string) => `See all ${text}, page by page`,
   },
   allGroups: { fr: 'Voir tous les groupes', en: 'See all groups' },
-  pageOf: {
-    fr: (page: string, pages: string) => `Page ${page} sur ${pages}`,
-    en: (page: string, pages: string) => `Page ${page} of ${pages}`,
-  },
-  previous: { fr: 'Page précédente', en: 'Previous page' },
-  next: { fr: 'Page suivante', en: 'Next page' },
   recent: { fr: 'Réponses récentes', en: 'Recent answers' },
   recentLine: {
     fr: (kind: string, answer: string, day: string) => `${kind}, ${answer} le ${day}`,

@@ -9,6 +9,7 @@ import { type FormState, untouched } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { PageLinks } from '#kit/ui/paged.tsx';
 import { findActor } from '../actors/actor.queries.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { contentText } from '../actors/values.component.tsx';
@@ -17,7 +18,6 @@ import { livingPage, onceOf, pageAsked } from '../core/layout.page.tsx';
 import { codesOf, type Kind, kinds } from '../core/vocabulary.rules.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { sameContent } from '../model/actor-fields.rules.ts';
-import { proposalWords } from './proposals.messages.ts';
 import { confirmActor, undoConfirmation } from './review.actions.ts';
 import { reviewWords } from './review.messages.ts';
 import { type ConfirmationTold, confirmationsOf, listStale, type StaleList } from './review.queries.ts';
@@ -48,7 +48,13 @@ export const showStale: Screen = async (visit) => {
         ) : (
           <StaleTable visit={visit} list={list} />
         )}
-        <Pages visit={visit} list={list} kind={kind} />
+        <PageLinks
+          visit={visit}
+          label={w.title}
+          page={list.page}
+          pages={list.pages}
+          address={(to) => addressOf(kind, to)}
+        />
       </>
     ),
   });
@@ -125,36 +131,6 @@ function StaleTable({ visit, list }: ListProps) {
         },
       ]}
     />
-  );
-}
-
-function Pages({ visit, list, kind }: ListProps & { kind: Kind | null }) {
-  const { lang } = visit;
-  const w = inLang(proposalWords, lang);
-  const { page, pages } = list;
-  if (pages < 2) return null;
-  return (
-    <nav class="pagination" aria-label={reviewWords.title[lang]}>
-      <ul>
-        {page > 1 && (
-          <li>
-            <a rel="prev" href={visit.href(addressOf(kind, page - 1))}>
-              {w.previous}
-            </a>
-          </li>
-        )}
-        <li>
-          <span>{w.pageOf(formatNumber(page, lang), formatNumber(pages, lang))}</span>
-        </li>
-        {page < pages && (
-          <li>
-            <a rel="next" href={visit.href(addressOf(kind, page + 1))}>
-              {w.next}
-            </a>
-          </li>
-        )}
-      </ul>
-    </nav>
   );
 }
 

@@ -78,9 +78,5 @@ export const searchWords = {
     fr: 'Les actives d’abord, puis le nom le plus court',
     en: 'Active ones first, then the shortest name',
   },
-  pages: { fr: 'Pages des résultats', en: 'Pages of results' },
-  page: { fr: (page: number) => `Page ${page}`, en: (page: number) => `Page ${page}` },
-  previous: { fr: 'Précédente', en: 'Previous' },
-  next: { fr: 'Suivante', en: 'Next' },
   data: { fr: 'Cette page en JSON', en: 'This page as JSON' },
 } as const;

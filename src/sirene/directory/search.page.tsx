@@ -6,6 +6,7 @@ import { json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { PageLinks } from '#kit/ui/paged.tsx';
 import { legalFormWords, sectionWords } from '../core/codes.messages.ts';
 import { departmentNames } from '../matching/territories.rules.ts';
 import { nomenclatureWords, unitWords } from '../units/messages.ts';
@@ -24,45 +25,6 @@ import {
   unitFacets,
   unitQueryAddress,
 } from './search.rules.ts';
-
-interface FoundPagesProps {
-  readonly visit: Visit;
-  readonly query: UnitQuery;
-  readonly pages: number;
-}
-
-/** The page before and the page after; nothing when one holds it all. */
-export function FoundPages({ visit, query, pages }: FoundPagesProps) {
-  const w = inLang(searchWords, visit.lang);
-  if (pages < 2) return null;
-  const hrefOf = (page: number) => visit.href(unitQueryAddress(query, { page }));
-  const { page } = query;
-  return (
-    <nav class="pagination" aria-label={w.pages}>
-      <ul>
-        {page > 1 && (
-          <li>
-            <a rel="prev" href={hrefOf(page - 1)}>
-              {w.previous}
-            </a>
-          </li>
-        )}
-        <li>
-          <a href={hrefOf(page)} aria-current="page">
-            {w.page(page)}
-          </a>
-        </li>
-        {page < pages && (
-          <li>
-            <a rel="next" href={hrefOf(page + 1)}>
-              {w.next}
-            </a>
-          </li>
-        )}
-      </ul>
-    </nav>
-  );
-}
 
 /** Legal units found, one a line: what tells two namesakes apart stands side by side. */
 export function FoundTable({ visit, units }: { readonly visit: Visit; readonly units: readonly Unit[] }) {
@@ -296,9 +258,11 @@ function Results({ visit, query, found }: Shown) {
           ))}
         </>
       )}
-      <FoundPages
+      <PageLinks
         visit={visit}
-        query={query}
+        label={w.title}
+        page={query.page}
+        address={(to) => unitQueryAddress(query, { page: to })}
         pages={Math.ceil(Math.min(found.total, countedMax) / unitsPerPage)}
       />
       <p>
