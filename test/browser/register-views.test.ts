@@ -93,23 +93,21 @@ test('the command refuses contours without their source, and says what it placed
   assert.match(imported.stdout, /communes placées/);
 });
 
-// Colours do not depend on the width, and `every-page.test.ts` reads these pages at 320 px in light colours.
-for (const [width, colorScheme] of [
-  [320, 'dark'],
-  [1440, 'light'],
-] as const) {
-  test(`every picture and every frame, ${width} px, ${colorScheme}: whole, accessible, in both languages`, async () => {
-    const context = await opened({ viewport: { width, height: 900 }, colorScheme });
-    for (const name of pictures) {
-      for (const path of [`/acteurs/${name}?kind=startup`, `/en/acteurs/${name}`, `/integrer/${name}`]) {
-        const page = context.pages()[0] ?? (await context.newPage());
-        assert.equal((await page.goto(app.url + path))?.status(), 200, path);
-        if (name === 'carte') await liveMap(page);
-        await lookedAt(page, path);
+for (const width of [320, 1440]) {
+  for (const colorScheme of ['light', 'dark'] as const) {
+    test(`every picture and every frame, ${width} px, ${colorScheme}: whole, accessible, in both languages`, async () => {
+      const context = await opened({ viewport: { width, height: 900 }, colorScheme });
+      for (const name of pictures) {
+        for (const path of [`/acteurs/${name}?kind=startup`, `/en/acteurs/${name}`, `/integrer/${name}`]) {
+          const page = context.pages()[0] ?? (await context.newPage());
+          assert.equal((await page.goto(app.url + path))?.status(), 200, path);
+          if (name === 'carte') await liveMap(page);
+          await lookedAt(page, path);
+        }
       }
-    }
-    await context.close();
-  });
+      await context.close();
+    });
+  }
 }
 
 test('the live map: by keyboard, from a group of towns to the list of one', async () => {
