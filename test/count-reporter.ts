@@ -1,23 +1,34 @@
-// A reporter of node's test runner that writes one JSON line of real counts: leaves only, suites not counted.
+// A reporter of node's test runner that writes one JSON line of real counts and failures: leaves only, suites not counted.
 interface TestEvent {
   readonly type: string;
   readonly data: {
     readonly skip?: unknown;
     readonly todo?: unknown;
-    readonly details?: { readonly type?: string };
+    readonly details?: { readonly type?: string; readonly error?: { readonly cause?: unknown } };
     readonly name?: string;
+    readonly file?: string;
   };
 }
 
+export interface Reported {
+  passed: number;
+  skipped: number;
+  /** `where` is the file that called `test` (a harness, for a story), then the error's stack. */
+  readonly failures: { readonly name: string; readonly where: string }[];
+}
+
 export default async function* countReporter(source: AsyncIterable<TestEvent>): AsyncGenerator<string> {
-  const counts = { passed: 0, failed: 0, skipped: 0 };
+  const reported: Reported = { passed: 0, skipped: 0, failures: [] };
   for await (const { type, data } of source) {
     if (data?.details?.type === 'suite') continue;
-    if (type === 'test:fail') counts.failed += 1;
-    else if (type === 'test:pass') {
-      if (data.skip !== undefined || data.todo !== undefined) counts.skipped += 1;
-      else counts.passed += 1;
+    if (type === 'test:fail') {
+      const cause = data.details?.error?.cause;
+      const frames = cause instanceof Error ? (cause.stack?.match(/^ +at .*/gm) ?? []) : [];
+      reported.failures.push({ name: data.name ?? '', where: [data.file, ...frames].join('\n') });
+    } else if (type === 'test:pass') {
+      if (data.skip !== undefined || data.todo !== undefined) reported.skipped += 1;
+      else reported.passed += 1;
     }
   }
-  yield JSON.stringify(counts);
+  yield JSON.stringify(reported);
 }

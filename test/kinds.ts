@@ -1,5 +1,5 @@
 // The kinds of tests, and which of their files the arguments of `npm test` select.
-import { globSync } from 'node:fs';
+import { globSync, statSync } from 'node:fs';
 import { join, relative, resolve, sep } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
@@ -20,6 +20,8 @@ export interface Kind {
   readonly untracked?: boolean;
   /** Records or reads the write probes (test/write-leaks/README.md). */
   readonly probes?: boolean;
+  /** Which of its files `npm test` runs without arguments. None if absent. */
+  readonly quick?: true | readonly string[];
 }
 
 export const root = fileURLToPath(new URL('../', import.meta.url));
@@ -28,20 +30,40 @@ export const stories: Kind = {
   name: 'stories',
   files: ['src/**/*.story.test.ts', 'test/stories/*.test.ts'],
   untracked: true,
+  quick: true,
 };
+
+export const serverStories: Kind = {
+  name: 'stories',
+  label: 'stories (PostgreSQL server)',
+  files: stories.files,
+  untracked: true,
+  server: 'required',
+  probes: true,
+};
+
+/** The generated tests are long, and check rights and parameters, not drivers: one database is enough. */
+const onOneDatabase = /(leaks|bad-numbers)\.test\.ts$/;
 
 /** In the order they start: the long runs first, so that the short files fill both cores to the end. */
 const kinds: readonly Kind[] = [
-  { ...stories, label: 'stories (PostgreSQL server)', server: 'required', probes: true },
+  serverStories,
   stories,
   { name: 'journey', files: ['test/journey/*.test.ts'], apart: true, browser: true },
-  { name: 'browser', files: ['test/browser/*.test.ts'], apart: true, prepared: true, browser: true },
+  {
+    name: 'browser',
+    files: ['test/browser/*.test.ts'],
+    apart: true,
+    prepared: true,
+    browser: true,
+    quick: [join('test/browser/journey.test.ts')],
+  },
   { name: 'races', files: ['test/races/*.test.ts'], untracked: true, server: 'required' },
   { name: 'upgrade', files: ['test/upgrade/*.test.ts'] },
   { name: 'crash', files: ['test/crash/*.test.ts'], server: 'optional', apart: true, prepared: true },
-  { name: 'rules', files: ['src/**/*.test.ts'] },
+  { name: 'rules', files: ['src/**/*.test.ts'], quick: true },
   { name: 'commands', files: ['test/{commands,postgres}/*.test.ts'], apart: true, prepared: true },
-  { name: 'house', files: ['test/house/*.test.ts'] },
+  { name: 'house', files: ['test/house/*.test.ts'], quick: true },
 ];
 
 /** Runs last: it judges what all the stories recorded. */
@@ -54,14 +76,35 @@ export const writeLeaks: Kind = {
 
 export const kindNames: readonly string[] = ['checks', ...new Set(kinds.map((kind) => kind.name))];
 
+/** Paths from the root. A kind with no selected file is absent. */
+export type Files = ReadonlyMap<Kind, readonly string[]>;
+
 export interface Selection {
-  /** Paths from the root. A kind with no selected file is absent. */
-  readonly files: ReadonlyMap<Kind, readonly string[]>;
+  readonly checks: boolean;
+  readonly files: Files;
   readonly unmatched: readonly string[];
 }
 
-/** Each argument is a kind, or a file or folder named from `cwd`. No argument selects everything. */
+/**
+ * Each argument is a kind, or a file or folder named from `cwd`. No argument selects the quick part, `--rest` what that
+ * leaves out, and `--all` both.
+ */
 export function select(args: readonly string[], cwd: string): Selection {
+  const names = args.filter((arg) => arg !== '--all' && arg !== '--rest');
+  const named = selectNamed(names, cwd);
+  const quick = args.length === 0;
+  if (!quick && !args.includes('--rest')) return named;
+  const files = [...named.files]
+    .map(([kind, own]) => [kind, own.filter((file) => isQuick(kind, file) === quick)] as const)
+    .filter(([, own]) => own.length > 0);
+  return { ...named, checks: quick, files: new Map(files) };
+}
+
+function isQuick({ quick }: Kind, file: string): boolean {
+  return quick === true || (quick?.includes(file) ?? false);
+}
+
+function selectNamed(args: readonly string[], cwd: string): Selection {
   const matches = (arg: string, kind: Kind, file: string): boolean =>
     kindNames.includes(arg)
       ? arg === kind.name
@@ -78,11 +121,38 @@ export function select(args: readonly string[], cwd: string): Selection {
   }
   const isMatched = (arg: string): boolean =>
     [...files].some(([kind, own]) => own.some((file) => matches(arg, kind, file)));
-  return { files, unmatched: args.filter((arg) => arg !== 'checks' && !isMatched(arg)) };
+  return {
+    checks: args.length === 0 || args.includes('checks'),
+    files,
+    unmatched: args.filter((arg) => arg !== 'checks' && !isMatched(arg)),
+  };
+}
+
+/** Without a server, the embedded database takes the stories that run on one database, and all of them to record the write probes. */
+export function withoutServer(files: Files): Files {
+  const moved = (files.get(serverStories) ?? []).filter(
+    (file) => files.has(writeLeaks) || onOneDatabase.test(file),
+  );
+  if (moved.length === 0) return files;
+  const embedded = [...new Set([...(files.get(stories) ?? []), ...moved])].sort();
+  return new Map([[stories, embedded], ...[...files].filter(([kind]) => kind !== stories)]);
+}
+
+/** Groups of about the same length of source, which stands for their running time. Each is in alphabetical order. */
+export function split(files: readonly string[], count: number): string[][] {
+  const groups = Array.from({ length: count }, () => ({ bytes: 0, files: [] as string[] }));
+  const sized = files.map((file) => ({ file, bytes: statSync(join(root, file)).size }));
+  for (const { file, bytes } of sized.sort((a, b) => b.bytes - a.bytes)) {
+    const smallest = groups.reduce((best, group) => (group.bytes < best.bytes ? group : best));
+    smallest.bytes += bytes;
+    smallest.files.push(file);
+  }
+  return groups.map((group) => group.files.sort());
 }
 
 function filesOf(kind: Kind): string[] {
   return globSync([...kind.files], { cwd: root })
     .filter((file) => kind.name !== 'rules' || !file.endsWith('.story.test.ts'))
+    .filter((file) => kind !== stories || !onOneDatabase.test(file))
     .sort();
 }

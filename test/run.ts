@@ -1,18 +1,13 @@
-// `npm test [-- KIND|PATH...]`: the static checks, every kind of test, on every database that can be had, then the real counts.
+// `run.ts [--all|--rest] [KIND|PATH...]`: runs the selected checks and tests, two processes at a time, then prints the real counts.
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { chromiumPath } from './browser/chromium-path.ts';
 import { startApp } from './browser/start-app.ts';
-import { type Kind, kindNames, root, select, stories, writeLeaks } from './kinds.ts';
+import { type Kind, kindNames, root, select, split, stories, withoutServer, writeLeaks } from './kinds.ts';
 import { freshDatabase, postgresServer } from './postgres/server.ts';
-
-interface Counts {
-  passed: number;
-  failed: number;
-  skipped: number;
-}
+import { type Run, readResult, summary } from './summary.ts';
 
 /** Run before any test; each counts as one. Scripts are named from `node_modules`. */
 const checks = [
@@ -22,9 +17,10 @@ const checks = [
 ] as const;
 
 const processesAtOnce = 2;
-const wanted = process.argv.slice(2);
+/** Each process of stories loads its own databases, which takes longer than a few files do. */
+const storyFilesWorthSplitting = 30;
 // npm runs scripts from the root, and tells where it was called.
-const selection = select(wanted, process.env['INIT_CWD'] ?? process.cwd());
+const selection = select(process.argv.slice(2), process.env['INIT_CWD'] ?? process.cwd());
 if (selection.unmatched.length > 0) {
   process.stderr.write(
     `No test matches ${selection.unmatched.join(', ')}. Give a test file, a folder, or one of: ${kindNames.join(', ')}.\n`,
@@ -32,27 +28,29 @@ if (selection.unmatched.length > 0) {
   process.stdout.write(`0 passed, ${selection.unmatched.length} failed\n`);
   process.exit(2);
 }
-const kinds = [...selection.files.keys()].filter((kind) => kind !== writeLeaks);
+const kinds = [...selection.files.keys()];
 const scratch = mkdtempSync(join(tmpdir(), 'totem-test-'));
 let prepared: Promise<string> | null = null;
-const runs: { label: string; counts: Counts; seconds: number }[] = [];
+const runs: Run[] = [];
 
-const checkJobs =
-  wanted.length === 0 || wanted.includes('checks') ? checks.map((check) => () => runCheck(check)) : [];
+const checkJobs = selection.checks ? checks.map((check) => () => runCheck(check)) : [];
 // Found once, so that two test files never install it at the same time.
 if (kinds.some((kind) => kind.browser)) process.stdout.write(`Chromium for the tests: ${findChromium()}\n`);
 const needsServer = kinds.some((kind) => kind.server);
 const server = needsServer ? await postgresServer({ tuned: true }) : null;
 if (needsServer)
   process.stdout.write(`PostgreSQL server for the tests: ${server?.version.split(' on ')[0] ?? 'none'}\n`);
+const selected = server ? selection.files : withoutServer(selection.files);
 try {
-  await inPool([...checkJobs, ...kinds.flatMap(jobsOf)]);
+  await inPool([...checkJobs, ...[...selected.keys()].filter((kind) => kind !== writeLeaks).flatMap(jobsOf)]);
   await inPool(jobsOf(writeLeaks));
 } finally {
   await server?.stop();
   rmSync(scratch, { recursive: true, force: true });
 }
-report();
+const { text, succeeded } = summary(runs);
+process.stdout.write(text);
+process.exitCode = succeeded ? 0 : 1;
 
 type Job = () => Promise<void>;
 
@@ -75,18 +73,26 @@ async function inPool(jobs: readonly Job[]): Promise<void> {
 }
 
 function jobsOf(kind: Kind): Job[] {
-  // The generated tests are long, and check rights and parameters, not drivers: one database is enough.
-  const files = (selection.files.get(kind) ?? []).filter(
-    (file) => !(kind === stories && server && /(leaks|bad-numbers)\.test\.ts$/.test(file)),
-  );
+  const files = selected.get(kind) ?? [];
   if (files.length === 0) return [];
   if (kind.server === 'required' && !server) return [async () => skipFiles(kind, files.length)];
-  return kind.apart ? files.map((file) => () => runTests(kind, [file])) : [() => runTests(kind, files)];
+  if (kind.apart) return files.map((file) => () => runTests(kind, file, [file]));
+  // One process records the probes, so that each form is tried once.
+  if (kind === stories && files.length >= storyFilesWorthSplitting && !usesProbes(kind))
+    return split(files, processesAtOnce).map(
+      (group, index) => () => runTests(kind, `stories ${index + 1} of ${processesAtOnce}`, group),
+    );
+  return [() => runTests(kind, kind.label ?? kind.name, files)];
+}
+
+/** Probes are quicker on a server; the embedded database takes them when there is none. */
+function usesProbes(kind: Kind): boolean {
+  return selected.has(writeLeaks) && (kind.probes === true || (kind === stories && !server));
 }
 
 function skipFiles({ name, label = name }: Kind, skipped: number): void {
   process.stdout.write(`skipped: ${skipped} files of ${label} (no PostgreSQL server)\n`);
-  runs.push({ label, seconds: 0, counts: { passed: 0, failed: 0, skipped } });
+  runs.push({ label, seconds: 0, passed: 0, skipped, failures: [] });
 }
 
 async function serverVariables(kind: Kind): Promise<Record<string, string>> {
@@ -116,13 +122,13 @@ async function runCheck({ label, script, args }: (typeof checks)[number]): Promi
   runs.push({
     label,
     seconds,
-    counts: { passed: code === 0 ? 1 : 0, failed: code === 0 ? 0 : 1, skipped: 0 },
+    passed: code === 0 ? 1 : 0,
+    skipped: 0,
+    failures: code === 0 ? [] : [{ file: label, name: `exit code ${code}` }],
   });
 }
 
-async function runTests(kind: Kind, files: readonly string[]): Promise<void> {
-  const label = kind.label ?? kind.name;
-  const title = kind.apart ? files.join() : label;
+async function runTests(kind: Kind, title: string, files: readonly string[]): Promise<void> {
   const counted = join(scratch, `${title.replace(/\W+/g, '-')}.json`);
   const { code, seconds } = await runNode(
     title,
@@ -148,13 +154,10 @@ async function runTests(kind: Kind, files: readonly string[]): Promise<void> {
     {
       ...(await serverVariables(kind)),
       ...(kind.prepared ? { TOTEM_TEST_PREPARED: await preparedFolder() } : {}),
-      // Probes are quicker on a server; the embedded database takes them when there is none.
-      ...(selection.files.has(writeLeaks) && (kind.probes || (kind === stories && !server))
-        ? { TOTEM_TEST_PROBES: join(scratch, 'probes.jsonl') }
-        : {}),
+      ...(usesProbes(kind) ? { TOTEM_TEST_PROBES: join(scratch, 'probes.jsonl') } : {}),
     },
   );
-  runs.push({ label, seconds, counts: countsOf(counted, code) });
+  runs.push({ label: kind.label ?? kind.name, seconds, ...readResult(counted, { title, files, code }) });
 }
 
 /** Prints a process's output at its end, so that two of them never mix their lines. */
@@ -177,30 +180,4 @@ async function runNode(
   const seconds = (performance.now() - started) / 1000;
   process.stdout.write(`── ${title} (${seconds.toFixed(1)} s) ──\n${Buffer.concat(output)}`);
   return { code, seconds };
-}
-
-/** The runner's own counts; a run that died before writing them is one failure, never a silence. */
-function countsOf(file: string, code: number): Counts {
-  try {
-    const counts = JSON.parse(readFileSync(file, 'utf8')) as Counts;
-    if (code !== 0 && counts.failed === 0) counts.failed = 1;
-    return counts;
-  } catch {
-    return { passed: 0, failed: 1, skipped: 0 };
-  }
-}
-
-function report(): void {
-  process.stdout.write('\n');
-  const total = (key: keyof Counts, among = runs): number =>
-    among.reduce((sum, run) => sum + run.counts[key], 0);
-  for (const [label, own] of Map.groupBy(runs, (run) => run.label)) {
-    const counts = (['passed', 'failed', 'skipped'] as const).map(
-      (key) => `${String(total(key, own)).padStart(5)} ${key}`,
-    );
-    const seconds = own.reduce((sum, run) => sum + run.seconds, 0);
-    process.stdout.write(`${label.padEnd(30)} ${counts.join('')}  ${seconds.toFixed(1)} s\n`);
-  }
-  process.stdout.write(`${total('skipped')} skipped\n${total('passed')} passed, ${total('failed')} failed\n`);
-  process.exitCode = total('failed') === 0 && total('passed') > 0 ? 0 : 1;
 }

@@ -1,8 +1,9 @@
 import assert from 'node:assert/strict';
 import { spawnSync } from 'node:child_process';
+import { globSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { root, select, stories, writeLeaks } from '../kinds.ts';
+import { root, select, serverStories, split, stories, withoutServer, writeLeaks } from '../kinds.ts';
 
 test('a folder selects its own tests, its stories on both databases, from wherever it is named', () => {
   const { files } = select(['src/kit/db/'], root);
@@ -25,4 +26,51 @@ test('an argument that matches nothing fails the run, even beside one that match
   const { status, stdout, stderr } = spawnSync(process.execPath, args, { cwd: root, encoding: 'utf8' });
   assert.deepEqual([status, stdout], [2, '0 passed, 1 failed\n']);
   assert.match(stderr, /No test matches src\/kit\/d\./);
+});
+
+const runsOf = (args: string[]) => {
+  const { checks, files } = select(args, root);
+  const runs = [...files].flatMap(([kind, own]) => own.map((file) => `${kind.label ?? kind.name}: ${file}`));
+  return checks ? ['checks', ...runs] : runs;
+};
+
+test('npm test and the rest are together the whole suite, with nothing run twice', () => {
+  assert.deepEqual([...runsOf([]), ...runsOf(['--rest'])].sort(), runsOf(['--all']).sort());
+  const selected = new Set([...select(['--all'], root).files.values()].flat());
+  assert.deepEqual([...selected].sort(), globSync('{src,test}/**/*.test.ts', { cwd: root }).sort());
+});
+
+test('npm test runs the checks, every feature and one browser journey, without a server', () => {
+  const { checks, files } = select([], root);
+  const selected = [...files.values()].flat();
+  assert.ok(checks);
+  assert.ok([...files.keys()].every((kind) => !kind.server));
+  assert.deepEqual(
+    globSync('{src,test/house}/**/*.test.ts', { cwd: root }).filter((file) => !selected.includes(file)),
+    [],
+  );
+  assert.deepEqual(
+    [...files].flatMap(([kind, own]) => (kind.browser ? own : [])),
+    [join('test/browser/journey.test.ts')],
+  );
+});
+
+test('the generated tests and the write probes run on the server, or on the embedded database without one', () => {
+  const leaks = join('test/stories/leaks.test.ts');
+  const { files } = select(['--rest'], root);
+  assert.ok(files.has(writeLeaks) && !files.has(stories));
+  assert.ok(files.get(serverStories)?.includes(leaks));
+  assert.deepEqual(withoutServer(files).get(stories), files.get(serverStories));
+  assert.deepEqual(withoutServer(select([leaks], root).files).get(stories), [leaks]);
+  assert.deepEqual(withoutServer(select([], root).files), select([], root).files);
+});
+
+test('the stories are split into halves of the same size, and none is lost', () => {
+  const files = select([], root).files.get(stories) ?? [];
+  const halves = split(files, 2);
+  assert.deepEqual(halves.flat().sort(), files);
+  const [first = 0, second = 0] = halves.map((half) =>
+    half.reduce((bytes, file) => bytes + statSync(join(root, file)).size, 0),
+  );
+  assert.ok(Math.abs(first - second) < first / 100);
 });

@@ -16,14 +16,13 @@ test('the README opens with the two commands, and they exist', () => {
   assert.match(first, /npm install && npm start/);
   assert.match(first, /npm install && npm test/);
   const { scripts } = JSON.parse(read('package.json')) as { scripts: Record<string, string> };
-  for (const name of ['start', 'test', 'check', 'bench']) assert.ok(scripts[name], `npm run ${name}`);
+  for (const name of ['start', 'test', 'test:all', 'test:rest', 'check', 'bench'])
+    assert.ok(scripts[name], `npm run ${name}`);
 });
 
-test('.ci/run calls the README’s test command and nothing else', () => {
-  const commands = read('.ci/run')
-    .split('\n')
-    .filter((line) => line.trim() !== '' && !line.startsWith('#') && !/^(set|cd) /.test(line));
-  assert.deepEqual(commands, ['npm install && npm test']);
+test('.ci/run calls the README’s test command, then what it left out, and nothing else', () => {
+  const commands = captures(read('.ci/run'), /^run_part '(.*)'$/gm);
+  assert.deepEqual(commands, ['npm install && npm test', 'npm run test:rest']);
 });
 
 const documents = tracked.filter((name) => name.endsWith('.md'));
