@@ -93,7 +93,8 @@ const limitMax = 50;
 
 /**
  * The candidates of a row, best first: at most one is a match, and only when it is good and clearly ahead. A type narrows
- * the list and promotes nobody: there is no match while an entity of another type bears the name better.
+ * the list and promotes nobody: there is no match while an entity of another type bears the name better. With `should`,
+ * which OpenRefine sends whenever a type is chosen, entities of other types stay in the list and are never a match.
  */
 export function rankCandidates(
   service: ServiceName,
@@ -107,10 +108,14 @@ export function rankCandidates(
     strict === 'all'
       ? types.every((type) => entity.types.includes(type))
       : types.some((type) => entity.types.includes(type));
-  const passes = (one: Met) => types.length === 0 || strict === 'should' || isOfType(one);
-  const kept = met.filter(passes).sort((a, b) => b.score - a.score || (a.entity.id < b.entity.id ? -1 : 1));
-  const excluded = Math.max(0, ...met.filter((one) => !passes(one)).map((one) => one.score));
-  const accepted = isClear(kept, excluded) ? kept[0] : null;
+  const fits = (one: Met): boolean => types.length === 0 || isOfType(one);
+  const ranked = met.toSorted(
+    (a, b) => b.score - a.score || Number(fits(b)) - Number(fits(a)) || (a.entity.id < b.entity.id ? -1 : 1),
+  );
+  const fitting = ranked.filter(fits);
+  const others = ranked.filter((one) => !fits(one));
+  const accepted = isClear(fitting, others) ? fitting[0] : null;
+  const kept = strict === 'should' ? ranked : fitting;
   return kept.slice(0, limitOf(query.limit)).map((one) => ({
     id: one.entity.id,
     name: one.entity.name,
@@ -122,8 +127,9 @@ export function rankCandidates(
   }));
 }
 
-function isClear([best, second]: readonly Met[], excluded: number): boolean {
-  if (!best || excluded > best.score || best.identity === 'contradicted') return false;
+function isClear([best, second]: readonly Met[], otherTypes: readonly Met[]): boolean {
+  if (!best || best.identity === 'contradicted') return false;
+  if (otherTypes.some((one) => one.score > best.score || one.identity === 'given')) return false;
   // An identifier decides between namesakes; two of them decide nothing.
   if (best.identity === 'given') return second?.identity !== 'given';
   return isAccepted(best.score, second?.score ?? null);

@@ -38,6 +38,13 @@ story(
       full?.type.map((type) => type.id),
       ['legal_unit', 'legal_form_5'],
     );
+    for (const [type, match] of [
+      ['legal_form_5', true],
+      ['legal_form_9', false],
+    ] as const) {
+      const [typed] = await one(world, units, { query: 'Les Ateliers du Drac', type, type_strict: 'should' });
+      assert.deepEqual([typed?.id, typed?.match], ['000000018', match], type);
+    }
     // By a sign of one of its establishments.
     assert.equal((await one(world, units, { query: 'Drac Forge' }))[0]?.id, '000000018');
     assert.deepEqual(await one(world, units, { query: 'Camille Exemple' }), [], 'a natural person');

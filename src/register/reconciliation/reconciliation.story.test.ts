@@ -190,6 +190,19 @@ story('types narrow the list, prefer nothing they exclude, and « should » only
   assert.deepEqual(await one(world, actors, { ...torn, limit: 1 }), several.slice(0, 1));
 });
 
+story('with « should », as OpenRefine sends it, another type is offered and never a match', async (world) => {
+  const first = async (service: string, query: string, type: string) => {
+    const [best, ...others] = await one(world, service, { query, type, type_strict: 'should' });
+    assert.ok(others.every((each) => !each.match));
+    return [best?.id, best?.match];
+  };
+  assert.deepEqual(await first(actors, 'Minalogic', 'investor'), ['minalogic', false]);
+  assert.deepEqual(await first(actors, 'Minalogic', 'cluster'), ['minalogic', true]);
+  assert.deepEqual(await first(actors, 'Minalogic', 'actor'), ['minalogic', true]);
+  assert.deepEqual(await first(actors, 'Minalogic', 'no-such-type'), ['minalogic', false]);
+  assert.deepEqual(await first(actors, '537455982', 'investor'), ['aledia', false], 'even by its SIREN');
+});
+
 story('a row without a name is found by its website alone', async (world) => {
   const result = await one(world, actors, { properties: [{ pid: 'website', v: 'http://www.koelis.com/' }] });
   assert.equal(result[0]?.id, 'koelis');
