@@ -128,7 +128,7 @@ async function rowsOf(path: string): Promise<string> {
   const header = readHeader(file.header);
   if (!header.ok) throw new Error('the generated file has an unknown header');
   const id = '01936000-0000-7000-8000-000000000000';
-  const reader = readerOf(header.value, { id, publishedOn: '2026-11-01', personsReason: null });
+  const reader = readerOf(header.value, { id, personsReason: null });
   let text = '';
   for await (const { records } of file.batches()) {
     for (const one of records) {

@@ -15,6 +15,7 @@ import { createIdentityProvider } from '#people/oidc/provider.gateway.ts';
 import { countMail } from '#people/outbox/failures.queries.ts';
 import { endDemo } from '#people/sign-in/demo.actions.ts';
 import { appointAdministrator, issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
+import { foldStoredDistricts } from '#register/actors/districts.actions.ts';
 import { everyActor, listActors } from '#register/public.ts';
 import { followTimeZone } from '#site/public.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
@@ -79,7 +80,7 @@ export async function serve(
     author: { kind: 'system', id: 'command-line', mandateId: null },
   };
   const stopTimeZone = await followTimeZone(ctx);
-  await settleDemo(ctx, parts, io);
+  await settleData(ctx, parts, io);
   for (const warning of mailWarnings(settings)) io.err(warning[io.lang]);
   const server = await openPorts(settings, parts, io);
   const url = `http://localhost:${server.port}`;
@@ -164,6 +165,14 @@ async function openPorts(settings: Settings, parts: AppParts, io: Io): Promise<H
   });
   server = site;
   return { ...site, close: () => site.close().then(() => metrics?.close()) };
+}
+
+/** What a start writes before the first request. A repair that fails is logged, and tried again at the next start. */
+async function settleData(ctx: Ctx, parts: AppParts, io: Io): Promise<void> {
+  await settleDemo(ctx, parts, io);
+  await foldStoredDistricts(ctx).catch((error: unknown) =>
+    parts.log({ level: 'error', part: 'upgrade', error: String(error) }),
+  );
 }
 
 /** Says how people get in at this start, and closes the demo's sessions when it is off. */

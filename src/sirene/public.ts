@@ -1,6 +1,7 @@
 // The door that answers: what the reference says of a legal unit, and from a name to one.
 
 export { formatSiren, formatSiret, isSiren, isSiret } from '#kit/base/siren.ts';
+export { communesByDistrict, foldDistrict } from './core/districts.rules.ts';
 export { foldName } from './core/fold-name.rules.ts';
 export { type NafCode, type NafNomenclature, nafSection } from './core/naf.rules.ts';
 export { searchUnits } from './directory/search.queries.ts';
@@ -41,6 +42,7 @@ export {
   findUnit,
   findUnits,
   legalStandings,
+  naf2025Codes,
   type ReferenceStanding,
   referenceStanding,
   unitsHere,

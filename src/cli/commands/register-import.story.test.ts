@@ -196,7 +196,7 @@ onEmpty('a department keeps the units established there, with their head offices
     '38185',
     '38185',
     '38544',
-    '75101',
+    '75056',
   ]);
   assert.match((await importing(world, call)).said, /nothing to do/);
   await importing(world, { ...call, perimeter: ['2a'] });
@@ -225,7 +225,7 @@ onEmpty(
     await importing(world, { ...stock, published: '2026-06-01' });
     assert.equal((await importing(world, { ...stock, perimeter: ['69'], replace: true })).code, 0);
     assert.deepEqual(await names(world), ['LYON']);
-    assert.deepEqual(await rowsOf(world, 'establishment', 'commune_code'), ['69383']);
+    assert.deepEqual(await rowsOf(world, 'establishment', 'commune_code'), ['69123']);
     assert.deepEqual(await rowsOf(world, 'findable_unit', 'department'), ['69']);
     assert.equal((await referenceStanding(world.ctx))?.edition.publishedOn, '2026-01-01');
     await importing(world, stock);

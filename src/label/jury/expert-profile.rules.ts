@@ -65,8 +65,8 @@ export function readSirens(text: string): Result<string[], 'SIREN_INVALID'> {
 /** Several INSEE codes of places that exist today. */
 export function readPlaces(text: string): Result<string[], 'TERRITORY_UNKNOWN'> {
   const given = text.split(/[\s,;]+/).filter((one) => one !== '');
-  const codes = given.map((one) => one.toUpperCase());
-  return codes.every((one) => placeOf(one) !== null) ? ok([...new Set(codes)]) : refuse('TERRITORY_UNKNOWN');
+  const codes = given.flatMap((one) => placeOf(one.toUpperCase())?.code ?? []);
+  return codes.length === given.length ? ok([...new Set(codes)]) : refuse('TERRITORY_UNKNOWN');
 }
 
 /** One tie a line: « name ; SIREN ; end », the last two left out where they are not known. */

@@ -19,6 +19,8 @@ const cases: readonly [string, Partial<PlaceCells>, string | null, readonly stri
     ['COMMUNE_CODE_DIFFERS'],
   ],
   ['a district of Paris', { commune: 'Paris 12e', postcode: '75012' }, '75056', []],
+  ['the code of a district', { communeCode: '69383' }, '69123', []],
+  ['a district by name and code', { commune: 'MARSEILLE 2', communeCode: '13202' }, '13055', []],
   ['namesakes told apart by the department', { commune: 'Saint-Denis', department: '93' }, '93066', []],
   ['namesakes that nothing tells apart', { commune: 'Saint-Denis' }, null, ['COMMUNE_UNRESOLVED']],
   ['no commune of France', { commune: 'Genève' }, null, ['COMMUNE_UNRESOLVED']],

@@ -1,4 +1,4 @@
-import { communeKey, departmentOfPostcode } from '#sirene/public.ts';
+import { communeKey, departmentOfPostcode, foldDistrict } from '#sirene/public.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
 import { type Commune, frenchCommunes } from '../places/communes.rules.ts';
@@ -40,7 +40,7 @@ function findCommune(
   const { byCode, byPostcode } = frenchCommunes();
   const byName = written === '' ? null : namedCommune(written, postcode, department, remarks);
   if (code !== '') {
-    const coded = byCode.get(code) ?? null;
+    const coded = byCode.get(foldDistrict(code)) ?? null;
     if (coded === null) remarks.push({ code: 'COMMUNE_UNRESOLVED', field: 'commune_code', text: code });
     else if (byName !== null && byName.code !== coded.code) {
       remarks.push({ code: 'COMMUNE_CODE_DIFFERS', field: 'commune', text: `${written} / ${code}` });

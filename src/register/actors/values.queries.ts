@@ -25,6 +25,7 @@ import {
   type ShownFacts,
   type Standing,
   shownValue,
+  withoutDistrict,
 } from './values.rules.ts';
 
 interface ValueRow {
@@ -71,7 +72,7 @@ function asValue(row: ValueRow): FieldValue {
   return {
     id: row.id,
     field: row.field,
-    content: row.content,
+    content: withoutDistrict(row.content),
     sourceId: row.source_id,
     sourceKey: sourceKey(row),
     mark: row.mark,
@@ -192,7 +193,7 @@ function toldOf(row: Row): ToldValue {
   return {
     id: row.id,
     field: row.field,
-    content: row.content,
+    content: withoutDistrict(row.content),
     sourceId: row.source_id,
     sourceKey: sourceKey(source),
     source,

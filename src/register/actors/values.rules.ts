@@ -1,4 +1,5 @@
 import { present } from '#kit/base/result.ts';
+import { communesByDistrict } from '#sirene/public.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import type { Domain, Kind, Layer } from '../core/vocabulary.rules.ts';
 import {
@@ -10,6 +11,7 @@ import {
   isDenial,
   manyFields,
   sameContent,
+  type ValueContent,
 } from '../model/actor-fields.rules.ts';
 import type { Difference } from '../model/import-plan.rules.ts';
 import { readField } from '../model/subdomain.rules.ts';
@@ -93,6 +95,13 @@ function isUnder({ field, content }: FieldValue, denied: string | null): boolean
 export function addedValues<V extends FieldValue>(values: readonly V[]): V[] {
   const denied = deniedValues(values);
   return gatheredValues(values).filter((one) => !isDenial(one.content) && !denied.has(one));
+}
+
+/** A district of Paris, Lyon or Marseille that an earlier version entered as a commune is read as its commune. */
+export function withoutDistrict(content: ValueContent): ValueContent {
+  if (typeof content === 'string' || isDenial(content)) return content;
+  const commune = communesByDistrict.get(content.code);
+  return commune ? { name: commune.name, code: commune.code } : content;
 }
 
 export type Choices = ReadonlyMap<ActorField, string>;

@@ -91,7 +91,7 @@ export async function findPerimeter(ctx: Reader, text: string, places: Places): 
   if (asked === null) return null;
   if (asked.kind === 'view') return viewPerimeter(ctx, asked.key);
   const { register, epcis, each, communes } = places;
-  return [register, epcis, ...each, ...communes].find((one) => one?.token === text) ?? null;
+  return [register, epcis, ...each, ...communes].find((one) => one?.token === perimeterToken(asked)) ?? null;
 }
 
 async function viewPerimeter(ctx: Reader, slug: string): Promise<Perimeter | null> {

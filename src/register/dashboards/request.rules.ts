@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { foldDistrict } from '#sirene/public.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
 
@@ -34,7 +35,7 @@ export function readPerimeter(text: string): AskedPerimeter | null {
   if (text === 'epcis') return { kind: 'epcis', key: '' };
   for (const kind of ['epci', 'commune', 'view'] as const) {
     const key = shapes[kind].exec(text)?.[1];
-    if (key !== undefined) return { kind, key };
+    if (key !== undefined) return { kind, key: kind === 'commune' ? foldDistrict(key) : key };
   }
   return null;
 }

@@ -17,8 +17,8 @@ export const showActivities: Screen = async (visit) => {
   const { lang } = visit;
   const w = inLang(activityWords, lang);
   const asked = visit.url.searchParams;
-  const inForce = civilDay(visit.ctx.now()) < '2027-01-01' ? 'NAFRev2' : 'NAF2025';
-  const nomenclature = offered.find((one) => one === asked.get('nomenclature')) ?? inForce;
+  const nomenclature =
+    offered.find((one) => one === asked.get('nomenclature')) ?? (await defaultNomenclature(visit));
   const found = await listActivities(visit.ctx, nomenclature);
   const section = [...found.sections.keys()].find((one) => one === asked.get('section')) ?? null;
   const named = { NAFRev2: w.rev2, NAF2025: w.naf2025 };
@@ -59,6 +59,13 @@ export const showActivities: Screen = async (visit) => {
     ),
   });
 };
+
+/** The nomenclature in force (decree 2025-736), unless codes are known only in the other one. */
+async function defaultNomenclature({ ctx }: Visit): Promise<Offered> {
+  const [inForce, other] = civilDay(ctx.now()) < '2027-01-01' ? offered : (['NAF2025', 'NAFRev2'] as const);
+  if ((await listActivities(ctx, inForce)).known > 0) return inForce;
+  return (await listActivities(ctx, other)).known > 0 ? other : inForce;
+}
 
 interface SectionsProps {
   readonly visit: Visit;

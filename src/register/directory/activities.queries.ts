@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { type NafNomenclature, nafSection } from '#sirene/public.ts';
+import { type NafNomenclature, naf2025Codes, nafSection, referenceStanding } from '#sirene/public.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 
@@ -21,15 +21,33 @@ export interface Activities {
  * Listed actors by the section of their unit's activity, in one nomenclature alone: the same letter is not the same trade in another
  * one.
  */
-export const listActivities = keptByArguments(readActivities);
+export async function listActivities(ctx: Reader, nomenclature: NafNomenclature): Promise<Activities> {
+  return keptActivities(ctx, nomenclature, (await referenceStanding(ctx))?.fingerprint ?? null);
+}
+
+// A new Sirene edition is no action of the register, so its fingerprint is part of the cache key.
+const keptActivities = keptByArguments(
+  (ctx: Reader, nomenclature: NafNomenclature, _editions: string | null) => readActivities(ctx, nomenclature),
+);
+
+/** The codes that the team recorded. Where it recorded an activity but no NAF 2025 code yet, that code is Sirene's. */
+async function actorActivities(ctx: Reader, nomenclature: NafNomenclature): Promise<ActorActivity[]> {
+  const { rows } = await sql<{ slug: string; name: string; siren: string; code: string | null }>`
+    select a.slug, a.name, a.siren,
+      (array_agg(r.content order by r.rank desc) filter (where r.nomenclature = ${nomenclature}))[1] as code
+    from register.standing_reading as r join register.actor as a on a.id = r.actor_id and a.siren = r.siren
+    where r.aspect = 'activity' and a.state = 'listed' and ${owned(ctx, 'a')}
+    group by a.id order by a.sort_name collate "C", a.slug collate "C"`.execute(ctx.db);
+  const lacking = rows.filter((row) => row.code === null).map((row) => row.siren);
+  const inSirene = nomenclature === 'NAF2025' ? await naf2025Codes(ctx, lacking) : null;
+  return rows.flatMap(({ slug, name, siren, code: recorded }) => {
+    const code = recorded ?? inSirene?.get(siren);
+    return code === undefined ? [] : [{ slug, name, code }];
+  });
+}
 
 async function readActivities(ctx: Reader, nomenclature: NafNomenclature): Promise<Activities> {
-  const { rows } = await sql<ActorActivity>`
-    select slug, name, code from (select distinct on (r.actor_id) a.slug, a.name, a.sort_name, r.content as code
-      from register.standing_reading as r join register.actor as a on a.id = r.actor_id and a.siren = r.siren
-      where r.aspect = 'activity' and r.nomenclature = ${nomenclature} and a.state = 'listed' and ${owned(ctx, 'a')}
-      order by r.actor_id, r.rank desc) as one
-    order by sort_name collate "C", slug collate "C"`.execute(ctx.db);
+  const rows = await actorActivities(ctx, nomenclature);
   const listed = await sql<{
     count: number;
   }>`select count(*)::int as count from register.actor where state = 'listed' and ${owned(ctx)}`.execute(

@@ -17,6 +17,19 @@ const feature = (code: unknown, geometry: unknown) => ({ type: 'Feature', proper
 const polygon = (ring: Ring) => ({ type: 'Polygon', coordinates: [ring] });
 const anyCode = () => true;
 
+test('the districts of Lyon make up its contour when the file has them all', () => {
+  const districts = Array.from({ length: 9 }, (_, at) => feature(`6938${at + 1}`, polygon(square(at, 45))));
+  const lyon = feature('69123', polygon(square(4, 45)));
+  const read = (...features: unknown[]) => {
+    const result = readContours(file(...features), (code) => epciOf(code) !== null);
+    assert.ok(result.ok);
+    return [result.value.places.map((one) => [one.code, one.shape?.length]), result.value.gone];
+  };
+  assert.deepEqual(read(...districts), [[['69123', 9]], []]);
+  assert.deepEqual(read(...districts, lyon), [[['69123', 1]], []]);
+  assert.deepEqual(read(districts[2], feature('38185', polygon(square(5, 45)))), [[['38185', 1]], ['69383']]);
+});
+
 test('a file of communes gives contours and points, each with a place inside', () => {
   const read = readContours(
     file(

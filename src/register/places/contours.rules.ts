@@ -1,5 +1,6 @@
 import { z } from 'zod';
 import { ok, type Result } from '#kit/base/result.ts';
+import { communesByDistrict, foldDistrict } from '#sirene/public.ts';
 
 /** A place on Earth (longitude, latitude in degrees, WGS 84), or on a drawing (x, y). */
 export type Position = readonly [number, number];
@@ -148,7 +149,7 @@ export function readContours(
       refused('NO_CODE');
       continue;
     }
-    if (!communeExists(code)) {
+    if (!communeExists(foldDistrict(code))) {
       gone.add(code);
       continue;
     }
@@ -159,9 +160,31 @@ export function readContours(
     else if (places.has(code)) refused('CODE_TWICE', code);
     else places.set(code, placeOf(code, geometry.data));
   }
+  for (const district of joinDistricts(places)) gone.add(district);
   if (places.size === 0 && faults.length === 0) faults.push({ code: 'NO_FEATURE', at: null, value: null });
   if (faults.length > 0) return { ok: false, refusals: faults };
   return ok({ places: [...places.values()], gone: [...gone] });
+}
+
+/**
+ * Replaces the districts of Paris, Lyon and Marseille by their commune, where the file gives them all and not the commune itself.
+ * Returns the districts that are left out because others are missing.
+ */
+function joinDistricts(places: Map<string, CommunePlace>): string[] {
+  const leftOut: string[] = [];
+  for (const { code, districts } of new Set(communesByDistrict.values())) {
+    const parts = districts.flatMap((district) => places.get(district) ?? []);
+    for (const district of districts) places.delete(district);
+    const [first] = parts;
+    if (first === undefined || places.has(code)) continue;
+    if (parts.length < districts.length) leftOut.push(...parts.map((one) => one.code));
+    else if (parts.some((one) => one.shape === null)) places.set(code, { ...first, code, shape: null });
+    else {
+      const shape = parts.flatMap((one) => one.shape ?? []);
+      places.set(code, { code, centre: centreOf(shape), shape });
+    }
+  }
+  return leftOut;
 }
 
 function parsed(text: string): unknown {

@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { BasemapStyle } from '#kit/http/basemap.ts';
 import type { OnlineMaps } from '#kit/http/online-maps.ts';
+import { foldDistrict } from '#sirene/public.ts';
 import { simplerShapes } from './borders.rules.ts';
 import { type Position, readContours } from './contours.rules.ts';
 
@@ -85,7 +86,7 @@ export function readGeocoded(answer: string): Geocoded | 'none' | 'unreadable' {
     return {
       centre: best.geometry.coordinates,
       label: best.properties.label,
-      communeCode: best.properties.citycode,
+      communeCode: foldDistrict(best.properties.citycode),
     };
   } catch {
     return 'unreadable';

@@ -26,6 +26,10 @@ test('a perimeter is read from the names people use, overseas included', () => {
   assert.deepEqual(codes(' \n'), []);
 });
 
+test('a district of Paris, Lyon or Marseille stands for its commune', () => {
+  assert.deepEqual(codes('75112, 75056, Lyon (69383), 13202'), ['75056', '69123', '13055']);
+});
+
 test('unknown, partial and ambiguous names are refused, with the possible places', () => {
   assert.deepEqual(codes('Zzyzx, Lannion Trégor, Saint-Denis, Brest (35)'), [
     'PLACE_UNKNOWN',

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { foldDistrict } from '#sirene/public.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { frenchCommunes } from './communes.rules.ts';
 import { everyTerritory, findTerritory, type NamedTerritory } from './territory-codes.rules.ts';
@@ -45,7 +46,7 @@ function placesMeant(entry: string): readonly NamedTerritory[] {
   const exact = official.get(key) ?? [];
   const loose = short.get(withoutLegalForm(key)) ?? [];
   if (code === undefined) return exact.length > 0 ? exact : loose;
-  const wanted = code.toUpperCase();
+  const wanted = foldDistrict(code.toUpperCase());
   const isInDepartment = (place: NamedTerritory): boolean =>
     place.communes.some((commune) => frenchCommunes().byCode.get(commune)?.department === wanted);
   const attempts = [

@@ -1,5 +1,5 @@
 import { officialAreas } from '#kit/base/official-areas.ts';
-import { communeKey, departmentNames } from '#sirene/public.ts';
+import { communeKey, departmentNames, foldDistrict } from '#sirene/public.ts';
 import { frenchCommunes } from './communes.rules.ts';
 import { everyEpci } from './epci.rules.ts';
 
@@ -26,7 +26,7 @@ let cachedPlaces: ReadonlyMap<string, Place> | null = null;
 /** The place of this code today, or nothing: merged communes and mistyped codes have none. */
 export function placeOf(code: string): Place | null {
   cachedPlaces ??= readPlaces();
-  return cachedPlaces.get(code) ?? null;
+  return cachedPlaces.get(foldDistrict(code)) ?? null;
 }
 
 /** As the package `@etalab/decoupage-administratif` gives them (INSEE, DGCL; Licence Ouverte). Read once, when first asked for. */
@@ -81,7 +81,7 @@ let cachedCodes: Known | null = null;
 
 /** The territory of a code, or null: a code that merged into another, or was never one, has none. */
 export function findTerritory(code: string): NamedTerritory | null {
-  return known().byCode.get(code.toUpperCase()) ?? null;
+  return known().byCode.get(foldDistrict(code.toUpperCase())) ?? null;
 }
 
 /** The territories that bear this name, accents and hyphens aside; several where a commune and its EPCI share one. */

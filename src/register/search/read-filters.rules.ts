@@ -1,3 +1,4 @@
+import { foldDistrict } from '#sirene/public.ts';
 import { domains, kinds, layers, nameOf, unknownValue } from '../core/vocabulary.rules.ts';
 import {
   type ActorFilters,
@@ -43,7 +44,8 @@ export function readFilters(params: URLSearchParams): { request: ActorRequest; n
 }
 
 function valuesOf(params: URLSearchParams, facet: Facet, notices: FilterNotice[]): readonly string[] {
-  const given = [...new Set(params.getAll(facet))].filter((value) => value !== '').slice(0, valuesMax);
+  const typed = params.getAll(facet).map((value) => (facet === 'commune' ? foldDistrict(value) : value));
+  const given = [...new Set(typed)].filter((value) => value !== '').slice(0, valuesMax);
   return given.filter((value) => {
     const known = isValueOf(facet, value);
     if (!known) notices.push(notice('VALUE_UNKNOWN', facet, value));

@@ -6,13 +6,7 @@ import { type FetchFailure, fetchText } from '#kit/http/fetch-text.ts';
 import type { OnlineMaps } from '#kit/http/online-maps.ts';
 import { owned } from '../core/territory.queries.ts';
 import { type Geocoded, geocodingAddress, readGeocoded } from '../places/online.rules.ts';
-import {
-  type AddressLine,
-  addressLinesMax,
-  addressQuery,
-  isSameCommune,
-  readAddressLines,
-} from './addresses.rules.ts';
+import { type AddressLine, addressLinesMax, addressQuery, readAddressLines } from './addresses.rules.ts';
 
 export interface AddressFault {
   readonly code:
@@ -87,7 +81,7 @@ async function locateActor(
   const point = readGeocoded(answer.value);
   if (point === 'unreadable') return { code: 'REMOTE_NONSENSE', text: url.host };
   if (point === 'none') return { code: 'ADDRESS_NOT_FOUND', text };
-  if (actor.commune_code !== null && !isSameCommune(actor.commune_code, point.communeCode))
+  if (actor.commune_code !== null && actor.commune_code !== point.communeCode)
     return { code: 'ADDRESS_ELSEWHERE', text: `${text} (${actor.commune}) → ${point.label}` };
   return storePoint(ctx, actor.id, { ...point, asked });
 }

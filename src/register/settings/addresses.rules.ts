@@ -27,13 +27,3 @@ export function addressQuery(address: string, commune: string | null): string | 
     commune === null || plainText(start).includes(plainText(commune)) ? start : `${start} ${commune}`;
   return start.length < 3 || complete.length > 200 ? null : complete;
 }
-
-/** The service answers with the district in Paris, Lyon and Marseille. */
-export function isSameCommune(a: string, b: string): boolean {
-  const whole = (code: string): string =>
-    code
-      .replace(/^751\d\d$/, '75056')
-      .replace(/^6938\d$/, '69123')
-      .replace(/^132\d\d$/, '13055');
-  return whole(a) === whole(b);
-}

@@ -2,7 +2,7 @@ import { sql } from 'kysely';
 import { journalHead, listEntries } from '#journal/public.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { findUnits, masked, type Unit } from '#sirene/public.ts';
+import { findUnits, foldDistrict, masked, type Unit } from '#sirene/public.ts';
 import { shownInstead, standingValues } from '../actors/values.queries.ts';
 import { differenceOf } from '../actors/values.rules.ts';
 import { cacheKey, owned, type Reader } from '../core/territory.queries.ts';
@@ -95,8 +95,8 @@ function carriedOf(
   readings: readonly UnitReading[],
   decisions: readonly DecisionRow[],
 ): CarriedUnit {
-  const lastOf = ({ said, answer }: DecisionRow) =>
-    said === null || answer === null ? null : { said, answer };
+  const lastOf = ({ kind, said, answer }: DecisionRow) =>
+    said === null || answer === null ? null : { said: kind === 'moved' ? foldDistrict(said) : said, answer };
   return {
     actorId: row.id,
     slug: row.slug,

@@ -203,6 +203,36 @@ story(
 );
 
 story(
+  'on 1 January 2027 the activities page shows the NAF 2025 codes that Sirene gave before',
+  async (world) => {
+    const units = (code: string) =>
+      [metro, grain].map((siren) => ({ siren, activitePrincipaleNAF25UniteLegale: code }));
+    const shown = async (query = '') => (await world.visitor().get(`/acteurs/activites${query}`)).text;
+    await edition(world, { units: units(''), on: '2026-10-01' });
+    const editor = await team(world);
+    await editor.submit(await editor.get(path), 'Relever ce qu’il dit aujourd’hui');
+    world.at('2026-12-31T23:00:00Z');
+    assert.match(await shown(), /J · .*GRAIN 62\.01Z/, 'no NAF 2025 code is known: the earlier ones stay');
+    assert.match(await shown('?nomenclature=NAF2025'), /Aucun code dans cette nomenclature/);
+
+    await edition(world, { units: units('62.10Y'), on: '2026-12-01' });
+    assert.match(await shown(), /Code connu pour 2 fiches.*K · .*GRAIN 62\.10Y/);
+    assert.match(await shown('?nomenclature=NAFRev2'), /J · .*GRAIN 62\.01Z/);
+    world.at('2026-12-31T22:59:00Z');
+    assert.match(await shown(), /J · .*GRAIN 62\.01Z/, 'it is still 2026 in Paris');
+
+    world.at('2027-01-15T09:00:00Z');
+    const switched = units('').map((one) => ({
+      ...one,
+      activitePrincipaleUniteLegale: '62.10Y',
+      nomenclatureActivitePrincipaleUniteLegale: 'NAF2025',
+    }));
+    await edition(world, { units: switched, on: '2027-01-01' });
+    assert.match(await shown(), /K · .*GRAIN 62\.10Y/, 'before the team accepts the new codes');
+  },
+);
+
+story(
   'the switch to NAF 2025 is accepted for everybody in one act, and both codes stay readable',
   async (world) => {
     const units = [{ siren: metro }, { siren: grain }];

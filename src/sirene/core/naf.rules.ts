@@ -42,26 +42,22 @@ export function readNomenclature(text: string): NafNomenclature | null {
 }
 
 /**
- * The code with its nomenclature: the one the file names, else the only one that writes its codes so in a file of that day
- * (`62.01Z` in a file of 2026 is NAF rév. 2; `45.2R` may be of 1993 or of 2003, nobody says which). `6201Z` is `62.01Z`.
+ * The code with its nomenclature: the one the file names, else the only one that writes its codes so
+ * (`62.01Z` is NAF rév. 2 and `62.10Y` NAF 2025; `45.2R` may be of 1993 or of 2003, nobody says which). `6201Z` is `62.01Z`.
  * Null when the text is no code of that nomenclature, nor of any.
  */
-export function readNaf(
-  text: string,
-  nomenclature: NafNomenclature | null,
-  publishedOn: string,
-): NafCode | null {
+export function readNaf(text: string, nomenclature: NafNomenclature | null): NafCode | null {
   const code = /^\d\d\d/.test(text) ? `${text.slice(0, 2)}.${text.slice(2)}` : text;
   if (nomenclature !== null) return shapeOf.get(nomenclature)?.test(code) ? { code, nomenclature } : null;
-  const possible = shapes.filter(([one, shape]) => one !== otherOf(publishedOn) && shape.test(code));
+  const possible = shapes.filter(([one, shape]) => one !== otherOf(code) && shape.test(code));
   const [only, second] = possible;
   if (only === undefined) return null;
   return { code, nomenclature: second === undefined ? only[0] : null };
 }
 
-/** Of the two nomenclatures with one shape, the one that is not yet, or no longer, the reference on that day. */
-function otherOf(publishedOn: string): NafNomenclature {
-  return publishedOn < '2027-01-01' ? 'NAF2025' : 'NAFRev2';
+/** Of the two nomenclatures with one shape, the one that lacks this code: NAF rév. 2 ends in Z or A to F, NAF 2025 in G to Y. */
+function otherOf(code: string): NafNomenclature {
+  return /[A-FZ]$/.test(code) ? 'NAF2025' : 'NAFRev2';
 }
 
 /** A section, letter by letter, of the divisions it begins with: each section goes to the next one. */

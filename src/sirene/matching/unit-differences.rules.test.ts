@@ -45,6 +45,13 @@ test('a unit moved when no open establishment of it is left in the town that is 
   assert.deepEqual(codesOf({}, { establishments: [] }), []);
 });
 
+test('a district of Paris, Lyon or Marseille is in its commune', () => {
+  const at = (communeCode: string) => ({ establishments: [someEstablishment({ communeCode })] });
+  assert.deepEqual(codesOf({ communeCode: '75056' }, at('75112')), []);
+  assert.deepEqual(codesOf({ communeCode: '13201' }, at('13202')), []);
+  assert.deepEqual(codesOf({ communeCode: '75056' }, at('69383')), ['MOVED']);
+});
+
 test('codes of activity are compared within one nomenclature; the switch to NAF 2025 is no change of activity', () => {
   assert.deepEqual(codesOf({}, { naf: { code: '70.22Z', nomenclature: 'NAFRev2' } }), ['ACTIVITY']);
   const switched = { naf: { code: '62.10Y', nomenclature: 'NAF2025' }, naf2025: null } as const;

@@ -1,3 +1,4 @@
+import { foldDistrict } from '../core/districts.rules.ts';
 import type { NafCode } from '../core/naf.rules.ts';
 import { masked, type Unit } from '../units/unit.rules.ts';
 import { nameForm } from './name-form.rules.ts';
@@ -48,11 +49,11 @@ function nameDifference(known: KnownUnit, { legalName: to }: Unit): UnitDifferen
   return nameForm(from)?.glued === nameForm(to)?.glued ? [] : [{ code: 'RENAMED', from, to }];
 }
 
-function placeDifference({ communeCode: from }: KnownUnit, { establishments }: Unit): UnitDifference[] {
+function placeDifference(known: KnownUnit, { establishments }: Unit): UnitDifference[] {
   const open = establishments.filter((one) => one.state !== 'closed' && one.communeCode !== null);
   const head = open.find((one) => one.role === 'head');
-  const to = head?.communeCode ?? null;
-  if (from === null || to === null || open.some((one) => one.communeCode === from)) return [];
+  const [from, to] = [foldDistrict(known.communeCode), foldDistrict(head?.communeCode ?? null)];
+  if (from === null || to === null || open.some((one) => foldDistrict(one.communeCode) === from)) return [];
   return [{ code: 'MOVED', from, to, commune: head?.commune ?? null }];
 }
 

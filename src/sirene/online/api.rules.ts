@@ -1,6 +1,7 @@
 import { z } from 'zod';
 import type { Result } from '#kit/base/result.ts';
 import { isSiren } from '#kit/base/siren.ts';
+import { foldDistrict } from '../core/districts.rules.ts';
 import { foldName } from '../core/fold-name.rules.ts';
 import { joiningWords, legalForms } from '../matching/name-form.rules.ts';
 import { hostLabel, ownHost } from '../matching/website-host.rules.ts';
@@ -192,7 +193,7 @@ function unitOf(row: OnlineAnswerResult): OnlineUnit | null {
     diffusion,
     postcode: shown ? told(head?.code_postal) : null,
     commune: told(head?.libelle_commune),
-    communeCode: told(head?.commune),
+    communeCode: foldDistrict(told(head?.commune)),
   };
 }
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { onlineQuestions } from './api.rules.ts';
+import { onlineQuestions, readOnlineAnswer } from './api.rules.ts';
 
 const asked = (name: string, website = '', department: string | null = null) =>
   onlineQuestions(name, website, department === null ? null : { name: 'departement', value: department }).map(
@@ -26,4 +26,16 @@ test('first at the place, then anywhere; none twice, eight at most', () => {
 test('a number is asked alone, whatever the place', () => {
   assert.deepEqual(asked('123 456 782', '', '38'), ['123 456 782']);
   assert.deepEqual(asked('ab'), []);
+});
+
+test('an answer that gives a district is read as its commune', () => {
+  const unit = { siren: '123456782', nature_juridique: '5710', siege: { commune: '69383' } };
+  const answer = readOnlineAnswer({
+    results: [unit],
+    total_results: 1,
+    page: 1,
+    per_page: 25,
+    total_pages: 1,
+  });
+  assert.equal(answer?.units[0]?.communeCode, '69123');
 });

@@ -244,20 +244,20 @@ export class RowCells {
     return letters.get(text) ?? letters.get(text.toUpperCase()) ?? this.#fault(code, place);
   }
 
-  naf(place: number, nomenclaturePlace: number, publishedOn: string): NafCode | null {
+  naf(place: number, nomenclaturePlace: number): NafCode | null {
     const text = this.code(place);
     if (text === null) return null;
     const label = this.code(nomenclaturePlace);
     const named = label === null ? null : readNomenclature(label);
     if (label !== null && named === null) return this.#fault('NAF_WRONG', nomenclaturePlace);
-    return readNaf(text, named, publishedOn) ?? this.#fault('NAF_WRONG', place);
+    return readNaf(text, named) ?? this.#fault('NAF_WRONG', place);
   }
 
   /** The code that a column of NAF 2025 holds. */
   naf2025(place: number): string | null {
     const text = this.code(place);
     if (text === null) return null;
-    return readNaf(text, 'NAF2025', '')?.code ?? this.#fault('NAF_WRONG', place);
+    return readNaf(text, 'NAF2025')?.code ?? this.#fault('NAF_WRONG', place);
   }
 
   /** The number that the row is known by. */
@@ -297,7 +297,6 @@ export type StockRow =
 /** What reading a row needs to know of its edition. */
 export interface EditionRead {
   readonly id: string;
-  readonly publishedOn: string;
   /** Null: natural persons are left out. */
   readonly personsReason: string | null;
 }

@@ -61,7 +61,7 @@ export async function importStock(ctx: Ctx, asked: ImportAsked): Promise<Result<
   if (!begun.ok) return begun;
   const id = begun.value;
   const { publishedOn, personsReason } = asked.edition;
-  const reader = asked.readerOf({ id, publishedOn, personsReason });
+  const reader = asked.readerOf({ id, personsReason });
   try {
     const imported = await record<ImportDone, ImportRefusal>(ctx, readEvent, async (tx) => {
       if (!(await takeReference(tx))) return refuse('IMPORT_UNDER_WAY');

@@ -1,4 +1,5 @@
 import { isSiren, isSiret } from '#kit/base/siren.ts';
+import { foldDistrict } from '../core/districts.rules.ts';
 import { nameTerms } from '../core/fold-name.rules.ts';
 import {
   cellsWrong,
@@ -82,7 +83,7 @@ export function unitReader(header: StockHeader, edition: EditionRead): StockRead
     const person = row.digits(at.legalForm, 4) === naturalPersonForm;
     if (person && edition.personsReason === null) return { fate: 'aside', reason: 'NATURAL_PERSON' };
     if (length !== header.columns.length) return { fate: 'refused', faults: [cellsWrong] };
-    const naf = row.naf(at.naf, at.nomenclature, edition.publishedOn);
+    const naf = row.naf(at.naf, at.nomenclature);
     const names = person ? noName : namesOf(row, at);
     const life = lifeOf(row, at, header);
     const diffusion = row.letter(at.diffusion, diffusionLetters, 'DIFFUSION_WRONG');
@@ -208,7 +209,7 @@ export function establishmentReader(header: StockHeader, edition: EditionRead): 
     const state = row.letter(at.state, establishmentStates, 'STATE_WRONG');
     const tradeName = row.text(at.tradeName);
     const signs = row.texts(at.signs);
-    const naf = row.naf(at.naf, at.nomenclature, edition.publishedOn);
+    const naf = row.naf(at.naf, at.nomenclature);
     const siret = row.key(at.siret, siretOf(row), isSiret, 'SIRET_WRONG');
     const isHead = row.flag(at.head);
     const cells = [
@@ -221,7 +222,7 @@ export function establishmentReader(header: StockHeader, edition: EditionRead): 
       // A postcode abroad may have four digits.
       row.code(at.communeAbroad) === null ? row.digits(at.postcode, 5) : row.text(at.postcode),
       row.text(at.commune) ?? row.text(at.communeAbroad),
-      row.shaped(at.communeCode, 5, /^(?:(?!00)\d{5}|2[AB]\d{3})$/, 'COMMUNE_WRONG'),
+      foldDistrict(row.shaped(at.communeCode, 5, /^(?:(?!00)\d{5}|2[AB]\d{3})$/, 'COMMUNE_WRONG')),
       naf === null ? null : naf.code,
       naf === null ? null : naf.nomenclature,
       row.naf2025(at.naf2025),

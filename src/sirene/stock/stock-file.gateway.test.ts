@@ -113,7 +113,7 @@ test('a mutated file gives rows or a named refusal', async () => {
         const file = await opened(packed ? gzipSync(Buffer.from(bytes)) : Buffer.from(bytes));
         const header = readHeader(file.header);
         if (!header.ok) return;
-        const reader = readerOf(header.value, { id: '', publishedOn: '2026-01-01', personsReason: null });
+        const reader = readerOf(header.value, { id: '', personsReason: null });
         for await (const { records } of file.batches())
           for (const row of records.map(({ cells }) => reader.read(cells)))
             assert.ok(row.fate !== 'kept' || isSiren(String(row.cells[0])));

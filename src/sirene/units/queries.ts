@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import { isSiren } from '#kit/base/siren.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { foldDistrict } from '../core/districts.rules.ts';
 import { isNomenclature, type NafCode } from '../core/naf.rules.ts';
 import type { SireneTables } from '../core/tables.ts';
 import {
@@ -115,7 +116,8 @@ function establishmentOf(row: EstablishmentRow): Establishment {
     address: row.address,
     postcode: row.postcode,
     commune: row.commune,
-    communeCode: row.commune_code,
+    // A row imported by an earlier version holds the district until the next edition.
+    communeCode: foldDistrict(row.commune_code),
     naf: nafOf(row),
     naf2025: row.naf_2025,
     createdOn: row.created_on,
@@ -157,6 +159,17 @@ export async function unitsHere(
   const { rows } = await sql<{ siren: string }>`
     select siren from sirene.legal_unit where siren = any(${sirens}::text[])`.execute(ctx.db);
   return new Set(rows.map((row) => row.siren));
+}
+
+/** The NAF 2025 code of each of these legal units that has one: its main code from 2027, INSEE's second code before. */
+export async function naf2025Codes(
+  ctx: Pick<Ctx, 'db'>,
+  sirens: readonly string[],
+): Promise<ReadonlyMap<string, string>> {
+  const { rows } = await sql<{ siren: string; code: string | null }>`
+    select siren, case when naf_nomenclature = 'NAF2025' then naf else naf_2025 end as code
+    from sirene.legal_unit where siren = any(${sirens}::text[])`.execute(ctx.db);
+  return new Map(rows.flatMap(({ siren, code }) => (code === null ? [] : [[siren, code] as const])));
 }
 
 /** What a legal unit is before the law: a person in their own name (legal form 1000), or a body; null when not known. */
