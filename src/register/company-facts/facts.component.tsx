@@ -4,8 +4,8 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { totalText, typeText, valueText } from './display.rules.ts';
 import {
@@ -222,8 +222,11 @@ export function FactTables({
   return (
     <>
       {(['deals', 'accounts', 'standing'] as const).map((group) => (
-        <DataTable<Line>
+        <PagedTable<Line>
           key={group}
+          visit={visit}
+          id={group}
+          size={250}
           caption={w[group]}
           rows={groups[group].flatMap((type) => linesOf(facts, type, today))}
           rowAttributes={({ fact }) => ({ id: `fait-${fact.id}` })}

@@ -10,6 +10,7 @@ import { readFactsFile } from './import-file.rules.ts';
 import { type FactsPlan, planFacts } from './import-plan.rules.ts';
 import { overviewOf } from './overview.rules.ts';
 import { factAsGiven, type GivenFact, givenFact, readFact } from './read-fact.rules.ts';
+import { isSameThing, SameThingIndex } from './same-thing.rules.ts';
 import { currentFact, isStale, statusDefinitions, statusPeriods, totalOf } from './summary.rules.ts';
 
 const today = '2026-11-23';
@@ -295,4 +296,92 @@ test('a file that cannot be understood is refused whole', async () => {
 test('CHP-19: two companies with facts and one SIREN raise an alert', () => {
   const twins = ['a', 'b'].map((slug) => company(slug, [report('round', '2024', '1 M€')], '552032534'));
   assert.deepEqual(overviewOf(twins).duplicates, [{ company: twins[0], others: [twins[1]] }]);
+});
+
+test('the index finds what comparing every pair finds', () => {
+  let seed = 1;
+  const pick = <T>(...among: T[]): T => {
+    seed = (seed * 48_271) % 2_147_483_647;
+    return among[seed % among.length] as T;
+  };
+  const date = (): string =>
+    `${pick(2020, 2023, 2024)}-${pick('01', '02', '03', '06', '11', '12')}-${pick('01', '15', '28')}`.slice(
+      0,
+      pick(4, 7, 7, 10, 10, 10),
+    );
+  const deal = (type: FactType): FactReport => {
+    const [value = '', euros = ''] = pick(['1 M€'], ['2 M€'], ['3 M$'], ['3 M$', '2 M€'], ['n.c.']);
+    const kind = type === 'round' ? pick('', 'seed', 'series_a') : '';
+    return report(type, date(), value, { euros, kind, separate: pick('', '', '', '', 'yes') });
+  };
+  const office = (): FactReport => {
+    const [opened = '', closed = ''] = [date(), date()].sort();
+    const open = report('office', opened, '', { country: 'Japon', city: pick('Kōbe', 'kobe', 'Nara') });
+    return { ...open, until: pick(null, closed, closed, closed) };
+  };
+  const makers = [
+    () => deal('round'),
+    () => deal('grant'),
+    office,
+    () => report('valuation', date(), '5 M€'),
+  ];
+  for (let run = 0; run < 1_200; run++) {
+    const make = makers[run % makers.length] ?? office;
+    const [ofAll, ofCounted] = [new SameThingIndex<FactReport>(), new SameThingIndex<FactReport>()];
+    const [all, counted]: [FactReport[], FactReport[]] = [[], []];
+    for (const fact of Array.from({ length: 12 }, make)) {
+      const isSame = (one: FactReport): boolean => isSameThing(one, fact);
+      assert.equal(ofAll.find(fact) !== undefined, all.some(isSame));
+      assert.equal(ofCounted.find(fact), counted.find(isSame));
+      if (!counted.some(isSame)) {
+        counted.push(fact);
+        ofCounted.add(fact);
+      }
+      all.push(fact);
+      ofAll.add(fact);
+    }
+  }
+});
+
+test('twice the facts of one company and year take twice the work, to count and to preview', async () => {
+  const rows: [FactType, (nth: number) => [value: string, city: string]][] = [
+    ['round', (nth) => [String(10_000 + nth), '']],
+    ['turnover', (nth) => [String(10_000 + nth), '']],
+    ['office', (nth) => ['', `Ville ${nth}`]],
+  ];
+  for (const [type, row] of rows) {
+    const readsFor = async (size: number): Promise<number> => {
+      let reads = 0;
+      const watched = <T extends object>(fact: T): T =>
+        new Proxy(fact, {
+          get: (target, key) => {
+            reads += 1;
+            return Reflect.get(target, key);
+          },
+        });
+      const country = type === 'office' ? 'Japon' : '';
+      const cells = Array.from({ length: size * 1.5 }, (_, nth) => row(nth));
+      const reports = cells
+        .slice(0, size)
+        .map(([value, city]) => report(type, '2024', value, { country, city }));
+      const stored = company('exemple', reports.map(watched));
+      assert.equal(stored.facts[type].length, type === 'turnover' ? 1 : size);
+      const file = cells
+        .slice(size / 2)
+        .map(([value, city]) => `Exemple;${type};2024;${value};${country};${city}`);
+      const { facts } = await plan(`Company;Fact;Date;Value;Country;City\n${file.join('\n')}`, [
+        { ...stored, facts: { ...stored.facts, [type]: stored.facts[type].map(watched) } },
+      ]);
+      assert.deepEqual(
+        [...Map.groupBy(facts, (one) => one.outcome)].map(([outcome, some]) => [outcome, some.length]),
+        [
+          ['known', size / 2],
+          [type === 'turnover' ? 'repeat' : 'new', size / 2],
+        ],
+      );
+      return reads;
+    };
+    const [few, many] = [await readsFor(300), await readsFor(600)];
+    assert.ok(many < few * 2.2, `${type}: ${few} reads, then ${many}`);
+  }
 });

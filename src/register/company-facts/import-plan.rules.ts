@@ -4,8 +4,14 @@ import { dateOrderOf } from '#kit/dates/parse-date.ts';
 import { ActorIndex, type KnownActor } from '../actors/name-index.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { readOrigin, sourceOfRow } from '../sources/rules.ts';
-import { isSameThing } from './count-once.rules.ts';
-import { allReports, type Company, exitKinds, type FactContent, type FactType } from './fact.rules.ts';
+import {
+  allReports,
+  type Company,
+  exitKinds,
+  type FactContent,
+  type FactReport,
+  type FactType,
+} from './fact.rules.ts';
 import { type FactsTable, type FileColumn, isFactColumn } from './import-file.rules.ts';
 import {
   type Conventions,
@@ -19,6 +25,7 @@ import {
   saysNothing,
   splitCurrency,
 } from './read-fact.rules.ts';
+import { SameThingIndex } from './same-thing.rules.ts';
 
 export type RowFaultCode =
   | FactFaultCode
@@ -150,15 +157,43 @@ function identity(fact: FactContent): string {
   return JSON.stringify([fact.type, { ...factAsGiven(fact), confidential: '', note: '' }]);
 }
 
-type Held = FactContent & { readonly id?: string };
+/** The ids of the stored facts that have one identity. Both lists are empty when only the file or a figure has it. */
+interface Copies {
+  readonly publicIds: string[];
+  readonly confidentialIds: string[];
+}
 
-function outcomeOf(content: FactContent, held: readonly Held[]): Pick<PlannedFact, 'outcome' | 'replaces'> {
-  const ofDate = held.filter((one) => one.type === content.type && one.date === content.date);
-  const same = ofDate.filter((one) => identity(one) === identity(content) && (one.id || !content.separate));
-  const replaces = content.confidential ? same.flatMap((one) => (one.confidential ? [] : one.id || [])) : [];
-  if (replaces.length > 0) return { outcome: 'hidden', replaces };
-  if (same.length > 0) return { outcome: 'known', replaces };
-  return { outcome: held.some((one) => isSameThing(one, content)) ? 'repeat' : 'new', replaces };
+/** One company's stored facts, and those of the file that were planned so far. */
+class HeldFacts {
+  readonly #copies = new Map<string, Copies>();
+  readonly #things = new SameThingIndex<FactContent>();
+
+  constructor(stored: readonly FactReport[]) {
+    for (const fact of stored) {
+      const copies = this.#add(fact, identity(fact));
+      if (!fact.fromFigures) (fact.confidential ? copies.confidentialIds : copies.publicIds).push(fact.id);
+    }
+  }
+
+  #add(fact: FactContent, key: string): Copies {
+    const copies = this.#copies.get(key) ?? { publicIds: [], confidentialIds: [] };
+    this.#copies.set(key, copies);
+    this.#things.add(fact);
+    return copies;
+  }
+
+  /** Decides on the file's next fact, and holds it. */
+  plan(content: FactContent): Pick<PlannedFact, 'outcome' | 'replaces'> {
+    const key = identity(content);
+    const copies = this.#copies.get(key);
+    if (copies && content.confidential && copies.publicIds.length > 0)
+      return { outcome: 'hidden', replaces: copies.publicIds.splice(0) };
+    if (copies && (!content.separate || copies.publicIds.length + copies.confidentialIds.length > 0))
+      return { outcome: 'known', replaces: [] };
+    const outcome = this.#things.find(content) ? 'repeat' : 'new';
+    this.#add(content, key);
+    return { outcome, replaces: [] };
+  }
 }
 
 function conventionsOf({ columns, rows }: FactsTable): (at: number) => Conventions {
@@ -220,16 +255,13 @@ export function planFacts(
     }
   }
   const stored = new Map(register.companies.map((one) => [one.id, one.facts]));
-  const held = new Map<string, Held[]>();
+  const held = new Map<string, HeldFacts>();
   // Confidential rows first: a public copy of one, anywhere in the file, is then skipped.
   const ordered = read.toSorted((a, b) => Number(b.content.confidential) - Number(a.content.confidential));
   const facts = ordered.map((one): PlannedFact => {
-    const own =
-      held.get(one.actor.id) ??
-      allReports(stored.get(one.actor.id)).map((fact) => (fact.fromFigures ? { ...fact, id: '' } : fact));
-    const planned = { ...one, ...outcomeOf(one.content, own) };
-    held.set(one.actor.id, [...own.filter((fact) => !planned.replaces.includes(fact.id ?? '')), one.content]);
-    return planned;
+    const own = held.get(one.actor.id) ?? new HeldFacts(allReports(stored.get(one.actor.id)));
+    held.set(one.actor.id, own);
+    return { ...one, ...own.plan(one.content) };
   });
   return { facts: facts.sort((a, b) => a.line - b.line), faults };
 }

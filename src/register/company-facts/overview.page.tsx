@@ -16,9 +16,14 @@ import type { DuplicateAlert } from './overview.rules.ts';
 import { requestWords } from './requests.messages.ts';
 import { type FactRequest, waitingRequests } from './requests.queries.ts';
 
+const reportsShown = 10;
+
 function alertText(alert: DuplicateAlert, lang: Lang): string {
-  if ('fact' in alert)
-    return [alert.fact, ...alert.fact.repeats].map((one) => factText(one, lang)).join(' / ');
+  if ('fact' in alert) {
+    const reports = [alert.fact, ...alert.fact.repeats];
+    const texts = reports.slice(0, reportsShown).map((one) => factText(one, lang));
+    return (reports.length > reportsShown ? [...texts, '…'] : texts).join(' / ');
+  }
   return overviewWords.sameSiren[lang](alert.others.map((one) => one.name).join(', '));
 }
 

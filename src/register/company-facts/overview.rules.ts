@@ -25,9 +25,11 @@ export function overviewOf(all: readonly Company[]): FactsOverview {
   const known = all.filter((one) => one.facts !== noFacts);
   const duplicates: DuplicateAlert[] = [];
   const years = new Map<string, YearDeals>();
-  const bySiren = new Map<string, Company[]>();
+  const bySiren = Map.groupBy(
+    known.filter((one) => one.siren !== null),
+    (one) => one.siren,
+  );
   for (const company of known) {
-    if (company.siren !== null) bySiren.set(company.siren, [...(bySiren.get(company.siren) ?? []), company]);
     for (const fact of Object.values(company.facts).flat()) {
       if (fact.repeats.length > 0) duplicates.push({ company, fact });
       if (fact.type !== 'round' && fact.type !== 'grant' && fact.type !== 'debt') continue;

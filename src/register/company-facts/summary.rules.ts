@@ -133,7 +133,7 @@ export function statusPeriods(facts: FactsByType, status: StatusDefinition): Sta
       valued = (valued && status.survivesFall) || (cents ?? 0n) >= status.dollarCents + BigInt(status.strict);
     else listed = type === 'exit' || number === 1;
     if (events[index + 1]?.date === date) continue;
-    const open = periods.find((one) => one.until === null);
+    const open = periods.at(-1)?.until === null ? periods.at(-1) : undefined;
     if (valued && !listed && !open) periods.push({ from: date, until: null });
     if (open && (!valued || listed)) open.until = date;
   }
