@@ -3,7 +3,7 @@ import { parse } from 'csv-parse/sync';
 import { journalHead } from '#journal/public.ts';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { criteriaFields, follow, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
-import { openLink } from '../../test/harness/claim-steps.ts';
+import { confirmClaimant, openLink } from '../../test/harness/claim-steps.ts';
 import { importFacts } from '../../test/harness/fact-steps.ts';
 import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
@@ -176,6 +176,7 @@ onPeople('CHP-13 a company reads through its personal link the same trace as the
   await publishCohort(lead, rules);
   const company = world.visitor();
   const claimed = await openLink(company, 'gamma', 'direction@gamma.example');
+  await confirmClaimant(lead, 'direction@gamma.example');
   const own = await follow(company, claimed, 'Voir votre résultat');
   const trace = (page: SeenPage): string[] =>
     page.root.querySelectorAll('main .notice, main .facts, main table').map((one) => one.outerHTML);
@@ -189,6 +190,68 @@ onPeople('CHP-13 a company reads through its personal link the same trace as the
   );
   assert.equal((await company.get(own.path.replace('gamma', 'beta'))).status, 404);
 });
+
+onPeople('the team confirms a claimant, for one link, and can take it back', async (world) => {
+  const lead = await leadWithCompanies(world);
+  await publishCohort(lead, await writeRules(lead, 'Promotion 2026', byTurnover));
+  const visitor = world.visitor();
+  const result = async (slug: string, email: string): Promise<() => Promise<string>> => {
+    // The outbox lists links by time.
+    world.at(new Date(world.ctx.now().getTime() + 1_000).toISOString());
+    const { path } = await openLink(visitor, slug, email);
+    return async () => (await visitor.get(`${path}/selection`)).text;
+  };
+  const [gamma, stranger, zeta] = [
+    await result('gamma', 'direction@gamma.example'),
+    await result('gamma', 'inconnu@ailleurs.example'),
+    await result('zeta', 'direction@zeta.example'),
+  ];
+  const publicOnly = /ne figure pas parmi les entreprises retenues\.\s*Le détail de l’évaluation est réservé/;
+  assert.match(await gamma(), publicOnly);
+  assert.match(await zeta(), /est retenue\. Voie d’entrée : Principale\.\s*Le détail/);
+  const list = await confirmClaimant(lead, 'direction@gamma.example');
+  assert.match(list.text, /direction@gamma\.example ?Gamma ?confirmée par l’équipe/);
+  assert.match(await gamma(), /Classée après la dernière place/);
+  assert.match(await stranger(), publicOnly);
+
+  const other = await territoryLead(world, 'Littoral', 'littoral@example.org');
+  const form = await follow(lead, list, 'direction@gamma.example');
+  assert.doesNotMatch((await other.get(`/territoires/littoral${list.path}`)).text, /gamma/);
+  assert.equal((await other.get(`/territoires/littoral${form.path}`)).status, 404);
+  assert.equal((await saveForm(lead, form.path, { answer: '' })).status, 422);
+  await confirmClaimant(lead, 'direction@gamma.example', 'no');
+  assert.match(await gamma(), publicOnly);
+});
+
+onPeople(
+  'a frozen figure is masked while it is confidential, and a public correction masks nothing',
+  async (world) => {
+    const lead = await leadWithCompanies(world);
+    const rules = await writeRules(lead, 'Promotion 2026', byTurnover);
+    await publishCohort(lead, rules);
+    const frozen = async (slug = 'gamma'): Promise<string> =>
+      (await lead.get(`${rules.path}/entreprises/${slug}?promotion=promotion-2026`)).text;
+    const withdraw = async (slug: string): Promise<void> => {
+      const page = await lead.get(`/acteurs/${slug}/faits/gestion`);
+      await lead.post(page.root.querySelector('form[action$=retrait]')?.getAttribute('action') ?? '', {});
+    };
+    await withdraw('delta');
+    await importFacts(lead, 'Nom;CA 2025\nDelta;4,6 M€\n');
+    await importFacts(lead, 'Nom;CA 2024\nDelta;3 M€\n', { confidential: 'yes' });
+    assert.match(await frozen('delta'), /4 500 000 €/);
+
+    const masked = /Non retenue\. Classée après la dernière place : Principale\..*confidentiel/;
+    await importFacts(lead, 'Nom;CA 2025\nGamma;8 M€\n', { confidential: 'yes' });
+    assert.match(await frozen(), masked);
+    await withdraw('gamma');
+    assert.match(await frozen(), masked);
+    await importFacts(lead, 'Nom;CA 2025\nGamma;9 M€\n');
+    assert.match(await frozen(), masked);
+    await withdraw('gamma');
+    await importFacts(lead, 'Nom;CA 2025\nGamma;8 M€\n');
+    assert.match(await frozen(), /Rang ?3.*8 000 000 €/);
+  },
+);
 
 onPeople(
   'a goal is followed at each cohort, and a company that already met it does not count',
@@ -296,11 +359,9 @@ onPeople(
     await saveForm(lead, '/champions/objectifs/nouveau', goal);
     assert.deepEqual(rowsOf(cohort), ['Alpha | Principale', 'Zeta | Principale']);
     const visitor = world.visitor();
-    const own = await follow(
-      visitor,
-      await openLink(visitor, 'beta', 'direction@beta.example'),
-      'Voir votre résultat',
-    );
+    const claimed = await openLink(visitor, 'beta', 'direction@beta.example');
+    await confirmClaimant(lead, 'direction@beta.example');
+    const own = await follow(visitor, claimed, 'Voir votre résultat');
     assert.match(own.text, /Classée après la dernière place : Principale\..*Le rang n’est pas montré/);
     const pages = [own, rules];
     for (const path of [

@@ -11,11 +11,14 @@ export {
   type FactType,
   factKinds,
   factTypes,
+  isYearly,
 } from './company-facts/fact.rules.ts';
 export {
+  type Confidentiality,
   companiesWithConfidentialFacts,
   companiesWithPublicFacts,
   publicFacts,
+  readConfidentiality,
 } from './company-facts/facts.queries.ts';
 export { currentFact, isStale, latestFact, openOffices, totalOf } from './company-facts/summary.rules.ts';
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
@@ -83,4 +86,5 @@ export {
 } from './search/list.queries.ts';
 export { stemOf } from './search-index/french-stem.rules.ts';
 export { searchWords, wordsOf } from './search-index/words.rules.ts';
+export { isClaimConfirmed } from './updates/claimants.queries.ts';
 export { findClaim } from './updates/corrections.queries.ts';

@@ -59,6 +59,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   // A personal link is made fresh, and nobody asks anything in the example: test/browser/claim.test.ts does, and looks.
   '/acteurs/:slug/correction/:token': null,
   '/acteurs/corrections/:id': null,
+  '/territoire/liens-personnels/:id': null,
   // Nothing is imported in the example: test/browser/import.test.ts brings a list in and looks.
   '/acteurs/imports/:id': null,
   '/acteurs/imports/:id/colonnes': null,

@@ -1,3 +1,5 @@
+import { saveForm } from './actor-steps.ts';
+import { follow } from './champions-steps.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 
 /** Asks for a personal link to a profile, as anybody does from its page. */
@@ -20,4 +22,10 @@ export async function newestLink(visitor: Visitor, slug: string): Promise<string
 export async function openLink(visitor: Visitor, slug: string, email: string): Promise<SeenPage> {
   await askLink(visitor, slug, email);
   return visitor.get(await newestLink(visitor, slug));
+}
+
+/** The team says whether the holder of this address's newest link speaks for the actor. Answers the list of open links. */
+export async function confirmClaimant(lead: Visitor, email: string, answer = 'yes'): Promise<SeenPage> {
+  const list = await follow(lead, await lead.get('/acteurs/corrections'), 'Liens personnels ouverts');
+  return saveForm(lead, (await follow(lead, list, email)).path, { answer });
 }

@@ -3,7 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { actorNames, actorOwner, findClaim } from '#register/public.ts';
+import { actorNames, actorOwner, findClaim, isClaimConfirmed } from '#register/public.ts';
 import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
 import { championsPage } from '../core/layout.page.tsx';
 import { ruleSetCrumbs } from '../rule-sets/forms.page.ts';
@@ -11,7 +11,7 @@ import { loadExamined } from '../selection/assessment.page.ts';
 import { TraceView } from '../selection/trace.component.tsx';
 import { traceOf } from '../selection/trace.rules.ts';
 import { cohortWords } from './messages.ts';
-import { cohortsOfOwner, listCohorts } from './queries.ts';
+import { cohortsOfOwner, listCohorts, membersOf } from './queries.ts';
 import { frozenTrace } from './snapshot.queries.ts';
 
 /** GET /champions/selections/:id/entreprises/:slug: today's trace, or with `?promotion=…` the one that the company reads. */
@@ -44,7 +44,10 @@ export const showCompany: Screen = async (visit) => {
   });
 };
 
-/** GET /acteurs/:slug/correction/:token/selection?promotion=…: a company reads its own trace in a published cohort. */
+/**
+ * GET /acteurs/:slug/correction/:token/selection?promotion=…: a company reads its own trace in a published cohort. A claimant who is
+ * not confirmed reads only what the cohort's public page says.
+ */
 export const showOwnResult: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(cohortWords, lang);
@@ -57,11 +60,12 @@ export const showOwnResult: Screen = async (visit) => {
     ({ owner }) => owner.kind === 'programme' || owner.id === territory?.id,
   );
   const cohort = cohorts.find((one) => one.slug === visit.url.searchParams.get('promotion')) ?? cohorts[0];
-  const trace = cohort && (await frozenTrace(ctx, cohort, slug));
+  const isConfirmed = await isClaimConfirmed(ctx.db, claim.id);
+  const result = cohort && (await (isConfirmed ? ownTrace : publicResult)(visit, cohort, slug));
   return championsPage(visit, {
     kicker: (await actorNames(ctx, [slug])).get(slug) ?? slug,
     title: w.yourResult,
-    lead: cohort ? w.yourResultLead : w.noCohort,
+    lead: cohort ? w[isConfirmed ? 'yourResultLead' : 'publicResultLead'] : w.noCohort,
     actions: [{ path: claimPath, label: w.backToProfile }],
     headers: { 'cache-control': 'private, no-store', 'x-robots-tag': 'noindex' },
     body: cohort && (
@@ -70,12 +74,30 @@ export const showOwnResult: Screen = async (visit) => {
           {w.cohort + w.colon}
           <a href={visit.href(cohortPath(cohort))}>{cohort.title[lang]}</a>
         </p>
-        {trace ? <TraceView trace={trace} lang={lang} /> : <p>{w.notExamined}</p>}
+        {result}
         {cohorts.length > 1 && <CohortLinks visit={visit} cohorts={cohorts} shown={cohort} />}
       </>
     ),
   });
 };
+
+async function ownTrace({ ctx, lang }: Visit, cohort: Cohort, slug: string): Promise<VNode> {
+  const trace = await frozenTrace(ctx, cohort, slug);
+  return trace ? <TraceView trace={trace} lang={lang} /> : <p>{cohortWords.notExamined[lang]}</p>;
+}
+
+async function publicResult({ ctx, lang }: Visit, cohort: Cohort, slug: string): Promise<VNode> {
+  const w = inLang(cohortWords, lang);
+  const member = (await membersOf(ctx, cohort)).find((one) => one.slug === slug);
+  return (
+    <>
+      <p>{member ? `${w.admittedBy}${member.track.title[lang]}.` : w.notAdmitted}</p>
+      <div class="notice" data-kind="info">
+        <p>{w.askConfirmation}</p>
+      </div>
+    </>
+  );
+}
 
 function CohortLinks({
   visit,

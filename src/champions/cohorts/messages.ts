@@ -95,6 +95,22 @@ export const cohortWords = {
     fr: 'Votre évaluation au jour de la publication, telle que l’équipe la lit.',
     en: 'Your evaluation on the day of publication, as the team reads it.',
   },
+  publicResultLead: {
+    fr: 'Ce que la promotion publiée dit de cette entreprise.',
+    en: 'What the published cohort says of this company.',
+  },
+  admittedBy: {
+    fr: 'Cette entreprise est retenue. Voie d’entrée : ',
+    en: 'This company is in. Admitting track: ',
+  },
+  notAdmitted: {
+    fr: 'Cette entreprise ne figure pas parmi les entreprises retenues.',
+    en: 'This company is not among the admitted companies.',
+  },
+  askConfirmation: {
+    fr: 'Le détail de l’évaluation est réservé à l’entreprise. Contactez l’équipe du territoire pour qu’elle confirme votre adresse, puis rouvrez ce lien. Envoyer une correction de la fiche ferme le lien.',
+    en: 'The details of the evaluation are for the company only. Contact the territory’s team so that it confirms your address, then open this link again. Sending a correction of the profile closes the link.',
+  },
   currentLead: {
     fr: 'Évaluation d’après les règles et le registre d’aujourd’hui.',
     en: 'Evaluation under today’s rules and register.',

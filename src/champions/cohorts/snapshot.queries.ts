@@ -1,11 +1,14 @@
 import { sql } from 'kysely';
+import { latestEntry } from '#journal/public.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { readConfidentiality } from '#register/public.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
 import { rulesOfCohort } from '../rule-sets/queries.ts';
 import { type Admission, admissionsOf, type Run, runSelection, withVerdict } from '../selection/run.rules.ts';
 import { type Trace, traceOf } from '../selection/trace.rules.ts';
+import { maskedToday } from './masking.rules.ts';
 import { cohortHash, type Frozen, type Snapshot } from './snapshot.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
@@ -50,11 +53,16 @@ export async function recompute(ctx: Reader, cohort: Cohort): Promise<Recomputat
 
 const frozenRuns = recentResults<Promise<Run>>(2);
 
-/** How a company fared in a cohort, under its own profile or one merged into it since; null if it was not examined. */
+/**
+ * How a company fared in a cohort, under its own profile or one merged into it since; null if it was not examined. What is
+ * confidential today is masked too.
+ */
 export async function frozenTrace(ctx: Reader, cohort: Cohort, slug: string): Promise<Trace | null> {
-  const run = await frozenRuns(cohort.hash, async () => {
+  const last = await latestEntry(ctx, ['register']);
+  const run = await frozenRuns(`${cohort.hash} ${last?.hash}`, async () => {
     const { rules, snapshot } = await readFrozen(ctx, cohort);
-    return runSelection(rules, (JSON.parse(snapshot) as Snapshot).companies);
+    const { companies }: Snapshot = JSON.parse(snapshot);
+    return runSelection(rules, maskedToday(companies, rules, await readConfidentiality(ctx)));
   });
   const { rows } = await sql<{ id: string }>`select a.id from register.actor as asked
     join register.actor as a on a.id = asked.id or a.survivor_id = asked.id where asked.slug = ${slug}`.execute(

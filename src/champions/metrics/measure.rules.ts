@@ -2,15 +2,16 @@
 import { addDays, addMonths, lastDay } from '#kit/dates/calendar.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import {
-  type Company,
   type CompanyFact,
   currentFact,
   type FactType,
+  isYearly,
+  type Company as Listed,
   latestFact,
   openOffices,
 } from '#register/public.ts';
 import { compareDecimals, decimalOf, quotient } from '../evaluator/decimal.rules.ts';
-import { type FactName, isYear, splitFact } from './catalogue.rules.ts';
+import { type FactName, isYear, type MetricKey, splitFact } from './catalogue.rules.ts';
 
 /** Why a fact is unknown. */
 export type Gap =
@@ -40,6 +41,7 @@ export interface Reference {
   readonly year: number;
 }
 
+type Company = Pick<Listed, 'facts' | 'activeFrom' | 'activeUntil'>;
 type Measurer = (company: Company) => Measure;
 
 /** The first and last day of a period. */
@@ -51,8 +53,7 @@ interface Window {
 /** The function that measures one fact. Assessed facts are left unknown, for the caller to fill in. */
 export function measurerOf(fact: FactName, { asOf, year }: Reference): Measurer {
   const { key, period } = splitFact(fact);
-  const first = period === null ? year : isYear(period) ? period : year - period + 1;
-  const years = Array.from({ length: Math.max(year - first + 1, 0) }, (_, index) => first + index);
+  const years = yearsOf(period, year);
   const window = { from: startOf(period, asOf), to: asOf };
   switch (key) {
     case 'turnover':
@@ -96,6 +97,45 @@ export function measurerOf(fact: FactName, { asOf, year }: Reference): Measurer 
     default:
       return () => unknown('not_assessed');
   }
+}
+
+function yearsOf(period: number | null, year: number): number[] {
+  const first = period === null ? year : isYear(period) ? period : year - period + 1;
+  return Array.from({ length: Math.max(year - first + 1, 0) }, (_, index) => first + index);
+}
+
+/** The types of company facts that each metric reads. */
+const inputs: Readonly<Partial<Record<MetricKey, readonly FactType[]>>> = {
+  turnover: ['turnover'],
+  net_turnover: ['net_turnover'],
+  previous_turnover: ['turnover'],
+  total_turnover: ['turnover'],
+  growth: ['turnover'],
+  net_growth: ['net_turnover'],
+  lowest_growth: ['turnover'],
+  headcount: ['headcount'],
+  raised: ['round'],
+  resources: ['turnover', 'round', 'debt'],
+  valuation: ['valuation'],
+  valuation_usd: ['valuation'],
+  held_share: ['held_share'],
+  head_office_in_france: ['head_office_in_france'],
+  listed: ['listed', 'exit'],
+  acquired: ['exit'],
+  ipo_amount: ['exit'],
+  offices_abroad: ['office'],
+};
+
+/** Whether measuring this fact may read a company fact of this type and date. */
+export function readsFact(
+  fact: FactName,
+  { year }: Reference,
+  { type, date }: Pick<CompanyFact, 'type' | 'date'>,
+): boolean {
+  const { key, period } = splitFact(fact);
+  if (!inputs[key]?.includes(type)) return false;
+  if (!isYearly(type)) return true;
+  return (key === 'previous_turnover' ? [year - 1] : yearsOf(period, year)).includes(Number(date));
 }
 
 function startOf(period: number | null, asOf: string): string {

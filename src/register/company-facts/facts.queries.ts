@@ -15,6 +15,7 @@ import {
   type FactContent,
   type FactReport,
   type FactsByType,
+  type FactType,
   type Party,
 } from './fact.rules.ts';
 
@@ -126,6 +127,35 @@ export function publicFacts(
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, FactsByType>> {
   return factsBySlug(ctx.db, slugs, 'public');
+}
+
+/** What decides whether a stored copy of an actor's figures may still be shown. */
+export interface Confidentiality {
+  /** What its confidential facts are about. Withdrawn ones count: withdrawing a fact does not publish it. */
+  readonly confidential: readonly { readonly type: FactType; readonly date: string }[];
+  readonly publicFacts: FactsByType;
+}
+
+/** By id, each actor of any territory that has had a confidential fact, itself or through a merge, even one that was undone. */
+export async function readConfidentiality({ db }: Pick<Ctx, 'db'>): Promise<Map<string, Confidentiality>> {
+  const { rows } = await sql<Pick<Confidentiality, 'confidential'> & { id: string; survivorId: string }>`
+    with recursive held (id, type, date) as (
+      select actor_id, type, date from register.company_fact where confidential
+      union
+      select m.other, held.type, held.date from held join (
+        select absorbed_id as id, survivor_id as other from register.merge
+        union all select survivor_id, absorbed_id from register.merge) as m on m.id = held.id)
+    select a.id, coalesce(a.survivor_id, a.id) as "survivorId",
+      jsonb_agg(jsonb_build_object('type', held.type, 'date', held.date)) as confidential
+    from held join register.actor as a on a.id = held.id group by a.id`.execute(db);
+  if (rows.length === 0) return new Map();
+  const facts = await readFacts(db, sql`a.id = any(${rows.map((row) => row.id)}::uuid[])`, 'public');
+  return new Map(
+    rows.map(({ id, survivorId, confidential }) => [
+      id,
+      { confidential, publicFacts: facts.get(survivorId) ?? noFacts },
+    ]),
+  );
 }
 
 /** One actor's facts, confidential ones included. */

@@ -16,6 +16,8 @@ import { livingPage, onceOf } from '../core/layout.page.tsx';
 import { territoryUrl } from '../core/territory.page.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import { isDenial, type ValueContent } from '../model/actor-fields.rules.ts';
+import { claimantWords } from './claimants.messages.ts';
+import { claimantsPath } from './claimants.page.tsx';
 import { answerCorrection, undoCorrection } from './corrections.actions.ts';
 import { correctionKindWords, correctionWords } from './corrections.messages.ts';
 import {
@@ -39,6 +41,7 @@ export const showCorrections: Screen = async (visit) => {
   return livingPage(visit, {
     title: w.title,
     lead: w.lead,
+    actions: <a href={visit.href(claimantsPath)}>{claimantWords.title[visit.lang]}</a>,
     body:
       lines.length === 0 ? (
         <div class="empty">

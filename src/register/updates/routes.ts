@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, those } from '#kit/http/route-line.ts';
+import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { livingPermissions } from '../core/permissions.ts';
+import { claimantForm, claimantsPath, showClaimants } from './claimants.page.tsx';
 import { postClaim, postCorrection, showClaim, showClaimSent, showCorrection } from './claims.page.tsx';
 import {
   postAnswers,
@@ -26,6 +27,8 @@ export const registerLivingRoutes: readonly Route[] = [
   at('GET', '/acteurs/corrections/:id', answer, showCorrectionAsked),
   at('POST', '/acteurs/corrections/:id', answer, postAnswers),
   at('POST', '/acteurs/corrections/:id/annulation', answer, postCorrectionUndo),
+  at('GET', claimantsPath, answer, showClaimants),
+  ...form(`${claimantsPath}/:id`, answer, claimantForm),
   at('GET', '/acteurs/:slug/revendication', everybody(), showClaim),
   at('POST', '/acteurs/:slug/revendication', everybody(), postClaim, { mailsStrangers: true }),
   at('GET', '/acteurs/:slug/revendication/envoi', everybody(), showClaimSent),

@@ -1,0 +1,37 @@
+// A snapshot keeps the confidentiality of its day. This applies today's.
+import type { Confidentiality } from '#register/public.ts';
+import type { FactName } from '../metrics/catalogue.rules.ts';
+import { type Measure, measurerOf, type Reference, readsFact } from '../metrics/measure.rules.ts';
+import type { Measured } from '../selection/run.rules.ts';
+
+/**
+ * A snapshot does not say which facts a measure came from. So one that may have read a fact that is confidential today is masked,
+ * unless today's public facts give the same value; it then cites their sources.
+ */
+function maskedMeasure(
+  fact: FactName,
+  frozen: Measure,
+  reference: Reference,
+  { confidential, publicFacts }: Confidentiality,
+): Measure {
+  const usedNoFact = frozen.value === null && frozen.sources === undefined;
+  if (frozen.confidential || usedNoFact || !confidential.some((one) => readsFact(fact, reference, one)))
+    return frozen;
+  const today = measurerOf(fact, reference)({ facts: publicFacts, activeFrom: null, activeUntil: null });
+  return today.value === frozen.value && today.gap === frozen.gap ? today : { ...frozen, confidential: true };
+}
+
+/** Values are kept, so the decisions stay the same; `traceOf` removes those marked confidential. */
+export function maskedToday(
+  companies: readonly Measured[],
+  reference: Reference,
+  byActor: ReadonlyMap<string, Confidentiality>,
+): Measured[] {
+  return companies.map((company) => {
+    const own = byActor.get(company.id);
+    if (!own) return company;
+    const frozen = Object.entries(company.measures) as [FactName, Measure][];
+    const measures = frozen.map(([fact, one]) => [fact, maskedMeasure(fact, one, reference, own)]);
+    return { ...company, measures: Object.fromEntries(measures) };
+  });
+}

@@ -1,0 +1,38 @@
+import { sql } from 'kysely';
+import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { record } from '#journal/record.ts';
+import { ok, type Result } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import { livingPermissions } from '../core/permissions.ts';
+import { findClaimant } from './claimants.queries.ts';
+
+interface ClaimantAnswer {
+  readonly id: string;
+  readonly confirmed: boolean;
+  readonly once: string;
+}
+
+/** Confirms a claimant, or takes a confirmation away. The journal is public, so its row names neither the actor nor the answer. */
+export async function answerClaimant(
+  ctx: Ctx,
+  viewer: Viewer,
+  { id, confirmed, once }: ClaimantAnswer,
+): Promise<Result<null, Objection<'ALREADY_DONE'>>> {
+  if (!may(viewer, livingPermissions, 'correction.answer')) throw new Stop('NOT_FOUND');
+  const at = ctx.now();
+  found(await findClaimant(ctx, id, at));
+  return record<null, Objection<'ALREADY_DONE'>>(
+    ctx,
+    { event: 'claimant.checked', subject: `register/claim/${id}` },
+    async (tx) => {
+      await claimOnce(tx, `${once}/${confirmed}`, at);
+      await sql`insert into register.claim_confirmation (claim_id, confirmed, at)
+        values (${id}::uuid, ${confirmed}, ${at}::timestamptz)`.execute(tx);
+      return ok(null);
+    },
+    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
+  );
+}

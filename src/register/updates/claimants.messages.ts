@@ -1,0 +1,28 @@
+export const claimantWords = {
+  title: { fr: 'Liens personnels ouverts', en: 'Open personal links' },
+  lead: {
+    fr: 'Une personne confirmée, par le domaine du site ou par vous, lit le détail du résultat de son entreprise dans les sélections. Les autres ne voient que ce qui est public.',
+    en: 'A person confirmed by the website’s domain or by you reads the details of their company’s result in the selections. The others see only what is public.',
+  },
+  empty: { fr: 'Aucun lien personnel n’est ouvert.', en: 'No personal link is open.' },
+  profile: { fr: 'Fiche', en: 'Profile' },
+  email: { fr: 'Adresse électronique', en: 'E-mail address' },
+  expiresOn: { fr: 'Expire le', en: 'Expires on' },
+  state: { fr: 'État', en: 'State' },
+  by_domain: { fr: 'confirmée par le domaine du site', en: 'confirmed by the website’s domain' },
+  by_team: { fr: 'confirmée par l’équipe', en: 'confirmed by the team' },
+  unconfirmed: { fr: 'non confirmée', en: 'not confirmed' },
+  refused: { fr: 'refusée par l’équipe', en: 'refused by the team' },
+  check: { fr: 'Confirmer une personne', en: 'Confirm a person' },
+  checkLead: {
+    fr: 'Vérifiez auprès de l’organisation, par un contact que vous connaissez déjà. Votre réponse vaut pour ce lien seulement, et vous pouvez la modifier.',
+    en: 'Check with the organisation, through a contact that you already know. Your answer applies to this link only, and you can change it.',
+  },
+  question: {
+    fr: 'Cette personne représente-t-elle l’organisation ?',
+    en: 'Does this person speak for the organisation?',
+  },
+  yes: { fr: 'Oui', en: 'Yes' },
+  no: { fr: 'Non', en: 'No' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+} as const;
