@@ -12,11 +12,13 @@ import { showEdition, showEditions } from './rule-sets/editions.page.tsx';
 import { creationForm, eligibilityForm, headingForm, trackForm } from './rule-sets/forms.page.ts';
 import { assessmentForm } from './selection/assessment.page.ts';
 import { showSelection } from './selection/selection.page.tsx';
+import { sirenChoiceForm } from './selection/shared-sirens.page.tsx';
 import { showWhatIf } from './selection/what-if.page.tsx';
 
 const steady = { steady: true } as const;
 const owners = those(championsPermissions, 'champions.select');
 const team = those(championsPermissions, 'champions.territory');
+const office = those(championsPermissions, 'champions.programme');
 const ruleSet = '/champions/selections/:id';
 
 export const championsRoutes: readonly Route[] = [
@@ -40,6 +42,7 @@ export const championsRoutes: readonly Route[] = [
   at('GET', `${ruleSet}/simulation`, owners, showWhatIf),
   at('GET', `${ruleSet}/entreprises/:slug`, owners, showCompany),
   ...form(`${ruleSet}/entreprises/:slug/appreciation`, owners, assessmentForm),
+  ...form(`${ruleSet}/siren/:siren`, office, sirenChoiceForm),
   ...form(`${ruleSet}/modification`, owners, headingForm),
   ...form(`${ruleSet}/eligibilite`, owners, eligibilityForm),
   ...form(`${ruleSet}/voies/nouvelle`, owners, trackForm),

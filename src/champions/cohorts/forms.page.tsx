@@ -5,10 +5,12 @@ import { found } from '#kit/http/stop.ts';
 import { cohortPath } from '../core/cohort.rules.ts';
 import { ownerOf, toolCrumb } from '../core/layout.page.tsx';
 import { refusals } from '../core/messages.ts';
+import { ruleSetPath } from '../core/paths.rules.ts';
 import { loadRuleSet, ruleSetCrumbs } from '../rule-sets/forms.page.ts';
 import { DecisionTable, SameSirenNotice } from '../selection/decisions.component.tsx';
 import { currentRun } from '../selection/queries.ts';
 import { withVerdict } from '../selection/run.rules.ts';
+import { SharedSirenNotice } from '../selection/shared-sirens.component.tsx';
 import { publishCohort, withdrawCohort } from './actions.ts';
 import { loadCohort } from './cohort.page.tsx';
 import { cohortWords } from './messages.ts';
@@ -31,6 +33,7 @@ export const publicationForm = actScreens({
       crumbs: ruleSetCrumbs(ruleSet, lang),
       before: (
         <>
+          <SharedSirenNotice visit={visit} shared={run.sharedSirens} path={ruleSetPath(ruleSet)} />
           <SameSirenNotice run={run} lang={lang} />
           <DecisionTable
             {...{ visit, run, rows }}

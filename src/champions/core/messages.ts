@@ -62,6 +62,10 @@ export const refusals = {
     fr: 'La sélection a changé depuis l’affichage de cette page. Vérifiez la liste, puis publiez de nouveau.',
     en: 'The selection has changed since this page was shown. Check the list, then publish again.',
   },
+  HOLDERS_CHANGED: {
+    fr: 'Les territoires qui donnent ce SIREN ont changé. Vérifiez la liste, puis choisissez de nouveau.',
+    en: 'The territories that give this SIREN have changed. Check the list, then choose again.',
+  },
   NOBODY_SELECTED: {
     fr: 'Aucune entreprise n’est retenue : il n’y a rien à publier.',
     en: 'No company is in: there is nothing to publish.',

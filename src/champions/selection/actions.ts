@@ -6,6 +6,7 @@ import { recordForm, type Saved } from '../core/actions.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import type { Refusal } from '../core/messages.ts';
 import { metricKeys, metrics } from '../metrics/catalogue.rules.ts';
+import type { SharedSiren } from './shared-sirens.rules.ts';
 
 const answers = { yes: true, no: false, unknown: null } as const;
 
@@ -24,4 +25,22 @@ export function assessCompany(ctx: Ctx, owner: Owner, actorId: string, sent: Sen
       await sql`insert into champions.assessment (owner_id, actor_id, criterion, answer, basis, assessed_at)
         values (${owner.id}, ${actorId}, ${key}, ${answer}, ${basis}, ${ctx.now()})`.execute(tx);
   });
+}
+
+/** Records whose company counts for a shared SIREN: one territory's, or `all`. */
+export function chooseSirenHolder(
+  ctx: Ctx,
+  owner: Owner,
+  { siren, among }: SharedSiren,
+  sent: Sent,
+): Saved<null> {
+  const read = new FormReader<Refusal>(sent.form);
+  const choice = read.choice('territory', ['all', ...among]);
+  if (sent.form.text('among') !== among.join()) read.object(null, 'HOLDERS_CHANGED');
+  const counted = choice === 'all' ? among : [choice];
+  const event = { event: 'shared_siren.chosen', subject: `champions/siren-choices/${owner.id}` };
+  return recordForm(ctx, { sent, read, value: null }, event, (tx) =>
+    sql`insert into champions.siren_choice (owner_id, siren, among, counted, chosen_at)
+      values (${owner.id}, ${siren}, ${among}::uuid[], ${counted}::uuid[], ${ctx.now()})`.execute(tx),
+  );
 }

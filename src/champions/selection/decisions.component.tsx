@@ -43,8 +43,10 @@ export function DecisionTable({ visit, run, path, ...table }: Props): VNode {
 
 export function SameSirenNotice({ run, lang }: { run: CurrentRun; lang: Lang }): VNode | null {
   const admitted = withVerdict(run, 'in').flatMap((one) => run.actors.get(one.company.id) ?? []);
+  // The programme office said that these are different companies.
+  const distinct = new Set(run.sharedSirens.filter((one) => one.counted.length > 1).map((one) => one.siren));
   const twice = [...Map.groupBy(admitted, (one) => one.siren)].filter(
-    ([siren, all]) => siren && all.length > 1,
+    ([siren, all]) => siren && all.length > 1 && !distinct.has(siren),
   );
   if (twice.length === 0) return null;
   const names = twice.slice(0, 10).map(([, all]) => all.map((one) => one.name).join(' / '));

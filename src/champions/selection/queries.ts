@@ -3,13 +3,19 @@ import { latestEntry } from '#journal/public.ts';
 import { recentResults } from '#kit/base/recent-results.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { findScope, listOrganisations } from '#people/public.ts';
-import { type Company, companiesWithConfidentialFacts, placeOf } from '#register/public.ts';
+import {
+  type Company,
+  companiesWithConfidentialFacts,
+  placeOf,
+  sharedSirenHolders,
+} from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import type { Decision } from '../evaluator/select.rules.ts';
 import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
 import { isActiveOn, type Measure, measurerOf } from '../metrics/measure.rules.ts';
 import { factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { contendersOf, type Measured, type Run, runSelection } from './run.rules.ts';
+import { leftOutHolders, type SharedSiren, type SirenChoice, sharedSirensOf } from './shared-sirens.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -17,18 +23,23 @@ export interface CurrentRun extends Run {
   readonly contenders: readonly Decision[];
   /** By actor id. */
   readonly actors: ReadonlyMap<string, Pick<Company, 'slug' | 'name' | 'siren'>>;
+  /** Empty for a territory, which selects among its own companies. */
+  readonly sharedSirens: readonly SharedSiren[];
 }
 
 const recentRuns = recentResults<Promise<CurrentRun>>(2);
 
-/** A rule set applied to the register as it stands. Kept until the register or an assessment changes. */
+/** A rule set applied to the register as it stands. Kept until the register, an assessment or a choice changes. */
 export async function currentRun(ctx: Reader, ruleSet: RuleSet): Promise<CurrentRun> {
   const last = await latestEntry(ctx, ['register', 'champions']);
   return recentRuns(`${last?.hash} ${ruleSet.id} ${ruleSet.version}`, () => computeRun(ctx, ruleSet));
 }
 
 async function computeRun(ctx: Reader, { owner, content }: RuleSet): Promise<CurrentRun> {
-  const companies = (await companiesOf(ctx, owner)).filter((one) => isActiveOn(one, content.asOf));
+  const listed = await companiesOf(ctx, owner);
+  const sharedSirens = owner.kind === 'programme' ? await readSharedSirens(ctx, owner, listed) : [];
+  const leftOut = new Set(sharedSirens.flatMap(leftOutHolders).map((one) => one.id));
+  const companies = listed.filter((one) => !leftOut.has(one.id) && isActiveOn(one, content.asOf));
   const facts = factsNamed(content);
   const assessed = facts.some((fact) => metricOf(fact).assessed) ? await readAssessments(ctx, owner) : null;
   const measurers = facts.map((fact) => ({ fact, measure: measurerOf(fact, content) }));
@@ -41,7 +52,7 @@ async function computeRun(ctx: Reader, { owner, content }: RuleSet): Promise<Cur
   });
   const actors = new Map(companies.map(({ id, slug, name, siren }) => [id, { slug, name, siren }]));
   const run = runSelection(content, measured);
-  return { ...run, contenders: contendersOf(run), actors };
+  return { ...run, contenders: contendersOf(run), actors, sharedSirens };
 }
 
 function regionOf({ communeCode }: Company): string | null {
@@ -49,7 +60,6 @@ function regionOf({ communeCode }: Company): string | null {
   return [...((department && placeOf(department)?.regions) || [])][0] ?? null;
 }
 
-/** For a programme, a SIREN that several territories list counts once: in the one that has most facts on it. */
 async function companiesOf({ db }: Reader, owner: Owner): Promise<readonly Company[]> {
   const read = async (id: string): Promise<readonly Company[]> => {
     const territory = await findScope({ db }, 'territory', id);
@@ -59,17 +69,21 @@ async function companiesOf({ db }: Reader, owner: Owner): Promise<readonly Compa
   const lists: (readonly Company[])[] = [];
   for (const { id, kind } of await listOrganisations({ db }))
     if (kind === 'territory') lists.push(await read(id));
-  const best = new Map<string, { list: readonly Company[]; facts: number }>();
-  for (const list of lists)
-    for (const company of list) {
-      const facts = Object.values(company.facts).reduce((sum, ofType) => sum + ofType.length, 0);
-      if (company.siren && facts > (best.get(company.siren)?.facts ?? -1))
-        best.set(company.siren, { list, facts });
-    }
   const { compare } = new Intl.Collator('fr');
-  return lists
-    .flatMap((list) => list.filter(({ siren }) => !siren || best.get(siren)?.list === list))
-    .sort((a, b) => compare(a.name, b.name));
+  return lists.flat().sort((a, b) => compare(a.name, b.name));
+}
+
+async function readSharedSirens(
+  ctx: Reader,
+  owner: Owner,
+  companies: readonly Company[],
+): Promise<SharedSiren[]> {
+  const ids = new Set(companies.map((one) => one.id));
+  const holders = (await sharedSirenHolders(ctx)).filter((one) => ids.has(one.id));
+  const { rows } = await sql<SirenChoice & { siren: string }>`
+    select distinct on (siren) siren, among::text[], counted::text[] from champions.siren_choice
+    where owner_id = ${owner.id} order by siren, seq desc`.execute(ctx.db);
+  return sharedSirensOf(holders, new Map(rows.map((row) => [row.siren, row])));
 }
 
 /** The answers in force, by actor id and criterion. */

@@ -19,6 +19,7 @@ import { DecisionTable, SameSirenNotice } from './decisions.component.tsx';
 import { selectionWords, verdictCounts } from './messages.ts';
 import { type CurrentRun, currentRun } from './queries.ts';
 import { withVerdict } from './run.rules.ts';
+import { SharedSirenNotice, SharedSirenTable } from './shared-sirens.component.tsx';
 
 const verdicts = ['in', 'undecided', 'out'] as const;
 
@@ -49,6 +50,7 @@ export const showSelection: Screen = async (visit) => {
             <p>{hasTracks ? w.toComplete : w.noTrack}</p>
           </div>
         )}
+        {run && <SharedSirenNotice visit={visit} shared={run.sharedSirens} path={path} />}
         {run && <SameSirenNotice run={run} lang={lang} />}
         <dl class="facts">
           {run &&
@@ -70,6 +72,7 @@ export const showSelection: Screen = async (visit) => {
         </dl>
         <RulesSection visit={visit} rules={content} editPath={path} />
         {run && <Results visit={visit} run={run} path={path} />}
+        {run && <SharedSirenTable visit={visit} shared={run.sharedSirens} path={path} />}
       </>
     ),
   });

@@ -10,6 +10,7 @@ import type { Screen } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { championsPage } from '../core/layout.page.tsx';
 import { type Refusal, refusals } from '../core/messages.ts';
+import { ruleSetPath } from '../core/paths.rules.ts';
 import { changesBetween } from '../evaluator/select.rules.ts';
 import { loadRuleSet, ruleSetCrumbs } from '../rule-sets/forms.page.ts';
 import { criterionText } from '../rule-sets/messages.ts';
@@ -18,6 +19,7 @@ import { DecisionTable } from './decisions.component.tsx';
 import { selectionWords } from './messages.ts';
 import { currentRun } from './queries.ts';
 import { runAgain } from './run.rules.ts';
+import { SharedSirenNotice } from './shared-sirens.component.tsx';
 import { conflictingSources, placesField, readWhatIf, thresholdField } from './what-if.rules.ts';
 
 const groups = ['entrants', 'leavers', 'unchanged'] as const;
@@ -47,6 +49,7 @@ export const showWhatIf: Screen = async (visit) => {
     body: (
       <>
         <ErrorSummary lang={lang} state={state} sentences={{}} />
+        {run && <SharedSirenNotice visit={visit} shared={run.sharedSirens} path={ruleSetPath(ruleSet)} />}
         {run && changes && (
           <section aria-labelledby="resultat">
             <h2 id="resultat">{w.result}</h2>

@@ -22,6 +22,7 @@ export const championsSamples: Readonly<Record<string, string | null>> = {
   '/champions/selections/:id/publication': `${rules}/publication`,
   '/champions/selections/:id/entreprises/:slug': company,
   '/champions/selections/:id/entreprises/:slug/appreciation': `${company}/appreciation`,
+  '/champions/selections/:id/siren/:siren': null,
   '/champions/objectifs/:id/retrait': `/champions/objectifs/${exampleId('champions/goal')}/retrait`,
   '/acteurs/:slug/correction/:token/selection': null,
 };

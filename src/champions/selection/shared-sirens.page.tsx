@@ -1,0 +1,60 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { refusals } from '../core/messages.ts';
+import { loadRuleSet, ruleSetCrumbs } from '../rule-sets/forms.page.ts';
+import { chooseSirenHolder } from './actions.ts';
+import { currentRun } from './queries.ts';
+import { holdersText } from './shared-sirens.component.tsx';
+import { sharedSirenWords } from './shared-sirens.messages.ts';
+
+/** /champions/selections/:id/siren/:siren */
+export const sirenChoiceForm: ActScreens = actScreens({
+  load: async (visit: Visit) => {
+    const ruleSet = await loadRuleSet(visit);
+    const { sharedSirens } = await currentRun(visit.ctx, ruleSet);
+    return { ruleSet, shared: found(sharedSirens.find((one) => one.siren === visit.params['siren'])) };
+  },
+  page: (visit, { ruleSet, shared: { siren, holders, among, counted } }) => {
+    const { lang } = visit;
+    const w = inLang(sharedSirenWords, lang);
+    const territories = among.map((id) => ({
+      value: id,
+      label: holdersText(holders.filter((one) => one.territoryId === id)),
+    }));
+    return {
+      kicker: `SIREN ${siren}`,
+      title: w.choose,
+      lead: w.chooseLead,
+      crumbs: ruleSetCrumbs(ruleSet, lang),
+      before: (
+        <DataTable
+          caption={`SIREN ${siren}`}
+          hideCaption
+          rows={holders}
+          columns={[
+            { head: w.company, cell: (one) => <a href={visit.href(`/acteurs/${one.slug}`)}>{one.name}</a> },
+            { head: w.territory, cell: (one) => one.territoryName },
+            { head: w.since, cell: (one) => (one.since ? formatDay(one.since, lang) : w.unknown) },
+            { head: w.counted, cell: (one) => (counted.includes(one.territoryId) ? w.yes : w.no) },
+          ]}
+        />
+      ),
+      questions: [
+        {
+          kind: 'choice',
+          name: 'territory',
+          label: w.question,
+          choices: [...territories, { value: 'all', label: w.all }],
+        },
+      ],
+      hidden: { among: among.join() },
+      button: w.save,
+    };
+  },
+  act: (visit, { ruleSet, shared }, sent) => chooseSirenHolder(visit.ctx, ruleSet.owner, shared, sent),
+  refusals,
+});

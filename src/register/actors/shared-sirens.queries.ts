@@ -1,0 +1,28 @@
+import { sql } from 'kysely';
+import type { Ctx } from '#kit/context/ctx.ts';
+
+export interface SirenHolder {
+  readonly id: string;
+  readonly slug: string;
+  readonly name: string;
+  readonly siren: string;
+  readonly territoryId: string;
+  readonly territoryName: string;
+  /** When the SIREN was entered on this profile, or on one merged into it. */
+  readonly since: Date | null;
+}
+
+/** The listed actors whose SIREN another territory also gives, in the order in which they got it. */
+export async function sharedSirenHolders({ db }: Pick<Ctx, 'db'>): Promise<SirenHolder[]> {
+  const { rows } = await sql<SirenHolder>`
+    select a.id, a.slug, a.name, a.siren, o.id as "territoryId", o.name as "territoryName", given.since
+    from register.actor as a join people.organisation as o on o.id = a.territory_id
+    cross join lateral (
+      select min(v.rank) as rank, min(v.entered_at) as since
+      from register.actor as m join register.standing_value as v on v.actor_id = m.id
+      where (m.id = a.id or m.survivor_id = a.id) and v.field = 'siren' and v.content = to_jsonb(a.siren::text)) as given
+    where a.state = 'listed' and a.siren in (
+      select siren from register.actor where state = 'listed' group by siren having count(distinct territory_id) > 1)
+    order by given.rank nulls last, a.rank`.execute(db);
+  return rows;
+}
