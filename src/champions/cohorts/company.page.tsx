@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { actorNames, actorOwner, findClaim, isClaimConfirmed } from '#register/public.ts';
 import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
 import { championsPage } from '../core/layout.page.tsx';
@@ -92,9 +93,7 @@ async function publicResult({ ctx, lang }: Visit, cohort: Cohort, slug: string):
   return (
     <>
       <p>{member ? `${w.admittedBy}${member.track.title[lang]}.` : w.notAdmitted}</p>
-      <div class="notice" data-kind="info">
-        <p>{w.askConfirmation}</p>
-      </div>
+      <Notice kind="info" text={w.askConfirmation} />
     </>
   );
 }

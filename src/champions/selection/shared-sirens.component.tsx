@@ -2,6 +2,7 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import type { SirenHolder } from '#register/public.ts';
 import { sharedSirenWords } from './shared-sirens.messages.ts';
@@ -23,12 +24,11 @@ export function SharedSirenNotice({ visit, shared, path }: Props): VNode | null 
   const count = shared.filter((one) => !one.isSettled).length;
   if (count === 0) return null;
   return (
-    <div class="notice" data-kind="warning">
-      <p>{w.warning}</p>
+    <Notice kind="warning" text={w.warning}>
       <p>
         <a href={visit.href(`${path}#siren`)}>{w.toChooseCount + formatNumber(count, visit.lang)}</a>
       </p>
-    </div>
+    </Notice>
   );
 }
 
