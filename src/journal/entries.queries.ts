@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { JournalTables } from './tables.ts';
 
@@ -12,9 +12,20 @@ export interface JournalRow {
   readonly subject: string;
   /** Done behind closed doors: see `veiled` in `record.ts`. */
   readonly veiled: boolean;
+  /** A step of a debate in closed session: neither its author nor its action is shown. */
+  readonly closedDebate: boolean;
   readonly hash: string;
   readonly previous: string;
 }
+
+/** SQL condition on `journal.entry`: the row is about the list of speakers, and a closed session of its sitting was under way. */
+export const isClosedDebate: RawBuilder<boolean> = sql<boolean>`case
+  when split_part(entry.event, '.', 1) in ('floor', 'intervention', 'speaker', 'group_times') then coalesce((
+    select earlier.event = 'closed_session.granted' from journal.entry as earlier
+    where earlier.subject = entry.subject and earlier.seq < entry.seq
+      and earlier.event in ('closed_session.granted', 'closed_session.ended')
+    order by earlier.seq desc limit 1), false)
+  else false end`;
 
 /** Rows of the journal, newest first. `subject` keeps one subject and what is below it; `before` pages back. */
 export async function listEntries(
@@ -27,6 +38,7 @@ export async function listEntries(
     .select(['seq', 'at', 'event', 'subject', 'hash', 'previous'])
     .select(['author_kind as authorKind', 'author_id as authorId', 'mandate_id as mandateId'])
     .select(sql<boolean>`data -> 'veil' is not null`.as('veiled'))
+    .select(isClosedDebate.as('closedDebate'))
     .orderBy('seq', 'desc')
     .limit(options.limit);
   if (options.before !== undefined) query = query.where('seq', '<', options.before);

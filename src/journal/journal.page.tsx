@@ -35,7 +35,7 @@ export function EntryTable({ visit, rows }: { visit: Visit; rows: readonly Journ
               <td>
                 <time datetime={row.at.toISOString()}>{formatInstant(row.at, visit.lang)}</time>
               </td>
-              {row.veiled || withholdsAuthor(row.subject) ? (
+              {row.veiled || row.closedDebate || withholdsAuthor(row.subject) ? (
                 <td colspan={2}>{w.withheld}</td>
               ) : (
                 <>
@@ -45,9 +45,7 @@ export function EntryTable({ visit, rows }: { visit: Visit; rows: readonly Journ
                   <td>{row.mandateId ? <code>{row.mandateId.slice(0, 8)}</code> : w.noMandate}</td>
                 </>
               )}
-              <td>
-                <code>{row.event}</code>
-              </td>
+              <td>{row.closedDebate ? w.closedDebate : <code>{row.event}</code>}</td>
               <td>
                 <a href={visit.href(`/journal?sujet=${encodeURIComponent(row.subject)}`)}>
                   <code>{row.subject}</code>

@@ -37,6 +37,7 @@ export const journalWords = {
     en: 'The journal fills as soon as somebody acts: a candidature opened, a ballot cast, a letter signed.',
   },
   withheld: { fr: 'Auteur non publié', en: 'Author not published' },
+  closedDebate: { fr: 'Débat à huis clos', en: 'Debate in closed session' },
   noMandate: { fr: 'sans mandat', en: 'no mandate' },
   only: { fr: (subject: string) => `Actes sur ${subject}`, en: (subject: string) => `Acts on ${subject}` },
   MISSING_ROW: { fr: 'une ligne manque ou n’est pas à son rang', en: 'a row is missing or out of rank' },

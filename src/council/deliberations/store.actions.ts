@@ -5,6 +5,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { DeliberationTables } from '../model/deliberation.tables.ts';
 import { itemHeadcount } from '../model/item-voices.rules.ts';
+import { publicSpeeches } from '../model/public-debate.rules.ts';
 import {
   type ItemNow,
   type ProclamationNow,
@@ -17,7 +18,10 @@ import { itemMinutes } from './duration.rules.ts';
 export interface ProclaimedVote {
   /** Id of the deliberation to be: `newId(at)`. */
   readonly id: string;
-  readonly sitting: Pick<SittingNow, 'id' | 'slug' | 'standing' | 'assembly' | 'transitions'>;
+  readonly sitting: Pick<
+    SittingNow,
+    'id' | 'slug' | 'standing' | 'assembly' | 'transitions' | 'closedSessions'
+  >;
   readonly item: Pick<
     ItemNow,
     | 'id'
@@ -116,7 +120,7 @@ function firstVersion(given: ProclaimedVote) {
   const sides = outcome === 'appointed' ? null : counted;
   const sidesMark = sides === null ? ('?' as const) : ('S' as const);
   const opened = sitting.transitions.find((one) => one.event === 'open')?.at ?? proclamation.at;
-  const minutes = itemMinutes(item, proclamation.at);
+  const minutes = itemMinutes({ ...item, interventions: publicSpeeches(sitting, item) }, proclamation.at);
   return {
     deliberation_id: given.id,
     version: 1,

@@ -11,6 +11,7 @@ import { openBallotModes } from '../law/ballot-mode.rules.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
 import { councilWords } from '../model/messages.ts';
 import { nextRound, roundOf } from '../model/nomination-round.rules.ts';
+import { publicSitting } from '../model/public-debate.rules.ts';
 import {
   closedSessionNow,
   type InterventionNow,
@@ -295,7 +296,7 @@ function Result({ visit, sitting, scene }: HallMainProps<SceneOf<'counted' | 'pr
 
 /** GET /conseil/seances/:slug/ecran: what the hall looks at, one thing at a time, read from the last row. */
 export const showHall: Screen = async (visit) => {
-  const sitting = await followedSittingOf(visit);
+  const sitting = publicSitting(await followedSittingOf(visit));
   if (closedSessionNow(sitting)) return drawClosedHall(visit, sitting);
   const code = await codeForHall(visit, sitting);
   const w = inLang(councilWords, visit.lang);

@@ -2,6 +2,7 @@ import { quorumOf } from '../law/quorum.rules.ts';
 import { declarationsOn } from '../model/declarations.rules.ts';
 import { recusalOf } from '../model/item-voices.rules.ts';
 import type { Member } from '../model/member-list.rules.ts';
+import { publicSpeeches, wasInClosedSession } from '../model/public-debate.rules.ts';
 import { quorumRequiredNow } from '../model/quorum-required.rules.ts';
 import { deliberationSlugOf, type ItemNow, type SittingNow, type VoteNow } from '../model/sitting.rules.ts';
 import { elapsedAt, speechOf } from '../sittings/clock.rules.ts';
@@ -39,6 +40,7 @@ export function minutesItem(record: SittingRecord, item: ItemNow, member: Named)
     report: filled(written?.report) ?? record.notes.get(item.id) ?? item.amends?.text ?? null,
     openedAt: item.openedAt,
     speeches: speechesOf(record, item),
+    closedSession: wasInClosedSession(record.sitting, item),
     summary: filled(written?.summary),
     recusals: record.sitting.seats.flatMap((seat) => {
       const declared = item.recusals.find((one) => one.seatId === seat.id)?.declaredAt;
@@ -63,7 +65,7 @@ function filled(text: string | undefined): string | null {
 
 function speechesOf({ sitting }: SittingRecord, item: ItemNow): MinutesSpeech[] {
   const until = item.changedAt?.getTime() ?? 0;
-  return item.interventions
+  return publicSpeeches(sitting, item)
     .flatMap((one): MinutesSpeech[] => {
       const speech = speechOf(one.events);
       if (speech === null) return [];

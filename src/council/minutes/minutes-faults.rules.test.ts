@@ -44,6 +44,7 @@ const item: MinutesItem = {
   report: 'Rapport',
   openedAt: at,
   speeches: [],
+  closedSession: false,
   summary: 'Ce qui a été dit',
   recusals: [],
   requests: [],

@@ -104,6 +104,8 @@ export interface MinutesItem {
   /** When it was put under discussion; null when it never was. */
   readonly openedAt: Date | null;
   readonly speeches: readonly MinutesSpeech[];
+  /** Discussed wholly or partly in closed session, whose speeches are left out. */
+  readonly closedSession: boolean;
   readonly summary: string | null;
   readonly recusals: readonly { readonly member: Member; readonly kind: Recusal | Declaration }[];
   /** Empty: nobody asked. */

@@ -108,6 +108,10 @@ export const minutesPhrases = {
   noReport: { fr: 'non indiqué', en: 'not given' },
   discussion: { fr: 'Teneur des discussions', en: 'Content of the discussion' },
   noSummary: { fr: 'Non rédigée.', en: 'Not written yet.' },
+  closedSession: {
+    fr: 'Ce point a été examiné, en tout ou partie, à huis clos. Les prises de parole à huis clos ne sont pas reproduites (L2121-18 CGCT).',
+    en: 'This item was taken wholly or partly in closed session. Speeches made in closed session are left out (L2121-18 CGCT).',
+  },
   speakers: { fr: 'Prises de parole', en: 'Speeches' },
   speaker: { fr: 'Orateur', en: 'Speaker' },
   group: { fr: 'Au titre de', en: 'On behalf of' },

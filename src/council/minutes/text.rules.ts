@@ -57,6 +57,7 @@ export function itemBlocks(item: MinutesItem, lang: Lang): PdfBlock[] {
     },
     { kind: 'heading', level: 3, text: w.discussion },
     ...speechBlocks(item, lang),
+    ...(item.closedSession ? [paragraph(w.closedSession)] : []),
     paragraph(item.summary ?? w.noSummary),
     { kind: 'heading', level: 3, text: w.requests },
     ...requestBlocks(item, lang),

@@ -24,6 +24,7 @@ import { minutesStates, recordWords } from '../minutes/messages.ts';
 import { findSecretaries } from '../minutes/queries.ts';
 import { memberList } from '../model/member-list.rules.ts';
 import { councilWords } from '../model/messages.ts';
+import { publicSitting } from '../model/public-debate.rules.ts';
 import {
   closedSessionNow,
   currentItem,
@@ -229,7 +230,7 @@ export function SittingFiles({ visit, sitting }: { visit: Visit; sitting: Sittin
 /** GET /conseil/seances/:slug: what anybody may follow: agenda, quorum, debate, ballot under way, proclaimed results. */
 export const showSitting: Screen = async (visit: Visit) => {
   if (visit.params['slug']?.endsWith('.ics')) return showSittingCalendar(visit);
-  const sitting = await followedSittingOf(visit);
+  const sitting = publicSitting(await followedSittingOf(visit));
   const convocation = await findConvocation(visit.ctx, sitting.id);
   const w = inLang(councilWords, visit.lang);
   if (closedSessionNow(sitting)) return drawClosed(visit, sitting);

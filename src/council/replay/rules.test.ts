@@ -56,10 +56,9 @@ function vote(change: Partial<VoteNow>): VoteNow {
 function sitting(
   votes: readonly VoteNow[],
   item: Partial<ItemNow> = {},
-): Pick<SittingNow, 'transitions' | 'items' | 'closedSessions'> {
+): Pick<SittingNow, 'transitions' | 'items'> {
   const snapshot = { inOffice: 124, notCounted: 0, required: 63, seatIds: [] };
   return {
-    closedSessions: [],
     transitions: [
       { event: 'convene', to: 'convened', at: at(0) },
       { event: 'open', to: 'opened', at: at(5) },

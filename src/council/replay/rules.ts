@@ -39,25 +39,14 @@ const order = ['sitting', 'quorum', 'speech', 'called', 'closed', 'proclaimed', 
  * Tells a sitting again from its record, step by step in the order of the hours (the minutes name the hour of each,
  * L2121-15 CGCT). A vote that was annulled is told as called, never counted.
  */
-export function replaySteps(
-  sitting: Pick<SittingNow, 'transitions' | 'items' | 'closedSessions'>,
-): readonly ReplayStep[] {
+export function replaySteps(sitting: Pick<SittingNow, 'transitions' | 'items'>): readonly ReplayStep[] {
   const steps = [
     ...sitting.transitions
       .filter((one) => one.event !== 'convene')
       .map(({ at, event }): ReplayStep => ({ kind: 'sitting', at, event })),
-    ...withAmendments(sitting.items)
-      .flatMap(itemSteps)
-      // What was said in closed session stays there (L2121-18 CGCT); what was decided is public.
-      .filter((step) => step.kind !== 'speech' || !isInClosedSession(sitting, step.at)),
+    ...withAmendments(sitting.items).flatMap(itemSteps),
   ];
   return steps.toSorted((a, b) => a.at.getTime() - b.at.getTime() || rankOf(a) - rankOf(b));
-}
-
-function isInClosedSession({ closedSessions }: Pick<SittingNow, 'closedSessions'>, at: Date): boolean {
-  return closedSessions.some(
-    (one) => one.result === 'granted' && at >= one.at && (one.endedAt === null || at < one.endedAt),
-  );
 }
 
 function rankOf(step: ReplayStep): number {

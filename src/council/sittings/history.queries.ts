@@ -1,6 +1,7 @@
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb } from '#kit/db/database.ts';
+import { publicSitting } from '../model/public-debate.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import type { HeldSitting, SittingPast } from './history.rules.ts';
 import { readSitting } from './sitting.queries.ts';
@@ -61,7 +62,8 @@ export async function readSittingPast(
 
 /**
  * A sitting with its past, or null: the seats are those in office on the day it opened, since members change after it.
- * None of those held behind closed doors. For files and the replay, which are kept until the journal moves; live pages ask `findSitting`.
+ * None of those held behind closed doors, and no speech of a closed session.
+ * For files and the replay, which are kept until the journal moves; live pages ask `findSitting`.
  */
 export async function findHeldSitting(
   ctx: Pick<Ctx, 'db' | 'now'>,
@@ -80,5 +82,5 @@ export async function findHeldSitting(
     .executeTakeFirst();
   if (!head) return null;
   const sitting = await readSitting(db, head.id, civilDay(head.openedAt ?? ctx.now()));
-  return { sitting, past: await readSittingPast(db, head) };
+  return { sitting: publicSitting(sitting), past: await readSittingPast(db, head) };
 }

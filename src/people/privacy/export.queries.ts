@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { withholdsAuthor } from '#journal/public.ts';
+import { isClosedDebate, withholdsAuthor } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Reference, references, secretColumn } from './inventory.rules.ts';
 import { keysOf, refersTo, type Subject } from './subject.queries.ts';
@@ -85,7 +85,8 @@ async function actionsOf(
   reader: 'self' | 'administrator',
 ): Promise<Action[]> {
   const { rows } = await sql<Action & { hidden: boolean }>`
-    select seq::int, at, event, subject, mandate_id as "mandateId", data -> 'veil' is not null as hidden
+    select seq::int, at, event, subject, mandate_id as "mandateId",
+      data -> 'veil' is not null or ${isClosedDebate} as hidden
     from journal.entry where author_kind = 'person' and author_id = ${personId} order by seq`.execute(ctx.db);
   return rows
     .filter((row) => reader === 'self' || !(row.hidden || withholdsAuthor(row.subject)))
