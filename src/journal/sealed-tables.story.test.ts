@@ -15,11 +15,12 @@ const unsealed: Readonly<Record<string, string>> = {
   'a copy of a public register, replaced at each import': 'sirene',
   'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.public_role
     people.email_change people.outbox_message people.mailbox_request label.letter_signatory label.site_visit_names
-    label.letter_invitation.recipient_email register.claim_contact register.claim_message`,
+    label.letter_invitation.recipient_email register.claim_contact register.claim_message label.reading_recipient`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
   'a means of signing in, not a record': `people.session people.sign_in_link people.sign_in_link_use people.passkey
-    people.passkey_challenge people.passkey_requirement people.oidc_identity label.letter_link site.set_up_link`,
+    people.passkey_challenge people.passkey_requirement people.oidc_identity label.letter_link site.set_up_link
+    people.closed_link`,
   'a setting that a migration writes; the deletions that it causes are sealed': 'people.retention',
   'verifying the books recomputes it': 'funding.account funding.move funding.balance funding.turnover',
   'an index that triggers derive from sealed rows': 'register.moved_link register.standing_unit_decision',

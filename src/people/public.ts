@@ -39,5 +39,6 @@ export {
   type Organisation,
 } from './mandates/organisations.queries.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
+export { isClosedLink, isNotClosedLink } from './privacy/links.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
 export { findViewers, mandatesInForce } from './sign-in/queries.ts';

@@ -212,6 +212,7 @@ const ofTheTeam: readonly string[] = [
   `insert into label.summary select c.id, MJ, ${sha}, AT, BY from FILED`,
   `insert into label.counted_figure select ID(counted), c.id, jsonb_build_object('indicator', MJ, 'figure', MJ), AT, BY from FOREIGN`,
   `insert into label.reading_link select ID(reading), c.id, md5(c.slug || 'r') || md5(c.slug), M, AT, '2027-11-20', BY from FOREIGN`,
+  `insert into label.reading_recipient select ID(reading), ID(reading), M from FOREIGN`,
   `insert into label.reading_opening select ID(reading), AT from FOREIGN`,
   `insert into label.reading_end select ID(reading), AT, BY from FOREIGN`,
   `insert into label.appeal select ID(appeal), ID(taken), 'in_time', M, AT, BY from FILED and c.slug = 'ailleurs-label'`,

@@ -1,5 +1,6 @@
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { isNotClosedLink } from '#people/public.ts';
 import { filedLetters } from '../candidatures/locks.queries.ts';
 import { type LetterWindow, letterWindow } from '../model/support-window.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
@@ -44,6 +45,7 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
     .select(['candidature.title_fr', 'candidature.title_en', 'candidature.carrier', 'candidature.state'])
     .select(['edition.name_fr', 'edition.name_en', 'edition.content'])
     .where('link.token_hash', '=', sha256(secret))
+    .where(isNotClosedLink('link.token_hash'))
     .executeTakeFirst();
   if (!row) return { door: 'unknown' };
   const door = letterDoor({ expiresAt: row.expires_at, revokedAt: row.revokedAt }, ctx.now());

@@ -5,6 +5,7 @@ import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { isNotClosedLink } from '#people/public.ts';
 import { filedLetters, holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
 import { letterWindow } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
@@ -121,6 +122,7 @@ async function linkOf(ctx: Ctx, secret: string) {
       'invitation.candidature_id as candidatureId',
     ])
     .where('link.token_hash', '=', sha256(secret))
+    .where(isNotClosedLink('link.token_hash'))
     .executeTakeFirst();
 }
 

@@ -158,6 +158,7 @@ export type CandidatureTables = {
     reader: string | null;
     expires_at: Date;
   };
+  'label.reading_recipient': { link_id: string; message_id: string; reader: string | null };
   'label.reading_opening': { link_id: string; at: Date };
   'label.reading_end': Signed & { link_id: string };
   'label.governance': {

@@ -47,8 +47,8 @@ export const teamWords = {
     en: 'What the team will read in this list: “proofreading, chamber of commerce”.',
   },
   readerEmailHint: {
-    fr: 'Sert à envoyer le lien une fois ; elle n’est pas gardée avec lui.',
-    en: 'Serves to send the link once; it is not kept with it.',
+    fr: 'Sert à envoyer le lien une fois. Elle n’est gardée qu’avec le courriel.',
+    en: 'Serves to send the link once. It is kept with the e-mail only.',
   },
   days: { fr: 'Ouvert pendant', en: 'Open for' },
   daysOf: { fr: (days: number) => `${days} jours`, en: (days: number) => `${days} days` },

@@ -44,13 +44,18 @@ export async function lendDraft(
         .withTables<CandidatureTables>()
         .insertInto('label.reading_link')
         .values({
-          ...{ id, candidature_id: candidatureId, token_hash: sha256(secret), reader, expires_at: expiresAt },
+          ...{ id, candidature_id: candidatureId, token_hash: sha256(secret), expires_at: expiresAt },
           ...signature(viewer, at),
         })
         .execute();
       const body = w.readerBody(title[lang], formatDay(expiresAt, lang), linkTo(secret));
       const message = { recipient: readerEmail, subject: w.readerSubject(title[lang]), body };
-      await addMessage(tx, { ...message, usefulUntil: expiresAt }, at);
+      const messageId = await addMessage(tx, { ...message, usefulUntil: expiresAt }, at);
+      await tx
+        .withTables<CandidatureTables>()
+        .insertInto('label.reading_recipient')
+        .values({ link_id: id, message_id: messageId, reader })
+        .execute();
       return ok(secret);
     },
     { [onceConstraint]: 'ALREADY_DONE' },

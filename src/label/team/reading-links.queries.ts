@@ -1,5 +1,6 @@
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { isClosedLink } from '#people/public.ts';
 import type { CandidatureTables } from '../model/tables.ts';
 import { type ReadingState, readingState } from './rules.ts';
 
@@ -23,7 +24,7 @@ export async function readingLinks(
     .orderBy('link.at', 'desc')
     .orderBy('link.id', 'desc')
     .execute();
-  return rows.map((row) => ({ ...row, state: readingState(row, ctx.now()) }));
+  return rows.map((row) => ({ ...row, state: row.isErased ? 'closed' : readingState(row, ctx.now()) }));
 }
 
 /** The link of a secret, with the address of its candidature, if it still opens. */
@@ -36,7 +37,7 @@ export async function openReadingLink(
     .select('candidature.slug')
     .where('link.token_hash', '=', sha256(secret))
     .executeTakeFirst();
-  if (!row) return null;
+  if (!row || row.isErased) return null;
   const state = readingState(row, ctx.now());
   return state === 'waiting' || state === 'opened' ? { ...row, state } : null;
 }
@@ -47,11 +48,9 @@ function links(ctx: Pick<Ctx, 'db'>) {
     .selectFrom('label.reading_link as link')
     .leftJoin('label.reading_opening as opening', 'opening.link_id', 'link.id')
     .leftJoin('label.reading_end as end', 'end.link_id', 'link.id')
-    .select([
-      'link.id',
-      'link.candidature_id as candidatureId',
-      'link.reader',
-      'link.expires_at as expiresAt',
-    ])
+    .leftJoin('label.reading_recipient as recipient', 'recipient.link_id', 'link.id')
+    .select(({ fn }) => fn.coalesce('recipient.reader', 'link.reader').as('reader'))
+    .select(isClosedLink('link.token_hash').as('isErased'))
+    .select(['link.id', 'link.candidature_id as candidatureId', 'link.expires_at as expiresAt'])
     .select(['opening.at as openedAt', 'end.at as endedAt']);
 }

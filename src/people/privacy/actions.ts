@@ -12,6 +12,7 @@ import { isLastAdministrator } from '../mandates/mandates.queries.ts';
 import { eraseMessages } from '../outbox/writes.ts';
 import { type PersonalData, readPersonalData } from './export.queries.ts';
 import { references } from './inventory.rules.ts';
+import { closeLinks, eraseReaderNames } from './links.actions.ts';
 import { privacyPermissions } from './permissions.ts';
 import {
   findSubject,
@@ -90,6 +91,7 @@ export async function whyNotErasable(
 }
 
 async function eraseReferences(tx: Tx, keys: readonly string[], at: Date): Promise<void> {
+  await closeLinks(tx, keys);
   for (const reference of references) {
     const { table, erase } = reference;
     const theirs = refersTo(reference, keys);
@@ -98,6 +100,7 @@ async function eraseReferences(tx: Tx, keys: readonly string[], at: Date): Promi
     else if (typeof erase === 'object')
       await sql`update ${sql.table(table)} set ${sql.ref(erase.clear)} = null where ${theirs}`.execute(tx);
   }
+  await eraseReaderNames(tx);
 }
 
 /** A mandate still to come ends on its first day, and so never holds. */

@@ -78,6 +78,34 @@ function tableAndColumn(name: string): { table: string; column: string } {
 const signedLetters = `(select letter.id, invitation.recipient_email from label.letter as letter
   join label.letter_invitation as invitation on invitation.id = letter.invitation_id)`;
 
+const readingMessages = `(select recipient.link_id, message.recipient from label.reading_recipient as recipient
+  join people.outbox_message as message on message.id = recipient.message_id)`;
+
+/** Links sent to a person whose rows outlive an erasure. `hash` is the column that holds the hash of the link's secret. */
+export const personalLinks: readonly (Pick<Reference, 'table' | 'column' | 'through'> & {
+  readonly hash: string;
+})[] = [
+  {
+    table: 'label.reading_link',
+    hash: 'token_hash',
+    column: 'id',
+    through: [readingMessages, 'link_id', 'recipient'],
+  },
+  {
+    table: 'label.letter_link',
+    hash: 'token_hash',
+    column: 'invitation_id',
+    through: ['label.letter_invitation', 'id', 'recipient_email'],
+  },
+  {
+    table: 'register.claim',
+    hash: 'token_hash',
+    column: 'id',
+    through: ['register.claim_contact', 'claim_id', 'email'],
+  },
+  { table: 'council.convocation_sending', hash: 'link_hash', column: 'person_id' },
+];
+
 /** In the order of erasure: a row goes before the one that it points to. */
 const erasedReferences: readonly Reference[] = [
   erased('mail', 'people.outbox_message.id', 'action', 'own_rows', {
@@ -95,6 +123,10 @@ const erasedReferences: readonly Reference[] = [
   erased('sign_in', 'people.passkey.person_id', 'delete', 'rows', { omit: ['credential_id'] }),
   erased('sign_in', 'people.oidc_identity.person_id', 'delete', 'rows'),
   erased('account', 'people.email_change.person_id', 'delete', 'rows'),
+  // Another account's request to move to this address.
+  erased('account', 'people.email_change.token_hash', 'delete', 'withheld', {
+    through: ['people.email_change', 'token_hash', 'email'],
+  }),
   erased('account', 'people.person.id', 'action', 'rows'),
   erased('public_role', 'people.public_role.person_id', 'delete', 'rows'),
   erased('outside', 'label.letter_signatory.letter_id', { clear: 'name' }, 'rows', {
@@ -102,6 +134,13 @@ const erasedReferences: readonly Reference[] = [
   }),
   erased('outside', 'label.letter_invitation.recipient_email', { clear: 'recipient_email' }, 'rows'),
   erased('outside', 'register.claim_contact.email', 'delete', 'rows'),
+  erased('outside', 'label.reading_recipient.link_id', 'action', 'rows', {
+    through: [readingMessages, 'link_id', 'recipient'],
+  }),
+  erased('outside', 'label.reading_link.id', 'action', 'rows', {
+    through: [readingMessages, 'link_id', 'recipient'],
+    omit: ['person_id', 'mandate_id'],
+  }),
 ];
 
 const council: readonly Reference[] = [

@@ -7,12 +7,13 @@ import { references } from './inventory.rules.ts';
 const unlisted: Readonly<Record<string, string>> = {
   'exported with its row, and erased or kept with it': `people.person.name people.person.email people.email_change.email
     people.session.mandate_id people.session.device people.passkey.name
+    label.reading_link.reader label.reading_recipient.reader
     label.letter_signatory.name council.candidate_birth.born label.expert_profile.expertises`,
   'the count of a vote, which is kept; each member’s ballots are listed': `council.vote_count.left_seats
     council.vote_count.recused_seats council.vote_count.represented_seats council.vote_count.silent_seats`,
   'typed text of a kept record; the erasure page counts where a name stays': `council.act_publication.author
     council.candidacy.name council.deliberation_version.rapporteur council.draft_item.rapporteur council.item.rapporteur
-    council.intervention.speaker label.reading_link.reader funding.in_kind.giver_name funding.in_kind.beneficiary_name
+    council.intervention.speaker funding.in_kind.giver_name funding.in_kind.beneficiary_name
     funding.partner.name`,
   'seals, which hold hashes and keys of kept records':
     'journal.entry.batch journal.seal.batch journal.seal.name',

@@ -13,8 +13,8 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   },
   public_role: { fr: 'Les rôles publics cités sur le site', en: 'Public roles listed on the site' },
   outside: {
-    fr: 'Le nom et l’adresse donnés pour une lettre de soutien ou pour corriger une fiche',
-    en: 'The name and address given for a letter of support or to correct a profile',
+    fr: 'Le nom et l’adresse donnés pour une lettre de soutien, pour relire un dossier ou pour corriger une fiche, et les liens reçus',
+    en: 'The name and address given for a letter of support, to read a draft or to correct a profile, and the links received',
   },
   mandates: { fr: 'Mandats', en: 'Mandates' },
   council: {

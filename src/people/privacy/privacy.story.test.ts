@@ -6,8 +6,9 @@ import { askLink } from '../../../test/harness/claim-steps.ts';
 import { bringToAdvice, refuseIt } from '../../../test/harness/decision-steps.ts';
 import { inviteLetter, letters, signLetter } from '../../../test/harness/letter-steps.ts';
 import { convenedWithTwoItems } from '../../../test/harness/seven-members.ts';
+import { tablesWith } from '../../../test/harness/tables-with.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
-import { onPeople, story, type World } from '../../../test/harness/world.ts';
+import { onPeople, story } from '../../../test/harness/world.ts';
 import type { PersonalData } from './export.queries.ts';
 import { countMentions, groundsForName } from './subject.queries.ts';
 
@@ -23,21 +24,6 @@ async function exported(administrator: Visitor, path: string): Promise<PersonalD
   return JSON.parse(
     (await administrator.submit(await administrator.get(path), 'Télécharger les données (JSON)')).body,
   );
-}
-
-/** The tables in which this text stands, the journal included. */
-async function tablesWith(world: World, text: string): Promise<string[]> {
-  const { database } = world.parts;
-  const tables = await sql<{ name: string }>`select schemaname || '.' || tablename as name from pg_tables
-    where schemaname not in ('pg_catalog', 'information_schema')`.execute(database);
-  const searches = tables.rows.map(
-    ({ name }) =>
-      sql`select ${sql.lit(name)} as name from ${sql.table(name)} as t where strpos(t::text, ${text}::text) > 0`,
-  );
-  const { rows } = await sql<{ name: string }>`${sql.join(searches, sql` union `)} order by 1`.execute(
-    database,
-  );
-  return rows.map((row) => row.name);
 }
 
 const holding = ({ records }: PersonalData, table: string) => records.find((one) => one.table === table);
@@ -135,7 +121,17 @@ story('a councillor is erased only after leaving, and the name stays for the min
     (await administrator.get(path)).text,
     /La loi impose de conserver le nom Membre d’une assemblée.*L2121-21/,
   );
+  const mail = await sql<{
+    body: string;
+  }>`select body from people.outbox_message join council.convocation_sending as sending
+    on message_id = outbox_message.id where sending.person_id = ${exampleId('person/council-seat-2')}`.execute(
+    world.parts.database,
+  );
+  const link =
+    /\/convocations\/[\w-]{43}/.exec(mail.rows.map((row) => row.body).join())?.[0] ?? assert.fail('no link');
+  assert.equal((await world.visitor().get(link)).status, 200);
   await erase(administrator, path);
+  assert.equal((await world.visitor().get(link)).status, 404);
   const { person } = await exported(administrator, path);
   assert.deepEqual([person.name, person.email], ['Siège 2 (fictif)', null]);
   assert.deepEqual(await tablesWith(world, 'council-seat-2@'), []);

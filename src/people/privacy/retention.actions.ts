@@ -7,6 +7,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { mailboxWindowMs } from '../outbox/mailbox.rules.ts';
 import { eraseMessages } from '../outbox/writes.ts';
+import { eraseReaderNames } from './links.actions.ts';
 import { privacyPermissions } from './permissions.ts';
 import { findRetention } from './retention.queries.ts';
 import { expiredBefore, type RetentionPeriods } from './retention.rules.ts';
@@ -48,9 +49,11 @@ export async function eraseExpiredMail(ctx: Ctx): Promise<number> {
       await sql`delete from people.mailbox_request where at <= ${new Date(at.getTime() - mailboxWindowMs)}`.execute(
         tx,
       );
-      if (before === null) return ok(0);
-      await sql`delete from people.email_change where created_at < ${before}`.execute(tx);
-      return ok(await eraseMessages(tx, sql`created_at < ${before}`, at));
+      if (before !== null)
+        await sql`delete from people.email_change where created_at < ${before}`.execute(tx);
+      const count = before === null ? 0 : await eraseMessages(tx, sql`created_at < ${before}`, at);
+      await eraseReaderNames(tx);
+      return ok(count);
     },
   );
   return done.ok ? done.value : 0;

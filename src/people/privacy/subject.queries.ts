@@ -82,7 +82,10 @@ export async function keysOf(ctx: Reader, { personId, email }: Subject): Promise
 }
 
 /** SQL condition on the reference's table: the row refers to one of these keys. */
-export function refersTo({ column, through }: Reference, keys: readonly string[]): RawBuilder<boolean> {
+export function refersTo(
+  { column, through }: Pick<Reference, 'column' | 'through'>,
+  keys: readonly string[],
+): RawBuilder<boolean> {
   const holds = (name: string): RawBuilder<boolean> =>
     sql<boolean>`lower(${sql.ref(name)}::text) in (select jsonb_array_elements_text(${JSON.stringify(keys)}::jsonb))`;
   if (!through) return holds(column);

@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import { isId, sha256 } from '#kit/base/ids.ts';
 import type { ReadDb } from '#kit/db/database.ts';
+import { isNotClosedLink } from '#people/public.ts';
 import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
 import type { CorrectionKind } from '../model/updates.rules.ts';
 import { type ClaimDoor, claimDoor } from './claims.rules.ts';
@@ -37,7 +38,9 @@ export async function findClaim(
       k.at as sent_at
     from register.claim as c join register.actor as a on a.id = register.survivor(c.actor_id)
     left join register.correction as k on k.claim_id = c.id
-    where c.token_hash = ${sha256(token)} and a.slug = ${slug}`.execute(db);
+    where c.token_hash = ${sha256(token)} and a.slug = ${slug} and ${isNotClosedLink('c.token_hash')}`.execute(
+    db,
+  );
   const [row] = rows;
   if (row === undefined) return null;
   const door = claimDoor({ expiresAt: row.expires_at, sentAt: row.sent_at, listed: row.listed }, now);
