@@ -76,11 +76,12 @@ const cast = [
 ] as const;
 
 export async function fillOwn(world: World): Promise<void> {
-  await appointAdministrator(
+  const token = await appointAdministrator(
     { ...world.ctx, author: { kind: 'system', id: 'command-line', mandateId: null } },
     { email: 'administrator@exemple.invalid', name: 'Administration (fictive)' },
   );
-  const administrator = await as(world, 'administrator');
+  const administrator = world.visitor();
+  await submit(administrator, `/connexion/${token}`, 'Me connecter');
   for (const [rank, [key, name, kind, role]] of cast.entries()) {
     world.at(`2026-11-23T09:0${rank + 1}:00Z`);
     await send(administrator, '/mandats/organisation', { name, kind });
@@ -95,6 +96,16 @@ export async function fillOwn(world: World): Promise<void> {
   }
   world.at('2026-11-23T10:00:00Z');
   const lead = await as(world, 'territory-lead');
+  const secondLead = await as(world, 'second-lead');
+  for (const one of [lead, secondLead]) await defineJobs(one);
+  await fillRegister(lead, 'Armor', 'Lannion');
+  await fillRegister(secondLead, 'Odet', 'Quimper');
+  await fileCandidature(await as(world, 'programme-office'), lead);
+  await payAwards(world);
+  await holdSitting(world, administrator);
+}
+
+async function defineJobs(lead: Visitor): Promise<void> {
   await submit(lead, '/acteurs/indicateurs/nouveau', 'Enregistrer cette définition', {
     'Nom en français': 'Emplois salariés',
     'Nom en anglais': 'Salaried jobs',
@@ -110,11 +121,6 @@ export async function fillOwn(world: World): Promise<void> {
     'Qui la publie': 'Trégor Numérique',
     Adresse: 'https://exemple.invalid/guide',
   });
-  await fillRegister(lead, 'Armor', 'Lannion');
-  await fillRegister(await as(world, 'second-lead'), 'Odet', 'Quimper');
-  await fileCandidature(await as(world, 'programme-office'), lead);
-  await payAwards(world);
-  await holdSitting(world);
 }
 
 async function organisationId(world: World, name: string): Promise<string> {
@@ -129,8 +135,10 @@ async function fillRegister(lead: Visitor, name: string, commune: string): Promi
   const list = `Nom;Commune\n${name} Optique;${commune}\nCœur & Réseaux ${name};${commune}\n`;
   const source = { title: `Annuaire ${name}`, url: `https://exemple.invalid/${name}` };
   await done(confirmImport(lead, await judgeList(lead, list, { name: `${name}.csv`, source })));
-  await submit(lead, `/acteurs/${name.toLowerCase()}-optique/chiffres/nouveau`, 'Enregistrer ce chiffre', {
-    Chiffre: 'emplois-salaries',
+  const figure = `/acteurs/${name.toLowerCase()}-optique/chiffres/nouveau`;
+  const jobs = (await lead.get(figure)).root.querySelector('main option[value^="emplois-salaries"]');
+  await submit(lead, figure, 'Enregistrer ce chiffre', {
+    Chiffre: present(jobs?.getAttribute('value'), 'the definition of jobs'),
     Année: '2025',
     'Un nombre': `${name.length * 7}`,
     Titre: `Rapport annuel ${name}`,
@@ -233,7 +241,7 @@ async function payByBank(manager: Visitor, operator: Visitor): Promise<void> {
   await done(upload(operator, camt053(executed(transfers.body))));
 }
 
-async function holdSitting(world: World): Promise<void> {
+async function holdSitting(world: World, administrator: Visitor): Promise<void> {
   let clerk = await as(world, 'council-secretariat');
   await submit(clerk, '/conseil/assemblee', 'Créer', {
     'Nombre de sièges': '3',
@@ -251,7 +259,7 @@ async function holdSitting(world: World): Promise<void> {
   const { action, fields } = preview.form('Installer ces 3 membres');
   await send(clerk, action, { ...fields, create: 'Littoral' });
   await done(
-    fills(await as(world, 'administrator'), '/mandats/nouveau', {
+    fills(administrator, '/mandats/nouveau', {
       email: 'membre-1@exemple.invalid',
       name: 'Membre 1 (fictif)',
       role: 'council_president',

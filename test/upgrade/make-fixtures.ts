@@ -1,28 +1,34 @@
-// Writes fixtures/<release>-<content>.json.br. Runs in a checkout of the released version: see README.md.
+// Writes fixtures/<release>-<content>.json.br and .tar.gz. Runs in a checkout of the released version: see README.md.
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { contextOf, createApp } from '#app/app.ts';
 import { declareInstance } from '#cli/instance.ts';
+import { setUpKeys } from '#journal/checkpoints/keys.actions.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { openPglite } from '#kit/db/pglite-source.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
+import { issueCredentials } from '#proof/credentials/actions.ts';
+import { cleanEnvironment } from '../browser/start-app.ts';
 import { filesFolder } from '../harness/files-folder.ts';
 import { signIn } from '../harness/real-assembly.ts';
 import { preparedArchive } from '../harness/test-database.ts';
 import { Visitor } from '../harness/visitor.ts';
 import { type World, worldOn } from '../harness/world.ts';
 import { type Answer, read } from './answers.ts';
+import { fillCompanies } from './fill-companies.ts';
 import { fillExample, fillOwn } from './fill-instances.ts';
 import { dump, type Snapshot, select, type Table, writeSnapshot } from './snapshot.ts';
 
 const publicPaths =
   `/acteurs /acteurs.csv /acteurs.json /relations.csv /acteurs/chiffres.csv /actualites /chiffres /chiffres.csv /sources
   /appels /candidatures /labels.json /conseil /conseil/membres /conseil/seances /conseil/deliberations /conseil/deliberations.csv
-  /conseil/deliberations.json /financements /financements/tableau.csv /financements/tableau.json`.split(
-    /\s+/,
-  );
+  /conseil/deliberations.json /financements /financements/tableau.csv /financements/tableau.json
+  /acteurs/faits-entreprises.csv /champions /champions.csv /champions/cohortes /champions/cohortes.json /champions/cohortes.csv
+  /.well-known/did.json /journal/cles.json`.split(/\s+/);
 const examplePaths = ['/', '/en', '/territoire', '/programme', '/engagements', '/labels', '/international'];
 
 /** Links that are followed, three of each kind at most. */
@@ -40,19 +46,38 @@ const followed = [
   /^\/financements\/dossiers\/[\w-]{36}$/,
   /^\/financements\/paiements\/fichiers\//,
   /^\/financements\/releves\/[\w-]{36}(\/original)?$/,
+  /^\/champions\/cohortes\/[\w-]+$/,
+  /^\/attestations\/(?!cohortes)[\w-]+$/,
+  /\/attestation\.json$/,
+  /^\/logos\/acteurs\//,
 ];
 
 const [release, only] = process.argv.slice(2);
 assert.ok(release, 'usage: make-fixtures.ts <release> [own|example]');
-for (const content of ['own', 'example'] as const)
-  if ((only ?? content) === content)
-    writeSnapshot(new URL(`fixtures/${release}-${content}.json.br`, import.meta.url), await make(content));
+for (const content of ['own', 'example'] as const) {
+  if ((only ?? content) !== content) continue;
+  const dataFolder = filesFolder();
+  const name = `fixtures/${release}-${content}`;
+  writeSnapshot(new URL(`${name}.json.br`, import.meta.url), await make(content, dataFolder));
+  const [totem = '', out = ''] = ['../../bin/totem.mjs', `${name}.tar.gz`].map((path) =>
+    fileURLToPath(new URL(path, import.meta.url)),
+  );
+  for (const command of [['verify'], ['backup', '--out', out]])
+    execFileSync(process.execPath, [totem, ...command, '--data', dataFolder], {
+      env: cleanEnvironment(),
+      stdio: 'inherit',
+    });
+}
 
-async function make(content: Snapshot['content']): Promise<Snapshot> {
+async function make(content: Snapshot['content'], dataFolder: string): Promise<Snapshot> {
   const example = content === 'example';
-  const source = await openPglite({ folder: null, template: await preparedArchive() });
+  const source = await openPglite({
+    folder: join(dataFolder, 'database'),
+    template: await preparedArchive(),
+    unsynced: true,
+  });
   try {
-    const folder = filesFolder();
+    const folder = join(dataFolder, 'files');
     const base = worldOn(source, { example, sandbox: false });
     const parts = { ...base.parts, files: createDiskStore(folder) };
     const app = createApp(parts);
@@ -70,10 +95,15 @@ async function make(content: Snapshot['content']): Promise<Snapshot> {
     const world: World = { ...base, parts, ctx: contextOf(parts, nobody), visitor, enter };
     await declareInstance(parts.database, content, parts.now());
     await (example ? fillExample : fillOwn)(world);
+    const otherPaths = example ? examplePaths : await fillCompanies(world);
+    await setUpKeys({ ...world.ctx, author: { kind: 'system', id: 'command-line', mandateId: null } });
+    assert.ok((await issueCredentials(world.ctx, parts.publicUrl)) >= 4);
+    // `signIn` takes an address's newest link.
+    world.at(new Date(parts.now().getTime() + 60_000).toISOString());
 
     const [own] = await select<{ slug: string }>(source, 'select slug from label.candidature');
     const dossier = `/candidatures/${example ? 'digital-grenoble-repetition' : own?.slug}`;
-    const readers = new Map([['', example ? [...examplePaths, ...publicPaths] : publicPaths]]);
+    const readers = new Map([['', [...otherPaths, ...publicPaths]]]);
     for (const [key, paths] of Object.entries({
       'territory-lead': [`${dossier}/dossier/pieces`, `${dossier}/depots/1`],
       'programme-office': ['/instruction'],
@@ -86,7 +116,18 @@ async function make(content: Snapshot['content']): Promise<Snapshot> {
     const answers: Answer[] = [];
     for (const [cookie, paths] of readers)
       answers.push(...(await crawl(visitor(), cookie, paths, stored.tables)));
-    return { content, takenAt: parts.now().toISOString(), ...stored, files: filesIn(folder), answers };
+    const checkpoint = await visitor().raw('/journal/point-de-controle.json');
+    assert.equal(checkpoint.status, 200);
+    return {
+      format: 2,
+      content,
+      takenAt: parts.now().toISOString(),
+      // Again, since opening a personal link is recorded.
+      ...(await dump(source)),
+      files: filesIn(folder),
+      answers,
+      checkpoint: await checkpoint.text(),
+    };
   } finally {
     await source.close();
   }
@@ -119,8 +160,8 @@ async function crawl(
     const amounts = text.match(/\b\d{1,3}( \d{3})*(,\d\d)? €/g) ?? [];
     const shows = [...texts.filter((one) => text.includes(one)), ...new Set(amounts)];
     answers.push(page ? { path, cookie, shows } : { path, cookie, data });
-    for (const link of main?.querySelectorAll('a') ?? []) {
-      const href = link.getAttribute('href') ?? '';
+    for (const link of main?.querySelectorAll('a, img') ?? []) {
+      const href = link.getAttribute('href') ?? link.getAttribute('src') ?? '';
       const kind = followed.find((one) => one.test(href));
       if (kind && [...paths].filter((one) => kind.test(one)).length < 3) paths.add(href);
     }

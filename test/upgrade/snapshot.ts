@@ -14,6 +14,8 @@ export interface Table {
 
 /** All that a released version stored for one instance, and what it answered from it. */
 export interface Snapshot {
+  /** Absent in format 1, which has no seals, checkpoint or backup. */
+  readonly format?: 2;
   readonly content: 'example' | 'own';
   readonly takenAt: string;
   readonly postgres: string;
@@ -22,6 +24,8 @@ export interface Snapshot {
   /** Base64, by path under the data folder's `files/`. */
   readonly files: Readonly<Record<string, string>>;
   readonly answers: readonly Answer[];
+  /** The signed checkpoint file of the journal's last entry. */
+  readonly checkpoint?: string;
 }
 
 export function readSnapshot(file: URL): Snapshot {
@@ -49,6 +53,18 @@ export async function rowsOf(source: ConnectionSource, table: Omit<Table, 'rows'
     `select to_json(array[${values}]) as row from ${table.name}`,
   );
   return found.map(({ row }) => row);
+}
+
+/** The tables in which a row of the snapshot no longer has the value of each of its columns. */
+export async function lostRows(source: ConnectionSource, snapshot: Snapshot): Promise<string[]> {
+  const lost: string[] = [];
+  // The journal's head moves with each new entry: `totem verify` checks it.
+  for (const table of snapshot.tables.filter((one) => one.name !== 'journal.head')) {
+    const now = Map.groupBy(await rowsOf(source, table), (row) => JSON.stringify(row));
+    const missing = table.rows.filter((row) => !now.get(JSON.stringify(row))?.pop());
+    if (missing.length > 0) lost.push(`${table.name}: ${missing.length} rows, such as ${missing[0]}`);
+  }
+  return lost;
 }
 
 export async function postgresMajor(source: ConnectionSource): Promise<string> {

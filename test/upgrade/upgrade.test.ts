@@ -7,6 +7,7 @@ import { fileURLToPath } from 'node:url';
 import { promisify } from 'node:util';
 import { type AppParts, contextOf, createApp } from '#app/app.ts';
 import { loadExample } from '#app/example.ts';
+import { listCohorts } from '#champions/public.ts';
 import { verifyAll } from '#journal/public.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
@@ -16,16 +17,17 @@ import { createDiskStore } from '#kit/files/disk-store.ts';
 import { cleanEnvironment, startApp } from '../browser/start-app.ts';
 import { until } from '../crash/restart-under-traffic.ts';
 import { filesFolder } from '../harness/files-folder.ts';
+import { memoryKeyFile } from '../harness/key-file.ts';
 import { Visitor } from '../harness/visitor.ts';
 import { worldOn } from '../harness/world.ts';
 import { losses, read } from './answers.ts';
-import { postgresMajor, readSnapshot, restore, rowsOf } from './snapshot.ts';
+import { lostRows, postgresMajor, readSnapshot, restore } from './snapshot.ts';
 import { assertSplit, splitLists } from './split-lists.ts';
 
 const fixtures = new URL('fixtures/', import.meta.url);
 const totem = fileURLToPath(new URL('../../bin/totem.mjs', import.meta.url));
 
-for (const name of readdirSync(fixtures)) {
+for (const name of readdirSync(fixtures).filter((one) => one.endsWith('.json.br'))) {
   const snapshot = readSnapshot(new URL(name, fixtures));
   const label = basename(name, '.json.br');
   const example = snapshot.content === 'example';
@@ -47,7 +49,9 @@ for (const name of readdirSync(fixtures)) {
       await migrate(source, new Date(snapshot.takenAt));
       const world = worldOn(source, { example, sandbox: false });
       world.at(snapshot.takenAt);
-      parts = { ...world.parts, demo: example, files: createDiskStore(join(dataFolder, 'files')) };
+      // Since format 2, a session opened from the local outbox works in demo mode only.
+      const demo = example || snapshot.format !== undefined;
+      parts = { ...world.parts, demo, files: createDiskStore(join(dataFolder, 'files')) };
       const author = { kind: 'system', id: 'example', mandateId: null } as const;
       if (example) await loadExample({ ...contextOf(parts, nobody), author }, () => {});
     });
@@ -58,22 +62,15 @@ for (const name of readdirSync(fixtures)) {
     });
 
     test(`${label}: every row keeps the value of every column`, async () => {
-      const lost: string[] = [];
-      // The journal's head moves with each new entry: `totem verify` checks it.
-      for (const table of snapshot.tables.filter((one) => one.name !== 'journal.head')) {
-        const now = Map.groupBy(await rowsOf(source, table), (row) => JSON.stringify(row));
-        const missing = table.rows.filter((row) => !now.get(JSON.stringify(row))?.pop());
-        if (missing.length > 0) lost.push(`${table.name}: ${missing.length} rows, such as ${missing[0]}`);
-      }
-      assert.deepEqual(lost, []);
+      assert.deepEqual(await lostRows(source, snapshot), []);
     });
 
-    test(`${label}: one dated entry seals what the upgrade found`, async () => {
+    test(`${label}: the records are intact, and what the upgrade sealed bears its date`, async () => {
       const { records } = await verifyAll(contextOf(parts, nobody));
-      assert.partialDeepStrictEqual(records, {
-        intact: true,
-        sealedAsFound: [new Date(snapshot.takenAt).toISOString()],
-      });
+      assert.partialDeepStrictEqual(records, { intact: true, faults: [] });
+      // Format 1 had no seals. Later formats get such an entry only when a migration seals more of their columns.
+      if (!snapshot.format || records?.sealedAsFound.length)
+        assert.deepEqual(new Set(records?.sealedAsFound), new Set([snapshot.takenAt]));
       assert.ok(records && records.rows > 100 && records.files !== null && records.files >= 3);
     });
 
@@ -84,6 +81,26 @@ for (const name of readdirSync(fixtures)) {
         assert.equal(Buffer.from(bytes).toString('base64'), content, path);
       }
     });
+
+    if (snapshot.format)
+      test(`${label}: each cohort recomputes to the published list, and each credential is valid`, async () => {
+        const visitor = new Visitor(createApp(parts));
+        const cohorts = await listCohorts({ db: contextOf(parts, nobody).db });
+        assert.ok(cohorts.length >= (example ? 1 : 2));
+        for (const { slug } of cohorts)
+          assert.match(
+            (await visitor.get(`/champions/cohortes/${slug}/verification`)).text,
+            /redonne la liste publiée.*ont l’empreinte publiée/,
+          );
+        const credentials = snapshot.answers.filter(({ path }) => path.endsWith('/attestation.json'));
+        assert.ok(credentials.length >= 2);
+        for (const { path, data } of credentials) {
+          const body = new FormData();
+          body.set('text', JSON.stringify(data));
+          const answer = await visitor.raw('/en/attestations', { method: 'POST', body });
+          assert.match(await answer.text(), /Valid credential/, path);
+        }
+      });
 
     test(`${label}: pages, exports and downloads give what they gave`, async () => {
       const visitor = new Visitor(createApp(parts));
@@ -106,6 +123,8 @@ for (const name of readdirSync(fixtures)) {
   });
 
   test(`${label}: totem start serves the upgraded folder, and totem verify passes`, async () => {
+    if (snapshot.format)
+      writeFileSync(join(dataFolder, 'signing-keys.json'), `${await memoryKeyFile().read()}`);
     const app = await startApp({ dataFolder });
     try {
       assert.equal((await fetch(app.url, { redirect: 'manual' })).status, 200);
