@@ -9,6 +9,7 @@ import { createFolder, renameSynced, syncFile } from '#kit/files/sync.ts';
 import { fileStoreOf } from '../adapters.ts';
 import { readArchive } from '../backup/archive.ts';
 import { backupWords } from '../backup/messages.ts';
+import { removeAbandoned, removeWhenStopped, unfinishedPath } from '../backup/unfinished-file.ts';
 import { writeBackup } from '../backup/write-backup.ts';
 import { askForSnapshot } from '../control.ts';
 import { placeOfFiles } from '../file-store-checks.ts';
@@ -22,9 +23,11 @@ export async function backupCommand(settings: Settings, io: Io, out: string | nu
   const file = resolve(out);
   if (!(await mayReplace(file))) return fail(io, 3, 'FILE_EXISTS', w.outTaken(file));
   const { source, close } = await openOrSnapshot(settings);
-  const unfinished = `${file}.${process.pid}.part`;
+  const unfinished = unfinishedPath(file);
+  const stopListening = removeWhenStopped(unfinished);
   try {
     await createFolder(dirname(file));
+    await removeAbandoned(file, wallClock());
     const { rows, files, missing } = await writeBackup(
       unfinished,
       source,
@@ -44,6 +47,7 @@ export async function backupCommand(settings: Settings, io: Io, out: string | nu
     await rm(unfinished, { force: true }).catch(() => {});
     return fail(io, 1, 'FAILED', w.backupFailed((error as Error).message));
   } finally {
+    stopListening();
     await close();
   }
 }
