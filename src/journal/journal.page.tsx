@@ -9,7 +9,7 @@ import { checkpointWords } from './checkpoints/messages.ts';
 import { type JournalRow, listEntries } from './entries.queries.ts';
 import { journalWords } from './messages.ts';
 import { VerificationResult, verificationFor } from './verification.component.tsx';
-import { fullVerification, verdictAsData } from './verification.queries.ts';
+import { fullVerification, isIntact, verdictAsData } from './verification.queries.ts';
 
 /** Rows of the journal as a table: rank, moment, author, mandate, act, subject, fingerprint. */
 export function EntryTable({ visit, rows }: { visit: Visit; rows: readonly JournalRow[] }) {
@@ -123,7 +123,7 @@ export const showVerification: Screen = async (visit) => {
   const verification = await verificationFor(visit, fullVerification);
   const { verdict } = verification;
   if (visit.url.searchParams.get('format') === 'json')
-    return json(verdictAsData(verdict), verdict.records?.intact ? 200 : 409);
+    return json(verdictAsData(verdict), isIntact(verdict) ? 200 : 409);
   const w = inLang(journalWords, visit.lang);
   return page(visit, {
     title: w.verify,

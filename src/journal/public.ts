@@ -19,10 +19,10 @@ export { keyRing } from './checkpoints/keys.queries.ts';
 export type { KeyRing, PublicKey, Signer } from './checkpoints/keys.rules.ts';
 export { eventRows, isClosedDebate, type JournalRow, listEntries } from './entries.queries.ts';
 export { declaredSeals, keysSealedAsFound, verifyTable } from './seals.queries.ts';
-export type { RecordsVerdict } from './seals.rules.ts';
-export { recordsLines } from './verification.command.ts';
+export { findingsLines } from './verification.command.ts';
 export {
   type FullVerdict,
+  isIntact,
   type SharedVerification,
   shareVerification,
   verdictAsData,

@@ -1,9 +1,11 @@
 import type { Lang } from '#kit/base/i18n.ts';
-import type { RecordsVerdict } from './seals.rules.ts';
-import { sayRecords } from './verification.messages.ts';
+import { sayFindings } from './verification.messages.ts';
+import type { FullVerdict } from './verification.queries.ts';
 
-/** What `totem verify` prints about the records. */
-export function recordsLines(verdict: RecordsVerdict, lang: Lang): string[] {
-  const { summary, faults } = sayRecords(verdict, lang);
-  return [...summary, ...faults.map((fault) => `  ${fault}`)];
+/** What `totem verify` prints about the records and the database's definitions. */
+export function findingsLines({ records, definitions }: FullVerdict, lang: Lang): string[] {
+  return sayFindings(records, definitions, lang).flatMap(({ summary, faults }) => [
+    ...summary,
+    ...faults.map((fault) => `  ${fault}`),
+  ]);
 }

@@ -4,8 +4,13 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { journalWords } from './messages.ts';
-import { sayRecords, verificationWords } from './verification.messages.ts';
-import type { FullVerdict, SharedVerification, Verification } from './verification.queries.ts';
+import { sayFindings, verificationWords } from './verification.messages.ts';
+import {
+  type FullVerdict,
+  isIntact,
+  type SharedVerification,
+  type Verification,
+} from './verification.queries.ts';
 
 /** A page shows the last verification. Its button and `?format=json` get a new one. */
 export function verificationFor<Verdict>(
@@ -45,10 +50,15 @@ export function VerificationResult(props: {
   verification: Verification<FullVerdict>;
 }): JSX.Element {
   const { visit, verification } = props;
-  const { chain, records } = verification.verdict;
+  const { chain, records, definitions } = verification.verdict;
   const w = inLang(journalWords, visit.lang);
-  const { summary, faults } = records ? sayRecords(records, visit.lang) : { summary: [], faults: [] };
-  const intact = records?.intact === true;
+  const intact = isIntact(verification.verdict);
+  // An alert leaves out the checks that passed.
+  const findings = sayFindings(records, definitions, visit.lang).filter(
+    (one) => intact || one.faults.length > 0,
+  );
+  const summary = findings.flatMap((one) => one.summary);
+  const faults = findings.flatMap((one) => one.faults);
   const chainLines = chain.intact
     ? [w.intact(formatNumber(chain.rows, visit.lang))]
     : [w.broken(String(chain.firstBroken)), w[chain.fault]];

@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import type { DefinitionFault, DefinitionsVerdict } from './definitions.rules.ts';
 import type { RecordFault, RecordsVerdict } from './seals.rules.ts';
 
 export const verificationWords = {
@@ -19,6 +20,18 @@ export const verificationWords = {
   recordsWrong: {
     fr: (count: string) => `Des enregistrements ne correspondent plus au journal. Écarts trouvés : ${count}.`,
     en: (count: string) => `Some records no longer match the journal. Differences found: ${count}.`,
+  },
+  definitionsIntact: {
+    fr: (count: string) =>
+      `Définitions de la base intactes : ${count} (vues, fonctions, déclencheurs, colonnes…) comparées à celles du programme.`,
+    en: (count: string) =>
+      `Database definitions intact: ${count} (views, functions, triggers, columns…) compared with the program’s.`,
+  },
+  definitionsWrong: {
+    fr: (count: string) =>
+      `Des définitions de la base ne sont pas celles du programme : les pages et les exports peuvent être faux. Écarts trouvés : ${count}.`,
+    en: (count: string) =>
+      `Some database definitions are not the program’s: pages and exports may be wrong. Differences found: ${count}.`,
   },
   more: {
     fr: (count: string) => `Écarts non listés : ${count}.`,
@@ -66,8 +79,61 @@ function sayFault({ fault, table, key, subject, records = [] }: RecordFault, lan
   return `${`${table} ${key}`.trim()}${lang === 'fr' ? ' :' : ':'} ${faultWords[fault][lang]}${about}`;
 }
 
-/** The verdict in sentences: the summary, then each fault. */
-export function sayRecords(verdict: RecordsVerdict, lang: Lang): { summary: string[]; faults: string[] } {
+const definitionWords = {
+  CHANGED: { fr: 'modification', en: 'changed' },
+  ADDED: { fr: 'ajout', en: 'added' },
+  REMOVED: { fr: 'suppression', en: 'removed' },
+  DISABLED: { fr: 'désactivation', en: 'disabled' },
+  view: { fr: 'vue', en: 'view' },
+  function: { fr: 'fonction', en: 'function' },
+  trigger: { fr: 'déclencheur', en: 'trigger' },
+  rule: { fr: 'règle', en: 'rule' },
+  policy: { fr: 'politique de sécurité', en: 'row security policy' },
+  table: { fr: 'table', en: 'table' },
+  column: { fr: 'colonne', en: 'column' },
+  type: { fr: 'type', en: 'type' },
+  operator: { fr: 'opérateur', en: 'operator' },
+  cast: { fr: 'conversion de type', en: 'cast' },
+  setting: { fr: 'paramètre', en: 'setting' },
+} as const;
+
+function sayDefinitionFault({ fault, kind, name }: DefinitionFault, lang: Lang): string {
+  const w = inLang(definitionWords, lang);
+  return `${name} (${w[kind]})${lang === 'fr' ? ' :' : ':'} ${w[fault]}`;
+}
+
+/** A verdict in sentences: the summary, then each fault. */
+interface Sentences {
+  readonly summary: string[];
+  readonly faults: string[];
+}
+
+/** The sentences of each check that ran. */
+export function sayFindings(
+  records: RecordsVerdict | undefined,
+  definitions: DefinitionsVerdict | undefined,
+  lang: Lang,
+): Sentences[] {
+  return [
+    ...(records ? [sayRecords(records, lang)] : []),
+    ...(definitions ? [sayDefinitions(definitions, lang)] : []),
+  ];
+}
+
+function sayDefinitions({ intact, checked, faultCount, faults }: DefinitionsVerdict, lang: Lang): Sentences {
+  const w = inLang(verificationWords, lang);
+  if (intact) return { summary: [w.definitionsIntact(formatNumber(checked, lang))], faults: [] };
+  const unlisted = faultCount - faults.length;
+  return {
+    summary: [
+      w.definitionsWrong(formatNumber(faultCount, lang)),
+      ...(unlisted > 0 ? [w.more(formatNumber(unlisted, lang))] : []),
+    ],
+    faults: faults.map((fault) => sayDefinitionFault(fault, lang)),
+  };
+}
+
+function sayRecords(verdict: RecordsVerdict, lang: Lang): Sentences {
   const w = inLang(verificationWords, lang);
   const number = (count: number): string => formatNumber(count, lang);
   if (!verdict.intact) {

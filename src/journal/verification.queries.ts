@@ -5,6 +5,8 @@ import type { ReadDb } from '#kit/db/database.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
 import { type JournalVerdict, verifyJournal } from './chain.queries.ts';
 import { journalPosition } from './changes.queries.ts';
+import { verifyDefinitions } from './definitions.queries.ts';
+import type { DefinitionsVerdict } from './definitions.rules.ts';
 import { declaredSeals, forgedSeals, sealedAsFound, verifyBatches, verifyTable } from './seals.queries.ts';
 import type { RecordsVerdict } from './seals.rules.ts';
 import { verifyFiles } from './stored-files.queries.ts';
@@ -52,11 +54,18 @@ export interface FullVerdict {
   readonly chain: JournalVerdict;
   /** Absent when the chain is broken: the seals would prove nothing. */
   readonly records: RecordsVerdict | undefined;
+  /** Absent with `records`. */
+  readonly definitions: DefinitionsVerdict | undefined;
 }
 
 export async function verifyAll(ctx: Reader): Promise<FullVerdict> {
   const chain = await verifyJournal(ctx);
-  return { chain, records: chain.intact ? await verifyRecords(ctx) : undefined };
+  if (!chain.intact) return { chain, records: undefined, definitions: undefined };
+  return { chain, records: await verifyRecords(ctx), definitions: await verifyDefinitions(ctx) };
+}
+
+export function isIntact({ chain, records, definitions }: FullVerdict): boolean {
+  return chain.intact && records?.intact !== false && definitions?.intact !== false;
 }
 
 /** A verdict and what it covers. */
@@ -125,6 +134,7 @@ function withRests<T>(work: () => Promise<T>): () => Promise<T> {
 export const fullVerification: SharedVerification<FullVerdict> = shareVerification(verifyAll);
 
 /** The verdict as the command and the page give it in JSON: the chain's fields, and `intact` for the whole. */
-export function verdictAsData({ chain, records }: FullVerdict): object {
-  return { ...chain, intact: chain.intact && records?.intact !== false, records };
+export function verdictAsData(verdict: FullVerdict): object {
+  const { chain, records, definitions } = verdict;
+  return { ...chain, intact: isIntact(verdict), records, definitions };
 }

@@ -1,13 +1,17 @@
 import assert from 'node:assert/strict';
-import { execFile } from 'node:child_process';
+import { execFile, execFileSync, spawn, spawnSync } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
+import { once } from 'node:events';
 import {
   copyFileSync,
   existsSync,
+  mkdirSync,
   readdirSync,
   readFileSync,
   rmSync,
   statSync,
+  utimesSync,
+  watch,
   writeFileSync,
 } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -181,6 +185,33 @@ test('the same backup restores into a server, whose own backup holds the same ro
   );
 });
 
+test('pg_dump and pg_restore raise no alarm; a replaced view does, and a backup and restore repairs it', async (t) => {
+  if (!server) return t.skip('no PostgreSQL server here');
+  const major = (version: unknown): number => Number(/\d+/.exec(String(version))?.[0]);
+  if (major(spawnSync('pg_dump', ['--version']).stdout) !== major(server.version))
+    return t.skip('no pg_dump of the server’s version here');
+  const [first, copy, repaired] = [await serverDatabase(t), await serverDatabase(t), await serverDatabase(t)];
+  await done(['restore', backup], at('dumped'), first.url);
+  execFileSync('pg_dump', ['--format=custom', `--file=${at('totem.dump')}`, first.url]);
+  execFileSync('pg_restore', ['--no-owner', '--exit-on-error', `--dbname=${copy.url}`, at('totem.dump')]);
+  assert.partialDeepStrictEqual(await done(['verify'], at('dumped'), copy.url), {
+    definitions: { intact: true },
+  });
+
+  await select(
+    copy.source,
+    'create or replace view register.standing_company_fact as table register.company_fact',
+  );
+  assert.partialDeepStrictEqual(await totem(['verify'], at('dumped'), copy.url), {
+    code: 1,
+    intact: false,
+    definitions: { faults: [{ fault: 'CHANGED', kind: 'view', name: 'register.standing_company_fact' }] },
+  });
+  await done(['backup', '--out', at('altered.tar.gz')], at('dumped'), copy.url);
+  await done(['restore', at('altered.tar.gz')], at('dumped'), repaired.url);
+  await done(['verify'], at('dumped'), repaired.url);
+});
+
 test('a truncated, altered, newer or foreign file is refused, and nothing is written', async (t) => {
   const whole = readFileSync(backup);
   const tar = gunzipSync(whole);
@@ -227,6 +258,34 @@ test('commands that only read fail on a mistyped folder and create nothing; a ba
   assert.deepEqual([existsSync(at('mistyped')), existsSync(at('out'))], [false, false]);
   writeFileSync(at('notes.txt'), 'mine');
   assert.equal(await refusal(['backup', '--out', at('notes.txt')], at('embedded')), '3 FILE_EXISTS');
+});
+
+test('a stopped backup removes its unfinished file, and the next backup removes that of a killed one', async () => {
+  const folder = at('nightly');
+  mkdirSync(folder);
+  const command = ['backup', '--out', join(folder, 'totem.tar.gz')];
+  const stopWhileWriting = async (signal: NodeJS.Signals): Promise<string[]> => {
+    const child = spawn(process.execPath, [program, ...command, '--data', at('embedded')], {
+      env: cleanEnvironment(),
+    });
+    const watcher = watch(folder, () => {
+      watcher.close();
+      child.kill(signal);
+    });
+    await once(child, 'exit').finally(() => watcher.close());
+    return readdirSync(folder);
+  };
+  assert.deepEqual(await stopWhileWriting('SIGTERM'), []);
+  assert.match(String(await stopWhileWriting('SIGKILL')), /^totem\.tar\.gz\.totem-\d+\.part$/);
+
+  const running = [`totem.tar.gz.totem-${process.pid}.part`, 'tuesday.tar.gz.totem-99999999.part'];
+  const foreign = 'film.2024.part';
+  const old = ['monday.tar.gz.totem-1.part', foreign];
+  for (const name of [...running, ...old, 'totem.tar.gz.99999999.part'])
+    writeFileSync(join(folder, name), 'x');
+  for (const name of old) utimesSync(join(folder, name), 0, 0);
+  await done(command, at('embedded'));
+  assert.deepEqual(readdirSync(folder).sort(), [foreign, 'totem.tar.gz', ...running]);
 });
 
 test('a backup of the first release’s data restores at this version', async (t) => {

@@ -114,7 +114,8 @@ test('while a Totem holds the folder: a second one is refused, verify and export
 test('verify names a record that was changed and a file that was deleted, and exits with 1', async () => {
   const source = await openPglite({ folder: join(folder, 'database'), template: null });
   const connection = await source.acquire();
-  await connection.exec(`update label.candidature set state = 'confirmed' where state = 'refused'`);
+  await connection.exec(`update label.candidature set state = 'confirmed' where state = 'refused';
+    alter table journal.seal disable trigger seal_only_added`);
   source.release(connection);
   await source.close();
   rmSync(join(folder, 'files'), { recursive: true });
@@ -122,6 +123,7 @@ test('verify names a record that was changed and a file that was deleted, and ex
   assert.equal(verified.code, 1);
   assert.match(verified.out, /^ {2}label\.candidature [0-9a-f-]{36}: changed$/m);
   assert.match(verified.out, /^ {2}evidence\.piece [0-9a-f-]{36}: its file is missing$/m);
+  assert.match(verified.out, /^ {2}journal\.seal\.seal_only_added \(trigger\): disabled$/m);
 });
 
 test('verify names the first broken row, and exits with 1', async () => {

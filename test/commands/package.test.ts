@@ -20,6 +20,7 @@ const at = (file: string): string => join(installed.folder, file);
 const totem = (line: string, input?: string): Promise<string> => installed.run(line.split(' '), input);
 
 test('the archive holds built code, assets, migrations and service files, and no TypeScript, test or benchmark', async () => {
+  assert.ok(installed.files.includes('.cache/definitions.json'));
   const migrations = (await migrationFiles()).map((name) => `migrations/${name}`);
   for (const file of [
     'LICENSE',

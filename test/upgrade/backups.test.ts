@@ -51,6 +51,7 @@ for (const name of readdirSync(fixtures).filter((one) => one.endsWith('.tar.gz')
       assert.partialDeepStrictEqual(await totem('verify', '--checkpoint', checkpoint), {
         intact: true,
         records: { intact: true },
+        definitions: { intact: true },
         checkpoint: { result: 'valid' },
       });
     });

@@ -7,9 +7,9 @@ import type { Settings } from '#app/settings.ts';
 import { type BooksVerdict, sayVerdict, verifyBooks } from '#funding/public.ts';
 import {
   type FullVerdict,
+  findingsLines,
+  isIntact,
   type JournalVerdict,
-  type RecordsVerdict,
-  recordsLines,
   verdictAsData,
   verifyAll,
 } from '#journal/public.ts';
@@ -24,12 +24,12 @@ import { openExistingHome } from '../open-home.ts';
 /** No verdict on the books when the journal is broken: their seals would prove nothing. */
 type Verdicts = readonly [FullVerdict, BooksVerdict | undefined];
 
-/** `totem verify`: recomputes the journal's chain, the sealed records, the files and the books; exit 1 and the faults when one does not hold. */
+/** `totem verify`: recomputes the journal's chain, the sealed records, the files and the books, and compares the database's definitions; exit 1 and the faults when one does not hold. */
 export async function verifyCommand(settings: Settings, io: Io): Promise<ExitCode> {
   const w = inLang(commandWords, io.lang);
   const [full, books] = await ask(settings);
-  const { chain: verdict, records } = full;
-  const intact = books?.intact === true && records?.intact !== false;
+  const { chain: verdict } = full;
+  const intact = books?.intact === true && isIntact(full);
   if (io.json)
     io.out(
       JSON.stringify({ ...verdictAsData(full), intact, books }, (_key, item) =>
@@ -39,7 +39,7 @@ export async function verifyCommand(settings: Settings, io: Io): Promise<ExitCod
   else if (verdict.intact) io.out(w.intact(String(verdict.rows), verdict.head));
   else io.out(w.broken(String(verdict.firstBroken), verdict.fault));
   if (books && !io.json) io.out(sayVerdict(books, io.lang));
-  if (records && !io.json) for (const line of recordsLines(records, io.lang)) io.out(line);
+  if (!io.json) for (const line of findingsLines(full, io.lang)) io.out(line);
   return intact ? 0 : 1;
 }
 
@@ -63,10 +63,13 @@ async function ask(settings: Settings): Promise<Verdicts> {
     };
     const read = (part: string): Promise<unknown> =>
       readJson(`${control.url}/${part}/verification?format=json`);
-    const { records, ...journal } = (await read('journal')) as { records?: RecordsVerdict };
-    // In that answer `intact` covers the records too. Only an intact chain has a head.
+    const { records, definitions, ...journal } = (await read('journal')) as Omit<FullVerdict, 'chain'>;
+    // In that answer `intact` covers the records and the definitions too. Only an intact chain has a head.
     const chain = { ...journal, intact: 'head' in journal } as JournalVerdict;
-    return [{ chain, records }, chain.intact ? ((await read('financements')) as BooksVerdict) : undefined];
+    return [
+      { chain, records, definitions },
+      chain.intact ? ((await read('financements')) as BooksVerdict) : undefined,
+    ];
   }
 }
 
