@@ -65,11 +65,15 @@ export function routesWith(
   online: OnlineRegister | null,
   provider: IdentityProvider | null = null,
 ): readonly Route[] {
-  return withPasskeys([
+  const all = withPasskeys([
     ...fixedRoutes,
     ...peopleRoutes(provider),
     ...registerRoutes(online, [championSection, acceleratorSection]),
-  ]).sort(bySpecificity);
+  ]);
+  const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));
+  return all
+    .map((one) => (one.method === 'POST' ? { ...one, hasPage: pages.has(one.path) } : one))
+    .sort(bySpecificity);
 }
 
 /** The first matching route answers: in each segment, a fixed word comes before a pattern, and a pattern before a parameter. */

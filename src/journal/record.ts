@@ -17,7 +17,7 @@ export interface JournalEvent {
 }
 
 type Work<T, R> = (tx: Tx) => Promise<Result<T, R>>;
-type Events<T> =
+export type Events<T> =
   | JournalEvent
   | readonly JournalEvent[]
   | ((value: T) => JournalEvent | readonly JournalEvent[]);
@@ -38,6 +38,7 @@ export async function record<T, R>(
   try {
     const result = await transact(ctx.writer, async (tx) => {
       noteForm(tx, ctx.formAddress);
+      await ctx.beforeWrite?.(tx);
       const done = await work(tx);
       if (!done.ok) {
         rolledBack.result = done;

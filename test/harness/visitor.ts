@@ -88,11 +88,14 @@ export interface SentForm {
   readonly url: URL;
   readonly body: URLSearchParams | FormData;
   readonly cookie: string;
+  /** The last page read, which is usually where the form was. */
+  readonly page: string | null;
 }
 
 /** A browser without scripts: keeps cookies, follows redirects, posts forms as browsers do. */
 export class Visitor {
   readonly #app: (request: Request) => Promise<Response>;
+  #lastPage: string | null = null;
   readonly #cookies = new Map<string, string>();
 
   /** Called with each form before it is sent. */
@@ -127,8 +130,10 @@ export class Visitor {
     const url = new URL(path, 'http://localhost:3000');
     const { body } = init;
     if (this.beforeSending && (body instanceof URLSearchParams || body instanceof FormData))
-      await this.beforeSending({ url, body, cookie: headers.get('cookie') ?? '' });
+      await this.beforeSending({ url, body, cookie: headers.get('cookie') ?? '', page: this.#lastPage });
     const response = await this.#app(new Request(url, { ...init, headers }));
+    if (!body && response.status === 200 && response.headers.get('content-type')?.startsWith('text/html'))
+      this.#lastPage = path;
     for (const cookie of response.headers.getSetCookie()) {
       const [pair = ''] = cookie.split(';');
       const [key = '', value = ''] = pair.split('=');

@@ -85,7 +85,7 @@ function planFields(visit: Visit, { profile, draft, kinds, ...shown }: PlanPage)
     button: w.create,
     ...shown,
     hidden: only && { notice: only },
-    values: {
+    saved: {
       titleFr: draft?.titleFr ?? '',
       titleEn: draft?.titleEn ?? '',
       day: planned ? civilDay(planned) : '',
@@ -106,7 +106,7 @@ function planFields(visit: Visit, { profile, draft, kinds, ...shown }: PlanPage)
         maxlength: 300,
       },
       { kind: 'day', name: 'day', label: w.day, hint: w.dayHint(earliest(visit, profile, kinds)) },
-      { kind: 'text', name: 'hour', label: w.hour, hint: w.hourHint },
+      { kind: 'hour', name: 'hour', label: w.hour, hint: w.hourHint },
       { kind: 'choice', name: 'venue', label: w.venue, choices: choicesOf({ hall: w.hall, video: w.video }) },
       { kind: 'text', name: 'place', label: w.place, hint: w.placeHint, maxlength: 300 },
       ...(only ? [] : notice),

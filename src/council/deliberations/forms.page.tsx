@@ -199,7 +199,7 @@ export const siretForm: ActScreens = actScreens({
       lead: w.siretLead,
       button: w.save,
       crumbs: [{ path: '/conseil', label: w.council }],
-      values: {
+      saved: {
         siret: siret ?? '',
         sourceTitle: siretSource?.title ?? '',
         sourceUrl: siretSource?.url ?? '',

@@ -173,7 +173,7 @@ export const indicatorForm: ActScreens = actScreens({
         { kind: 'tick', name: 'rivals', label: w.rivals },
         { kind: 'long', name: 'indicatorNoteFr', label: w.indicatorNote, optional: true },
       ]),
-      values: formValues({
+      saved: formValues({
         name: before?.name,
         definition: before?.definition,
         unit: before?.unit,
@@ -201,7 +201,7 @@ export const sourceForm: ActScreens = actScreens({
         { kind: 'tick', name: 'sourcePageUnknown', label: w.sourcePageUnknown },
         { kind: 'long', name: 'sourceNoteFr', label: w.sourceNote, optional: true },
       ]),
-      values: formValues({
+      saved: formValues({
         sourceTitle: before?.title,
         sourcePublisher: before?.publisher ?? owner.name,
         sourceUrl: before?.url,
@@ -226,7 +226,8 @@ export const eventForm: ActScreens = actScreens({
       button: w.save,
       crumbs,
       questions: withEnglish(lang, eventQuestions(lang, sources)),
-      values: { sourcePublisher: owner.name, ...(before && valuesOf(before)) },
+      values: { sourcePublisher: owner.name },
+      saved: before ? valuesOf(before) : undefined,
     };
   },
   act: ({ ctx }, target, sent) => saveEvent(ctx, target, sent),

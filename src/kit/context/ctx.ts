@@ -1,9 +1,10 @@
 import type { Clock } from '../dates/clock.ts';
-import type { Database, ReadDb } from '../db/database.ts';
+import type { Database, ReadDb, Tx } from '../db/database.ts';
 import type { FileStore } from '../files/file-store.ts';
 import type { KeyFile } from '../files/key-file.ts';
 import type { Live } from '../live/live.ts';
 import type { Scope } from './scope.ts';
+import type { Viewer } from './viewer.ts';
 
 /** Who signs an act: a person under a mandate, an outsider through a personal link, or the program itself. */
 export type Author =
@@ -26,6 +27,10 @@ export interface Ctx {
   readonly council?: Scope;
   /** Where a submitted form was sent: an idempotency key counts for one form. */
   readonly formAddress?: string;
+  /** Who sent the request, for `runAction`. Absent in commands, jobs and the example, which the operator runs. */
+  readonly requester?: Viewer;
+  /** Runs first in each writing transaction. The shared form uses it for its version check. */
+  readonly beforeWrite?: (tx: Tx) => Promise<void>;
   /** Opens transactions: read by `journal/record.ts` alone, and the house test says so. */
   readonly writer: Database;
 }

@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import type { Lang } from '../base/i18n.ts';
 import { inLang } from '../base/i18n.ts';
 import type { Fault, FormState } from '../http/form.ts';
@@ -44,6 +44,8 @@ export function ErrorSummary({
 }
 
 export interface FieldProps {
+  /** `f-<name>` unless said. */
+  readonly id?: string;
   readonly name: string;
   readonly label: string;
   readonly state: FormState;
@@ -65,26 +67,26 @@ interface Described {
 
 /** A label, its hint, its fault, then the control: the frame of every field. */
 function Field(props: FieldProps & { control: (described: Described) => ComponentChildren }) {
-  const { name, state } = props;
+  const { name, state, id = `f-${name}` } = props;
   const fault = state.faults.find((one) => one.field === name);
-  const ids = [props.hint && `f-${name}-hint`, fault && `f-${name}-error`].filter(Boolean);
+  const ids = [props.hint && `${id}-hint`, fault && `${id}-error`].filter(Boolean);
   return (
     <div class="field" data-state={fault ? 'error' : undefined} data-width={props.width}>
-      <label for={`f-${name}`}>
+      <label for={id}>
         {props.label} {props.optional && <span class="field-optional">{props.optional}</span>}
       </label>
       {props.hint && (
-        <p class="field-hint" id={`f-${name}-hint`}>
+        <p class="field-hint" id={`${id}-hint`}>
           {props.hint}
         </p>
       )}
       {fault && (
-        <p class="field-error" id={`f-${name}-error`}>
+        <p class="field-error" id={`${id}-error`}>
           {sentenceOf(fault, props.sentences)}
         </p>
       )}
       {props.control({
-        id: `f-${name}`,
+        id,
         describedBy: ids.length > 0 ? ids.join(' ') : undefined,
         invalid: fault ? 'true' : undefined,
         value: state.values[name] ?? props.value ?? '',
@@ -149,21 +151,56 @@ export function TextArea(props: FieldProps & { readonly rows?: number; readonly 
 export interface Choice {
   readonly value: string;
   readonly label: string;
+  /** Shown under a radio button or a check box. */
+  readonly hint?: string;
+  /** The heading under which a list shows it. */
+  readonly group?: string;
+  readonly disabled?: boolean;
+  /** The numbers of the form's conditions that it meets. Set by the form. */
+  readonly meets?: string;
 }
 
-export function SelectField(props: FieldProps & { readonly choices: readonly Choice[] }) {
+type SelectProps = FieldProps & { readonly choices: readonly Choice[]; readonly picker?: boolean };
+
+export function SelectField(props: SelectProps) {
   return (
     <Field
       {...props}
       control={(one) => (
-        <select id={one.id} name={props.name} aria-describedby={one.describedBy} aria-invalid={one.invalid}>
-          {props.choices.map((choice) => (
-            <option key={choice.value} value={choice.value} selected={choice.value === one.value}>
-              {choice.label}
-            </option>
-          ))}
+        <select
+          id={one.id}
+          name={props.name}
+          aria-describedby={one.describedBy}
+          aria-invalid={one.invalid}
+          data-picker={props.picker ? '' : undefined}
+        >
+          <Options choices={props.choices} chosen={one.value} />
         </select>
       )}
     />
+  );
+}
+
+function Options({ choices, chosen }: { choices: readonly Choice[]; chosen: string }): VNode {
+  const inGroup = (group: string | undefined): VNode[] =>
+    choices
+      .filter((one) => one.group === group)
+      .map(({ value, label, disabled, meets }) => (
+        <option key={value} value={value} selected={value === chosen} disabled={disabled} data-meets={meets}>
+          {label}
+        </option>
+      ));
+  return (
+    <>
+      {[...new Set(choices.map((one) => one.group))].map((group) =>
+        group === undefined ? (
+          inGroup(group)
+        ) : (
+          <optgroup key={group} label={group}>
+            {inGroup(group)}
+          </optgroup>
+        ),
+      )}
+    </>
   );
 }

@@ -4,6 +4,48 @@ export const formWords = {
   inFrench: { fr: 'en français', en: 'in French' },
   inEnglish: { fr: 'en anglais', en: 'in English' },
   back: { fr: 'Revenir sans rien changer', en: 'Go back without changing anything' },
+  ambiguousDate: {
+    fr: 'Écrivez le mois en lettres, par exemple 3 avril 2026.',
+    en: 'This date can be read two ways. Write the month in letters, for example 3 April 2026.',
+  },
+  changedMeanwhile: {
+    fr: 'Quelqu’un a modifié ces informations pendant votre saisie. Vérifiez les champs signalés, puis enregistrez de nouveau.',
+    en: 'Someone changed this while you were editing. Check the marked fields, then save again.',
+  },
+  theirsTaken: {
+    fr: 'La modification de l’autre personne a été reprise.',
+    en: 'This now shows the other person’s change.',
+  },
+  theirsIs: {
+    fr: (value: string) => `L’autre personne a enregistré « ${value} ». Votre saisie la remplacera.`,
+    en: (value: string) => `The other person saved “${value}”. Your entry will replace it.`,
+  },
+  theirsEmpty: {
+    fr: 'L’autre personne a vidé ce champ. Votre saisie le remplira.',
+    en: 'The other person cleared this field. Your entry will fill it.',
+  },
+  ticked: { fr: 'oui', en: 'yes' },
+  formGone: {
+    fr: 'Votre texte n’a pas été enregistré. Copiez-le si vous en avez besoin :',
+    en: 'Your text was not saved. Copy it if you need it:',
+  },
+  expired: {
+    fr: 'Votre connexion a expiré. Reconnectez-vous dans ce navigateur : votre saisie est conservée une heure.',
+    en: 'You were signed out. Sign in again in this browser: what you typed is kept for an hour.',
+  },
+  resumed: {
+    fr: 'Votre saisie est dans le formulaire, mais n’est pas encore enregistrée. Vérifiez-la, puis validez.',
+    en: 'What you typed is back in the form, but is not saved yet. Check it, then submit.',
+  },
+  notSaved: {
+    fr: 'Votre connexion avait expiré. Cette saisie n’est pas encore enregistrée :',
+    en: 'You had been signed out. This entry is not saved yet:',
+  },
+  notKept: {
+    fr: 'Aucune saisie en attente dans ce navigateur. Si elle n’a pas été enregistrée, revenez à l’onglet d’origine et utilisez le bouton Précédent.',
+    en: 'No entry is waiting in this browser. If yours was not saved, return to the original tab and use the Back button.',
+  },
+  sendAgain: { fr: 'Envoyer cette saisie', en: 'Submit this entry' },
   filesAgain: {
     fr: 'Le navigateur ne garde pas les fichiers d’un envoi refusé : choisissez-les de nouveau.',
     en: 'The browser does not keep the files of a refused form: choose them again.',
@@ -33,8 +75,12 @@ export const fieldRefusals = {
   },
   AMOUNT_ZERO: { fr: 'Le montant doit dépasser zéro.', en: 'The amount must be above zero.' },
   DAY_INVALID: {
-    fr: 'Donnez un jour du calendrier, par exemple 2015-01-29.',
-    en: 'Give a day of the calendar, for example 2015-01-29.',
+    fr: 'Saisissez une date, par exemple 31/12/2026.',
+    en: 'Enter a date, for example 31/12/2026.',
+  },
+  HOUR_INVALID: {
+    fr: 'Saisissez une heure, par exemple 9h30.',
+    en: 'Enter a time, for example 9:30.',
   },
   DAY_TO_COME: { fr: 'Ce jour n’est pas encore arrivé.', en: 'This day has not come yet.' },
   COUNT_INVALID: { fr: 'Écrivez un nombre entier ({text}).', en: 'Write a whole number ({text}).' },

@@ -1,16 +1,23 @@
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '../base/i18n.ts';
 import type { FormState } from '../http/form.ts';
+import { BoxList, FileField, TickField } from './boxes.tsx';
+import { type Condition, numberOf, numbersMet } from './conditions.ts';
 import { type Choice, SelectField, TextArea, TextField } from './fields.tsx';
 import { rowsMax } from './form-reader.ts';
 import { formWords } from './messages.ts';
 
-/** One thing that a form asks. `said` asks it in both languages; `rows` repeats its questions; `group` gives them a heading. */
+/** One thing that a form asks. */
 export type Question = {
   readonly name: string;
   readonly label: string;
   readonly hint?: string;
   readonly optional?: boolean;
+  /** Shown only while another answer meets this. It is sent even when hidden. */
+  readonly when?: Condition;
   readonly maxlength?: number;
+  readonly width?: 'short' | 'medium';
+  readonly autocomplete?: string;
   /** The height of a `long` text; makes a `said` one long. */
   readonly lines?: number;
   /** Makes `files` take one file, with one of these extensions. */
@@ -18,28 +25,28 @@ export type Question = {
   /** Keeps a `group` closed while it is empty and has no fault. */
   readonly folded?: boolean;
 } & (
+  | { readonly kind: 'text' | 'email' | 'url' | 'long' | 'amount' | 'number' }
+  /** Asked in both languages, as `<name>Fr` and `<name>En`. */
+  | { readonly kind: 'said' }
+  /** However they are typed, the action gets YYYY-MM-DD and HH:MM. A `date` may also be a month or a year. */
+  | { readonly kind: 'day' | 'date' | 'hour' }
+  | { readonly kind: 'files'; readonly multiple?: boolean }
+  /** Sends `value`, or `yes`. */
+  | { readonly kind: 'tick'; readonly value?: string }
+  /** Asks nothing: its label is a paragraph among the fields, unless `content` takes its place. */
+  | { readonly kind: 'note'; readonly content?: ComponentChildren }
   | {
-      readonly kind:
-        | 'text'
-        | 'email'
-        | 'url'
-        | 'long'
-        | 'said'
-        | 'amount'
-        | 'number'
-        | 'day'
-        | 'tick'
-        | 'files';
-    }
-  /** Asks nothing: its label is a paragraph among the fields. */
-  | { readonly kind: 'note' }
-  | {
-      readonly kind: 'choice';
+      /** A `picker` is a `choice` among many names, in which one can search. */
+      readonly kind: 'choice' | 'picker';
       readonly choices: readonly Choice[];
-      /** The label of the blank option. With it, a sole choice is not preselected. */
-      readonly prompt?: string;
+      /** The label of the blank option. With it, a sole choice is not preselected. False for no blank option. */
+      readonly prompt?: string | false;
     }
-  | { readonly kind: 'group'; readonly questions: readonly Question[] }
+  /** One answer, or several, with every choice in view. */
+  | { readonly kind: 'radio' | 'ticks'; readonly choices: readonly Choice[] }
+  /** A `group` frames a few questions; a `section` is a titled part of a long form. */
+  | { readonly kind: 'group' | 'section'; readonly questions: readonly Question[] }
+  /** Repeats its questions, as `<name>-<rank>-<their name>`. */
   | { readonly kind: 'rows'; readonly questions: readonly Question[]; readonly more: string }
 );
 
@@ -48,6 +55,9 @@ interface Props<Q = Question> {
   readonly lang: Lang;
   readonly state: FormState;
   readonly question: Q;
+  /** Makes the ids of a page's second form differ from the first's. */
+  readonly prefix?: string;
+  readonly conditions?: readonly Condition[];
 }
 
 /** The choices of a question, from their names by value. */
@@ -58,61 +68,44 @@ export function choicesOf<K extends string>(
   return (among ?? (Object.keys(names) as K[])).map((value) => ({ value, label: names[value] }));
 }
 
-/** Each field's name with what a person calls it, « Tranche 2, Montant » in a row. */
-export function labelsOf(question: Question, lang: Lang): [string, string][] {
-  if (question.kind === 'said') return bothLanguages(question, lang).flatMap((one) => labelsOf(one, lang));
-  if (question.kind === 'group') return question.questions.flatMap((one) => labelsOf(one, lang));
-  if (question.kind !== 'rows') return [[question.name, question.label]];
-  return Array.from({ length: rowsMax }, (_, index) => rowOf(question, index + 1)).flatMap((row) =>
-    labelsOf(row, lang).map(([name, label]): [string, string] => [name, `${row.label}, ${label}`]),
+/** The questions that are fields, each with what a person calls it: « Tranche 2, Montant » in a row. */
+export function fieldsOf(questions: readonly Question[] = [], lang: Lang): Question[] {
+  return questions.flatMap((question) => {
+    if (question.kind === 'note') return [];
+    if (question.kind === 'said') return bothLanguages(question, lang);
+    if (question.kind !== 'rows')
+      return 'questions' in question ? fieldsOf(question.questions, lang) : [question];
+    return Array.from({ length: rowsMax }, (_, index) => rowOf(question, index + 1)).flatMap((row) =>
+      fieldsOf([row], lang).map((field) => ({ ...field, label: `${row.label}, ${field.label}` })),
+    );
+  });
+}
+
+export function Asked(props: Props): VNode {
+  const { lang, state, question, conditions = [] } = props;
+  const condition = question.when && numberOf(conditions, question.when);
+  const hasFault = (): boolean =>
+    fieldsOf([question], lang).some(({ name }) => state.faults.some((one) => one.field === name));
+  if (!condition || hasFault()) return <Part {...props} />;
+  return (
+    <div class="form" data-when={condition}>
+      <Part {...props} />
+    </div>
   );
 }
 
-export function Asked({ lang, state, question }: Props) {
-  const w = inLang(formWords, lang);
-  const { name, label, hint } = question;
-  const field = {
-    name,
-    label,
-    state,
-    sentences: {},
-    maxlength: question.maxlength,
-    ...(hint && { hint }),
-    ...(question.optional && { optional: w.optional }),
-  };
-  const each = (all: readonly Question[]) =>
-    all.map((one) => <Asked key={one.name} lang={lang} state={state} question={one} />);
+function Part(props: Props): VNode {
+  const { lang, state, question } = props;
+  const { label, hint } = question;
+  const each = (all: readonly Question[]): VNode[] =>
+    all.map((one) => <Asked key={one.name} {...props} question={one} />);
   switch (question.kind) {
-    case 'text':
-      return <TextField {...field} />;
-    case 'email':
-      return <TextField {...field} type="email" autocomplete="email" />;
-    case 'url':
-      return <TextField {...field} type="url" />;
     case 'note':
-      return <p>{label}</p>;
-    case 'long':
-      return <TextArea {...field} rows={question.lines ?? 3} />;
-    case 'amount':
-    case 'number':
-      return <TextField {...field} inputmode="decimal" width="short" />;
-    case 'day':
-      return <TextField {...field} type="date" width="short" />;
+      return <>{question.content ?? <p>{label}</p>}</>;
     case 'said':
       return <>{each(bothLanguages(question, lang))}</>;
-    case 'choice': {
-      const isOnly = question.choices.length === 1 && !question.optional && !question.prompt;
-      return (
-        <SelectField
-          {...field}
-          choices={[
-            ...(isOnly ? [] : [{ value: '', label: question.prompt ?? w.choose }]),
-            ...question.choices,
-          ]}
-        />
-      );
-    }
     case 'group':
+    case 'section':
       if (question.folded)
         return (
           <details class="question-more" open={isAnswered(question, state, lang)}>
@@ -124,21 +117,86 @@ export function Asked({ lang, state, question }: Props) {
           </details>
         );
       return (
-        <fieldset class="form question-group">
+        <fieldset class={`form question-${question.kind}`}>
           <legend>{label}</legend>
           {hint && <p class="field-hint">{hint}</p>}
           {each(question.questions)}
         </fieldset>
       );
     case 'rows':
-      return <Rows lang={lang} state={state} question={question} rank={1} />;
+      return <Rows {...props} question={question} rank={1} />;
     default:
-      return <TickOrFiles lang={lang} state={state} question={question} />;
+      return <Control {...props} />;
   }
 }
 
+function Control({ lang, state, question, prefix = '', conditions = [] }: Props): VNode {
+  const w = inLang(formWords, lang);
+  const { name, label, hint, width, maxlength, autocomplete } = question;
+  const optional = question.optional ? w.optional : undefined;
+  const id = `f-${prefix}${name}`;
+  const field = { id, name, label, hint, optional, state, width, maxlength, autocomplete, sentences: {} };
+  const marked = (choices: readonly Choice[]): Choice[] =>
+    choices.map((one) => ({ ...one, meets: numbersMet(conditions, name, one.value) }));
+  switch (question.kind) {
+    case 'email':
+      return <TextField {...field} type="email" autocomplete={autocomplete ?? 'email'} />;
+    case 'url':
+      return <TextField {...field} type="url" />;
+    case 'long':
+      return <TextArea {...field} rows={question.lines ?? 3} />;
+    case 'amount':
+    case 'number':
+      return <TextField {...field} inputmode="decimal" width="short" />;
+    case 'day':
+      // A date field would drop a text that is not a date.
+      return <TextField {...field} type={isDayOrBlank(state.values[name]) ? 'date' : 'text'} width="short" />;
+    case 'date':
+    case 'hour':
+      return <TextField {...field} width="short" />;
+    case 'choice':
+    case 'picker': {
+      const { choices, prompt } = question;
+      const noBlank = prompt === false || (choices.length === 1 && !optional && !prompt);
+      const blank = noBlank ? [] : [{ value: '', label: prompt ?? w.choose }];
+      return (
+        <SelectField
+          {...field}
+          choices={marked([...blank, ...choices])}
+          picker={question.kind === 'picker'}
+        />
+      );
+    }
+    case 'radio':
+    case 'ticks':
+      return (
+        <BoxList
+          {...field}
+          type={question.kind === 'radio' ? 'radio' : 'checkbox'}
+          choices={marked(question.choices)}
+        />
+      );
+    case 'tick': {
+      const { value = 'yes' } = question;
+      return <TickField {...field} value={value} meets={numbersMet(conditions, name, value)} />;
+    }
+    case 'files': {
+      const { accept, multiple = !accept } = question;
+      return <FileField {...field} accept={accept} multiple={multiple} chooseAgain={w.filesAgain} />;
+    }
+    default:
+      return <TextField {...field} />;
+  }
+}
+
+function isDayOrBlank(text = ''): boolean {
+  return /^(\d{4}-\d\d-\d\d)?$/.test(text);
+}
+
 function isAnswered(question: Question, { values, faults }: FormState, lang: Lang): boolean {
-  return labelsOf(question, lang).some(([name]) => values[name] || faults.some((one) => one.field === name));
+  return fieldsOf([question], lang).some(
+    ({ name }) => values[name] || faults.some((one) => one.field === name),
+  );
 }
 
 function bothLanguages(question: Question, lang: Lang): Question[] {
@@ -147,7 +205,13 @@ function bothLanguages(question: Question, lang: Lang): Question[] {
     ? ({ kind: 'long', lines: question.lines } as const)
     : ({ kind: 'text' } as const);
   return [
-    { ...question, ...shape, name: `${question.name}Fr`, label: `${question.label}, ${w.inFrench}` },
+    {
+      ...question,
+      ...shape,
+      when: undefined,
+      name: `${question.name}Fr`,
+      label: `${question.label}, ${w.inFrench}`,
+    },
     { ...shape, name: `${question.name}En`, label: `${question.label}, ${w.inEnglish}`, optional: true },
   ];
 }
@@ -188,35 +252,5 @@ function Rows({ rank, ...props }: Props<Repeated> & { readonly rank: number }) {
       <summary>{question.more}</summary>
       {rest}
     </details>
-  );
-}
-
-function TickOrFiles({ lang, state, question: { kind, name, label, hint, optional, accept } }: Props) {
-  const w = inLang(formWords, lang);
-  const id = `f-${name}`;
-  const fault = state.faults.find((one) => one.field === name);
-  const control = { id, name, 'aria-describedby': `${id}-about`, 'aria-invalid': fault && true };
-  const about = (
-    <div id={`${id}-about`}>
-      {hint && <p class="field-hint">{hint}</p>}
-      {kind === 'files' && state.faults.length > 0 && <p class="field-hint">{w.filesAgain}</p>}
-      {fault && <p class="field-error">{fault.code}</p>}
-    </div>
-  );
-  return (
-    <div class="field" data-state={fault && 'error'}>
-      {kind === 'tick' ? (
-        <div class="choice">
-          <input {...control} type="checkbox" value="yes" checked={Boolean(state.values[name])} />
-          <label for={id}>{label}</label>
-        </div>
-      ) : (
-        <label for={id}>
-          {label} {optional && <span class="field-optional">{w.optional}</span>}
-        </label>
-      )}
-      {about}
-      {kind === 'files' && <input {...control} type="file" accept={accept} multiple={!accept} />}
-    </div>
   );
 }

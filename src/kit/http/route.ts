@@ -15,6 +15,11 @@ export type Gate =
       readonly others?: 'NOT_FOUND';
     };
 
+export function admits(gate: Gate, viewer: Viewer): boolean {
+  if (gate.kind === 'public') return true;
+  return viewer.personId !== null && (gate.kind === 'signed-in' || gate.admits(viewer));
+}
+
 export type Method = 'GET' | 'POST';
 
 /** One line of the site map. */
@@ -25,6 +30,8 @@ export interface Route {
   readonly screen: Screen;
   /** Set on the routes that read a file stream themselves: the 1 MB ceiling of small forms does not apply. */
   readonly upload?: boolean;
+  /** Set by `app` on a POST route whose address is also a page. */
+  readonly hasPage?: boolean;
   /** A public form that sends mail to an address which the visitor types: it has a stricter rate limit. */
   readonly mailsStrangers?: boolean;
   /**

@@ -13,6 +13,6 @@ export function withViewer(visit: Visit, viewer: Viewer): Visit {
   return {
     ...visit,
     viewer,
-    ctx: { ...visit.ctx, author: { ...author, mandateId: viewer.acting?.id ?? null } },
+    ctx: { ...visit.ctx, requester: viewer, author: { ...author, mandateId: viewer.acting?.id ?? null } },
   };
 }

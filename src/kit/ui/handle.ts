@@ -4,6 +4,7 @@ import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
 import type { Viewer } from '../context/viewer.ts';
 import { DatabaseUnavailable } from '../db/database-error.ts';
+import { forgetResentForm, keepTypedForm } from '../forms/expired-sign-in.ts';
 import { type Form, formOf } from '../http/form.ts';
 import { jsonRefusal } from '../http/open-route.ts';
 import type { Route } from '../http/route.ts';
@@ -33,7 +34,11 @@ export function visitOf(parts: VisitParts): Visit {
   const address = lang === 'en' ? url.pathname.replace(/^\/en(?=\/|$)/, '') || '/' : url.pathname;
   return {
     ...parts,
-    ctx: request.method === 'POST' ? { ...parts.ctx, formAddress: address + url.search } : parts.ctx,
+    ctx: {
+      ...parts.ctx,
+      requester: parts.viewer,
+      formAddress: request.method === 'POST' ? address + url.search : undefined,
+    },
     began: parts.ctx.live.moment(),
     url,
     address,
@@ -53,15 +58,16 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
   const refusal = route.open || isForPrograms(visit) ? jsonRefusal : refusalPage;
   try {
     if (route.gate.kind !== 'public') {
-      if (visit.viewer.personId === null) return signInFirst(visit);
+      if (visit.viewer.personId === null) return await signInFirst(route, visit);
       if (route.gate.kind === 'permission' && !route.gate.admits(visit.viewer))
         throw new Stop(route.gate.others ?? 'FORBIDDEN');
     }
+    if (route.method === 'POST' && visit.viewer.personId !== null) forgetResentForm(visit);
     return await route.screen(visit);
   } catch (error) {
     if (error instanceof Stop) {
       return error.reason === 'SIGN_IN_FIRST'
-        ? signInFirst(visit)
+        ? signInFirst(route, visit)
         : refusal(visit, error.reason, undefined, error.explanation);
     }
     if (error instanceof DatabaseUnavailable) throw error;
@@ -87,11 +93,13 @@ function isForPrograms({ path }: Visit): boolean {
   return path.startsWith('/api/') || path.endsWith('.json');
 }
 
-function signInFirst(visit: Visit): Response {
-  // Only a page can be come back to: a refused POST returns to its page of departure by hand.
-  const back =
-    visit.request.method === 'GET' ? `?vers=${encodeURIComponent(visit.address + visit.url.search)}` : '';
-  return new Response(null, { status: 303, headers: { location: visit.href(`/connexion${back}`) } });
+async function signInFirst(route: Route, visit: Visit): Promise<Response> {
+  const { back, cookie } =
+    route.method === 'POST'
+      ? await keepTypedForm(route, visit)
+      : { back: visit.address + visit.url.search, cookie: null };
+  const location = visit.href(`/connexion?vers=${encodeURIComponent(back)}`);
+  return new Response(null, { status: 303, headers: { location, ...(cookie && { 'set-cookie': cookie }) } });
 }
 
 async function readSmallForm(request: Request): Promise<Form> {

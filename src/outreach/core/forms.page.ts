@@ -30,7 +30,7 @@ export function tieQuestion(ties: readonly Tie[], lang: Lang): Question {
 }
 
 export function partialDateQuestion(name: string, label: Said, lang: Lang): Question {
-  return { kind: 'text', name, label: label[lang], hint: refusals.DATE_INVALID[lang] };
+  return { kind: 'date', name, label: label[lang], hint: refusals.DATE_INVALID[lang] };
 }
 
 /** Acts under the mandate that may write for the funding chosen in the form. */

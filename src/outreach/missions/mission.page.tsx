@@ -124,7 +124,7 @@ export const missionForm = actScreens({
       endsOn,
       tie: award?.id ?? standing,
     };
-    return { title: w.change, lead: w.planLead, crumbs: crumbsTo(mission, lang), questions, values };
+    return { title: w.change, lead: w.planLead, crumbs: crumbsTo(mission, lang), questions, saved: values };
   },
   act: (visit, thing, sent) => planMission(handForTie(visit, thing.ties, sent), thing, sent),
   refusals,

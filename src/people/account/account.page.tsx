@@ -60,7 +60,7 @@ export const accountForm: ActScreens = actScreens({
         { kind: 'text', name: 'name', label: labels.name },
         { kind: 'email', name: 'email', label: labels.email, hint: w.emailHint },
       ],
-      values: { name: account.name ?? '', email: account.email ?? '' },
+      saved: { name: account.name ?? '', email: account.email ?? '' },
     };
   },
   act: async (visit, { account }, { form, once }) => {

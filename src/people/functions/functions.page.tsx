@@ -200,15 +200,16 @@ function entryPage(
         label: mandateWords.organisation[lang],
         choices: organisationChoices(loaded.organisations, lang),
       },
-      ...own.questions,
-      { kind: 'text', name: 'starts', label: w.starts, hint: w.dateHint, optional: true },
-      { kind: 'text', name: 'ends', label: w.ends, optional: true },
+      ...(own.questions ?? []),
+      { kind: 'date', name: 'starts', label: w.starts, hint: w.dateHint, optional: true },
+      { kind: 'date', name: 'ends', label: w.ends, optional: true },
       { kind: 'text', name: 'source', label: w.source },
       { kind: 'text', name: 'url', label: w.url, hint: w.urlHint, optional: true },
       { kind: 'choice', name: 'mark', label: w.mark, choices: choicesOf(w.marks) },
       ...removal,
     ],
-    values: entry
+    values: { mark: 'S' },
+    saved: entry
       ? {
           ...own.values,
           organisation: idOf(loaded, entry.organisation.slug),
@@ -218,7 +219,7 @@ function entryPage(
           url: entry.source.url,
           mark: entry.source.mark,
         }
-      : { mark: 'S' },
+      : undefined,
   };
 }
 

@@ -85,7 +85,7 @@ export const renameForm: ActScreens = actScreens({
       lead: w.nameHint,
       crumbs: crumbsOf(lang),
       questions: [{ kind: 'text', name: 'name', label: w.name, maxlength: nameLengthMax }],
-      values: { name },
+      saved: { name },
     };
   },
   act: async ({ ctx }, passkey, { form }) => {

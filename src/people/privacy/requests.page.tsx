@@ -237,7 +237,7 @@ export const retentionForm: ActScreens = actScreens({
         { kind: 'number', name: 'mailDays', label: w.mailField, hint: w.mailHint, optional: true },
         { kind: 'number', name: 'fileDays', label: w.fileField, hint: w.fileHint, optional: true },
       ],
-      values: { mailDays: String(mailDays ?? ''), fileDays: String(withdrawnFileDays ?? '') },
+      saved: { mailDays: String(mailDays ?? ''), fileDays: String(withdrawnFileDays ?? '') },
     };
   },
   act: async ({ ctx, viewer }, _, { form, once }) => {

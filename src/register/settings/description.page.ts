@@ -37,7 +37,7 @@ export const descriptionForm: ActScreens = actScreens({
         { kind: 'long', name: 'notesEn', lines: 8, label: w.notesEn, optional: true },
         ...(choices.length > 0 ? [beside] : []),
       ],
-      values: { ...description },
+      saved: { ...description },
       button: editWords.save[lang],
     };
   },

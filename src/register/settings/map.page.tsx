@@ -47,7 +47,7 @@ export const mapSettingsForm: ActScreens = actScreens({
         </div>
       ),
       questions: [{ kind: 'tick', name: 'online', label: w.online, hint, optional: true }],
-      values: { online: online ? 'yes' : '' },
+      saved: { online: online ? 'yes' : '' },
       button: editWords.save[lang],
     };
   },

@@ -158,7 +158,7 @@ export const perimeterForm: ActScreens = actScreens({
         optional: true,
       },
     ],
-    values: { perimeter: perimeterText(places) },
+    saved: { perimeter: perimeterText(places) },
     button: editWords.save[lang],
   }),
   act: ({ ctx, viewer }, _places, { form }) => setPerimeter(ctx, viewer, form.text('perimeter')),

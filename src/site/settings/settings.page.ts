@@ -103,7 +103,7 @@ export const settingsScreens = actScreens<
       lead: w.settingsLead,
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
-      values: { timeZone: state.timeZone, ...Object.fromEntries(state.runs.map((one) => [one, 'yes'])) },
+      saved: { timeZone: state.timeZone, ...Object.fromEntries(state.runs.map((one) => [one, 'yes'])) },
       questions: [
         ...activityQuestions(lang, missing, nextRoot && w.becomesRoot(nextRoot.name)),
         timeZoneQuestion(lang),
@@ -133,7 +133,7 @@ export const identityScreens = actScreens<Identity, SiteRefusal, unknown>({
       lead: w.identityLead,
       button: w.save,
       crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
-      values: { name, colour, ...saidValues('signature', signature), ...saidValues('homeLabel', homeLabel) },
+      saved: { name, colour, ...saidValues('signature', signature), ...saidValues('homeLabel', homeLabel) },
       questions: identityQuestions(lang, [
         { kind: 'said', name: 'homeLabel', label: w.homeLabel, optional: true },
         ...(logo ? [{ kind: 'tick', name: 'removeLogo', label: w.removeLogo } as const] : []),

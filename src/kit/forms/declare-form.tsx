@@ -1,0 +1,175 @@
+import type { VNode } from 'preact';
+import type { Said } from '../base/i18n.ts';
+import { sha256 } from '../base/ids.ts';
+import type { Result } from '../base/result.ts';
+import type { IncomingFile } from '../files/incoming-file.ts';
+import { type FileFields, readUpload } from '../files/multipart.ts';
+import { redirect } from '../http/answers.ts';
+import { type Form, type FormState, formOf } from '../http/form.ts';
+import { Stop } from '../http/stop.ts';
+import type { Screen, Visit } from '../http/visit.ts';
+import { codeOf, conflictFaults, type FormRefusal, faultsOf } from './faults.ts';
+import { beginEdit, EditedMeanwhile } from './form-edits.ts';
+import type { FieldRefusal } from './form-reader.ts';
+import { asTexts, type FormLook, type FormSpec } from './form-spec.ts';
+import { conflictOf, versionField } from './form-version.ts';
+import { FormView } from './form-view.tsx';
+import { idempotencyKey } from './idempotency-key.tsx';
+import { noteRefusedForm } from './page-forms.tsx';
+import { fieldsOf } from './questions.tsx';
+import { typedTexts, withStandardDates } from './typed-answers.ts';
+
+/** A form as an action receives it. `once` is the idempotency key. */
+export interface Sent {
+  readonly form: Form;
+  readonly files: readonly IncomingFile[];
+  readonly once: string;
+}
+
+/** What happens when a form is sent. */
+export interface FormHandling<Thing, Code extends string, Done> {
+  /** Throws `Stop` for whoever may not; runs before a byte of an upload is read. */
+  load(visit: Visit): Thing | Promise<Thing>;
+  act(
+    visit: Visit,
+    thing: Thing,
+    sent: Sent,
+  ): Promise<Result<Done, FormRefusal<NoInfer<Code> | FieldRefusal>>>;
+  readonly refusals: Readonly<Record<Code, Said>>;
+  /** Where to go once it is done, or the answer itself; back, unless said. */
+  next?(done: Done, visit: Visit, thing: Thing): string | Response | Promise<Response>;
+  /** Headers of the redirection, such as a cookie. */
+  headers?(visit: Visit, done: Done): Record<string, string>;
+  /** The status of a refusal with this code, where it is not 422. */
+  readonly statuses?: Readonly<Record<string, number>>;
+  /** What the file question takes. Its route is then an `upload`. */
+  readonly files?: FileFields[string];
+  /** The name of the file question; `files` unless said. */
+  readonly fileField?: string;
+}
+
+export interface FormDeclaration<Thing, Code extends string, Done> extends FormHandling<Thing, Code, Done> {
+  form(visit: Visit, thing: Thing): FormSpec;
+  /** The page to return to, also when the form is sent twice. */
+  back(visit: Visit, thing: Thing): string;
+}
+
+/** Draws the page that holds the form. */
+type Draw<Thing> = (visit: Visit, thing: Thing) => Response | Promise<Response>;
+
+export interface DeclaredForm<Thing> {
+  /** The form's markup, for any page, as many times as it has rows. */
+  Form(props: { readonly visit: Visit; readonly thing: Thing } & Partial<FormLook>): VNode;
+  /** The POST handler. A refusal draws `page` again, with the faults on top and all that was typed in this form. */
+  postOn(page: Draw<Thing>): Screen;
+}
+
+/** A form of a page that has several, or other content. For a page that is one form, see `actScreens`. */
+export function declareForm<Thing, Code extends string, Done>(
+  declaration: FormDeclaration<Thing, Code, Done>,
+): DeclaredForm<Thing> {
+  const { files, fileField = 'files' } = declaration;
+  return {
+    Form: ({ visit, thing, ...look }) => (
+      <FormView
+        visit={visit}
+        declaration={declaration}
+        spec={{ ...declaration.form(visit, thing), ...look }}
+        upload={files !== undefined}
+      />
+    ),
+    postOn: (page) => async (visit) => {
+      const thing = await declaration.load(visit);
+      const submission = { declaration, page, visit, thing };
+      if (!files) return answer({ ...submission, posted: await visit.form() }, []);
+      const texts = new URLSearchParams();
+      const read = await readUpload(visit.request, { [fileField]: files }, texts);
+      const posted = formOf(texts);
+      if (!read.ok) return refuse({ ...submission, posted }, read.refusals, posted);
+      return answer({ ...submission, posted }, read.value.files(fileField)).finally(read.value.discard);
+    },
+  };
+}
+
+/** One address for several forms, told apart by a field. The key `''` takes any other value. */
+export function byField(name: string, screens: Readonly<Record<string, Screen>>): Screen {
+  return async (visit) => {
+    const value = (await visit.form()).text(name);
+    const screen = screens[Object.hasOwn(screens, value) ? value : ''];
+    if (!screen) throw new Stop('BODY_UNREADABLE');
+    return screen(visit);
+  };
+}
+
+interface Submission<Thing, Done> {
+  readonly declaration: FormDeclaration<Thing, string, Done>;
+  readonly page: Draw<Thing>;
+  readonly visit: Visit;
+  readonly thing: Thing;
+  readonly posted: Form;
+}
+
+async function answer<Thing, Done>(
+  submission: Submission<Thing, Done>,
+  files: readonly IncomingFile[],
+): Promise<Response> {
+  const { declaration, visit, posted } = submission;
+  const { lang } = visit;
+  // Actions append a hash to the key, and the journal stores 200 characters.
+  const key = idempotencyKey(visit, posted.text('once'));
+  const once = key.length > 100 ? sha256(key) : key;
+  // Programs written before this field existed do not send it.
+  const version = posted.text(versionField);
+  const edit = version === '' ? null : await beginEdit(visit, once);
+  const thing = edit ? await declaration.load(visit) : submission.thing;
+  const current = { ...submission, thing };
+  const spec = declaration.form(visit, thing);
+  const fields = fieldsOf(spec.questions, lang);
+  const form = withStandardDates(posted, fields, lang);
+  if (edit && !edit.followsOwnEdit && spec.saved) {
+    const saved = asTexts(spec.saved);
+    const names = fields.map((one) => one.name);
+    const conflict = conflictOf(names, { version, saved, typed: typedTexts(form, fields) });
+    if (conflict) {
+      const faults = conflictFaults(conflict, { lang, fields, values: saved });
+      return drawAgain(current, spec, { values: conflict.merged, faults }, 409);
+    }
+  }
+  let done: Awaited<ReturnType<typeof declaration.act>>;
+  try {
+    done = await declaration.act(edit ? { ...visit, ctx: edit.ctx } : visit, thing, { form, files, once });
+  } catch (error) {
+    if (error instanceof EditedMeanwhile) return answer(submission, files);
+    throw error;
+  }
+  if (!done.ok) return refuse(current, done.refusals, form);
+  const next = (await declaration.next?.(done.value, visit, thing)) ?? declaration.back(visit, thing);
+  return typeof next === 'string' ? redirect(visit, next, declaration.headers?.(visit, done.value)) : next;
+}
+
+async function refuse<Thing, Done>(
+  submission: Submission<Thing, Done>,
+  refusals: readonly FormRefusal<string>[],
+  form: Form,
+): Promise<Response> {
+  const { declaration, visit, thing } = submission;
+  const codes = refusals.map(codeOf);
+  if (codes.includes('ALREADY_DONE')) return redirect(visit, declaration.back(visit, thing));
+  const spec = declaration.form(visit, thing);
+  const fields = fieldsOf(spec.questions, visit.lang);
+  const values = typedTexts(form, fields);
+  const faults = faultsOf(refusals, declaration.refusals, { lang: visit.lang, fields, values });
+  const status = codes.map((code) => declaration.statuses?.[code]).find(Boolean) ?? 422;
+  return drawAgain(submission, spec, { values, faults }, status);
+}
+
+async function drawAgain<Thing, Done>(
+  { declaration, page, visit, thing }: Submission<Thing, Done>,
+  spec: FormSpec,
+  state: FormState,
+  status: number,
+): Promise<Response> {
+  noteRefusedForm(visit, { declaration, spec, state });
+  const drawn = await page(visit, thing);
+  return drawn.status === 200 ? new Response(drawn.body, { status, headers: drawn.headers }) : drawn;
+}

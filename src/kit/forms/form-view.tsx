@@ -1,0 +1,92 @@
+import type { VNode } from 'preact';
+import { useContext } from 'preact/hooks';
+import type { FormState } from '../http/form.ts';
+import type { Visit } from '../http/visit.ts';
+import { conditionsOf } from './conditions.ts';
+import { asTexts, type Button, buttonsOf, type FormSpec } from './form-spec.ts';
+import { versionField, versionOf } from './form-version.ts';
+import { IdempotencyKey } from './idempotency-key.tsx';
+import { formsOfPage } from './page-forms.tsx';
+import { Asked, fieldsOf } from './questions.tsx';
+
+interface Props {
+  readonly visit: Visit;
+  /** Tells this form from others with the same address. */
+  readonly declaration: object;
+  readonly spec: FormSpec;
+  readonly upload: boolean;
+}
+
+/** The markup of every declared form. */
+export function FormView({ visit, declaration, spec, upload }: Props): VNode {
+  const { lang } = visit;
+  const { questions = [], intro, beside, folded } = spec;
+  const { prefix = '', returned = null } = useContext(formsOfPage)?.place(declaration, spec) ?? {};
+  const saved = spec.saved && asTexts(spec.saved);
+  const state: FormState = returned ?? { values: { ...asTexts(spec.values), ...saved }, faults: [] };
+  const names = fieldsOf(questions, lang).map((one) => one.name);
+  const conditions = conditionsOf(questions);
+  const about = spec.about && <span class="visually-hidden">, {spec.about}</span>;
+  const buttons = buttonsOf(spec).map((one) => <SubmitButton key={one.label} button={one} about={about} />);
+  const isButtonsOnly = questions.length === 0 && !intro && !beside;
+  const form = (
+    <form
+      class={isButtonsOnly ? 'form-buttons' : 'form'}
+      method="post"
+      action={visit.href(spec.path)}
+      enctype={upload ? 'multipart/form-data' : undefined}
+      {...Object.fromEntries(Object.entries(spec.data ?? {}).map(([name, value]) => [`data-${name}`, value]))}
+    >
+      {/* A refused form gets a new key, since the refusal may be that its key was used. */}
+      <IdempotencyKey visit={visit} state={state.faults.length > 0 ? undefined : state} />
+      {saved && (
+        <input
+          type="hidden"
+          name={versionField}
+          value={state.values[versionField] ?? versionOf(names, saved)}
+        />
+      )}
+      {Object.entries(spec.hidden ?? {}).map(([name, value]) => (
+        <input key={name} type="hidden" name={name} value={value} />
+      ))}
+      {typeof intro === 'string' ? <p>{intro}</p> : intro}
+      {questions.map((one) => (
+        <Asked
+          key={one.name}
+          lang={lang}
+          state={state}
+          question={one}
+          prefix={prefix}
+          conditions={conditions}
+        />
+      ))}
+      {isButtonsOnly ? (
+        buttons
+      ) : (
+        <div class="form-actions">
+          {buttons}
+          {beside}
+        </div>
+      )}
+    </form>
+  );
+  if (!folded) return form;
+  return (
+    <details open={returned !== null}>
+      <summary>
+        {folded}
+        {about}
+      </summary>
+      {form}
+    </details>
+  );
+}
+
+function SubmitButton({ button, about }: { button: Button; about: VNode | '' | undefined }): VNode {
+  return (
+    <button type="submit" class="button" data-kind={button.kind} name={button.name} value={button.value}>
+      {button.label}
+      {about}
+    </button>
+  );
+}

@@ -1,0 +1,84 @@
+import assert from 'node:assert/strict';
+import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
+import { story, type World } from '../../../test/harness/world.ts';
+import { exampleId } from '../base/ids.ts';
+
+const path = '/territoire/registre';
+const lead = 'mandate/territory-lead';
+
+function fieldsOf(page: SeenPage): Record<string, string> {
+  return page.form('Enregistrer').fields;
+}
+
+async function signInAgain(visitor: Visitor): Promise<void> {
+  await visitor.post('/entrer-comme', { mandate: exampleId(lead) });
+}
+
+async function sendExpired(world: World, visitor: Visitor, typed: Record<string, string>): Promise<string> {
+  const fields = fieldsOf(await visitor.get(path));
+  world.at('2026-11-24T09:00:00Z');
+  const signIn = await visitor.post(path, { ...fields, ...typed });
+  assert.match(signIn.text, /votre saisie est conservée une heure/);
+  return new URL(signIn.path, 'http://localhost').searchParams.get('vers') ?? '';
+}
+
+story('the second of two edits is told, and saving again keeps both people’s changes', async (world) => {
+  const [anna, bruno] = [await world.enter(lead), await world.enter(lead)];
+  const [first, second] = [fieldsOf(await anna.get(path)), fieldsOf(await bruno.get(path))];
+  await anna.post(path, { ...first, headingFr: 'Titre d’Anna', leadFr: 'Texte d’Anna' });
+
+  const told = await bruno.post(path, { ...second, leadFr: 'Texte de Bruno', notesFr: 'Note de Bruno' });
+  assert.equal(told.status, 409);
+  assert.match(told.text, /L’autre personne a enregistré « Texte d’Anna »/);
+  assert.equal(fieldsOf(await anna.get(path))['leadFr'], 'Texte d’Anna');
+
+  assert.equal((await bruno.post(path, fieldsOf(told))).status, 200);
+  const { headingFr, leadFr, notesFr } = fieldsOf(await anna.get(path));
+  assert.deepEqual([headingFr, leadFr, notesFr], ['Titre d’Anna', 'Texte de Bruno', 'Note de Bruno']);
+});
+
+story('a form sent again after the Back button, or without its version, is accepted', async (world) => {
+  const anna = await world.enter(lead);
+  const fields = fieldsOf(await anna.get(path));
+  await anna.post(path, { ...fields, headingFr: 'Un' });
+  assert.equal((await anna.post(path, { ...fields, headingFr: 'Deux' })).status, 200);
+  assert.equal(fieldsOf(await anna.get(path))['headingFr'], 'Deux');
+  assert.equal((await anna.post(path, { headingFr: 'Trois' })).status, 200);
+  assert.equal(fieldsOf(await anna.get(path))['headingFr'], 'Trois');
+});
+
+story('text typed after the sign-in expired comes back in its form, in that browser only', async (world) => {
+  const anna = await world.enter(lead);
+  const back = await sendExpired(world, anna, { leadFr: 'Écrit <b>hier</b> soir' });
+  const other = await world.enter(lead);
+  assert.doesNotMatch((await other.get(back)).body, /Écrit/);
+
+  await signInAgain(anna);
+  const resumed = await anna.get(back);
+  assert.equal(fieldsOf(resumed)['leadFr'], 'Écrit <b>hier</b> soir');
+  assert.notEqual(fieldsOf(await anna.get(path))['leadFr'], 'Écrit <b>hier</b> soir');
+  await anna.post(path, fieldsOf(resumed));
+  assert.equal(fieldsOf(await anna.get(path))['leadFr'], 'Écrit <b>hier</b> soir');
+  assert.match((await anna.get(back)).text, /Aucune saisie en attente/);
+});
+
+story('a form taken up after a sign-in is still checked against edits made meanwhile', async (world) => {
+  const anna = await world.enter(lead);
+  const back = await sendExpired(world, anna, { leadFr: 'Texte d’Anna' });
+  await (await world.enter(lead)).post(path, { leadFr: 'Texte de Bruno' });
+  await signInAgain(anna);
+  assert.equal((await anna.post(path, fieldsOf(await anna.get(back)))).status, 409);
+  world.at('2026-11-24T10:01:00Z');
+  assert.doesNotMatch((await anna.get(back)).body, /Texte d’Anna/);
+});
+
+story('a date is read day first in French, and an ambiguous one is refused in English', async (world) => {
+  const office = await world.enter('mandate/programme-office');
+  const hub = { place: 'Oslo, NO', status: 'project', source: 'Communiqué' };
+  const english = await office.post('/en/international/hubs/statut', { ...hub, since: '03/04/2026' });
+  assert.equal(english.status, 422);
+  assert.match(english.text, /can be read two ways/);
+  assert.equal(english.root.querySelector('#f-since')?.getAttribute('value'), '03/04/2026');
+  const french = await office.post('/international/hubs/statut', { ...hub, since: '03/04/2026' });
+  assert.match(french.text, /Oslo.*3 avril 2026/);
+});

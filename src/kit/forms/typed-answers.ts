@@ -1,0 +1,39 @@
+import type { Lang } from '../base/i18n.ts';
+import { parseDate } from '../dates/parse-date.ts';
+import { parseHour } from '../dates/parse-hour.ts';
+import { type Form, formOf } from '../http/form.ts';
+import { versionField } from './form-version.ts';
+import type { Question } from './questions.tsx';
+
+/**
+ * The form as actions read it: dates as YYYY-MM-DD (or YYYY-MM, or YYYY) and hours as HH:MM, however they were typed.
+ * What cannot be read is left as it is, for the action to refuse.
+ */
+export function withStandardDates(form: Form, fields: readonly Question[], lang: Lang): Form {
+  const kinds = new Map(fields.map(({ name, kind }) => [name, kind]));
+  const read = new URLSearchParams();
+  for (const name of Object.keys(form.values).filter((one) => one !== versionField))
+    for (const text of form.all(name)) read.append(name, standardText(kinds.get(name), text, lang) ?? text);
+  return formOf(read);
+}
+
+function standardText(kind: Question['kind'] | undefined, text: string, lang: Lang): string | null {
+  if (kind === 'hour') return parseHour(text);
+  if (kind !== 'day' && kind !== 'date') return null;
+  // In French 03/04/2026 is 3 April. An English reader may mean 4 March, so it is not guessed.
+  const date = parseDate(text, lang === 'fr' && isAmbiguousDate(text) ? 'day-first' : 'mixed');
+  return date.ok ? date.value : null;
+}
+
+export function isAmbiguousDate(text: string): boolean {
+  const date = parseDate(text, 'mixed');
+  return !date.ok && date.refusals.includes('DATE_AMBIGUOUS');
+}
+
+/** One text for each field, as a form is drawn from; the boxes ticked in a `ticks` question are on separate lines. */
+export function typedTexts(form: Form, fields: readonly Question[]): Record<string, string> {
+  const lists = fields
+    .filter((one) => one.kind === 'ticks')
+    .map(({ name }) => [name, form.all(name).join('\n')]);
+  return { ...form.values, ...Object.fromEntries(lists) };
+}
