@@ -88,7 +88,7 @@ test('src/ holds start.ts, app, cli and the modules, and no folder has more than
 });
 
 test('rules import no database, clock or markup', () => {
-  const impure = /^kit\/(db\/|dates\/clock)|^journal\/(record|once)|\/writes\.ts$|\.tsx$/;
+  const impure = /^kit\/(db\/|dates\/clock)|^journal\/(action|record|once)|\/writes\.ts$|\.tsx$/;
   const faults = inModules.filter(
     (file) =>
       kindOf(file.path) === 'rules' &&

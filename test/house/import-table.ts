@@ -16,7 +16,7 @@ export const floors: readonly (readonly string[])[] = [
 
 /** The files of a module that other modules may import. */
 export const entryPoints =
-  /^(\w+\/(public\.ts|writes\.ts|parts\.tsx)|journal\/(record|record-together|once)\.ts|kit\/.*)$/;
+  /^(\w+\/(public\.ts|writes\.ts|parts\.tsx)|journal\/(action|record|record-together|once)\.ts|kit\/.*)$/;
 
 /** A file is named `subject.kind.ts` or `kind.ts`. In its module, it may import its own kind and these. */
 export const kinds: Readonly<Record<string, readonly string[]>> = {
@@ -39,6 +39,6 @@ export const kinds: Readonly<Record<string, readonly string[]>> = {
 };
 
 export function kindOf(path: string): string {
-  if (/^journal\/(record|record-together|once)\.ts$/.test(path)) return 'writes';
+  if (/^journal\/(action|record|record-together|once)\.ts$/.test(path)) return 'writes';
   return path.split(/[/.]/).at(-2) ?? '';
 }

@@ -1,0 +1,87 @@
+import { sha256 } from '#kit/base/ids.ts';
+import { type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { admits, type Gate } from '#kit/http/route.ts';
+import { Stop } from '#kit/http/stop.ts';
+import { claimEachOnce, claimOnce, keysOf, onceConstraint, servedAnotherForm } from './once.ts';
+import { type Events, record } from './record.ts';
+
+/** The refusal of a submission whose idempotency key was already used. */
+export interface Repeated<Code extends string = 'ALREADY_DONE'> {
+  readonly field: null;
+  readonly code: Code;
+}
+
+export interface Action<Done, Refusal, Locked> {
+  /** Who may, written as for a route. Rights over one record are checked by `lock` or `work`, which throw `Stop`. */
+  readonly allowed: Gate;
+  /** The idempotency key: a second submission with it is refused. Null where repeating the action does no harm. */
+  readonly once: string | null;
+  /** Takes the row locks that must be held before the key is claimed. `work` gets its result. */
+  readonly lock?: (tx: Tx) => Promise<Locked>;
+  readonly work: (tx: Tx, locked: Locked) => Promise<Result<Done, Refusal>>;
+  readonly events: Events<Done>;
+  /** The refusal that each violated constraint means. */
+  readonly constraints?: Readonly<Record<string, Refusal>>;
+}
+
+/** An action whose key may not be used again with other content, as for money. */
+export interface StrictAction<Done, Refusal, Locked> extends Action<Done, Refusal, Locked> {
+  readonly once: string;
+  /** From `contentHash`. */
+  readonly content: string;
+}
+
+interface Submission {
+  readonly once: string;
+  readonly form: { readonly values: Readonly<Record<string, string>> };
+  readonly files: readonly { readonly sha256: string }[];
+}
+
+/** The hash of what a submission says. */
+export function contentHash({ form, files }: Submission): string {
+  return sha256(JSON.stringify([form.values, files.map((one) => one.sha256)]));
+}
+
+/** A key under which the same form with other answers, sent after the Back button, is a new submission. */
+export function keyWithContent({ once, form }: Submission): string {
+  return `${once}/${sha256(JSON.stringify(form.values))}`;
+}
+
+/**
+ * Runs what a person asked for: permission, transaction, idempotency key, work, journal. The key is claimed before the
+ * work, so a form sent twice is told that it is done and is not refused for its own effect.
+ */
+export function runAction<Done, Refusal = never, Locked = undefined>(
+  ctx: Ctx,
+  action: StrictAction<Done, Refusal, Locked>,
+): Promise<Result<Done, Refusal | Repeated<'ALREADY_DONE' | 'KEY_REUSED'>>>;
+export function runAction<Done, Refusal = never, Locked = undefined>(
+  ctx: Ctx,
+  action: Action<Done, Refusal, Locked>,
+): Promise<Result<Done, Refusal | Repeated>>;
+export async function runAction<Done, Refusal, Locked>(
+  ctx: Ctx,
+  action: Action<Done, Refusal, Locked> & { readonly content?: string },
+): Promise<Result<Done, Refusal | Repeated<string>>> {
+  const { allowed, once, content } = action;
+  if (ctx.requester && !admits(allowed, ctx.requester))
+    throw new Stop((allowed.kind === 'permission' && allowed.others) || 'FORBIDDEN');
+  const work = async (tx: Tx): Promise<Result<Done, Refusal | Repeated<string>>> => {
+    const locked = (await action.lock?.(tx)) as Locked;
+    if (once !== null && content !== undefined) {
+      const code = await claimWithContent(tx, once, content, ctx.now());
+      if (code) return refuse({ field: null, code });
+    } else if (once !== null) await claimOnce(tx, once, ctx.now());
+    return action.work(tx, locked);
+  };
+  const repeated: Repeated = { field: null, code: 'ALREADY_DONE' };
+  return record(ctx, action.events, work, { [onceConstraint]: repeated, ...action.constraints });
+}
+
+async function claimWithContent(tx: Tx, once: string, content: string, at: Date): Promise<string | null> {
+  const free = await claimEachOnce(tx, new Map(keysOf({ once, print: content }).map((key) => [key, at])));
+  if (free.has(once)) return null;
+  return free.size > 0 || (await servedAnotherForm(tx, once)) ? 'KEY_REUSED' : 'ALREADY_DONE';
+}
