@@ -14,6 +14,7 @@ import { importProgress } from '#register/core/progress.actions.ts';
 import { borrowed } from '../harness/test-database.ts';
 import type { SentForm } from '../harness/visitor.ts';
 import { type Changes, changesOf } from './changes.ts';
+import { checkForm, type FormChecks } from './form-checks.ts';
 import { addStrangers, type Stranger } from './strangers.ts';
 
 /** One form that writes when its owner sends it, and what happened when others did. */
@@ -21,6 +22,7 @@ export interface Probe {
   readonly route: string;
   readonly ownerRoles: readonly Role[];
   readonly attempts: readonly Attempt[];
+  readonly checks: FormChecks;
 }
 
 export interface Attempt {
@@ -88,7 +90,9 @@ export async function probe(
           ...summary(sent, control, stranger),
         });
       }
-    const result: Probe = { route: route.path, ownerRoles: owner.mandates.map((one) => one.role), attempts };
+    const checks = await checkForm(connection, () => createApp(fresh()), route, form);
+    const ownerRoles = owner.mandates.map((one) => one.role);
+    const result: Probe = { route: route.path, ownerRoles, attempts, checks };
     appendFileSync(file, `${JSON.stringify(result)}\n`);
   } finally {
     await connection.exec('rollback to savepoint probe; release savepoint probe');

@@ -1,0 +1,131 @@
+// Two things that every form owes its user, tried on a form that a story is about to send. `forms.test.ts` judges them.
+import type { HTMLElement } from 'node-html-parser';
+import type { Connection } from '#kit/db/connection.ts';
+import type { Route } from '#kit/http/route.ts';
+import { SeenPage, type SentForm } from '../harness/visitor.ts';
+
+export interface FormChecks {
+  /** Texts that were not given back after the form was sent signed out. Null where the form needs no sign-in. */
+  readonly lostAtSignIn: readonly string[] | null;
+  /** What became of a first edit when the same form, opened before it, was sent. Null where the form edits nothing. */
+  readonly firstEdit: { readonly field: string; readonly kept: boolean } | null;
+}
+
+type App = (request: Request) => Promise<Response>;
+
+export async function checkForm(
+  connection: Connection,
+  newApp: () => App,
+  route: Route,
+  form: SentForm,
+): Promise<FormChecks> {
+  await connection.exec('savepoint form_checks');
+  try {
+    const app = newApp();
+    const page = await pageOf(app, route, form);
+    return {
+      lostAtSignIn: route.gate.kind === 'public' ? null : await sendSignedOut(app, form, page),
+      firstEdit: page === null ? null : await editTwice(app, form, page),
+    };
+  } finally {
+    await connection.exec('rollback to savepoint form_checks; release savepoint form_checks');
+  }
+}
+
+async function read(app: App, url: URL, cookie: string): Promise<SeenPage> {
+  const response = await app(new Request(url, { headers: { cookie } }));
+  return new SeenPage(response.status, url.pathname, await response.text(), response.headers);
+}
+
+function formsAt(page: SeenPage, { url }: SentForm): HTMLElement[] {
+  return page.root
+    .querySelectorAll('main form[method=post]')
+    .filter((one) => new URL(one.getAttribute('action') ?? page.path, url).pathname === url.pathname);
+}
+
+/** The page that shows this form, if the story came through it. */
+async function pageOf(app: App, route: Route, form: SentForm): Promise<URL | null> {
+  const candidates = [
+    ...(form.page ? [new URL(form.page, form.url)] : []),
+    ...(route.hasPage ? [form.url] : []),
+  ];
+  for (const url of candidates) if (formsAt(await read(app, url, form.cookie), form).length > 0) return url;
+  return null;
+}
+
+async function sendSignedOut(app: App, form: SentForm, page: URL | null): Promise<string[]> {
+  const { url, body } = form;
+  const referer = (page ?? new URL('/mon-espace', url)).href;
+  const refused = await app(new Request(url, { method: 'POST', body, headers: { referer } }));
+  const back = new URL(refused.headers.get('location') ?? '/', url).searchParams.get('vers') ?? '/';
+  const cookies = [form.cookie, ...refused.headers.getSetCookie().map((one) => one.split(';')[0])];
+  const shown = await read(app, new URL(back, url), cookies.join('; '));
+  const given = shown.root.querySelectorAll('main form').flatMap((one) => [...fieldsOf(one, true).values()]);
+  const folded = (text: string): string => text.replace(/\s+/g, ' ').trim();
+  const held = folded(`${given.join(' ')} ${shown.text}`);
+  return [...body.entries()].flatMap(([name, value]) =>
+    typeof value === 'string' && name !== 'once' && !held.includes(folded(value)) ? [name] : [],
+  );
+}
+
+/** What a browser would send. */
+function fieldsOf(form: HTMLElement, everyButton = false): URLSearchParams {
+  const fields = new URLSearchParams();
+  const buttons = form.querySelectorAll('button').slice(0, everyButton ? undefined : 1);
+  for (const field of [...form.querySelectorAll('input,textarea,select'), ...buttons]) {
+    const name = field.getAttribute('name');
+    const type = field.getAttribute('type') ?? '';
+    if (!name || type === 'file' || (/checkbox|radio/.test(type) && !field.hasAttribute('checked'))) continue;
+    const options = field.querySelectorAll('option');
+    const option = options.find((one) => one.hasAttribute('selected')) ?? options[0];
+    fields.append(
+      name,
+      field.tagName === 'TEXTAREA' ? field.text : ((option ?? field).getAttribute('value') ?? ''),
+    );
+  }
+  return fields;
+}
+
+/** Other answers to try in the fields that the form came filled with. */
+function editsOf(form: HTMLElement): (readonly [name: string, value: string])[] {
+  const drawn = fieldsOf(form);
+  const texts = form.querySelectorAll('input[type=text],textarea').flatMap((field) => {
+    const name = field.getAttribute('name') ?? '';
+    const value = drawn.get(name) ?? '';
+    return value === ''
+      ? []
+      : [[name, /^\d+$/.test(value) ? String(Number(value) + 1) : `${value} bis`] as const];
+  });
+  const choices = form.querySelectorAll('select').flatMap((field) => {
+    const name = field.getAttribute('name') ?? '';
+    const values = field.querySelectorAll('option').map((one) => one.getAttribute('value') ?? '');
+    const other = values.find((value) => value !== '' && value !== drawn.get(name));
+    return drawn.get(name) && other ? [[name, other] as const] : [];
+  });
+  return [...texts.slice(0, 3), ...choices.slice(0, 1)];
+}
+
+async function editTwice(app: App, sent: SentForm, page: URL): Promise<FormChecks['firstEdit']> {
+  const formsNow = async (): Promise<HTMLElement[]> => formsAt(await read(app, page, sent.cookie), sent);
+  const [form] = await formsNow();
+  if (!form) return null;
+  const post = async (changes: Readonly<Record<string, string>>): Promise<number> => {
+    const fields = fieldsOf(form);
+    for (const [name, value] of Object.entries({ ...changes, once: crypto.randomUUID() }))
+      fields.set(name, value);
+    const multipart = new FormData();
+    for (const [name, value] of fields) multipart.append(name, value);
+    const body = form.hasAttribute('enctype') ? multipart : fields;
+    return (await app(new Request(sent.url, { method: 'POST', body, headers: { cookie: sent.cookie } })))
+      .status;
+  };
+  for (const [field, value] of editsOf(form)) {
+    if ((await post({ [field]: value })) >= 400) continue;
+    const isShown = async (): Promise<boolean> =>
+      (await formsNow()).some((one) => fieldsOf(one).get(field) === value);
+    if (!(await isShown())) return null;
+    await post({});
+    return { field, kept: await isShown() };
+  }
+  return null;
+}

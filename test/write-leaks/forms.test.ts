@@ -1,0 +1,34 @@
+import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { test } from 'node:test';
+import type { Probe } from './probe.ts';
+
+const file = process.env['TOTEM_TEST_PROBES'];
+assert.ok(file, 'this test reads what the stories recorded: run `npm test -- stories`');
+const probes: Probe[] = readFileSync(file, 'utf8')
+  .trim()
+  .split('\n')
+  .map((line) => JSON.parse(line));
+
+for (const [route, own] of Map.groupBy(probes, (probe) => probe.route)) {
+  const lost = own.flatMap(({ checks }) => (checks.lostAtSignIn ? [checks.lostAtSignIn] : []));
+  if (lost.length > 0)
+    test(`POST ${route} gives back what was typed after the sign-in expired`, () => {
+      assert.deepEqual(lost.flat(), []);
+    });
+  const edits = own.flatMap(({ checks }) => checks.firstEdit ?? []);
+  if (edits.length > 0)
+    test(`POST ${route} keeps the first of two edits`, () => {
+      assert.deepEqual(
+        edits.filter((one) => !one.kept),
+        [],
+        'give the form its stored values as `saved`',
+      );
+    });
+}
+
+test('the forms that edit a record are found', () => {
+  const edited = probes.filter(({ checks }) => checks.firstEdit).map(({ route }) => route);
+  for (const route of ['/territoire/registre', '/territoire/identite'])
+    assert.ok(edited.includes(route), route);
+});
