@@ -15,6 +15,7 @@ import { type Database, readOnly } from '#kit/db/database.ts';
 import { DatabaseUnavailable } from '#kit/db/database-error.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
 import type { KeyFile } from '#kit/files/key-file.ts';
+import { PageForms } from '#kit/forms/page-forms.tsx';
 import { type Assets, answerAsset } from '#kit/http/assets.ts';
 import type { Basemap } from '#kit/http/basemap.ts';
 import { allowTiles, type OnlineMaps } from '#kit/http/online-maps.ts';
@@ -279,6 +280,7 @@ function visitWith(
     publicDemo: parts.publicDemo ?? false,
     example: parts.example,
     publicUrl: parts.publicUrl,
+    PageForms,
     styleHref: parts.assets.styleHref,
     scriptHref: parts.assets.scriptHref,
     mapLibrary: parts.assets.mapLibrary,

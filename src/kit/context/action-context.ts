@@ -1,5 +1,4 @@
 import { civilDay } from '../dates/instant.ts';
-import type { Visit } from '../http/visit.ts';
 import type { Ctx } from './ctx.ts';
 import type { Viewer } from './viewer.ts';
 
@@ -12,6 +11,8 @@ export interface ActionContext {
   readonly publicUrl: string | null;
 }
 
-export function actionContextOf({ ctx, viewer, site }: Visit): ActionContext {
+type Request = Pick<ActionContext, 'ctx' | 'viewer'> & { readonly site: { readonly publicUrl: string } };
+
+export function actionContextOf({ ctx, viewer, site }: Request): ActionContext {
   return { ctx, viewer, today: civilDay(ctx.now()), publicUrl: site.publicUrl };
 }

@@ -1,6 +1,5 @@
 // Conditional questions need no script: each condition of a form has a number, the options that meet it carry that
 // number, and `questions.css` hides the question while none of them is chosen.
-import type { Question } from './questions.tsx';
 
 /** Met while the choice, radio or tick question `name` has one of these values. */
 export interface Condition {
@@ -8,14 +7,20 @@ export interface Condition {
   readonly is: readonly string[];
 }
 
+interface Conditional {
+  readonly kind: string;
+  readonly when?: Condition;
+  readonly questions?: readonly Conditional[];
+}
+
 /** As many as the style sheet has rules for. Later ones, and those inside `rows`, always show their question. */
 const conditionsMax = 8;
 
-export function conditionsOf(questions: readonly Question[]): Condition[] {
-  const within = (all: readonly Question[]): Condition[] =>
+export function conditionsOf(questions: readonly Conditional[]): Condition[] {
+  const within = (all: readonly Conditional[]): Condition[] =>
     all.flatMap((one) => [
       ...(one.when ? [one.when] : []),
-      ...(one.kind === 'group' || one.kind === 'section' ? within(one.questions) : []),
+      ...(one.kind === 'rows' ? [] : within(one.questions ?? [])),
     ]);
   return [...new Map(within(questions).map((one) => [JSON.stringify(one), one])).values()].slice(
     0,

@@ -1,3 +1,4 @@
+import type { ComponentChildren, VNode } from 'preact';
 import type { Lang } from '../base/i18n.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { Viewer } from '../context/viewer.ts';
@@ -47,6 +48,8 @@ export interface SiteFrame {
   readonly example: boolean;
   /** Where the public reaches this instance, without a final slash: for feeds, links in mails, and PDFs. */
   readonly publicUrl: string;
+  /** Wraps a page's body, for the forms in it. They are a layer above the page. */
+  readonly PageForms: (props: { visit: Visit; children: ComponentChildren }) => VNode;
   readonly styleHref: string;
   readonly scriptHref: string;
   readonly mapLibrary: MapLibrary;

@@ -4,7 +4,7 @@ import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
 import type { Viewer } from '../context/viewer.ts';
 import { DatabaseUnavailable } from '../db/database-error.ts';
-import { forgetResentForm, keepTypedForm } from '../forms/expired-sign-in.ts';
+import { forgetResentForm, keepTypedForm } from '../http/expired-sign-in.ts';
 import { type Form, formOf } from '../http/form.ts';
 import { jsonRefusal } from '../http/open-route.ts';
 import type { Route } from '../http/route.ts';

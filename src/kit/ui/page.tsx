@@ -4,7 +4,6 @@ import { addressIn, inLang, languages, type Said } from '../base/i18n.ts';
 import { assert } from '../base/result.ts';
 import { splitScope } from '../context/scope.ts';
 import { roleNames } from '../context/viewer.ts';
-import { PageForms } from '../forms/page-forms.tsx';
 import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
@@ -190,7 +189,7 @@ function Content({ visit, options }: { visit: Visit; options: PageOptions }): VN
       )}
       {tabs && tabs.length > 0 && <Tabs visit={visit} tabs={tabs} />}
       {notice && <Notice {...notice} />}
-      <PageForms visit={visit}>{body}</PageForms>
+      <visit.site.PageForms visit={visit}>{body}</visit.site.PageForms>
     </>
   );
 }

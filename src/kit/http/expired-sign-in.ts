@@ -3,10 +3,10 @@
 // sent it, so that nobody can hand a prepared form to somebody else by a link.
 import { newSecret } from '../base/ids.ts';
 import { readUpload } from '../files/multipart.ts';
-import { type Form, formOf } from '../http/form.ts';
-import type { Route } from '../http/route.ts';
-import { Stop } from '../http/stop.ts';
-import type { Visit } from '../http/visit.ts';
+import { type Form, formOf } from './form.ts';
+import type { Route } from './route.ts';
+import { Stop } from './stop.ts';
+import type { Visit } from './visit.ts';
 
 export interface KeptForm {
   /** Where it was sent, without the language. */
