@@ -36,6 +36,7 @@ import type { OnlineRegister } from '#sirene/public.ts';
 import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
 import { routes as knownRoutes, routesWith } from './routes.ts';
+import { createMenuReader } from './workspace-menu.ts';
 
 export interface AppParts {
   readonly database: Database;
@@ -82,7 +83,12 @@ export function createServedApp(parts: AppParts): App {
     head: shareNext(() => journalHead(read)),
     viewer: readTogether((tokens) => findViewers(read, tokens, false)),
     demoViewer: readTogether((tokens) => findViewers(read, tokens, true)),
-    dispatching: { log: parts.log, findScope: createScopeCache(read), frame: createSiteIdentity() },
+    dispatching: {
+      log: parts.log,
+      findScope: createScopeCache(read),
+      frame: createSiteIdentity(),
+      menu: createMenuReader(read, parts.log),
+    },
   };
   const { onlineRegister = null, identityProvider = null } = parts;
   const router =

@@ -17,6 +17,7 @@ import type { SiteFrame, Visit } from '#kit/http/visit.ts';
 import { withViewer } from '#kit/http/with-mandate.ts';
 import { type Log, refuseVisit, runScreen } from '#kit/ui/handle.ts';
 import { findScopeBySlug, mainOrganisation } from '#people/public.ts';
+import type { MenuReader } from './workspace-menu.ts';
 
 export interface DispatchParts {
   readonly log: Log;
@@ -24,6 +25,7 @@ export interface DispatchParts {
   findScope(kind: ScopeKind, slug: string | null): Promise<Scope | null>;
   /** The name, menu and colours around this request's page. */
   frame(visit: Visit): Promise<SiteFrame>;
+  readonly menu: MenuReader;
 }
 
 const team: readonly Role[] = ['territory_lead', 'territory_editor'];
@@ -57,7 +59,8 @@ export async function dispatch(route: Route, request: Visit, parts: DispatchPart
   const attempt = async (viewer: Viewer): Promise<Response> => {
     const scope = kind && (fixed ?? (await parts.findScope(kind, ownSlug(viewer.acting, kind))));
     const visit = kind && scope ? inScope(request, viewer, kind, scope) : withViewer(request, viewer);
-    return runScreen(route, { ...visit, site: await parts.frame(visit) }, parts.log);
+    const [site, menu] = await Promise.all([parts.frame(visit), parts.menu(route, visit, request.viewer)]);
+    return runScreen(route, { ...visit, site: { ...site, menu } }, parts.log);
   };
   const [first = person, ...others] = candidates(route, person);
   let response = await attempt(first);

@@ -1,7 +1,7 @@
 import { apiRoutes } from '#app/api/routes.ts';
 import { openDataFiles } from '#app/open-data/files.ts';
 import { withPasskeys } from '#app/passkey-routes.ts';
-import { workspaceOf } from '#app/workspace.ts';
+import { homesOf } from '#app/workspace.ts';
 import { championsRoutes } from '#champions/routes.ts';
 import { championSection } from '#champions/showcase/membership.component.tsx';
 import { showcaseRoutes } from '#champions/showcase/routes.ts';
@@ -25,6 +25,7 @@ import { acceleratorSection } from '#outreach/accelerators/section.page.tsx';
 import { outreachRoutes } from '#outreach/routes.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { peopleRoutes } from '#people/routes.ts';
+import { showSettings } from '#people/workspace/settings.page.tsx';
 import { showWorkspace } from '#people/workspace/workspace.page.tsx';
 import { credentialLink } from '#proof/credentials/card-link.component.tsx';
 import { proofRoutes } from '#proof/routes.ts';
@@ -45,7 +46,8 @@ const fixedRoutes: readonly Route[] = [
   at('GET', '/journal/verification', everybody(), showVerification),
   ...checkpointRoutes,
   ...evidenceRoutes,
-  at('GET', '/mon-espace', signedIn(), withGuides(showWorkspace(workspaceOf))),
+  at('GET', '/mon-espace', signedIn(), withGuides(showWorkspace(homesOf))),
+  at('GET', '/reglages', signedIn(), showSettings),
   ...siteRoutes,
   ...withActorChecks(championsRoutes),
   ...showcaseRoutes(credentialLink),

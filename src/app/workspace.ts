@@ -6,24 +6,27 @@ import { workspace as funding } from '#funding/overview/workspace.page.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { linkScope, scopedPath, scopeKindOfMandate } from '#kit/context/scope.ts';
 import type { Mandate, Viewer } from '#kit/context/viewer.ts';
-import type { MandateWorkspace, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { Link, MandateWorkspace, WorkspaceSource } from '#kit/http/workspace.ts';
 import { workspace as label } from '#label/overview/workspace.page.ts';
 import { workspace as outreach } from '#outreach/overview/overview.page.tsx';
 import { mailWorkspace } from '#people/outbox/failures.page.tsx';
 import { privacyWorkspace } from '#people/privacy/requests.page.tsx';
 import { findScope } from '#people/public.ts';
-import { workspace as people } from '#people/workspace/workspace.page.tsx';
+import { teamChanges } from '#people/workspace/changes.queries.ts';
+import { workspace as people } from '#people/workspace/tools.page.ts';
+import type { MandateHome } from '#people/workspace/workspace.page.tsx';
 import { workspace as register } from '#register/workspace/page.ts';
 import { workspace as guides } from '#site/guides/guides.page.tsx';
 import { workspace as site } from '#site/workspace/workspace.page.ts';
 
-const sources: readonly WorkspaceSource[] = [
-  site,
+export const sources: readonly WorkspaceSource[] = [
+  register,
   label,
   council,
   convocationWorkspace,
   funding,
-  register,
+  site,
   champions,
   evidence,
   outreach,
@@ -33,21 +36,58 @@ const sources: readonly WorkspaceSource[] = [
   guides,
 ];
 
-/** The tools and tasks of every module, for each of this person's mandates. */
-export function workspaceOf(ctx: Ctx, viewer: Viewer): Promise<MandateWorkspace[]> {
-  return Promise.all(viewer.mandates.map((mandate) => forMandate(ctx, viewer, mandate)));
+/** A person under one of their mandates, in its territory or council. */
+interface UnderMandate {
+  readonly mandate: Mandate;
+  readonly ctx: Ctx;
+  readonly viewer: Viewer;
+  prefixed<T extends Link>(links: readonly T[]): T[];
 }
 
-async function forMandate(base: Ctx, person: Viewer, mandate: Mandate): Promise<MandateWorkspace> {
+export async function underMandate(base: Ctx, person: Viewer, mandate: Mandate): Promise<UnderMandate> {
   const viewer: Viewer = { ...person, acting: mandate };
   const kind = scopeKindOfMandate(mandate);
   const scope = kind && (await findScope(base, kind, mandate.organisationId));
-  const ctx: Ctx = kind && scope ? { ...base, [kind]: scope } : base;
-  const prefixed = <T extends Tool>(one: T): T =>
-    kind && scope
-      ? { ...one, path: scopedPath(kind, linkScope(kind, scope, person.mandates), one.path) }
-      : one;
-  const tools = await Promise.all(sources.map((source) => source.tools(viewer, ctx)));
-  const tasks = await Promise.all(sources.map((source) => source.tasks(ctx, viewer)));
-  return { mandate, tools: tools.flat().map(prefixed), tasks: tasks.flat().map(prefixed) };
+  if (!kind || !scope) return { mandate, ctx: base, viewer, prefixed: (links) => [...links] };
+  const linked = linkScope(kind, scope, person.mandates);
+  return {
+    mandate,
+    ctx: { ...base, [kind]: scope },
+    viewer,
+    prefixed: (links) => links.map((one) => ({ ...one, path: scopedPath(kind, linked, one.path) })),
+  };
+}
+
+export async function readSource(
+  source: WorkspaceSource,
+  { mandate, ctx, viewer, prefixed }: UnderMandate,
+): Promise<MandateWorkspace> {
+  const [tools, tasks] = await Promise.all([source.tools(viewer, ctx), source.tasks(ctx, viewer)]);
+  return { mandate, tools: prefixed(tools), tasks: prefixed(tasks) };
+}
+
+/** What the first page shows for each of this person's mandates. */
+export function homesOf({ ctx, viewer }: Visit): Promise<MandateHome[]> {
+  return Promise.all(
+    viewer.mandates.map(async (mandate) => readHome(await underMandate(ctx, viewer, mandate))),
+  );
+}
+
+async function readHome(under: UnderMandate): Promise<MandateHome> {
+  const { mandate, ctx, viewer, prefixed } = under;
+  const kinds = sources.flatMap((source) => source.changes?.(viewer) ?? []);
+  const [parts, firstSteps, figures, changes] = await Promise.all([
+    Promise.all(sources.map((source) => readSource(source, under))),
+    Promise.all(sources.map((source) => source.firstSteps?.(ctx, viewer) ?? [])),
+    Promise.all(sources.map((source) => source.figures?.(ctx, viewer) ?? [])),
+    kinds.length === 0 ? null : teamChanges(ctx, mandate.organisationId, kinds),
+  ]);
+  return {
+    mandate,
+    tools: parts.flatMap((one) => one.tools),
+    tasks: parts.flatMap((one) => one.tasks),
+    firstSteps: prefixed(firstSteps.flat()),
+    figures: prefixed(figures.flat()),
+    changes: changes && prefixed(changes),
+  };
 }

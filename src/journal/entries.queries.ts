@@ -58,3 +58,25 @@ export async function listEntries(
 export function eventRows(...events: readonly string[]) {
   return sql`(select seq, subject, data from journal.entry where event in (${sql.join(events)}))`;
 }
+
+export interface RecentEntry extends Pick<JournalRow, 'seq' | 'at' | 'event' | 'subject'> {
+  readonly mandateId: string;
+}
+
+/** No index covers the author, so only the end of the journal is read. */
+const recentRows = 5000;
+
+/** The latest rows of these events under these mandates, newest first. Rows whose author is withheld are left out. */
+export async function recentEntries(
+  ctx: Pick<Ctx, 'db'>,
+  events: readonly string[],
+  mandateIds: readonly string[],
+  limit: number,
+): Promise<RecentEntry[]> {
+  const { rows } = await sql<RecentEntry>`
+    select seq, at, event, subject, mandate_id as "mandateId" from journal.entry
+    where seq > (select seq from journal.head) - ${recentRows} and event = any(${events}::text[])
+      and mandate_id = any(${mandateIds}::uuid[]) and data -> 'veil' is null
+    order by seq desc limit ${limit}`.execute(ctx.db);
+  return rows;
+}

@@ -17,7 +17,7 @@ export { currentCheckpoint, documentCheckpoint } from './checkpoints/checkpoint.
 export { type Checkpoint, checkpointLine, withCheckpoint } from './checkpoints/checkpoint.rules.ts';
 export { keyRing } from './checkpoints/keys.queries.ts';
 export type { KeyRing, PublicKey, Signer } from './checkpoints/keys.rules.ts';
-export { eventRows, isClosedDebate, type JournalRow, listEntries } from './entries.queries.ts';
+export { eventRows, isClosedDebate, type JournalRow, listEntries, recentEntries } from './entries.queries.ts';
 export { declaredSeals, keysSealedAsFound, verifyTable } from './seals.queries.ts';
 export { findingsLines } from './verification.command.ts';
 export {

@@ -108,7 +108,7 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs');
-  await keys.enters('link', 'Corrections demandées (1)');
+  await keys.enters('link', 'Corrections 1 en attente');
   await lead.heading('Ce que les acteurs demandent');
   await look(lead.page);
   await keys.enters('link', 'Minalogic');
@@ -193,7 +193,7 @@ test('the reference says otherwise: read, accept by the keyboard, take back', as
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs');
-  await keys.enters('link', 'Propositions du répertoire');
+  await keys.enters('link', /^Mises à jour Sirene/);
   await lead.heading('Ce que le répertoire dit autrement');
   await lead.reads('Cessées (1)', 'Déménagées (1)', '2 unités jamais relevées');
   await look(lead.page);

@@ -75,7 +75,7 @@ test('without scripts, a double is merged, its old address leads on, and it is s
   const walker = await street.as(lead, { javaScriptEnabled: false });
   const { page } = walker;
   await walker.opens('/acteurs');
-  await walker.follows('Doublons possibles');
+  await walker.follows('Doublons');
   await walker.follows(/^Orphelys/);
   await walker.heading('Une ou deux organisations ?');
   await walker.presses(/^Réunir en gardant « Orphelys \(fictif\)/);
@@ -95,7 +95,7 @@ test('with the keyboard alone, a pair is found, said to be two, taken back, merg
   const { page } = walker;
   const keys = keyboardOf(page);
   await walker.opens('/acteurs');
-  await keys.enters('link', 'Doublons possibles');
+  await keys.enters('link', 'Doublons');
   await walker.heading('Doublons possibles');
   await look(page);
   await keys.enters('link', /^Zenvia/);

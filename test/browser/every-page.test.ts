@@ -4,6 +4,7 @@ import type { Page } from 'playwright-core';
 import { routes } from '#app/routes.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { roles } from '#kit/context/viewer.ts';
+import { roleMandates as mandates } from '../harness/role-mandates.ts';
 import { axeViolations, launchChromium } from './chromium.ts';
 import { samplePaths } from './sample-paths.ts';
 import { startApp } from './start-app.ts';
@@ -16,22 +17,6 @@ after(async () => {
   await browser.close();
   await app.stop();
 });
-
-const mandates: Readonly<Record<string, string>> = {
-  territory_lead: 'territory-lead',
-  territory_editor: 'territory-editor',
-  council_secretariat: 'council-secretariat',
-  council_president: 'council-president',
-  council_member: 'council-member-7',
-  programme_office: 'programme-office',
-  expert: 'expert',
-  deciding_authority: 'deciding-authority',
-  operator: 'operator',
-  fund_manager: 'fund-manager',
-  auditor: 'auditor',
-  beneficiary: 'beneficiary-1',
-  administrator: 'administrator',
-};
 
 const windows = new Map<string, Promise<Page>>();
 

@@ -60,7 +60,7 @@ test('without scripts, a list is sent, checked, written, and undone', async () =
   const walker = await street.as(lead, { javaScriptEnabled: false });
   const { page } = walker;
   await walker.opens('/acteurs');
-  await walker.follows('Imports');
+  await walker.follows(/^Imports/);
   await walker.reads('Aucune liste importée');
   await walker.follows('Nouvel import');
   await page.getByLabel('Fichier').setInputFiles(listOf('Corolle'));

@@ -57,7 +57,7 @@ test('the form that creates an assembly, its regimes and the statutes', async ()
   const link = page.locator('main article', { hasText: email }).locator('a[href*="/connexion/"]').first();
   await page.goto(app.url + new URL((await link.getAttribute('href')) ?? '', app.url).pathname);
   await page.getByRole('button', { name: 'Me connecter' }).click();
-  await page.getByRole('button', { name: 'Se déconnecter' }).waitFor({ timeout: 10_000 });
+  await page.getByRole('heading', { name: 'Mon espace' }).waitFor({ timeout: 10_000 });
   await page.goto(`${app.url}/conseil/assemblee`);
   assert.equal(await page.locator('select[name=profile] option').count(), 7);
   await looked(page, '-conseil-assemblee');

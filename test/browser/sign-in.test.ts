@@ -62,10 +62,14 @@ test('a passkey is added, signs in and confirms a request', async () => {
   await sees(page, 'déjà enregistrée');
   await assertAccessible(page);
 
+  await page.locator('.account-menu summary').click();
   await press(page, 'Se déconnecter');
   await follow(page, 'Se connecter');
   await press(page, 'Se connecter avec une clé d’accès');
-  await follow(page, 'Clés d’accès');
+  await page.getByRole('heading', { name: 'Mon espace' }).waitFor();
+  await press(page, 'Menu');
+  await follow(page, 'Réglages');
+  await page.getByRole('link', { name: /^Clés d’accès/ }).click();
   await follow(page, 'Exiger une clé d’accès');
   await press(page, 'Exiger une clé d’accès');
   await sees(page, 'Rien n’est encore enregistré');
@@ -89,6 +93,7 @@ for (const scripts of [true, false])
     await follow(page, 'S’identifier avec ProConnect');
     await press(page, 'Dissocier');
     await sees(page, 'Associez votre identité');
+    await page.locator('.account-menu summary').click();
     await press(page, 'Se déconnecter');
     await press(page, 'Sign out');
     await page.waitForURL(`${app.url}/`);

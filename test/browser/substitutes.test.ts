@@ -31,7 +31,7 @@ async function signedIn(email: string): Promise<Page> {
   const links = page.locator('main article', { hasText: email }).locator('a[href*="/connexion/"]');
   await page.goto(app.url + new URL((await links.first().getAttribute('href')) ?? '', app.url).pathname);
   await page.getByRole('button', { name: 'Me connecter' }).click();
-  await page.getByRole('button', { name: 'Se déconnecter' }).waitFor({ timeout: 10_000 });
+  await page.getByRole('heading', { name: 'Mon espace' }).waitFor({ timeout: 10_000 });
   return page;
 }
 

@@ -50,6 +50,7 @@ export async function leadSignsInByLink(street: Street): Promise<void> {
   await lead.presses('Me connecter');
   await lead.heading('Mon espace');
   await lead.reads('Responsable 1 (fictif)', 'responsable de la candidature');
+  await lead.unfolds('Responsable 1 (fictif)');
   await lead.presses('Se déconnecter');
   await lead.page.getByRole('link', { name: 'Se connecter' }).waitFor();
 }

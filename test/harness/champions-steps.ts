@@ -13,6 +13,11 @@ export function follow(visitor: Visitor, page: SeenPage, text: string): Promise<
   return visitor.get((link.getAttribute('href') ?? '').replace(/#.*/, ''));
 }
 
+function menuLink(page: SeenPage, text: string): string {
+  const link = page.root.querySelectorAll('.shell-menu a').find((one) => one.text.startsWith(text));
+  return link?.getAttribute('href') ?? assert.fail(`no menu entry « ${text} » on ${page.path}`);
+}
+
 /** The fields of a form's conditions, from lines such as `growth:3 >= 25 %`. */
 export function criteriaFields(...lines: string[]): Fields {
   const rows = lines.flatMap((line, index) => {
@@ -27,7 +32,7 @@ export function criteriaFields(...lines: string[]): Fields {
 
 /** Writes a rule set of one track for the year 2025, from « Mon espace ». Answers its page. */
 export async function writeRules(visitor: Visitor, title: string, track: Fields): Promise<SeenPage> {
-  const tool = await follow(visitor, await visitor.get('/mon-espace'), 'Sélection des champions');
+  const tool = await visitor.get(menuLink(await visitor.get('/mon-espace'), 'Champions'));
   const form = await follow(visitor, tool, 'Écrire des règles');
   const empty = await saveForm(visitor, form.path, { titleFr: title, asOf: '2025-12-31', year: '2025' });
   const page = await saveForm(visitor, (await follow(visitor, empty, 'Ajouter une voie')).path, {

@@ -32,7 +32,8 @@ export async function publishCohort(journey: Cast): Promise<void> {
   await anna.submit('Écrire');
   await untilDone(anna);
 
-  await anna.follow('Mon espace', 'Faits des entreprises', 'Importer des faits');
+  await anna.goTo('Annuaire', 'Levées et comptes');
+  await anna.follow('Importer des faits');
   await anna.submit('Voir l’aperçu', {
     Fichier: csv('levees.csv', [
       'Entreprise;Date;Montant levé',
@@ -46,7 +47,8 @@ export async function publishCohort(journey: Cast): Promise<void> {
   anna.sees('6 000 000 €');
   await anna.submit('Enregistrer ces faits');
 
-  await anna.follow('Mon espace', 'Sélection des champions', 'Écrire des règles');
+  await anna.goTo('Champions', 'Sélection des champions');
+  await anna.follow('Écrire des règles');
   await anna.submit('Enregistrer', {
     'Titre, en français': cohortTitle,
     'Date de référence': '2025-12-31',
@@ -93,7 +95,8 @@ export async function citeCohort(journey: Cast): Promise<void> {
 /** Bruno announces a mission and picks a company of the cohort for it. */
 export async function takeOnMission(journey: Cast): Promise<void> {
   const bruno = await journey.user('Bruno');
-  await bruno.follow('Mon espace', 'Missions et concours à l’étranger', 'Annoncer une mission');
+  await bruno.goTo('International');
+  await bruno.follow('Annoncer une mission');
   await bruno.submit('Annoncer une mission', {
     'Nom, en français': 'Salon de Montréal',
     'Ville et pays': 'Montréal, Canada',

@@ -37,7 +37,8 @@ export async function councilVotes(
   await anna.submit('Clore sur ce compte');
   await anna.submit('Proclamer le résultat du point 1');
   await anna.submit('Lever la séance');
-  await anna.follow('Mon espace', 'Les délibérations', 'Soutien à la candidature');
+  await anna.goTo('Délibérations');
+  await anna.follow('Soutien à la candidature');
   anna.sees(/adopté à l.unanimité/i);
 }
 

@@ -4,7 +4,7 @@ import type { Answer, Journey, User } from './user.ts';
 const funder = { SIRET: '00000010900017', IBAN: 'FR7600000000000000000001067' };
 const applicant = { SIRET: '00000011700010', IBAN: 'FR7600000000000000000001164' };
 
-async function fromWorkspace(user: User, ...links: string[]): Promise<void> {
+async function fromWorkspace(user: User, ...links: (string | RegExp)[]): Promise<void> {
   await user.follow('Mon espace', ...links);
 }
 
@@ -60,7 +60,12 @@ export async function payAward(journey: Journey): Promise<void> {
   await doTask(chloe, 'Approuver l’ordre');
   await chloe.follow('Confirmer le paiement');
   await chloe.submit('Confirmer le paiement', { 'Référence bancaire': 'VIR-0001' });
-  await fromWorkspace(anna, 'Demandes de financement', 'Ateliers du littoral');
+  await fromWorkspace(
+    anna,
+    /^(Financements|Demandes de financement)/,
+    'Demandes de financement',
+    'Ateliers du littoral',
+  );
   anna.sees(/Payé ?12 000 €/);
 }
 

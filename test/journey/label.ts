@@ -72,7 +72,7 @@ export const grant = {
 
 /** Nobody approves twice, and Bruno is the only one without a conflict: in this programme the authority decides alone. */
 export async function signAlone(bruno: User): Promise<void> {
-  await bruno.follow('Mon espace', 'Circuit d’approbation');
+  await bruno.follow('Mon espace', 'Réglages', 'Circuit d’approbation');
   await bruno.submit('Enregistrer le circuit', { 'Étape 1 > Mandat': 'pas d’étape' });
   await bruno.follow('Mon espace', 'Rédiger la décision', /^(Rédiger|Reprendre|Modifier) le projet/);
   await bruno.submit('Enregistrer et signer la décision', grant);
@@ -81,13 +81,14 @@ export async function signAlone(bruno: User): Promise<void> {
 /** Anna is refused on her own candidature; Bruno examines it and signs the label. */
 export async function grantLabel(journey: Cast): Promise<void> {
   const anna = await journey.user('Anna');
-  await anna.follow('Mon espace', 'Instruire les dossiers déposés');
+  await anna.goTo('Candidatures', 'À instruire');
   anna.sees(candidatureTitle, 'Conflit d’intérêts');
   assert.equal(anna.root.querySelectorAll('a[href^="/instruction/"]').length, 0);
   const bruno = await journey.user('Bruno');
   await examine(bruno);
   assert.equal((await anna.window.fetch(bruno.path)).status, 403);
   await signAlone(bruno);
-  await anna.follow('Mon espace', 'Lire les candidatures', candidatureTitle);
+  await anna.goTo('Candidatures', 'Toutes les candidatures');
+  await anna.follow(candidatureTitle);
   anna.sees('Label accordé pour 3 ans');
 }

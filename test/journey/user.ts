@@ -87,8 +87,24 @@ export class User {
     for (const link of links) await this.followNear(link);
   }
 
+  /** Opens an entry of the workspace's side menu, then one of its tabs. */
+  async goTo(entry: string, tab?: string): Promise<void> {
+    if (!this.root.querySelector('.shell-menu')) await this.follow('Mon espace');
+    await this.#followIn('.shell-menu', entry);
+    if (tab) await this.#followIn('.shell-tabs', tab);
+  }
+
+  async #followIn(part: string, name: string): Promise<void> {
+    const links = this.root.querySelectorAll(`${part} a`);
+    await this.window.click(named(links, name)[0] ?? this.#missing(`link ${name}`, links));
+    await this.#read(200);
+  }
+
   async followNear(name: Name, near?: string, status = 200): Promise<void> {
-    const links = this.root.querySelectorAll('a[href]');
+    // A link of the page comes before a menu entry or a tab of the same name.
+    const inMenu = (one: HTMLElement) =>
+      Number(Boolean(one.closest('.shell-menu') ?? one.closest('.shell-tabs')));
+    const links = this.root.querySelectorAll('a[href]').sort((a, b) => inMenu(a) - inMenu(b));
     await this.window.click(nearest(named(links, name), near) ?? this.#missing(`link ${name}`, links));
     await this.#read(status);
   }

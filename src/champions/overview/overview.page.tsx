@@ -1,7 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import type { WorkspaceSource } from '#kit/http/workspace.ts';
+import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { CohortTable } from '../cohorts/cohorts.component.tsx';
 import { cohortsOfOwner, listCohorts } from '../cohorts/queries.ts';
@@ -17,7 +17,22 @@ export const workspace: WorkspaceSource = {
     const owner = ownerActing(viewer);
     if (!owner) return [];
     const label = owner.kind === 'territory' ? overviewWords.tool : overviewWords.programmeTool;
-    return [{ path: toolPaths[owner.kind], label }];
+    return [
+      tab('champions', toolPaths[owner.kind], label, owner.kind === 'programme' ? [toolPaths.territory] : []),
+    ];
+  },
+  changes: (viewer) => {
+    const owner = ownerActing(viewer);
+    if (!owner) return [];
+    const path = toolPaths[owner.kind];
+    return [
+      {
+        event: 'rule_set.saved',
+        path,
+        label: { fr: 'Règles de sélection modifiées', en: 'Selection rules edited' },
+      },
+      { event: 'cohort.published', path, label: { fr: 'Promotion publiée', en: 'Cohort published' } },
+    ];
   },
   tasks: async () => [],
 };

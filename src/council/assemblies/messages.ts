@@ -73,7 +73,7 @@ export const assemblyWords = {
 
 /** The council's tools and tasks in « Mon espace ». */
 export const workspaceWords = {
-  sittings: { fr: 'Aller aux séances du conseil', en: 'Go to the council’s sittings' },
+  sittings: { fr: 'Toutes les séances', en: 'All meetings' },
   enterMembers: { fr: 'Saisir les membres de l’assemblée', en: 'Enter the members of the assembly' },
   namePresident: {
     fr: 'Confier le mandat de président de l’assemblée',

@@ -9,6 +9,7 @@ import { undeliveredBySitting } from './undelivered.queries.ts';
 
 /** Tells the secretariat about convocations and cancellations that the mail server did not take. */
 export const convocationWorkspace: WorkspaceSource = {
+  dependsOn: ['council', 'people/message'],
   tools: () => [],
   tasks: async (ctx, viewer) => {
     if (!viewer.acting || !may(viewer, convocationPermissions, 'sending.follow')) return [];

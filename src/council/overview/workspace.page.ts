@@ -4,7 +4,17 @@ import { scopeKindOfMandate } from '#kit/context/scope.ts';
 import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
+import {
+  type ChangeKind,
+  type KeyFigure,
+  type Link,
+  setting,
+  shortcut,
+  type Task,
+  type Tool,
+  tab,
+  type WorkspaceSource,
+} from '#kit/http/workspace.ts';
 import { teamOf } from '#people/public.ts';
 import { preparationWords } from '../agenda/messages.ts';
 import { assemblyWords, workspaceWords as w } from '../assemblies/messages.ts';
@@ -22,9 +32,25 @@ import { rehearsalWords } from '../rehearsal/messages.ts';
 import { listPendingSittings, type PendingSitting } from '../sittings/list.queries.ts';
 import { addressOf } from '../sittings/request.page.ts';
 
-export const workspace: WorkspaceSource = { tools, tasks };
+export const workspace: WorkspaceSource = { dependsOn: ['council'], tools, tasks, figures, changes };
 
-const creation: Tool = { path: '/conseil/assemblee', label: memberWords.createAssembly };
+const descriptions = {
+  past: {
+    fr: 'Ajoutez une délibération votée avant l’ouverture de ce site.',
+    en: 'Add a resolution passed before this site opened.',
+  },
+  groups: {
+    fr: 'Présentez au public les groupes politiques de l’assemblée.',
+    en: 'Describe the council’s political groups to the public.',
+  },
+  siret: {
+    fr: 'Il identifie la collectivité dans les données ouvertes.',
+    en: 'It identifies the authority in open data.',
+  },
+  rehearsal: { fr: 'Exercez-vous avec des membres fictifs.', en: 'Practise with fictitious members.' },
+} as const;
+
+const creation: Link = { path: '/conseil/assemblee', label: memberWords.createAssembly };
 
 async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
   const { acting } = viewer;
@@ -33,23 +59,79 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
   const desk = may(viewer, convocationPermissions, 'sitting.prepare');
   const all = await listAssemblies(ctx);
   const own = all.find((one) => one.id === acting.organisationId);
-  const sittings = { path: '/conseil/seances', label: w.sittings };
-  if (!own) return clerk ? [sittings, creation] : [sittings];
+  const sittings = tab('sittings', '/conseil/seances', w.sittings, ['/conseil/seances']);
+  if (!own) return clerk ? [sittings, shortcut(creation.path, creation.label)] : [sittings];
   const isPublic = own.openTo === 'everybody';
   const rehearses =
     own.slug.endsWith('-repetition') || all.some((one) => one.slug === `${own.slug}-repetition`);
-  const offers: readonly (readonly [shown: boolean, path: string, label: Said])[] = [
-    [desk, '/conseil/seances/nouvelle', preparationWords.prepareNew],
-    [true, '/conseil/membres', memberWords.title],
-    [isPublic, '/conseil/deliberations', assemblyWords.deliberations],
-    [true, '/conseil/regles', profileWords.title],
-    [desk && isPublic, '/conseil/echeances', deadlineWords.title],
-    [clerk && isPublic, '/conseil/deliberation-passee', pastWords.deliberationTitle],
-    [clerk && isPublic, '/conseil/groupes/description', pastWords.groupsTitle],
-    [clerk && isPublic, '/conseil/siret', assemblyWords.enterSiret],
-    [clerk && isPublic && !rehearses, '/conseil/repetition', rehearsalWords.title],
+  const keeps = clerk && isPublic;
+  const offers: readonly (readonly [shown: boolean, tool: Tool])[] = [
+    [desk, shortcut('/conseil/seances/nouvelle', preparationWords.prepareNew)],
+    [desk && isPublic, tab('sittings', '/conseil/echeances', deadlineWords.title)],
+    [
+      isPublic,
+      tab('deliberations', '/conseil/deliberations', assemblyWords.deliberations, ['/conseil/deliberations']),
+    ],
+    [
+      true,
+      tab('members', '/conseil/membres', memberWords.title, [
+        '/conseil/membres',
+        '/conseil/president',
+        '/conseil/groupes',
+      ]),
+    ],
+    [true, tab('sittings', '/conseil/regles', profileWords.title)],
+    [keeps, setting('/conseil/deliberation-passee', pastWords.deliberationTitle, descriptions.past)],
+    [keeps, setting('/conseil/groupes/description', pastWords.groupsTitle, descriptions.groups)],
+    [keeps, setting('/conseil/siret', assemblyWords.enterSiret, descriptions.siret)],
+    [keeps && !rehearses, setting('/conseil/repetition', rehearsalWords.title, descriptions.rehearsal)],
   ];
-  return [sittings, ...offers.filter(([shown]) => shown).map(([, path, label]) => ({ path, label }))];
+  return [sittings, ...offers.filter(([shown]) => shown).map(([, tool]) => tool)];
+}
+
+async function figures(ctx: Ctx, { acting, personId }: Viewer): Promise<KeyFigure[]> {
+  if (!acting || scopeKindOfMandate(acting) !== 'council') return [];
+  const { organisationId } = acting;
+  const assembly = await assemblyOfOrganisation(ctx, organisationId);
+  const members = assembly && (await findMembers(ctx, { organisationId }));
+  if (!assembly || !members) return [];
+  const sittings = await listPendingSittings(ctx, assembly.id, personId);
+  const closed = sittings.filter((one) => one.state === 'closed').length;
+  const drafted = sittings.filter((one) => one.state === 'drafted').length;
+  return [
+    {
+      path: '/conseil/seances',
+      label: { fr: 'Séances convoquées ou en cours', en: 'Meetings convened or under way' },
+      value: sittings.length - closed - drafted,
+    },
+    { path: '/conseil/seances', label: { fr: 'Séances tenues', en: 'Meetings held' }, value: closed },
+    {
+      path: '/conseil/membres',
+      label: { fr: 'Membres en exercice', en: 'Members in office' },
+      value: members.today.inOffice,
+    },
+  ];
+}
+
+function changes({ acting }: Viewer): ChangeKind[] {
+  if (acting?.role !== 'council_secretariat' && acting?.role !== 'council_president') return [];
+  const path = '/conseil/seances';
+  return [
+    { event: 'sitting.convened', path, label: { fr: 'Séance convoquée', en: 'Meeting convened' } },
+    { event: 'sitting.cancelled', path, label: { fr: 'Séance annulée', en: 'Meeting cancelled' } },
+    { event: 'sitting.closed', path, label: { fr: 'Séance levée', en: 'Meeting closed' } },
+    { event: 'minutes.published', path, label: { fr: 'Procès-verbal publié', en: 'Minutes published' } },
+    {
+      event: 'deliberation.published',
+      path: '/conseil/deliberations',
+      label: { fr: 'Délibération publiée', en: 'Resolution published' },
+    },
+    {
+      event: 'members.imported',
+      path: '/conseil/membres',
+      label: { fr: 'Liste des membres importée', en: 'Member list imported' },
+    },
+  ];
 }
 
 async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {

@@ -4,7 +4,7 @@ import { may } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import type { WorkspaceSource } from '#kit/http/workspace.ts';
+import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import {
@@ -203,6 +203,10 @@ export const workspace: WorkspaceSource = {
   tools: (viewer) =>
     (['territory', 'programme'] as const)
       .filter((kind) => may(viewer, evidencePermissions, editVerbs[kind]))
-      .map((kind) => ({ path: managePaths[kind], label: entryWords[kind] })),
+      .map((kind) =>
+        kind === 'territory'
+          ? tab('figures', managePaths[kind], { fr: 'Chiffres et chronologie', en: 'Figures and timeline' })
+          : tab('site', managePaths[kind], { fr: 'Chiffres du programme', en: 'Programme figures' }),
+      ),
   tasks: async () => [],
 };

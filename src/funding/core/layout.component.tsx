@@ -45,7 +45,7 @@ export function fundingPage(
     ...options,
     body: (
       <>
-        {!options.crumbs && (
+        {!options.crumbs && !visit.site.menu && (
           <nav class="no-print" aria-label={fundingWords.funding[lang]}>
             <ul class="view-tabs">
               {open.map((one) => (

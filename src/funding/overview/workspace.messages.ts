@@ -1,6 +1,19 @@
 export const toolWords = {
-  envelopes: { fr: 'Enveloppes et comptes', en: 'Envelopes and books' },
+  envelopes: { fr: 'Vue d’ensemble', en: 'Overview' },
   applications: { fr: 'Demandes de financement', en: 'Funding applications' },
+  calls: { fr: 'Appels', en: 'Calls' },
+  payments: { fr: 'Paiements', en: 'Payments' },
+  portfolio: { fr: 'Portefeuille', en: 'Portfolio' },
+  statements: { fr: 'Relevés bancaires', en: 'Bank statements' },
+  inKind: { fr: 'En nature', en: 'In kind' },
+  report: { fr: 'Rapport', en: 'Report' },
+  verify: { fr: 'Vérification des comptes', en: 'Check the books' },
+  exports: { fr: 'Exports', en: 'Exports' },
+  facts: { fr: 'Montants annoncés', en: 'Announced amounts' },
+  pending: { fr: 'Demandes sans décision', en: 'Applications awaiting a decision' },
+  running: { fr: 'Aides en cours', en: 'Active awards' },
+  paid: { fr: 'Total versé', en: 'Total paid' },
+  rehearsal: { fr: 'Total versé (répétition)', en: 'Total paid (rehearsal)' },
 } as const;
 
 export const taskWords = {

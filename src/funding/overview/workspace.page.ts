@@ -1,25 +1,19 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
+import type { Task, WorkspaceSource } from '#kit/http/workspace.ts';
 import { duesOf, hasLapsed } from '../applications/deadlines.rules.ts';
 import { stepTitles } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { ownApplications } from '../applications/queries.ts';
-import { auditWords } from '../audit/messages.ts';
 import { awardObstacle } from '../awards/obstacles.queries.ts';
 import { overpaid } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { committeeWords } from '../committee/messages.ts';
 import { type CommitteeFile, committeeFiles, committeeOf } from '../committee/queries.ts';
-import { fundingWords } from '../core/messages.ts';
-import { exportWords } from '../exports/messages.ts';
-import { factWords } from '../facts/messages.ts';
 import { inKindWords } from '../in-kind/messages.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import { readCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
-import { envelopeFormWords } from '../ledger/messages.ts';
-import { portfolioWords } from '../ledger/position.messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import {
   awardTotals,
@@ -37,23 +31,20 @@ import type { Envelope } from '../model/envelope.rules.ts';
 import { mayPrepare, type Order, type OrderVerb, orderObstacle, orderVerbs } from '../model/order.rules.ts';
 import {
   applicationPath,
-  applicationsPath,
   callPath,
-  callsPath,
   envelopePath,
-  factsPath,
-  fundingPath,
   inBooks,
   paymentsPath,
   statementsPath,
 } from '../model/paths.rules.ts';
 import { fundingPermissions, isInterested, keepsBooks, manages } from '../model/rights.rules.ts';
 import { isUnexplained } from '../payments/lists.component.tsx';
-import { paymentWords, statementWords } from '../payments/messages.ts';
+import { paymentWords } from '../payments/messages.ts';
 import { isSendable } from '../payments/pain-001.rules.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
 import { reconciledLines, selectStatements } from '../payments/statements.queries.ts';
-import { taskWords, toolWords } from './workspace.messages.ts';
+import { taskWords } from './workspace.messages.ts';
+import { fundingChanges, fundingFigures, fundingTools } from './workspace-tools.page.ts';
 
 /** What waits for this person under the acting mandate. */
 export async function fundingTasks(hand: Hand): Promise<Task[]> {
@@ -240,26 +231,11 @@ async function statementTasks({ ctx, viewer }: Hand): Promise<Task[]> {
   return tasks;
 }
 
-const tools: readonly (Tool & { readonly verb: keyof typeof fundingPermissions })[] = [
-  { verb: 'payments.list', path: fundingPath, label: toolWords.envelopes },
-  { verb: 'books.keep', path: `${fundingPath}/enveloppes/nouvelle`, label: envelopeFormWords.open },
-  { verb: 'applications.list', path: callsPath, label: fundingWords.calls },
-  { verb: 'applications.list', path: applicationsPath, label: toolWords.applications },
-  { verb: 'payments.list', path: paymentsPath, label: paymentWords.payments },
-  { verb: 'payments.list', path: `${fundingPath}/portefeuille`, label: portfolioWords.title },
-  { verb: 'books.audit', path: statementsPath, label: statementWords.statements },
-  { verb: 'books.audit', path: `${fundingPath}/nature`, label: inKindWords.title },
-  { verb: 'books.audit', path: `${fundingPath}/rapport`, label: auditWords.title },
-  { verb: 'books.audit', path: `${fundingPath}/verification`, label: auditWords.verify },
-  { verb: 'payments.list', path: `${fundingPath}/exports`, label: exportWords.title },
-  { verb: 'facts.write', path: factsPath, label: factWords.title },
-];
-
 export const workspace: WorkspaceSource = {
-  tools: (viewer) =>
-    tools
-      .filter(({ verb }) => may(viewer, fundingPermissions, verb))
-      .map(({ path, label }) => ({ path, label })),
+  dependsOn: ['funding', 'council/deliberation', 'council/sitting'],
+  tools: fundingTools,
+  figures: fundingFigures,
+  changes: fundingChanges,
   tasks: async (ctx, viewer) =>
     may(viewer, fundingPermissions, 'applications.list')
       ? fundingTasks({ ctx, viewer, today: civilDay(ctx.now()), publicUrl: null })

@@ -9,6 +9,11 @@ export const frameWords = {
   actingAs: { fr: 'Vous agissez comme', en: 'You act as' },
   noMandate: { fr: 'sans mandat en cours', en: 'without a current mandate' },
   workspace: { fr: 'Mon espace', en: 'My workspace' },
+  settings: { fr: 'Réglages', en: 'Settings' },
+  workspaceNav: { fr: 'Menu de travail', en: 'Workspace menu' },
+  viewSite: { fr: 'Voir le site', en: 'View site' },
+  account: { fr: 'Mon compte', en: 'My account' },
+  waiting: { fr: 'en attente', en: 'waiting' },
   demo: {
     fr: 'Exemple : les personnes numérotées et les répétitions sont fictives ; chaque fait historique porte sa source.',
     en: 'Example: numbered people and rehearsals are fictitious; each historical fact carries its source.',

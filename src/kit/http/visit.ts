@@ -6,6 +6,7 @@ import type { MapLibrary } from './assets.ts';
 import type { BasemapStyle } from './basemap.ts';
 import type { Form } from './form.ts';
 import type { OnlineMaps } from './online-maps.ts';
+import type { WorkspaceMenu } from './workspace.ts';
 
 /** What the header and the page titles show of this site. */
 export interface SiteIdentity {
@@ -37,6 +38,8 @@ export interface SiteFrame {
   readonly searchPath?: string;
   /** The path of this site's link preview images. */
   readonly previewPath?: string;
+  /** Set on a signed-in person's working pages, which are drawn in the shell. */
+  readonly menu?: WorkspaceMenu | undefined;
   readonly identity: SiteIdentity;
   /** Where messages go: to a mail server, to the demo's visible outbox, or nowhere. */
   readonly mail: 'smtp' | 'outbox' | 'none';

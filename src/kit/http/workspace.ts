@@ -1,26 +1,103 @@
 import type { Said } from '../base/i18n.ts';
 import type { Ctx } from '../context/ctx.ts';
 import type { Mandate, Viewer } from '../context/viewer.ts';
+import type { SectionName } from './workspace-sections.ts';
 
-/** A page in the workspace's menu. */
-export interface Tool {
+export interface Link {
   readonly path: string;
   readonly label: Said;
 }
 
-/** Something that waits for a person. `due` is a day, YYYY-MM-DD; null when there is no deadline. */
-export interface Task extends Tool {
-  readonly due: string | null;
+/** A page of daily work. The menu shows its section, and the section's pages are its tabs. */
+export interface TabTool extends Link {
+  readonly kind: 'tab';
+  readonly section: SectionName;
+  /** Public pages at or below these paths open in the shell too. Pages below `path` that need a sign-in always do. */
+  readonly covers: readonly string[];
 }
 
-/** What a module adds to « Mon espace ». Called once per mandate; paths get the prefix of its territory or council. */
+export interface SettingTool extends Link {
+  readonly kind: 'setting';
+  /** One line that says what is set there. */
+  readonly about: Said;
+}
+
+/** Shortcuts and guides are listed on the first page. */
+export type Tool = TabTool | SettingTool | (Link & { readonly kind: 'shortcut' | 'guide' });
+
+export function tab(section: SectionName, path: string, label: Said, covers: readonly string[] = []): Tool {
+  return { kind: 'tab', section, path, label, covers };
+}
+
+export function setting(path: string, label: Said, about: Said): Tool {
+  return { kind: 'setting', path, label, about };
+}
+
+export function shortcut(path: string, label: Said): Tool {
+  return { kind: 'shortcut', path, label };
+}
+
+/** Something that waits for a person. `due` is a day, YYYY-MM-DD; null when there is no deadline. */
+export interface Task extends Link {
+  readonly due: string | null;
+  /** How many items it stands for, when it is a whole queue. */
+  readonly count?: number;
+}
+
+/** A step of setting up an instance. */
+export interface FirstStep extends Link {
+  readonly done: boolean;
+}
+
+/** A number on the first page, with a link to what it counts. */
+export interface KeyFigure extends Link {
+  readonly value: number | Said;
+}
+
+/** How the first page lists journal entries of one event, written by the reader's own organisation. */
+export interface ChangeKind extends Link {
+  readonly event: string;
+  /** The name and page of the entry's subject; null when it is gone. */
+  readonly find?: (ctx: Ctx, subject: string) => Promise<{ name: string; path: string } | null>;
+}
+
+/** What a module adds to the workspace. Called once per mandate; paths get the prefix of its territory or council. */
 export interface WorkspaceSource {
+  /**
+   * The journal subjects (`module` or `module/kind`) that its tools and tasks are read from. The menu reads them again only
+   * after an entry on one of these, or on a new day. Without it, they are read again after any entry.
+   */
+  readonly dependsOn?: readonly string[];
   tools(viewer: Viewer, ctx: Ctx): readonly Tool[] | Promise<readonly Tool[]>;
   tasks(ctx: Ctx, viewer: Viewer): Promise<readonly Task[]>;
+  firstSteps?(ctx: Ctx, viewer: Viewer): Promise<readonly FirstStep[]>;
+  figures?(ctx: Ctx, viewer: Viewer): Promise<readonly KeyFigure[]>;
+  changes?(viewer: Viewer): readonly ChangeKind[];
 }
 
 export interface MandateWorkspace {
   readonly mandate: Mandate;
   readonly tools: readonly Tool[];
   readonly tasks: readonly Task[];
+}
+
+export interface MenuLink extends Link {
+  /** How many things wait there. */
+  readonly count: number;
+  readonly current: boolean;
+}
+
+export interface MenuEntry extends MenuLink {
+  /** The heading above it, in a long menu. */
+  readonly group: Said | null;
+  /** The territory or council, when the menu has this section for several. */
+  readonly owner: string | null;
+}
+
+/** The side menu as one page shows it. Its paths already have their prefix. */
+export interface WorkspaceMenu {
+  readonly entries: readonly MenuEntry[];
+  /** The pages of the current section. */
+  readonly tabs: readonly MenuLink[];
+  readonly settings: readonly (SettingTool & Pick<MenuEntry, 'owner' | 'count'>)[];
 }

@@ -84,7 +84,7 @@ export function Tabs({ visit, tabs }: { visit: Visit; tabs: readonly Tab[] }): V
           <li key={path}>
             <a href={visit.href(path)} aria-current={current ? 'page' : undefined}>
               {label}
-              {count ? <Count count={count} /> : null}
+              <Count count={count ?? 0} />
             </a>
           </li>
         ))}
@@ -93,11 +93,12 @@ export function Tabs({ visit, tabs }: { visit: Visit; tabs: readonly Tab[] }): V
   );
 }
 
-function Count({ count }: { count: number }): VNode {
+export function Count({ count }: { count: number }): VNode | null {
+  if (count === 0) return null;
   return (
     <>
       {' '}
-      <span class="count">{count}</span>
+      <span class="waiting-count">{count}</span>
     </>
   );
 }

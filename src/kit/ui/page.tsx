@@ -1,39 +1,23 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
-import { addressIn, inLang, languages, type Said } from '../base/i18n.ts';
+import { inLang, type Said } from '../base/i18n.ts';
 import { assert } from '../base/result.ts';
 import { splitScope } from '../context/scope.ts';
-import { roleNames } from '../context/viewer.ts';
 import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
 import type { NavLink, Visit } from '../http/visit.ts';
+import { ActingAs, Brand, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { Notice, type NoticeProps } from './notice.tsx';
-import { organisationNameIn } from './organisation-name.ts';
 import { type Heading, type PageAction, PageHead, type Tab, Tabs } from './page-head.tsx';
 import { SharingTags } from './sharing-tags.tsx';
+import { SectionTabs, ShellHeader } from './shell.tsx';
 import { SiteSearch } from './site-search.tsx';
 
-/** The mark: a lit summit on two carried strata. Inline, so that its ink follows the text colour. */
-export function BrandMark() {
-  return (
-    <svg class="brand-mark" viewBox="0 0 32 32" aria-hidden="true">
-      <path class="brand-lit" d="M18 1 27 11H5L11.5 5.5 14 7.2z" />
-      <path
-        class="brand-ink"
-        fill-rule="evenodd"
-        d="M3 12.5h26v8H3zM10.5 14.1a2.4 2.4 0 1 0 0 4.8 2.4 2.4 0 0 0 0-4.8zM21.5 14.1a2.4 2.4 0 1 0 0 4.8 2.4 2.4 0 0 0 0-4.8z"
-      />
-      <path class="brand-ink" fill-rule="evenodd" d="M6 22h20v9H6zM11 25.6h10v1.8H11z" />
-    </svg>
-  );
-}
-
-const myTools: Said = { fr: 'Mes outils', en: 'My tools' };
 const allSections: Said = { fr: 'Plan du site', en: 'Site map' };
 
 /** The way in, or the way out. */
-export function SignInTools({ visit }: { visit: Visit }) {
+function SignInTools({ visit }: { visit: Visit }) {
   const w = inLang(frameWords, visit.lang);
   if (visit.viewer.personId === null) {
     return (
@@ -46,33 +30,10 @@ export function SignInTools({ visit }: { visit: Visit }) {
   return (
     <>
       <a href={visit.href('/mon-espace')}>{w.workspace}</a>
-      <form method="post" action={visit.href('/sortie')}>
-        <button class="button" data-kind="quiet" type="submit">
-          {w.signOut}
-        </button>
-      </form>
+      <SignOut visit={visit} />
     </>
   );
 }
-
-/** The line that says under which mandate one acts: every act is signed with it. */
-export function ActingAs({ visit }: { visit: Visit }) {
-  const w = inLang(frameWords, visit.lang);
-  const { viewer } = visit;
-  if (viewer.personId === null) return null;
-  const { acting } = viewer;
-  return (
-    <p class="acting-as">
-      {w.actingAs} <strong>{viewer.name}</strong>,{' '}
-      {acting
-        ? `${roleNames[acting.role][visit.lang]}, ${organisationNameIn(acting.organisationName, visit.lang)}`
-        : w.noMandate}
-      . {viewer.mandates.length > 0 && <a href={visit.href('/mon-espace#outils')}>{myTools[visit.lang]}</a>}
-    </p>
-  );
-}
-
-const languageNames = { fr: 'Français', en: 'English' } as const;
 
 export interface Crumb {
   readonly path: string;
@@ -124,7 +85,6 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
   const { name, logo, palette } = site.identity;
   // On the body, which Turbo replaces: a style in the head would follow the reader to another territory.
   const brand = palette && { 'data-brand': '', style: palette };
-  const path = visit.address + visit.url.search;
   return (
     <html lang={lang}>
       <head>
@@ -164,11 +124,12 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
           </main>
         </body>
       ) : (
-        <body {...brand} {...liveOf(visit, options)}>
+        <body class={site.menu && 'shell'} {...brand} {...liveOf(visit, options)}>
           <a class="skip" href="#main">
             {w.skip}
           </a>
-          <Header visit={visit} path={path} />
+          {site.menu ? <ShellHeader visit={visit} menu={site.menu} /> : <Header visit={visit} />}
+          {site.menu && <SectionTabs visit={visit} menu={site.menu} />}
           <main class={options.layout ?? 'page'} id="main" tabindex={-1}>
             {options.crumbs && <Breadcrumb visit={visit} crumbs={options.crumbs} title={options.title} />}
             <Content visit={visit} options={options} />
@@ -210,38 +171,18 @@ function liveOf({ ctx, began }: Visit, { live }: PageOptions) {
   return { 'data-live': live, 'data-live-version': drawnVersion(ctx.live, live, began) };
 }
 
-function Header({ visit, path }: { visit: Visit; path: string }) {
+function Header({ visit }: { visit: Visit }) {
   const w = inLang(frameWords, visit.lang);
-  const { name, home, signature, logo } = visit.site.identity;
   return (
     <header class="site-header">
       {visit.site.example && <p class="demo-banner">{w.demo}</p>}
       <div class="site-header-bar">
-        <a class="brand" href={visit.href(home)}>
-          {logo ? <img class="brand-logo" src={logo} alt="" /> : <BrandMark />}
-          <span class="brand-text">
-            <span class="brand-name">{name}</span>{' '}
-            {signature && <span class="brand-territory">{signature}</span>}
-          </span>
-        </a>
+        <Brand visit={visit} path={visit.site.identity.home} />
         <button class="menu-button" type="button" popovertarget="site-menu">
           Menu
         </button>
         <div class="site-tools">
-          <p class="lang-switch">
-            {languages.map((lang) => (
-              <span key={lang}>
-                <a
-                  href={addressIn(lang, path)}
-                  lang={lang}
-                  hreflang={lang}
-                  aria-current={lang === visit.lang ? 'true' : undefined}
-                >
-                  {languageNames[lang]}
-                </a>{' '}
-              </span>
-            ))}
-          </p>
+          <LanguageSwitch visit={visit} />
           <SignInTools visit={visit} />
         </div>
       </div>

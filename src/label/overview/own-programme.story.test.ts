@@ -278,7 +278,7 @@ onEmpty(
       'Nom de la source': 'Recueil des actes',
       Solidité: 'lu dans la source',
     };
-    await bruno.follow('Mon espace', 'Enregistrer un label antérieur');
+    await bruno.goTo('Labels', 'Enregistrer un label antérieur');
     await bruno.submit(
       'Enregistrer un label',
       {

@@ -3,7 +3,16 @@ import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
-import type { Task, WorkspaceSource } from '#kit/http/workspace.ts';
+import {
+  type ChangeKind,
+  type KeyFigure,
+  setting,
+  shortcut,
+  type Task,
+  type Tool,
+  tab,
+  type WorkspaceSource,
+} from '#kit/http/workspace.ts';
 import { draftName } from '../call-editor/draft.component.tsx';
 import { listEditionDrafts } from '../call-editor/queries.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
@@ -31,14 +40,21 @@ import { findReview } from '../scoring/reviews.queries.ts';
 import { siteVisitsOf } from '../site-visits/queries.ts';
 
 export const workspaceWords = {
-  candidatures: { fr: 'Lire les candidatures', en: 'Read the candidatures' },
+  candidatures: { fr: 'Toutes les candidatures', en: 'All applications' },
   calls: { fr: 'Préparer un appel', en: 'Prepare a call' },
-  examine: { fr: 'Instruire les dossiers déposés', en: 'Examine the files deposited' },
-  decisions: { fr: 'Voir ce qui attend une décision', en: 'See what waits for a decision' },
-  jury: { fr: 'Préparer le comité d’experts', en: 'Prepare the committee of experts' },
-  deadlines: { fr: 'Suivre les échéances des labels', en: 'Follow the deadlines of labels' },
-  expertise: { fr: 'Voir ce qui m’est confié', en: 'See what is entrusted to me' },
-  profile: { fr: 'Tenir mon profil d’expert', en: 'Edit my expert profile' },
+  drafts: { fr: 'Brouillons', en: 'Drafts' },
+  published: { fr: 'Appels publiés', en: 'Published calls' },
+  examine: { fr: 'À instruire', en: 'To examine' },
+  decisions: { fr: 'Décisions', en: 'Decisions' },
+  jury: { fr: 'Comité d’experts', en: 'Expert committee' },
+  deadlines: { fr: 'Échéances des labels', en: 'Label deadlines' },
+  expertise: { fr: 'Mes évaluations', en: 'My reviews' },
+  profile: { fr: 'Mon profil d’expert', en: 'My expert profile' },
+  profileAbout: { fr: 'Vos compétences et vos liens d’intérêts.', en: 'Your skills and declared interests.' },
+  chainAbout: {
+    fr: 'Qui approuve et qui signe une décision, dans quel ordre.',
+    en: 'Who approves and signs a decision, and in which order.',
+  },
   dossier: { fr: 'Ouvrir le dossier', en: 'Open the file' },
   publish: { fr: 'Terminer et publier l’appel', en: 'Finish and publish the call' },
   answerCall: { fr: 'Répondre à l’appel', en: 'Answer the call' },
@@ -75,20 +91,52 @@ const team: readonly Role[] = ['territory_lead', 'territory_editor'];
 const office: readonly Role[] = ['programme_office'];
 const examiners = officePermissions['instruction.read'];
 
-const toolPages: readonly (readonly [path: string, label: Said, roles: readonly Role[]])[] = [
-  ['/candidatures/nouvelle', openingWords.title, ['territory_lead']],
-  ['/appels/brouillons', workspaceWords.calls, office],
-  ['/appels/nouveau', publishCallWords.title, office],
-  ['/instruction', workspaceWords.examine, examiners],
-  ['/jury', workspaceWords.jury, office],
-  ['/jury/experts', juryWords.experts, office],
-  ['/decisions', workspaceWords.decisions, examiners],
-  ['/decisions/circuit', chainWords.title, examiners],
-  ['/labels/echeances', workspaceWords.deadlines, examiners],
+const toolPages: readonly (readonly [tool: Tool, roles: readonly Role[]])[] = [
+  [shortcut('/candidatures/nouvelle', openingWords.title), ['territory_lead']],
+  [shortcut('/appels/brouillons', workspaceWords.calls), office],
+  [tab('calls', '/appels/brouillons', workspaceWords.drafts), office],
+  [tab('calls', '/appels', workspaceWords.published, ['/appels']), office],
+  [tab('calls', '/appels/nouveau', publishCallWords.title), office],
+  [tab('candidatures', '/instruction', workspaceWords.examine), examiners],
+  [tab('candidatures', '/jury', workspaceWords.jury), office],
+  [tab('candidatures', '/jury/experts', juryWords.experts), office],
+  [tab('candidatures', '/decisions', workspaceWords.decisions), examiners],
+  [
+    tab('candidatures', '/candidatures', workspaceWords.candidatures, ['/candidatures']),
+    [...team, ...examiners, 'expert'],
+  ],
+  [tab('labels', '/labels/echeances', workspaceWords.deadlines), examiners],
+  [tab('reviews', '/expertise', workspaceWords.expertise), ['expert']],
+  [setting('/decisions/circuit', chainWords.title, workspaceWords.chainAbout), examiners],
+  [setting('/expertise/profil', workspaceWords.profile, workspaceWords.profileAbout), ['expert']],
+];
 
-  ['/expertise', workspaceWords.expertise, ['expert']],
-  ['/expertise/profil', workspaceWords.profile, ['expert']],
-  ['/candidatures', workspaceWords.candidatures, [...team, ...examiners, 'expert']],
+const officeChanges: readonly ChangeKind[] = [
+  { event: 'call.published', path: '/appels', label: { fr: 'Appel publié', en: 'Call published' } },
+  {
+    event: 'completeness.accepted',
+    path: '/instruction',
+    label: { fr: 'Dossier déclaré complet', en: 'Application found complete' },
+  },
+  {
+    event: 'advice.given',
+    path: '/instruction',
+    label: { fr: 'Avis du comité rendu', en: 'Committee’s advice given' },
+  },
+  { event: 'decision.taken', path: '/decisions', label: { fr: 'Décision prise', en: 'Decision taken' } },
+];
+
+const teamChanges: readonly ChangeKind[] = [
+  {
+    event: 'candidature.opened',
+    path: '/candidatures',
+    label: { fr: 'Candidature ouverte', en: 'Application started' },
+  },
+  {
+    event: 'candidature.filed',
+    path: '/candidatures',
+    label: { fr: 'Candidature déposée', en: 'Application submitted' },
+  },
 ];
 
 /** Who does each expected act, and where. Decisions follow their approval chain instead. */
@@ -118,17 +166,23 @@ const deadlinePages: Readonly<Record<DeadlineKind, Partial<Record<Role, string>>
 };
 
 export const workspace: WorkspaceSource = {
+  dependsOn: ['label', 'council/deliberation'],
   async tools({ acting }, ctx) {
     if (!acting) return [];
     const files = isTeamRole(acting.role) ? await filesInProgress(ctx, acting.organisationId) : [];
     const hasCalls = office.includes(acting.role) && (await listCalls(ctx)).length > 0;
     return [
-      ...files.map((file) => task(workspaceWords.dossier, file, '/candidatures/:slug/dossier')),
-      ...toolPages
-        .filter(([, , roles]) => roles.includes(acting.role))
-        .map(([path, label]) => ({ path, label })),
-      ...(hasCalls ? [{ path: '/labels/anterieurs', label: pastWords.title }] : []),
+      ...files
+        .map((file) => task(workspaceWords.dossier, file, '/candidatures/:slug/dossier'))
+        .map(({ path, label }) => shortcut(path, label)),
+      ...toolPages.filter(([, roles]) => roles.includes(acting.role)).map(([tool]) => tool),
+      ...(hasCalls ? [tab('labels', '/labels/anterieurs', pastWords.title)] : []),
     ];
+  },
+  figures,
+  changes({ acting }) {
+    if (acting && isTeamRole(acting.role)) return teamChanges;
+    return examiners.some((role) => role === acting?.role) ? officeChanges : [];
   },
   async tasks(ctx, viewer) {
     const { acting, personId } = viewer;
@@ -153,6 +207,36 @@ export const workspace: WorkspaceSource = {
     return tasks;
   },
 };
+
+async function figures(ctx: Ctx, viewer: Viewer): Promise<KeyFigure[]> {
+  if (viewer.acting?.role === 'expert' && viewer.personId !== null) {
+    const value = (await entrustedTo(ctx, viewer.personId)).length;
+    return [
+      {
+        path: '/expertise',
+        label: { fr: 'Dossiers qui vous sont confiés', en: 'Applications assigned to you' },
+        value,
+      },
+    ];
+  }
+  const label = { fr: 'Candidatures en cours', en: 'Active applications' };
+  if (viewer.acting && isTeamRole(viewer.acting.role)) {
+    const value = (await filesInProgress(ctx, viewer.acting.organisationId)).length;
+    return value === 0 ? [] : [{ path: '/candidatures', label, value }];
+  }
+  if (!may(viewer, officePermissions, 'instruction.read')) return [];
+  const open = (await listCalls(ctx)).filter((call) => callDoor(call, ctx.now()).kind === 'open');
+  const conflicts = await candidatureConflicts(ctx, viewer);
+  const files = (await filesInProgress(ctx, null)).filter((one) => !conflicts.has(one.slug));
+  return [
+    {
+      path: '/instruction',
+      label,
+      value: files.length,
+    },
+    { path: '/appels', label: { fr: 'Appels ouverts', en: 'Open calls' }, value: open.length },
+  ];
+}
 
 function task(
   what: Said,

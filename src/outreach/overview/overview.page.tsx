@@ -15,7 +15,7 @@ import { inLang, type Said } from '#kit/base/i18n.ts';
 import { may, mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import type { Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
+import { type Link, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { competitionWords } from '../competitions/messages.ts';
 import { competitionTies, listCompetitions } from '../competitions/queries.ts';
@@ -37,7 +37,7 @@ import { missionWords, pressWords } from '../missions/messages.ts';
 import { findMission, listMissions, measuredMissions, missionTies } from '../missions/queries.ts';
 
 /** The forms for a new mission and a new competition, where this person has something to tie one to. */
-export async function creationForms(hand: Hand): Promise<Tool[]> {
+export async function creationForms(hand: Hand): Promise<Link[]> {
   if (!mayWithAny(hand.viewer, outreachPermissions, 'outreach.write')) return [];
   const mission = { path: `${abroadPath}/nouvelle-mission`, label: missionWords.create };
   const competition = { path: `${abroadPath}/nouveau-concours`, label: competitionWords.create };
@@ -125,11 +125,12 @@ function Listed({ visit, said, rows }: Props) {
 }
 
 export const workspace: WorkspaceSource = {
+  dependsOn: ['outreach', 'funding/envelope'],
   tools: (viewer) => [
-    ...(may(viewer, outreachPermissions, 'outreach.write') ? [{ path: abroadPath, label: words.tool }] : []),
-    ...(may(viewer, outreachPermissions, 'outreach.steer')
-      ? [{ path: hubsPath, label: hubWords.title }]
+    ...(may(viewer, outreachPermissions, 'outreach.write')
+      ? [tab('abroad', abroadPath, words.tool, [abroadPath])]
       : []),
+    ...(may(viewer, outreachPermissions, 'outreach.steer') ? [tab('abroad', hubsPath, hubWords.title)] : []),
   ],
   tasks: async (ctx, viewer) => {
     if (!may(viewer, outreachPermissions, 'outreach.write')) return [];

@@ -32,8 +32,6 @@ export const peopleWords = {
   noTask: { fr: 'Rien ne vous attend pour l’instant.', en: 'Nothing waits for you at the moment.' },
   due: { fr: 'Pour le', en: 'Due' },
   overdue: { fr: 'En retard :', en: 'Overdue:' },
-  toolsTitle: { fr: 'Mes outils', en: 'My tools' },
-  journal: { fr: 'Lire le journal des actes', en: 'Read the journal of acts' },
   mandatesTitle: { fr: 'Mes mandats', en: 'My mandates' },
   actAs: { fr: 'Agir sous ce mandat', en: 'Act under this mandate' },
   noMandate: { fr: 'Aucun mandat en cours', en: 'No current mandate' },

@@ -4,7 +4,7 @@ import { may } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import type { WorkspaceSource } from '#kit/http/workspace.ts';
+import { setting, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { isDemoVisitor } from '../core/demo.queries.ts';
@@ -124,13 +124,18 @@ export const postDiscard: Screen = async (visit) => {
   return redirect(visit, '/courriels');
 };
 
+const about = {
+  fr: 'Renvoyez ou abandonnez les courriels qui ne sont pas partis.',
+  en: 'Resend or discard emails that could not be sent.',
+};
+
 export const mailWorkspace: WorkspaceSource = {
   tools: (viewer) =>
-    may(viewer, outboxPermissions, 'mail.follow') ? [{ path: '/courriels', label: mailWords.title }] : [],
+    may(viewer, outboxPermissions, 'mail.follow') ? [setting('/courriels', mailWords.title, about)] : [],
   tasks: async (ctx, viewer) => {
     if (!may(viewer, outboxPermissions, 'mail.follow')) return [];
     const { failed } = await countMail(ctx);
     const label = { fr: mailWords.task.fr(failed), en: mailWords.task.en(failed) };
-    return failed === 0 ? [] : [{ path: '/courriels', label, due: null }];
+    return failed === 0 ? [] : [{ path: '/courriels', label, due: null, count: failed }];
   },
 };

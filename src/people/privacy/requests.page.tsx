@@ -8,7 +8,7 @@ import { TextField } from '#kit/forms/fields.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import type { WorkspaceSource } from '#kit/http/workspace.ts';
+import { setting, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { isDemoVisitor } from '../core/demo.queries.ts';
@@ -251,10 +251,13 @@ export const retentionForm: ActScreens = actScreens({
   },
 });
 
+const about = {
+  fr: 'Exportez ou effacez les données d’une personne, fixez leur durée de conservation.',
+  en: 'Export or erase a person’s data, and set how long data is kept.',
+};
+
 export const privacyWorkspace: WorkspaceSource = {
   tools: (viewer) =>
-    may(viewer, privacyPermissions, 'personal_data.manage')
-      ? [{ path: base, label: privacyWords.title }]
-      : [],
+    may(viewer, privacyPermissions, 'personal_data.manage') ? [setting(base, privacyWords.title, about)] : [],
   tasks: async () => [],
 };

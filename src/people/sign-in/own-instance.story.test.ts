@@ -36,7 +36,7 @@ async function addOrganisation(
   kind: string,
   first: Record<string, string> = {},
 ): Promise<void> {
-  await anna.follow('Mon espace', 'Ajouter une organisation');
+  await anna.follow('Mon espace', 'Réglages', 'Ajouter une organisation');
   await anna.submit('Ajouter l’organisation', {
     'Nom de l’organisation': name,
     'Ce qu’elle est': kind,
@@ -108,7 +108,7 @@ onEmpty('the first person of a territory and of a council manages both, and no o
       under,
     );
   }
-  await user.follow('Mon espace', 'Renommer une organisation');
+  await user.follow('Mon espace', 'Réglages', 'Renommer une organisation');
   assert.doesNotMatch(user.root.querySelector('select')?.text ?? 'Léon', /Léon/);
   await user.submit('Enregistrer', { Organisation: 'Trégor', 'Nouveau nom': 'LEON' }, { status: 422 });
   await user.submit('Enregistrer', { 'Nouveau nom': 'Grand Trégor' });
@@ -158,7 +158,7 @@ onEmpty('asking for somebody else’s address captures none of their invitations
 onEmpty('functions and public roles are added, corrected and removed in forms', async (world) => {
   const { anna } = await start(world);
   await addOrganisation(anna, 'Cap Innovation', 'Mission du programme');
-  await anna.follow('Mon espace', 'Fonctions et rôles publics', 'Ajouter une fonction');
+  await anna.follow('Mon espace', 'Réglages', 'Fonctions et rôles publics', 'Ajouter une fonction');
   await anna.submit(
     'Enregistrer',
     {

@@ -1,79 +1,173 @@
-import type { VNode } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
-import { civilDay } from '#kit/dates/instant.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { civilDay, formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import type { MandateWorkspace, WorkspaceSource } from '#kit/http/workspace.ts';
+import type { FirstStep, KeyFigure, Link, MandateWorkspace } from '#kit/http/workspace.ts';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
-import { accountWords } from '../account/messages.ts';
 import { peopleWords } from '../core/messages.ts';
-import { directoryPermissions, peoplePermissions } from '../core/permissions.ts';
 import { roleDeeds, roleTitle } from '../core/roles.messages.ts';
-import { functionWords } from '../functions/messages.ts';
-import { mandateWords } from '../mandates/messages.ts';
-import { passkeyAdminWords } from '../passkeys/messages.ts';
-import { passkeyAdminPath } from '../passkeys/rules.ts';
-import { type ListedTask, tasksByDueDate, toolsByHeading } from './workspace.rules.ts';
+import { type Change, changesShown } from './changes.queries.ts';
+import { workspaceWords } from './messages.ts';
+import { distinctLinks, type ListedTask, tasksByDueDate } from './tasks.rules.ts';
 
-/** The viewer's mandates in force, and the optional choice of a preferred one. */
-export function MandateCards({ visit }: { visit: Visit }) {
-  const w = inLang(peopleWords, visit.lang);
-  const { mandates, acting } = visit.viewer;
-  if (mandates.length === 0) {
-    return (
-      <div class="empty">
-        <h3>{w.noMandate}</h3>
-        <p>{w.noMandateHint}</p>
-      </div>
-    );
-  }
+/** What the first page shows for one mandate. */
+export interface MandateHome extends MandateWorkspace {
+  readonly firstSteps: readonly FirstStep[];
+  readonly figures: readonly KeyFigure[];
+  /** Null for a role that follows no changes. */
+  readonly changes: readonly Change[] | null;
+}
+
+const figuresShown = 6;
+
+/** GET /mon-espace: what waits for this person, a few figures, and what their team changed lately. */
+export function showWorkspace(homesOf: (visit: Visit) => Promise<MandateHome[]>): Screen {
+  return async (visit) => {
+    const { lang, viewer, ctx } = visit;
+    const w = inLang(peopleWords, lang);
+    const homes = await homesOf(visit);
+    return page(visit, {
+      title: w.spaceTitle,
+      heading: { kicker: formatDay(ctx.now(), lang), lead: w.spaceLead(viewer.name ?? w.nameErased) },
+      body: homes.length === 0 ? <Mandates visit={visit} /> : <Home visit={visit} homes={homes} />,
+    });
+  };
+}
+
+interface Props {
+  readonly visit: Visit;
+  readonly homes: readonly MandateHome[];
+}
+
+function Home({ visit, homes }: Props): VNode {
+  const w = inLang(workspaceWords, visit.lang);
+  const tools = distinctLinks(homes.flatMap((one) => one.tools));
+  const shortcuts = tools.filter((one) => one.kind === 'shortcut');
+  const guides = tools.filter((one) => one.kind === 'guide');
+  const steps = distinctLinks(homes.flatMap((one) => one.firstSteps));
   return (
     <>
-      {mandates.length > 1 && <p>{w.automatic}</p>}
-      <ul class="cards">
-        {mandates.map((mandate) => (
-          <li class="panel" key={mandate.id}>
-            <h3 class="card-title">{roleTitle(mandate.role, visit.lang)}</h3>
-            <p class="card-meta">{organisationNameIn(mandate.organisationName, visit.lang)}</p>
-            <p>{roleDeeds[mandate.role][visit.lang]}</p>
-          </li>
-        ))}
-      </ul>
-      {mandates.length > 1 && (
-        <details class="question-more">
-          <summary>{w.preference}</summary>
-          <div class="stack">
-            {mandates
-              .filter((mandate) => mandate.id !== acting?.id)
-              .map((mandate) => (
-                <form class="row" method="post" action={visit.href('/mandat')} key={mandate.id}>
-                  <input type="hidden" name="mandate" value={mandate.id} />
-                  <button
-                    type="submit"
-                    class="button"
-                    data-kind="secondary"
-                    aria-describedby={`m-${mandate.id}`}
-                  >
-                    {w.actAs}
-                  </button>
-                  <span id={`m-${mandate.id}`}>
-                    {roleTitle(mandate.role, visit.lang)},{' '}
-                    {organisationNameIn(mandate.organisationName, visit.lang)}
-                  </span>
-                </form>
-              ))}
-          </div>
-        </details>
-      )}
+      <Figures visit={visit} homes={homes} />
+      <div class="home-columns">
+        <div>
+          {steps.some((one) => !one.done) && <FirstSteps visit={visit} steps={steps} />}
+          <Card id="taches" title={peopleWords.tasksTitle[visit.lang]}>
+            <TaskList visit={visit} tasks={tasksByDueDate(homes)} />
+          </Card>
+          {homes.some((one) => one.changes) && <Changes visit={visit} homes={homes} />}
+        </div>
+        <div>
+          {shortcuts.length > 0 && (
+            <Card id="outils" title={w.shortcuts}>
+              <Links visit={visit} links={shortcuts} />
+            </Card>
+          )}
+          {guides.length > 0 && (
+            <Card id="guides" title={w.guides}>
+              <Links visit={visit} links={guides} />
+            </Card>
+          )}
+          <Mandates visit={visit} />
+        </div>
+      </div>
     </>
   );
 }
 
-export function TaskList({ visit, tasks }: { visit: Visit; tasks: readonly ListedTask[] }): VNode {
+function Card({ id, title, children }: { id: string; title: string; children: ComponentChildren }): VNode {
+  return (
+    <section class="home-card" aria-labelledby={id}>
+      <h2 id={id}>{title}</h2>
+      {children}
+    </section>
+  );
+}
+
+function Links({ visit, links }: { visit: Visit; links: readonly Link[] }): VNode {
+  return (
+    <ul class="home-links">
+      {links.map(({ path, label }) => (
+        <li key={path + label.fr}>
+          <a href={visit.href(path)}>{label[visit.lang]}</a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function Figures({ visit, homes }: Props): VNode | null {
+  const { lang } = visit;
+  const figures = distinctLinks(
+    homes.flatMap(({ mandate, figures }) =>
+      figures.map((one) => ({ ...one, owner: mandate.organisationName })),
+    ),
+  ).slice(0, figuresShown);
+  if (figures.length === 0) return null;
+  const several = new Set(figures.map((one) => one.owner)).size > 1;
+  return (
+    <ul class="home-figures" aria-label={workspaceWords.figures[lang]}>
+      {figures.map(({ path, label, value, owner }) => (
+        <li key={path + label.fr}>
+          <a href={visit.href(path)}>
+            {label[lang]}{' '}
+            <strong>{typeof value === 'number' ? formatNumber(value, lang) : value[lang]}</strong>{' '}
+            {several && <small>{organisationNameIn(owner, lang)}</small>}
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+function FirstSteps({ visit, steps }: { visit: Visit; steps: readonly FirstStep[] }): VNode {
+  const w = inLang(workspaceWords, visit.lang);
+  const left = steps.filter((one) => !one.done);
+  const done = steps.length - left.length;
+  return (
+    <Card id="debut" title={w.firstSteps}>
+      <label class="progress">
+        <span class="muted">{w.stepsDone(done, steps.length)}</span>
+        <progress value={done} max={steps.length} />
+      </label>
+      <Links visit={visit} links={left} />
+    </Card>
+  );
+}
+
+function Changes({ visit, homes }: Props): VNode {
+  const { lang } = visit;
+  const w = inLang(workspaceWords, lang);
+  const bySeq = new Map(homes.flatMap((one) => one.changes ?? []).map((one) => [one.seq, one]));
+  const changes = [...bySeq.values()].sort((a, b) => Number(b.seq - a.seq)).slice(0, changesShown);
+  return (
+    <Card id="activite" title={w.changes}>
+      {changes.length === 0 ? (
+        <p class="muted">{w.noChange}</p>
+      ) : (
+        <ul class="home-list">
+          {changes.map(({ seq, path, label, subjectName, author, at }) => (
+            <li key={seq}>
+              <a href={visit.href(path)}>
+                {label[lang]}
+                {subjectName && ` · ${subjectName}`}
+              </a>
+              <p class="muted">
+                {author && `${author} · `}
+                <time datetime={at.toISOString()}>{formatInstant(at, lang)}</time>
+              </p>
+            </li>
+          ))}
+        </ul>
+      )}
+    </Card>
+  );
+}
+
+function TaskList({ visit, tasks }: { visit: Visit; tasks: readonly ListedTask[] }): VNode {
   const w = inLang(peopleWords, visit.lang);
   if (tasks.length === 0) return <p class="muted">{w.noTask}</p>;
   const today = civilDay(visit.ctx.now());
@@ -105,95 +199,64 @@ export function TaskList({ visit, tasks }: { visit: Visit; tasks: readonly Liste
   );
 }
 
-interface Props {
-  readonly visit: Visit;
-  readonly workspaces: readonly MandateWorkspace[];
-}
-
-export function ToolMenu({ visit, workspaces }: Props): VNode {
+function Mandates({ visit }: { visit: Visit }): VNode {
   return (
-    <div class="tool-menu">
-      {[...toolsByHeading(workspaces, visit.lang)].map(([heading, tools]) => (
-        <div class="panel" key={heading}>
-          <h3 class="panel-title">{heading}</h3>
-          <ul class="tool-links">
-            {tools.map(({ path, label }) => (
-              <li key={path + label.fr}>
-                <a href={visit.href(path)}>{label[visit.lang]}</a>
-              </li>
-            ))}
-          </ul>
-        </div>
-      ))}
-    </div>
+    <Card id="mandates" title={peopleWords.mandatesTitle[visit.lang]}>
+      <MandateCards visit={visit} />
+    </Card>
   );
 }
 
-/** GET /mon-espace: what waits for this person, their tools and their mandates. */
-export function showWorkspace(
-  workspaceOf: (ctx: Ctx, viewer: Viewer) => Promise<MandateWorkspace[]>,
-): Screen {
-  return async (visit) => {
-    const w = inLang(peopleWords, visit.lang);
-    const workspaces = await workspaceOf(visit.ctx, visit.viewer);
-    return page(visit, {
-      title: w.spaceTitle,
-      body: (
-        <>
-          <header class="page-head">
-            <h1>{w.spaceTitle}</h1>
-            <p class="lead">{w.spaceLead(visit.viewer.name ?? w.nameErased)}</p>
-            <div class="page-actions">
-              <a class="button" data-kind="secondary" href={visit.href('/mon-compte')}>
-                {accountWords.title[visit.lang]}
-              </a>
-            </div>
-          </header>
-          {workspaces.length > 0 && (
-            <>
-              <section class="stack" aria-labelledby="taches">
-                <h2 id="taches">{w.tasksTitle}</h2>
-                <TaskList visit={visit} tasks={tasksByDueDate(workspaces)} />
-              </section>
-              <nav class="stack" aria-labelledby="outils">
-                <h2 id="outils">{w.toolsTitle}</h2>
-                <ToolMenu visit={visit} workspaces={workspaces} />
-              </nav>
-            </>
-          )}
-          <section class="stack" aria-labelledby="mandates">
-            <h2 id="mandates">{w.mandatesTitle}</h2>
-            <MandateCards visit={visit} />
-          </section>
-        </>
-      ),
-    });
-  };
+/** The viewer's mandates in force, and the optional choice of a preferred one. */
+function MandateCards({ visit }: { visit: Visit }) {
+  const w = inLang(peopleWords, visit.lang);
+  const { mandates, acting } = visit.viewer;
+  if (mandates.length === 0) {
+    return (
+      <div class="empty">
+        <h3>{w.noMandate}</h3>
+        <p>{w.noMandateHint}</p>
+      </div>
+    );
+  }
+  return (
+    <>
+      <ul class="home-list">
+        {mandates.map((mandate) => (
+          <li key={mandate.id}>
+            <h3>{roleTitle(mandate.role, visit.lang)}</h3>
+            <p>{organisationNameIn(mandate.organisationName, visit.lang)}</p>
+            <p class="muted">{roleDeeds[mandate.role][visit.lang]}</p>
+          </li>
+        ))}
+      </ul>
+      {mandates.length > 1 && (
+        <details class="question-more">
+          <summary>{w.preference}</summary>
+          <div class="stack" data-gap="small">
+            <p>{w.automatic}</p>
+            {mandates
+              .filter((mandate) => mandate.id !== acting?.id)
+              .map((mandate) => (
+                <form class="row" method="post" action={visit.href('/mandat')} key={mandate.id}>
+                  <input type="hidden" name="mandate" value={mandate.id} />
+                  <button
+                    type="submit"
+                    class="button"
+                    data-kind="secondary"
+                    aria-describedby={`m-${mandate.id}`}
+                  >
+                    {w.actAs}
+                  </button>
+                  <span id={`m-${mandate.id}`}>
+                    {roleTitle(mandate.role, visit.lang)},{' '}
+                    {organisationNameIn(mandate.organisationName, visit.lang)}
+                  </span>
+                </form>
+              ))}
+          </div>
+        </details>
+      )}
+    </>
+  );
 }
-
-export const workspace: WorkspaceSource = {
-  tools: (viewer) => [
-    ...(may(viewer, peoplePermissions, 'mandates.list')
-      ? [
-          { path: '/mandats/nouveau', label: mandateWords.invite },
-          { path: '/mandats', label: mandateWords.keep },
-        ]
-      : []),
-    ...(may(viewer, peoplePermissions, 'organisation.add')
-      ? [{ path: '/mandats/organisation', label: mandateWords.addOrganisation }]
-      : []),
-    ...(may(viewer, peoplePermissions, 'passkeys.manage')
-      ? [{ path: passkeyAdminPath, label: passkeyAdminWords.title }]
-      : []),
-    ...(may(viewer, directoryPermissions, 'organisation.rename')
-      ? [{ path: '/mandats/organisation/nom', label: mandateWords.rename }]
-      : []),
-    ...(may(viewer, directoryPermissions, 'function.edit')
-      ? [{ path: '/mandats/fonctions', label: functionWords.title }]
-      : []),
-    ...(['administrator', 'operator', 'auditor'].includes(viewer.acting?.role ?? '')
-      ? [{ path: '/journal', label: peopleWords.journal }]
-      : []),
-  ],
-  tasks: async () => [],
-};

@@ -10,9 +10,6 @@ import type { StoredLogo } from '../logos/rules.ts';
 import { facetLabel } from '../model/facet-label.rules.ts';
 import { type ActorFilters, type ActorRequest, addressOf, sorts } from '../model/filters.rules.ts';
 import type { ActorCounts } from '../search/filters.queries.ts';
-import { correctionWords } from '../updates/corrections.messages.ts';
-import { proposalWords } from '../updates/proposals.messages.ts';
-import { reviewWords } from '../updates/review.messages.ts';
 
 type CardProps = {
   visit: Visit;
@@ -236,25 +233,5 @@ export function ReuseNotes({
         </details>
       </div>
     </div>
-  );
-}
-
-/** Where the team keeps the register alive; `waiting` is how many corrections wait for an answer. */
-export function LivingLinks({ visit, waiting }: { visit: Visit; waiting: number }) {
-  const { lang } = visit;
-  const w = inLang(correctionWords, lang);
-  const links: [string, string][] = [
-    ['/acteurs/propositions', proposalWords.short[lang]],
-    ['/acteurs/a-revoir', reviewWords.title[lang]],
-    ['/acteurs/corrections', waiting === 0 ? w.short : w.waiting(w.short, formatNumber(waiting, lang))],
-  ];
-  return (
-    <>
-      {links.map(([path, label]) => (
-        <a key={path} class="button" data-kind="secondary" href={visit.href(path)}>
-          {label}
-        </a>
-      ))}
-    </>
   );
 }

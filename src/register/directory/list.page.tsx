@@ -10,19 +10,15 @@ import { listWords } from '../core/messages.ts';
 import { importPermissions, registerPermissions } from '../core/permissions.ts';
 import { registerTexts } from '../core/territory.page.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
-import { mergeWords } from '../duplicates/messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
-import { matchingWords } from '../matching/messages.ts';
 import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { EmptyList, FacetForm, FiltersOn, ListNotices } from '../search/filters.component.tsx';
 import { type ActorList, listActors, pageSize } from '../search/list.queries.ts';
 import { ignoredNotices, readFilters } from '../search/read-filters.rules.ts';
-import { importWords } from '../sources/messages.ts';
-import { countWaiting } from '../updates/corrections.queries.ts';
-import { ActorCard, LandscapeTable, LivingLinks, ReuseNotes, SortLinks } from './list.component.tsx';
+import { ActorCard, LandscapeTable, ReuseNotes, SortLinks } from './list.component.tsx';
 
 /** GET /acteurs?q=&kind=&layer=&domain=&commune=&inclusion=&sort=&page=: search, facets that count under each other, the landscape. */
 export const showActors: Screen = async (visit) => {
@@ -51,16 +47,9 @@ export const showActors: Screen = async (visit) => {
               <a class="button" href={visit.href('/acteurs/nouveau')}>
                 {editWords.add[visit.lang]}
               </a>
-              <a class="button" data-kind="secondary" href={visit.href('/acteurs/imports')}>
-                {importWords.title[visit.lang]}
-              </a>{' '}
-              <a class="button" data-kind="secondary" href={visit.href('/acteurs/rapprochements')}>
-                {matchingWords.title[visit.lang]}
+              <a class="button" data-kind="secondary" href={visit.href('/acteurs/imports/nouveau')}>
+                {editWords.importSpreadsheet[visit.lang]}
               </a>
-              <a class="button" data-kind="secondary" href={visit.href('/acteurs/doublons')}>
-                {mergeWords.title[visit.lang]}
-              </a>
-              <LivingLinks visit={visit} waiting={await countWaiting(visit.ctx)} />
             </div>
           )}
           {countFilters(request.filters) > 0 && (

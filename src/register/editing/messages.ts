@@ -3,6 +3,7 @@ import { claimWords } from '../updates/claims.messages.ts';
 
 /** Texts of the forms that add, edit, archive and restore an actor. */
 export const editWords = {
+  importSpreadsheet: { fr: 'Importer un tableur', en: 'Import a spreadsheet' },
   add: { fr: 'Ajouter un acteur', en: 'Add an actor' },
   addLead: {
     fr: 'Un nom et un type suffisent. La fiche est publique dès son enregistrement.',

@@ -68,7 +68,7 @@ story(
     );
 
     const lead = await team(world);
-    assert.match((await lead.get('/acteurs')).text, /Corrections demandées \(1\)/);
+    assert.match((await lead.get('/acteurs')).text, /Corrections 1 en attente/);
     const asked = await openFirst(lead);
     assert.match(asked.text, /contact@minalogic\.com/);
     assert.match(asked.text, /Affiché à l’envoi Grenoble \(38185\) Demandé Meylan \(38229\)/);

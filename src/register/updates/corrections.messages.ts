@@ -10,11 +10,6 @@ export const correctionKindWords: Readonly<Record<CorrectionKind, Said>> = {
 /** What the team reads and answers of what actors ask. */
 export const correctionWords = {
   title: { fr: 'Ce que les acteurs demandent', en: 'What actors ask' },
-  short: { fr: 'Corrections demandées', en: 'Corrections asked for' },
-  waiting: {
-    fr: (label: string, count: string) => `${label} (${count})`,
-    en: (label: string, count: string) => `${label} (${count})`,
-  },
   lead: {
     fr: 'Corrections, confirmations et retraits demandés par les organisations elles-mêmes. Rien ne change avant votre réponse ; l’adresse du demandeur est ensuite effacée.',
     en: 'Corrections, confirmations and withdrawals asked by the organisations themselves. Nothing changes before your answer; the sender’s address is then erased.',

@@ -69,7 +69,6 @@ export const answerWords: Readonly<Record<Answer, Said>> = {
 
 export const proposalWords = {
   title: { fr: 'Ce que le répertoire dit autrement', en: 'What the reference says otherwise' },
-  short: { fr: 'Propositions du répertoire', en: 'Proposals of the reference' },
   lead: {
     fr: 'Fermetures, déménagements, changements de nom ou d’activité lus dans le répertoire Sirene. Rien ne change dans le registre tant que vous n’acceptez pas.',
     en: 'Closures, moves, changes of name or activity read in the Sirene reference. Nothing changes in the register until you accept.',

@@ -1,52 +1,133 @@
 import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
+import {
+  type ChangeKind,
+  type KeyFigure,
+  setting,
+  shortcut,
+  type Task,
+  type Tool,
+  tab,
+  type WorkspaceSource,
+} from '#kit/http/workspace.ts';
 import { overviewWords } from '../company-facts/messages.ts';
 import { waitingRequests } from '../company-facts/requests.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
-import { mergeWords } from '../duplicates/messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { listImports } from '../imports/queries.ts';
 import { logoWords } from '../logos/messages.ts';
 import { waitingLogos } from '../logos/queries.ts';
-import { matchingWords } from '../matching/messages.ts';
 import { matchTotals } from '../matching/queue.queries.ts';
-import { viewWords } from '../saved-views/messages.ts';
+import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
-import { correctionWords } from '../updates/corrections.messages.ts';
 import { countWaiting } from '../updates/corrections.queries.ts';
-import { proposalWords } from '../updates/proposals.messages.ts';
 import { keptProposals } from '../updates/proposals.queries.ts';
-import { reviewWords } from '../updates/review.messages.ts';
 import { countStale } from '../updates/review.queries.ts';
+import { countListed, listedName } from './queries.ts';
 
 const tools: readonly Tool[] = [
-  { path: '/acteurs/nouveau', label: editWords.add },
-  { path: '/acteurs/imports/nouveau', label: { fr: 'Importer un tableur', en: 'Import a spreadsheet' } },
-  { path: '/acteurs/imports', label: { fr: 'Historique des imports', en: 'Import history' } },
-  { path: '/acteurs/faits-entreprises', label: overviewWords.title },
-  { path: '/acteurs/rapprochements', label: matchingWords.title },
-  { path: '/acteurs/doublons', label: mergeWords.title },
-  { path: '/acteurs/propositions', label: proposalWords.short },
-  { path: '/acteurs/a-revoir', label: reviewWords.title },
-  { path: '/acteurs/corrections', label: correctionWords.short },
-  { path: '/territoire/logos', label: logoWords.queue },
-  { path: '/territoire/archives', label: editWords.archived },
-  { path: '/acteurs/indicateurs', label: { fr: 'Indicateurs des acteurs', en: 'Indicators of actors' } },
-  { path: '/vues', label: viewWords.title },
-  { path: '/donnees/registre', label: { fr: 'Versions du registre', en: 'Versions of the register' } },
-  { path: '/territoire/perimetre/modifier', label: settingsWords.editPerimeter },
-  { path: '/territoire/registre', label: settingsWords.describe },
-  { path: '/territoire/taxonomie', label: taxonomyWords.title },
-  { path: '/territoire/carte', label: mapSettingsWords.title },
-  { path: '/territoire/contours', label: settingsWords.contours },
+  shortcut('/acteurs/nouveau', editWords.add),
+  shortcut('/acteurs/imports/nouveau', editWords.importSpreadsheet),
+  tab('directory', '/acteurs', { fr: 'Toutes les fiches', en: 'All profiles' }, ['/acteurs']),
+  tab('directory', '/acteurs/faits-entreprises', { fr: 'Levées et comptes', en: 'Funding and accounts' }),
+  tab('directory', '/acteurs/corrections', { fr: 'Corrections', en: 'Corrections' }),
+  tab('directory', '/acteurs/a-revoir', { fr: 'À revoir', en: 'To review' }),
+  tab('directory', '/acteurs/doublons', { fr: 'Doublons', en: 'Duplicates' }),
+  tab('directory', '/acteurs/rapprochements', { fr: 'SIREN à retrouver', en: 'Find SIRENs' }),
+  tab('directory', '/acteurs/propositions', { fr: 'Mises à jour Sirene', en: 'Sirene updates' }),
+  tab('directory', '/territoire/logos', { fr: 'Logos', en: 'Logos' }),
+  tab('directory', '/acteurs/imports', { fr: 'Imports', en: 'Imports' }),
+  tab('directory', '/territoire/archives', { fr: 'Archives', en: 'Archive' }),
+  tab('figures', '/acteurs/tableau', { fr: 'Tableau de bord', en: 'Dashboard' }, [
+    '/acteurs/tableau',
+    '/acteurs/comparaison',
+  ]),
+  tab('figures', '/vues', { fr: 'Vues enregistrées', en: 'Saved views' }, ['/vues']),
+  setting('/territoire/perimetre/modifier', settingsWords.editPerimeter, {
+    fr: 'Les communes qui composent votre territoire.',
+    en: 'The municipalities that make up your territory.',
+  }),
+  setting('/territoire/registre', settingsWords.describe, {
+    fr: 'Le titre, l’éditeur et la licence de l’annuaire.',
+    en: 'The directory’s title, publisher and licence.',
+  }),
+  setting('/territoire/taxonomie', taxonomyWords.title, {
+    fr: 'Ajoutez vos propres secteurs pour classer les fiches.',
+    en: 'Add your own sectors to classify profiles.',
+  }),
+  setting(
+    '/acteurs/indicateurs',
+    { fr: 'Indicateurs des acteurs', en: 'Profile indicators' },
+    {
+      fr: 'Ce que vous mesurez sur chaque fiche, comme l’effectif.',
+      en: 'What you measure on each profile, such as headcount.',
+    },
+  ),
+  setting('/territoire/carte', mapSettingsWords.title, {
+    fr: 'Le fond de carte et la position des adresses.',
+    en: 'The base map and the position of addresses.',
+  }),
+  setting('/territoire/contours', settingsWords.contours, {
+    fr: 'Importez les limites des communes depuis un fichier.',
+    en: 'Import municipal boundaries from a file.',
+  }),
+  setting(
+    '/donnees/registre',
+    { fr: 'Versions du registre', en: 'Versions of the register' },
+    {
+      fr: 'Publiez une copie datée de l’annuaire en données ouvertes.',
+      en: 'Publish a dated copy of the directory as open data.',
+    },
+  ),
+];
+
+const changes: readonly ChangeKind[] = [
+  {
+    event: 'actor.added',
+    path: '/acteurs',
+    label: { fr: 'Fiche créée', en: 'Profile added' },
+    find: findProfile,
+  },
+  {
+    event: 'actor.edited',
+    path: '/acteurs',
+    label: { fr: 'Fiche modifiée', en: 'Profile edited' },
+    find: findProfile,
+  },
+  {
+    event: 'actor.archived',
+    path: '/territoire/archives',
+    label: { fr: 'Fiche archivée', en: 'Profile archived' },
+  },
+  {
+    event: 'actors.merged',
+    path: '/acteurs',
+    label: { fr: 'Doublons fusionnés', en: 'Duplicates merged' },
+    find: findProfile,
+  },
+  {
+    event: 'import.applied',
+    path: '/acteurs/imports',
+    label: { fr: 'Tableur importé', en: 'Spreadsheet imported' },
+  },
+  { event: 'import.undone', path: '/acteurs/imports', label: { fr: 'Import annulé', en: 'Import undone' } },
+  {
+    event: 'company_facts.imported',
+    path: '/acteurs/faits-entreprises',
+    label: { fr: 'Levées et comptes importés', en: 'Funding and accounts imported' },
+  },
 ];
 
 /** Both roles of a territory's team have every tool of the register. None of its tasks has a deadline. */
 export const workspace: WorkspaceSource = {
+  dependsOn: ['register', 'sirene'],
+  changes: (viewer) => (may(viewer, registerPermissions, 'actor.edit') ? changes : []),
+  figures: async (ctx, viewer) =>
+    ctx.territory && may(viewer, registerPermissions, 'actor.edit') ? figures(ctx) : [],
   tools: (viewer) => (may(viewer, registerPermissions, 'actor.edit') ? tools : []),
   tasks: async (ctx, viewer) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
@@ -79,5 +160,28 @@ export const workspace: WorkspaceSource = {
 };
 
 function queue(path: string, count: number, { fr, en }: Said): Task[] {
-  return count === 0 ? [] : [{ path, label: { fr: `${fr} (${count})`, en: `${en} (${count})` }, due: null }];
+  return count === 0
+    ? []
+    : [{ path, label: { fr: `${fr} (${count})`, en: `${en} (${count})` }, due: null, count }];
+}
+
+async function figures(ctx: Ctx): Promise<KeyFigure[]> {
+  const { all, startups } = await countListed(ctx);
+  return [
+    {
+      path: '/acteurs',
+      label: { fr: 'Fiches dans l’annuaire', en: 'Profiles in the directory' },
+      value: all,
+    },
+    {
+      path: addressOf('/acteurs', { filters: { ...everyActor, kind: ['startup'] } }),
+      label: { fr: 'Start-up', en: 'Start-ups' },
+      value: startups,
+    },
+  ];
+}
+
+async function findProfile(ctx: Ctx, subject: string): Promise<{ name: string; path: string } | null> {
+  const actor = await listedName(ctx, subject.split('/')[2] ?? '');
+  return actor && { name: actor.name, path: `/acteurs/${actor.slug}` };
 }

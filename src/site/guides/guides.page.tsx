@@ -42,7 +42,7 @@ export const workspace: WorkspaceSource = {
   tools: ({ acting }) =>
     guides
       .filter(({ roles }) => acting && (acting.role === 'administrator' || roles.includes(acting.role)))
-      .map(({ name, title }) => ({ path: `/mon-espace?guide=${name}`, label: title })),
+      .map(({ name, title }) => ({ kind: 'guide', path: `/mon-espace?guide=${name}`, label: title })),
   tasks: async () => [],
 };
 

@@ -106,6 +106,7 @@ onEmpty(
   'a council alone has a short menu, posts, and keeps its site when it adds a territory',
   async (world) => {
     const anna = await setUpWith(world, { 'Un conseil': true });
+    await anna.follow('Voir le site');
     assert.deepEqual(menuOf(anna), ['Accueil', 'Le conseil', 'Actualités']);
     await anna.follow('Actualités', 'Écrire une actualité');
     await anna.submit('Publier', {
@@ -115,6 +116,7 @@ onEmpty(
     anna.sees('Le conseil siège.');
     await anna.open('/site/reglages');
     await anna.submit('Enregistrer', { 'Un territoire': true, 'Un conseil': false });
+    await anna.follow('Voir le site');
     assert.deepEqual(menuOf(anna), [
       'Accueil',
       'Les champions',

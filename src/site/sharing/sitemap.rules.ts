@@ -31,6 +31,7 @@ const notCrawled = [
   '/connexion',
   '/entrer-comme',
   '/mon-espace',
+  '/reglages',
   '/installation/',
   '/convocations/',
   '/lectures/',

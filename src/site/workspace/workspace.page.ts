@@ -1,22 +1,49 @@
 import { allFigures } from '#evidence/public.ts';
-import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { scopedPath, scopeKindOfMandate } from '#kit/context/scope.ts';
-import { roles, type Viewer } from '#kit/context/viewer.ts';
-import type { Task, Tool, WorkspaceSource } from '#kit/http/workspace.ts';
+import { may, roles, type Viewer } from '#kit/context/viewer.ts';
+import {
+  type ChangeKind,
+  type FirstStep,
+  setting,
+  shortcut,
+  type Tool,
+  tab,
+  type WorkspaceSource,
+} from '#kit/http/workspace.ts';
 import { listCalls } from '#label/public.ts';
 import { holdersOf } from '#people/public.ts';
 import { countActors, everyActor, territoryPerimeter } from '#register/public.ts';
 import { pageNames } from '../core/editor.messages.ts';
 import { type PageName, pages } from '../core/page.rules.ts';
-import { mayEditSite, pageVerbs, type SiteVerb } from '../core/permissions.ts';
+import { mayEditSite, pageVerbs, type SiteVerb, sitePermissions } from '../core/permissions.ts';
 import { type SiteState, sitePath, siteState } from '../core/site.queries.ts';
 import { findPage } from '../pages/queries.ts';
 import { siteWords } from '../posts/messages.ts';
 import { listPosts } from '../posts/queries.ts';
 import { checklistWords, settingsWords } from '../settings/messages.ts';
 
-export const workspace: WorkspaceSource = { tools, tasks };
+export const workspace: WorkspaceSource = { tools, firstSteps, changes, tasks: async () => [] };
+
+const words = {
+  news: { fr: 'Actualités', en: 'News' },
+  identity: {
+    fr: 'Ce que les visiteurs voient en haut de chaque page.',
+    en: 'What visitors see at the top of every page.',
+  },
+  legal: {
+    fr: 'L’éditeur et l’hébergeur du site, exigés par la loi.',
+    en: 'The site’s publisher and host, as the law requires.',
+  },
+  privacy: {
+    fr: 'Ce que le site dit aux visiteurs sur leurs données.',
+    en: 'What the site tells visitors about their data.',
+  },
+  settings: {
+    fr: 'Les activités de ce site et son fuseau horaire.',
+    en: 'What this site is used for, and its time zone.',
+  },
+} as const;
 
 async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
   const state = await siteState(ctx);
@@ -25,35 +52,57 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
   const main = viewer.mandates.every(
     (one) => scopeKindOfMandate(one) !== 'territory' || one.organisationId === state.root?.id,
   );
-  const tool = (owner: Ctx['territory'], verb: SiteVerb, path: string, label: Said): Tool[] =>
+  const offer = (owner: Ctx['territory'], verb: SiteVerb, tool: Tool): Tool[] =>
     mayEditSite(viewer, verb, state, owner)
-      ? [{ path: scopedPath('territory', owner && { ...owner, main }, path), label }]
+      ? [{ ...tool, path: scopedPath('territory', owner && { ...owner, main }, tool.path) }]
       : [];
   const editor = (name: PageName, owner?: Ctx['territory']): Tool[] =>
-    tool(owner, pageVerbs[name], pages[name].editor, pageNames[name]);
+    offer(owner, pageVerbs[name], tab('site', pages[name].editor, pageNames[name]));
+  const legal = (name: 'legal' | 'privacy'): Tool[] =>
+    offer(undefined, pageVerbs[name], setting(pages[name].editor, pageNames[name], words[name]));
   return [
-    ...tool(territory, 'post.write', '/actualites/nouvelle', siteWords.write),
-    ...tool(territory, 'identity.edit', '/territoire/identite', settingsWords.identity),
+    ...offer(territory, 'post.write', shortcut('/actualites/nouvelle', siteWords.write)),
+    ...offer(territory, 'post.write', tab('site', '/actualites', words.news)),
     ...editor('home', territory),
     ...(territory ? editor('territory', territory) : []),
     ...(state.runs.includes('programme') ? editor('programme') : []),
-    ...editor('legal'),
-    ...editor('privacy'),
-    ...tool(undefined, 'settings.edit', '/site/reglages', settingsWords.settings),
+    ...offer(
+      territory,
+      'identity.edit',
+      setting('/territoire/identite', settingsWords.identity, words.identity),
+    ),
+    ...offer(undefined, 'settings.edit', setting('/site/reglages', settingsWords.settings, words.settings)),
+    ...legal('legal'),
+    ...legal('privacy'),
   ];
 }
 
-/** The checklist that the set-up leaves. A step goes once the thing it asks for exists. */
-async function tasks(ctx: Ctx, viewer: Viewer): Promise<Task[]> {
+function changes(viewer: Viewer): ChangeKind[] {
+  if (!may(viewer, sitePermissions, 'post.write')) return [];
+  return [
+    {
+      event: 'post.published',
+      path: '/actualites',
+      label: { fr: 'Actualité publiée', en: 'News item published' },
+    },
+    {
+      event: 'post.corrected',
+      path: '/actualites',
+      label: { fr: 'Actualité modifiée', en: 'News item edited' },
+    },
+    { event: 'page.saved', path: '/', label: { fr: 'Page du site modifiée', en: 'Site page edited' } },
+  ];
+}
+
+/** The checklist that the set-up leaves. A step is done once the thing it asks for exists. */
+async function firstSteps(ctx: Ctx, viewer: Viewer): Promise<FirstStep[]> {
   const state = await siteState(ctx);
   if (!state.configured) return [];
-  return (await stepsOf(ctx, viewer, state))
-    .filter(([, , done]) => !done)
-    .map(([name, path]) => ({
-      path: sitePath(state, ctx.territory, path),
-      label: checklistWords[name],
-      due: null,
-    }));
+  return (await stepsOf(ctx, viewer, state)).map(([name, path, done]) => ({
+    path: sitePath(state, ctx.territory, path),
+    label: checklistWords[name],
+    done,
+  }));
 }
 
 type Step = readonly [name: keyof typeof checklistWords, path: string, done: boolean];

@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { MandateWorkspace } from '#kit/http/workspace.ts';
-import { tasksByDueDate, toolsByHeading } from './workspace.rules.ts';
+import { tasksByDueDate } from './tasks.rules.ts';
 
 function workspace(dues: Record<string, string | null>): MandateWorkspace {
   return {
@@ -19,22 +19,5 @@ test('tasks of all mandates come once each, the earliest first and undated ones 
   assert.deepEqual(
     tasks.map((task) => task.path),
     ['/c', '/b', '/a'],
-  );
-});
-
-test('tools come once each, by subject, and a territory’s own are under its name', () => {
-  const { mandate, tasks: tools } = workspace({
-    '/autre': null,
-    '/financements': null,
-    '/territoires/o/acteurs': null,
-  });
-  const held = { mandate, tools, tasks: [] };
-  assert.deepEqual(
-    [...toolsByHeading([held, held], 'en')].map(([heading, links]) => [heading, links.length]),
-    [
-      ['Actors and figures · O', 1],
-      ['Funding', 1],
-      ['Public site', 1],
-    ],
   );
 });

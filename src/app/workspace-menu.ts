@@ -1,0 +1,73 @@
+import { journalHead, latestEntry } from '#journal/public.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
+import { shareNext } from '#kit/base/shared-reads.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Mandate, Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { DatabaseUnavailable } from '#kit/db/database-error.ts';
+import type { Route } from '#kit/http/route.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { MandateWorkspace, WorkspaceMenu } from '#kit/http/workspace.ts';
+import type { Log } from '#kit/ui/handle.ts';
+import { type MenuPages, menuAt, menuPagesOf } from '#people/workspace/menu.rules.ts';
+import { readSource, sources, underMandate } from './workspace.ts';
+
+/** Files, streams, personal links, sign-in and the home page never have the menu. */
+const noPage = /\.|:token|^\/(api|en-direct|logos|integrer|connexion|entrer-comme|sortie)\b|^\/$/;
+
+/** The live desks and members' phones are fetched again at every ballot: they keep the public frame, which reads nothing. */
+const liveSitting =
+  /^\/conseil\/seances\/:slug(?!\/(preparation|convocation|seconde-convocation|annulation|nouvelle-date|diffusion|proces-verbal))/;
+
+const peopleKept = 256;
+
+export type MenuReader = (route: Route, visit: Visit, person: Viewer) => Promise<WorkspaceMenu | undefined>;
+
+/**
+ * Gives each working page its side menu. While the journal stands still, that costs one statement. After a write, only the
+ * modules that depend on what was written are read again.
+ */
+export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
+  const head = shareNext(() => journalHead(read));
+  const lastHeads = recentResults<{ hash: string | null }>(peopleKept);
+  const menus = recentResults<Promise<MenuPages>>(peopleKept);
+  const parts = recentResults<Promise<MandateWorkspace>>(peopleKept * 8);
+
+  const readPages = async (ctx: Ctx, person: Viewer, key: string): Promise<MenuPages> => {
+    const versions = await Promise.all(
+      sources.map(async ({ dependsOn }) =>
+        dependsOn ? ((await latestEntry(ctx, [...dependsOn, 'people/mandate']))?.hash ?? '') : null,
+      ),
+    );
+    const forMandate = async (mandate: Mandate): Promise<MandateWorkspace[]> => {
+      const under = await underMandate(ctx, person, mandate);
+      return Promise.all(
+        sources.map((source, rank) =>
+          versions[rank] === null
+            ? readSource(source, under)
+            : parts(`${key} ${mandate.id} ${rank} ${versions[rank]}`, () => readSource(source, under)),
+        ),
+      );
+    };
+    return menuPagesOf((await Promise.all(person.mandates.map(forMandate))).flat());
+  };
+
+  return async (route, visit, person) => {
+    if (person.personId === null || noPage.test(route.path) || liveSitting.test(route.path)) return undefined;
+    const { territory, council, ...ctx } = visit.ctx;
+    const key = `${person.personId} ${JSON.stringify(person.mandates)} ${civilDay(ctx.now())}`;
+    const last = lastHeads(key, () => ({ hash: null }));
+    // Most posts end in a redirect. One that draws its form again shows the menu that the form had.
+    if (route.method === 'GET' || last.hash === null) last.hash = await head();
+    const pages = await menus(`${key} ${last.hash}`, () => readPages(ctx, person, key)).catch(
+      (error: unknown): MenuPages => {
+        if (error instanceof DatabaseUnavailable) throw error;
+        // A fault in one module's tasks must not close every page.
+        log({ level: 'error', part: 'menu', error: error instanceof Error ? error.stack : String(error) });
+        return menuPagesOf([]);
+      },
+    );
+    const place = { path: visit.path, scope: territory ?? council, isPublic: route.gate.kind === 'public' };
+    return menuAt(pages, place) ?? undefined;
+  };
+}

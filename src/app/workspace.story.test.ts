@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { saveForm } from '../../test/harness/actor-steps.ts';
+import { beginImport } from '../../test/harness/import-steps.ts';
+import { roleMandates } from '../../test/harness/role-mandates.ts';
+import { setUpWith } from '../../test/harness/site-steps.ts';
+import type { SeenPage } from '../../test/harness/visitor.ts';
+import { onEmpty, story } from '../../test/harness/world.ts';
+
+type Page = Pick<SeenPage, 'root'>;
+
+const textsOf = ({ root }: Page, selector: string): string[] =>
+  root.querySelectorAll(selector).map((one) => one.text.replace(/\s+/g, ' ').trim());
+const linksOf = ({ root }: Page, selector: string): string[] =>
+  root.querySelectorAll(`${selector} a`).map((one) => one.getAttribute('href') ?? '');
+
+story(
+  'every role has nine menu entries at most, and each entry, tab and setting opens in the shell',
+  async (world) => {
+    for (const [role, mandate] of Object.entries(roleMandates)) {
+      const visitor = await world.enter(`mandate/${mandate}`);
+      const entries = linksOf(await visitor.get('/mon-espace'), '.shell-menu');
+      assert.ok(entries.length >= 3 && entries.length <= 9, `${role}: ${entries}`);
+      const paths = new Set(entries);
+      for (const path of paths) {
+        const page = await visitor.get(path);
+        assert.equal(page.status, 200, `${role}: ${path}`);
+        assert.equal(textsOf(page, '.shell-menu [aria-current]').length, 1, `${role}: ${path}`);
+        for (const next of [...linksOf(page, '.shell-tabs'), ...linksOf(page, '.settings-list')])
+          paths.add(next);
+      }
+    }
+  },
+);
+
+story('public pages and the pages of a live sitting keep the public frame', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const member = await world.enter('mandate/council-member-7');
+  for (const [visitor, path] of [
+    [lead, '/'],
+    [lead, '/territoire'],
+    [lead, '/conseil/membres'],
+    [member, '/acteurs'],
+    [member, '/conseil/seances/repetition/ma-place'],
+    [world.visitor(), '/acteurs'],
+  ] as const) {
+    const page = await visitor.get(path);
+    assert.equal(page.status, 200, path);
+    assert.deepEqual([linksOf(page, '.shell-menu').length, linksOf(page, '.site-nav').length], [0, 6], path);
+  }
+});
+
+onEmpty(
+  'a new site says what to do first, and groups the menu of somebody who holds every role',
+  async (world) => {
+    const anna = await setUpWith(world, { 'Un territoire': true, 'Un programme': true, 'Un conseil': true });
+    anna.sees('Pour commencer', 'Importer vos premiers');
+    assert.deepEqual(textsOf(anna, '.shell-group').slice(0, 2), ['Écosystème', 'Programme']);
+    const labels = textsOf(anna, '.shell-menu a');
+    assert.equal(new Set(labels).size, labels.length);
+    await anna.goTo('Réglages');
+    assert.equal(
+      textsOf(anna, '.settings-list p').filter(Boolean).length,
+      linksOf(anna, '.settings-list').length,
+    );
+  },
+);
+
+story('a write shows at once in the counts, figures and recent activity of its team only', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const editor = await world.enter('mandate/territory-editor');
+  const profiles = async () => Number(textsOf(await lead.get('/mon-espace'), '.home-figures strong')[0]);
+  const imports = async () => textsOf(await lead.get('/acteurs'), '.shell-tabs a[href="/acteurs/imports"]');
+  const before = await profiles();
+  assert.deepEqual(await imports(), ['Imports']);
+  await beginImport(editor, 'Nom\nVentomer\n');
+  await saveForm(editor, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
+  assert.deepEqual(await imports(), ['Imports 1 en attente']);
+  assert.equal(await profiles(), before + 1);
+  assert.match((await lead.get('/mon-espace')).text, /Fiche créée · Algolab Contribut/);
+  const office = await world.enter('mandate/programme-office');
+  assert.doesNotMatch((await office.get('/mon-espace')).text, /Algolab/);
+});

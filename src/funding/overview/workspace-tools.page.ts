@@ -1,0 +1,111 @@
+import { formatAmount, sumCents } from '#kit/base/money.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { type ChangeKind, type KeyFigure, shortcut, type Tool, tab } from '#kit/http/workspace.ts';
+import type { SectionName } from '#kit/http/workspace-sections.ts';
+import { ownApplications } from '../applications/queries.ts';
+import { envelopeFormWords } from '../ledger/messages.ts';
+import { awardTotals, stateOf } from '../model/application-state.rules.ts';
+import { booksShown } from '../model/envelope.rules.ts';
+import {
+  applicationsPath,
+  callsPath,
+  factsPath,
+  fundingPath,
+  paymentsPath,
+  statementsPath,
+} from '../model/paths.rules.ts';
+import { fundingPermissions } from '../model/rights.rules.ts';
+import { toolWords as w } from './workspace.messages.ts';
+
+type Verb = keyof typeof fundingPermissions;
+
+const under = (section: SectionName, path: string, label: Tool['label']): Tool =>
+  tab(section, path, label, [path]);
+
+const tools: readonly (readonly [Verb, Tool])[] = [
+  ['books.keep', shortcut(`${fundingPath}/enveloppes/nouvelle`, envelopeFormWords.open)],
+  ['payments.list', under('envelopes', fundingPath, w.envelopes)],
+  ['applications.list', under('applications', applicationsPath, w.applications)],
+  ['applications.list', under('fundingCalls', callsPath, w.calls)],
+  ['payments.list', under('payments', paymentsPath, w.payments)],
+  ['books.audit', under('payments', statementsPath, w.statements)],
+  ['payments.list', under('envelopes', `${fundingPath}/portefeuille`, w.portfolio)],
+  ['payments.list', under('envelopes', `${fundingPath}/nature`, w.inKind)],
+  ['payments.list', under('reports', `${fundingPath}/rapport`, w.report)],
+  ['books.audit', under('reports', `${fundingPath}/verification`, w.verify)],
+  ['payments.list', under('reports', `${fundingPath}/exports`, w.exports)],
+  ['facts.write', under('reports', factsPath, w.facts)],
+];
+
+/** Funding is their whole job, so each of its subjects is a menu entry. The other roles get one entry with tabs. */
+const fundingRoles: readonly Role[] = ['fund_manager', 'operator', 'auditor', 'beneficiary'];
+
+export function fundingTools(viewer: Viewer): Tool[] {
+  const own = tools.filter(([verb]) => may(viewer, fundingPermissions, verb)).map(([, tool]) => tool);
+  if (viewer.mandates.some((one) => fundingRoles.includes(one.role))) return own;
+  return own.map((tool) => (tool.kind === 'tab' ? { ...tool, section: 'funding' } : tool));
+}
+
+/** Of the applications that this mandate filed or oversees. Real and rehearsal amounts are never added together. */
+export async function fundingFigures(ctx: Ctx, viewer: Viewer): Promise<KeyFigure[]> {
+  const { acting } = viewer;
+  if (!acting || !may(viewer, fundingPermissions, 'applications.list')) return [];
+  const all = await ownApplications({
+    ctx,
+    viewer: { ...viewer, mandates: [acting] },
+    today: civilDay(ctx.now()),
+    publicUrl: null,
+  });
+  if (all.length === 0 && !fundingRoles.includes(acting.role)) return [];
+  const standing = booksShown(
+    null,
+    all.map((one) => one.call.envelope),
+  );
+  const applications = all.filter((one) => one.call.envelope.standing === standing);
+  const states = applications.map(stateOf);
+  const count = (...wanted: readonly string[]): number => states.filter((one) => wanted.includes(one)).length;
+  const paid = sumCents(applications.map((one) => awardTotals(one).paid));
+  return [
+    { path: applicationsPath, label: w.pending, value: count('filed', 'proposed') },
+    { path: applicationsPath, label: w.running, value: count('awarded', 'running') },
+    {
+      path: applicationsPath,
+      label: standing === 'real' ? w.paid : w.rehearsal,
+      value: { fr: formatAmount(paid, 'fr'), en: formatAmount(paid, 'en') },
+    },
+  ];
+}
+
+export function fundingChanges(viewer: Viewer): ChangeKind[] {
+  if (!may(viewer, fundingPermissions, 'orders.answer')) return [];
+  return [
+    { event: 'envelope.opened', path: fundingPath, label: { fr: 'Enveloppe ouverte', en: 'Budget opened' } },
+    {
+      event: 'funding_call.published',
+      path: callsPath,
+      label: { fr: 'Appel à projets publié', en: 'Funding call published' },
+    },
+    {
+      event: 'order.prepared',
+      path: paymentsPath,
+      label: { fr: 'Ordre de paiement préparé', en: 'Payment order prepared' },
+    },
+    {
+      event: 'order.approved',
+      path: paymentsPath,
+      label: { fr: 'Ordre de paiement approuvé', en: 'Payment order approved' },
+    },
+    {
+      event: 'orders.sent',
+      path: paymentsPath,
+      label: { fr: 'Fichier de virements créé', en: 'Bank transfer file created' },
+    },
+    {
+      event: 'payment.confirmed',
+      path: paymentsPath,
+      label: { fr: 'Paiement confirmé', en: 'Payment confirmed' },
+    },
+  ];
+}

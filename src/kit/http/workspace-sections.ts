@@ -1,0 +1,38 @@
+import type { Said } from '../base/i18n.ts';
+
+interface Section {
+  readonly label: Said;
+  readonly group: Said;
+}
+
+const territory: Said = { fr: 'Écosystème', en: 'Ecosystem' };
+const programme: Said = { fr: 'Programme', en: 'Programme' };
+const funding: Said = { fr: 'Fonds', en: 'Fund' };
+const council: Said = { fr: 'Assemblée', en: 'Council' };
+const site: Said = { fr: 'Site', en: 'Site' };
+
+/** The entries that the side menu can have, in order. One role gets seven at most, besides the first page and the settings. */
+export const sections = {
+  directory: { group: territory, label: { fr: 'Annuaire', en: 'Directory' } },
+  figures: { group: territory, label: { fr: 'Chiffres clés', en: 'Key figures' } },
+  reviews: { group: programme, label: { fr: 'Mes évaluations', en: 'My reviews' } },
+  calls: { group: programme, label: { fr: 'Appels à candidatures', en: 'Calls for applications' } },
+  candidatures: { group: programme, label: { fr: 'Candidatures', en: 'Applications' } },
+  labels: { group: programme, label: { fr: 'Labels', en: 'Labels' } },
+  champions: { group: territory, label: { fr: 'Champions', en: 'Champions' } },
+  funding: { group: programme, label: { fr: 'Financements', en: 'Funding' } },
+  envelopes: { group: funding, label: { fr: 'Enveloppes', en: 'Budgets' } },
+  fundingCalls: { group: funding, label: { fr: 'Appels à projets', en: 'Funding calls' } },
+  applications: { group: funding, label: { fr: 'Demandes de financement', en: 'Funding applications' } },
+  payments: { group: funding, label: { fr: 'Paiements', en: 'Payments' } },
+  reports: { group: funding, label: { fr: 'Rapports', en: 'Reports' } },
+  abroad: { group: programme, label: { fr: 'International', en: 'International' } },
+  sittings: { group: council, label: { fr: 'Séances', en: 'Meetings' } },
+  deliberations: { group: council, label: { fr: 'Délibérations', en: 'Resolutions' } },
+  members: { group: council, label: { fr: 'Membres', en: 'Members' } },
+  site: { group: site, label: { fr: 'Site public', en: 'Public site' } },
+  people: { group: site, label: { fr: 'Utilisateurs', en: 'Users' } },
+  journal: { group: site, label: { fr: 'Journal', en: 'Audit log' } },
+} as const satisfies Record<string, Section>;
+
+export type SectionName = keyof typeof sections;

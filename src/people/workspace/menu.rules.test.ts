@@ -1,0 +1,66 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { type MandateWorkspace, setting, type Task, type Tool, tab } from '#kit/http/workspace.ts';
+import { menuAt, menuPagesOf } from './menu.rules.ts';
+
+const said = (text: string) => ({ fr: text, en: text });
+const task = (path: string, count = 1): Task => ({ path, count, label: said(path), due: null });
+
+function held(slug: string, tools: Tool[], tasks: Task[] = []): MandateWorkspace {
+  const organisation = { organisationId: slug, organisationSlug: slug, organisationName: slug };
+  return { mandate: { id: slug, role: 'territory_lead', ...organisation }, tools, tasks };
+}
+
+function territory(slug: string, corrections: number): MandateWorkspace {
+  const list = `/territoires/${slug}/acteurs`;
+  const tools = [
+    tab('directory', list, said('All'), ['/acteurs']),
+    tab('directory', `${list}/corrections`, said('Corrections')),
+  ];
+  return held(slug, tools, [task(`${list}/corrections`, corrections)]);
+}
+
+test('two territories get one entry each, with their own counts', () => {
+  const pages = menuPagesOf([territory('armor', 3), territory('leon', 5)]);
+  const scope = { slug: 'leon', main: false };
+  const menu = menuAt(pages, { path: '/acteurs/corrections/12', scope, isPublic: false });
+  assert.deepEqual(
+    menu?.entries.map(({ label, owner, count, current }) => [label.en, owner, count, current]),
+    [
+      ['My workspace', null, 2, false],
+      ['Directory', 'armor', 3, false],
+      ['Directory', 'leon', 5, true],
+      ['Settings', null, 0, false],
+    ],
+  );
+  assert.deepEqual(
+    menu?.tabs.map(({ label, count, current }) => [label.en, count, current]),
+    [
+      ['All', 0, false],
+      ['Corrections', 5, true],
+    ],
+  );
+});
+
+test('a public page has the menu only when it is part of the reader’s own work', () => {
+  const pages = menuPagesOf([territory('armor', 1), held('site', [tab('site', '/journal', said('Log'))])]);
+  const hasMenu = (path: string, slug?: string) =>
+    menuAt(pages, { path, scope: slug ? { slug, main: false } : undefined, isPublic: true }) !== null;
+  assert.equal(hasMenu('/acteurs/algolab', 'armor'), true);
+  assert.equal(hasMenu('/acteurs/algolab', 'leon'), false);
+  assert.equal(hasMenu('/journal'), true);
+  assert.equal(hasMenu('/journal/verification'), false);
+});
+
+test('a page that is a tab for one mandate and a setting for another is listed once, as a tab', () => {
+  const asTab = held('a', [tab('people', '/mandats', said('Users'))]);
+  const asSetting = held('b', [setting('/mandats', said('Users'), said('Who has access.'))]);
+  for (const order of [
+    [asTab, asSetting],
+    [asSetting, asTab],
+  ])
+    assert.deepEqual(
+      menuPagesOf(order).pages.map((one) => one.kind),
+      ['tab'],
+    );
+});

@@ -1,0 +1,132 @@
+import type { Said } from '#kit/base/i18n.ts';
+import { type Scope, splitScope } from '#kit/context/scope.ts';
+import { frameWords } from '#kit/http/messages.ts';
+import type {
+  MandateWorkspace,
+  MenuEntry,
+  SettingTool,
+  TabTool,
+  WorkspaceMenu,
+} from '#kit/http/workspace.ts';
+import { type SectionName, sections } from '#kit/http/workspace-sections.ts';
+import { tasksByDueDate } from './tasks.rules.ts';
+
+const homePath = '/mon-espace';
+const settingsPath = '/reglages';
+
+/** A menu with more entries than this has headings. Only a person with several mandates gets one. */
+const shortMenu = 9;
+
+type MenuPage = (TabTool | SettingTool) & {
+  /** The territory or council that its prefix names. */
+  readonly owner: string | null;
+  readonly count: number;
+};
+
+/** All that one person's menu is drawn from, whichever page they read. */
+export interface MenuPages {
+  readonly pages: readonly MenuPage[];
+  readonly taskCount: number;
+}
+
+/** The page being read. */
+export interface Place {
+  /** Without the prefix of its territory or council. */
+  readonly path: string;
+  readonly scope: Pick<Scope, 'slug' | 'main'> | undefined;
+  readonly isPublic: boolean;
+}
+
+/** Each tab and setting once, with the number of things that wait there. A page that is both is a tab. */
+export function menuPagesOf(workspaces: readonly MandateWorkspace[]): MenuPages {
+  const byPath = new Map<string, MenuPage & { count: number }>();
+  for (const { mandate, tools } of workspaces)
+    for (const tool of tools) {
+      if (tool.kind !== 'tab' && tool.kind !== 'setting') continue;
+      const owner = splitScope(tool.path).slug === mandate.organisationSlug ? mandate.organisationName : null;
+      if (byPath.get(tool.path)?.kind !== 'tab') byPath.set(tool.path, { ...tool, owner, count: 0 });
+    }
+  const pages = [...byPath.values()];
+  const tasks = tasksByDueDate(workspaces);
+  const find = pageFinder(pages);
+  for (const task of tasks) {
+    const { slug, path } = splitScope(task.path.replace(/[?#].*/, ''));
+    const page = find({ path, scope: slug === null ? undefined : { slug, main: false }, isPublic: false });
+    if (page) page.count += task.count ?? 1;
+  }
+  return { pages, taskCount: tasks.length };
+}
+
+/** Finds the tab or setting that a page belongs to: the one with the longest matching path. */
+function pageFinder<T extends MenuPage>(pages: readonly T[]): (place: Place) => T | undefined {
+  const roots = pages
+    .flatMap((page) => {
+      const { slug, path } = splitScope(page.path);
+      const covers = page.kind === 'tab' ? page.covers : [];
+      return [path, ...covers].map((root) => ({ page, slug, root, coversPublic: covers.includes(root) }));
+    })
+    .sort((a, b) => b.root.length - a.root.length);
+  return ({ path, scope, isPublic }) =>
+    roots.find(({ slug, root, coversPublic }) => {
+      if (scope && (slug === null ? !scope.main : slug !== scope.slug)) return false;
+      return path === root || ((coversPublic || !isPublic) && path.startsWith(`${root}/`));
+    })?.page;
+}
+
+/** The menu around this page; null for a public page that is not part of the reader's work. */
+export function menuAt({ pages, taskCount }: MenuPages, place: Place): WorkspaceMenu | null {
+  const current = pageFinder(pages)(place);
+  if (!current && place.isPublic) return null;
+  const subjects = subjectsOf(pages);
+  const groups = Map.groupBy(subjects, ({ section }) => sections[section].group);
+  const grouped = subjects.length + 2 > shortMenu;
+  const entries = (grouped ? [...groups.values()].flat() : subjects).map(
+    ({ section, owner, tabs }): MenuEntry => ({
+      path: tabs[0]?.path ?? homePath,
+      label: sections[section].label,
+      count: total(tabs),
+      current: tabs.some((one) => one === current),
+      group: grouped ? sections[section].group : null,
+      owner: subjects.filter((one) => one.section === section).length > 1 ? owner : null,
+    }),
+  );
+  const inSettings = current?.kind === 'setting' || /^\/(reglages|mon-compte)/.test(place.path);
+  const settings = pages.filter((one) => one.kind === 'setting');
+  const tabs = subjects.find((one) => one.tabs.some((page) => page === current))?.tabs ?? [];
+  return {
+    entries: [
+      fixedEntry(homePath, frameWords.workspace, taskCount, place.path === homePath),
+      ...entries,
+      fixedEntry(settingsPath, frameWords.settings, total(settings), inSettings),
+    ],
+    settings,
+    tabs: tabs.map((one) => ({
+      path: one.path,
+      label: one.label,
+      count: one.count,
+      current: one === current,
+    })),
+  };
+}
+
+interface Subject {
+  readonly section: SectionName;
+  readonly owner: string | null;
+  readonly tabs: readonly MenuPage[];
+}
+
+/** One for each section, and for each territory or council that the person has it for. */
+function subjectsOf(pages: readonly MenuPage[]): Subject[] {
+  return (Object.keys(sections) as SectionName[]).flatMap((section) => {
+    const own = pages.filter((one) => one.kind === 'tab' && one.section === section);
+    return [...Map.groupBy(own, (one) => one.owner)].map(([owner, tabs]) => ({ section, owner, tabs }));
+  });
+}
+
+function fixedEntry(path: string, label: Said, count: number, current: boolean): MenuEntry {
+  return { path, label, count, current, group: null, owner: null };
+}
+
+function total(pages: readonly MenuPage[]): number {
+  return pages.reduce((sum, one) => sum + one.count, 0);
+}

@@ -1,0 +1,59 @@
+export const workspaceWords = {
+  firstSteps: { fr: 'Pour commencer', en: 'Getting started' },
+  stepsDone: {
+    fr: (done: number, all: number) => `Étapes terminées : ${done} sur ${all}`,
+    en: (done: number, all: number) => `${done} of ${all} steps done`,
+  },
+  figures: { fr: 'En chiffres', en: 'At a glance' },
+  shortcuts: { fr: 'Raccourcis', en: 'Shortcuts' },
+  guides: { fr: 'Guides', en: 'Guides' },
+  changes: { fr: 'Activité récente', en: 'Recent activity' },
+  noChange: {
+    fr: 'Les dernières modifications de votre équipe s’afficheront ici.',
+    en: 'Your team’s latest changes will appear here.',
+  },
+  accountAbout: {
+    fr: 'Votre nom, votre adresse électronique, vos connexions et vos clés d’accès.',
+    en: 'Your name, email address, sessions and passkeys.',
+  },
+  users: { fr: 'Utilisateurs et rôles', en: 'Users and roles' },
+  usersAbout: {
+    fr: 'Invitez un collègue, voyez qui a accès, retirez un accès.',
+    en: 'Invite a colleague, see who has access, remove access.',
+  },
+  addOrganisationAbout: {
+    fr: 'Créez un territoire, une assemblée ou un autre organisme sur ce site.',
+    en: 'Add a territory, a council or another body to this site.',
+  },
+  renameAbout: {
+    fr: 'Changez le nom affiché d’une organisation.',
+    en: 'Change the name shown for an organisation.',
+  },
+  passkeysAbout: {
+    fr: 'Validez les clés d’accès, et exigez-en une pour payer ou signer.',
+    en: 'Approve passkeys, and require one to pay or sign.',
+  },
+  functionsAbout: {
+    fr: 'Indiquez au public qui fait quoi dans le programme.',
+    en: 'Tell the public who does what in the programme.',
+  },
+} as const;
+
+/** The groups of the settings page. A setting goes in the first whose pattern matches its path. */
+export const settingGroups = [
+  {
+    paths: /^\/(mon-compte|expertise)/,
+    title: { fr: 'Mes informations', en: 'My details' },
+  },
+  {
+    paths: /^\/(site|territoire\/(identite|pages))/,
+    title: { fr: 'Site et mentions légales', en: 'Site and legal pages' },
+  },
+  {
+    paths: /^\/(acteurs|territoire|donnees\/)/,
+    title: { fr: 'Annuaire et carte', en: 'Directory and map' },
+  },
+  { paths: /^\/conseil/, title: { fr: 'Assemblée', en: 'Council' } },
+  { paths: /^\/mandats/, title: { fr: 'Utilisateurs et organisations', en: 'Users and organisations' } },
+  { paths: /^/, title: { fr: 'Administration', en: 'Administration' } },
+] as const;

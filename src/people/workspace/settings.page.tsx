@@ -1,0 +1,51 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { splitScope } from '#kit/context/scope.ts';
+import { frameWords } from '#kit/http/messages.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { WorkspaceMenu } from '#kit/http/workspace.ts';
+import { organisationNameIn } from '#kit/ui/organisation-name.ts';
+import { page } from '#kit/ui/page.tsx';
+import { Count } from '#kit/ui/page-head.tsx';
+import { accountWords } from '../account/messages.ts';
+import { settingGroups, workspaceWords } from './messages.ts';
+
+const account: WorkspaceMenu['settings'][number] = {
+  kind: 'setting',
+  path: '/mon-compte',
+  label: accountWords.title,
+  about: workspaceWords.accountAbout,
+  owner: null,
+  count: 0,
+};
+
+/** GET /reglages: every setting that this person's mandates allow, each with what it is for. */
+export function showSettings(visit: Visit): Response {
+  const { lang } = visit;
+  const settings = [account, ...(visit.site.menu?.settings ?? [])];
+  const byGroup = Map.groupBy(settings, (one) =>
+    settingGroups.find(({ paths }) => paths.test(splitScope(one.path).path)),
+  );
+  return page(visit, {
+    title: inLang(frameWords, lang).settings,
+    heading: {},
+    body: settingGroups
+      .filter((group) => byGroup.has(group))
+      .map((group) => (
+        <div class="stack" data-gap="small" key={group.title.fr}>
+          <h2>{group.title[lang]}</h2>
+          <ul class="settings-list">
+            {byGroup.get(group)?.map(({ path, label, about, owner, count }) => (
+              <li key={path}>
+                <a href={visit.href(path)}>
+                  {label[lang]}
+                  {owner && ` · ${organisationNameIn(owner, lang)}`}
+                  <Count count={count} />
+                </a>
+                <p>{about[lang]}</p>
+              </li>
+            ))}
+          </ul>
+        </div>
+      )),
+  });
+}

@@ -1,0 +1,57 @@
+import { may, type Viewer } from '#kit/context/viewer.ts';
+import { setting, shortcut, type Tool, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { sections } from '#kit/http/workspace-sections.ts';
+import { directoryPermissions, peoplePermissions } from '../core/permissions.ts';
+import { functionWords } from '../functions/messages.ts';
+import { mandateWords } from '../mandates/messages.ts';
+import { listOrganisations } from '../mandates/organisations.queries.ts';
+import { passkeyAdminWords } from '../passkeys/messages.ts';
+import { passkeyAdminPath } from '../passkeys/rules.ts';
+import { workspaceWords as w } from './messages.ts';
+
+export const workspace: WorkspaceSource = {
+  tools,
+  tasks: async () => [],
+  figures: async (ctx, viewer) => {
+    if (!may(viewer, peoplePermissions, 'mandate.keep')) return [];
+    const label = { fr: 'Organisations sur ce site', en: 'Organisations on this site' };
+    return [{ path: '/mandats', label, value: (await listOrganisations(ctx)).length }];
+  },
+  changes: (viewer) =>
+    may(viewer, peoplePermissions, 'mandates.list')
+      ? [
+          { event: 'mandate.granted', path: '/mandats', label: { fr: 'Rôle attribué', en: 'Role given' } },
+          { event: 'mandate.ended', path: '/mandats', label: { fr: 'Rôle retiré', en: 'Role removed' } },
+        ]
+      : [],
+};
+
+function tools(viewer: Viewer): Tool[] {
+  const listsMandates = may(viewer, peoplePermissions, 'mandates.list');
+  const offers: readonly (readonly [shown: boolean, tool: Tool])[] = [
+    [listsMandates, shortcut('/mandats/nouveau', mandateWords.invite)],
+    [listsMandates, setting('/mandats', w.users, w.usersAbout)],
+    [may(viewer, peoplePermissions, 'mandate.keep'), tab('people', '/mandats', w.users)],
+    [
+      may(viewer, peoplePermissions, 'organisation.add'),
+      setting('/mandats/organisation', mandateWords.addOrganisation, w.addOrganisationAbout),
+    ],
+    [
+      may(viewer, directoryPermissions, 'organisation.rename'),
+      setting('/mandats/organisation/nom', mandateWords.rename, w.renameAbout),
+    ],
+    [
+      may(viewer, peoplePermissions, 'passkeys.manage'),
+      setting(passkeyAdminPath, passkeyAdminWords.title, w.passkeysAbout),
+    ],
+    [
+      may(viewer, directoryPermissions, 'function.edit'),
+      setting('/mandats/fonctions', functionWords.title, w.functionsAbout),
+    ],
+    [
+      ['administrator', 'operator', 'auditor'].includes(viewer.acting?.role ?? ''),
+      tab('journal', '/journal', sections.journal.label, ['/journal']),
+    ],
+  ];
+  return offers.filter(([shown]) => shown).map(([, tool]) => tool);
+}

@@ -1,0 +1,26 @@
+import { sql } from 'kysely';
+import { isId } from '#kit/base/ids.ts';
+import type { ActorName } from '../core/actor.rules.ts';
+import { keptUntilAct } from '../core/last-change.queries.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
+
+interface Listed {
+  readonly all: number;
+  readonly startups: number;
+}
+
+export const countListed = keptUntilAct(async (ctx): Promise<Listed> => {
+  const { rows } = await sql<Listed>`
+    select count(*)::int as "all", count(*) filter (where a.kind = 'startup')::int as startups
+    from register.actor as a where a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);
+  return rows[0] ?? { all: 0, startups: 0 };
+});
+
+/** Null for an actor that is not, or no longer, in this territory's directory. */
+export async function listedName(ctx: Reader, id: string): Promise<ActorName | null> {
+  if (!isId(id)) return null;
+  const { rows } = await sql<ActorName>`
+    select a.slug, a.name from register.actor as a
+    where a.id = ${id} and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);
+  return rows[0] ?? null;
+}

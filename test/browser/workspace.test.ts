@@ -1,0 +1,65 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { roleMandates } from '../harness/role-mandates.ts';
+import { axeViolations, launchChromium } from './chromium.ts';
+import { keyboardOf } from './keyboard.ts';
+import { startApp } from './start-app.ts';
+import { streetOf } from './walk.ts';
+
+const app = await startApp();
+const browser = await launchChromium();
+const complaints: string[] = [];
+const street = streetOf(browser, app.url, complaints);
+after(async () => {
+  await browser.close();
+  await app.stop();
+});
+
+for (const [role, mandate] of Object.entries(roleMandates))
+  test(`the workspace of ${role} is accessible at 390 px in the dark and at 1440 px in the light`, async () => {
+    const { page, opens } = await street.silently(mandate);
+    await opens('/mon-espace');
+    for (const [width, colorScheme] of [
+      [390, 'dark'],
+      [1440, 'light'],
+    ] as const) {
+      await page.setViewportSize({ width, height: 900 });
+      await page.emulateMedia({ colorScheme });
+      assert.deepEqual(await axeViolations(page), [], `${width} px`);
+      assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${width} px`);
+      assert.equal(
+        await page.getByRole('navigation', { name: 'Menu de travail' }).isVisible(),
+        width === 1440,
+      );
+    }
+    assert.deepEqual(complaints, []);
+    await page.context().close();
+  });
+
+test('at 320 px, the menu, the tabs and the account menu work by keyboard and without scripts', async () => {
+  const viewport = { width: 320, height: 720 };
+  const lead = await street.silently('territory-lead', { viewport, javaScriptEnabled: false });
+  const keys = keyboardOf(lead.page);
+  await lead.opens('/mon-espace');
+  await keys.enters('button', 'Menu');
+  await keys.enters('link', /^Annuaire/);
+  await lead.page.waitForURL('**/acteurs');
+  await keys.enters('link', 'Archives');
+  await lead.page.waitForURL('**/territoire/archives');
+  await keys.tabTo(lead.page.locator('.account-menu summary'));
+  await lead.page.keyboard.press('Enter');
+  await keys.enters('button', 'Se déconnecter');
+  await lead.page.getByRole('link', { name: 'Se connecter' }).waitFor();
+});
+
+test('the open menu of a phone is accessible, and printing leaves the menus out', async () => {
+  const lead = await street.silently('territory-lead', { viewport: { width: 390, height: 800 } });
+  await lead.opens('/acteurs/imports');
+  await lead.presses('Menu');
+  assert.deepEqual(await axeViolations(lead.page), []);
+  await lead.page.keyboard.press('Escape');
+  await lead.page.emulateMedia({ media: 'print' });
+  for (const part of ['.shell-menu', '.shell-bar', '.shell-tabs'])
+    assert.equal(await lead.page.locator(part).isVisible(), false, part);
+  assert.ok(await lead.page.getByRole('heading', { level: 1 }).isVisible());
+});
