@@ -124,6 +124,7 @@ export async function proclaimedDeliberation(ctx: Ctx, given: Proclaimed = {}): 
             openTo: 'everybody',
           },
           transitions: [{ event: 'open', to: 'opened', at: opened }],
+          closedSessions: [],
         },
         item,
         vote: { id: id('vote'), number: 1, mode: 'ordinary' },
