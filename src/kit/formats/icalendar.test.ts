@@ -47,4 +47,14 @@ test('a calendar without events is still a calendar', () => {
   const lines = unfolded(iCalendar({ name: 'Conseil', product: '-//Totem//FR', events: [] }));
   assert.equal(lines[0], 'BEGIN:VCALENDAR');
   assert.equal(lines.at(-2), 'END:VCALENDAR');
+  assert.deepEqual(
+    lines.filter((line) => line.startsWith('BEGIN:')),
+    ['BEGIN:VCALENDAR', 'BEGIN:VTIMEZONE', 'BEGIN:STANDARD'],
+    'it has the one component that RFC 5545 requires, and no event',
+  );
+  for (const name of ['TZID', 'DTSTART', 'TZOFFSETFROM', 'TZOFFSETTO'])
+    assert.ok(
+      lines.some((line) => line.startsWith(`${name}:`)),
+      name,
+    );
 });

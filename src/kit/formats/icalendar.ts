@@ -15,6 +15,18 @@ export interface CalendarEvent {
   readonly url: string;
 }
 
+/** A calendar needs at least one component (RFC 5545 §3.6). A time zone is one that shows nothing. */
+const utcTimeZone = [
+  'BEGIN:VTIMEZONE',
+  'TZID:UTC',
+  'BEGIN:STANDARD',
+  'DTSTART:19700101T000000',
+  'TZOFFSETFROM:+0000',
+  'TZOFFSETTO:+0000',
+  'END:STANDARD',
+  'END:VTIMEZONE',
+];
+
 /**
  * A calendar (RFC 5545): moments in UTC, texts escaped, lines of 75 bytes at most folded between characters, CRLF.
  * Only what does not depend on the moment of asking is written, so that the same sittings give the same bytes.
@@ -31,7 +43,7 @@ export function iCalendar(calendar: {
     'CALSCALE:GREGORIAN',
     `NAME:${text(calendar.name)}`,
     `X-WR-CALNAME:${text(calendar.name)}`,
-    ...calendar.events.flatMap(eventLines),
+    ...(calendar.events.length === 0 ? utcTimeZone : calendar.events.flatMap(eventLines)),
     'END:VCALENDAR',
   ];
   return lines.map((line) => `${fold(line)}\r\n`).join('');
