@@ -1,4 +1,5 @@
 // What a start checks about the file store.
+
 import { join } from 'node:path';
 import { setTimeout as wait } from 'node:timers/promises';
 import type { Settings } from '#app/settings.ts';
@@ -7,6 +8,7 @@ import { newSecret, sha256 } from '#kit/base/ids.ts';
 import { type ConnectionSource, inTransaction } from '#kit/db/connection.ts';
 import { select } from '#kit/db/table-dump.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
+import { deniedPermissions } from '#kit/files/s3-permissions.ts';
 import { MissingBucket } from '#kit/files/s3-store.ts';
 
 const words = {
@@ -15,6 +17,12 @@ const words = {
       `Le compartiment S3 ${place} n’existe pas : aucun fichier ne peut être déposé ni lu. Créez-le, ou corrigez S3_BUCKET.`,
     en: (place: string) =>
       `The S3 bucket ${place} does not exist: no file can be uploaded or read. Create it, or correct S3_BUCKET.`,
+  },
+  denied: {
+    fr: (place: string, permissions: string) =>
+      `Le compartiment S3 ${place} refuse ${permissions}. Accordez ces droits à la clé, ou corrigez S3_ACCESS_KEY_ID et S3_SECRET_ACCESS_KEY.`,
+    en: (place: string, permissions: string) =>
+      `The S3 bucket ${place} refuses ${permissions}. Give the key these permissions, or correct S3_ACCESS_KEY_ID and S3_SECRET_ACCESS_KEY.`,
   },
   unusable: {
     fr: (place: string, why: string) => `Le stockage des fichiers ${place} n’a pas pu être vérifié : ${why}`,
@@ -36,7 +44,7 @@ export function placeOfFiles({ s3, dataFolder }: Place): string {
   return s3 ? `${s3.endpoint.replace(/\/+$/, '')}/${s3.bucket}` : join(dataFolder, 'files');
 }
 
-/** What to warn about at start, or null: a missing bucket, a store that fails, or one that the database's other processes do not use. */
+/** What to warn about at start, or null: a missing bucket or permission, a store that fails, or one that the database's other processes do not use. */
 export async function fileStoreWarning(
   settings: Place,
   source: ConnectionSource,
@@ -46,7 +54,8 @@ export async function fileStoreWarning(
   const w = inLang(words, lang);
   const place = placeOfFiles(settings);
   const check = async (): Promise<string | null> => {
-    if (settings.s3) await store.list().next();
+    const denied = settings.s3 ? await deniedPermissions(store) : [];
+    if (denied.length > 0) return w.denied(place, denied.join(', '));
     const other = source.kind === 'server' ? await otherStore(source, store, place) : null;
     return other && w.notShared(place, other);
   };

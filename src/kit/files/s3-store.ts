@@ -15,6 +15,16 @@ export interface S3Place {
 /** Never read as « no such file »: every file would seem lost. */
 export class MissingBucket extends Error {}
 
+/** The store answered 403: the key is wrong, or lacks a permission. */
+export class AccessDenied extends Error {}
+
+function refusal(status: number, request: string, permission: string): Error {
+  const message = `the object store answered ${status} to a ${request}`;
+  return status === 403
+    ? new AccessDenied(`${message}: check the key and its permission ${permission}`)
+    : new Error(message);
+}
+
 /** A deposit that takes longer than this is a fault, told as such: nobody waits for it for ever. */
 const patienceMs = 300_000;
 
@@ -40,7 +50,7 @@ export function createS3Store(place: S3Place): FileStore {
     });
     await answer.body?.cancel();
     if (answer.status === 404) throw missingBucket();
-    if (!answer.ok) throw new Error(`the object store answered ${answer.status} to a deposit`);
+    if (!answer.ok) throw refusal(answer.status, 'deposit', 's3:PutObject');
   }
 
   return {
@@ -56,7 +66,7 @@ export function createS3Store(place: S3Place): FileStore {
       if (answer.ok) return answer.body ?? new Blob([]).stream();
       if ((await answer.text()).includes('<Code>NoSuchBucket<')) throw missingBucket();
       if (answer.status === 404) return null;
-      throw new Error(`the object store answered ${answer.status} to a reading`);
+      throw refusal(answer.status, 'reading', 's3:GetObject, and s3:ListBucket if the file may be missing');
     },
     // https://docs.aws.amazon.com/AmazonS3/latest/API/API_ListObjectsV2.html
     async *list() {
@@ -66,7 +76,7 @@ export function createS3Store(place: S3Place): FileStore {
         });
         const xml = await answer.text();
         if (answer.status === 404) throw missingBucket();
-        if (!answer.ok) throw new Error(`the object store answered ${answer.status} to a listing`);
+        if (!answer.ok) throw refusal(answer.status, 'listing', 's3:ListBucket');
         for (const [, hash = ''] of xml.matchAll(/<Key>\w\w\/\w\w\/([0-9a-f]{64})<\/Key>/g)) yield hash;
         const token = /<NextContinuationToken>([^<]+)</.exec(xml)?.[1];
         if (!token || !/<IsTruncated>true</.test(xml)) return;
@@ -80,7 +90,7 @@ export function createS3Store(place: S3Place): FileStore {
       });
       await answer.body?.cancel();
       // Deleting an absent object succeeds, so a 404 means that the bucket is missing.
-      if (!answer.ok) throw new Error(`the object store answered ${answer.status} to a deletion`);
+      if (!answer.ok) throw refusal(answer.status, 'deletion', 's3:DeleteObject');
     },
   };
 }
