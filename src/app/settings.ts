@@ -1,3 +1,4 @@
+import type { MailOAuth } from '#kit/context/mail-oauth.ts';
 import type { OnlineMaps } from '#kit/http/online-maps.ts';
 import type { OidcSettings } from '#people/oidc/provider.rules.ts';
 
@@ -28,6 +29,8 @@ export interface Settings {
   /** smtp://user:password@host:port; with null, no mail leaves. */
   readonly smtpUrl: string | null;
   readonly mailFrom: string;
+  /** With null, the mail server takes the password of `smtpUrl`, if any. */
+  readonly smtpOAuth: MailOAuth | null;
   /** A PMTiles archive laid under live maps; null lays none. */
   readonly basemap: string | null;
   readonly onlineMaps?: OnlineMaps;

@@ -54,7 +54,10 @@ async function deliver(ctx: Ctx, mailer: Mailer, log: AppParts['log']): Promise<
 /** Sends the messages of the outbox while the program runs; nothing to do without SMTP. Answers how to stop. */
 export function startDelivery(settings: Settings, parts: AppParts): () => Promise<void> {
   if (settings.smtpUrl === null) return async () => {};
-  const mailer = smtpMailer(settings.smtpUrl, settings.mailFrom);
+  const mailer = smtpMailer(settings.smtpUrl, settings.mailFrom, {
+    publicUrl: settings.publicUrl,
+    oauth: settings.smtpOAuth,
+  });
   const ctx = {
     ...contextOf(parts, nobody),
     author: { kind: 'system', id: 'outbox', mandateId: null } as const,

@@ -2,7 +2,7 @@ import { resolve } from 'node:path';
 import { parseArgs } from 'node:util';
 import { logLevels, type Settings } from '#app/settings.ts';
 import type { Lang } from '#kit/base/i18n.ts';
-import { defaultSender } from '#kit/context/mail-settings.ts';
+import { defaultSender, readMailOAuth } from '#kit/context/mail-settings.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
 import { isProxyRange } from '#kit/http/client-address.ts';
 import { readOnlineMaps } from '#kit/http/online-maps.ts';
@@ -184,6 +184,7 @@ export function readCall(args: readonly string[], env: Environment): Call {
       ...exposureOf(env, host, values['demo'] === true),
       basemap: env['TOTEM_BASEMAP'] ? resolve(env['TOTEM_BASEMAP']) : null,
       mailFrom: env['MAIL_FROM'] || defaultSender(env['PUBLIC_URL'] || null),
+      smtpOAuth: readMailOAuth(env, faults),
       ...operationOf(env, faults),
       s3: s3Of(env, faults),
       oidc: readOidcSettings(env, faults),

@@ -35,7 +35,7 @@ export function dataFolderOf(name = 'app'): string {
 
 /** What a developer's shell may hold and a test must not meet. */
 const surroundings =
-  /^(DATABASE_URL|PUBLIC_URL|SMTP_URL|MAIL_FROM|PORT|HOST|METRICS_.*|TRUSTED_PROXIES|DATA_.*|TOTEM_.*|S3_.*|NODE_OPTIONS|NODE_TEST_CONTEXT)$/;
+  /^(DATABASE_URL|PUBLIC_URL|SMTP_.*|MAIL_FROM|PORT|HOST|METRICS_.*|TRUSTED_PROXIES|DATA_.*|TOTEM_.*|S3_.*|NODE_OPTIONS|NODE_TEST_CONTEXT)$/;
 
 /** This process's environment without the program's own variables. */
 export function cleanEnvironment(): NodeJS.ProcessEnv {

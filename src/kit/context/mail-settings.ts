@@ -1,10 +1,62 @@
 import { isIP } from 'node:net';
 import type { Said } from '../base/i18n.ts';
+import type { MailOAuth } from './mail-oauth.ts';
 
 /** The sender when `MAIL_FROM` is not set: `totem@` the public host. Mail servers refuse `localhost` as a sender's domain. */
 export function defaultSender(publicUrl: string | null): string {
   const host = hostOf(publicUrl ?? '').replace(/^www\.(?=.+\.)/, '');
   return `totem@${host === '' || isIP(host) !== 0 ? 'localhost' : host}`;
+}
+
+/** The name to greet the mail server with (RFC 5321 §4.1.3): the public host. Null when that names only this machine. */
+export function greetingName(publicUrl: string | null): string | null {
+  const host = hostOf(publicUrl ?? '');
+  if (isLocalUrl(publicUrl ?? '')) return null;
+  if (isIP(host) !== 0) return isIP(host) === 6 ? `[IPv6:${host}]` : `[${host}]`;
+  return host.includes('.') ? host : null;
+}
+
+export function isLocalUrl(url: string): boolean {
+  return /^(localhost|127(\.\d+){3}|::1)$/.test(hostOf(url));
+}
+
+/** The scope that Microsoft 365 requires with client credentials. */
+const microsoftScope = 'https://outlook.office365.com/.default';
+
+/** Null without any `SMTP_OAUTH_` variable. Adds the name of each missing or wrong variable to `faults`. */
+export function readMailOAuth(
+  env: Readonly<Record<string, string | undefined>>,
+  faults: string[],
+): MailOAuth | null {
+  if (!Object.keys(env).some((name) => name.startsWith('SMTP_OAUTH_') && env[name])) return null;
+  const need = (name: string): string => {
+    if (!env[name]) faults.push(name);
+    return env[name] ?? '';
+  };
+  const tokenUrl = env['SMTP_OAUTH_TOKEN_URL'] ?? '';
+  const isSafe = tokenUrl.startsWith('https://') || (tokenUrl.startsWith('http://') && isLocalUrl(tokenUrl));
+  if (!isSafe || !URL.canParse(tokenUrl)) faults.push('SMTP_OAUTH_TOKEN_URL');
+  const user = userOf(env['SMTP_URL'] ?? '');
+  if (user === '') faults.push('SMTP_URL (smtp://user%40example.org@host:587)');
+  const refreshToken = env['SMTP_OAUTH_REFRESH_TOKEN'] || null;
+  const isMicrosoftClient = refreshToken === null && hostOf(tokenUrl) === 'login.microsoftonline.com';
+  return {
+    user,
+    tokenUrl,
+    clientId: need('SMTP_OAUTH_CLIENT_ID'),
+    clientSecret: need('SMTP_OAUTH_CLIENT_SECRET'),
+    scope: env['SMTP_OAUTH_SCOPE'] || (isMicrosoftClient ? microsoftScope : null),
+    refreshToken,
+  };
+}
+
+/** Empty when the URL has no user, or cannot be read. */
+function userOf(smtpUrl: string): string {
+  try {
+    return decodeURIComponent(new URL(smtpUrl).username);
+  } catch {
+    return '';
+  }
 }
 
 const noPublicUrl: Said = {

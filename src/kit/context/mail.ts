@@ -1,4 +1,6 @@
-import { createTransport } from 'nodemailer';
+import { createTransport, type Transporter } from 'nodemailer';
+import { type MailOAuth, TokenError, tokenSource } from './mail-oauth.ts';
+import { greetingName, isLocalUrl } from './mail-settings.ts';
 
 export interface Mail {
   /** One address, as data: a comma or a bracket in it never makes it two. */
@@ -57,21 +59,38 @@ function refusesClient(response: string): boolean {
   return /^53\d|\b5\.1\.[78]\b|relay|sender|authenticat|client host|starttls|helo|not verified/i.test(words);
 }
 
+interface MailerOptions {
+  /** Its host is the name in the greeting, unless the SMTP URL has `?name=`. */
+  readonly publicUrl?: string | null;
+  readonly oauth?: MailOAuth | null;
+}
+
 /**
  * Sends by SMTP. `url` is `smtp://user:password@host:port` (encrypted by STARTTLS where the server offers it;
  * `?requireTLS=true` insists) or `smtps://…`; `from` is `Name <address>`. One connection per message, given up after
  * half a minute of silence, so that a dead mail server holds back the queue and nothing else.
  */
-export function smtpMailer(url: string, from: string): Mailer {
-  const transport = createTransport({
-    url,
-    connectionTimeout: 10_000,
-    greetingTimeout: 10_000,
-    socketTimeout: 30_000,
-    // A message is made of what people wrote: nothing in it may name a file or an address to be fetched.
-    disableFileAccess: true,
-    disableUrlAccess: true,
-  });
+export function smtpMailer(
+  url: string,
+  from: string,
+  { publicUrl = null, oauth = null }: MailerOptions = {},
+): Mailer {
+  const name = greetingName(publicUrl);
+  const login = oauth && oauthLogin(oauth);
+  const connect = (): Transporter =>
+    createTransport({
+      url,
+      ...(name === null ? {} : { name }),
+      // A token is as good as a password: it leaves this machine encrypted or not at all.
+      ...(login === null ? {} : { auth: login, requireTLS: !isLocalUrl(url) }),
+      connectionTimeout: 10_000,
+      greetingTimeout: 10_000,
+      socketTimeout: 30_000,
+      // A message is made of what people wrote: nothing in it may name a file or an address to be fetched.
+      disableFileAccess: true,
+      disableUrlAccess: true,
+    });
+  let transport = connect();
   return {
     async send({ to, subject, text, html }) {
       if (!/^[^\s@<>,;"]+@[^\s@<>,;"]+$/.test(to)) throw new MailError('not one e-mail address', 'permanent');
@@ -86,8 +105,37 @@ export function smtpMailer(url: string, from: string): Mailer {
           headers: { 'Auto-Submitted': 'auto-generated' },
         })
         .catch((error: SmtpError) => {
+          if (error instanceof TokenError)
+            throw new MailError(error.message, error.isOutage ? 'temporary' : 'configuration', true);
+          // Nodemailer would offer a refused token again until it expires.
+          if (login && error.code === 'EAUTH') transport = connect();
           throw classified(error);
         });
+    },
+  };
+}
+
+interface OAuthLogin {
+  readonly type: 'OAuth2';
+  readonly user: string;
+  provisionCallback(
+    user: string,
+    renew: boolean,
+    done: (error: Error | null, token: string, expires: number) => void,
+  ): void;
+}
+
+/** Nodemailer keeps the token until it expires, and calls back for the next. */
+function oauthLogin(oauth: MailOAuth): OAuthLogin {
+  const newToken = tokenSource(oauth);
+  return {
+    type: 'OAuth2',
+    user: oauth.user,
+    provisionCallback(_user, _renew, done) {
+      newToken().then(
+        ({ value, renewAt }) => done(null, value, renewAt),
+        (error: Error) => done(error, '', 0),
+      );
     },
   };
 }
