@@ -183,7 +183,7 @@ function createRouter(routes: readonly Route[]): Router {
 
 /** The context of an act signed by this viewer. */
 export function contextOf(
-  parts: Pick<AppParts, 'database' | 'now' | 'files' | 'live' | 'keyFile'>,
+  parts: Pick<AppParts, 'database' | 'now' | 'files' | 'live' | 'keyFile' | 'identityProvider'>,
   viewer: Viewer,
 ): Ctx {
   const author: Author =
@@ -196,6 +196,7 @@ export function contextOf(
     now: parts.now,
     files: parts.files,
     keyFile: parts.keyFile,
+    requiredIssuer: parts.identityProvider?.emailLinks === 'off' ? parts.identityProvider.issuer : undefined,
     live: parts.live,
     author,
   };

@@ -32,7 +32,14 @@ export async function startProvider(siteUrl: string): Promise<LocalProvider> {
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
   const issuer = `http://127.0.0.1:${(server.address() as AddressInfo).port}/api/v2`;
   const local: LocalProvider = {
-    settings: { issuer, clientId: 'totem', clientSecret: 'secret-of-the-test', name: 'ProConnect', acr: [] },
+    settings: {
+      issuer,
+      clientId: 'totem',
+      clientSecret: 'secret-of-the-test',
+      name: 'ProConnect',
+      acr: [],
+      emailLinks: 'on',
+    },
     requests: [],
     user: null,
     state: 'up',

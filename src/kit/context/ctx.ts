@@ -25,6 +25,8 @@ export interface Ctx {
   readonly territory?: Scope;
   /** The same on a council's pages. */
   readonly council?: Scope;
+  /** The identity provider whose users get no e-mailed sign-in link. Absent unless `OIDC_EMAIL_LINKS` is off. */
+  readonly requiredIssuer?: string | undefined;
   /** Where a submitted form was sent: an idempotency key counts for one form. */
   readonly formAddress?: string;
   /** Who sent the request, for `runAction`. Absent in commands, jobs and the example, which the operator runs. */

@@ -146,6 +146,10 @@ export const signInWords = {
     en: (minutes: number) =>
       `If this address has an account, a link was just sent to it in the local outbox, unless the account is a real one. It works once, for ${minutes} minutes.`,
   },
+  providerOnly: {
+    fr: 'Si votre compte est associé au fournisseur d’identité de ce site, passez par lui pour vous connecter. Vous ne recevrez pas de lien, et ceux déjà reçus ne fonctionnent plus.',
+    en: 'If your account is linked to this site’s identity provider, sign in through it. You will receive no link, and those already received do not work.',
+  },
   sentNothing: {
     fr: 'Rien n’arrive ? Regardez les indésirables et vérifiez l’adresse. Après plusieurs demandes, aucun message ne part tant que le dernier lien reçu est valable : utilisez-le.',
     en: 'Nothing comes? Look among unwanted mail and check the address. After several requests, no message is sent while the last link you received still works: use that one.',

@@ -36,6 +36,7 @@ export type PeopleTables = {
     person_id: string;
     return_path: string;
     administrator: Defaulted<boolean>;
+    printed: Defaulted<boolean>;
     demo: boolean;
     created_at: Date;
     expires_at: Date;

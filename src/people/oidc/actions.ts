@@ -1,10 +1,13 @@
+import { sql } from 'kysely';
 import { type JournalEvent, record } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { newId } from '#kit/base/ids.ts';
+import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { SignInMethod } from '../core/session.rules.ts';
 import { notifyHolder } from '../sign-in/notice.actions.ts';
+import { requiredIdentities } from '../sign-in/queries.ts';
 import { signIn } from '../sign-in/session.actions.ts';
 import { oidcWords } from './messages.ts';
 import type { Identity } from './provider.rules.ts';
@@ -29,7 +32,11 @@ export async function signInWithIdentity(
   return signIn(
     ctx,
     { personId, method: 'oidc', device },
-    async (tx) => ok(linked ? [] : [await addIdentity(tx, personId, given, 'verified_email', ctx.now())]),
+    async (tx) => {
+      if (linked) return ok([]);
+      await endSessionsIfRequired(ctx, tx, personId, '');
+      return ok([await addIdentity(tx, personId, given, 'verified_email', ctx.now())]);
+    },
     { oidc_identity_once: 'LINKED_ELSEWHERE' as const },
   );
 }
@@ -39,13 +46,25 @@ export async function linkIdentity(
   ctx: Ctx,
   personId: string,
   given: Identified,
+  sessionToken: string,
 ): Promise<Result<unknown, 'LINKED_ELSEWHERE'>> {
   if ((await linkedPerson(ctx, given.identity)) === personId) return ok(null);
   return record<JournalEvent, 'LINKED_ELSEWHERE'>(
     ctx,
     (event) => event,
-    async (tx) => ok(await addIdentity(tx, personId, given, 'holder', ctx.now())),
+    async (tx) => {
+      await endSessionsIfRequired(ctx, tx, personId, sessionToken);
+      return ok(await addIdentity(tx, personId, given, 'holder', ctx.now()));
+    },
     { oidc_identity_once: 'LINKED_ELSEWHERE' },
+  );
+}
+
+/** Where the provider replaces links, a new identity ends the account's other sessions, which a link may have opened. */
+async function endSessionsIfRequired(ctx: Ctx, tx: Tx, personId: string, keptToken: string): Promise<void> {
+  if (ctx.requiredIssuer === undefined) return;
+  await sql`delete from people.session where person_id = ${personId} and token_hash <> ${sha256(keptToken)}`.execute(
+    tx,
   );
 }
 
@@ -67,10 +86,22 @@ async function addIdentity(
   return { event: 'identity.linked', subject: `people/person/${personId}`, data: { identity: id, by } };
 }
 
-/** Does nothing for an identity that is not this person's. */
-export async function unlinkIdentity(ctx: Ctx, personId: string, id: string): Promise<void> {
+/**
+ * Does nothing for an identity that is not this person's. Where the provider replaces links, removing the last identity would turn
+ * them back on: only a session that a link opened may, which is the one that linked it or one that the operator gave.
+ */
+export async function unlinkIdentity(
+  ctx: Ctx,
+  personId: string,
+  id: string,
+  method: SignInMethod | null,
+): Promise<Result<null, 'NOT_FOUND' | 'LAST_IDENTITY'>> {
   const event = { event: 'identity.unlinked', subject: `people/person/${personId}`, data: { identity: id } };
-  await record<null, 'NOT_FOUND'>(ctx, event, async (tx) => {
+  return record<null, 'NOT_FOUND' | 'LAST_IDENTITY'>(ctx, event, async (tx) => {
+    await sql`select from people.person where id = ${personId} for update`.execute(tx);
+    const required = await requiredIdentities({ ...ctx, db: readOnly(tx) }, personId);
+    const byLink = method === 'link' || method === 'administrator_link';
+    if (required.length === 1 && required[0] === id && !byLink) return refuse('LAST_IDENTITY');
     const removed = await tx
       .withTables<OidcTables>()
       .deleteFrom('people.oidc_identity')

@@ -13,6 +13,10 @@ export const oidcWords = {
     en: (name: string) => `Link an identity from ${name}`,
   },
   unlink: { fr: 'Dissocier', en: 'Unlink' },
+  lastIdentity: {
+    fr: 'Ce site vous demande de vous connecter par son fournisseur d’identité. Associez une autre identité avant de dissocier celle-ci, ou demandez un lien de connexion à la personne qui exploite le serveur.',
+    en: 'This site requires you to sign in through its identity provider. Link another identity before unlinking this one, or ask the server’s operator for a sign-in link.',
+  },
   continueTo: { fr: (name: string) => `Continuer vers ${name}`, en: (name: string) => `Continue to ${name}` },
   signedOut: { fr: 'Vous êtes déconnecté de ce site', en: 'You are signed out of this site' },
   stillSignedIn: {
@@ -41,6 +45,10 @@ export const oidcRefusals = {
   PROVIDER_DOWN: {
     fr: '{text} ne répond pas. Réessayez dans quelques minutes ; la connexion par un lien reste possible.',
     en: '{text} does not answer. Try again in a few minutes; signing in with a link still works.',
+  },
+  PROVIDER_DOWN_NO_LINK: {
+    fr: '{text} ne répond pas. Réessayez dans quelques minutes. En cas d’urgence, demandez un lien de connexion à la personne qui exploite le serveur.',
+    en: '{text} does not answer. Try again in a few minutes. If it is urgent, ask the server’s operator for a sign-in link.',
   },
   PROVIDER_DENIED: {
     fr: 'L’identification a été annulée, ou refusée par {text}.',

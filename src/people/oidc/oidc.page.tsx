@@ -15,6 +15,7 @@ import {
   sessionsPath,
 } from '../core/session.rules.ts';
 import { deviceOf } from '../sign-in/device.rules.ts';
+import { findSession } from '../sign-in/queries.ts';
 import type { OtherSignIn } from '../sign-in/session.page.tsx';
 import { linkIdentity, signInWithIdentity, unlinkIdentity } from './actions.ts';
 import { type Attempt, checksOf, readAttempt, writeAttempt } from './attempt.rules.ts';
@@ -93,7 +94,12 @@ export const finish: ProviderScreen = async (asked, provider) => {
   if (attempt.purpose === 'link') {
     if (visit.viewer.personId === null) return refused(visit, provider, 'ATTEMPT_UNKNOWN');
     if (await isDemoVisitor(visit)) return refused(visit, provider, 'DEMO_ACCOUNT');
-    const linked = await linkIdentity(visit.ctx, visit.viewer.personId, given);
+    const linked = await linkIdentity(
+      visit.ctx,
+      visit.viewer.personId,
+      given,
+      visit.cookie(sessionCookieName) ?? '',
+    );
     return linked.ok ? done : refused(visit, provider, linked.refusals[0]);
   }
   const opened = await signInWithIdentity(
@@ -133,7 +139,11 @@ export function signOutAt(provider: IdentityProvider | null): Screen {
 export const postUnlink: Screen = async (visit) => {
   const id = visit.params['id'] ?? '';
   if (!isId(id)) throw new Stop('NOT_FOUND');
-  await unlinkIdentity(visit.ctx, found(visit.viewer.personId), id);
+  const personId = found(visit.viewer.personId);
+  const session = await findSession(visit.ctx, personId, visit.cookie(sessionCookieName) ?? '');
+  const done = await unlinkIdentity(visit.ctx, personId, id, session?.method ?? null);
+  if (!done.ok && done.refusals.includes('LAST_IDENTITY'))
+    throw new Stop('FORBIDDEN', oidcWords.lastIdentity);
   return redirect(visit, sessionsPath);
 };
 
@@ -176,6 +186,7 @@ type Refusal = keyof typeof oidcRefusals;
 function refused(visit: Visit, provider: IdentityProvider, code: Refusal = 'ANSWER_INVALID'): Response {
   const w = inLang(oidcWords, visit.lang);
   const down = code === 'PROVIDER_DOWN';
+  const why = down && provider.emailLinks === 'off' ? 'PROVIDER_DOWN_NO_LINK' : code;
   const signIn = code === 'NOT_LINKED' ? `/connexion?vers=${encodeURIComponent(sessionsPath)}` : '/connexion';
   const [path, label] = visit.viewer.personId === null ? [signIn, w.byLink] : [sessionsPath, w.back];
   // The language links repeat the address, which must not carry the provider's code.
@@ -189,7 +200,7 @@ function refused(visit: Visit, provider: IdentityProvider, code: Refusal = 'ANSW
       body: (
         <>
           <h1>{w.failed}</h1>
-          <p class="lead">{worded(oidcRefusals[code], { text: provider.name }, visit.lang)}</p>
+          <p class="lead">{worded(oidcRefusals[why], { text: provider.name }, visit.lang)}</p>
           <p>
             <a class="button" href={visit.href(path)}>
               {label}

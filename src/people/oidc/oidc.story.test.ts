@@ -4,11 +4,11 @@ import { linkTo } from '../../../test/harness/bank-steps.ts';
 import { says } from '../../../test/harness/funding-steps.ts';
 import { type LocalProvider, type ProviderUser, startProvider } from '../../../test/harness/oidc-provider.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
-import { eventsLike } from '../../../test/harness/passkey-steps.ts';
+import { addKey, approve, eventsLike } from '../../../test/harness/passkey-steps.ts';
 import { signIn } from '../../../test/harness/territories.ts';
 import { type SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, type World } from '../../../test/harness/world.ts';
-import { appointAdministrator } from '../sign-in/operator.actions.ts';
+import { appointAdministrator, issuePersonalLinks } from '../sign-in/operator.actions.ts';
 import { createIdentityProvider } from './provider.gateway.ts';
 
 const email = 'anna@armor.example';
@@ -21,11 +21,18 @@ class Site {
   readonly provider: LocalProvider;
   readonly #app: ReturnType<typeof createApp>;
 
-  constructor(world: World, provider: LocalProvider, acr: readonly string[] = []) {
+  constructor(
+    world: World,
+    provider: LocalProvider,
+    acr: readonly string[] = [],
+    emailLinks: 'on' | 'off' = 'on',
+  ) {
     this.world = world;
     this.provider = provider;
-    const identityProvider = createIdentityProvider({ ...provider.settings, acr }, world.parts.now, (line) =>
-      this.logs.push(line),
+    const identityProvider = createIdentityProvider(
+      { ...provider.settings, acr, emailLinks },
+      world.parts.now,
+      (line) => this.logs.push(line),
     );
     this.#app = createApp({ ...world.parts, demo: false, identityProvider });
   }
@@ -194,3 +201,64 @@ withProvider(
     assert.equal((await who.get('/sortie/oidc?state=x')).path, '/');
   },
 );
+
+async function mailedLinks({ world }: Site, address: string): Promise<string[]> {
+  const mail = await sqlOn(world, 'select body from people.outbox_message where recipient = $1', [address]);
+  return JSON.stringify(mail).match(/\/connexion\/[\w-]{43}/g) ?? [];
+}
+
+withProvider(
+  'with links off, no mailed link opens a linked account, and no page tells which those are',
+  async (usual) => {
+    const site = new Site(usual.world, usual.provider, [], 'off');
+    const ask = (address: string) => site.visitor().post('/connexion', { email: address });
+    await appointAdministrator(site.world.ctx, { email: 'bob@armor.example', name: 'Bob' });
+    await ask(email);
+    await ask(email);
+    const [used = '', unused = ''] = await mailedLinks(site, email);
+    const earlier = site.visitor();
+    await earlier.post(used, {});
+    assert.equal((await earlier.get(sessions)).path, sessions, 'links work until an identity is linked');
+
+    await site.signIn(verified);
+    assert.match((await earlier.get(sessions)).path, /^\/connexion/);
+    assert.equal((await site.visitor().get(unused)).status, 404);
+    assert.equal((await site.visitor().post(unused, {})).status, 404);
+    const answers = [await ask(email), await ask('bob@armor.example'), await ask('nobody@armor.example')];
+    assert.equal(new Set(answers.map((page) => `${page.status} ${page.body}`)).size, 1);
+    assert.match(answers[0]?.text ?? '', /Vous ne recevrez pas de lien/);
+    assert.equal((await mailedLinks(site, email)).length, 2);
+    assert.equal((await mailedLinks(site, 'bob@armor.example')).length, 1);
+    assert.equal((await usual.visitor().get(unused)).status, 200, 'by default the same link works');
+  },
+);
+
+withProvider(
+  'with links off, the last identity is unlinked only after a link from the operator',
+  async (usual) => {
+    const site = new Site(usual.world, usual.provider, [], 'off');
+    const anna = site.visitor();
+    await site.signIn(verified, anna);
+    says(await anna.submit(await anna.get(sessions), 'Dissocier'), 403, 'Associez une autre identité');
+    const { link } = await issuePersonalLinks(site.world.ctx, email, '');
+    const recovered = site.visitor();
+    await recovered.post(link ?? '', {});
+    assert.equal((await recovered.submit(await recovered.get(sessions), 'Dissocier')).status, 200);
+    await site.visitor().post('/connexion', { email });
+    assert.equal((await mailedLinks(site, email)).length, 1);
+  },
+);
+
+withProvider('with links off, a passkey opens a linked account only once it is approved', async (usual) => {
+  const site = new Site(usual.world, usual.provider, [], 'off');
+  const anna = site.visitor();
+  await site.signIn(verified, anna);
+  const holder = await addKey(anna);
+  const withKey = async () => {
+    const who = site.visitor();
+    return holder.key.submit(who, await who.get('/connexion'));
+  };
+  says(await withKey(), 422, 'Ce compte se connecte par le fournisseur d’identité');
+  await approve(holder, holder);
+  assert.equal((await withKey()).path, '/mon-espace');
+});

@@ -37,6 +37,7 @@ export function createIdentityProvider(settings: OidcSettings, now: Clock, log: 
   return {
     name: settings.name,
     issuer: settings.issuer,
+    emailLinks: settings.emailLinks,
     signInUrl: (redirectUri, checks) => call(signInUrl(settings, redirectUri, checks)),
     identify: (callback, checks) => call(identify(settings, callback, checks)),
     signOutUrl: (returnUri, idToken) =>

@@ -34,9 +34,17 @@ test('ProConnect is named from its address, given as the issuer or as the discov
     clientSecret: 'secret',
     name: 'ProConnect',
     acr: ['eidas2', 'eidas3'],
+    emailLinks: 'on',
   });
   assert.equal(
     readOidcSettings({ ...client, OIDC_ISSUER: 'https://id.example.org' }, [])?.name,
     'id.example.org',
   );
+});
+
+test('turning links off needs a provider, and a mistyped value is refused', () => {
+  const env = { ...client, OIDC_ISSUER: 'https://id.example.org' };
+  assert.equal(readOidcSettings({ ...env, OIDC_EMAIL_LINKS: 'off' }, [])?.emailLinks, 'off');
+  assert.deepEqual(faultsOf({ ...env, OIDC_EMAIL_LINKS: 'no' }), ['OIDC_EMAIL_LINKS no']);
+  assert.ok(faultsOf({ OIDC_EMAIL_LINKS: 'off' }).includes('OIDC_ISSUER'));
 });

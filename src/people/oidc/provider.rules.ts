@@ -9,6 +9,8 @@ export interface OidcSettings {
   readonly name: string;
   /** The accepted levels of assurance. Empty: any. */
   readonly acr: readonly string[];
+  /** `off`: an account with an identity at this provider gets no e-mailed sign-in link. */
+  readonly emailLinks: 'on' | 'off';
 }
 
 /** The values that tie the provider's answer to the browser that asked. */
@@ -31,6 +33,7 @@ export type ProviderRefusal = 'PROVIDER_DOWN' | 'PROVIDER_DENIED' | 'ANSWER_INVA
 export interface IdentityProvider {
   readonly name: string;
   readonly issuer: string;
+  readonly emailLinks: OidcSettings['emailLinks'];
   signInUrl(redirectUri: string, checks: Checks): Promise<Result<string, ProviderRefusal>>;
   /** `callback` is the redirect URI with the provider's query. */
   identify(callback: URL, checks: Checks): Promise<Result<Identity, ProviderRefusal>>;
@@ -45,7 +48,10 @@ export function readOidcSettings(
 ): OidcSettings | null {
   const issuer = env['OIDC_ISSUER']?.trim().replace(/\/\.well-known\/openid-configuration$/, '') ?? '';
   const [clientId = '', clientSecret = ''] = [env['OIDC_CLIENT_ID'], env['OIDC_CLIENT_SECRET']];
-  if (!issuer && !clientId && !clientSecret) return null;
+  const links = env['OIDC_EMAIL_LINKS'] || 'on';
+  if (links !== 'on' && links !== 'off') faults.push(`OIDC_EMAIL_LINKS ${links}`);
+  const emailLinks = links === 'off' ? 'off' : 'on';
+  if (!issuer && !clientId && !clientSecret && emailLinks === 'on') return null;
   const safe =
     URL.canParse(issuer) &&
     (issuer.startsWith('https://') || (issuer.startsWith('http://') && isLoopbackUrl(issuer)));
@@ -56,5 +62,5 @@ export function readOidcSettings(
   const { hostname } = new URL(issuer);
   const proConnect = /[.-](agent|pro)connect(\.rie)?(\.gouv)?\.fr$/.test(hostname);
   const name = env['OIDC_NAME']?.trim() || (proConnect ? 'ProConnect' : hostname);
-  return { issuer, clientId, clientSecret, name, acr: env['OIDC_ACR']?.match(/[^\s,]+/g) ?? [] };
+  return { issuer, clientId, clientSecret, name, acr: env['OIDC_ACR']?.match(/[^\s,]+/g) ?? [], emailLinks };
 }

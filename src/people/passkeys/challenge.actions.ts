@@ -3,6 +3,7 @@ import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { mustUseProvider } from '../sign-in/queries.ts';
 import { signIn } from '../sign-in/session.actions.ts';
 import { findCredential, type Passkey } from './queries.ts';
 import { bindingOf, challengeMs } from './rules.ts';
@@ -53,10 +54,12 @@ export async function signInWithPasskey(
   site: Site,
   answer: string,
   device: string | null,
-): Promise<Result<string, AnswerRefusal>> {
+): Promise<Result<string, AnswerRefusal | 'USE_PROVIDER'>> {
   const signed = await checkAnswer(ctx, site, answer);
   if (!signed.ok) return signed;
-  const { id, person_id, demo } = signed.value.passkey;
+  const { id, person_id, demo, approved_at } = signed.value.passkey;
+  // Whoever once opened a mailed link could have added a passkey that nobody approved.
+  if (approved_at === null && (await mustUseProvider(ctx, person_id))) return refuse('USE_PROVIDER');
   return signIn(ctx, { personId: person_id, method: 'passkey', passkeyId: id, demo, device }, (tx) =>
     useAnswer(tx, signed.value, bindingOf('sign_in'), ctx.now()),
   );

@@ -168,6 +168,10 @@ export const passkeyRefusals = {
     fr: 'Cette clé n’est pas enregistrée sur ce site, ou a été retirée.',
     en: 'This passkey is not registered on this site, or was removed.',
   },
+  USE_PROVIDER: {
+    fr: 'Ce compte se connecte par le fournisseur d’identité. Une clé d’accès ne l’ouvre qu’une fois approuvée par un administrateur.',
+    en: 'This account signs in through the identity provider. A passkey opens it only once an administrator has approved it.',
+  },
   NOT_APPROVED: {
     fr: 'Cette clé n’est pas l’une de vos clés validées.',
     en: 'This is not one of your approved passkeys.',

@@ -46,6 +46,7 @@ export async function appointAdministrator(ctx: Ctx, { email, name }: Administra
           return_path: '/mandats',
           administrator: true,
           demo: false,
+          printed: true,
           created_at: at,
           expires_at: linkEnd(at),
         })
@@ -127,6 +128,7 @@ export async function issuePersonalLinks(ctx: Ctx, email: string, publicUrl: str
           person_id: person.id,
           return_path: '/mon-espace',
           demo: false,
+          printed: true,
           created_at: at,
           expires_at: longLinkEnd(at),
         })

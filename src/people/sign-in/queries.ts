@@ -104,6 +104,25 @@ export async function mandatesInForce(ctx: Pick<Ctx, 'db' | 'now'>, personId: st
     .execute();
 }
 
+/** This person's identities at the provider that replaces e-mailed links. With one, they must sign in there. */
+export async function requiredIdentities(
+  { db, requiredIssuer }: Pick<Ctx, 'db' | 'requiredIssuer'>,
+  personId: string,
+): Promise<string[]> {
+  if (requiredIssuer === undefined) return [];
+  const { rows } = await sql<{ id: string; issuer: string }>`
+    select id, issuer from people.oidc_identity where person_id = ${personId}`.execute(db);
+  const normal = (issuer: string): string | undefined => URL.parse(issuer)?.href.replace(/\/$/, '');
+  return rows.filter((row) => normal(row.issuer) === normal(requiredIssuer)).map((row) => row.id);
+}
+
+export async function mustUseProvider(
+  ctx: Pick<Ctx, 'db' | 'requiredIssuer'>,
+  personId: string,
+): Promise<boolean> {
+  return (await requiredIdentities(ctx, personId)).length > 0;
+}
+
 interface SignInLink {
   readonly personId: string;
   readonly returnPath: string;
@@ -113,9 +132,12 @@ interface SignInLink {
   readonly administrator: boolean;
 }
 
-/** The sign-in link with this token. A demo link is unknown outside demo mode, or for a real account. */
+/**
+ * The sign-in link with this token. A demo link is unknown outside demo mode, or for a real account; so is a mailed link whose
+ * account must use the identity provider.
+ */
 export async function findLink(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db' | 'requiredIssuer'>,
   token: string,
   demoMode: boolean,
 ): Promise<SignInLink | null> {
@@ -130,10 +152,12 @@ export async function findLink(
       'use.used_at as usedAt',
       'link.demo',
       'link.administrator',
+      'link.printed',
     ])
     .where('link.token_hash', '=', sha256(token))
     .executeTakeFirst();
   if (link?.demo && !(demoMode && (await isDemoAccount(ctx, link.personId)))) return null;
+  if (link && !link.printed && (await mustUseProvider(ctx, link.personId))) return null;
   return link ?? null;
 }
 

@@ -5,14 +5,14 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import type { Tx } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import { demoAccount } from '../core/demo.queries.ts';
 import { mailWords } from '../core/messages.ts';
 import { linkEnd, linkMinutes, linkState } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { addMessage, openSession } from '../writes.ts';
 import { dayBefore, nextLinkMinutes, type UnusedLink } from './link-limit.rules.ts';
-import { creationOrder, findLink } from './queries.ts';
+import { creationOrder, findLink, mustUseProvider } from './queries.ts';
 import type { NewSession } from './writes.ts';
 
 /** `linkHref` gives the public address of a token's page, in the reader's language. */
@@ -26,7 +26,7 @@ export interface LinkRequest {
 }
 
 /**
- * Sends a sign-in link to this address when somebody has it and `nextLinkMinutes` allows one; otherwise nothing.
+ * Sends a sign-in link to this address when somebody has it, need not use the identity provider, and `nextLinkMinutes` allows one; otherwise nothing.
  * Answers nothing, and does the same work in every case, so that nobody learns whether an address is known.
  * No journal row: nobody is identified yet, and a public row would tell what the page keeps quiet. The use is journalled.
  */
@@ -37,6 +37,7 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
   await record<null, 'NO_LINK'>(ctx, [], async (tx) => {
     const person = await lockPerson(tx, request.email);
     const minutes = nextLinkMinutes(await unusedLinks(tx, person?.id ?? newId(at), dayBefore(at)), at);
+    const isOff = await mustUseProvider({ ...ctx, db: readOnly(tx) }, person?.id ?? newId(at));
     const expiresAt = linkEnd(at, minutes ?? linkMinutes);
     const demo = request.demo === true && person?.demo === true;
     await addMessage(
@@ -51,7 +52,7 @@ export async function requestSignInLink(ctx: Ctx, request: LinkRequest): Promise
       at,
     );
     // Undone here: the message written above goes with the refusal.
-    if (!person || minutes === null) return refuse('NO_LINK');
+    if (!person || minutes === null || isOff) return refuse('NO_LINK');
     await tx
       .withTables<PeopleTables>()
       .insertInto('people.sign_in_link')

@@ -81,6 +81,7 @@ function draw(visit: Visit, state: FormState, goal: string, others: readonly Oth
             </button>
           </div>
         </form>
+        <ProviderNotice visit={visit} />
         {others.map((other) => other(visit, localPath(goal) ?? ''))}
         {visit.site.demo && (
           <div class="notice" data-kind="info">
@@ -92,6 +93,11 @@ function draw(visit: Visit, state: FormState, goal: string, others: readonly Oth
       </>
     ),
   });
+}
+
+/** Said to everybody, so that it tells nothing about an address. */
+function ProviderNotice({ visit }: { visit: Visit }): ComponentChildren {
+  return visit.ctx.requiredIssuer !== undefined && <p>{signInWords.providerOnly[visit.lang]}</p>;
 }
 
 /** GET /connexion/envoi: what happens next, the same whether the address is known or not. */
@@ -113,6 +119,7 @@ export const showLinkSent: Screen = (visit) => {
         )}
         {mail === 'outbox' && <p class="lead">{w.writtenLead(linkMinutes)}</p>}
         <MailNotice visit={visit} />
+        <ProviderNotice visit={visit} />
         <p class="row">
           {visit.site.demo && (
             <a class="button" href={visit.href('/boite-locale')}>
@@ -179,6 +186,7 @@ function drawRefused(visit: Visit, code: LinkRefusal): Response {
       <>
         <h1>{w[code]}</h1>
         <p class="lead">{w.refusedWhy[code]}</p>
+        <ProviderNotice visit={visit} />
         <p>
           <a class="button" href={visit.href('/connexion')}>
             {w.askNew}
