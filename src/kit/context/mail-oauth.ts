@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { wallClock } from '../dates/clock.ts';
 
 /** How to get the access token that replaces the mail server's password (SASL XOAUTH2). */
 export interface MailOAuth {
@@ -70,6 +71,6 @@ export function tokenSource(settings: MailOAuth): () => Promise<AccessToken> {
     }
     if (refreshToken !== null) refreshToken = answer.refresh_token ?? refreshToken;
     const seconds = (answer.expires_in ?? 0) - renewEarlySeconds;
-    return { value: answer.access_token, renewAt: Date.now() + seconds * 1000 };
+    return { value: answer.access_token, renewAt: wallClock().getTime() + seconds * 1000 };
   };
 }
