@@ -131,6 +131,12 @@ for (const name of readdirSync(fixtures).filter((one) => one.endsWith('.json.br'
       // A label recorded by the release gets its credential.
       const bundle = `${app.url}/attestations/label_digital-grenoble-2014/2/lot.json`;
       if (example) await until(async () => (await fetch(bundle)).ok);
+      if (label === 'bd009a60-own') {
+        const actors = await (await fetch(`${app.url}/territoires/cornouaille-tech/acteurs.csv`)).text();
+        // The release stored these two under the districts 75112 and 69383.
+        assert.match(actors, /Bercy Capteurs.*\b75056\b/);
+        assert.match(actors, /Guillotière Données.*\b69123\b/);
+      }
       const command = [totem, 'verify', '--json', '--data', dataFolder];
       const { stdout } = await promisify(execFile)(process.execPath, command, { env: cleanEnvironment() });
       const verdict = JSON.parse(stdout);
