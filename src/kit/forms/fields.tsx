@@ -56,6 +56,8 @@ export interface FieldProps {
   readonly width?: 'short' | 'medium';
   /** What the field holds before anybody typed. */
   readonly value?: string;
+  /** Shown just above the control. */
+  readonly toolbar?: ComponentChildren;
 }
 
 interface Described {
@@ -85,6 +87,7 @@ function Field(props: FieldProps & { control: (described: Described) => Componen
           {sentenceOf(fault, props.sentences)}
         </p>
       )}
+      {props.toolbar}
       {props.control({
         id,
         describedBy: ids.length > 0 ? ids.join(' ') : undefined,

@@ -52,6 +52,30 @@ export const formWords = {
   },
 } as const;
 
+export const markdownWords = {
+  toolbar: { fr: 'Mise en forme', en: 'Formatting' },
+  'header-2': { fr: 'Intertitre', en: 'Heading' },
+  bold: { fr: 'Gras', en: 'Bold' },
+  italic: { fr: 'Italique', en: 'Italic' },
+  'unordered-list': { fr: 'Puces', en: 'Bullets' },
+  'ordered-list': { fr: 'Numéros', en: 'Numbers' },
+  link: { fr: 'Lien', en: 'Link' },
+  preview: { fr: 'Aperçu', en: 'Preview' },
+} as const;
+
+export const pickerWords = {
+  fr: {
+    search: 'Chercher dans la liste',
+    chosen: (name: string) => `Sélection : ${name}`,
+    found: (count: number) => (count === 0 ? 'Aucun résultat' : `${count} résultats dans la liste`),
+  },
+  en: {
+    search: 'Search the list',
+    chosen: (name: string) => `Selected: ${name}`,
+    found: (count: number) => (count === 0 ? 'No results' : `${count} results in the list`),
+  },
+};
+
 /** What can be wrong with a field, whatever the form. */
 export const fieldRefusals = {
   REQUIRED: { fr: 'Ce champ est à remplir.', en: 'This field must be filled in.' },

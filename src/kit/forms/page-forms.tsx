@@ -139,7 +139,7 @@ function Refusal({ lang, refused, onPage }: { lang: Lang; refused: RefusedForm; 
   if (onPage) return <ErrorSummary lang={lang} state={state} sentences={{}} />;
   const faults = state.faults.map(({ code }) => ({ field: null, code }));
   const texts = fieldsOf(spec.questions, lang).filter(
-    ({ kind, name }) => ['text', 'long', 'markdown'].includes(kind) && state.values[name]?.trim(),
+    ({ kind, name }) => ['text', 'long'].includes(kind) && state.values[name]?.trim(),
   );
   return (
     <>

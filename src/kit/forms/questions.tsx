@@ -5,6 +5,7 @@ import { BoxList, FileField, TickField } from './boxes.tsx';
 import { type Condition, numberOf, numbersMet } from './conditions.ts';
 import { type Choice, SelectField, TextArea, TextField } from './fields.tsx';
 import { rowsMax } from './form-reader.ts';
+import { MarkdownToolbar } from './markdown-toolbar.tsx';
 import { formWords } from './messages.ts';
 
 /** One thing that a form asks. */
@@ -20,6 +21,8 @@ export type Question = {
   readonly autocomplete?: string;
   /** The height of a `long` text; makes a `said` one long. */
   readonly lines?: number;
+  /** Gives a long text a toolbar and a preview. Show it with `markdownHtml`. */
+  readonly markdown?: boolean;
   /** Makes `files` take one file, with one of these extensions. */
   readonly accept?: string;
   /** Keeps a `group` closed while it is empty and has no fault. */
@@ -144,7 +147,13 @@ function Control({ lang, state, question, prefix = '', conditions = [] }: Props)
     case 'url':
       return <TextField {...field} type="url" />;
     case 'long':
-      return <TextArea {...field} rows={question.lines ?? 3} />;
+      return (
+        <TextArea
+          {...field}
+          rows={question.lines ?? 3}
+          toolbar={question.markdown && <MarkdownToolbar lang={lang} field={id} />}
+        />
+      );
     case 'amount':
     case 'number':
       return <TextField {...field} inputmode="decimal" width="short" />;
@@ -202,7 +211,7 @@ function isAnswered(question: Question, { values, faults }: FormState, lang: Lan
 function bothLanguages(question: Question, lang: Lang): Question[] {
   const w = inLang(formWords, lang);
   const shape = question.lines
-    ? ({ kind: 'long', lines: question.lines } as const)
+    ? ({ kind: 'long', lines: question.lines, markdown: question.markdown } as const)
     : ({ kind: 'text' } as const);
   return [
     {

@@ -47,7 +47,10 @@ export function buildAssets(clientEntry: URL): BuiltAssets {
   const workerHref = `/assets/live-${sha256(worker).slice(0, 12)}.js`;
   const reloadWorker = bundle(new URL('../live/reload-worker.ts', import.meta.url), {});
   const reloadHref = `/assets/reload-${sha256(reloadWorker).slice(0, 12)}.js`;
+  const editor = bundle(new URL('../forms/markdown-editor.island.ts', import.meta.url), {});
+  const editorHref = `/assets/editor-${sha256(editor).slice(0, 12)}.js`;
   const code = bundle(clientEntry, {
+    MARKDOWN_EDITOR_HREF: JSON.stringify(editorHref),
     STREAM_WORKER_HREF: JSON.stringify(workerHref),
     RELOAD_WORKER_HREF: JSON.stringify(reloadHref),
   });
@@ -65,6 +68,7 @@ export function buildAssets(clientEntry: URL): BuiltAssets {
       ),
       [styleHref, { body: style, type: sheet }],
       [scriptHref, { body: code, type: script }],
+      [editorHref, { body: editor, type: script }],
       [workerHref, { body: worker, type: script }],
       [reloadHref, { body: reloadWorker, type: script, isServiceWorker: true }],
       [
@@ -83,6 +87,7 @@ function bundle(entry: URL, define: Record<string, string>): string {
     format: 'esm',
     target: 'es2022',
     write: false,
+    external: ['/assets/*'],
     define,
   });
   return outputFiles[0]?.text ?? '';

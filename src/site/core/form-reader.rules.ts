@@ -1,9 +1,10 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
+import { isLinkAddress, isWebAddress } from '#kit/formats/markdown.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import { perimeterRefusals } from '#register/public.ts';
-import { firstTag, isLinkAddress, isWebAddress, spansOf } from './page.rules.ts';
+import { firstTag, linkAddressesOf } from './page.rules.ts';
 
 /** Why a form of the site is refused. */
 export const siteRefusals = {
@@ -112,8 +113,8 @@ export class SiteReader extends FormReader<SiteRefusal> {
     const text = this.has(field) ? this.text(field, lengthMax) : '';
     const tag = firstTag(text);
     if (tag) this.object(field, 'HTML_IN_TEXT', { text: tag });
-    const bad = spansOf(text).find(({ address }) => address !== undefined && !isLinkAddress(address));
-    if (bad?.address) this.object(field, 'LINK_INVALID', { text: bad.address });
+    const bad = linkAddressesOf(text).find((address) => !isLinkAddress(address));
+    if (bad) this.object(field, 'LINK_INVALID', { text: bad });
     return text;
   }
 

@@ -1,7 +1,7 @@
 import type { ComponentChildren, VNode } from 'preact';
 import type { Said } from '#kit/base/i18n.ts';
+import { isLinkAddress, markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { blocksOf, isLinkAddress, spansOf } from './page.rules.ts';
 
 /** Marks French shown on an English page, for screen readers. */
 export function langOf(said: Said | undefined, { lang }: Visit): 'fr' | undefined {
@@ -30,23 +30,16 @@ export function TextLink({
   );
 }
 
-/** The text of a section: paragraphs, lists and links. */
-export function PageText({ visit, text }: { visit: Visit; text: Said }): VNode {
-  const linked = (line: string): VNode[] =>
-    spansOf(line).map((span) => (
-      <TextLink key={span.text} visit={visit} address={span.address}>
-        {span.text}
-      </TextLink>
-    ));
-  return (
-    <div class="prose" lang={langOf(text, visit)}>
-      {blocksOf(text[visit.lang]).map(({ tag: Tag, lines }) => (
-        <Tag key={lines[0]}>
-          {lines.map((line, at) =>
-            Tag === 'p' ? [at > 0 && <br key={line} />, linked(line)] : <li key={line}>{linked(line)}</li>,
-          )}
-        </Tag>
-      ))}
-    </div>
-  );
+/** The Markdown text of a section or a post. */
+export function PageText({
+  visit,
+  text,
+  topHeading,
+}: {
+  visit: Visit;
+  text: Said;
+  topHeading: number;
+}): VNode {
+  const html = markdownHtml(text[visit.lang], { topHeading, href: (address) => hrefOf(visit, address) });
+  return <div class="prose" lang={langOf(text, visit)} dangerouslySetInnerHTML={{ __html: html }} />;
 }

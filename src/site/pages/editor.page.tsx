@@ -71,6 +71,7 @@ export function sectionQuestions(lang: Lang, kind: SectionKind, indicators: read
       label: w.text,
       hint: w.textHint,
       lines: isText ? 10 : 3,
+      markdown: true,
       optional: !isText,
     },
     ...when(isText, actors),

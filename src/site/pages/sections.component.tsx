@@ -463,7 +463,7 @@ async function drawSection(visit: Visit, section: Section): Promise<VNode | null
           {title[lang]}
         </h2>
       )}
-      {text && <PageText visit={visit} text={text} />}
+      {text && <PageText visit={visit} text={text} topHeading={title ? 3 : 2} />}
       {body}
       {await actorLinks(visit, section.actors)}
       {section.links?.map(({ label, address }) => (

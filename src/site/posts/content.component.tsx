@@ -1,36 +1,12 @@
 import type { VNode } from 'preact';
 import type { Visit } from '#kit/http/visit.ts';
-import { hrefOf, langOf } from '../core/text.component.tsx';
+import { langOf } from '../core/text.component.tsx';
 import { siteWords } from './messages.ts';
 import type { Post, PostImage } from './queries.ts';
-import { paragraphsOf, postSpans } from './text.rules.ts';
 
 interface Props {
   readonly visit: Visit;
   readonly post: Post;
-}
-
-/** A post's paragraphs and links. */
-export function PostText({ visit, post }: Props): VNode {
-  const linked = (line: string): (VNode | string)[] =>
-    postSpans(line).map(({ text, address }) =>
-      address ? (
-        <a key={address} href={hrefOf(visit, address)}>
-          {text}
-        </a>
-      ) : (
-        text
-      ),
-    );
-  return (
-    <div class="prose" lang={langOf(post.body, visit)}>
-      {paragraphsOf(post.body[visit.lang]).map((paragraph) => (
-        <p key={paragraph}>
-          {paragraph.split('\n').map((line, at) => [at > 0 && <br key={line} />, linked(line)])}
-        </p>
-      ))}
-    </div>
-  );
 }
 
 export function imagePath(post: Post, image: PostImage): string {

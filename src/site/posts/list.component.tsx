@@ -1,10 +1,10 @@
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { firstParagraph } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { langOf } from '../core/text.component.tsx';
 import { PostFigure } from './content.component.tsx';
 import type { Post } from './queries.ts';
-import { firstParagraph } from './text.rules.ts';
 
 /** Posts as dated entries; the date is the fact's when it is known, else the publication's. */
 export function PostList({

@@ -19,9 +19,9 @@ import {
 } from '../core/form-reader.rules.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { sitePath, siteState } from '../core/site.queries.ts';
-import { langOf, TextLink } from '../core/text.component.tsx';
+import { langOf, PageText, TextLink } from '../core/text.component.tsx';
 import { correctPost, type PostDraft, publishPost, republishPost, unpublishPost } from './actions.ts';
-import { PostFigure, PostText } from './content.component.tsx';
+import { PostFigure } from './content.component.tsx';
 import { PostList } from './list.component.tsx';
 import { siteWords } from './messages.ts';
 import { listPosts, type Post, territoryOfPost } from './queries.ts';
@@ -111,7 +111,7 @@ export const showPost: Screen = async (visit) => {
           </p>
         )}
         {figures[0]}
-        <PostText visit={visit} post={post} />
+        <PageText visit={visit} text={post.body} topHeading={2} />
         {figures.slice(1)}
         <dl class="facts">
           <div>
@@ -260,9 +260,9 @@ function postPage(visit: Visit, post: Post | null): ActPage {
     },
     questions: [
       { kind: 'text', name: 'titleFr', label: w.titleFr },
-      { kind: 'long', name: 'bodyFr', label: w.bodyFr, hint: w.paragraphs, lines: 8 },
+      { kind: 'long', name: 'bodyFr', label: w.bodyFr, hint: w.paragraphs, lines: 8, markdown: true },
       { kind: 'text', name: 'titleEn', label: w.titleEn, optional: true },
-      { kind: 'long', name: 'bodyEn', label: w.bodyEn, lines: 6, optional: true },
+      { kind: 'long', name: 'bodyEn', label: w.bodyEn, lines: 6, markdown: true, optional: true },
       {
         kind: 'text',
         name: 'happenedOn',

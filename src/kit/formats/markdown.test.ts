@@ -1,0 +1,38 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { firstParagraph, markdownHtml } from './markdown.ts';
+
+test('written and pasted links become links, without the sentence’s punctuation', () => {
+  assert.equal(
+    markdownHtml('Voir [la carte](/acteurs/carte) (https://a.example/b?c=1).'),
+    '<p>Voir <a href="/acteurs/carte">la carte</a> (<a href="https://a.example/b?c=1">https://a.example/b?c=1</a>).</p>\n',
+  );
+});
+
+test('what is not a safe link stays as typed', () => {
+  for (const text of [
+    '[a](javascript:alert(1))',
+    '[a](//b.example)',
+    '[1](2)',
+    'https://',
+    'C:\\a_b_c',
+    '2 * 3',
+  ])
+    assert.equal(markdownHtml(text), `<p>${text}</p>\n`);
+  assert.equal(markdownHtml('<b>a</b>'), '<p>&lt;b&gt;a&lt;/b&gt;</p>\n');
+  assert.doesNotMatch(markdownHtml('![a](https://a.example/a.png)'), /<img/);
+});
+
+test('headings start at the level that the page gives', () => {
+  assert.equal(
+    markdownHtml('### Un\n**deux**\ntrois\n##### Quatre', { topHeading: 3 }),
+    '<h3>Un</h3>\n<p><strong>deux</strong><br>\ntrois</p>\n<h4>Quatre</h4>\n',
+  );
+});
+
+test('an excerpt is the first paragraph as plain text', () => {
+  assert.equal(
+    firstParagraph('# Titre\nLire **vite** [ceci](https://a.example).\n\nSuite'),
+    'Lire vite ceci.',
+  );
+});

@@ -1,0 +1,43 @@
+// The Markdown that people may type: headings, bold, italics, lists and links. Anything else, HTML included, stays as typed.
+// The browser's preview uses this file too.
+import MarkdownIt from 'markdown-it';
+
+export function isWebAddress(address: string): boolean {
+  return /^https?:\/\//i.test(address) && URL.canParse(address);
+}
+
+/** A page of this site, a web address, an e-mail address or a telephone number. */
+export function isLinkAddress(address: string): boolean {
+  return isWebAddress(address) || /^(\/(?![/\\])|mailto:|tel:)\S*$/.test(address);
+}
+
+const parser = new MarkdownIt('zero', { breaks: true, linkify: true });
+parser.enable(['heading', 'emphasis', 'list', 'link', 'linkify', 'newline']);
+parser.linkify.set({ fuzzyLink: false, fuzzyEmail: false }).add('//', null);
+parser.validateLink = isLinkAddress;
+
+interface MarkdownOptions {
+  /** The level of the text's highest heading; the others are one level below. */
+  readonly topHeading?: number;
+  /** Rewrites the address of each link. */
+  readonly href?: (address: string) => string;
+}
+
+export function markdownHtml(text: string, { topHeading = 2, href }: MarkdownOptions = {}): string {
+  const tokens = parser.parse(text, {});
+  const headings = tokens.filter(({ type }) => type.startsWith('heading_'));
+  const highest = headings.map(({ tag }) => tag).sort()[0];
+  for (const heading of headings) heading.tag = `h${topHeading + Number(heading.tag !== highest)}`;
+  for (const link of tokens.flatMap(({ children }) => children ?? []))
+    if (href && link.type === 'link_open') link.attrSet('href', href(String(link.attrGet('href'))));
+  return parser.renderer.render(tokens, parser.options, {});
+}
+
+/** The first paragraph, without its marks and with each link reduced to its text. */
+export function firstParagraph(text: string): string {
+  const tokens = parser.parse(text, {});
+  const first = tokens.find((_, rank) => tokens[rank - 1]?.type === 'paragraph_open');
+  return (first?.children ?? [])
+    .map(({ type, content }) => (type.endsWith('break') ? '\n' : content))
+    .join('');
+}

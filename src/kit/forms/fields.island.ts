@@ -1,0 +1,72 @@
+// Adds a search box to each long list of names, and fetches the Markdown editor where a page needs it.
+import { plainWords } from '../base/text.ts';
+import { pickerWords } from './messages.ts';
+
+declare const MARKDOWN_EDITOR_HREF: string;
+
+/** A shorter list is read at a glance. */
+const optionsMin = 12;
+
+export function startFields(): void {
+  for (const event of ['turbo:load', 'turbo:render']) document.addEventListener(event, enhance);
+  document.addEventListener('input', ({ target }) => {
+    if (target instanceof HTMLInputElement && target.matches('.picker-search input')) filter(target);
+  });
+  document.addEventListener('keydown', (event) => {
+    const { target, key } = event;
+    if (!(target instanceof HTMLInputElement) || !target.matches('.picker-search input')) return;
+    if (key !== 'Enter' && key !== 'ArrowDown') return;
+    // Enter would send the form with whoever was chosen before.
+    event.preventDefault();
+    listOf(target)?.focus();
+  });
+  enhance();
+}
+
+function words(): (typeof pickerWords)['fr'] {
+  return pickerWords[document.documentElement.lang === 'en' ? 'en' : 'fr'];
+}
+
+function enhance(): void {
+  if (document.querySelector('markdown-toolbar')) void import(MARKDOWN_EDITOR_HREF);
+  for (const list of document.querySelectorAll<HTMLSelectElement>('select[data-picker]')) {
+    if (list.options.length < optionsMin || list.previousElementSibling?.matches('.picker-search')) continue;
+    const { search } = words();
+    const input = Object.assign(document.createElement('input'), {
+      type: 'search',
+      autocomplete: 'off',
+      placeholder: search,
+      ariaLabel: search,
+      ariaDescription: list.labels[0]?.textContent?.trim() ?? null,
+    });
+    input.setAttribute('aria-controls', list.id);
+    const box = Object.assign(document.createElement('div'), { className: 'picker-search' });
+    box.append(input, Object.assign(document.createElement('span'), { role: 'status' }));
+    list.before(box);
+  }
+}
+
+function listOf(input: HTMLInputElement): HTMLSelectElement | null {
+  const list = input.parentElement?.nextElementSibling;
+  return list instanceof HTMLSelectElement ? list : null;
+}
+
+/** Leaves the names that hold every typed word, and chooses a name that is left alone. */
+function filter(input: HTMLInputElement): void {
+  const list = listOf(input);
+  const status = input.nextElementSibling;
+  if (!list || !status) return;
+  const typed = plainWords(input.value).split(' ').filter(Boolean);
+  const names = [...list.options].filter((option) => option.value !== '');
+  for (const option of names) {
+    const name = plainWords(option.text);
+    option.hidden = !typed.every((word) => name.includes(word));
+  }
+  const [first, ...others] = names.filter((option) => !option.hidden && !option.disabled);
+  const isAlone = first !== undefined && others.length === 0;
+  if (isAlone) first.selected = true;
+  else if (list.selectedOptions[0]?.hidden && list.options[0]?.value === '') list.selectedIndex = 0;
+  if (typed.length === 0) status.textContent = '';
+  else
+    status.textContent = isAlone ? words().chosen(first.text) : words().found(first ? others.length + 1 : 0);
+}

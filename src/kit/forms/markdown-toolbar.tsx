@@ -1,0 +1,23 @@
+import { h, type VNode } from 'preact';
+import { inLang, type Lang } from '../base/i18n.ts';
+import { markdownWords } from './messages.ts';
+
+const styles = ['header-2', 'bold', 'italic', 'unordered-list', 'ordered-list', 'link'] as const;
+
+/** Hidden until `markdown-editor.island.ts` has loaded. Without scripts, the marks are typed by hand. */
+export function MarkdownToolbar({ lang, field }: { readonly lang: Lang; readonly field: string }): VNode {
+  const w = inLang(markdownWords, lang);
+  const buttons = styles.map((style) => (
+    <button key={style} type="button" data-md-button={style}>
+      {w[style]}
+    </button>
+  ));
+  return (
+    <div class="markdown-tools">
+      {h('markdown-toolbar', { for: field, 'aria-label': w.toolbar }, buttons)}
+      <button type="button" aria-pressed="false" data-preview={field}>
+        {w.preview}
+      </button>
+    </div>
+  );
+}

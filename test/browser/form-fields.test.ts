@@ -1,0 +1,103 @@
+import assert from 'node:assert/strict';
+import { after, test } from 'node:test';
+import { h } from 'preact';
+import { renderToString } from 'preact-render-to-string';
+import { exampleId } from '#kit/base/ids.ts';
+import { conditionsOf } from '#kit/forms/conditions.ts';
+import { Asked, type Question } from '#kit/forms/questions.tsx';
+import { untouched } from '#kit/http/form.ts';
+import { axeViolations, launchChromium } from './chromium.ts';
+import { startWorld } from './start-world.ts';
+
+const world = await startWorld('2026-11-23T09:00:00Z');
+const browser = await launchChromium();
+after(() => browser.close().then(world.stop));
+
+async function signedIn(options = {}) {
+  const page = await browser.newPage(options);
+  await page.request.post(`${world.url}/entrer-comme`, {
+    form: { mandate: exampleId('mandate/territory-lead') },
+  });
+  return page;
+}
+
+/** A page of the site whose main part is replaced by these questions. */
+async function asking(questions: Question[], options = {}) {
+  const page = await browser.newPage(options);
+  const conditions = conditionsOf(questions);
+  const fields = questions.map((question) =>
+    h(Asked, { lang: 'fr', state: untouched, question, conditions }),
+  );
+  const main = renderToString(h('main', { id: 'main' }, h('h1', {}, 'Essai'), h('form', {}, fields)));
+  const frame = (await world.visitor().get('/connexion')).body;
+  await page.route('**/essai', (route) =>
+    route.fulfill({ contentType: 'text/html', body: frame.replace(/<main.*<\/main>/s, main) }),
+  );
+  await page.goto(`${world.url}/essai`);
+  return page;
+}
+
+test('the toolbar writes Markdown, and the preview shows it with HTML left as text', async () => {
+  const page = await signedIn();
+  await page.goto(`${world.url}/actualites/nouvelle`);
+  const text = page.locator('#f-bodyFr');
+  await text.fill('<i>Bonjour</i>');
+  await text.selectText();
+  await page.getByRole('button', { name: 'Gras' }).first().click();
+  assert.equal(await text.inputValue(), '**<i>Bonjour</i>**');
+  await text.fill('Un **mot** et <i>du texte</i>');
+  await page.getByRole('button', { name: 'Aperçu' }).first().click();
+  assert.equal(await page.locator('.markdown-preview strong').textContent(), 'mot');
+  assert.equal(await page.locator('.markdown-preview p').textContent(), 'Un mot et <i>du texte</i>');
+  assert.deepEqual(await axeViolations(page), []);
+});
+
+test('a picker finds a name without its accents, and Enter does not send the form', async () => {
+  const names = [
+    'Hélène Duprés',
+    'Hervé Dupré',
+    ...Array.from({ length: 12 }, (_, rank) => `Membre ${rank}`),
+  ];
+  const choices = names.map((label, rank) => ({ value: String(rank + 1), label }));
+  const page = await asking([{ kind: 'picker', name: 'seat', label: 'Membre', choices }]);
+  const search = page.getByRole('searchbox', { name: 'Chercher dans la liste' });
+  await search.fill('dupre');
+  assert.equal(await page.locator('.picker-search [role=status]').textContent(), '2 résultats dans la liste');
+  await search.fill('dupre herve');
+  await search.press('Enter');
+  assert.equal(await page.locator('select:focus').inputValue(), '2');
+  assert.deepEqual(await axeViolations(page), []);
+});
+
+test('a conditional question follows its answer without scripts', async () => {
+  const choices = ['first', 'urgent'].map((value) => ({ value, label: value }));
+  const page = await asking(
+    [
+      { kind: 'choice', name: 'notice', label: 'Convocation', choices },
+      { kind: 'long', name: 'reason', label: 'Motif', when: { name: 'notice', is: ['urgent'] } },
+    ],
+    { javaScriptEnabled: false },
+  );
+  assert.equal(await page.getByLabel('Motif').isVisible(), false);
+  await page.getByLabel('Convocation').selectOption('urgent');
+  assert.equal(await page.getByLabel('Motif').isVisible(), true);
+});
+
+test('a form sent after the sign-in expired is filled in again after the next one', async () => {
+  const page = await signedIn();
+  await page.goto(`${world.url}/territoire/registre`);
+  await page.locator('#f-leadFr').fill('Un long texte');
+  await page.context().clearCookies();
+  await page.getByRole('button', { name: 'Enregistrer' }).click();
+  await page.waitForURL(/connexion/);
+  await page.locator('#f-email').fill('territory-lead@exemple.invalid');
+  await page.locator('#f-email').press('Enter');
+  await page.waitForURL(/envoi/);
+  await page.goto(`${world.url}/boite-locale`);
+  await page.locator('main article a[href*="/connexion/"]').first().click();
+  await page.waitForURL(/connexion\/./);
+  await page.locator('main form button').click();
+  await page.waitForURL(/registre/);
+  assert.equal(await page.locator('#f-leadFr').inputValue(), 'Un long texte');
+  assert.deepEqual(await axeViolations(page), []);
+});
