@@ -81,6 +81,7 @@ async function readOne({ name, bytes }: NamedFile): Promise<Read<StatementFile>>
 const zipFaults: Readonly<Record<string, StatementFileRefusal>> = {
   SHEET_ZIP_ENCRYPTED: 'ZIP_ENCRYPTED',
   SHEET_ZIP_TOO_LARGE: 'ZIP_TOO_LARGE',
+  SHEET_ZIP_TOO_MANY_PARTS: 'ZIP_TOO_LARGE',
   SHEET_ZIP_SWELLS: 'ZIP_TOO_LARGE',
 };
 

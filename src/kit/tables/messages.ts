@@ -42,6 +42,10 @@ export const sheetFaultWords = {
     fr: 'Ce fichier dépasse 250 Mo une fois décompressé : enregistrez la feuille en CSV.',
     en: 'This file is over 250 MB once unpacked: save the sheet as CSV.',
   },
+  SHEET_ZIP_TOO_MANY_PARTS: {
+    fr: 'Cette archive ou ce classeur contient plus de 5 000 fichiers : envoyez le tableau seul, en CSV par exemple.',
+    en: 'This archive or workbook holds more than 5,000 files: send the table alone, as CSV for example.',
+  },
   SHEET_ZIP_SWELLS: {
     fr: 'Décompressé, ce fichier serait plus de 200 fois plus gros, ou plus gros qu’il ne l’annonce : il n’a pas été lu.',
     en: 'Unpacked, this file would be over 200 times larger, or larger than it declares: it was not read.',

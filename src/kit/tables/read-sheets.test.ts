@@ -145,6 +145,11 @@ test('an archive that swells is refused before it is unpacked, also when its dir
   assert.equal((await faultOf(text('PK\u0003\u0004 rien')))[0], 'SHEET_ZIP_DAMAGED');
 });
 
+test('an archive of more than 5,000 tiny parts is refused for their number', async () => {
+  const parts = Object.fromEntries(Array.from({ length: 5001 }, (_, rank) => [`${rank}.csv`, 'a']));
+  assert.equal((await faultOf(packedZip(parts)))[0], 'SHEET_ZIP_TOO_MANY_PARTS');
+});
+
 test('columns are lettered as spreadsheet programs do', () => {
   for (const [number, letters] of [
     [1, 'A'],

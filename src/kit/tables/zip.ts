@@ -32,7 +32,7 @@ export async function openZip(bytes: Uint8Array, allowance: Allowance): Promise<
     // Sizes are checked here, to tell a zip bomb from a damaged file.
     const options = { decodeStrings: false, validateEntrySizes: false };
     const zip = await yauzl.fromBufferPromise(bufferOf(bytes), options);
-    if (zip.entryCount > partsMax) throw new SheetFault('SHEET_ZIP_TOO_LARGE');
+    if (zip.entryCount > partsMax) throw new SheetFault('SHEET_ZIP_TOO_MANY_PARTS');
     for await (const part of zip.eachEntry()) {
       const name = part.fileNameRaw.toString().replaceAll('\\', '/').replaceAll('\u0000', '');
       if (!parts.has(name.toLowerCase())) names.push(name);
