@@ -1,10 +1,10 @@
 import { cloneElement } from 'preact';
-import { renderToString } from 'preact-render-to-string';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
+import { renderSvg } from '#kit/http/svg-file.tsx';
 import type { Screen } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
@@ -150,7 +150,7 @@ function chartsOf({ champion, day, lang }: Sheet): PdfDocument['picture'] {
   if (series.length === 0) return undefined;
   const { width, height } = yearChartSize;
   const step = width + 30;
-  const svg = renderToString(
+  const svg = renderSvg(
     // biome-ignore lint/a11y/noSvgWithoutTitle: the PDF gives it `alt`.
     <svg xmlns={namespace} viewBox={`0 0 ${3 * step - 30} ${height}`}>
       <style dangerouslySetInnerHTML={{ __html: chartStyle }} />
@@ -169,7 +169,7 @@ function chartsOf({ champion, day, lang }: Sheet): PdfDocument['picture'] {
 }
 
 function logoOf({ champion, logo }: Sheet): string {
-  return renderToString(
+  return renderSvg(
     // biome-ignore lint/a11y/noSvgWithoutTitle: decorative, beside the company's name.
     <svg xmlns={namespace} viewBox="0 0 100 100">
       {logo ? (

@@ -46,11 +46,18 @@ export function xmlLatin1(root: Xml): Uint8Array {
   return Uint8Array.from(ascii, (char) => char.charCodeAt(0));
 }
 
+/** Makes well-formed XML of markup that was escaped for HTML, which allows `]]>` and control characters in a text. */
+export function htmlEscapedToXml(markup: string): string {
+  return markup.replace(forbidden, '').replaceAll(']]>', ']]&gt;');
+}
+
+const forbidden = /[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu;
+
 function escapeXml(text: string): string {
   return text
     .replaceAll('&', '&amp;')
     .replaceAll('<', '&lt;')
     .replaceAll('>', '&gt;')
     .replaceAll('"', '&quot;')
-    .replace(/[^\t\n\r\u0020-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/gu, '');
+    .replace(forbidden, '');
 }

@@ -2,6 +2,7 @@ import { readFileSync } from 'node:fs';
 import { cloneElement, type VNode } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import type { Lang } from '../base/i18n.ts';
+import { htmlEscapedToXml } from '../formats/xml.ts';
 import { download } from './answers.ts';
 import { frenchSpaces } from './typography.ts';
 
@@ -20,13 +21,18 @@ const margin = 24;
 const lineHeight = 18;
 const headHeight = 56;
 
+/** An svg element as well-formed XML, whatever its texts hold. */
+export function renderSvg(svg: VNode): string {
+  return htmlEscapedToXml(renderToString(svg));
+}
+
 /** A picture as a file that stands alone: its title, its styles and what must be said with it are inside. */
 export function svgFile(file: SvgFile, name: string): Response {
   const width = file.width + 2 * margin;
   const lines = file.lines.flatMap((line) => folded(line, Math.floor(file.width / 6.2)));
   const top = headHeight + margin;
   const height = top + file.height + margin + lines.length * lineHeight + margin;
-  const markup = renderToString(
+  const markup = renderSvg(
     <svg
       xmlns="http://www.w3.org/2000/svg"
       class="picture"

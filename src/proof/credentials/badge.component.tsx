@@ -1,5 +1,5 @@
-import { renderToString } from 'preact-render-to-string';
 import type { Lang } from '#kit/base/i18n.ts';
+import { renderSvg } from '#kit/http/svg-file.tsx';
 import { type Credential, textIn } from '../format/credential.rules.ts';
 import { stateNames } from '../verifier/messages.ts';
 
@@ -27,7 +27,7 @@ export function badgeSvg({ credentialSubject: subject }: Credential, state: Badg
     textIn(subject.name, lang),
     textIn('cohort' in subject ? subject.cohort : subject.call, lang),
   ];
-  return renderToString(
+  return renderSvg(
     <svg
       xmlns="http://www.w3.org/2000/svg"
       viewBox={`0 0 ${width} ${height}`}
