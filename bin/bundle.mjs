@@ -5,7 +5,12 @@ import { pathToFileURL } from 'node:url';
 import { build } from 'esbuild';
 
 /** The command line, then the files that it starts as a thread or a process. */
-const entryPoints = ['src/start.ts', 'src/kit/db/pglite-worker.ts', 'src/kit/pdf/pdf-press-child.ts'];
+const entryPoints = [
+  'src/start.ts',
+  'src/kit/db/pglite-worker.ts',
+  'src/kit/files/image-child.ts',
+  'src/kit/pdf/pdf-press-child.ts',
+];
 
 /** These load native code, WebAssembly or data from their own folder. */
 const external = [

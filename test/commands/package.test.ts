@@ -58,6 +58,12 @@ test('the installed package serves the example with its assets, map and PDFs, an
     assert.ok(Buffer.from(await (await visitor.raw(path)).arrayBuffer()).toString(encoding) === body, path);
   assert.match(await (await visitor.raw('/international/presse.pdf')).text(), /^%PDF-/);
 
+  await visitor.post('/entrer-comme', { mandate: exampleId('mandate/territory-lead') });
+  const logo = new FormData();
+  const disc = '<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 4 4"><circle r="2"/></svg>';
+  logo.set('files', new File([disc], 'logo.svg'));
+  assert.equal((await visitor.raw('/acteurs/minalogic/logo', { method: 'POST', body: logo })).status, 303);
+
   await visitor.post('/entrer-comme', { mandate: exampleId('mandate/operator') });
   assert.match((await visitor.get('/en/mon-espace?guide=fund')).text, /Pay a tranche/);
   const iban = 'FR1420041010050500013M02606';

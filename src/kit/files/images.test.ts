@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import sharp from 'sharp';
-import { isBlankOnWhite, resizeImage, svgToPng } from './images.ts';
+import { resizeImage } from './images.ts';
 
 const box = { width: 100, height: 100, format: 'png' } as const;
 const plain = (width: number, height: number) =>
@@ -50,7 +50,16 @@ test('what is no image, cut short, huge, scripted or incomplete is refused by it
 });
 
 test('a white drawing is blank on white', async () => {
-  const drawn = (fill: string) => svgToPng(svg(`<rect width="2" height="2" fill="${fill}"/>`).toString());
-  assert.equal(await isBlankOnWhite(await drawn('white')), true);
-  assert.equal(await isBlankOnWhite(await drawn('navy')), false);
+  for (const [fill, blank] of Object.entries({ white: true, navy: false })) {
+    const done = await resizeImage(svg(`<rect width="2" height="2" fill="${fill}"/>`), box);
+    assert.ok(done.ok);
+    assert.equal(done.value.isBlankOnWhite, blank);
+  }
+});
+
+test('past eight waiting SVG images the next is refused, and other formats still pass', async () => {
+  const png = await plain(20, 10).png().toBuffer();
+  const outcomes = await Promise.all([...Array(9).fill(svg('')), png].map(outcome));
+  assert.deepEqual(outcomes, [...Array(8).fill('100x50'), 'IMAGE_BUSY', '20x10']);
+  assert.equal(await outcome(svg('')), '100x50');
 });

@@ -1,6 +1,6 @@
-import type { Sharp } from 'sharp';
+import { JobFailed, type JobLimits, JobProcess } from '../base/job-process.ts';
 import { ok, type Result, refuse } from '../base/result.ts';
-import { svgFault } from './svg-check.ts';
+import type { ImageAnswer, ImageJob, ResizedImage, ResizeOptions } from './image-child.ts';
 
 export type ImageRefusal = keyof typeof imageRefusals;
 
@@ -29,77 +29,42 @@ export const imageRefusals = {
     fr: 'Cette image fait appel à d’autres fichiers ou à des entités XML. Exportez-la en PNG ou en SVG simple.',
     en: 'This image relies on other files or on XML entities. Export it as PNG or plain SVG.',
   },
+  IMAGE_BUSY: {
+    fr: 'Trop d’images sont en cours de traitement. Renvoyez la vôtre dans une minute.',
+    en: 'Too many images are being processed. Send yours again in a minute.',
+  },
 } as const;
 
-const pixelsMax = 25_000_000;
-const secondsMax = 10;
+const entry = new URL('./image-child.ts', import.meta.url);
+const limits: JobLimits = { timeMaxMs: 10_000, idleMs: 20_000 };
+const pendingMax = 8;
 
-export interface ResizeOptions {
-  /** The image is made to fit in this box, in pixels, and keeps its proportions. Only an SVG is enlarged. */
-  readonly width: number;
-  readonly height: number;
-  readonly format: 'png' | 'jpeg' | 'webp';
-}
+// A few kilobytes of SVG filters can use up the whole time limit: the other formats do not wait behind them.
+const svgDecoder = new JobProcess<ImageJob, ImageAnswer>(entry, limits);
+const rasterDecoder = new JobProcess<ImageJob, ImageAnswer>(entry, limits);
 
-export interface ResizedImage {
-  readonly bytes: Buffer;
-  readonly width: number;
-  readonly height: number;
-}
-
-/** Checks an uploaded image by its content and encodes it anew, upright and without metadata. Of an animation, the first frame. */
+/**
+ * Checks an uploaded image by its content and encodes it anew, upright and without metadata. Of an animation, the first frame.
+ * A child process does the work and is killed at the time limit, because sharp's own timeout does not interrupt an SVG filter.
+ */
 export async function resizeImage(
   bytes: Buffer,
-  { width, height, format }: ResizeOptions,
+  options: ResizeOptions,
 ): Promise<Result<ResizedImage, ImageRefusal>> {
-  const vector = !isRaster(bytes);
-  const fault = vector ? await vectorFault(bytes) : null;
-  if (fault) return refuse(fault);
-  const image = (await open(bytes))
-    .autoOrient()
-    .resize(width, height, { fit: 'inside', withoutEnlargement: !vector })
-    .timeout({ seconds: secondsMax });
-  if (format === 'jpeg') image.flatten({ background: '#ffffff' });
+  const isSvg = !isRaster(bytes);
+  if (isSvg && !/^\s*<[\s\S]*svg/.test(bytes.toString('utf8', 0, 4000))) return refuse('IMAGE_FORMAT');
+  const decoder = isSvg ? svgDecoder : rasterDecoder;
+  if (decoder.pending >= pendingMax) return refuse('IMAGE_BUSY');
   try {
-    const { data, info } = await image.toFormat(format).toBuffer({ resolveWithObject: true });
-    return ok({ bytes: data, width: info.width, height: info.height });
+    const answer = await decoder.run({ ...options, bytes, isSvg });
+    return typeof answer === 'string' ? refuse(answer) : ok(answer);
   } catch (error) {
-    const message = String(error);
-    if (message.includes('pixel limit')) return refuse('IMAGE_TOO_BIG');
-    return refuse(message.includes('timeout') ? 'IMAGE_TOO_COMPLEX' : 'IMAGE_BROKEN');
+    if (!(error instanceof JobFailed)) throw error;
+    return refuse(error.timedOut ? 'IMAGE_TOO_COMPLEX' : 'IMAGE_BROKEN');
   }
-}
-
-/** Whether a PNG of `resizeImage` shows nothing on a white ground. */
-export async function isBlankOnWhite(png: Buffer): Promise<boolean> {
-  const pixels = await (await open(png)).flatten({ background: '#ffffff' }).raw().toBuffer();
-  return pixels.every((value) => value > 245);
-}
-
-/** Draws an SVG that Totem wrote, at its own size. Text needs a font on the machine, which a container may lack: prefer paths. */
-export async function svgToPng(svg: string): Promise<Buffer> {
-  return (await open(Buffer.from(svg))).png().toBuffer();
 }
 
 /** Only these formats reach the library, which has decoders for many more. */
 function isRaster(bytes: Buffer): boolean {
   return /^(\u0089PNG|ÿØÿ|GIF8[79]a|RIFF.{4}WEBP)/s.test(bytes.toString('latin1', 0, 12));
-}
-
-async function vectorFault(bytes: Buffer): Promise<ImageRefusal | null> {
-  if (!/^\s*<[\s\S]*svg/.test(bytes.toString('utf8', 0, 4000))) return 'IMAGE_FORMAT';
-  const fault = await svgFault(bytes);
-  const refusals = {
-    LOGO_SCRIPT: 'IMAGE_SCRIPT',
-    LOGO_EXTERNAL: 'IMAGE_EXTERNAL',
-    LOGO_UNREADABLE: 'IMAGE_BROKEN',
-  } as const;
-  return fault && refusals[fault];
-}
-
-async function open(bytes: Buffer): Promise<Sharp> {
-  // Native and heavy: loaded at the first image, not at start.
-  const { default: sharp } = await import('sharp');
-  sharp.cache(false);
-  return sharp(bytes, { limitInputPixels: pixelsMax, failOn: 'error' });
 }

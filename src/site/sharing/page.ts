@@ -44,6 +44,7 @@ export const showPreview: Screen = async (visit) => {
   const key = JSON.stringify(content);
   const answer: Screen = async () => {
     const png = drawn.get(key) ?? (await draw(visit, content));
+    if (png === null) return busy();
     drawn.set(key, png);
     if (drawn.size > drawnMax) drawn.delete(drawn.keys().next().value ?? key);
     return new Response(new Uint8Array(png), {
@@ -51,7 +52,7 @@ export const showPreview: Screen = async (visit) => {
     });
   };
   if (drawn.has(key)) return answer(visit);
-  if (waiting >= waitingMax) return new Response(null, { status: 503, headers: { 'retry-after': '5' } });
+  if (waiting >= waitingMax) return busy();
   waiting += 1;
   try {
     return await inTurn(answer)(visit);
@@ -59,6 +60,10 @@ export const showPreview: Screen = async (visit) => {
     waiting -= 1;
   }
 };
+
+function busy(): Response {
+  return new Response(null, { status: 503, headers: { 'retry-after': '5' } });
+}
 
 async function contentOf({ ctx, lang, url }: Visit): Promise<Content> {
   const { name, signature, logo, colour = '#1c4450' } = identityOf(await siteState(ctx), ctx.territory);
@@ -76,10 +81,12 @@ async function contentOf({ ctx, lang, url }: Visit): Promise<Content> {
   };
 }
 
-async function draw({ ctx }: Visit, content: Content): Promise<Buffer> {
+/** Null while the image decoder is busy: a preview without its picture would stay in the cache. */
+async function draw({ ctx }: Visit, content: Content): Promise<Buffer | null> {
   const stream = content.picture ? await ctx.files.get(content.picture) : null;
   // The site's logo is stored as it was sent: it may be an SVG, or be damaged.
   const picture =
     stream && (await resizeImage(await buffer(stream), { width: 720, height: 720, format: 'png' }));
+  if (picture && !picture.ok && picture.refusals.includes('IMAGE_BUSY')) return null;
   return drawPreview({ ...content, picture: picture?.ok ? picture.value.bytes : null });
 }

@@ -1,0 +1,92 @@
+// Runs jobs in a child process, for native code that may crash or never return: only a process can be killed.
+import { type ChildProcess, fork } from 'node:child_process';
+import { fileURLToPath } from 'node:url';
+
+/** The process ended before it answered. `timedOut` when it was killed at its time limit. */
+export class JobFailed extends Error {
+  readonly timedOut: boolean;
+  constructor(timedOut: boolean) {
+    super(timedOut ? 'the job ran past its time limit' : 'the process of the job crashed');
+    this.timedOut = timedOut;
+  }
+}
+
+export interface JobLimits {
+  readonly timeMaxMs: number;
+  /** An idle process ends after this long, which frees its memory. */
+  readonly idleMs: number;
+}
+
+/** One job at a time, so that a crash has one cause. `entry` answers each message with one message, and is listed in bin/bundle.mjs. */
+export class JobProcess<Job extends object, Answer> {
+  readonly #entry: URL;
+  readonly #limits: JobLimits;
+  #child: ChildProcess | null = null;
+  #queue: Promise<unknown> = Promise.resolve();
+  #idleTimer: NodeJS.Timeout | undefined;
+  #pending = 0;
+
+  constructor(entry: URL, limits: JobLimits) {
+    this.#entry = entry;
+    this.#limits = limits;
+  }
+
+  /** The job under way and those that wait. */
+  get pending(): number {
+    return this.#pending;
+  }
+
+  /** Rejects with `JobFailed`. The next job then gets a new process. */
+  run(job: Job): Promise<Answer> {
+    this.#pending += 1;
+    const answer = this.#queue
+      .then(() => this.#send(job))
+      .finally(() => {
+        this.#pending -= 1;
+      });
+    this.#queue = answer.catch(() => {});
+    return answer;
+  }
+
+  async #send(job: Job): Promise<Answer> {
+    clearTimeout(this.#idleTimer);
+    const child = this.#child?.connected ? this.#child : this.#start();
+    this.#child = child;
+    const { promise, resolve, reject } = Promise.withResolvers<Answer>();
+    const answered = (answer: unknown): void => resolve(answer as Answer);
+    const crashed = (): void => reject(new JobFailed(false));
+    // This timer keeps the program alive during a job. An idle process does not.
+    const timer = setTimeout(() => reject(new JobFailed(true)), this.#limits.timeMaxMs);
+    child.once('message', answered).once('exit', crashed).once('error', crashed);
+    child.send(job, (error) => error && crashed());
+    try {
+      const answer = await promise;
+      this.#idleTimer = setTimeout(() => this.#kill(), this.#limits.idleMs).unref();
+      return answer;
+    } catch (error) {
+      this.#kill();
+      throw error;
+    } finally {
+      clearTimeout(timer);
+      child.off('message', answered).off('exit', crashed).off('error', crashed);
+    }
+  }
+
+  #start(): ChildProcess {
+    const child = fork(fileURLToPath(this.#entry), {
+      // Nothing of the program's secrets, test runner or loaders goes with it.
+      env: {},
+      execArgv: [],
+      serialization: 'advanced',
+      stdio: ['ignore', 'ignore', 'ignore', 'ipc'],
+    });
+    child.unref();
+    child.channel?.unref();
+    return child;
+  }
+
+  #kill(): void {
+    this.#child?.kill('SIGKILL');
+    this.#child = null;
+  }
+}
