@@ -165,6 +165,7 @@ function createRouter(routes: readonly Route[]): Router {
             route,
             visitWith(c.env.parts, nobody, lang, c.req.raw, {}),
             sameOrigin(c.req.raw),
+            error,
           );
         });
       if (route.open) app.options(path, preflight);

@@ -11,6 +11,7 @@ import { createInterface } from 'node:readline';
 import { text } from 'node:stream/consumers';
 import { newSecret, sha256 } from '#kit/base/ids.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
+import { asDiskFull, DiskFull } from '#kit/db/database-error.ts';
 import type { PersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { copyEmbedded } from './embedded-folder.ts';
 
@@ -21,6 +22,7 @@ interface ControlFile {
   readonly token: string;
 }
 
+const insufficientStorage = 507;
 const fileIn = (folder: string): string => join(folder, 'control.json');
 const snapshotsIn = (folder: string): string => join(folder, 'snapshots');
 
@@ -49,7 +51,7 @@ export async function startControl(
     text(request)
       .then(linksOf)
       .then((links) => response.end(JSON.stringify(links)))
-      .catch((error: unknown) => response.writeHead(500).end(String(error)));
+      .catch((error: unknown) => answerFailure(response, error));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
   const control: ControlFile = { url, commandPort: (server.address() as AddressInfo).port, token };
@@ -61,6 +63,10 @@ export async function startControl(
     server.close();
     server.closeAllConnections();
   };
+}
+
+function answerFailure(response: ServerResponse, error: unknown): void {
+  response.writeHead(asDiskFull(error) ? insufficientStorage : 500).end(String(error));
 }
 
 /** Asks the server that holds this folder. Null when what holds it takes no commands: it is starting, or is no server. */
@@ -76,6 +82,7 @@ export async function askForLinks(folder: string, email: string): Promise<Person
     })
     .catch(() => null);
   if (response === null) return null;
+  if (response.status === insufficientStorage) throw new DiskFull(null, new Error(await response.text()));
   if (!response.ok) throw new Error(`${response.status} ${await response.text()}`);
   return (await response.json()) as PersonalLinks;
 }
@@ -95,7 +102,7 @@ async function lendSnapshot(
     response.writeHead(201).write(`${name}\n`);
     await closed;
   } catch (error) {
-    response.writeHead(500).end(String(error));
+    answerFailure(response, error);
   }
   // What cannot be removed now is removed at the next start.
   await rm(copy, { recursive: true, force: true }).catch(() => {});
@@ -118,6 +125,7 @@ export async function askForSnapshot(
       });
     })
     .catch(() => null);
+  if (response?.statusCode === insufficientStorage) throw new DiskFull(null, new Error(await text(response)));
   if (response?.statusCode === 500) throw new Error(await text(response));
   if (response?.statusCode !== 201) return null;
   const [name] = (await once(

@@ -4,8 +4,12 @@ import { constants, existsSync, readdirSync } from 'node:fs';
 import { copyFile, mkdir, readdir, rm, rmdir } from 'node:fs/promises';
 import { basename, dirname, join } from 'node:path';
 import type { ConnectionSource } from '#kit/db/connection.ts';
+import { minimumFreeBytes, requireFreeBytes } from '#kit/db/disk-space.ts';
 import { openPgliteApart } from '#kit/db/pglite-source.ts';
 import { createFolder, renameSynced, syncTree } from '#kit/files/sync.ts';
+
+/** A new database with the example and its reserve file, then the space that writes need. */
+const firstStartBytes = 136_000_000 + minimumFreeBytes;
 
 export function embeddedIn(dataFolder: string): string {
   return join(dataFolder, 'database');
@@ -23,8 +27,15 @@ export async function createEmbedded<T>(
 ): Promise<T> {
   const folder = embeddedIn(dataFolder);
   return inOneStep(folder, async (unfinished) => {
+    requireFreeBytes(dataFolder, firstStartBytes);
     const source = await openPgliteApart({ folder: unfinished, template: null, unsynced: true });
-    const result = await fill(source).finally(() => source.close());
+    const result = await fill(source)
+      .finally(() => source.close())
+      .catch((error: unknown) => {
+        // A crash for lack of space does not say its cause.
+        requireFreeBytes(dataFolder, minimumFreeBytes);
+        throw error;
+      });
     if (existsSync(folder)) await rmdir(folder);
     return result;
   });

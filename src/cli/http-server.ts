@@ -18,6 +18,8 @@ export interface HttpServerParts {
   readonly appAt: (port: number) => App;
   readonly log: Log;
   readonly databaseAnswers: () => Promise<boolean>;
+  /** False when restarting the process would help: its embedded database hangs or is down. */
+  readonly isHealthy?: () => boolean;
   readonly observe?: (answered: Answered) => void;
 }
 
@@ -43,6 +45,7 @@ export async function startHttpServer(
   const route = async (request: Request, path: string, info: RequestInfo): Promise<Response> => {
     if (path !== '/healthz' && path !== '/readyz') return app ? app(request, info) : status('starting');
     info.route = path;
+    if (parts.isHealthy?.() === false) return status('database not answering');
     if (path === '/healthz') return status('ok');
     if (stopping) return status('stopping');
     return status((await parts.databaseAnswers()) ? 'ok' : 'database unavailable');

@@ -22,6 +22,26 @@ export const commandWords = {
     en: (files: string) =>
       `This database was upgraded by a newer version of Totem (${files}). Nothing was changed. Install that version, or restore an earlier backup.`,
   },
+  otherPostgres: {
+    fr: (folder: string, found: string, own: string) =>
+      `La base ${folder} a été écrite par PostgreSQL ${found}, et ce Totem embarque PostgreSQL ${own}, qui ne peut pas l’ouvrir. Rien n’a été modifié. Lancez « totem backup » avec la version de Totem qui l’a écrite, puis « totem restore » avec celle-ci dans un nouveau dossier (--data), et copiez-y signing-keys.json.`,
+    en: (folder: string, found: string, own: string) =>
+      `The database ${folder} was written by PostgreSQL ${found}, and this Totem embeds PostgreSQL ${own}, which cannot open it. Nothing was changed. Run "totem backup" with the version of Totem that wrote it, then "totem restore" with this one into a new folder (--data), and copy signing-keys.json there.`,
+  },
+  diskFull: {
+    fr: 'Disque plein. Libérez de la place, puis relancez la commande.',
+    en: 'Disk full. Free some space, then run the command again.',
+  },
+  diskShort: {
+    fr: (folder: string, free: number, needed: number) =>
+      `Disque plein : il reste ${free} Mo pour ${folder}, et il en faut au moins ${needed}. Libérez de la place, puis relancez la commande.`,
+    en: (folder: string, free: number, needed: number) =>
+      `Disk full: ${free} MB are left for ${folder}, and at least ${needed} are needed. Free some space, then run the command again.`,
+  },
+  statementAbandoned: {
+    fr: 'La base ne répond pas : elle est arrêtée de force. Les écritures confirmées sont conservées.',
+    en: 'The database is not answering: it is stopped by force. Confirmed writes are kept.',
+  },
   loadingExample: {
     fr: 'Installation de l’exemple Digital Grenoble…',
     en: 'Installing the Digital Grenoble example…',

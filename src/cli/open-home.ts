@@ -1,3 +1,4 @@
+import { join } from 'node:path';
 import type { Settings } from '#app/settings.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { wallClock } from '#kit/dates/clock.ts';
@@ -7,7 +8,7 @@ import { NoDatabase } from '#kit/db/database-error.ts';
 import { lockFolder } from '#kit/db/folder-lock.ts';
 import { appliedMigrations, migrate, pendingMigrations } from '#kit/db/migrate.ts';
 import { startMaintenance } from '#kit/db/pglite-maintenance.ts';
-import { openPglite } from '#kit/db/pglite-source.ts';
+import { openSupervised, type SupervisedSource } from '#kit/db/pglite-supervisor.ts';
 import { createFolder } from '#kit/files/sync.ts';
 import { loadTimeZone } from '#site/core/site.queries.ts';
 import { createEmbedded, embeddedIn, hasEmbedded, keepCopyBefore } from './embedded-folder.ts';
@@ -15,6 +16,8 @@ import { commandWords } from './messages.ts';
 
 export interface Opened {
   readonly source: ConnectionSource;
+  /** The same source, when it is the data folder's embedded database. */
+  readonly supervised?: SupervisedSource | undefined;
   close(): Promise<void>;
 }
 
@@ -95,13 +98,16 @@ async function embedded(dataFolder: string, onceLocked: () => Promise<void>): Pr
   const unlock = await lockFolder(dataFolder);
   return closingOnError(unlock, async () => {
     await onceLocked();
-    const source = await openPglite({ folder: embeddedIn(dataFolder), template: null });
-    return { source, close: () => source.close().finally(unlock) };
+    const source = await openSupervised({
+      folder: embeddedIn(dataFolder),
+      reserveFile: join(dataFolder, 'disk-reserve'),
+    });
+    return { source, supervised: source, close: () => source.close().finally(unlock) };
   });
 }
 
 function migrated(
-  { source, close }: Opened,
+  { source, supervised, close }: Opened,
   { dataFolder }: Settings,
   tell: (line: HomeStep) => void,
 ): Promise<Home> {
@@ -115,7 +121,7 @@ function migrated(
     await loadTimeZone({ db: readOnly(database) });
     if (source.kind === 'server') return { source, database, alreadyMigrated, close };
     const stop = startMaintenance(source, (error) => tell({ step: 'vacuumFailed', detail: String(error) }));
-    return { source, database, alreadyMigrated, close: () => stop().then(close) };
+    return { source, supervised, database, alreadyMigrated, close: () => stop().then(close) };
   });
 }
 

@@ -1,6 +1,7 @@
-import { inLang } from '#kit/base/i18n.ts';
-import { NewerDatabase, NoDatabase } from '#kit/db/database-error.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { asDiskFull, type DiskFull, NewerDatabase, NoDatabase } from '#kit/db/database-error.ts';
 import { FolderInUse } from '#kit/db/folder-lock.ts';
+import { embeddedMajor, OtherPostgresVersion } from '#kit/db/pglite-version.ts';
 import { BasemapFault } from '#kit/http/basemap.ts';
 import { type ExitCode, fail, type Io } from './io.ts';
 import { commandWords } from './messages.ts';
@@ -91,11 +92,21 @@ export async function runCommand(call: Call, around: Surroundings): Promise<Exit
     if (error instanceof NoDatabase) return fail(io, 1, 'NO_DATABASE', w.noDatabase(error.message));
     if (error instanceof NewerDatabase)
       return fail(io, 3, 'NEWER_DATABASE', w.newerDatabase(error.migrations.join(', ')));
+    if (error instanceof OtherPostgresVersion)
+      return fail(io, 1, 'POSTGRES_VERSION', w.otherPostgres(error.folder, error.found, embeddedMajor));
+    const full = asDiskFull(error);
+    if (full) return fail(io, 1, 'DISK_FULL', sayDiskFull(full, call.lang));
     if (error instanceof BasemapFault) return fail(io, 2, 'BASEMAP', w.basemapRefused(error.message));
     const { code, message, port } = error as NodeJS.ErrnoException & { port?: number };
     if (code === 'EADDRINUSE') return fail(io, 3, 'PORT_IN_USE', w.portInUse(port ?? call.settings.port));
     return fail(io, 1, 'FAILED', w.databaseUnreachable(message || String(code)));
   }
+}
+
+function sayDiskFull({ shortage }: DiskFull, lang: Lang): string {
+  const w = inLang(commandWords, lang);
+  if (!shortage) return w.diskFull;
+  return w.diskShort(shortage.folder, Math.floor(shortage.free / 1e6), Math.ceil(shortage.needed / 1e6));
 }
 
 /** The words that name a command: those that a file may follow are named by their first two. */

@@ -50,6 +50,7 @@ export async function serve(
 ): Promise<ExitCode> {
   const w = inLang(commandWords, io.lang);
   const { home, basemap } = options;
+  home.supervised?.allowLastSpace(true);
   const assets = gatherAssets(new URL('../app/client.ts', import.meta.url));
   const storeWarning = await fileStoreWarning(settings, home.source, fileStoreOf(settings), io.lang);
   if (storeWarning) io.err(storeWarning);
@@ -82,7 +83,7 @@ export async function serve(
   const stopTimeZone = await followTimeZone(ctx);
   await settleData(ctx, parts, io);
   for (const warning of mailWarnings(settings)) io.err(warning[io.lang]);
-  const server = await openPorts(settings, parts, io);
+  const server = await openPorts(settings, parts, home, io);
   const url = `http://localhost:${server.port}`;
   const publicUrl = settings.publicUrl ?? url;
   const stopControl =
@@ -105,19 +106,12 @@ export async function serve(
       listActors(contextOf(parts, nobody), { filters: everyActor, sort: 'name', page: 1 }).catch(() => {}),
     1000,
   );
-  if (options.administrator !== null) {
-    const token = await appointAdministrator(ctx, {
-      email: options.administrator,
-      name: options.administrator,
-    });
-    io.out(w.administratorLink(`${publicUrl}/connexion/${token}`));
-  } else if (content === 'own') {
-    const setUp = await issueSetUpLink(ctx);
-    if (setUp !== null) io.out(w.setUpLink(publicUrl + addressIn(io.lang, setUp)));
-  }
+  await printEntryLink(ctx, io, publicUrl, options.administrator, content === 'own');
+  home.supervised?.allowLastSpace(false);
   await stopped;
   clearTimeout(warmUp);
   io.err(w.stopping);
+  home.supervised?.limitStatements(() => io.err(w.statementAbandoned));
   await Promise.all([server.close(), ...jobs.map((stop) => stop())]);
   stopTimeZone();
   await relay.close();
@@ -127,8 +121,29 @@ export async function serve(
   return 0;
 }
 
+/** The link of the administrator just appointed, or that of the set-up form of an instance without the example. */
+async function printEntryLink(
+  ctx: Ctx,
+  io: Io,
+  publicUrl: string,
+  administrator: string | null,
+  isOwn: boolean,
+): Promise<void> {
+  const w = inLang(commandWords, io.lang);
+  if (administrator !== null) {
+    const token = await appointAdministrator(ctx, {
+      email: administrator,
+      name: administrator,
+    });
+    io.out(w.administratorLink(`${publicUrl}/connexion/${token}`));
+  } else if (isOwn) {
+    const setUp = await issueSetUpLink(ctx);
+    if (setUp !== null) io.out(w.setUpLink(publicUrl + addressIn(io.lang, setUp)));
+  }
+}
+
 /** The site's port, and that of the metrics if there is one. */
-async function openPorts(settings: Settings, parts: AppParts, io: Io): Promise<HttpServer> {
+async function openPorts(settings: Settings, parts: AppParts, home: Home, io: Io): Promise<HttpServer> {
   const w = inLang(commandWords, io.lang);
   if (parts.publicUrl.startsWith('https:') && settings.trustedProxies.length === 0) io.err(w.proxyNotTrusted);
   const databaseAnswers = (): Promise<boolean> => isAnswering(parts.database);
@@ -161,6 +176,7 @@ async function openPorts(settings: Settings, parts: AppParts, io: Io): Promise<H
       createServedApp({ ...parts, publicUrl: settings.publicUrl ?? `http://localhost:${port}` }),
     log: parts.log,
     databaseAnswers,
+    isHealthy: () => home.supervised?.isHealthy() ?? true,
     ...(metrics ? { observe: metrics.observe } : {}),
   });
   server = site;

@@ -31,6 +31,35 @@ export class DatabaseUnavailable extends Error {
   }
 }
 
+export interface DiskShortage {
+  readonly folder: string;
+  /** In bytes. */
+  readonly free: number;
+  readonly needed: number;
+}
+
+/** A write was refused for lack of disk space. As after an outage, it can be sent again. `shortage` is null where it is not known. */
+export class DiskFull extends DatabaseUnavailable {
+  readonly shortage: DiskShortage | null;
+  constructor(shortage: DiskShortage | null, cause?: unknown) {
+    super(cause ?? new Error('disk full'));
+    this.name = 'DiskFull';
+    this.message = shortage
+      ? `disk full: ${shortage.free} bytes free in ${shortage.folder}, ${shortage.needed} needed`
+      : `disk full: ${this.message}`;
+    this.shortage = shortage;
+  }
+}
+
+/** The `DiskFull` that this error, or one of its causes, amounts to; null for any other error. */
+export function asDiskFull(error: unknown): DiskFull | null {
+  if (error instanceof DiskFull) return error;
+  if (!(error instanceof Error)) return null;
+  // 53100 is PostgreSQL's `disk_full`.
+  const isFull = 'code' in error && ['ENOSPC', 'EDQUOT', '53100'].includes(String(error.code));
+  return isFull ? new DiskFull(null, error) : asDiskFull(error.cause);
+}
+
 /** The database, or a backup, has migrations that this program lacks. */
 export class NewerDatabase extends Error {
   readonly migrations: readonly string[];

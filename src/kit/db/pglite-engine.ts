@@ -9,23 +9,28 @@ import { PreparedStatements } from './pglite-statements.ts';
 
 const int8 = 20;
 const date = 1082;
+/** The exit status with which PGlite reports an ordinary SQL error. */
+const statementFailed = 100;
 
 const settings = [
   // The default, `fdatasync`, never reaches the file layer.
   'wal_sync_method=fsync',
   // Resident from the start, and the system caches the same files. The default is 128 MB.
   'shared_buffers=48MB',
+  // Emscripten's `posix_fallocate` takes no disk space, so a full disk would only show later, during a read.
+  'file_extend_method=write_zeros',
 ];
 
-/** Starts the embedded database in this thread. Requests are answered one at a time, in order. */
+/** Starts the embedded database in this thread. Requests are answered one at a time, in order. `onCrash` must end the thread. */
 export async function startEngine(
   options: WorkerOptions,
+  onCrash?: () => never,
 ): Promise<(request: WorkerRequest) => Promise<WorkerAnswer>> {
   const template = options.template ? new Blob([await readFile(options.template)]) : undefined;
-  const synced = options.unsynced ? null : options.folder;
+  const synced = options.unsynced || options.folder === null ? null : new SyncedFolder(options.folder);
   const database = await PGlite.create({
     dataDir: options.folder ?? 'memory://',
-    ...(synced ? { fs: new SyncedFolder(synced) } : {}),
+    ...(synced ? { fs: synced } : {}),
     startParams: [
       // `-F` turns `fsync` off.
       ...PGlite.defaultStartParams.filter((one) => one !== '-F' || !synced),
@@ -36,12 +41,28 @@ export async function startEngine(
     parsers: { [int8]: (text: string) => BigInt(text), [date]: (text: string) => text },
     ...(template ? { loadDataDir: template } : {}),
   });
+  if (options.shared) synced?.supervise(options.shared);
+  if (onCrash) reportCrashes(database, onCrash);
   const statements = new PreparedStatements(database);
   let last: Promise<unknown> = Promise.resolve();
   return (request) => {
     const answered = last.then(() => answer(database, statements, request));
     last = answered;
     return answered;
+  };
+}
+
+/** When PostgreSQL aborts or exits, PGlite ignores the exception and calls its main loop again, for ever. */
+function reportCrashes({ Module: postgres }: PGlite, onCrash: () => never): void {
+  const loopOnce = postgres._PostgresMainLoopOnce;
+  postgres._PostgresMainLoopOnce = () => {
+    try {
+      loopOnce();
+    } catch (error) {
+      const { name, status } = error as { name?: string; status?: number };
+      if (name === 'RuntimeError' || (name === 'ExitStatus' && status !== statementFailed)) onCrash();
+      throw error;
+    }
   };
 }
 

@@ -5,7 +5,11 @@ export interface WorkerOptions {
   readonly template: string | null;
   /** For a folder that is thrown away, or synced as a whole once it is closed. */
   readonly unsynced?: boolean;
+  /** Memory that the supervisor and the worker both see, even during a statement. */
+  readonly shared?: Int32Array;
 }
+
+export const sharedSlots = { fileOperations: 0, lastSpaceAllowed: 1 } as const;
 
 export type WorkerRequest =
   | { id: number; verb: 'query'; sql: string; parameters: readonly unknown[] }

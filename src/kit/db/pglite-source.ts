@@ -15,8 +15,14 @@ export interface PgliteSource extends ConnectionSource {
 
 const entry = new URL('./pglite-worker.ts', import.meta.url);
 
-/** Starts the embedded database in a worker thread. It has one connection, lent to one borrower at a time, in order. */
-export function openPglite(options: WorkerOptions): Promise<PgliteSource> {
+/** The thread or process that runs the database. */
+export interface PgliteWorker {
+  send(request: WorkerRequest, given: ArrayBuffer[]): Promise<WorkerAnswer>;
+  end(): Promise<unknown>;
+  isAlive(): boolean;
+}
+
+export function startWorker(options: WorkerOptions): Promise<PgliteWorker> {
   const worker = new Worker(entry, { workerData: options });
   return connected(
     worker,
@@ -25,8 +31,14 @@ export function openPglite(options: WorkerOptions): Promise<PgliteSource> {
   );
 }
 
+/** Starts the embedded database in a worker thread. It has one connection, lent to one borrower at a time, in order. */
+export async function openPglite(options: WorkerOptions): Promise<PgliteSource> {
+  const { send, end } = await startWorker(options);
+  return pgliteSource(send, end);
+}
+
 /** The same in a child process. Creating a database takes about 200 MB more, which a thread that ends does not give back. */
-export function openPgliteApart(options: WorkerOptions): Promise<PgliteSource> {
+export async function openPgliteApart(options: WorkerOptions): Promise<PgliteSource> {
   const child = fork(fileURLToPath(entry), [JSON.stringify(options)], {
     // See bin/engine.mjs.
     execArgv: ['--no-wasm-code-gc', '--wasm-tiering-budget=200000000'],
@@ -34,7 +46,7 @@ export function openPgliteApart(options: WorkerOptions): Promise<PgliteSource> {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
   });
   const ended = new Promise((resolve) => child.once('exit', resolve));
-  return connected(
+  const { send, end } = await connected(
     child,
     (request) => child.send(request),
     () => {
@@ -42,13 +54,14 @@ export function openPgliteApart(options: WorkerOptions): Promise<PgliteSource> {
       return ended;
     },
   );
+  return pgliteSource(send, end);
 }
 
 async function connected(
   engine: EventEmitter,
   post: (request: WorkerRequest, given: ArrayBuffer[]) => unknown,
   end: () => Promise<unknown>,
-): Promise<PgliteSource> {
+): Promise<PgliteWorker> {
   const waiting = new Map<number, Waiting>();
   let failure: Error | null = null;
   await new Promise<void>((resolve, reject) => {
@@ -65,15 +78,16 @@ async function connected(
     waiting.get(answer.id)?.resolve(answer);
     waiting.delete(answer.id);
   });
-  return pgliteSource(
-    (request, given) =>
+  return {
+    send: (request, given) =>
       new Promise((resolve, reject) => {
         if (failure) return reject(new DatabaseUnavailable(failure));
         waiting.set(request.id, { resolve, reject });
         post(request, given);
       }),
     end,
-  );
+    isAlive: () => failure === null,
+  };
 }
 
 /** The embedded database that answers `send`, whichever thread it runs in. `end` is called once it is closed. */

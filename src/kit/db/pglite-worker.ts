@@ -10,6 +10,7 @@ if (!parentPort) process.once('disconnect', () => process.exit());
 
 const answer = await startEngine(
   (parentPort ? workerData : JSON.parse(process.argv[2] ?? '')) as WorkerOptions,
+  () => process.exit(1),
 );
 (parentPort ?? process).on('message', async (request: WorkerRequest) => send(await answer(request)));
 send({ ready: true });

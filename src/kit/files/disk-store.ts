@@ -3,6 +3,7 @@ import { createReadStream } from 'node:fs';
 import { access, mkdir, readdir, rename, rm } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { Readable } from 'node:stream';
+import { minimumFreeBytes, requireFreeBytes } from '../db/disk-space.ts';
 import { type FileStore, fileAddress } from './file-store.ts';
 import { chunksOf, writeHashed } from './hashed-file.ts';
 import { createFolder, syncFile, syncFolder } from './sync.ts';
@@ -33,7 +34,9 @@ async function put(
   await mkdir(folder, { recursive: true });
   // Beside its final name, so that the rename stays within one file system and is atomic.
   const unfinished = join(folder, `.${hash}.${randomBytes(6).toString('hex')}.part`);
-  const written = await writeHashed(chunksOf(bytes), unfinished);
+  const written = await writeHashed(chunksOf(bytes), unfinished, (chunk) =>
+    requireFreeBytes(folder, minimumFreeBytes + chunk.byteLength),
+  );
   try {
     if (written.sha256 !== hash) throw new Error(`the bytes have the hash ${written.sha256}, not ${hash}`);
     await syncFile(unfinished);

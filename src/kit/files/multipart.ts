@@ -3,6 +3,7 @@ import type { Readable } from 'node:stream';
 import { setImmediate } from 'node:timers/promises';
 import { Busboy, type BusboyHeaders, type BusboyInstance } from '@fastify/busboy';
 import { ok, type Result, refuse } from '../base/result.ts';
+import { asDiskFull, type DiskFull } from '../db/database-error.ts';
 import { type FileLimits, type FileRefusal, type IncomingFile, receiveFile } from './incoming-file.ts';
 
 /** The file fields of a form and what each takes; `maxCount` is 1 unless said. */
@@ -65,6 +66,7 @@ class Reading {
   readonly #receiving: Promise<void>[] = [];
   readonly #abort = new AbortController();
   readonly #oversized: boolean;
+  #diskFull: DiskFull | null = null;
 
   constructor(fields: FileFields, texts: URLSearchParams, oversized: boolean) {
     this.#oversized = oversized;
@@ -106,6 +108,7 @@ class Reading {
     };
     if (this.#refusals.length > 0) {
       await discard();
+      if (this.#diskFull) throw this.#diskFull;
       return refuse(...this.#refusals);
     }
     return ok({ texts: this.#texts, files: (field) => this.#files.get(field) ?? [], discard });
@@ -123,9 +126,10 @@ class Reading {
       parser.on(limit, () => this.#refusals.push({ field: null, code: 'FORM_UNREADABLE' }));
     parser.on('file', (field, bytes, name) => {
       // The form ends only when the file's bytes are on disk, and its failure is the form's.
-      const received = this.#receive(field, bytes, name ?? '').catch(() =>
-        this.#stop(null, 'FORM_UNREADABLE'),
-      );
+      const received = this.#receive(field, bytes, name ?? '').catch((error: unknown) => {
+        this.#diskFull ??= asDiskFull(error);
+        this.#stop(null, 'FORM_UNREADABLE');
+      });
       this.#receiving.push(received);
     });
     parser.on('error', () => this.#stop(null, 'FORM_UNREADABLE'));

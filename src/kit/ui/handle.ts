@@ -3,7 +3,7 @@ import { addressIn, type Lang } from '../base/i18n.ts';
 import type { Ctx } from '../context/ctx.ts';
 import { splitScope } from '../context/scope.ts';
 import type { Viewer } from '../context/viewer.ts';
-import { DatabaseUnavailable } from '../db/database-error.ts';
+import { asDiskFull, DatabaseUnavailable } from '../db/database-error.ts';
 import { forgetResentForm, keepTypedForm } from '../http/expired-sign-in.ts';
 import { type Form, formOf } from '../http/form.ts';
 import { jsonRefusal } from '../http/open-route.ts';
@@ -70,7 +70,8 @@ export async function runScreen(route: Route, visit: Visit, log: Log): Promise<R
         ? signInFirst(route, visit)
         : refusal(visit, error.reason, undefined, error.explanation);
     }
-    if (error instanceof DatabaseUnavailable) throw error;
+    const unavailable = asDiskFull(error) ?? error;
+    if (unavailable instanceof DatabaseUnavailable) throw unavailable;
     const reference = randomBytes(4).toString('hex');
     log({
       level: 'error',

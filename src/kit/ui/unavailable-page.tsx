@@ -1,6 +1,7 @@
 import type { JSX } from 'preact';
 import { renderToString } from 'preact-render-to-string';
 import { inLang } from '../base/i18n.ts';
+import { type DatabaseUnavailable, DiskFull } from '../db/database-error.ts';
 import { json } from '../http/answers.ts';
 import type { Form } from '../http/form.ts';
 import type { Route } from '../http/route.ts';
@@ -31,22 +32,43 @@ const words = {
   retry: { fr: 'Réessayer', en: 'Try again' },
 } as const;
 
+const diskFullWords = {
+  ...words,
+  title: { fr: 'Disque plein', en: 'Disk full' },
+  cause: {
+    fr: 'Le disque du serveur est plein. Prévenez la personne qui administre ce site.',
+    en: 'The server’s disk is full. Tell the person who runs this site.',
+  },
+  unconfirmed: {
+    fr: 'Votre envoi n’a pas pu être enregistré : le disque du serveur est plein. Prévenez la personne qui administre ce site, puis renvoyez-le quand elle aura libéré de la place.',
+    en: 'Your submission could not be saved: the server’s disk is full. Tell the person who runs this site, then send it again once they have freed some space.',
+  },
+} as const;
+
+type Words = typeof words | typeof diskFullWords;
+
 /**
- * The 503 answer while the database is away; it reads nothing from it. A form is offered again with its idempotency key,
+ * The 503 answer while the database is away or the disk is full; it reads nothing from either. A form is offered again with its idempotency key,
  * unless it came from another site: our own button would then get it past the origin check.
  */
-export async function unavailableAnswer(route: Route, visit: Visit, sameOrigin: boolean): Promise<Response> {
+export async function unavailableAnswer(
+  route: Route,
+  visit: Visit,
+  sameOrigin: boolean,
+  error: DatabaseUnavailable,
+): Promise<Response> {
+  const [code, texts] = error instanceof DiskFull ? ['DISK_FULL', diskFullWords] : ['UNAVAILABLE', words];
   const { request, lang, path } = visit;
   const headers = { 'retry-after': String(retryAfterSeconds), 'cache-control': 'no-store' };
   const asksJson = request.headers.get('accept') === 'application/json' || /^\/api\/|\.json$/.test(path);
   if (route.open || asksJson) {
-    const response = json({ error: 'UNAVAILABLE', message: words.cause[lang] }, 503);
+    const response = json({ error: code, message: texts.cause[lang] }, 503);
     for (const [name, value] of Object.entries(headers)) response.headers.set(name, value);
     return response;
   }
   const isForm = route.method === 'POST' && sameOrigin;
   const form = isForm && !route.upload ? await visit.form().catch(() => null) : null;
-  const markup = renderToString(<UnavailablePage visit={visit} isForm={isForm} form={form} />);
+  const markup = renderToString(<UnavailablePage visit={visit} isForm={isForm} form={form} texts={texts} />);
   return new Response(`<!doctype html>${markup}`, {
     status: 503,
     headers: { ...headers, 'content-type': 'text/html; charset=utf-8', 'content-language': lang },
@@ -54,9 +76,14 @@ export async function unavailableAnswer(route: Route, visit: Visit, sameOrigin: 
 }
 
 /** Without the site's header, whose name, menu and signed-in person come from the database. */
-function UnavailablePage(props: { visit: Visit; isForm: boolean; form: Form | null }): JSX.Element {
+function UnavailablePage(props: {
+  visit: Visit;
+  isForm: boolean;
+  form: Form | null;
+  texts: Words;
+}): JSX.Element {
   const { visit, isForm, form } = props;
-  const w = inLang(words, visit.lang);
+  const w = inLang(props.texts, visit.lang);
   const here = visit.url.pathname + visit.url.search;
   return (
     <html lang={visit.lang}>
