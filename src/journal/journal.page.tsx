@@ -83,20 +83,13 @@ export const showJournal: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     description: w.lead,
+    heading: { text: subject ? w.only(subject) : w.title, lead: w.lead },
+    actions: [
+      { path: '/journal/verification', label: w.verify },
+      { path: '/journal/point-de-controle', label: checkpointWords.title[visit.lang] },
+    ],
     body: (
       <>
-        <header class="page-head">
-          <h1>{subject ? w.only(subject) : w.title}</h1>
-          <p class="lead">{w.lead}</p>
-          <div class="page-actions">
-            <a class="button" data-kind="secondary" href={visit.href('/journal/verification')}>
-              {w.verify}
-            </a>
-            <a class="button" data-kind="secondary" href={visit.href('/journal/point-de-controle')}>
-              {checkpointWords.title[visit.lang]}
-            </a>
-          </div>
-        </header>
         {rows.length === 0 ? (
           <div class="empty">
             <h2>{w.none}</h2>
@@ -128,11 +121,9 @@ export const showVerification: Screen = async (visit) => {
   return page(visit, {
     title: w.verify,
     crumbs: [{ path: '/journal', label: w.title }],
+    heading: {},
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.verify}</h1>
-        </header>
         <VerificationResult visit={visit} verification={verification} />
         <ProofLimits lang={visit.lang} />
       </>

@@ -98,12 +98,9 @@ export function showApi(whole: PublicApi, { services, features }: Reconciliation
       title: w.title,
       description: w.description,
       crumbs: [{ path: '/donnees', label: { fr: 'Données ouvertes', en: 'Open data' }[lang] }],
+      heading: { lead: w.lead },
       body: (
         <>
-          <header class="page-head">
-            <h1>{w.title}</h1>
-            <p class="lead">{w.lead}</p>
-          </header>
           <ul class="prose">
             {w.rules.map((rule) => (
               <li key={rule}>{rule}</li>

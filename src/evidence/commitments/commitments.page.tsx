@@ -18,13 +18,9 @@ export const showPublicCommitments: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     description: w.lead,
+    heading: { kicker: w.title, text: w.headline, lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{w.title}</p>
-          <h1>{w.headline}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         {commitments.length === 0 ? (
           <div class="empty">
             <p>{w.none}</p>

@@ -128,14 +128,13 @@ export const showFigure: Screen = async (visit) => {
     title: name,
     description: indicator.definition[visit.lang],
     crumbs: [{ path: '/chiffres', label: w.title }],
+    heading: {
+      kicker: w.kicker,
+      lead: indicator.definition[visit.lang],
+      details: <ManageLinks visit={visit} />,
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{w.kicker}</p>
-          <h1>{name}</h1>
-          <p class="lead">{indicator.definition[visit.lang]}</p>
-          <ManageLinks visit={visit} />
-        </header>
         <RivalFigures visit={visit} indicator={indicator} figures={figures} anchored />
         <HowToRead visit={visit} figures={figures} />
         {[

@@ -15,16 +15,8 @@ export const showSources: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     description: w.lead,
-    body: (
-      <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-          <ManageLinks visit={visit} />
-        </header>
-        {uses.length === 0 ? <p class="empty">{w.none}</p> : <SourceTable visit={visit} uses={uses} />}
-      </>
-    ),
+    heading: { lead: w.lead, details: <ManageLinks visit={visit} /> },
+    body: uses.length === 0 ? <p class="empty">{w.none}</p> : <SourceTable visit={visit} uses={uses} />,
   });
 };
 

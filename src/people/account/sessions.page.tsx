@@ -26,12 +26,9 @@ export function showSessions(provider: IdentityProvider | null): Screen {
     return page(visit, {
       title: w.title,
       crumbs: accountCrumbs(visit.lang),
+      heading: { lead: w.lead },
       body: (
         <>
-          <header class="page-head">
-            <h1>{w.title}</h1>
-            <p class="lead">{w.lead}</p>
-          </header>
           <SessionTable visit={visit} sessions={sessions} />
           {sessions.length > 1 && (
             <form method="post" action={visit.href(`${sessionsPath}/fin`)}>

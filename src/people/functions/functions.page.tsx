@@ -22,20 +22,13 @@ export const showFunctions: Screen = async (visit) => {
   const w = inLang(functionWords, lang);
   return page(visit, {
     title: w.title,
+    heading: { lead: w.lead },
+    actions: [
+      { path: '/mandats/fonctions/nouvelle', label: w.addFunction, main: true },
+      { path: '/mandats/roles-publics/nouveau', label: w.addRole },
+    ],
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-          <div class="page-actions">
-            <a class="button" href={visit.href('/mandats/fonctions/nouvelle')}>
-              {w.addFunction}
-            </a>
-            <a class="button" href={visit.href('/mandats/roles-publics/nouveau')}>
-              {w.addRole}
-            </a>
-          </div>
-        </header>
         <DataTable
           caption={w.functions}
           empty={w.noFunction}

@@ -26,12 +26,9 @@ export const showFailedMail: Screen = async (visit) => {
     title: w.title,
     headers: { 'cache-control': 'private, no-store' },
     crumbs: [{ path: '/mon-espace', label: peopleWords.spaceTitle[lang] }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <MailNotice visit={visit} />
         {/^\d{1,6}$/.test(queued) && (
           <div class="notice" data-kind="info" role="status">

@@ -33,12 +33,9 @@ export const showAllPasskeys: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     crumbs: crumbsOf(lang).slice(0, -1),
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <div class="notice" data-kind="info">
           <p>{required ? passkeyWords.required[lang] : w.notRequired}</p>
           {!equipped && <p>{required ? w.ownKeyLost : w.ownKeyFirst}</p>}

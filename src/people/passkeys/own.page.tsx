@@ -45,12 +45,9 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
     title: w.title,
     crumbs: accountCrumbs(lang),
     status: state.faults.length > 0 ? 422 : 200,
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <ErrorSummary lang={lang} state={state} sentences={inLang(passkeyRefusals, lang)} />
         <div class="notice" data-kind="info">
           <p>{required ? w.required : w.approvalOptional}</p>

@@ -58,12 +58,9 @@ export const showSearch: Screen = async (visit) => {
     title: w.title,
     headers: noStore,
     crumbs: [{ path: '/mon-espace', label: peopleWords.spaceTitle[lang] }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         {visit.url.searchParams.has('efface') && (
           <div class="notice" data-kind="success" role="status">
             <p>{w.done}</p>

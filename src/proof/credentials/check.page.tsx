@@ -72,12 +72,9 @@ function checkPage(visit: Visit, state: FormState, report: Report | null): Respo
     title: w.title,
     description: w.lead,
     status: state.faults.length > 0 ? 422 : 200,
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <ErrorSummary lang={lang} state={state} sentences={sentences} />
         {report && <ReportView report={report} lang={lang} />}
         {/* Turbo shows no answer of status 200 to a form. */}

@@ -183,11 +183,9 @@ export const showCohortHolders: Screen = async (visit) => {
   return page(visit, {
     title: w.cohortTitle,
     crumbs: [{ path: cohortPath(cohort), label: cohort.title[lang] }],
+    heading: {},
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.cohortTitle}</h1>
-        </header>
         <PagedTable
           visit={visit}
           id="membres"

@@ -27,13 +27,9 @@ export function showThread(readLabel: ReadLabel): Screen {
         { path: '/candidatures', label: w.candidatures },
         { path: `/candidatures/${candidature.slug}`, label: candidature.title[lang] },
       ],
+      heading: { kicker: candidature.title[lang], text: w.title, lead: w.lead },
       body: (
         <>
-          <header class="page-head">
-            <p class="page-kicker">{candidature.title[lang]}</p>
-            <h1>{w.title}</h1>
-            <p class="lead">{w.lead}</p>
-          </header>
           {candidature.standing === 'rehearsal' && <StandingNotice visit={visit} candidature={candidature} />}
           <Picture lang={lang} steps={steps} />
           <Table lang={lang} steps={steps} />

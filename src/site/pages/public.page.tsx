@@ -193,15 +193,8 @@ export const showTerritories: Screen = async (visit) => {
   return page(visit, {
     title: w.territories,
     description: w.territoriesLead,
-    body: (
-      <>
-        <header class="page-head">
-          <h1>{w.territories}</h1>
-          <p class="lead">{w.territoriesLead}</p>
-        </header>
-        {cards.length > 0 ? <LinkCards visit={visit} cards={cards} level="h2" /> : <p>{w.noTerritory}</p>}
-      </>
-    ),
+    heading: { lead: w.territoriesLead },
+    body: cards.length > 0 ? <LinkCards visit={visit} cards={cards} level="h2" /> : <p>{w.noTerritory}</p>,
   });
 };
 
@@ -211,12 +204,9 @@ export const showAccessibility: Screen = (visit) => {
   return page(visit, {
     title: w.title,
     description: w.lead,
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <div class="prose">
           <h2>{w.state}</h2>
           <p>{w.stateText}</p>
