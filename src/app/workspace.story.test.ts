@@ -1,9 +1,10 @@
 import assert from 'node:assert/strict';
 import { saveForm } from '../../test/harness/actor-steps.ts';
 import { beginImport } from '../../test/harness/import-steps.ts';
+import { listened } from '../../test/harness/leak-reading.ts';
 import { roleMandates } from '../../test/harness/role-mandates.ts';
 import { setUpWith } from '../../test/harness/site-steps.ts';
-import type { SeenPage } from '../../test/harness/visitor.ts';
+import type { SeenPage, Visitor } from '../../test/harness/visitor.ts';
 import { onEmpty, story } from '../../test/harness/world.ts';
 
 type Page = Pick<SeenPage, 'root'>;
@@ -80,3 +81,28 @@ story('a write shows at once in the counts, figures and recent activity of its t
   const office = await world.enter('mandate/programme-office');
   assert.doesNotMatch((await office.get('/mon-espace')).text, /Algolab/);
 });
+
+story(
+  'the menu costs one statement, and after a write it reads only the module that was written',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const member = await world.enter('mandate/council-member-7');
+    await lead.get('/reglages');
+    const statements = await listened(world);
+    const sentFor = async (visitor: Visitor, path: string): Promise<string[]> => {
+      statements.length = 0;
+      assert.equal((await visitor.get(path)).status, 200);
+      return statements.filter((one) => /^\s*(select|with)\b/i.test(one));
+    };
+    const readsHead = (sql: string) => /"journal"\."head"/.test(sql);
+    const warm = await sentFor(lead, '/reglages');
+    assert.deepEqual(warm.map(readsHead), [false, true], 'the session, then the head of the journal');
+    assert.deepEqual((await sentFor(member, '/conseil/seances/repetition/ma-place')).filter(readsHead), []);
+
+    const editor = await world.enter('mandate/territory-editor');
+    await saveForm(editor, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
+    const afterWrite = (await sentFor(lead, '/reglages')).join('\n');
+    assert.match(afterWrite, /\bregister"?\./);
+    assert.doesNotMatch(afterWrite, /\b(label|funding|council)"?\./);
+  },
+);

@@ -45,7 +45,7 @@ export async function reading(world: World, mandates: readonly string[]): Promis
 }
 
 /** The statements sent from now on, on the one connection of a sandboxed world. */
-async function listened(world: World): Promise<string[]> {
+export async function listened(world: World): Promise<string[]> {
   const asked: string[] = [];
   const connection: Connection = await world.source.acquire();
   const query = connection.query.bind(connection);
