@@ -24,6 +24,7 @@ import { showOpenData } from '#opendata/datasets.page.tsx';
 import { acceleratorSection } from '#outreach/accelerators/section.page.tsx';
 import { outreachRoutes } from '#outreach/routes.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
+import { mailingRoutes } from '#people/outbox/routes.ts';
 import { peopleRoutes } from '#people/routes.ts';
 import { showSettings } from '#people/workspace/settings.page.tsx';
 import { showWorkspace } from '#people/workspace/workspace.page.tsx';
@@ -67,11 +68,12 @@ export function routesWith(
   online: OnlineRegister | null,
   provider: IdentityProvider | null = null,
 ): readonly Route[] {
-  const all = withPasskeys([
+  const declared = [
     ...fixedRoutes,
     ...peopleRoutes(provider),
     ...registerRoutes(online, [championSection, acceleratorSection]),
-  ]);
+  ];
+  const all = withPasskeys([...declared, ...mailingRoutes(declared)]);
   const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));
   return all
     .map((one) => (one.method === 'POST' ? { ...one, hasPage: pages.has(one.path) } : one))

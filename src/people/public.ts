@@ -18,6 +18,7 @@ export {
   type PublicRole,
 } from './functions/queries.ts';
 export {
+  addressesByOrganisation,
   addressesOfHolders,
   addressesOfRole,
   holdersOf,

@@ -5,6 +5,7 @@ import { credentialSamples } from './samples/credentials.ts';
 import { evidenceSamples } from './samples/evidence.ts';
 import { fundingSamples } from './samples/funding.ts';
 import { labelSamples } from './samples/label.ts';
+import { listSamples } from './samples/lists.ts';
 import { peopleSamples } from './samples/people.ts';
 import { registerSamples } from './samples/register.ts';
 import { siteSamples } from './samples/site.ts';
@@ -332,5 +333,6 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   ...councilSamples,
   ...credentialSamples,
   ...labelSamples,
+  ...listSamples,
   ...fundingSamples,
 };

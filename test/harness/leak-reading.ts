@@ -1,6 +1,8 @@
 import { createApp } from '#app/app.ts';
 import type { Connection } from '#kit/db/connection.ts';
+import { mediaTypes } from '#kit/files/file-types.ts';
 import { hiddenTables } from './hidden-facts.ts';
+import { rowsIn } from './list-steps.ts';
 import { Visitor } from './visitor.ts';
 import type { World } from './world.ts';
 
@@ -60,6 +62,9 @@ export async function listened(world: World): Promise<string[]> {
 async function saidIn(response: Response): Promise<string> {
   const told = ['location', 'content-disposition', 'content-type', 'set-cookie'];
   const headers = told.map((name) => response.headers.get(name) ?? '').join(' ');
-  const body = Buffer.from(await response.arrayBuffer()).toString('utf8');
+  const bytes = Buffer.from(await response.arrayBuffer());
+  // A workbook is compressed: a secret would not show in its bytes.
+  const isWorkbook = response.headers.get('content-type') === mediaTypes.xlsx;
+  const body = isWorkbook ? (await rowsIn(bytes)).join('\n') : bytes.toString('utf8');
   return `${response.status} ${headers}\n${body.replace(/(name="once" value=")[^"]*/g, '$1')}`;
 }

@@ -1,6 +1,20 @@
 /** The feature folders of each module, lowest first: a feature imports only earlier ones. */
 export const features: Readonly<Record<string, readonly string[]>> = {
-  kit: ['base', 'dates', 'formats', 'tables', 'db', 'files', 'pdf', 'live', 'context', 'http', 'ui', 'forms'],
+  kit: [
+    'base',
+    'dates',
+    'formats',
+    'tables',
+    'db',
+    'files',
+    'pdf',
+    'live',
+    'context',
+    'http',
+    'ui',
+    'forms',
+    'lists',
+  ],
 
   journal: ['checkpoints'],
 

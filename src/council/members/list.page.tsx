@@ -1,18 +1,20 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { List } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownHref } from '../assemblies/link.component.ts';
 import { memberPermissions } from '../core/permissions.ts';
 import { RuleSaid } from '../law/rule.component.tsx';
 import type { HoldingNow } from '../model/assembly.rules.ts';
-import { GroupMembers, HoldingsTable, memberName, RehearsalNotice, seatHref } from './members.component.tsx';
+import { HoldingsTable, RehearsalNotice, seatHref } from './members.component.tsx';
+import { membersList } from './members-list.page.tsx';
 import { memberWords } from './messages.ts';
 import type { MembersFound } from './queries.ts';
 import { mayKeep, membersOf, membersPath } from './request.page.ts';
-import { answersSearch } from './search.rules.ts';
 
 /** Members in office, vacant seats and quorum on the day of the answer. */
 export function MembersFigures({ visit, members }: { visit: Visit; members: MembersFound }) {
@@ -126,13 +128,21 @@ export const showMembers: Screen = async (visit) => {
         <OwnToCreate visit={visit} members={members} />
         <RehearsalNotice visit={visit} assembly={assembly} />
         <MembersFigures visit={visit} members={members} />
-        <Sitting visit={visit} members={members} />
+        <section class="stack" aria-labelledby="sitting">
+          <h2 id="sitting">{w.sitting}</h2>
+          {await listView(visit, membersList(visit, members))}
+        </section>
         <VacantSeats visit={visit} members={members} keeps={mayKeep(visit, assembly)} />
         <Past visit={visit} members={members} />
       </>
     ),
   });
 };
+
+/** The list of that page, for its exports and its mail form. */
+export async function loadMembersList(visit: Visit): Promise<List<HoldingNow>> {
+  return membersList(visit, found(await membersOf(visit)));
+}
 
 type Props = { readonly visit: Visit; readonly members: MembersFound };
 
@@ -168,77 +178,6 @@ function Keeping({ visit, members }: Props) {
         {w.createGroup}
       </a>
     </div>
-  );
-}
-
-function Sitting({ visit, members }: Props) {
-  const w = inLang(memberWords, visit.lang);
-  const q = (visit.url.searchParams.get('q') ?? '').trim().slice(0, 100);
-  const { assembly, today } = members;
-  const shown = today.sitting.filter((one) =>
-    answersSearch({ number: one.number, name: memberName(visit, members, one.personId) }, q),
-  );
-  const groups = assembly.groups.filter((group) => shown.some((one) => one.groupId === group.id));
-  return (
-    <section class="stack" aria-labelledby="sitting">
-      <h2 id="sitting">{w.sitting}</h2>
-      {today.inOffice === 0 ? (
-        <div class="empty">
-          <h3>{w.nobodySits}</h3>
-          <p>{w.nobodySitsHint}</p>
-        </div>
-      ) : (
-        <SearchBox visit={visit} members={members} q={q} />
-      )}
-      {q !== '' && (
-        <p role="status">
-          {w.found(shown.length, q)} <a href={visit.href(membersPath)}>{w.searchAll}</a>
-        </p>
-      )}
-      {groups.length > 1 && (
-        <nav aria-label={w.toGroup}>
-          <ul class="row">
-            {groups.map((group) => (
-              <li key={group.id}>
-                <a href={`#group-${group.rank}`}>{group.name}</a>
-              </li>
-            ))}
-          </ul>
-        </nav>
-      )}
-      <div class="columns">
-        {groups.map((group) => (
-          <GroupMembers
-            key={group.id}
-            visit={visit}
-            members={members}
-            name={group.name}
-            id={`group-${group.rank}`}
-            rows={shown.filter((one) => one.groupId === group.id)}
-          />
-        ))}
-      </div>
-    </section>
-  );
-}
-
-function SearchBox({ visit, members, q }: Props & { q: string }) {
-  const w = inLang(memberWords, visit.lang);
-  return (
-    <form method="get" action={visit.href(membersPath)} aria-label={w.search}>
-      <div class="search-box">
-        <div class="field">
-          <label for="q">{w.search}</label>
-          <input id="q" name="q" type="search" maxlength={100} value={q} />
-        </div>
-        {visit.url.searchParams.has('assemblee') && (
-          <input type="hidden" name="assemblee" value={members.assembly.slug} />
-        )}
-        <button class="button" type="submit">
-          {w.searchButton}
-        </button>
-      </div>
-    </form>
   );
 }
 

@@ -36,44 +36,8 @@ type Props = {
   readonly rows: readonly HoldingNow[];
 };
 
-/** Who sits in one group, by seat. */
-export function GroupMembers({ visit, members, rows, name, id }: Props & { name: string; id: string }) {
-  const w = inLang(memberWords, visit.lang);
-  return (
-    <DataTable
-      id={id}
-      caption={name}
-      note={w.groupCount(rows.length)}
-      dense
-      scroll
-      rows={rows}
-      columns={[
-        { head: w.seat, cell: (row) => row.number },
-        {
-          head: w.member,
-          cell: (row) => (
-            <>
-              <MemberLink visit={visit} members={members} held={row} />
-              <SubstituteLine visit={visit} members={members} number={row.number} />
-            </>
-          ),
-        },
-        {
-          head: w.since,
-          cell: (row) => (
-            <>
-              {formatPartialDate(row.startsOn, visit.lang)}
-              {row.endsOn !== null && <> ({w.endsSoon(formatPartialDate(row.endsOn, visit.lang))})</>}
-            </>
-          ),
-        },
-      ]}
-    />
-  );
-}
-
 /** Who sits in the seat when its member is away, where somebody is named. */
-function SubstituteLine({ visit, members, number }: Omit<Props, 'rows'> & { number: number }) {
+export function SubstituteLine({ visit, members, number }: Omit<Props, 'rows'> & { number: number }) {
   const named = members.assembly.substitutes.find(
     (one) => one.number === number && holdsOn(one, members.day),
   );
@@ -132,7 +96,7 @@ export function HoldingsTable({
 }
 
 /** The member's name, leading to their seat: two members without a name here are told apart by the number. */
-function MemberLink({ visit, members, held }: Omit<Props, 'rows'> & { held: HoldingNow }) {
+export function MemberLink({ visit, members, held }: Omit<Props, 'rows'> & { held: HoldingNow }) {
   const w = inLang(memberWords, visit.lang);
   return (
     <a href={seatHref(visit, members, held.number)}>

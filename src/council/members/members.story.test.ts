@@ -27,9 +27,9 @@ story('everybody reads who sits, in which group, and what the quorum is today', 
   assert.match(page.text, /Répétition\. Les groupes et les sièges de cette assemblée sont fictifs/);
   assert.match(page.text, /Membres en exercice 124 sur 124 sièges Au 23 novembre 2026/);
   assert.match(page.text, /Quorum 63 présents au moins .*L2121-17/);
-  assert.match(page.text, /12 Siège 12 \(fictif\), Siège 12 25 avril 2014/);
+  assert.match(page.text, /Siège 12 \(fictif\), Siège 12 12 Groupe 1 \(fictif\) 25 avril 2014/);
   const found = await world.visitor().get(`${members}?q=siege+117`);
-  assert.match(found.text, /1 membre pour « siege 117 »/);
+  assert.match(found.text, /\b1 membre .*Siège 117 \(fictif\)/);
   const english = await world.visitor().get(`/en${members}/12`);
   assert.match(english.text, /Seat 12 .*Began by Installation \(L5211-8 CGCT\)/);
   assert.doesNotMatch(english.text, /Enregistrer|Record a departure/);

@@ -56,17 +56,13 @@ export const memberWords = {
   quorum: { fr: 'Quorum', en: 'Quorum' },
   quorumUnit: { fr: 'présents au moins', en: 'present at least' },
   quorumNone: { fr: 'personne ne siège', en: 'nobody sits' },
-  search: { fr: 'Chercher un membre ou un siège', en: 'Search for a member or a seat' },
-  searchButton: { fr: 'Chercher', en: 'Search' },
-  searchAll: { fr: 'Tous les membres', en: 'All members' },
-  found: {
-    fr: (n: number, q: string) =>
-      `${n === 0 ? 'Personne' : n === 1 ? '1 membre' : `${n} membres`} pour « ${q} ».`,
-    en: (n: number, q: string) => `${n === 0 ? 'Nobody' : n === 1 ? '1 member' : `${n} members`} for "${q}".`,
-  },
   sitting: { fr: 'Qui siège', en: 'Who sits' },
-  toGroup: { fr: 'Aller à un groupe', en: 'Go to a group' },
-  groupCount: {
+  endsSoon: {
+    fr: (day: string) => `jusqu’au ${day} (exclu)`,
+    en: (day: string) => `until ${day} (excluded)`,
+  },
+  leavesOn: { fr: 'Ne siège plus à partir du', en: 'No longer sits from' },
+  count: {
     fr: (n: number) => (n > 1 ? `${n} membres` : `${n} membre`),
     en: (n: number) => (n === 1 ? '1 member' : `${n} members`),
   },
@@ -81,10 +77,6 @@ export const memberWords = {
   endedBy: { fr: 'Fin par', en: 'Ended by' },
   stillSits: { fr: 'siège toujours', en: 'still sits' },
   toCome: { fr: (day: string) => `à partir du ${day}`, en: (day: string) => `from ${day}` },
-  endsSoon: {
-    fr: (day: string) => `jusqu’au ${day} (exclu)`,
-    en: (day: string) => `until ${day} (excluded)`,
-  },
   nameKept: { fr: 'nom non publié ici', en: 'name not published here' },
   nameErased: { fr: 'nom effacé', en: 'name erased' },
   nobodySits: { fr: 'Personne ne siège encore', en: 'Nobody sits yet' },

@@ -1,5 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { listRoutes } from '#kit/lists/routes.ts';
 import { memberPermissions } from '../core/permissions.ts';
 import { postAssemblyForm, showAssemblyForm } from './create-assembly.page.tsx';
 import { groupForm } from './group.page.tsx';
@@ -10,7 +11,7 @@ import {
   postImportConfirmation,
   showImport,
 } from './import.page.tsx';
-import { showMembers } from './list.page.tsx';
+import { loadMembersList, showMembers } from './list.page.tsx';
 import { presidentForm } from './president.page.ts';
 import { showSeat } from './seat.page.tsx';
 import { departureForm, groupChangeForm, installationForm, replacementForm } from './seat-forms.page.tsx';
@@ -26,6 +27,7 @@ export const memberRoutes: readonly Route[] = [
   ...form('/conseil/groupes/nouveau', keep, groupForm),
   // Not « steady »: who sits changes with the day, without any act.
   at('GET', '/conseil/membres', everybody(), showMembers),
+  ...listRoutes('/conseil/membres', { readers: everybody(), writers: keep, load: loadMembersList }),
   at('GET', '/conseil/membres/modele.csv', keep, downloadTemplate),
   at('GET', '/conseil/membres/import', keep, showImport),
   at('POST', '/conseil/membres/import', keep, postImport, { upload: true }),

@@ -11,6 +11,10 @@ export interface Column<Row> {
   readonly text?: boolean;
   /** Names the row, where the first column does not. */
   readonly rowHeader?: boolean;
+  /** Makes the heading a link that sorts; `direction` is set on the column that the rows are sorted by. */
+  readonly sort?:
+    | { readonly href: string; readonly direction: 'ascending' | 'descending' | undefined }
+    | false;
 }
 
 interface Props<Row> {
@@ -25,6 +29,8 @@ interface Props<Row> {
   /** The first one names the row. `false` leaves a column out. */
   readonly columns: readonly (Column<Row> | false)[];
   readonly rows: readonly Row[];
+  /** A checkbox before each row. */
+  readonly selection?: Column<Row> | false;
   readonly rowAttributes?: (row: Row) => Attributes;
   readonly total?: Row;
   /** Said in place of a table without rows; nothing is, without it. */
@@ -36,12 +42,13 @@ interface Props<Row> {
 
 /** A table that turns into small sheets on a phone. */
 export function DataTable<Row>(props: Props<Row>): JSX.Element | null {
-  const { caption, note, rows, total, empty, id } = props;
+  const { caption, note, rows, total, empty, id, selection } = props;
   if (rows.length === 0) return empty ? <p class="muted">{empty}</p> : null;
   const columns = props.columns.filter((column) => column !== false);
   const header = columns.find((column) => column.rowHeader) ?? columns[0];
   const line = (row: Row, index: number): JSX.Element => (
     <tr {...props.rowAttributes?.(row)}>
+      {selection && <td class="table-select">{selection.cell(row, index)}</td>}
       {columns.map((column) =>
         column === header ? (
           <th key={column.head} scope="row">
@@ -72,9 +79,25 @@ export function DataTable<Row>(props: Props<Row>): JSX.Element | null {
         </caption>
         <thead>
           <tr>
-            {columns.map(({ head, num }) => (
-              <th key={head} scope="col" class={num ? 'num' : undefined}>
-                {head}
+            {selection && (
+              <th scope="col" class="table-select">
+                <span class="visually-hidden">{selection.head}</span>
+              </th>
+            )}
+            {columns.map(({ head, num, sort }) => (
+              <th
+                key={head}
+                scope="col"
+                class={num ? 'num' : undefined}
+                aria-sort={sort ? sort.direction : undefined}
+              >
+                {sort ? (
+                  <a href={sort.href} rel="nofollow">
+                    {head}
+                  </a>
+                ) : (
+                  head
+                )}
               </th>
             ))}
           </tr>

@@ -22,18 +22,14 @@ story(
     await fileRehearsal(world);
     const list = await office.get('/instruction');
     assert.match(list.text, /1 dossier/);
-    assert.match(list.text, /Déposée.*depuis le 23 novembre 2026/);
+    assert.match(list.text, /Depuis le.*Déposée.* 23 novembre 2026/);
     const sentence =
       /La Mission vérifie que le dossier est complet, d’ici le 23 décembre 2026 \(reste 30 jours\)\./;
     for (const page of [list, await office.get(rehearsalDesk), await world.visitor().get(rehearsalFile)])
       assert.match(page.text, sentence, page.path);
     world.at('2026-12-23T09:00:00Z');
     const later = await world.enter('mandate/programme-office');
-    assert.match(
-      (await later.get('/instruction?retard=oui')).text,
-      /Aucun dossier ici/,
-      'the last day counts',
-    );
+    assert.match((await later.get('/instruction?retard=oui')).text, /Aucun résultat/, 'the last day counts');
     world.at('2026-12-23T23:30:00Z');
     const after = await world.enter('mandate/programme-office');
     const late = await after.get('/instruction?retard=oui');
@@ -55,7 +51,7 @@ story(
     assert.match(stranger.text, /ne tient pas aujourd’hui de mandat de la Mission/);
     await acceptRehearsal(world);
     assert.match((await office.get('/instruction?interlocuteur=moi')).text, /Chargé de mission 1/);
-    assert.match((await office.get('/instruction?interlocuteur=personne')).text, /Aucun dossier ici/);
+    assert.match((await office.get('/instruction?interlocuteur=personne')).text, /Aucun résultat/);
     const exchanges = await lead.get(`${rehearsalFile}/dossier/echanges`);
     assert.match(exchanges.text, /Votre interlocuteur à la Mission : Chargé de mission 1 \(fictif\)/);
     assert.match((await world.visitor().get('/boite-locale')).text, /Votre dossier est complet/);
@@ -93,7 +89,7 @@ story('the contact changes by an act; the same one, a stranger or nobody is refu
   });
   assert.equal(changed.status, 200);
   assert.match(changed.text, /Interlocuteur Expert 2/);
-  assert.match((await office.get('/instruction?interlocuteur=moi')).text, /Aucun dossier ici/);
+  assert.match((await office.get('/instruction?interlocuteur=moi')).text, /Aucun résultat/);
   assert.match((await office.get(`/instruction?interlocuteur=${second}`)).text, /1 dossier/);
 });
 

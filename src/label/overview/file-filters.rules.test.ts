@@ -7,7 +7,7 @@ const person = '019ab0c4-7e1d-7000-8000-000000000001';
 test('an address and its filters say the same', () => {
   for (const address of [
     '/instruction',
-    '/instruction?q=m%C3%A9tropole&etat=filed&interlocuteur=moi&retard=oui&tri=nom&page=3',
+    '/instruction?q=m%C3%A9tropole&etat=filed&interlocuteur=moi&retard=oui&tri=-nom',
     '/instruction?interlocuteur=personne',
     `/instruction?interlocuteur=${person}&tri=depuis`,
   ])

@@ -1,10 +1,9 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay, timeZone } from '#kit/dates/instant.ts';
+import type { Slice } from '#kit/lists/list.ts';
 import { type FileNow, fileOf, filesNow, isFiled, withEditions } from '../candidatures/progress.queries.ts';
-import { type FileFilters, type FileSort, soughtText } from './file-filters.rules.ts';
-
-export const filesPerPage = 50;
+import { type FileFilters, type FileSort, filedStates, soughtText } from './file-filters.rules.ts';
 
 export interface FileList {
   readonly files: readonly FileNow[];
@@ -19,17 +18,19 @@ const due =
 
 const contacts = sql`select from label.contact where candidature_id = c.id and ended_at is null`;
 
-const orders = (): Readonly<Record<FileSort, RawBuilder<unknown>>> => ({
-  echeance: sql`${due()} nulls last, since, slug`,
-  depuis: sql`since nulls last, slug`,
-  nom: sql`sought, slug`,
+const orders = (way: RawBuilder<unknown>): Readonly<Record<FileSort, RawBuilder<unknown>>> => ({
+  echeance: sql`${due()} ${way} nulls last, since, slug`,
+  depuis: sql`since ${way} nulls last, slug`,
+  nom: sql`sought ${way}, slug`,
+  etat: sql`array_position(array[${sql.join(filedStates)}]::text[], c.state) ${way}, since, slug`,
 });
 
-/** One page of the filed candidatures, for the office only, in one statement. `me`: who looks. */
+/** A slice of the filed candidatures (null: all), for the office only, in one statement. `me`: who looks. */
 export async function listFiles(
   ctx: Pick<Ctx, 'db' | 'now'>,
-  { state, contact, late, q, sort, page }: FileFilters,
+  { state, contact, late, q, sort, descending }: FileFilters,
   me: string,
+  slice: Slice | null,
 ): Promise<FileList> {
   const today = ctx.now();
   const kept = [isFiled];
@@ -40,13 +41,14 @@ export async function listFiles(
     kept.push(sql`exists (${contacts} and contact_id = ${contact === 'me' ? me : contact})`);
   for (const word of soughtText(q).split(/\s+/)) if (word) kept.push(sql`strpos(c.sought, ${word}) > 0`);
   if (late !== null) kept.push(sql`${due()} < ${civilDay(today)}`);
+  const order = orders(descending ? sql`desc` : sql`asc`)[sort];
   // The page is cut from ids alone; only its fifty are read whole.
   const all = sql`from label.candidature as c left join (
       select candidature_id, min(due) as due from label.request where state not in ('resolved', 'answered') group by 1
     ) as owed on owed.candidature_id = c.id where ${sql.join(kept, sql` and `)}`;
   const { rows } = await sql<Parameters<typeof fileOf>[0] & { total: number }>`
     ${withEditions} select (select count(*)::int ${all}) as total, ${filesNow}
-    join unnest(array(select c.id ${all} order by ${orders()[sort]} limit ${filesPerPage} offset ${(page - 1) * filesPerPage}))
+    join unnest(array(select c.id ${all} order by ${order} limit ${slice?.limit ?? null} offset ${slice?.offset ?? 0}))
       with ordinality as page (id, rank) on page.id = c.id order by page.rank`.execute(ctx.db);
   return { files: rows.map((row) => fileOf(row, today)), total: rows[0]?.total ?? 0 };
 }

@@ -1,5 +1,14 @@
 import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
+import {
+  exported,
+  mailedTo,
+  openMail,
+  rowNames,
+  sendMail,
+  sortLink,
+} from '../../../test/harness/list-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 import { readFileFilters } from './file-filters.rules.ts';
 import { listFiles } from './files.queries.ts';
@@ -48,11 +57,9 @@ story(
     ]) {
       world.at(now);
       const ctx = { ...world.ctx, now: () => new Date(now) };
-      const lists = [await listFiles(ctx, asked(''), nobody), await listFiles(ctx, asked('page=2'), nobody)];
-      const late = lists
-        .flatMap((one) => one.files)
-        .filter((file) => file.expected.some((one) => (one.days ?? 0) < 0));
-      const kept = await listFiles(ctx, asked('retard=oui'), nobody);
+      const all = await listFiles(ctx, asked(''), nobody, null);
+      const late = all.files.filter((file) => file.expected.some((one) => (one.days ?? 0) < 0));
+      const kept = await listFiles(ctx, asked('retard=oui'), nobody, null);
       assert.ok(late.length > 0, now);
       assert.equal(kept.total, late.length, now);
     }
@@ -62,10 +69,75 @@ story(
 story('a name is found whatever its accents, case and apostrophe, by any of its words', async (world) => {
   await fill(world);
   const count = async (q: string) =>
-    (await listFiles(world.ctx, asked(new URLSearchParams({ q }).toString()), nobody)).total;
+    (await listFiles(world.ctx, asked(new URLSearchParams({ q }).toString()), nobody, null)).total;
   assert.equal(await count('METROPOLE'), 59);
   assert.equal(await count("l'isere 12"), 1);
   assert.equal(await count('l’Isère trial 12'), 1);
   assert.equal(await count('%'), 0);
   assert.equal(await count('brest'), 0);
 });
+
+story(
+  'the export holds what the filters keep, in the page’s order and the reader’s language',
+  async (world) => {
+    await fill(world);
+    await sqlOn(
+      world,
+      "update label.candidature set title_fr = '=1+1', carrier = '' where slug = 'essai-59'",
+    );
+    world.at('2027-03-01T09:00:00Z');
+    const office = await world.enter('mandate/programme-office');
+    const first = await office.get('/instruction?etat=filed&tri=depuis');
+    const latest = await office.get(sortLink(first, 'Depuis le'));
+    assert.equal(latest.root.querySelector('[aria-sort=descending]')?.text, 'Depuis le');
+    const rows = await exported(office, latest);
+    assert.equal(rows.length, 59);
+    assert.deepEqual(
+      rows.slice(0, 50).map((row) => row['Dossier']),
+      rowNames(latest),
+    );
+    assert.deepEqual(
+      ['Dossier', 'Porteur', 'État', 'Depuis le', 'Échéance', 'Interlocuteur', 'Demandes ouvertes'].map(
+        (head) => rows[0]?.[head],
+      ),
+      ['=1+1', '', 'Déposée', '2027-03-01', '2027-04-01', '', '0'],
+    );
+    assert.match((await office.get('/instruction.csv?tri=-depuis')).body, /\r\n'=1\+1,,Déposée,2027-03-01,/);
+    const found = await exported(office, await office.get('/en/instruction?q=isere+12&tri=etat'));
+    assert.deepEqual(
+      found.map((row) => row['File']),
+      ['Trial 12'],
+    );
+    assert.equal(rowNames(await office.get('/instruction?page=99999999999')).length, 9);
+    const lead = await world.enter('mandate/territory-lead');
+    for (const format of ['xlsx', 'csv'])
+      assert.equal((await lead.get(`/instruction.${format}`)).status, 404);
+  },
+);
+
+story(
+  'the office writes to the leads of the selected teams without reading their addresses',
+  async (world) => {
+    await fill(world);
+    await sqlOn(
+      world,
+      "update label.candidature set state = 'filed', since = '2026-11-01', clock_from = '2026-11-01' where slug = 'digital-grenoble-repetition'",
+    );
+    const office = await world.enter('mandate/programme-office');
+    const form = await openMail(office, await office.get('/instruction?tri=depuis'), [0, 1]);
+    assert.match(form.text, /1 destinataire .*\(1 adresse\) Ne recevront pas ce courriel Essai 1 /);
+    assert.doesNotMatch(form.text, /@/);
+    await sendMail(office, form);
+    const leads = await sqlOn(
+      world,
+      `select email from people.person join people.mandate on person_id = person.id where mandate.id = '${exampleId('mandate/territory-lead')}'`,
+    );
+    assert.deepEqual(
+      (await mailedTo(world)).map((email) => ({ email })),
+      leads,
+    );
+    const authority = await world.enter('mandate/deciding-authority');
+    assert.doesNotMatch((await authority.get('/instruction')).text, /Écrire à la sélection/);
+    assert.equal((await authority.get(form.path)).status, 404);
+  },
+);

@@ -1,11 +1,13 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, hidden, signedIn } from '#kit/http/route-line.ts';
+import { listRoutes } from '#kit/lists/routes.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { redirectCandidature, showCandidature } from './candidature.page.tsx';
 import { showCandidatures } from './candidatures.page.tsx';
 import { postContact, postNote, showDesk } from './desk.page.tsx';
 import { showDossier } from './dossier.page.tsx';
 import { showFiles } from './files.page.tsx';
+import { filesList } from './files-list.page.tsx';
 
 const instructionRead = hidden(officePermissions, 'instruction.read');
 const instructionKeep = hidden(officePermissions, 'instruction.keep');
@@ -16,6 +18,7 @@ export const overviewRoutes: readonly Route[] = [
   at('GET', '/sujets/label/candidature/:id', everybody(), redirectCandidature, { steady: true } as const),
   at('GET', '/candidatures/:slug/dossier', signedIn(), showDossier),
   at('GET', '/instruction', instructionRead, showFiles),
+  ...listRoutes('/instruction', { readers: instructionRead, writers: instructionKeep, load: filesList }),
   at('GET', '/instruction/:slug', instructionRead, showDesk),
   at('POST', '/instruction/:slug/interlocuteur', instructionKeep, postContact),
   at('POST', '/instruction/:slug/notes', instructionKeep, postNote),

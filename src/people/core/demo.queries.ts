@@ -82,6 +82,11 @@ export async function hiddenFromDemo(visit: DemoVisit): Promise<ReadonlySet<stri
   return new Set((await hiddenMandates(visit)).flatMap((one) => [one.id, one.personId]));
 }
 
+/** The addresses of those accounts, to which a demo visitor may not write. */
+export async function addressesHiddenFromDemo(visit: DemoVisit): Promise<ReadonlySet<string>> {
+  return new Set((await hiddenMandates(visit)).map((one) => one.email));
+}
+
 /**
  * False when a demo visitor names a real account or, in a public demo, any real address: the mandate would outlive the
  * demo.

@@ -170,3 +170,14 @@ export function addressesOfHolders(
     .modifyEnd(prepared)
     .execute();
 }
+
+/** The same addresses, by organisation. */
+export async function addressesByOrganisation(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  organisationIds: readonly string[],
+  roles: readonly Role[],
+): Promise<ReadonlyMap<string, string[]>> {
+  const holders = await addressesOfHolders(ctx, [...new Set(organisationIds)], roles);
+  const groups = Map.groupBy(holders, (one) => one.organisationId);
+  return new Map([...groups].map(([id, group]) => [id, group.map((one) => one.email)]));
+}

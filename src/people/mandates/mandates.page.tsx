@@ -1,5 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { eachMandate, mayWithAny, roleNames } from '#kit/context/viewer.ts';
+import { mayWithAny, roleNames } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
@@ -7,123 +7,35 @@ import { redirect } from '#kit/http/answers.ts';
 import { type FormState, untouched } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
+import { listView } from '#kit/lists/list-view.tsx';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
-import { listsMandatesOf, mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
+import { mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
 import { MailNotice } from '../outbox/mail-notice.component.tsx';
+import { MandateBadge, mandatesList } from './list.page.tsx';
 import { endMandate } from './mandates.actions.ts';
-import {
-  findMandate,
-  isLastAdministrator,
-  listMandates,
-  type MandateHeld,
-  mandatesOfPerson,
-} from './mandates.queries.ts';
+import { findMandate, isLastAdministrator, type MandateHeld, mandatesOfPerson } from './mandates.queries.ts';
 import { mandateRefusals, mandateWords } from './messages.ts';
-import type { MandateState } from './rules.ts';
 
-const tones = { to_come: 'info', in_force: 'success', ended: undefined } as const satisfies Readonly<
-  Record<MandateState, string | undefined>
->;
-
-/** The state of a mandate: the word first, the colour last. */
-export function MandateBadge({ visit, state }: { visit: Visit; state: MandateState }) {
-  return (
-    <span class="badge" data-tone={tones[state]}>
-      {inLang(mandateWords, visit.lang).states[state]}
-    </span>
-  );
-}
-
-/** The mandates of one organisation, linked to their page where the viewer keeps them. */
-export function MandateTable({
-  visit,
-  rows,
-  id,
-}: {
-  visit: Visit;
-  rows: readonly MandateHeld[];
-  id: string;
-}) {
-  const w = inLang(mandateWords, visit.lang);
-  return (
-    <DataTable
-      id={id}
-      caption={organisationNameIn(rows[0]?.organisationName ?? '', visit.lang)}
-      note={w.count(rows.length)}
-      dense
-      scroll
-      rows={rows}
-      columns={[
-        {
-          head: w.person,
-          cell: (row) =>
-            eachMandate(visit.viewer).some((one) => mayKeepMandate(one, row.role, row.organisationId)) ? (
-              <a href={visit.href(`/mandats/${row.id}`)}>{row.name ?? w.nameErased}</a>
-            ) : (
-              (row.name ?? w.nameErased)
-            ),
-        },
-        { head: w.role, cell: (row) => roleNames[row.role][visit.lang] },
-        { head: w.since, cell: (row) => formatPartialDate(row.startsOn, visit.lang) },
-        {
-          head: w.until,
-          cell: (row) => (row.endsOn === null ? w.noEnd : formatPartialDate(row.endsOn, visit.lang)),
-        },
-        { head: w.state, cell: (row) => <MandateBadge visit={visit} state={row.state} /> },
-      ]}
-    />
-  );
-}
-
-/** GET /mandats: who holds what since when, ended ones too: of the viewer's organisation, or of all for an administrator. */
+/** GET /mandats */
 export const showMandates: Screen = async (visit) => {
   const w = inLang(mandateWords, visit.lang);
-  const hidden = await hiddenFromDemo(visit);
-  const rows = (await listMandates(visit.ctx, null)).filter(
-    (row) => listsMandatesOf(visit.viewer, row.organisationId) && !hidden.has(row.id),
-  );
   return page(visit, {
     title: w.title,
     crumbs: [],
-    body: (
-      <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-          <div class="page-actions">
-            <a class="button" href={visit.href('/mandats/nouveau')}>
-              {w.grant}
-            </a>
-            {mayWithAny(visit.viewer, peoplePermissions, 'organisation.add') && (
-              <a class="button" data-kind="secondary" href={visit.href('/mandats/organisation')}>
-                {w.addOrganisation}
-              </a>
-            )}
-            <a class="button" data-kind="secondary" href={visit.href('/mandats/organisation/nom')}>
-              {w.rename}
-            </a>
-          </div>
-        </header>
-        {rows.length === 0 && (
-          <div class="empty">
-            <h2>{w.none}</h2>
-            <p>{w.noneHint}</p>
-          </div>
-        )}
-        {byOrganisation(rows).map((group, rank) => (
-          <MandateTable key={group[0]?.organisationId} visit={visit} rows={group} id={`org-${rank}`} />
-        ))}
-      </>
-    ),
+    heading: { lead: w.lead },
+    actions: [
+      { path: '/mandats/nouveau', label: w.grant, main: true },
+      mayWithAny(visit.viewer, peoplePermissions, 'organisation.add') && {
+        path: '/mandats/organisation',
+        label: w.addOrganisation,
+      },
+      { path: '/mandats/organisation/nom', label: w.rename },
+    ],
+    body: await listView(visit, await mandatesList(visit)),
   });
 };
-
-function byOrganisation(rows: readonly MandateHeld[]): (readonly MandateHeld[])[] {
-  return [...Map.groupBy(rows, (row) => row.organisationId).values()];
-}
 
 /** GET /mandats/:id: one mandate, and the form that ends it. */
 export const showMandate: Screen = (visit) => draw(visit, untouched);

@@ -75,6 +75,10 @@ export const mandateWords = {
   since: { fr: 'Depuis', en: 'Since' },
   until: { fr: 'Fin', en: 'End' },
   state: { fr: 'État', en: 'State' },
+  otherOrganisation: {
+    fr: 'vous agissez pour une autre organisation',
+    en: 'you are acting for another organisation',
+  },
   noEnd: { fr: 'aucune fin fixée', en: 'no end set' },
   states: {
     fr: { to_come: 'À venir', in_force: 'En cours', ended: 'Terminé' },

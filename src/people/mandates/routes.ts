@@ -1,12 +1,19 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
+import { listRoutes } from '#kit/lists/routes.ts';
 import { directoryPermissions, peoplePermissions } from '../core/permissions.ts';
 import { grantForm } from './grant.page.tsx';
+import { mandatesList } from './list.page.tsx';
 import { postMandateEnd, showMandate, showMandates } from './mandates.page.tsx';
 import { organisationForm, renameOrganisationForm } from './organisations.page.ts';
 
 export const mandatesRoutes: readonly Route[] = [
   at('GET', '/mandats', those(peoplePermissions, 'mandates.list'), showMandates),
+  ...listRoutes('/mandats', {
+    readers: those(peoplePermissions, 'mandates.list'),
+    writers: those(peoplePermissions, 'mandates.list'),
+    load: mandatesList,
+  }),
   ...form('/mandats/nouveau', those(peoplePermissions, 'mandates.list'), grantForm),
   ...form('/mandats/organisation', those(peoplePermissions, 'organisation.add'), organisationForm),
   ...form(

@@ -1,6 +1,9 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, those } from '#kit/http/route-line.ts';
+import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { mailPath } from '#kit/lists/list.ts';
+import { mailedLists } from '#kit/lists/routes.ts';
 import { postDiscard, postResend, showFailedMail } from './failures.page.tsx';
+import { mailingForm } from './mailing.page.tsx';
 import { showOutbox } from './outbox.page.tsx';
 import { outboxPermissions } from './permissions.ts';
 
@@ -13,3 +16,8 @@ export const outboxRoutes: readonly Route[] = [
   at('POST', '/courriels/:id/renvoi', follow, postResend),
   at('POST', '/courriels/:id/abandon', follow, postDiscard),
 ];
+
+/** The form that writes to a selection, for each list among these routes that offers it. */
+export function mailingRoutes(routes: readonly Route[]): Route[] {
+  return mailedLists(routes).flatMap((list) => form(mailPath(list.path), list.writers, mailingForm(list)));
+}

@@ -101,7 +101,8 @@ onPeople(
     await appointAdministrator(world.ctx, { email, name: 'Anna Kerbrat' });
     const real = (await listMandates(world.ctx, null)).find((one) => one.email === email) ?? assert.fail();
     const demo = await world.enter('mandate/administrator');
-    assert.doesNotMatch((await demo.get('/mandats')).text, /Kerbrat/);
+    for (const path of ['/mandats?q=kerbrat', '/mandats.csv', '/mandats/selection/courriel?selection=tout'])
+      assert.doesNotMatch((await demo.get(path)).text, /Kerbrat/, path);
     assert.equal((await demo.get(`/mandats/${real.id}`)).status, 404);
     assert.equal((await demo.post(`/mandats/${real.id}/fin`, { day: '2026-11-23' })).status, 404);
     assert.match(

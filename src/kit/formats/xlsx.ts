@@ -1,0 +1,56 @@
+// Import this file with `await import()`: the library is large, and most processes never write a workbook.
+import { writeXlsxStream } from 'hucre/xlsx';
+import { isPlainDate } from '../dates/calendar.ts';
+
+const layouts = {
+  text: { numFmt: '@', width: 34 },
+  choice: { numFmt: '@', width: 24 },
+  number: { width: 12 },
+  money: { numFmt: '#,##0.00\\ "€"', width: 18 },
+  date: { numFmt: 'dd/mm/yyyy', width: 14 },
+} as const;
+
+export interface SheetColumn {
+  readonly head: string;
+  readonly type: keyof typeof layouts;
+}
+
+type Cell = string | number | null;
+
+/** A workbook of one sheet, written as its rows are read. Amounts are in euros and dates are YYYY-MM-DD. No text becomes a formula. */
+export function xlsxStream(
+  sheetName: string,
+  columns: readonly SheetColumn[],
+  rows: Iterable<readonly Cell[]>,
+): ReadableStream<Uint8Array> {
+  function* typedRows(): Generator<(Cell | Date)[]> {
+    for (const row of rows) yield row.map((cell, index) => typedCell(cell, columns[index]));
+  }
+  return writeXlsxStream(typedRows(), {
+    name: sheetName,
+    columns: columns.map(({ head, type }) => ({
+      ...layouts[type],
+      header: head,
+      width: Math.max(layouts[type].width, head.length + 2),
+    })),
+    freezePane: { rows: 1 },
+    compress: canDeflate(),
+  });
+}
+
+function typedCell(cell: Cell, column: SheetColumn | undefined): Cell | Date {
+  if (typeof cell !== 'string') return cell;
+  // A year or a month alone stays text: a spreadsheet would invent its day. So does a day before its calendar starts.
+  if (column?.type === 'date' && isPlainDate(cell) && cell >= '1900-03-01')
+    return new Date(`${cell}T00:00:00Z`);
+  return cell;
+}
+
+/** Node has this format from 20.12. */
+function canDeflate(): boolean {
+  try {
+    return Boolean(new CompressionStream('deflate-raw'));
+  } catch {
+    return false;
+  }
+}

@@ -1,0 +1,131 @@
+import type { ComponentChildren } from 'preact';
+import type { Cents } from '../base/money.ts';
+import type { PartialDate } from '../dates/partial-date.ts';
+import type { Choice } from '../forms/fields.tsx';
+
+interface ColumnBase<Row> {
+  /** Its name in the address: `?tri=<id>`, `?<id>=`, `?<id>-min=`. */
+  readonly id: string;
+  readonly head: string;
+  /** Replaces the formatted value on the page. */
+  readonly cell?: (row: Row) => ComponentChildren;
+  /** Not in the table, but exported, searched and filtered. */
+  readonly exportOnly?: boolean;
+  /** True by default. */
+  readonly sortable?: boolean;
+  /** Offers a choice's values, or the bounds of a number, an amount or a date. */
+  readonly filter?: boolean;
+}
+
+/** Null is unknown: an empty cell, last in either order, and outside every filter. */
+export type DataColumn<Row> = ColumnBase<Row> &
+  (
+    | { readonly type: 'text'; readonly value: (row: Row) => string | null }
+    | { readonly type: 'number'; readonly value: (row: Row) => number | null }
+    | { readonly type: 'money'; readonly value: (row: Row) => Cents | null }
+    | { readonly type: 'date'; readonly value: (row: Row) => PartialDate | null }
+    | {
+        readonly type: 'choice';
+        readonly value: (row: Row) => string | null;
+        /** In their sort order. */
+        readonly choices: readonly Choice[];
+      }
+  );
+
+/** Links to act on a row. It is not exported, and is left out of a table where it would be empty. */
+interface LinksColumn<Row> {
+  readonly type: 'links';
+  readonly head: string;
+  readonly cell: (row: Row) => ComponentChildren;
+}
+
+export type ListColumn<Row> = DataColumn<Row> | LinksColumn<Row>;
+
+export interface ChoiceFilter<Row> {
+  readonly id: string;
+  readonly label: string;
+  readonly choices: readonly Choice[];
+  /** Not needed when the rows come from a `RowReader`. */
+  readonly keeps?: (row: Row, value: string) => boolean;
+}
+
+export interface Sort {
+  readonly id: string;
+  readonly descending: boolean;
+}
+
+export interface Slice {
+  readonly offset: number;
+  readonly limit: number;
+}
+
+/** Searches, filters and sorts in the database, as the address asks. A null slice asks for every row. */
+export type RowReader<Row> = (
+  slice: Slice | null,
+) => Promise<{ readonly rows: readonly Row[]; readonly total: number }>;
+
+/** One of several tables that share the list's search, filters and selection. */
+export interface Section {
+  /** Also the query parameter that holds its page number. */
+  readonly id: string;
+  readonly caption: string;
+  readonly note?: string;
+}
+
+/** Whom a message to some rows goes to. */
+export interface Recipient {
+  readonly name: string;
+  readonly addresses: readonly string[];
+  /** Whether the sender may read the addresses. Otherwise only their number is shown. */
+  readonly showAddresses?: boolean;
+  /** Why the sender may not write to this row. */
+  readonly excluded?: string | undefined;
+}
+
+/** A button that opens `path` with the selection in its query; that page reads it with `selectedRows`. */
+export interface BulkAction {
+  readonly path: string;
+  readonly label: string;
+}
+
+/** A working list as one reader may see it. The page, the exports and the bulk actions all start from it. */
+export interface List<Row> {
+  readonly path: string;
+  readonly title: string;
+  /** Of the exported file: ASCII, without an extension. */
+  readonly fileName: string;
+  /** « 12 dossiers » */
+  readonly count: (count: number) => string;
+  /** Only those that the reader may see, in their default order. */
+  readonly rows: readonly Row[] | RowReader<Row>;
+  readonly key: (row: Row) => string;
+  /** Names a row's checkbox. */
+  readonly name: (row: Row) => string;
+  /** The first one names the row. `false` leaves a column out. */
+  readonly columns: readonly (ListColumn<Row> | false)[];
+  /** Filters that are not a column's. */
+  readonly filters?: readonly ChoiceFilter<Row>[];
+  /** Replaces the search through the text and choice columns. */
+  readonly search?: (row: Row, text: string) => boolean;
+  /** The id of the column by which `rows` are already sorted, ascending. */
+  readonly sortedBy?: string;
+  /** For rows given as an array. */
+  readonly sections?: { readonly all: readonly Section[]; readonly of: (row: Row) => string };
+  /** 50 by default. */
+  readonly pageSize?: number;
+  /** The page's own query parameters, which the list's links and forms carry along. */
+  readonly keptParameters?: readonly string[];
+  /** What belongs in the list, and how to add the first row. */
+  readonly empty: { readonly title: string; readonly text: string; readonly action?: BulkAction | false };
+  readonly actions?: readonly BulkAction[];
+  /** Offers « Écrire à la sélection ». False for a reader who may not write. */
+  readonly recipients?: ((rows: readonly Row[]) => Promise<readonly Recipient[]>) | false;
+}
+
+export function dataColumns<Row>(list: List<Row>): DataColumn<Row>[] {
+  return list.columns.filter((one) => one !== false && one.type !== 'links');
+}
+
+export function mailPath(listPath: string): string {
+  return `${listPath}/selection/courriel`;
+}

@@ -1,0 +1,58 @@
+import type { Gate, Route } from '../http/route.ts';
+import { at } from '../http/route-line.ts';
+import { Stop } from '../http/stop.ts';
+import type { Visit } from '../http/visit.ts';
+import { exportFormats, exportList } from './export.ts';
+import type { List, Recipient } from './list.ts';
+import { queryParameters, readQuery, withParameters } from './query.ts';
+import { selectedRows } from './rows.ts';
+
+/** Whom the selection in an address leads to. */
+export interface Audience {
+  readonly listTitle: string;
+  /** The list's path, with its filters. */
+  readonly back: string;
+  readonly recipients: readonly Recipient[];
+}
+
+export interface MailedList {
+  readonly path: string;
+  readonly writers: Gate;
+  audience(visit: Visit): Promise<Audience>;
+}
+
+interface Options<Row> {
+  /** The gate of the list's page. */
+  readonly readers: Gate;
+  /** Who may write to a selection. */
+  readonly writers?: Gate;
+  /** The function that the page calls too. */
+  readonly load: (visit: Visit) => Promise<List<Row>>;
+}
+
+interface ListRoute extends Route {
+  readonly mailed?: MailedList;
+}
+
+/** `<path>.xlsx` and `<path>.csv`. With `writers`, the application also mounts the form that writes to a selection. */
+export function listRoutes<Row>(path: string, { readers, writers, load }: Options<Row>): Route[] {
+  const audience = async (visit: Visit): Promise<Audience> => {
+    const list = await load(visit);
+    if (!list.recipients) throw new Stop('FORBIDDEN');
+    return {
+      listTitle: list.title,
+      back: withParameters(path, queryParameters(readQuery(list, visit.url.searchParams))),
+      recipients: await list.recipients(await selectedRows(visit, list)),
+    };
+  };
+  return exportFormats.map((format, rank): ListRoute => {
+    const route = at('GET', `${path}.${format}`, readers, async (visit) =>
+      exportList(visit, await load(visit), format),
+    );
+    return writers && rank === 0 ? { ...route, mailed: { path, writers, audience } } : route;
+  });
+}
+
+export function mailedLists(routes: readonly ListRoute[]): MailedList[] {
+  return routes.flatMap((one) => one.mailed ?? []);
+}

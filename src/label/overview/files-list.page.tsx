@@ -1,0 +1,181 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { present } from '#kit/base/result.ts';
+import { conflictOfInterest } from '#kit/context/conflict.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Choice } from '#kit/forms/fields.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import type { ChoiceFilter, List, ListColumn, Recipient } from '#kit/lists/list.ts';
+import { addressesByOrganisation, personName } from '#people/public.ts';
+import { candidatureConflicts, type TeamConflicts } from '../candidatures/membership.queries.ts';
+import { OfficeLink } from '../candidatures/navigation.component.tsx';
+import { expectedSentence, expectedWords } from '../candidatures/progress.messages.ts';
+import type { FileNow } from '../candidatures/progress.queries.ts';
+import { stateNames } from '../core/messages.ts';
+import { instructionWords } from '../core/office.messages.ts';
+import { officePermissions } from '../core/office.permissions.ts';
+import { FileBadges } from '../examination/desk.component.tsx';
+import { type FileFilters, filedStates, fileListAddress, readFileFilters } from './file-filters.rules.ts';
+import { listFiles } from './files.queries.ts';
+
+interface FileRow extends FileNow {
+  readonly contactName: string | null;
+}
+
+/** The filed candidatures: where each stands, since when, who follows it, what is expected and of whom. */
+export async function filesList(visit: Visit): Promise<List<FileRow>> {
+  const { ctx, lang, viewer } = visit;
+  const w = inLang(instructionWords, lang);
+  const filters = readFileFilters(visit.url.searchParams);
+  const conflicts = await candidatureConflicts(ctx, viewer);
+  return {
+    path: '/instruction',
+    title: w.title,
+    fileName: lang === 'fr' ? 'candidatures' : 'applications',
+    count: (count) => w.count(formatNumber(count, lang), count > 1),
+    rows: async (slice) => {
+      const me = present(viewer.personId, 'the gate lets nobody else in');
+      const { files, total } = await listFiles(ctx, filters, me, slice);
+      const names = await personName(
+        ctx,
+        files.flatMap((one) => one.contactId ?? []),
+      );
+      const rows = files.map((file) => ({
+        ...file,
+        contactName: file.contactId === null ? null : (names.get(file.contactId) ?? w.erased),
+      }));
+      return { rows, total };
+    },
+    key: (file) => file.slug,
+    name: (file) => file.title[lang],
+    columns: columnsOf(visit, filters, conflicts),
+    filters: filtersOf(visit, filters),
+    sortedBy: 'echeance',
+    empty: { title: w.none, text: w.noneHint, action: { path: '/appels', label: w.seeCalls } },
+    recipients:
+      mayWithAny(viewer, officePermissions, 'instruction.keep') &&
+      ((files) => teamLeads(visit, files, conflicts)),
+  };
+}
+
+function columnsOf(visit: Visit, filters: FileFilters, conflicts: TeamConflicts): ListColumn<FileRow>[] {
+  const { lang } = visit;
+  const w = inLang(instructionWords, lang);
+  return [
+    {
+      type: 'text',
+      id: 'nom',
+      head: w.file,
+      value: (file) => file.title[lang],
+      cell: (file) => (
+        <>
+          <OfficeLink
+            visit={visit}
+            path={`/instruction/${file.slug}`}
+            title={file.title}
+            conflict={conflicts.get(file.slug)}
+          />
+          {file.carrier !== '' && <p class="cell-note">{file.carrier}</p>}
+        </>
+      ),
+    },
+    {
+      type: 'text',
+      id: 'porteur',
+      head: w.carrier,
+      value: (file) => file.carrier || null,
+      exportOnly: true,
+      sortable: false,
+    },
+    {
+      type: 'choice',
+      id: 'etat',
+      head: w.state,
+      value: (file) => file.state,
+      choices: filedStates.map((state) => ({
+        value: state,
+        label: stateNames[state][lang].replace(/^./, (first) => first.toUpperCase()),
+      })),
+      cell: (file) => <FileBadges visit={visit} file={file} />,
+      filter: true,
+    },
+    { type: 'date', id: 'depuis', head: w.sinceHead, value: (file) => file.since && civilDay(file.since) },
+    {
+      type: 'text',
+      id: 'echeance',
+      head: w.expected,
+      value: (file) => file.expected.map((one) => expectedSentence(one, lang)).join(' ') || null,
+      cell: (file) => <Expected visit={visit} file={file} />,
+    },
+    {
+      type: 'date',
+      id: 'pour-le',
+      head: w.dueOn,
+      value: (file) => file.expected.flatMap((one) => one.due ?? []).sort()[0] ?? null,
+      exportOnly: true,
+      sortable: false,
+    },
+    {
+      type: 'text',
+      id: 'interlocuteur',
+      head: w.contact,
+      value: (file) => file.contactName,
+      cell: ({ contactId, contactName }) =>
+        contactId === null ? (
+          <span class="unknown">{w.noContact}</span>
+        ) : (
+          <a href={visit.href(fileListAddress({ ...filters, contact: contactId }))}>{contactName}</a>
+        ),
+      sortable: false,
+    },
+    { type: 'number', id: 'demandes', head: w.open, value: (file) => file.open, sortable: false },
+  ];
+}
+
+function filtersOf({ lang }: Visit, { contact }: FileFilters): ChoiceFilter<FileRow>[] {
+  const w = inLang(instructionWords, lang);
+  const contacts: Choice[] = [
+    { value: 'moi', label: w.mine },
+    { value: 'personne', label: w.nobody },
+  ];
+  if (contact !== null && contact !== 'me' && contact !== 'nobody')
+    contacts.push({ value: contact, label: w.thisPerson });
+  return [
+    { id: 'interlocuteur', label: w.contact, choices: contacts },
+    { id: 'retard', label: w.dueOn, choices: [{ value: 'oui', label: w.lateOnly }] },
+  ];
+}
+
+function Expected({ visit, file }: { visit: Visit; file: FileNow }): VNode {
+  if (file.expected.length === 0) return <>{expectedWords.nothing[visit.lang]}</>;
+  return (
+    <>
+      {file.expected.map((one) => {
+        const sentence = expectedSentence(one, visit.lang);
+        return <p key={one.act}>{(one.days ?? 0) < 0 ? <strong>{sentence}</strong> : sentence}</p>;
+      })}
+    </>
+  );
+}
+
+async function teamLeads(
+  { ctx, lang }: Visit,
+  files: readonly FileNow[],
+  conflicts: TeamConflicts,
+): Promise<Recipient[]> {
+  const addresses = await addressesByOrganisation(
+    ctx,
+    files.map((one) => one.organisationId),
+    ['territory_lead'],
+  );
+  return files.map((file) => {
+    const conflict = conflicts.get(file.slug);
+    return {
+      name: file.title[lang],
+      addresses: addresses.get(file.organisationId) ?? [],
+      excluded: conflict && conflictOfInterest(conflict)[lang],
+    };
+  });
+}

@@ -1,0 +1,112 @@
+import assert from 'node:assert/strict';
+import { exampleId } from '#kit/base/ids.ts';
+import {
+  exported,
+  mailedTo,
+  openMail,
+  rowNames,
+  sendMail,
+  sortLink,
+} from '../../../test/harness/list-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+
+const mail = '/mandats/selection/courriel';
+
+onPeople('people come fifty a page, and the export holds every page', async (world) => {
+  const administrator = await world.enter('mandate/administrator');
+  const members = await administrator.get('/mandats?role=council_member&tri=-nom');
+  assert.match(members.text, /124 mandats.*1 à 50 sur 124/);
+  assert.equal(rowNames(members)[0], 'Siège 124 (fictif)');
+  const next = await administrator.get(members.root.querySelector('a[rel=next]')?.attributes['href'] ?? '');
+  assert.equal(rowNames(next)[0], 'Siège 74 (fictif)');
+  assert.equal(rowNames(await administrator.get(sortLink(next, 'Personne')))[0], 'Siège 1 (fictif)');
+  const rows = await exported(administrator, next);
+  assert.equal(rows.length, 124);
+  assert.deepEqual(
+    rows.slice(50, 100).map((row) => row['Personne']),
+    rowNames(next),
+  );
+  assert.match((await openMail(administrator, next, 'page')).text, /50 destinataires Siège 74 /);
+  assert.match((await openMail(administrator, next, 'tout')).text, /124 destinataires Siège 124 /);
+  assert.deepEqual(rowNames(await administrator.get('/mandats?q=siege+117')), ['Siège 117 (fictif)']);
+  assert.match((await administrator.get('/mandats?q=zzz')).text, /Aucun résultat.*Effacer les filtres/);
+});
+
+onPeople('a lead exports and writes to their own team only, whatever the address asks', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const page = await lead.get('/mandats');
+  const rows = await exported(lead, page);
+  assert.deepEqual(
+    rows.map((row) => row['Personne']),
+    rowNames(page),
+  );
+  assert.deepEqual([...new Set(rows.map((row) => row['Organisation']))], ['Digital Grenoble']);
+
+  const foreign = `ligne=${exampleId('mandate/council-member-7')}`;
+  assert.match((await lead.get(`${mail}?${foreign}`)).text, /Aucune ligne n’est sélectionnée/);
+  assert.equal((await lead.get(`/mandats.csv?selection=lignes&${foreign}`)).status, 400);
+  const { fields } = (await openMail(lead, page, [0])).form('Envoyer');
+  const forged = await lead.post(mail, {
+    ...fields,
+    list: foreign,
+    subject: 'Réunion de lundi',
+    text: 'Bonjour',
+  });
+  assert.equal(forged.status, 422);
+  assert.deepEqual(await mailedTo(world), []);
+
+  const member = await world.enter('mandate/council-member-7');
+  for (const path of ['/mandats.xlsx', '/mandats.csv', mail])
+    assert.equal((await member.get(path)).status, 403);
+});
+
+onPeople(
+  'a mailing sent twice leaves once, one mail an address, and the journal names nobody',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    await sqlOn(
+      world,
+      `insert into people.mandate select (jsonb_populate_record(held, jsonb_build_object('id', gen_random_uuid(), 'role', 'territory_editor'))).*
+        from people.mandate as held where id = '${exampleId('mandate/territory-lead')}'`,
+    );
+    const page = await lead.get('/mandats?tri=nom');
+    const form = await openMail(lead, page, 'tout');
+    const done = await sendMail(lead, form);
+    const people = new Set(rowNames(page)).size;
+    assert.ok(people < rowNames(page).length);
+    assert.equal(done.path, `/mandats?tri=nom&envoyes=${people}`);
+    assert.equal((await sendMail(lead, form)).path, '/mandats?tri=nom');
+    assert.equal((await mailedTo(world)).length, people);
+    assert.deepEqual(await sqlOn(world, "select data from journal.entry where event = 'mailing.queued'"), [
+      { data: { list: '/mandats' } },
+    ]);
+    assert.match(
+      (await world.visitor().get('/boite-locale')).text,
+      /Bonjour, à lundi\. -- .*Digital Grenoble Pour répondre, écrivez à \S+@/,
+    );
+    await sendMail(lead, form, 'Un autre\r\nBcc: objet');
+    assert.equal((await mailedTo(world, 'Un autre Bcc: objet')).length, people);
+  },
+);
+
+onPeople(
+  'a refused mailing keeps its text and its selection, and changed recipients are shown again',
+  async (world) => {
+    const administrator = await world.enter('mandate/administrator');
+    const form = await openMail(
+      administrator,
+      await administrator.get('/mandats?role=council_member'),
+      [0, 1],
+    );
+    const refused = await sendMail(administrator, form, '');
+    assert.equal(refused.status, 422);
+    assert.match(refused.text, /2 destinataires.*à lundi/);
+    await sqlOn(world, "update people.person set email = null where name = 'Siège 2 (fictif)'");
+    const changed = await sendMail(administrator, refused);
+    assert.match(changed.text, /Les destinataires ont changé.*1 destinataire /);
+    assert.deepEqual(await mailedTo(world), []);
+    await sendMail(administrator, changed);
+    assert.equal((await mailedTo(world)).length, 1);
+  },
+);

@@ -1,0 +1,60 @@
+import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { record } from '#journal/record.ts';
+import { newId, sha256 } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { tidyValue } from '#kit/base/text.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { addMessages } from '../writes.ts';
+import type { mailingRefusals } from './mailing.messages.ts';
+import type { Mailing, MailingObstacle } from './mailing.rules.ts';
+
+type Refusal = Objection<keyof typeof mailingRefusals | FieldRefusal>;
+
+export const subjectMax = 200;
+export const textMax = 10_000;
+
+interface Request {
+  readonly listPath: string;
+  /** Computed by the list for this request, under the sender's rights. */
+  readonly mailing: Mailing;
+  readonly obstacle: MailingObstacle | null;
+  readonly signature: string;
+}
+
+/** Puts one message for each address in the outbox, and answers how many. */
+export async function sendMailing(
+  ctx: Ctx,
+  { listPath, mailing, obstacle, signature }: Request,
+  { form, once }: Sent,
+): Promise<Result<number, Refusal>> {
+  const reader = new FormReader(form);
+  const read = reader.result({
+    subject: tidyValue(reader.text('subject', subjectMax)),
+    text: reader.text('text', textMax),
+  });
+  if (!read.ok) return read;
+  const { subject, text } = read.value;
+  const at = ctx.now();
+  // The journal is public: even the number of messages would tell how many applications there are.
+  const event = { event: 'mailing.queued', subject: `people/mailing/${newId(at)}`, data: { list: listPath } };
+  return record<number, Refusal>(
+    ctx,
+    event,
+    async (tx) => {
+      // Someone who goes back and writes another message sends the same key.
+      await claimOnce(tx, `${once}/${sha256(JSON.stringify([subject, text, form.text('list')]))}`, at);
+      if (obstacle) return refuse({ field: null, code: obstacle });
+      if (form.text('seen') !== mailing.version) return refuse({ field: null, code: 'RECIPIENTS_CHANGED' });
+      const body = `${text}\n\n-- \n${signature}`;
+      await addMessages(
+        tx,
+        mailing.addresses.map((recipient) => ({ recipient, subject, body, at })),
+      );
+      return ok(mailing.addresses.length);
+    },
+    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
+  );
+}

@@ -1,0 +1,101 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import { listWords } from '#kit/lists/messages.ts';
+import type { MailedList } from '#kit/lists/routes.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { organisationNameIn } from '#kit/ui/organisation-name.ts';
+import { addressesHiddenFromDemo } from '../core/demo.queries.ts';
+import { addressesOf } from '../core/persons.queries.ts';
+import { sendMailing, subjectMax, textMax } from './mailing.actions.ts';
+import { mailingRefusals, mailingWords } from './mailing.messages.ts';
+import { type Mailing, mailingObstacle, mailingTo } from './mailing.rules.ts';
+
+/** « Écrire à la sélection ». The form carries the list's query, never addresses: the list finds them again when it is sent. */
+export function mailingForm(list: MailedList): ActScreens {
+  return actScreens({
+    refusals: mailingRefusals,
+    load: async (visit) => {
+      const url = new URL(visit.url);
+      if (visit.request.method === 'POST')
+        url.search = (await visit.form()).text('list').replaceAll('%00', '');
+      const audience = await list.audience({ ...visit, url });
+      const mailing = mailingTo(audience.recipients, await addressesHiddenFromDemo(visit));
+      return {
+        audience,
+        mailing,
+        obstacle: mailingObstacle(mailing, visit.site.mail !== 'none'),
+        query: url.search,
+      };
+    },
+    page: ({ lang }, { audience, mailing, obstacle, query }) => {
+      const w = inLang(mailingWords, lang);
+      return {
+        title: listWords.write[lang],
+        lead: w.lead,
+        crumbs: [{ path: audience.back, label: audience.listTitle }],
+        before: obstacle !== 'TOO_MANY' && <Recipients lang={lang} mailing={mailing} />,
+        closed: obstacle && mailingRefusals[obstacle][lang],
+        hidden: { list: query, seen: mailing.version },
+        questions: [
+          { kind: 'text', name: 'subject', label: w.subject, maxlength: subjectMax },
+          { kind: 'long', name: 'text', label: w.text, hint: w.textHint, lines: 10, maxlength: textMax },
+        ],
+        button: w.send,
+      };
+    },
+    act: async (visit, { audience, mailing, obstacle }, sent) => {
+      const signature = await signatureOf(visit);
+      const done = await sendMailing(visit.ctx, { listPath: list.path, mailing, obstacle, signature }, sent);
+      if (!done.ok) return done;
+      return ok(`${audience.back}${audience.back.includes('?') ? '&' : '?'}envoyes=${done.value}`);
+    },
+    next: (path) => path,
+  });
+}
+
+async function signatureOf({ ctx, viewer, lang }: Visit): Promise<string> {
+  const id = viewer.personId ?? '';
+  const address = (await addressesOf(ctx, [id])).get(id);
+  const organisation = viewer.acting && organisationNameIn(viewer.acting.organisationName, lang);
+  return [viewer.name, organisation, address && mailingWords.replyTo[lang](address)]
+    .filter(Boolean)
+    .join('\n');
+}
+
+function Recipients({ lang, mailing }: { lang: Lang; mailing: Mailing }): VNode {
+  const w = inLang(mailingWords, lang);
+  const { reached, missed, addresses } = mailing;
+  return (
+    <>
+      {reached.length > 0 && (
+        <section aria-labelledby="recipients">
+          <h2 id="recipients">{w.recipients(addresses.length)}</h2>
+          <ul class="list-recipients" tabindex={0} aria-labelledby="recipients">
+            {reached.map((one, rank) => (
+              <li key={rank}>
+                <bdi>{one.name}</bdi>{' '}
+                <span class="muted">
+                  ({one.showAddresses ? one.addresses.join(', ') : w.addresses(one.addresses.length)})
+                </span>
+              </li>
+            ))}
+          </ul>
+        </section>
+      )}
+      {missed.length > 0 && (
+        <Notice kind="warning" title={w.missed}>
+          <ul class="list-recipients" tabindex={0} aria-label={w.missed}>
+            {missed.map((one, rank) => (
+              <li key={rank}>
+                <bdi>{one.name}</bdi> ({one.excluded ?? w.noAddress})
+              </li>
+            ))}
+          </ul>
+        </Notice>
+      )}
+    </>
+  );
+}

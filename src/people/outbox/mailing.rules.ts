@@ -1,0 +1,45 @@
+import { sha256 } from '#kit/base/ids.ts';
+import type { Recipient } from '#kit/lists/list.ts';
+
+/** Most addresses, and most names, in one mailing: all are shown before it is sent. */
+export const recipientsMax = 2000;
+
+export interface Mailing {
+  readonly reached: readonly Recipient[];
+  /** Without an address, or excluded. */
+  readonly missed: readonly Recipient[];
+  /** Each once, whatever its case. */
+  readonly addresses: readonly string[];
+  /** Changes with the recipients shown. It is sent to the browser, so it holds no address. */
+  readonly version: string;
+}
+
+/** `hidden`: addresses that this sender may not write to, in lower case. */
+export function mailingTo(recipients: readonly Recipient[], hidden: ReadonlySet<string>): Mailing {
+  const distinct = new Map<string, Recipient>();
+  for (const one of recipients) {
+    const lowered = one.excluded ? [] : one.addresses.map((address) => address.toLowerCase());
+    const addresses = [...new Set(lowered)].filter((address) => !hidden.has(address));
+    distinct.set(JSON.stringify([one.name, addresses]), { ...one, addresses });
+  }
+  const all = [...distinct.values()];
+  const reached = all.filter((one) => one.addresses.length > 0);
+  return {
+    reached,
+    missed: all.filter((one) => one.addresses.length === 0),
+    addresses: [...new Set(reached.flatMap((one) => one.addresses))],
+    version: sha256(JSON.stringify(reached.map((one) => [one.name, one.addresses.length]).sort())),
+  };
+}
+
+export type MailingObstacle = 'NO_MAIL_SERVER' | 'NONE_SELECTED' | 'NO_ADDRESS' | 'TOO_MANY';
+
+export function mailingObstacle(
+  { reached, missed, addresses }: Mailing,
+  canSend: boolean,
+): MailingObstacle | null {
+  if (!canSend) return 'NO_MAIL_SERVER';
+  if (reached.length + missed.length === 0) return 'NONE_SELECTED';
+  if (Math.max(addresses.length, reached.length + missed.length) > recipientsMax) return 'TOO_MANY';
+  return addresses.length === 0 ? 'NO_ADDRESS' : null;
+}

@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { openSheets } from '#kit/tables/read-sheets.ts';
+import { sqlOn } from './other-file.ts';
+import type { SeenPage, Visitor } from './visitor.ts';
+import type { World } from './world.ts';
+
+/** The rows of a workbook or a CSV file, headings first, as Totem's own reader gives them. */
+export async function rowsIn(bytes: Uint8Array): Promise<string[][]> {
+  const rows: string[][] = [];
+  for (const sheet of await openSheets(bytes))
+    for await (const row of sheet.rows()) rows.push([...row.cells]);
+  return rows;
+}
+
+/** Follows the page's export link, and gives each row by heading. */
+export async function exported(reader: Visitor, page: SeenPage, format: 'xlsx' | 'csv' = 'xlsx') {
+  const link = page.root
+    .querySelectorAll('.list-exports a')
+    .find((one) => one.attributes['href']?.includes(`.${format}`));
+  const response = await reader.raw(link?.attributes['href'] ?? assert.fail(`no export on ${page.path}`));
+  assert.equal(response.status, 200);
+  const [heads = [], ...rows] = await rowsIn(new Uint8Array(await response.arrayBuffer()));
+  return rows.map((row) => Object.fromEntries(heads.map((head, index) => [head, row[index] ?? ''])));
+}
+
+/** What names each row on the page. */
+export function rowNames(page: SeenPage): string[] {
+  return page.root.querySelectorAll('.list tbody th').map((one) => (one.querySelector('a') ?? one).text);
+}
+
+/** The address of a column's heading. */
+export function sortLink(page: SeenPage, head: string): string {
+  const link = page.root.querySelectorAll('.list thead a').find((one) => one.text === head);
+  return link?.attributes['href'] ?? assert.fail(`no column « ${head} » sorts on ${page.path}`);
+}
+
+/** Presses « Écrire à la sélection » with this scope, or with the rows of these ranks ticked. */
+export function openMail(
+  reader: Visitor,
+  page: SeenPage,
+  selection: 'tout' | 'page' | number[],
+): Promise<SeenPage> {
+  const form = page.form('Écrire à la sélection');
+  const query = new URLSearchParams(form.fields);
+  const boxes = page.root.querySelectorAll('input[name=ligne]');
+  if (typeof selection === 'string') query.set('selection', selection);
+  else for (const rank of selection) query.append('ligne', boxes[rank]?.attributes['value'] ?? '');
+  return reader.get(`${form.action}?${query}`);
+}
+
+export function sendMail(sender: Visitor, form: SeenPage, subject = 'Réunion de lundi'): Promise<SeenPage> {
+  return sender.submit(form, 'Envoyer', { Objet: subject, Message: 'Bonjour,\nà lundi.' });
+}
+
+export async function mailedTo(world: World, subject = 'Réunion de lundi'): Promise<string[]> {
+  const rows = await sqlOn(world, 'select recipient, subject from people.outbox_message order by recipient');
+  return (rows as { recipient: string; subject: string }[])
+    .filter((one) => one.subject === subject)
+    .map((one) => one.recipient);
+}
