@@ -42,6 +42,8 @@ export interface FormHandling<Thing, Code extends string, Done> {
   headers?(visit: Visit, done: Done): Record<string, string>;
   /** The status of a refusal with this code, where it is not 422. */
   readonly statuses?: Readonly<Record<string, number>>;
+  /** Runs `load` again after a refusal, for a form that must then carry the record's latest version number. */
+  readonly reloads?: boolean;
   /** What the file question takes. Its route is then an `upload`. */
   readonly files?: FileFields[string];
   /** The name of the file question; `files` unless said. */
@@ -142,7 +144,10 @@ async function answer<Thing, Done>(
     if (error instanceof EditedMeanwhile) return answer(submission, files);
     throw error;
   }
-  if (!done.ok) return refuse(current, done.refusals, form);
+  if (!done.ok) {
+    const latest = declaration.reloads ? await declaration.load(visit) : thing;
+    return refuse({ ...current, thing: latest }, done.refusals, form);
+  }
   const next = (await declaration.next?.(done.value, visit, thing)) ?? declaration.back(visit, thing);
   return typeof next === 'string' ? redirect(visit, next, declaration.headers?.(visit, done.value)) : next;
 }
@@ -160,7 +165,7 @@ async function refuse<Thing, Done>(
   const values = typedTexts(form, fields);
   const faults = faultsOf(refusals, declaration.refusals, { lang: visit.lang, fields, values });
   const status = codes.map((code) => declaration.statuses?.[code]).find(Boolean) ?? 422;
-  return drawAgain(submission, spec, { values, faults }, status);
+  return drawAgain(submission, spec, { values, faults }, status, codes);
 }
 
 async function drawAgain<Thing, Done>(
@@ -168,8 +173,9 @@ async function drawAgain<Thing, Done>(
   spec: FormSpec,
   state: FormState,
   status: number,
+  codes: readonly string[] = [],
 ): Promise<Response> {
-  noteRefusedForm(visit, { declaration, spec, state });
+  noteRefusedForm(visit, { declaration, spec, state, codes });
   const drawn = await page(visit, thing);
   return drawn.status === 200 ? new Response(drawn.body, { status, headers: drawn.headers }) : drawn;
 }

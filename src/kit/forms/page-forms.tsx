@@ -20,6 +20,8 @@ export interface RefusedForm {
   readonly declaration: object;
   readonly spec: FormSpec;
   readonly state: FormState;
+  /** The action's refusal codes. */
+  readonly codes?: readonly string[];
 }
 
 const refusedForms = new WeakMap<Request, RefusedForm>();
@@ -32,6 +34,11 @@ export function noteRefusedForm(visit: Visit, refused: RefusedForm): void {
 /** Whether this page is drawn for a refused form. */
 export function hasRefusedForm(visit: Visit): boolean {
   return refusedForms.has(visit.request);
+}
+
+/** Whether this page is drawn for a form that was refused with this code. */
+export function wasRefusedWith(visit: Visit, code: string): boolean {
+  return refusedForms.get(visit.request)?.codes?.includes(code) ?? false;
 }
 
 /** Where a form stands on its page. */
