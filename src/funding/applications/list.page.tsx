@@ -11,35 +11,10 @@ import { fundingWords } from '../core/messages.ts';
 import { findCall, readCalls } from '../ledger/envelopes.queries.ts';
 import { callState } from '../model/call.rules.ts';
 import { handOf } from '../model/context.rules.ts';
-import { callPath, callsPath } from '../model/paths.rules.ts';
+import { callPath } from '../model/paths.rules.ts';
 import { fundingPermissions, manages, withAnyMandate } from '../model/rights.rules.ts';
-import { ApplicationTable, turnOf } from './list.component.tsx';
-import { applicationWords } from './messages.ts';
-import { ownApplications, readAwards } from './queries.ts';
-
-const turnIds = { late: 'en-retard', manager: 'gestionnaire', applicant: 'demandeur', nobody: 'autres' };
-
-/** GET /financements/dossiers: what this person filed or oversees, by whose turn it is; missing reports first. */
-export const showApplications: Screen = async (visit) => {
-  const { lang } = visit;
-  const w = inLang(applicationWords, lang);
-  const hand = handOf(visit);
-  const turns = Map.groupBy(await ownApplications(hand), (one) => turnOf(one, hand.today));
-  return fundingPage(visit, {
-    title: w.list,
-    lead: turns.size === 0 ? w.none : w.listLead,
-    actions: turns.size === 0 ? [{ path: callsPath, label: fundingWords.calls[lang] }] : [],
-    body: (['late', 'manager', 'applicant', 'nobody'] as const).map((turn) => (
-      <ApplicationTable
-        key={turn}
-        visit={visit}
-        id={turnIds[turn]}
-        caption={w[turn]}
-        applications={turns.get(turn) ?? []}
-      />
-    )),
-  });
-};
+import { ApplicationTable } from './list.component.tsx';
+import { readAwards } from './queries.ts';
 
 /** GET /financements/appels */
 export const showCalls: Screen = async (visit) => {

@@ -1,13 +1,34 @@
+import { formatNumber } from '#kit/base/numbers.ts';
+
 export const applicationWords = {
   list: { fr: 'Dossiers de financement', en: 'Funding applications' },
   listLead: {
     fr: 'Où en est chaque dossier, et ce qui est attendu de qui.',
     en: 'Where each application stands, and what is expected of whom.',
   },
-  none: {
-    fr: 'Aucun dossier pour l’instant. Tout commence par une demande déposée sur un appel.',
-    en: 'No application yet. Everything begins with an answer to a call.',
+  none: { fr: 'Aucun dossier pour l’instant', en: 'No applications yet' },
+  noneHint: {
+    fr: 'Un dossier apparaît ici dès qu’une demande est déposée sur un appel.',
+    en: 'An application appears here as soon as it is submitted to a call.',
   },
+  seeCalls: { fr: 'Voir les appels', en: 'See the calls' },
+  awards: { fr: 'Aides attribuées', en: 'Awards' },
+  awardsLead: {
+    fr: 'Subventions, prêts et participations, avec les montants engagés et payés.',
+    en: 'Grants, loans and equity, with the amounts committed and paid.',
+  },
+  noAward: { fr: 'Aucune aide pour l’instant', en: 'No awards yet' },
+  noAwardHint: {
+    fr: 'Un dossier apparaît ici dès que son aide est attribuée.',
+    en: 'An application appears here once it is granted.',
+  },
+  seeApplications: { fr: 'Voir les dossiers', en: 'See the applications' },
+  expected: { fr: 'Prochaine étape', en: 'Next step' },
+  decidedOn: { fr: 'Décision le', en: 'Decided on' },
+  books: { fr: 'Comptes', en: 'Books' },
+  realBooks: { fr: 'Réels', en: 'Real' },
+  rehearsalBooks: { fr: 'Répétition', en: 'Rehearsal' },
+  notManaged: { fr: 'vous ne gérez pas cette enveloppe', en: 'you do not manage this envelope' },
   late: { fr: 'En retard', en: 'Late' },
   manager: { fr: 'Au tour du gestionnaire', en: 'The manager’s turn' },
   applicant: { fr: 'Au tour du bénéficiaire', en: 'The beneficiary’s turn' },
@@ -51,6 +72,17 @@ export const applicationWords = {
   method: { fr: 'Méthode', en: 'Method' },
   history: { fr: 'Les actes de ce dossier, au journal', en: 'The acts of this application, in the journal' },
   payments: { fr: 'Aller aux paiements', en: 'Go to the payments' },
+} as const;
+
+export const countWords = {
+  applications: {
+    fr: (count: number) => `${formatNumber(count, 'fr')} ${count > 1 ? 'dossiers' : 'dossier'}`,
+    en: (count: number) => `${formatNumber(count, 'en')} ${count === 1 ? 'application' : 'applications'}`,
+  },
+  awards: {
+    fr: (count: number) => `${formatNumber(count, 'fr')} ${count > 1 ? 'aides' : 'aide'}`,
+    en: (count: number) => `${formatNumber(count, 'en')} ${count === 1 ? 'award' : 'awards'}`,
+  },
 } as const;
 
 export const reportNames = {

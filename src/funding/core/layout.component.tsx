@@ -4,7 +4,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import type { Standing } from '../model/envelope.rules.ts';
-import { applicationsPath, callsPath, fundingPath, paymentsPath } from '../model/paths.rules.ts';
+import { applicationsPath, awardsPath, callsPath, fundingPath, paymentsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { fundingWords } from './messages.ts';
 
@@ -12,6 +12,7 @@ const rooms = [
   { path: fundingPath, fr: 'Vue d’ensemble', en: 'Overview' },
   { path: callsPath, fr: 'Appels', en: 'Calls' },
   { path: applicationsPath, fr: 'Dossiers', en: 'Applications', verbs: ['applications.list'] },
+  { path: awardsPath, fr: 'Aides', en: 'Awards', verbs: ['applications.list'] },
   { path: paymentsPath, fr: 'Paiements', en: 'Payments', verbs: ['books.audit', 'envelope.manage'] },
   { path: `${fundingPath}/portefeuille`, fr: 'Portefeuille', en: 'Portfolio' },
   { path: '/international', fr: 'International', en: 'Abroad' },

@@ -3,6 +3,7 @@ import type { Standing } from './envelope.rules.ts';
 export const fundingPath = '/financements';
 export const callsPath = `${fundingPath}/appels`;
 export const applicationsPath = `${fundingPath}/dossiers`;
+export const awardsPath = `${fundingPath}/aides`;
 export const factsPath = `${fundingPath}/faits`;
 export const paymentsPath = `${fundingPath}/paiements`;
 

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
@@ -6,7 +7,6 @@ import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { handOf } from '../model/context.rules.ts';
 import {
@@ -57,18 +57,8 @@ export function Links({ visit, links }: { readonly visit: Visit; readonly links:
   );
 }
 
-const settledShown = 50;
-
-/** The orders by what they wait for. */
-export function OrderTables({
-  visit,
-  orders,
-  obstacles,
-}: {
-  readonly visit: Visit;
-  readonly obstacles: PaymentObstacles;
-  readonly orders: readonly Order[];
-}) {
+/** Draws the state of one of these orders. */
+export function orderStateCell(visit: Visit, orders: readonly Order[]): (order: Order) => VNode {
   const { lang } = visit;
   const w = inLang(paymentWords, lang);
   const staleFiles = new Set(
@@ -76,7 +66,7 @@ export function OrderTables({
       .filter((one) => one.settlement || one.iban !== accountInForce(one.award).iban)
       .map((one) => one.approval?.fileId),
   );
-  const state = (order: Order) => {
+  return (order) => {
     const { settlement, approval } = order;
     const said = {
       day: (settlement ?? approval ?? order).day,
@@ -95,35 +85,9 @@ export function OrderTables({
       </div>
     );
   };
-  const table = (id: string, caption: string, rows: readonly Order[], note = '') => {
-    const columns: Column<Order>[] = [...owedColumns(visit), { head: fundingWords.state[lang], cell: state }];
-    if (rows.some((one) => linksOf(visit, one, obstacles).length > 0))
-      columns.push({
-        head: w.next,
-        cell: (one) => <Links visit={visit} links={linksOf(visit, one, obstacles)} />,
-      });
-    return <PagedTable {...{ visit, id, caption, note, columns, rows }} size={settledShown} />;
-  };
-  const those = (...states: Order['state'][]) => orders.filter((one) => states.includes(one.state));
-  const settled = those('paid', 'voided').sort(
-    (a, b) => Number(a.since < b.since) - Number(a.since > b.since),
-  );
-  return (
-    <>
-      {table('a-approuver', w.toApprove, those('prepared'))}
-      {table('a-envoyer', w.toSend, those('approved', 'blocked'))}
-      {table('en-banque', w.atBank, those('sent'), w.atBankNote)}
-      {table(
-        'regles',
-        w.settled,
-        settled.slice(0, settledShown),
-        worded(paymentWords.settledNote, { text: `${settledShown}` }, lang),
-      )}
-    </>
-  );
 }
 
-function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles): Crumb[] {
+export function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles): Crumb[] {
   const [hand, w] = [handOf(visit), inLang(paymentWords, visit.lang)];
   const file = order.approval?.fileId;
   const links = file

@@ -1,3 +1,4 @@
+import { formatNumber } from '#kit/base/numbers.ts';
 import { type FundingRefusal, fundingRefusals } from '../core/refusals.messages.ts';
 
 export const paymentWords = {
@@ -9,10 +10,16 @@ export const paymentWords = {
   real: { fr: 'Voir les comptes réels', en: 'See the real books' },
   rehearsal: { fr: 'Voir la répétition', en: 'See the rehearsal' },
   payable: { fr: 'Tranches à payer', en: 'Tranches to pay' },
-  nonePayable: {
-    fr: 'Aucune tranche n’attend son ordre de paiement.',
-    en: 'No tranche is waiting for its payment order.',
+  none: { fr: 'Aucun paiement pour l’instant', en: 'No payments yet' },
+  noneHint: {
+    fr: 'Une tranche apparaît ici dès que sa condition de versement est remplie.',
+    en: 'A tranche appears here as soon as its condition for payment is met.',
   },
+  count: {
+    fr: (count: number) => `${formatNumber(count, 'fr')} ${count > 1 ? 'paiements' : 'paiement'}`,
+    en: (count: number) => `${formatNumber(count, 'en')} ${count === 1 ? 'payment' : 'payments'}`,
+  },
+  since: { fr: 'Depuis le', en: 'Since' },
   toApprove: { fr: 'Ordres à approuver', en: 'Orders to approve' },
   toSend: { fr: 'Ordres à envoyer', en: 'Orders to send' },
   atBank: { fr: 'En attente de la banque', en: 'Waiting for the bank' },
@@ -21,10 +28,6 @@ export const paymentWords = {
     en: 'Hand each file to the bank once only.',
   },
   settled: { fr: 'Ordres payés ou annulés', en: 'Orders paid or voided' },
-  settledNote: {
-    fr: 'Les {text} derniers au plus ; chaque dossier montre tous les siens.',
-    en: 'The last {text} at most; each award shows all of its own.',
-  },
   next: { fr: 'Suite', en: 'Next' },
   account: { fr: 'Compte à créditer', en: 'Account to credit' },
   preparedBy: { fr: 'Préparé par', en: 'Prepared by' },
@@ -86,6 +89,16 @@ export const paymentWords = {
     fr: '{amount} vous ont été virés, sur le compte qui finit par {text}.',
     en: '{amount} was transferred to you, to the account that ends in {text}.',
   },
+} as const;
+
+export const paymentStateNames = {
+  payable: { fr: 'À payer', en: 'To pay' },
+  prepared: { fr: 'À approuver', en: 'To approve' },
+  approved: { fr: 'À envoyer', en: 'To send' },
+  blocked: { fr: 'Bloqué', en: 'Blocked' },
+  sent: { fr: 'Envoyé à la banque', en: 'Sent to the bank' },
+  paid: { fr: 'Payé', en: 'Paid' },
+  voided: { fr: 'Annulé', en: 'Voided' },
 } as const;
 
 export const orderStateWords = {

@@ -1,27 +1,24 @@
 import type { ComponentChildren } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sumCents } from '#kit/base/money.ts';
-import { conflictOfInterest } from '#kit/context/conflict.ts';
-import { mayWithAny } from '#kit/context/viewer.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
 import { download } from '#kit/http/answers.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { type Column, DataTable } from '#kit/ui/data-table.tsx';
+import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
-import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { hiddenFromDemo, personName } from '#people/public.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { readAwards } from '../applications/queries.ts';
-import { fundingCrumb, fundingPage, RehearsalNotice } from '../core/layout.component.tsx';
+import { fundingCrumb, RehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
-import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
+import { tranchesNow } from '../model/application-state.rules.ts';
 import { handOf } from '../model/context.rules.ts';
-import { booksShown, type Standing } from '../model/envelope.rules.ts';
+import type { Standing } from '../model/envelope.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import {
   accountInForce,
@@ -34,77 +31,16 @@ import {
   orderObstacle,
   trancheObstacle,
 } from '../model/order.rules.ts';
-import { inBooks, paymentsPath, statementsPath } from '../model/paths.rules.ts';
-import {
-  fundingPermissions,
-  isInterested,
-  keepsBooks,
-  manages,
-  oversees,
-  stopIfInterested,
-  withAnyMandate,
-} from '../model/rights.rules.ts';
-import { OrderTables, type Owed, owedColumns } from './lists.component.tsx';
-import { bankRefusals, paymentWords, statementWords } from './messages.ts';
+import { inBooks, paymentsPath } from '../model/paths.rules.ts';
+import { keepsBooks, manages, oversees, stopIfInterested } from '../model/rights.rules.ts';
+import { type Owed, owedColumns } from './lists.component.tsx';
+import { bankRefusals, paymentWords } from './messages.ts';
 import { approveOrder, confirmPayment, prepareOrder, sendOrders, voidOrder } from './orders.actions.ts';
-import { findPaymentFile, readPaymentObstacles, sendableOrders } from './queries.ts';
+import { findPaymentFile, sendableOrders } from './queries.ts';
 
 export function paymentCrumbs(lang: Lang, standing: Standing): Crumb[] {
   return [fundingCrumb(lang), { path: inBooks(paymentsPath, standing), label: paymentWords.payments[lang] }];
 }
-
-export const showPayments: Screen = async (visit) => {
-  const { ctx, lang } = visit;
-  const [hand, w] = [handOf(visit), inLang(paymentWords, lang)];
-  const envelopes = (await readEnvelopes(ctx)).filter((one) => oversees(hand, one));
-  const standing = booksShown(visit.url.searchParams.get('livres'), envelopes);
-  const awards = await readAwards(
-    ctx,
-    ({ envelope }) => envelope.standing === standing && oversees(hand, envelope),
-  );
-  const payable = awards.flatMap((award) =>
-    tranchesNow(award)
-      .filter((one) => one.balances.payable > 0n)
-      .map((one) => ({ ...one, award, cents: one.balances.payable })),
-  );
-  const obstacles = await readPaymentObstacles(hand, envelopes);
-  const next = ({ award, ...tranche }: Owed & TrancheNow): ComponentChildren => {
-    if (isInterested(hand, award)) return conflictOfInterest(award.organisationName)[lang];
-    const obstacle = obstacles.toPrepare(award, tranche);
-    if (obstacle) return worded(bankRefusals[obstacle.code], obstacle, lang);
-    return (
-      withAnyMandate(hand, (one) => mayPrepare(one, award)) && (
-        <a href={visit.href(`${paymentsPath}/tranches/${tranche.id}`)}>{w.prepare}</a>
-      )
-    );
-  };
-  const columns: Column<Owed & TrancheNow>[] = owedColumns(visit);
-  if (payable.some(next)) columns.push({ head: w.next, cell: next });
-  const actions: Crumb[] = [];
-  if (mayWithAny(visit.viewer, fundingPermissions, 'books.audit'))
-    actions.push({ path: inBooks(statementsPath, standing), label: statementWords.statements[lang] });
-  const other = envelopes.find((one) => one.standing !== standing)?.standing;
-  if (other) actions.push({ path: inBooks(paymentsPath, other), label: w[other] });
-  return fundingPage(visit, {
-    title: w.payments,
-    lead: worded(paymentWords.lead, { day: hand.today }, lang),
-    standing,
-    actions,
-    body: (
-      <>
-        <PagedTable
-          visit={visit}
-          id="a-payer"
-          caption={w.payable}
-          empty={w.nonePayable}
-          columns={columns}
-          rows={payable}
-        />
-        <OrderTables visit={visit} obstacles={obstacles} orders={await readOrders(ctx, awards)} />
-      </>
-    ),
-  });
-};
 
 export const downloadPaymentFile: Screen = async (visit) => {
   const { id, body, day, standing } = found(await findPaymentFile(handOf(visit), visit.params['id']));

@@ -1,13 +1,14 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
+import { listRoutes } from '#kit/lists/routes.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
+import { paymentsList, showPayments } from './list.page.tsx';
 import {
   approveForm,
   confirmForm,
   downloadPaymentFile,
   prepareForm,
   sendForm,
-  showPayments,
   voidForm,
 } from './orders.page.tsx';
 import {
@@ -22,6 +23,11 @@ const who = (verb: keyof typeof fundingPermissions) => those(fundingPermissions,
 
 export const paymentRoutes: readonly Route[] = [
   at('GET', '/financements/paiements', who('payments.list'), showPayments),
+  ...listRoutes('/financements/paiements', {
+    readers: who('payments.list'),
+    writers: who('applicants.write'),
+    load: paymentsList,
+  }),
   ...form('/financements/paiements/tranches/:id', who('envelope.manage'), prepareForm),
   ...form('/financements/paiements/ordres/:id/approbation', who('orders.answer'), approveForm),
   ...form('/financements/paiements/ordres/:id/confirmation', who('orders.answer'), confirmForm),

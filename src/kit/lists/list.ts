@@ -13,6 +13,8 @@ interface ColumnBase<Row> {
   readonly exportOnly?: boolean;
   /** True by default. */
   readonly sortable?: boolean;
+  /** True by default. Turn it off for a text that is costly to compute. */
+  readonly searchable?: boolean;
   /** Offers a choice's values, or the bounds of a number, an amount or a date. */
   readonly filter?: boolean;
 }

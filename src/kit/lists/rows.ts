@@ -104,7 +104,7 @@ function folded(text: string): string {
 function searchFor<Row>(list: List<Row>, search: string): (row: Row) => boolean {
   if (list.search) return (row) => list.search?.(row, search) === true;
   const texts = dataColumns(list).flatMap((one) =>
-    one.type === 'text' || one.type === 'choice' ? [textOf(one)] : [],
+    one.searchable !== false && (one.type === 'text' || one.type === 'choice') ? [textOf(one)] : [],
   );
   const words = folded(search).split(' ');
   if (words[0] === '') return (row) => texts.some((text) => text(row)?.includes(search));

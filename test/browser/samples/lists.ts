@@ -1,4 +1,11 @@
-const lists = ['/instruction', '/conseil/membres', '/mandats'];
+const lists = [
+  '/instruction',
+  '/conseil/membres',
+  '/mandats',
+  '/financements/dossiers',
+  '/financements/aides',
+  '/financements/paiements',
+];
 
 /** Each working list has two exports, and a form that writes to a selection. */
 export const listSamples: Readonly<Record<string, string | null>> = Object.fromEntries(

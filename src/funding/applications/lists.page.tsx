@@ -1,0 +1,172 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { List, ListColumn } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
+import { callWords } from '../calls/messages.ts';
+import { fundingPage } from '../core/layout.component.tsx';
+import { fundingWords, totalNames } from '../core/messages.ts';
+import { type Application, isAward } from '../model/application.rules.ts';
+import { awardTotals, stateOf } from '../model/application-state.rules.ts';
+import { handOf } from '../model/context.rules.ts';
+import { applicationPath, applicationsPath, awardsPath, callsPath } from '../model/paths.rules.ts';
+import { expectedNow, StateBadge, turnOf } from './list.component.tsx';
+import { applicationWords, countWords, stateNames } from './messages.ts';
+import { ownApplications } from './queries.ts';
+import { applicantRecipients } from './recipients.component.ts';
+
+const turnIds = { late: 'en-retard', manager: 'gestionnaire', applicant: 'demandeur', nobody: 'autres' };
+
+/** What this person filed or oversees, by whose turn it is; missing reports first. */
+export async function applicationsList(visit: Visit): Promise<List<Application>> {
+  const { lang } = visit;
+  const w = inLang(applicationWords, lang);
+  const hand = handOf(visit);
+  const rows = await ownApplications(hand);
+  const turns = ['late', 'manager', 'applicant', 'nobody'] as const;
+  return {
+    path: applicationsPath,
+    title: w.list,
+    fileName: lang === 'fr' ? 'dossiers-de-financement' : 'funding-applications',
+    count: countWords.applications[lang],
+    rows,
+    key: (one) => one.id,
+    name: (one) => one.title,
+    columns: columnsOf(visit, rows, 'applications'),
+    sections: {
+      all: turns.map((turn) => ({ id: turnIds[turn], caption: w[turn] })),
+      of: (one) => turnIds[turnOf(one, hand.today)],
+    },
+    pageSize: 25,
+    empty: { title: w.none, text: w.noneHint, action: { path: callsPath, label: w.seeCalls } },
+    recipients: applicantRecipients(visit, (one: Application) => one),
+  };
+}
+
+/** Those that were granted, whatever the instrument. */
+export async function awardsList(visit: Visit): Promise<List<Application>> {
+  const w = inLang(applicationWords, visit.lang);
+  const rows = (await ownApplications(handOf(visit))).filter(isAward);
+  return {
+    path: awardsPath,
+    title: w.awards,
+    fileName: visit.lang === 'fr' ? 'aides' : 'awards',
+    count: countWords.awards[visit.lang],
+    rows,
+    key: (one) => one.id,
+    name: (one) => one.title,
+    columns: columnsOf(visit, rows, 'awards'),
+    empty: {
+      title: w.noAward,
+      text: w.noAwardHint,
+      action: { path: applicationsPath, label: w.seeApplications },
+    },
+    recipients: applicantRecipients(visit, (one: Application) => one),
+  };
+}
+
+function columnsOf(
+  visit: Visit,
+  rows: readonly Application[],
+  of: 'applications' | 'awards',
+): ListColumn<Application>[] {
+  const { lang } = visit;
+  const w = inLang(applicationWords, lang);
+  const names = inLang(fundingWords, lang);
+  const { today } = handOf(visit);
+  const isAwards = of === 'awards';
+  const expected = (one: Application): string | null => expectedNow(one, today, lang)[0]?.text ?? null;
+  const calls = [...new Set(rows.map((one) => one.call))].map((call) => [call.slug, call.title[lang]]);
+  return [
+    {
+      type: 'text',
+      id: 'projet',
+      head: names.project,
+      value: (one) => one.title,
+      cell: (one) => <a href={visit.href(applicationPath(one.id))}>{one.title}</a>,
+    },
+    { type: 'text', id: 'beneficiaire', head: names.beneficiary, value: (one) => one.beneficiary },
+    { type: 'text', id: 'siret', head: 'SIRET', value: (one) => one.siret, exportOnly: true },
+    {
+      type: 'choice',
+      id: 'appel',
+      head: names.call,
+      value: (one) => one.call.slug,
+      choices: choicesOf(Object.fromEntries(calls)),
+      filter: true,
+      exportOnly: true,
+    },
+    {
+      type: 'choice',
+      id: 'etat',
+      head: names.state,
+      value: stateOf,
+      choices: choicesOf(
+        inLang(stateNames, lang),
+        isAwards ? ['awarded', 'running', 'cancelled', 'closed'] : undefined,
+      ),
+      cell: (one) => (
+        <>
+          <StateBadge lang={lang} application={one} />
+          {!isAwards && <p>{expected(one)}</p>}
+        </>
+      ),
+      filter: true,
+    },
+    { type: 'text', id: 'attendu', head: w.expected, value: expected, exportOnly: true, searchable: false },
+    {
+      type: 'date',
+      id: 'depot',
+      head: w.filedOn,
+      value: (one) => one.filedOn,
+      filter: !isAwards,
+      exportOnly: true,
+    },
+    {
+      type: 'date',
+      id: 'decision',
+      head: w.decidedOn,
+      value: (one) => one.decision?.day ?? null,
+      filter: isAwards,
+      exportOnly: !isAwards,
+    },
+    {
+      type: 'money',
+      id: 'demande',
+      head: callWords.asked[lang],
+      value: (one) => one.askedCents,
+      filter: !isAwards,
+      exportOnly: isAwards,
+    },
+    {
+      type: 'money',
+      id: 'engage',
+      head: totalNames.committed[lang],
+      value: (one) => awardTotals(one).committed,
+      filter: isAwards,
+    },
+    { type: 'money', id: 'paye', head: totalNames.paid[lang], value: (one) => awardTotals(one).paid },
+    {
+      type: 'choice',
+      id: 'livres',
+      head: w.books,
+      value: (one) => one.call.envelope.standing,
+      choices: choicesOf({ real: w.realBooks, rehearsal: w.rehearsalBooks }),
+      exportOnly: true,
+    },
+  ];
+}
+
+/** GET /financements/dossiers */
+export const showApplications: Screen = async (visit) => {
+  const w = inLang(applicationWords, visit.lang);
+  const body = await listView(visit, await applicationsList(visit));
+  return fundingPage(visit, { title: w.list, lead: w.listLead, body });
+};
+
+/** GET /financements/aides */
+export const showAwards: Screen = async (visit) => {
+  const w = inLang(applicationWords, visit.lang);
+  const body = await listView(visit, await awardsList(visit));
+  return fundingPage(visit, { title: w.awards, lead: w.awardsLead, body });
+};

@@ -1,0 +1,205 @@
+import type { ComponentChildren } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { conflictOfInterest } from '#kit/context/conflict.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import { worded } from '#kit/http/objection.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { List, ListColumn } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
+import type { Crumb } from '#kit/ui/page.tsx';
+import { applicationWords } from '../applications/messages.ts';
+import { readOrders } from '../applications/orders.queries.ts';
+import { readAwards } from '../applications/queries.ts';
+import { applicantRecipients } from '../applications/recipients.component.ts';
+import { fundingPage } from '../core/layout.component.tsx';
+import { fundingWords } from '../core/messages.ts';
+import { readEnvelopes } from '../ledger/envelopes.queries.ts';
+import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
+import { handOf } from '../model/context.rules.ts';
+import { booksShown, type Envelope, type Standing } from '../model/envelope.rules.ts';
+import { mayPrepare, type Order } from '../model/order.rules.ts';
+import { applicationPath, awardsPath, inBooks, paymentsPath, statementsPath } from '../model/paths.rules.ts';
+import { fundingPermissions, isInterested, oversees, withAnyMandate } from '../model/rights.rules.ts';
+import { Links, linksOf, type Owed, orderStateCell } from './lists.component.tsx';
+import { bankRefusals, paymentStateNames, paymentWords, statementWords } from './messages.ts';
+import { type PaymentObstacles, readPaymentObstacles } from './queries.ts';
+
+/** A tranche that waits for its order, or an order. */
+type Payment = Order | (Owed & TrancheNow & { readonly state: 'payable' });
+
+const sectionOf = {
+  payable: 'a-payer',
+  prepared: 'a-approuver',
+  approved: 'a-envoyer',
+  blocked: 'a-envoyer',
+  sent: 'en-banque',
+  paid: 'regles',
+  voided: 'regles',
+} as const;
+
+interface Books {
+  /** Those that the reader oversees, real or not. */
+  readonly envelopes: readonly Envelope[];
+  readonly standing: Standing;
+}
+
+async function booksOf(visit: Visit): Promise<Books> {
+  const hand = handOf(visit);
+  const envelopes = (await readEnvelopes(visit.ctx)).filter((one) => oversees(hand, one));
+  return { envelopes, standing: booksShown(visit.url.searchParams.get('livres'), envelopes) };
+}
+
+/** GET /financements/paiements */
+export const showPayments: Screen = async (visit) => {
+  const { lang } = visit;
+  const w = inLang(paymentWords, lang);
+  const books = await booksOf(visit);
+  const { envelopes, standing } = books;
+  const actions: Crumb[] = [];
+  if (mayWithAny(visit.viewer, fundingPermissions, 'books.audit'))
+    actions.push({ path: inBooks(statementsPath, standing), label: statementWords.statements[lang] });
+  const other = envelopes.find((one) => one.standing !== standing)?.standing;
+  if (other) actions.push({ path: inBooks(paymentsPath, other), label: w[other] });
+  return fundingPage(visit, {
+    title: w.payments,
+    lead: worded(paymentWords.lead, { day: handOf(visit).today }, lang),
+    standing,
+    actions,
+    body: await listView(visit, await paymentsList(visit, books)),
+  });
+};
+
+/** Tranches and orders by what they wait for; settled orders last, the latest first. */
+export async function paymentsList(visit: Visit, books?: Books): Promise<List<Payment>> {
+  const { ctx, lang } = visit;
+  const w = inLang(paymentWords, lang);
+  const hand = handOf(visit);
+  const { envelopes, standing } = books ?? (await booksOf(visit));
+  const awards = await readAwards(
+    ctx,
+    ({ envelope }) => envelope.standing === standing && oversees(hand, envelope),
+  );
+  const payable = awards.flatMap((award) =>
+    tranchesNow(award)
+      .filter((one) => one.balances.payable > 0n)
+      .map((one): Payment => ({ ...one, award, cents: one.balances.payable, state: 'payable' })),
+  );
+  const orders = await readOrders(ctx, awards);
+  const settled = orders
+    .filter((one) => sectionOf[one.state] === 'regles')
+    .sort((a, b) => Number(a.since < b.since) - Number(a.since > b.since));
+  const obstacles = await readPaymentObstacles(hand, envelopes);
+  const fileName = lang === 'fr' ? 'paiements' : 'payments';
+  return {
+    path: paymentsPath,
+    title: w.payments,
+    fileName: standing === 'real' ? fileName : `${fileName}-repetition`,
+    count: w.count,
+    rows: [...payable, ...orders.filter((one) => sectionOf[one.state] !== 'regles'), ...settled],
+    key: (one) => one.id,
+    name: (one) => `${one.award.title}, tranche ${one.rank}`,
+    columns: [
+      ...columnsOf(
+        visit,
+        orders,
+        envelopes.filter((one) => one.standing === standing),
+      ),
+      { type: 'links', head: w.next, cell: (one) => nextStep(visit, one, obstacles) },
+    ],
+    sections: {
+      all: [
+        { id: sectionOf.payable, caption: w.payable },
+        { id: sectionOf.prepared, caption: w.toApprove },
+        { id: sectionOf.approved, caption: w.toSend },
+        { id: sectionOf.sent, caption: w.atBank, note: w.atBankNote },
+        { id: sectionOf.paid, caption: w.settled },
+      ],
+      of: (one) => sectionOf[one.state],
+    },
+    pageSize: 25,
+    keptParameters: ['livres'],
+    empty: {
+      title: w.none,
+      text: w.noneHint,
+      action: { path: awardsPath, label: applicationWords.awards[lang] },
+    },
+    recipients: applicantRecipients(visit, (one: Payment) => one.award),
+  };
+}
+
+function columnsOf(
+  visit: Visit,
+  orders: readonly Order[],
+  envelopes: readonly Envelope[],
+): ListColumn<Payment>[] {
+  const { lang } = visit;
+  const names = inLang(fundingWords, lang);
+  const stateCell = orderStateCell(visit, orders);
+  return [
+    { type: 'text', id: 'beneficiaire', head: names.beneficiary, value: (one) => one.award.beneficiary },
+    {
+      type: 'text',
+      id: 'projet',
+      head: names.project,
+      value: (one) => one.award.title,
+      cell: ({ award, rank }) => (
+        <a href={visit.href(applicationPath(award.id))}>
+          {award.title}, tranche&nbsp;{rank}
+        </a>
+      ),
+    },
+    { type: 'number', id: 'tranche', head: 'Tranche', value: (one) => one.rank, exportOnly: true },
+    {
+      type: 'choice',
+      id: 'enveloppe',
+      head: names.envelope,
+      value: (one) => one.award.call.envelope.slug,
+      choices: envelopes.map((one) => ({ value: one.slug, label: one.name[lang] })),
+      filter: true,
+    },
+    { type: 'money', id: 'montant', head: names.amount, value: (one) => one.cents, filter: true },
+    {
+      type: 'choice',
+      id: 'etat',
+      head: names.state,
+      value: (one) => one.state,
+      choices: choicesOf(inLang(paymentStateNames, lang)),
+      cell: (one) => (one.state === 'payable' ? paymentStateNames.payable[lang] : stateCell(one)),
+      filter: true,
+    },
+    {
+      type: 'date',
+      id: 'depuis',
+      head: paymentWords.since[lang],
+      value: (one) => (one.state === 'payable' ? null : one.since),
+      filter: true,
+      exportOnly: true,
+    },
+    {
+      type: 'text',
+      id: 'reference',
+      head: names.bankReference,
+      value: (one) => (one.state === 'payable' ? null : (one.settlement?.bankReference ?? null)),
+      exportOnly: true,
+    },
+  ];
+}
+
+function nextStep(visit: Visit, payment: Payment, obstacles: PaymentObstacles): ComponentChildren {
+  if (payment.state !== 'payable') {
+    const links = linksOf(visit, payment, obstacles);
+    return links.length > 0 && <Links visit={visit} links={links} />;
+  }
+  const { lang } = visit;
+  const hand = handOf(visit);
+  const { award } = payment;
+  if (isInterested(hand, award)) return conflictOfInterest(award.organisationName)[lang];
+  const obstacle = obstacles.toPrepare(award, payment);
+  if (obstacle) return worded(bankRefusals[obstacle.code], obstacle, lang);
+  return (
+    withAnyMandate(hand, (one) => mayPrepare(one, award)) && (
+      <a href={visit.href(`${paymentsPath}/tranches/${payment.id}`)}>{paymentWords.prepare[lang]}</a>
+    )
+  );
+}
