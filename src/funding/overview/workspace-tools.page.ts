@@ -4,12 +4,14 @@ import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ChangeKind, type KeyFigure, shortcut, type Tool, tab } from '#kit/http/workspace.ts';
 import type { SectionName } from '#kit/http/workspace-sections.ts';
+import { applicationWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';
 import { envelopeFormWords } from '../ledger/messages.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
 import { booksShown } from '../model/envelope.rules.ts';
 import {
   applicationsPath,
+  awardsPath,
   callsPath,
   factsPath,
   fundingPath,
@@ -28,6 +30,7 @@ const tools: readonly (readonly [Verb, Tool])[] = [
   ['books.keep', shortcut(`${fundingPath}/enveloppes/nouvelle`, envelopeFormWords.open)],
   ['payments.list', under('envelopes', fundingPath, w.envelopes)],
   ['applications.list', under('applications', applicationsPath, w.applications)],
+  ['payments.list', under('applications', awardsPath, applicationWords.awards)],
   ['applications.list', under('fundingCalls', callsPath, w.calls)],
   ['payments.list', under('payments', paymentsPath, w.payments)],
   ['books.audit', under('payments', statementsPath, w.statements)],

@@ -110,3 +110,16 @@ onPeople(
     assert.equal((await mailedTo(world)).length, 1);
   },
 );
+
+onPeople('a message sent after the sign-in expired comes back with its recipients', async (world) => {
+  const administrator = await world.enter('mandate/administrator');
+  const form = await openMail(administrator, await administrator.get('/mandats?role=council_member'), [0, 1]);
+  world.at('2026-11-24T09:00:00Z');
+  const signIn = await sendMail(administrator, form);
+  await administrator.post('/entrer-comme', { mandate: exampleId('mandate/administrator') });
+  const resumed = await administrator.get(
+    new URL(signIn.path, 'http://localhost').searchParams.get('vers') ?? '',
+  );
+  await administrator.submit(resumed, 'Envoyer');
+  assert.equal((await mailedTo(world)).length, 2);
+});
