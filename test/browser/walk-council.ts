@@ -18,7 +18,7 @@ export async function quorumIsMissing(street: Street): Promise<void> {
   await secretariat.reads('62 présents sur 124. Quorum non atteint : 63.');
 
   const president = await street.as('Siège 1 (fictif)');
-  await president.follows('Aller aux séances du conseil');
+  await president.follows(/^Séances( \d|$)/);
   await president.follows('Séance de répétition (sièges fictifs)');
   await president.follows('Bureau du président');
   await president.heading('Bureau du président');

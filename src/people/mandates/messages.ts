@@ -7,7 +7,6 @@ export const mandateWords = {
   },
   grant: { fr: 'Confier un mandat', en: 'Entrust a mandate' },
   invite: { fr: 'Inviter une personne', en: 'Invite a person' },
-  keep: { fr: 'Tenir les mandats', en: 'Keep the mandates' },
   grantLead: {
     fr: 'Si cette personne n’a pas encore de compte, il sera créé.',
     en: 'If this person has no account yet, one will be created.',
