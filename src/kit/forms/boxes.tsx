@@ -75,7 +75,7 @@ export function BoxList(props: ListProps): VNode {
             value={choice.value}
             checked={chosen.includes(choice.value)}
             disabled={choice.disabled}
-            aria-describedby={choice.hint && `${id}-${rank + 1}-hint`}
+            aria-describedby={choice.hint ? `${id}-${rank + 1}-hint` : undefined}
             data-meets={choice.meets}
           />
           <label for={`${id}-${rank + 1}`}>{choice.label}</label>

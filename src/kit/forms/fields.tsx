@@ -154,8 +154,8 @@ export function TextArea(props: FieldProps & { readonly rows?: number; readonly 
 export interface Choice {
   readonly value: string;
   readonly label: string;
-  /** Shown under a radio button or a check box. */
-  readonly hint?: string;
+  /** Shown under a radio button or a check box: a text, or inline markup. */
+  readonly hint?: ComponentChildren;
   /** The heading under which a list shows it. */
   readonly group?: string;
   readonly disabled?: boolean;
