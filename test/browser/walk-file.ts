@@ -128,7 +128,7 @@ export async function leadFiles(street: Street): Promise<void> {
     'Questions sans réponse ni raison',
     'Indicateurs sans chiffre ni raison',
   );
-  await lead.follows('Dépôt', lead.page.getByRole('navigation', { name: 'Dossier', exact: true }));
+  await lead.follows('Dépôt', lead.page.locator('.view-tabs'));
   await lead.reads('Pas encore : quelque chose n’est ni rempli ni laissé vide avec une raison.');
   assert.equal(await leaveTheRestBlank(lead), 9);
   await lead.reads('Rien ne manque : tout est rempli, ou laissé vide avec une raison.');

@@ -213,3 +213,26 @@ story(
     assert.equal((await visitor().get('/appels/nulle-part/imprimer')).status, 404);
   },
 );
+
+story(
+  'the call editor reads dates as people type them, and shows an example for one that is wrong',
+  async ({ enter }) => {
+    const office = await enter('mandate/programme-office');
+    await office.submit(await office.get(drafts), 'Ouvrir le brouillon', names);
+    const saved = await office.submit(await office.get(`${draft}/cadre`), 'Enregistrer', {
+      'Forme de l’appel': 'dated',
+      'Ouvre le': '03/04/2026',
+      'Ferme le': '31/12/2026',
+      'Fin commune à tous les labels': '06/2030',
+    });
+    const { fields } = saved.form('Enregistrer');
+    assert.deepEqual(
+      [fields['opens'], fields['closes'], fields['parameters.validUntil']],
+      ['2026-04-03', '2026-12-31', '2030-06'],
+    );
+    assert.doesNotMatch(saved.text, /saisissez une date/);
+    const wrong = await office.submit(saved, 'Enregistrer', { 'Ferme le': '32/12/2026' });
+    assert.equal(wrong.form('Enregistrer').fields['closes'], '32/12/2026');
+    assert.match(wrong.text, /Ferme le : saisissez une date, par exemple 31\/12\/2026/);
+  },
+);

@@ -1,8 +1,9 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { redirect } from '#kit/http/answers.ts';
-import { found } from '#kit/http/stop.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { callFields } from '../calls/call-fields.rules.ts';
 import { checkCallFile, type PublishFault } from '../calls/call-file.queries.ts';
@@ -11,13 +12,17 @@ import { callDifferences } from '../calls/difference.rules.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
 import { lastEdition } from '../calls/queries.ts';
 import { DifferenceTable } from '../calls/versions.component.tsx';
-import { assertPreparesCalls } from '../core/permissions.ts';
 import { type JsonObject, listUnder, textIn, textUnder, under } from '../model/draft-field.rules.ts';
-import { abandonEditionDraft, publishEditionDraft, saveEditionDraft } from './draft.actions.ts';
-import { DraftFaults, draftCrumbs, draftName, placeOf } from './draft.component.tsx';
+import {
+  abandonEditionDraft,
+  type DraftRead,
+  publishEditionDraft,
+  saveEditionDraft,
+} from './draft.actions.ts';
+import { DraftFaults, draftCrumbs, draftName, openDraft, placeOf } from './draft.component.tsx';
 import { raised } from './draft-form.rules.ts';
 import { criteriaKeys, draftPages, withNewCriterion, withoutCriterion } from './draft-parts.rules.ts';
-import { type EditionDraft, findEditionDraft } from './queries.ts';
+import type { EditionDraft } from './queries.ts';
 
 type Props = {
   readonly visit: Visit;
@@ -53,16 +58,24 @@ export function DraftTasks({ visit, draft, faults }: Props) {
             return (
               <TaskLine key={key} {...line} page={key} name={name}>
                 <p class="task-hint">{weight === '' ? w.notWeighted : w.weight(weight)}</p>
-                <p class="row">
-                  {rank > 0 && <ActButton act={`up:${key}`} text={w.up} about={name} />}
-                  <ActButton act={`remove:${key}`} text={w.remove} about={name} />
-                </p>
+                <div class="row">
+                  {rank > 0 && (
+                    <ActButton visit={visit} draft={draft} act={`up:${key}`} label={w.up} about={name} />
+                  )}
+                  <ActButton
+                    visit={visit}
+                    draft={draft}
+                    act={`remove:${key}`}
+                    label={w.remove}
+                    about={name}
+                  />
+                </div>
               </TaskLine>
             );
           })}
         </ol>
         {weights.some((one) => one !== null) && <p>{w.weightsSum(String(sum))}</p>}
-        {criteria.length < 9 && <ActButton act="add" text={w.addCriterion} about="" />}
+        {criteria.length < 9 && <ActButton visit={visit} draft={draft} act="add" label={w.addCriterion} />}
       </section>
     </>
   );
@@ -90,46 +103,61 @@ function TaskLine({ visit, draft, faults, page, name, children }: LineProps) {
   );
 }
 
-function ActButton({ act, text, about }: { act: string; text: string; about: string }) {
+type ButtonProps = Omit<Props, 'faults'> & {
+  readonly act: string;
+  readonly label: string;
+  readonly about?: string;
+};
+
+function ActButton({ visit, draft, act, label, about }: ButtonProps): VNode {
+  const kind = act === 'publish' ? undefined : 'secondary';
   return (
-    <button type="submit" class="button" data-kind="secondary" name="act" value={act}>
-      {text}
-      {about !== '' && <span class="visually-hidden"> {about}</span>}
-    </button>
+    <draftAct.Form
+      visit={visit}
+      thing={draft}
+      about={about}
+      button={{ label, kind, name: 'act', value: act }}
+    />
   );
 }
 
-/** GET /appels/brouillons/:slug: everything that a draft lacks or contradicts, at once, and its pages. */
-export const showDraft: Screen = async (visit) => {
-  assertPreparesCalls(visit.viewer);
-  return draw(visit, found(await findEditionDraft(visit.ctx, visit.params['slug'] ?? '')), false);
-};
+const draftAct = declareForm({
+  load: openDraft,
+  form: (_, { slug, version }) => ({
+    path: `/appels/brouillons/${slug}`,
+    hidden: { version: String(version) },
+    button: [],
+  }),
+  act: (visit, { slug }, { form }) =>
+    actOnDraft(visit, form.text('act'), { slug, version: Number(form.text('version')) || 0 }),
+  refusals: { STALE: draftCallWords.STALE, NOT_READY: draftCallWords.NOT_READY },
+  statuses: { STALE: 409, NOT_READY: 200 },
+  next: (path) => path,
+  back: (_, { slug }) => `/appels/brouillons/${slug}`,
+});
 
-/** POST of the same: publishes, gives up, or changes the list of criteria; refused when the draft is no longer the one that was read. */
-export const postDraftAct: Screen = async (visit) => {
-  assertPreparesCalls(visit.viewer);
-  const slug = visit.params['slug'] ?? '';
-  const posted = await visit.form();
-  const act = posted.text('act');
-  const read = { slug, version: Number(posted.text('version')) || 0 };
-  const draft = async () => found(await findEditionDraft(visit.ctx, slug));
+/** Publishes, abandons, or changes the list of criteria. Answers the page to go to. */
+async function actOnDraft(
+  { ctx, viewer }: Visit,
+  act: string,
+  read: DraftRead,
+): Promise<Result<string, 'STALE' | 'NOT_READY'>> {
   if (act === 'publish') {
-    const done = await publishEditionDraft(visit.ctx, visit.viewer, read);
-    if (done.ok) return redirect(visit, `/appels/${slug}`);
-    return draw(
-      visit,
-      await draft(),
-      done.refusals.some((one) => one.code === 'STALE'),
-    );
+    const done = await publishEditionDraft(ctx, viewer, read);
+    if (done.ok) return ok(`/appels/${read.slug}`);
+    return refuse(done.refusals.some((one) => one.code === 'STALE') ? 'STALE' : 'NOT_READY');
   }
   if (act === 'abandon') {
-    const done = await abandonEditionDraft(visit.ctx, visit.viewer, read);
-    return done.ok ? redirect(visit, '/appels/brouillons') : draw(visit, await draft(), true);
+    const done = await abandonEditionDraft(ctx, viewer, read);
+    return done.ok ? ok('/appels/brouillons') : refuse('STALE');
   }
-  const write = criteriaAct(act);
-  const done = await saveEditionDraft(visit.ctx, visit.viewer, { ...read, looksAt: (file) => file, write });
-  return done.ok ? redirect(visit, `/appels/brouillons/${slug}#criteria`) : draw(visit, await draft(), true);
-};
+  const done = await saveEditionDraft(ctx, viewer, {
+    ...read,
+    looksAt: (file) => file,
+    write: criteriaAct(act),
+  });
+  return done.ok ? ok(`/appels/brouillons/${read.slug}#criteria`) : done;
+}
 
 /** `add`, `up:C2`, `remove:C2`; anything else changes nothing. */
 function criteriaAct(act: string): (file: JsonObject) => JsonObject {
@@ -145,10 +173,12 @@ function criteriaAct(act: string): (file: JsonObject) => JsonObject {
   });
 }
 
-async function draw(visit: Visit, draft: EditionDraft, isStale: boolean): Promise<Response> {
+/** GET /appels/brouillons/:slug: everything that a draft lacks or contradicts, at once, and its pages. */
+export const showDraft: Screen = async (visit) => {
+  const draft = await openDraft(visit);
   const { ctx, lang } = visit;
   const w = inLang(draftCallWords, lang);
-  const { file, slug, version } = draft;
+  const { file, slug } = draft;
   const checked = await checkCallFile(ctx, file);
   const faults = checked.ok ? [] : checked.refusals;
   const before = await lastEdition(ctx, slug);
@@ -156,59 +186,44 @@ async function draw(visit: Visit, draft: EditionDraft, isStale: boolean): Promis
   const changes = was ? callDifferences(callFields, { was, now: file, files: [was, file] }) : [];
   return page(visit, {
     title: draftName(draft, lang),
-    status: isStale ? 409 : 200,
     crumbs: draftCrumbs(lang, draft).slice(0, -1),
+    heading: { kicker: w.kicker(textUnder(file, 'version')) },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{w.kicker(textUnder(file, 'version'))}</p>
-          <h1>{draftName(draft, lang)}</h1>
-        </header>
-        {isStale && (
-          <div class="error-summary" role="alert" tabindex={-1}>
-            <p>{w.STALE}</p>
+        <DraftTasks visit={visit} draft={draft} faults={faults} />
+        {faults.length > 0 ? (
+          <Notice kind="warning">
+            <h2 id="faults" class="notice-title">
+              {w.faultsTitle(faults.length)}
+            </h2>
+            <DraftFaults visit={visit} slug={slug} file={file} faults={faults} />
+          </Notice>
+        ) : (
+          <Notice kind="success">
+            <h2 id="fine" class="notice-title">
+              {w.fine}
+            </h2>
+            <p>{w.publishLead}</p>
+            <ActButton visit={visit} draft={draft} act="publish" label={w.publish} />
+          </Notice>
+        )}
+        {changes.length > 0 && (
+          <div class="stack">
+            <h2 id="changes">{w.changes}</h2>
+            <DifferenceTable visit={visit} title={w.changes} sides={[w.was, w.now]} differences={changes} />
           </div>
         )}
-        <form class="stack" method="post" action={visit.href(`/appels/brouillons/${slug}`)}>
-          <input type="hidden" name="version" value={String(version)} />
-          <DraftTasks {...{ visit, draft, faults }} />
-          {faults.length > 0 ? (
-            <section class="notice" data-kind="warning" aria-labelledby="faults">
-              <h2 id="faults" class="notice-title">
-                {w.faultsTitle(faults.length)}
-              </h2>
-              <DraftFaults {...{ visit, slug, file, faults }} />
-            </section>
-          ) : (
-            <section class="notice" data-kind="success" aria-labelledby="fine">
-              <h2 id="fine" class="notice-title">
-                {w.fine}
-              </h2>
-              <p>{w.publishLead}</p>
-              <button type="submit" class="button" name="act" value="publish">
-                {w.publish}
-              </button>
-            </section>
-          )}
-          {changes.length > 0 && (
-            <div class="stack">
-              <h2 id="changes">{w.changes}</h2>
-              <DifferenceTable
-                {...{ visit, title: w.changes, sides: [w.was, w.now], differences: changes }}
-              />
-            </div>
-          )}
-          <section class="stack" aria-labelledby="otherwise">
-            <h2 id="otherwise">{w.otherwise}</h2>
-            <p>
-              <a href={visit.href(`/appels/brouillons/${slug}/fichier`)}>{w.file}</a>
-            </p>
-            <button type="submit" class="button" data-kind="secondary" name="act" value="abandon">
-              {w.abandon}
-            </button>
-          </section>
-        </form>
+        <section class="stack" aria-labelledby="otherwise">
+          <h2 id="otherwise">{w.otherwise}</h2>
+          <p>
+            <a href={visit.href(`/appels/brouillons/${slug}/fichier`)}>{w.file}</a>
+          </p>
+          <ActButton visit={visit} draft={draft} act="abandon" label={w.abandon} />
+        </section>
       </>
     ),
   });
-}
+};
+
+/** POST of the same. Refused when the draft is no longer the one that was read. */
+export const postDraftAct: Screen = draftAct.postOn(showDraft);

@@ -1,13 +1,22 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
+import { isDateField } from '../calls/call-fields.rules.ts';
 import type { PublishFault } from '../calls/call-file.queries.ts';
 import type { CallFault } from '../calls/call-file.rules.ts';
 import { draftCallWords, publishCallWords } from '../calls/editor.messages.ts';
 import { callWords } from '../calls/messages.ts';
+import { assertPreparesCalls } from '../core/permissions.ts';
 import { type JsonObject, listUnder, textIn, textUnder, under } from '../model/draft-field.rules.ts';
 import { faultPlace, isCriterion } from './draft-parts.rules.ts';
-import type { EditionDraft } from './queries.ts';
+import { type EditionDraft, findEditionDraft } from './queries.ts';
+
+/** The draft at this address, for the programme office. */
+export async function openDraft(visit: Visit): Promise<EditionDraft> {
+  assertPreparesCalls(visit.viewer);
+  return found(await findEditionDraft(visit.ctx, visit.params['slug'] ?? ''));
+}
 
 /** The way back from a page of a draft; without a draft, from the list of drafts. */
 export function draftCrumbs(lang: Lang, draft?: EditionDraft): Crumb[] {
@@ -63,7 +72,8 @@ function faultSaid(file: JsonObject, fault: PublishFault, lang: Lang): string {
   if (fault.code === 'SHAPE' && named !== null) {
     const field = named[lang].charAt(0).toUpperCase() + named[lang].slice(1);
     const what = isCriterion(page) ? `${page} › ${field}` : field;
-    return empty ? w.empty(what) : w.wrong(what);
+    if (empty) return w.empty(what);
+    return isDateField(fault.at) ? w.wrongDate(what) : w.wrong(what);
   }
   const said = inLang(publishCallWords, lang)[fault.code](inWords(file, fault.at, lang));
   return fault.obtained ? `${said} ${w.obtained(obtainedSaid(file, fault.obtained, lang))}` : said;

@@ -1,24 +1,24 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import { withStandardDates } from '#kit/forms/typed-answers.ts';
 import { json, redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
-import { criterionFields } from '../calls/call-fields.rules.ts';
+import { criterionFields, isDateField } from '../calls/call-fields.rules.ts';
 import { checkCallFile } from '../calls/call-file.queries.ts';
 import { callDifferences, type Difference } from '../calls/difference.rules.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
 import { DifferenceTable } from '../calls/versions.component.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
-import { assertPreparesCalls } from '../core/permissions.ts';
 import { type DraftField, type JsonObject, listUnder, textIn, under } from '../model/draft-field.rules.ts';
 import { saveEditionDraft } from './draft.actions.ts';
-import { DraftFaults, draftCrumbs, draftName, placeOf } from './draft.component.tsx';
+import { DraftFaults, draftCrumbs, draftName, openDraft, placeOf } from './draft.component.tsx';
 import { type ItemAct, readFields, readItemAct } from './draft-form.rules.ts';
 import { actOnPart, isCriterion, isDraftPage, pageFields, partOf, withPart } from './draft-parts.rules.ts';
 import { DraftFields } from './fields.component.tsx';
-import { type EditionDraft, findEditionDraft } from './queries.ts';
+import type { EditionDraft } from './queries.ts';
 
 type Props = {
   readonly visit: Visit;
@@ -92,7 +92,10 @@ export const postDraftPage: Screen = async (visit) => {
   // A criterion that a colleague has just taken away is still read: what was typed in it is not lost.
   const fields = found(pageFields(draft.file, at) ?? (isCriterion(at) ? criterionFields : null));
   const posted = await visit.form();
-  const typed = readFields(fields, posted);
+  const dates = Object.keys(posted.values)
+    .filter(isDateField)
+    .map((name) => ({ kind: 'date', name, label: name }) as const);
+  const typed = readFields(fields, withStandardDates(posted, dates, visit.lang));
   const act = readItemAct(posted.text('act'));
   const part = act ? actOnPart(draft.file, at, typed, act) : typed;
   const done = await saveEditionDraft(visit.ctx, visit.viewer, {
@@ -110,11 +113,6 @@ export const postDraftPage: Screen = async (visit) => {
     return redirect(visit, `/appels/brouillons/${draft.slug}/${at}${act ? anchorOf(part, act) : ''}`);
   return draw(visit, { draft: await openDraft(visit), fields, part, isStale: true }, 409);
 };
-
-async function openDraft(visit: Visit): Promise<EditionDraft> {
-  assertPreparesCalls(visit.viewer);
-  return found(await findEditionDraft(visit.ctx, visit.params['slug'] ?? ''));
-}
 
 function pageOf(visit: Visit): string {
   return visit.params['page'] ?? '';
@@ -154,12 +152,9 @@ async function draw(visit: Visit, shown: Shown, status: number): Promise<Respons
     title,
     status,
     crumbs: draftCrumbs(lang, draft),
+    heading: { kicker: draftName(draft, lang) },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{draftName(draft, lang)}</p>
-          <h1>{title}</h1>
-        </header>
         {shown.isStale && <DraftConflict {...{ visit, draft, who, differences }} />}
         {faults.length > 0 && !shown.isStale && (
           <details class="notice" data-kind="info">

@@ -1,9 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { type Result, refuse } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { ErrorSummary, SelectField, TextField } from '#kit/forms/fields.tsx';
-import { formWords } from '#kit/forms/messages.ts';
-import { redirect } from '#kit/http/answers.ts';
-import { type Form, type FormState, untouched } from '#kit/http/form.ts';
+import { byField, declareForm } from '#kit/forms/declare-form.tsx';
+import type { WordedRefusal } from '#kit/forms/faults.ts';
+import type { Choice } from '#kit/forms/fields.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
@@ -14,86 +14,113 @@ import { type DraftAsked, openEditionDraft } from './draft.actions.ts';
 import { draftCrumbs, draftName } from './draft.component.tsx';
 import { callTemplates, listEditionDrafts } from './queries.ts';
 
-/** GET /appels/brouillons: the editions being prepared, and how to begin one. For the programme office; nobody else finds it. */
-export const showDrafts: Screen = async (visit) => {
-  assertPreparesCalls(visit.viewer);
-  return draw(visit, untouched, 200);
-};
-
-/** POST of the same: opens a draft, blank or from a published edition. One that is open already is gone on with. */
-export const postDraft: Screen = async (visit) => {
-  assertPreparesCalls(visit.viewer);
-  const posted = await visit.form();
-  const opened = await openEditionDraft(visit.ctx, visit.viewer, askedIn(posted));
-  if (opened.ok) return redirect(visit, `/appels/brouillons/${opened.value}`);
-  const fieldOf = { NAME_MISSING: 'nameFr', NAME_TAKEN: 'nameFr', UNKNOWN_EDITION: null, ALREADY_OPEN: null };
-  const faults = opened.refusals.map(({ code }) => ({ field: fieldOf[code], code }));
-  return draw(visit, { values: posted.values, faults }, 422);
-};
-
-function askedIn(posted: Form): DraftAsked {
-  if (posted.text('act') === 'erratum') return { kind: 'erratum', of: posted.text('of') };
-  const name = { fr: posted.text('nameFr'), en: posted.text('nameEn') };
-  return { kind: 'edition', name, from: posted.text('from') || null };
+/** What a new draft can start from. */
+interface Starts {
+  readonly calls: readonly Choice[];
+  readonly templates: readonly Choice[];
 }
 
-async function draw(visit: Visit, state: FormState, status: number): Promise<Response> {
-  const { ctx, lang } = visit;
-  const w = inLang(draftCallWords, lang);
-  const calls = (await listCalls(ctx)).map((one) => ({ value: one.slug, label: one.name[lang] }));
-  const templates = (await callTemplates()).map(({ key, file }) => ({
-    value: key,
-    label: `${w.template} ${file.name[lang]}`,
-  }));
-  const shared = { state, sentences: w };
-  const action = visit.href('/appels/brouillons');
+async function loadStarts({ ctx, viewer, lang }: Visit): Promise<Starts> {
+  assertPreparesCalls(viewer);
+  return {
+    calls: (await listCalls(ctx)).map((one) => ({ value: one.slug, label: one.name[lang] })),
+    templates: (await callTemplates()).map(({ key, file }) => ({
+      value: key,
+      label: `${draftCallWords.template[lang]} ${file.name[lang]}`,
+    })),
+  };
+}
+
+async function open({ ctx, viewer, lang }: Visit, asked: DraftAsked): Promise<Result<string, WordedRefusal>> {
+  const opened = await openEditionDraft(ctx, viewer, asked);
+  if (opened.ok) return opened;
+  return refuse(
+    ...opened.refusals.map(({ code }) => ({
+      code,
+      field: code.startsWith('NAME_') ? 'nameFr' : null,
+      sentence: draftCallWords[code][lang],
+    })),
+  );
+}
+
+const path = '/appels/brouillons';
+const opening = {
+  load: loadStarts,
+  refusals: {},
+  next: (slug: string) => `${path}/${slug}`,
+  back: () => path,
+};
+
+const erratum = declareForm({
+  ...opening,
+  form: ({ lang }, { calls }) => {
+    const w = inLang(draftCallWords, lang);
+    return {
+      path,
+      intro: w.erratumHint,
+      questions: [{ kind: 'choice', name: 'of', label: w.of, choices: calls, prompt: false }],
+      button: { label: w.openErratum, kind: 'secondary', name: 'act', value: 'erratum' },
+    };
+  },
+  act: (visit, _, { form }) => open(visit, { kind: 'erratum', of: form.text('of') }),
+});
+
+const edition = declareForm({
+  ...opening,
+  form: ({ lang }, { calls, templates }) => {
+    const w = inLang(draftCallWords, lang);
+    return {
+      path,
+      questions: [
+        { kind: 'text', name: 'nameFr', label: w.nameFr, maxlength: 200 },
+        { kind: 'text', name: 'nameEn', label: w.nameEn, maxlength: 200, optional: true },
+        {
+          kind: 'choice',
+          name: 'from',
+          label: w.from,
+          hint: w.fromHint,
+          prompt: w.blank,
+          choices: [...templates, ...calls],
+        },
+      ],
+      button: { label: w.openEdition, name: 'act', value: 'edition' },
+    };
+  },
+  act: (visit, _, { form }) => {
+    const name = { fr: form.text('nameFr'), en: form.text('nameEn') };
+    return open(visit, { kind: 'edition', name, from: form.text('from') || null });
+  },
+});
+
+/** GET /appels/brouillons: the editions being prepared, and how to begin one. For the programme office; nobody else finds it. */
+export const showDrafts: Screen = async (visit) => {
+  const w = inLang(draftCallWords, visit.lang);
+  const starts = await loadStarts(visit);
   return page(visit, {
     title: w.drafts,
-    status,
-    crumbs: draftCrumbs(lang),
+    heading: { lead: w.draftsLead },
+    crumbs: draftCrumbs(visit.lang),
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.drafts}</h1>
-          <p class="lead">{w.draftsLead}</p>
-        </header>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
         {await openDrafts(visit)}
-        {calls.length > 0 && (
-          <form class="form" method="post" action={action}>
+        {starts.calls.length > 0 && (
+          <>
             <h2>{w.erratum}</h2>
-            <p>{w.erratumHint}</p>
-            <SelectField {...shared} name="of" label={w.of} choices={calls} />
-            <button class="button" type="submit" name="act" value="erratum">
-              {w.openErratum}
-            </button>
-          </form>
+            <erratum.Form visit={visit} thing={starts} />
+          </>
         )}
-        <form class="form" method="post" action={action}>
-          <h2>{w.edition}</h2>
-          <TextField {...shared} name="nameFr" label={w.nameFr} maxlength={200} />
-          <TextField
-            {...shared}
-            name="nameEn"
-            label={w.nameEn}
-            optional={formWords.optional[lang]}
-            maxlength={200}
-          />
-          <SelectField
-            {...shared}
-            name="from"
-            label={w.from}
-            hint={w.fromHint}
-            choices={[{ value: '', label: w.blank }, ...templates, ...calls]}
-          />
-          <button class="button" type="submit" name="act" value="edition">
-            {w.openEdition}
-          </button>
-        </form>
+        <h2>{w.edition}</h2>
+        <edition.Form visit={visit} thing={starts} />
       </>
     ),
   });
-}
+};
+
+/** POST of the same: opens a draft, blank or from a published edition. */
+export const postDraft: Screen = byField('act', {
+  erratum: erratum.postOn(showDrafts),
+  '': edition.postOn(showDrafts),
+});
 
 async function openDrafts({ ctx, lang, href }: Visit) {
   const w = inLang(draftCallWords, lang);

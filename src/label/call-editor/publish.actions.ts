@@ -1,10 +1,10 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { checkCallFile, nextVersion, type PublishFault } from '../calls/call-file.queries.ts';
 import { type ReadEdition, readCallFile } from '../calls/call-file.rules.ts';
 import { callPermissions } from '../core/permissions.ts';
@@ -46,18 +46,16 @@ export async function publishCall(
     subject: `label/edition/${id}`,
     data: { slug: edition.slug, version: edition.version },
   };
-  return record<ReadEdition, PublishFault>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, once, at);
-      return addEdition(tx, edition, { id, at });
-    },
-    {
-      [onceConstraint]: { code: 'ALREADY_DONE', at: edition.slug },
-      edition_version: { code: 'VERSION_NOT_NEXT', at: String(edition.version + 1) },
-    },
-  );
+  const done = await runAction<ReadEdition, PublishFault>(ctx, {
+    allowed: those(callPermissions, 'call.publish'),
+    once,
+    work: (tx) => addEdition(tx, edition, { id, at }),
+    events: event,
+    constraints: { edition_version: { code: 'VERSION_NOT_NEXT', at: String(edition.version + 1) } },
+  });
+  return done.ok
+    ? done
+    : refuse(...done.refusals.map((one) => ('at' in one ? one : { code: one.code, at: edition.slug })));
 }
 
 /** Adds a version of a call inside an act; refuses one that does not follow the last. `edition_version` guards against a race. */

@@ -1,13 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { newId } from '#kit/base/ids.ts';
-import { TextArea } from '#kit/forms/fields.tsx';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { untouched } from '#kit/http/form.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import type { PublishFault } from '../calls/call-file.queries.ts';
 import { callFileOf, type ReadEdition } from '../calls/call-file.rules.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
 import { callWords } from '../calls/messages.ts';
@@ -16,8 +12,6 @@ import { checkCall, publishCall } from './publish.actions.ts';
 
 interface Shown {
   readonly text: string;
-  readonly once: string;
-  readonly faults: readonly PublishFault[];
   /** What was checked and can be published. */
   readonly fine: ReadEdition | null;
 }
@@ -26,7 +20,7 @@ interface Shown {
 export const showCallForm: Screen = async (visit) => {
   const from = visit.url.searchParams.get('depuis');
   const text = from === null ? '' : await nextFile(visit, from);
-  return form(visit, { text, once: newId(visit.ctx.now()), faults: [], fine: null }, 200);
+  return draw(visit, { text, fine: null });
 };
 
 async function nextFile(visit: Visit, slug: string): Promise<string> {
@@ -36,39 +30,54 @@ async function nextFile(visit: Visit, slug: string): Promise<string> {
   return JSON.stringify(callFileOf({ ...edition, content, version: call.version + 1 }), null, 2);
 }
 
-/** POST /appels/nouveau: checks, or publishes; what was typed is shown again with every fault. */
-export const postCallForm: Screen = async (visit) => {
-  const posted = await visit.form();
-  const text = posted.values['file'] ?? '';
-  const once = idempotencyKey(visit, posted.text('once'));
-  const isPublishing = posted.text('act') === 'publish';
-  const done = isPublishing
-    ? await publishCall(visit.ctx, visit.viewer, { text, once })
-    : await checkCall(visit.ctx, text);
-  if (!done.ok) {
-    const [twice] = done.refusals.filter((one) => one.code === 'ALREADY_DONE');
-    if (twice) return redirect(visit, `/appels/${twice.at}`);
-    return form(visit, { text, once, faults: done.refusals, fine: null }, 422);
-  }
-  if (isPublishing) return redirect(visit, `/appels/${done.value.slug}`);
-  return form(visit, { text, once, faults: [], fine: done.value }, 200);
-};
+const publication = declareForm<Shown, never, string | Shown>({
+  load: () => ({ text: '', fine: null }),
+  form: ({ lang }, { text }) => {
+    const w = inLang(publishCallWords, lang);
+    return {
+      path: '/appels/nouveau',
+      values: { file: text },
+      questions: [{ kind: 'long', name: 'file', label: w.file, hint: w.fileHint, lines: 24 }],
+      button: [
+        { label: w.check, name: 'act', value: 'check' },
+        { label: w.publish, kind: 'secondary', name: 'act', value: 'publish' },
+      ],
+    };
+  },
+  act: async ({ ctx, viewer, lang }, _, { form, once }) => {
+    const text = form.values['file'] ?? '';
+    const isPublishing = form.text('act') === 'publish';
+    const done = isPublishing ? await publishCall(ctx, viewer, { text, once }) : await checkCall(ctx, text);
+    if (done.ok) return ok(isPublishing ? `/appels/${done.value.slug}` : { text, fine: done.value });
+    const twice = done.refusals.find((one) => one.code === 'ALREADY_DONE');
+    if (twice) return ok(`/appels/${twice.at}`);
+    const w = inLang(publishCallWords, lang);
+    return refuse(...done.refusals.map(({ code, at }) => ({ field: 'file', code, sentence: w[code](at) })));
+  },
+  refusals: {},
+  next: (done, visit) => (typeof done === 'string' ? done : draw(visit, done)),
+  back: () => '/appels',
+});
 
-async function form(visit: Visit, shown: Shown, status: number): Promise<Response> {
+/** POST /appels/nouveau: checks, or publishes. */
+export const postCallForm: Screen = publication.postOn(draw);
+
+async function draw(visit: Visit, shown: Shown): Promise<Response> {
+  const checked = shown.fine?.content;
   const { lang } = visit;
   const w = inLang(publishCallWords, lang);
   const calls = await listCalls(visit.ctx);
   return page(visit, {
     title: w.title,
-    status,
     crumbs: [{ path: '/appels', label: callWords.calls[lang] }],
+    heading: { lead: w.lead },
+    notice: checked && {
+      kind: 'success',
+      title: w.fine,
+      text: w.holds(checked.criteria.length, checked.rules.length, checked.cases.length),
+    },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
-        <Outcome visit={visit} shown={shown} />
         {calls.length > 0 && (
           <nav aria-labelledby="start-from">
             <h2 id="start-from">{w.startFrom}</h2>
@@ -83,49 +92,8 @@ async function form(visit: Visit, shown: Shown, status: number): Promise<Respons
             </ul>
           </nav>
         )}
-        <form class="form" method="post" action={visit.href('/appels/nouveau')}>
-          <IdempotencyKey visit={visit} state={{ values: { once: shown.once }, faults: [] }} />
-          <TextArea
-            {...{ name: 'file', label: w.file, hint: w.fileHint, rows: 24, value: shown.text }}
-            {...{ state: untouched, sentences: {} }}
-          />
-          <div class="form-actions">
-            <button class="button" type="submit" name="act" value="check">
-              {w.check}
-            </button>
-            <button class="button" data-kind="secondary" type="submit" name="act" value="publish">
-              {w.publish}
-            </button>
-          </div>
-        </form>
+        <publication.Form visit={visit} thing={shown} />
       </>
     ),
   });
-}
-
-function Outcome({ visit, shown }: { readonly visit: Visit; readonly shown: Shown }) {
-  const w = inLang(publishCallWords, visit.lang);
-  const { faults, fine } = shown;
-  if (fine !== null) {
-    const { criteria, rules, cases } = fine.content;
-    return (
-      <div class="notice" data-kind="success" role="status">
-        <p class="notice-title">{w.fine}</p>
-        <p>{w.holds(criteria.length, rules.length, cases.length)}</p>
-      </div>
-    );
-  }
-  if (faults.length === 0) return null;
-  return (
-    <div class="error-summary" role="alert" tabindex={-1} aria-labelledby="error-summary-title">
-      <h2 id="error-summary-title">{w.faults(faults.length)}</h2>
-      <ul>
-        {faults.map((one) => (
-          <li key={`${one.code} ${one.at}`}>
-            <a href="#f-file">{w[one.code](one.at)}</a>
-          </li>
-        ))}
-      </ul>
-    </div>
-  );
 }

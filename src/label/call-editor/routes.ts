@@ -1,9 +1,9 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, signedIn, those } from '#kit/http/route-line.ts';
+import { at, form, signedIn, those } from '#kit/http/route-line.ts';
 import { callPermissions } from '../core/permissions.ts';
 import { postDraftAct, showDraft } from './detail.page.tsx';
 import { postDraftPage, showDraftPage } from './edit.page.tsx';
-import { postDraftFile, showDraftFile } from './edit-file.page.tsx';
+import { draftFileForm } from './edit-file.page.ts';
 import { postDraft, showDrafts } from './list.page.tsx';
 import { postCallForm, showCallForm } from './publish.page.tsx';
 
@@ -16,8 +16,7 @@ export const callEditorRoutes: readonly Route[] = [
   at('POST', '/appels/brouillons', signedIn(), postDraft),
   at('GET', '/appels/brouillons/:slug', signedIn(), showDraft),
   at('POST', '/appels/brouillons/:slug', signedIn(), postDraftAct),
-  at('GET', '/appels/brouillons/:slug/fichier', signedIn(), showDraftFile),
-  at('POST', '/appels/brouillons/:slug/fichier', signedIn(), postDraftFile),
+  ...form('/appels/brouillons/:slug/fichier', signedIn(), draftFileForm),
   at('GET', '/appels/brouillons/:slug/:page', signedIn(), showDraftPage),
   at('POST', '/appels/brouillons/:slug/:page', signedIn(), postDraftPage),
 ];

@@ -9,7 +9,15 @@ export const yesNo = (yes: Said, no: Said) => [
 ];
 export const cites: DraftField = { kind: 'cites', name: 'sources', label: said('Sources', 'Sources') };
 export const name: DraftField = { kind: 'said', name: 'name', label: said('Nom', 'Name') };
-export const dateHint = said('2027-03-31, 2027-03 ou 2027.', '2027-03-31, 2027-03 or 2027.');
+export const dateHint = said(
+  'Par exemple 31/03/2027, 03/2027 ou 2027.',
+  'For example 31/03/2027, 03/2027 or 2027.',
+);
+
+/** Whether the field at this path, such as `facts.0.date`, holds a day, a month or a year. */
+export function isDateField(path: string): boolean {
+  return /(^|\.)(opens|closes|validUntil|date)$/.test(path);
+}
 
 /** What binds a call as a whole: who, when, how many, how long, how it is scored. */
 export const frameFields: readonly DraftField[] = [

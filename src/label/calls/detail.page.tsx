@@ -238,18 +238,10 @@ export const showCall: Screen = async (visit) => {
     title: call.name[lang],
     description: w.callLead(call.content.territory[lang]),
     crumbs: [{ path: '/appels', label: callWords.calls[lang] }],
+    heading: { kicker: w.call, lead: w.callLead(call.content.territory[lang]) },
+    actions: [{ path: printed, label: printCallWords.print[lang] }],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{w.call}</p>
-          <h1>{call.name[lang]}</h1>
-          <p class="lead">{w.callLead(call.content.territory[lang])}</p>
-          <div class="page-actions">
-            <a class="button" data-kind="secondary" href={visit.href(printed)}>
-              {printCallWords.print[lang]}
-            </a>
-          </div>
-        </header>
         <CallTerms visit={visit} call={call} />
         <CallVersions
           {...{ visit, call, before: before?.call ?? null, last: versions.at(-1) ?? call.version }}

@@ -81,6 +81,14 @@ export const draftCallWords = {
     fr: (what: string) => `${what} : ce qui est écrit ne convient pas.`,
     en: (what: string) => `${what}: what is written does not suit.`,
   },
+  wrongDate: {
+    fr: (what: string) => `${what} : saisissez une date, par exemple 31/12/2026.`,
+    en: (what: string) => `${what}: enter a date, for example 31 December 2026.`,
+  },
+  NOT_READY: {
+    fr: 'Le brouillon n’a pas été publié. Corrigez les points listés ci-dessous.',
+    en: 'The draft was not published. Fix the problems listed below.',
+  },
   fine: { fr: 'Rien n’empêche de publier', en: 'Nothing prevents publication' },
   publishLead: {
     fr: 'Une fois publiée, cette version ne change plus : chacun la lit, les candidatures y répondent.',
@@ -168,10 +176,6 @@ export const publishCallWords = {
   },
   check: { fr: 'Vérifier', en: 'Check' },
   publish: { fr: 'Publier', en: 'Publish' },
-  faults: {
-    fr: (n: number) => `${n} ${n > 1 ? 'points' : 'point'} à reprendre avant de publier`,
-    en: (n: number) => `${n} ${n === 1 ? 'point' : 'points'} to mend before publishing`,
-  },
   fine: {
     fr: 'Rien à redire : cette version peut être publiée.',
     en: 'Nothing to mend: this version can be published.',

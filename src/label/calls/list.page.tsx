@@ -20,32 +20,22 @@ export const showCalls: Screen = async (visit) => {
   return page(visit, {
     title: w.calls,
     description: w.callsLead,
-    body: (
-      <>
-        <header class="page-head">
-          <h1>{w.calls}</h1>
-          <p class="lead">{w.callsLead}</p>
-          {mayWithAny(visit.viewer, callPermissions, 'call.publish') && (
-            <div class="page-actions">
-              <a class="button" href={visit.href('/appels/brouillons')}>
-                {draftCallWords.drafts[lang]}
-              </a>
-              <a class="button" data-kind="secondary" href={visit.href('/appels/nouveau')}>
-                {publishCallWords.title[lang]}
-              </a>
-            </div>
-          )}
-        </header>
-        {calls.length === 0 ? (
-          <div class="empty">
-            <h2>{w.noCall}</h2>
-            <p>{w.noCallHint}</p>
-          </div>
-        ) : (
-          <Editions visit={visit} calls={calls} />
-        )}
-      </>
-    ),
+    heading: { lead: w.callsLead },
+    actions: mayWithAny(visit.viewer, callPermissions, 'call.publish')
+      ? [
+          { path: '/appels/brouillons', label: draftCallWords.drafts[lang], main: true },
+          { path: '/appels/nouveau', label: publishCallWords.title[lang] },
+        ]
+      : [],
+    body:
+      calls.length === 0 ? (
+        <div class="empty">
+          <h2>{w.noCall}</h2>
+          <p>{w.noCallHint}</p>
+        </div>
+      ) : (
+        <Editions visit={visit} calls={calls} />
+      ),
   });
 };
 

@@ -25,18 +25,10 @@ export const printCall: Screen = async (visit) => {
       { path: '/appels', label: callWords.calls[lang] },
       { path: `/appels/${call.slug}`, label: call.name[lang] },
     ],
+    heading: { kicker: w.subtitle(call.version), text: call.name[lang], lead: w.lead },
+    actions: [{ path: `/appels/${call.slug}/edition.pdf?version=${call.version}`, label: w.pdf, main: true }],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{w.subtitle(call.version)}</p>
-          <h1>{call.name[lang]}</h1>
-          <p class="lead">{w.lead}</p>
-          <div class="page-actions">
-            <a class="button" href={visit.href(`/appels/${call.slug}/edition.pdf?version=${call.version}`)}>
-              {w.pdf}
-            </a>
-          </div>
-        </header>
         <nav class="stack contents" aria-labelledby="contents">
           <h2 id="contents">{w.contents}</h2>
           <ol>

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { JsonObject } from '../model/draft-field.rules.ts';
 import { callFields } from './call-fields.rules.ts';
@@ -61,18 +62,13 @@ export function CallVersions({ visit, call, before, last }: CallVersionsProps) {
   return (
     <>
       {version < last && (
-        <div class="notice" data-kind="warning">
+        <Notice kind="warning">
           <p>
             {w.replaced(version)} <a href={visit.href(`/appels/${slug}`)}>{w.seeVersion(last)}</a>
           </p>
-        </div>
+        </Notice>
       )}
-      {content.effect && (
-        <div class="notice" data-kind="info">
-          <p class="notice-title">{w.effect}</p>
-          <p>{content.effect[lang]}</p>
-        </div>
-      )}
+      {content.effect && <Notice kind="info" title={w.effect} text={content.effect[lang]} />}
       {before && (
         <div class="stack">
           <h2 id="changes">{w.changes(before.version)}</h2>

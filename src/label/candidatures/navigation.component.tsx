@@ -2,6 +2,7 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
+import { type Tab, Tabs } from '#kit/ui/page-head.tsx';
 import { dossierNavWords } from '../core/dossier.messages.ts';
 
 const words = {
@@ -40,24 +41,17 @@ const places = [
   ['dossier/recusations', 'challenge'],
 ] as const;
 
-/** The rooms of a team's file, the same on each of its pages. */
+/** The tabs of a team's file, the same on each of its pages. */
+export function dossierTabs(lang: Lang, slug: string): Tab[] {
+  return places.map(([place, word]) => ({
+    path: `/candidatures/${slug}/${place}`,
+    label: dossierNavWords[word][lang],
+  }));
+}
+
+/** The same tabs, for a page that draws its own heading. */
 export function DossierNav({ visit, slug }: { visit: Visit; slug: string }) {
-  return (
-    <nav class="no-print" aria-label={dossierNavWords.label[visit.lang]}>
-      <ul class="row">
-        {places.map(([place, word]) => {
-          const path = `/candidatures/${slug}/${place}`;
-          return (
-            <li key={place}>
-              <a href={visit.href(path)} aria-current={visit.path === path ? 'page' : undefined}>
-                {dossierNavWords[word][visit.lang]}
-              </a>
-            </li>
-          );
-        })}
-      </ul>
-    </nav>
-  );
+  return <Tabs visit={visit} tabs={dossierTabs(visit.lang, slug)} />;
 }
 
 interface Props {

@@ -1,6 +1,8 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { PageHead } from '#kit/ui/page-head.tsx';
 import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { labelWords, stateNames, stateTones } from '../core/messages.ts';
 import type { Expectation } from './expected-now.rules.ts';
@@ -36,10 +38,10 @@ export function StandingBadge({ visit, candidature }: CandidatureSignsProps) {
 export function StandingNotice({ visit, candidature }: CandidatureSignsProps) {
   const w = inLang(labelWords, visit.lang);
   if (candidature.standing === 'real') return null;
-  return (
-    <div class="notice" data-kind={candidature.standing === 'rehearsal' ? 'warning' : 'info'}>
-      <p>{candidature.standing === 'rehearsal' ? w.rehearsal : w.historical}</p>
-    </div>
+  return candidature.standing === 'rehearsal' ? (
+    <Notice kind="warning" text={w.rehearsal} />
+  ) : (
+    <Notice kind="info" text={w.historical} />
   );
 }
 
@@ -60,15 +62,18 @@ interface LabelHeadProps {
 
 /** What heads a page of the life of a label: whose it is, and where it stands. */
 export function LabelHead({ visit, candidature, title, lead }: LabelHeadProps) {
+  const details = (
+    <p>
+      <StateBadge visit={visit} candidature={candidature} />
+    </p>
+  );
   return (
-    <header class="page-head">
-      <p class="page-kicker">{candidature.title[visit.lang]}</p>
-      <h1>{title}</h1>
-      <p>
-        <StateBadge visit={visit} candidature={candidature} />
-      </p>
-      <p class="lead">{lead}</p>
-    </header>
+    <PageHead
+      visit={visit}
+      title={title}
+      heading={{ kicker: candidature.title[visit.lang], lead, details }}
+      actions={[]}
+    />
   );
 }
 
@@ -79,13 +84,13 @@ export function ExpectedLine({ visit, expected }: ExpectedLineProps) {
   const w = inLang(expectedWords, visit.lang);
   const late = expected.some((one) => (one.days ?? 0) < 0);
   return (
-    <div class="notice" data-kind={late ? 'warning' : 'info'}>
+    <Notice kind={late ? 'warning' : 'info'}>
       <p>
         <span class="notice-kind">{w.title}</span>{' '}
         {expected.length === 0
           ? w.nothing
           : expected.map((one) => expectedSentence(one, visit.lang)).join(' ')}
       </p>
-    </div>
+    </Notice>
   );
 }

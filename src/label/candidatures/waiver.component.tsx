@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { Cited } from '../core/citation.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import type { Waiver } from './waivers.queries.ts';
@@ -11,7 +12,7 @@ export function WaiverNote({ visit, waiver }: { visit: Visit; waiver: Waiver }) 
   const w = inLang(labelWords, lang);
   const when = waiver.dateWords?.[lang] ?? formatPartialDate(waiver.knownDate, lang);
   return (
-    <div class="notice" data-kind="info">
+    <Notice kind="info">
       <p>
         <span class="notice-kind">
           {w.waived}
@@ -21,6 +22,6 @@ export function WaiverNote({ visit, waiver }: { visit: Visit; waiver: Waiver }) 
         {waiver.basis !== null && ` ${w.waivedOn(waiver.basis)}`}
       </p>
       <Cited visit={visit} sources={waiver.sources} />
-    </div>
+    </Notice>
   );
 }

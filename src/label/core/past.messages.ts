@@ -42,6 +42,7 @@ export const pastWords = {
     fr: 'Fin du label, si elle diffère de l’appel',
     en: 'End of the label, if it differs from the call',
   },
+  details: { fr: 'Autres informations', en: 'More details' },
   outsideCall: { fr: 'Label accordé hors appel', en: 'Label granted outside the call' },
   thematic: { fr: 'Label thématique', en: 'Thematic label' },
   item: { fr: 'Point concerné, pour une dispense', en: 'Item concerned, for a waiver' },
@@ -60,7 +61,7 @@ export const pastWords = {
 
 export const pastRefusals: Readonly<Record<PastFault, Said>> = {
   DATE_INVALID: {
-    fr: 'Écrivez une date comme 2021-03-31, 2021-03 ou 2021.',
+    fr: 'Saisissez une date, par exemple 31/03/2021, 03/2021 ou 2021.',
     en: 'Write a date such as 2021-03-31, 2021-03 or 2021.',
   },
   DATE_ORDER: {

@@ -1,11 +1,11 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { type CallDoor, depositDoor } from '../calls/opening-period.rules.ts';
 import { lastEdition } from '../calls/queries.ts';
@@ -104,15 +104,15 @@ export async function fileCandidature(
   if (!may(viewer, labelPermissions, 'candidature.file', own.organisationId)) throw new Stop('FORBIDDEN');
   // Waiting for a colleague's save must not make a deposit late.
   const received = ctx.now();
-  return record<Filed, FilingRefusal>(
-    ctx,
-    ({ candidatureId, number, sha256, from, to }) => ({
+  return runAction<Filed, FilingRefusal>(ctx, {
+    allowed: those(labelPermissions, 'candidature.file'),
+    once: input.once,
+    events: ({ candidatureId, number, sha256, from, to }) => ({
       event: 'candidature.filed',
       subject: `label/candidature/${candidatureId}`,
       data: { number, sha256, from, to },
     }),
-    async (tx) => {
-      await claimOnce(tx, input.once, ctx.now());
+    work: async (tx) => {
       // From here on nobody else changes this draft: what is checked is what is frozen.
       await holdCandidature(tx, own.id);
       const held: Ctx = { ...ctx, db: readOnly(tx) };
@@ -142,8 +142,7 @@ export async function fileCandidature(
       await tellPeople(tx, ctx.now(), contact ? [contact] : askers, mail);
       return ok(filed);
     },
-    { [onceConstraint]: { code: 'ALREADY_DONE' } },
-  );
+  });
 }
 
 interface Decided {

@@ -10,7 +10,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
-import { DossierNav, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierTabs, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
@@ -274,14 +274,13 @@ export const showComparison: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     crumbs: ours ? fileCrumbs(lang, slug, title) : publicCrumbs(lang, slug, title),
+    heading: {
+      kicker: title[lang],
+      lead: from !== undefined && to !== undefined && w.fromTo(nameOf(from), nameOf(to)),
+    },
+    tabs: ours ? dossierTabs(lang, slug) : [],
     body: (
       <>
-        {ours && <DossierNav visit={visit} slug={slug} />}
-        <header class="page-head">
-          <p class="page-kicker">{title[lang]}</p>
-          <h1>{w.title}</h1>
-          {from !== undefined && to !== undefined && <p class="lead">{w.fromTo(nameOf(from), nameOf(to))}</p>}
-        </header>
         {versions.length > 1 && (
           <Choice
             visit={visit}

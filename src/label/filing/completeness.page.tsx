@@ -1,8 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
-import { DossierNav, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { WaiverNote } from '../candidatures/waiver.component.tsx';
@@ -24,18 +25,14 @@ export const showCompleteness: Screen = async (visit) => {
   return page(visit, {
     title: w.checkTitle,
     crumbs: fileCrumbs(lang, slug, candidature.title),
+    heading: { lead: w.checkLead },
+    tabs: dossierTabs(lang, slug),
     body: (
       <>
-        <DossierNav visit={visit} slug={slug} />
-        <header class="page-head">
-          <h1>{w.checkTitle}</h1>
-          <p class="lead">{w.checkLead}</p>
-        </header>
         {file && candidature.standing !== 'historical' && (
           <ExpectedLine visit={visit} expected={file.expected} />
         )}
-        <div class="notice" data-kind={missing.length === 0 ? 'success' : 'warning'}>
-          <p>{w.missingCount(missing.length)}</p>
+        <Notice kind={missing.length === 0 ? 'success' : 'warning'} text={w.missingCount(missing.length)}>
           {missing.length === 0 && (
             <p>
               <a class="button" href={visit.href(`/candidatures/${slug}/depot`)}>
@@ -43,7 +40,7 @@ export const showCompleteness: Screen = async (visit) => {
               </a>
             </p>
           )}
-        </div>
+        </Notice>
         <MissingList visit={visit} slug={slug} missing={missing} />
         <Listed
           visit={visit}

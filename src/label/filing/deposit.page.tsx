@@ -8,7 +8,7 @@ import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
-import { DossierNav, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierTabs, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { labelWords } from '../core/messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
@@ -37,19 +37,11 @@ export const showDeposit: Screen = async (visit) => {
   return page(visit, {
     title: w.frozen(number),
     crumbs: ours ? fileCrumbs(lang, slug, title) : publicCrumbs(lang, slug, title),
+    heading: { kicker: title[lang] },
+    tabs: ours ? dossierTabs(lang, slug) : [],
+    notice: ours && { kind: 'success', title: w.done(number), text: w.livesOn },
     body: (
       <>
-        {ours && <DossierNav visit={visit} slug={slug} />}
-        <header class="page-head">
-          <p class="page-kicker">{title[lang]}</p>
-          <h1>{w.frozen(number)}</h1>
-        </header>
-        {ours && (
-          <div class="notice" data-kind="success" role="status">
-            <p class="notice-title">{w.done(number)}</p>
-            <p>{w.livesOn}</p>
-          </div>
-        )}
         <p class="no-print">
           <a href={visit.href(`/candidatures/${slug}/depots/comparaison`)}>{comparisonWords.link[lang]}</a>
         </p>

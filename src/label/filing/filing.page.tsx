@@ -1,17 +1,15 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { newId } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
-import { ErrorSummary, sentenceOf } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { WordedRefusal } from '#kit/forms/faults.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { type CallDoor, depositDoor } from '../calls/opening-period.rules.ts';
 import { lastEdition } from '../calls/queries.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
-import { DossierNav, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { doorSaid } from '../candidatures/status.component.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
@@ -27,42 +25,46 @@ import { filingWords } from './messages.ts';
 import { MissingList } from './missing-items.component.tsx';
 import { readFiling } from './queries.ts';
 
-/** GET /candidatures/:slug/depot: everything that filing would freeze, to read again before attesting. */
-export const showFiling: Screen = async (visit) => draw(visit, await ownDossier(visit), untouched, 200);
-
-/** POST of the same: files, or shows the summary again, up to date, with every reason at once. */
-export const postFiling: Screen = async (visit) => {
-  const candidature = await ownDossier(visit);
-  const { slug } = candidature;
-  const posted = await visit.form();
-  const done = await fileCandidature(visit.ctx, visit.viewer, {
-    slug,
-    seen: posted.text('seen'),
-    attests: posted.text('attests') === 'yes' ? 'yes' : 'no',
-    once: posted.text('once') || newId(visit.ctx.now()),
-    linkTo: (path) => `${visit.site.publicUrl}${path}`,
-  });
-  if (done.ok) return redirect(visit, `/candidatures/${slug}/depots/${done.value.number}`);
-  if (done.refusals.some((one) => one.code === 'ALREADY_DONE')) {
-    const last = (await listDeposits(visit.ctx, candidature.id)).at(-1);
-    return redirect(
-      visit,
-      last ? `/candidatures/${slug}/depots/${last.number}` : `/candidatures/${slug}/depot`,
+const filing = declareForm({
+  // `seen` is the posted one: if the draft changed since, the page shows a new form, whose box must be ticked again.
+  load: async (visit) => ({ candidature: await ownDossier(visit), seen: (await visit.form()).text('seen') }),
+  form: ({ lang }, { candidature, seen }) => ({
+    path: `/candidatures/${candidature.slug}/depot`,
+    hidden: { seen },
+    questions: [{ kind: 'tick', name: 'attests', label: filingWords.attests[lang] }],
+    button: filingWords.button[lang],
+  }),
+  act: async (
+    { ctx, viewer, site, lang },
+    { candidature, seen },
+    { form, once },
+  ): Promise<Result<number | undefined, WordedRefusal>> => {
+    const done = await fileCandidature(ctx, viewer, {
+      slug: candidature.slug,
+      seen,
+      attests: form.text('attests') === 'yes' ? 'yes' : 'no',
+      once,
+      linkTo: (path) => `${site.publicUrl}${path}`,
+    });
+    if (done.ok) return ok(done.value.number);
+    const faults = done.refusals.flatMap(({ code }) =>
+      code === 'ALREADY_DONE'
+        ? []
+        : [{ code, field: code === 'ATTEST_REQUIRED' ? 'attests' : null, sentence: filingWords[code][lang] }],
     );
-  }
-  const faults = done.refusals.map(({ code }) => ({
-    field: code === 'ATTEST_REQUIRED' ? 'attests' : null,
-    code,
-  }));
-  return draw(visit, candidature, { values: posted.values, faults }, 422);
-};
+    return faults.length > 0
+      ? refuse(...faults)
+      : ok((await listDeposits(ctx, candidature.id)).at(-1)?.number);
+  },
+  refusals: {},
+  next: (number, _, { candidature }) =>
+    `/candidatures/${candidature.slug}/${number ? `depots/${number}` : 'depot'}`,
+  back: (_, { candidature }) => `/candidatures/${candidature.slug}/depot`,
+});
 
-async function draw(
-  visit: Visit,
-  candidature: Candidature,
-  state: FormState,
-  status: number,
-): Promise<Response> {
+/** GET /candidatures/:slug/depot: everything that filing would freeze, to read again before attesting. */
+export const showFiling: Screen = async (visit) => {
+  const candidature = await ownDossier(visit);
   const { ctx, lang } = visit;
   const w = inLang(filingWords, lang);
   const { slug, call } = candidature;
@@ -74,21 +76,12 @@ async function draw(
   const same = lastContent !== undefined && frozenFingerprint(lastContent) === draftFingerprint(toFreeze);
   return page(visit, {
     title: last ? w.again : w.title,
-    status,
     crumbs: fileCrumbs(lang, slug, candidature.title),
+    heading: { lead: w.lead },
+    tabs: dossierTabs(lang, slug),
+    notice: last && same && { kind: 'info', text: w.unchanged(last.number) },
     body: (
       <>
-        <DossierNav visit={visit} slug={slug} />
-        <header class="page-head">
-          <h1>{last ? w.again : w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
-        {last && same && (
-          <div class="notice" data-kind="info">
-            <p>{w.unchanged(last.number)}</p>
-          </div>
-        )}
         <MissingList visit={visit} slug={slug} missing={missing} />
         <FrozenAnswers visit={visit} slug={slug} call={call.content} content={frozenPart(toFreeze)} />
         <FrozenSupport visit={visit} slug={slug} content={frozenPart(toFreeze)} />
@@ -97,7 +90,6 @@ async function draw(
           visit={visit}
           candidature={candidature}
           seen={draftFingerprint(toFreeze)}
-          state={state}
           missing={missing.length}
           door={depositDoor(candidature, ctx.now(), await lastEdition(ctx, call.slug))}
         />
@@ -105,18 +97,20 @@ async function draw(
       </>
     ),
   });
-}
+};
+
+/** POST of the same: files, or shows the summary again, up to date, with every reason at once. */
+export const postFiling: Screen = filing.postOn(showFiling);
 
 type FormProps = {
   readonly visit: Visit;
   readonly candidature: Candidature;
   readonly seen: string;
-  readonly state: FormState;
   readonly missing: number;
   readonly door: CallDoor;
 };
 
-function FilingForm({ visit, candidature, seen, state, missing, door }: FormProps) {
+function FilingForm({ visit, candidature, seen, missing, door }: FormProps) {
   const w = inLang(filingWords, visit.lang);
   const file = `/candidatures/${candidature.slug}/dossier/verification`;
   if (!mayStillChange(candidature.state)) return <Blocked reason={w.notNow} label={w.button} />;
@@ -135,26 +129,8 @@ function FilingForm({ visit, candidature, seen, state, missing, door }: FormProp
       </>
     );
   }
-  const fault = state.faults.find((one) => one.field === 'attests');
-  return (
-    <form class="form" method="post" action={visit.href(`/candidatures/${candidature.slug}/depot`)}>
-      <IdempotencyKey visit={visit} />
-      <input type="hidden" name="seen" value={seen} />
-      <div class="field" data-state={fault ? 'error' : undefined}>
-        {fault && <p class="field-error">{sentenceOf(fault, w)}</p>}
-        <div class="choice">
-          <input type="checkbox" id="f-attests" name="attests" value="yes" />
-          <label for="f-attests">{w.attests}</label>
-        </div>
-      </div>
-      {door.until !== null && <p class="field-hint">{doorSaid(door, visit.lang)}</p>}
-      <div class="form-actions">
-        <button type="submit" class="button">
-          {w.button}
-        </button>
-      </div>
-    </form>
-  );
+  const deadline = door.until !== null && doorSaid(door, visit.lang);
+  return <filing.Form visit={visit} thing={{ candidature, seen }} intro={deadline} />;
 }
 
 /** A refused act stays visible, with its reason. */

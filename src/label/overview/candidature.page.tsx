@@ -10,6 +10,7 @@ import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Unknown } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { auditWords, noticeWords } from '../audits/messages.ts';
 import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
@@ -246,45 +247,29 @@ export const showCandidature: Screen = async (visit) => {
     title: candidature.title[lang],
     description: candidature.about[lang] || candidature.title[lang],
     crumbs: [{ path: '/candidatures', label: w.candidatures }],
+    heading: {
+      kicker: <a href={visit.href(`/appels/${candidature.call.slug}`)}>{candidature.call.name[lang]}</a>,
+      lead:
+        candidature.carrier === '' ? (
+          <Unknown text={labelsWords.carrierUnknown[lang]} />
+        ) : (
+          `${w.carriedBy} ${candidature.carrier}.`
+        ),
+      details: (
+        <p class="row">
+          <StateBadge visit={visit} candidature={candidature} />{' '}
+          <StandingBadge visit={visit} candidature={candidature} />
+        </p>
+      ),
+    },
+    actions: [
+      ours && { path: `/candidatures/${candidature.slug}/dossier`, label: w.openDossier, main: true },
+      { path: `/candidatures/${candidature.slug}/fil`, label: dossierNavWords.thread[lang] },
+    ],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">
-            <a href={visit.href(`/appels/${candidature.call.slug}`)}>{candidature.call.name[lang]}</a>
-          </p>
-          <h1>{candidature.title[lang]}</h1>
-          <p class="row">
-            <StateBadge visit={visit} candidature={candidature} />{' '}
-            <StandingBadge visit={visit} candidature={candidature} />
-          </p>
-          <p class="lead">
-            {candidature.carrier === '' ? (
-              <Unknown text={labelsWords.carrierUnknown[lang]} />
-            ) : (
-              `${w.carriedBy} ${candidature.carrier}.`
-            )}
-          </p>
-          <div class="page-actions">
-            {ours && (
-              <a class="button" href={visit.href(`/candidatures/${candidature.slug}/dossier`)}>
-                {w.openDossier}
-              </a>
-            )}
-            <a
-              class="button"
-              data-kind="secondary"
-              href={visit.href(`/candidatures/${candidature.slug}/fil`)}
-            >
-              {dossierNavWords.thread[lang]}
-            </a>
-          </div>
-        </header>
         <StandingNotice visit={visit} candidature={candidature} />
-        {!isPublic && (
-          <div class="notice" data-kind="info">
-            <p>{openingWords.onlyYou[lang]}</p>
-          </div>
-        )}
+        {!isPublic && <Notice kind="info" text={openingWords.onlyYou[lang]} />}
         {candidature.about[lang] !== '' && <p>{candidature.about[lang]}</p>}
         <WhereItApplies visit={visit} map={map} />
         {file && candidature.standing !== 'historical' && (

@@ -1,23 +1,23 @@
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
-import { ErrorSummary, TextArea } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { codeOf } from '#kit/forms/faults.ts';
+import { readForm } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { personName, type TeamMember } from '#people/public.ts';
+import { personName } from '#people/public.ts';
 import { listDeposits } from '../candidatures/deposits.queries.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { takesOutsideAdvice } from '../committee/advice.queries.ts';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { outsideAdviceWords } from '../core/outside-advice.messages.ts';
-import { actOn, contactsOf, deskOf, refusedForm } from '../examination/access.page.ts';
+import { contactsOf, deskOf } from '../examination/access.page.ts';
 import { changeContact } from '../examination/contact.actions.ts';
-import { ContactField, DeskHead } from '../examination/desk.component.tsx';
+import { DeskHead } from '../examination/desk.component.tsx';
 import { addOfficeNote } from '../examination/notes.actions.ts';
 import { listNotes, type OfficeNote } from '../examination/queries.ts';
 import { noteForm } from '../examination/requests.rules.ts';
@@ -25,15 +25,69 @@ import { DepositList } from '../filing/deposit-list.component.tsx';
 import type { CandidatureEvent } from '../model/candidature-states.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 
+const noteAddition = declareForm({
+  load: ({ params }) => params['slug'] ?? '',
+  form: ({ lang }, slug) => ({
+    path: `/instruction/${slug}/notes`,
+    questions: [{ kind: 'long', name: 'note', label: instructionWords.note[lang], maxlength: 5000 }],
+    button: { label: instructionWords.addNote[lang], kind: 'secondary' },
+  }),
+  act: async ({ ctx, viewer }, slug, { form, once }) => {
+    const read = readForm(form, noteForm);
+    return read.ok ? ok(await addOfficeNote(ctx, viewer, { slug, once, said: read.value.note })) : read;
+  },
+  refusals: instructionRefusals as Readonly<Record<string, Said>>,
+  back: (_, slug) => `/instruction/${slug}#notes`,
+});
+
+const contactFaults: readonly unknown[] = ['CONTACT_REQUIRED', 'CONTACT_NOT_OF_OFFICE', 'SAME_CONTACT'];
+
+const contactChange = declareForm({
+  load: async (visit) => {
+    const file = await deskOf(visit);
+    return { slug: file.slug, people: await contactsOf(visit, file) };
+  },
+  form: ({ lang }, { slug, people }) => {
+    const w = inLang(instructionWords, lang);
+    const choices = people.map((one) => ({ value: one.personId, label: one.name ?? w.erased }));
+    return {
+      path: `/instruction/${slug}/interlocuteur`,
+      folded: w.changeContact,
+      questions: [
+        {
+          kind: 'picker',
+          name: 'contact',
+          label: w.contact,
+          width: 'medium',
+          prompt: w.chooseContact,
+          choices,
+        },
+      ],
+      button: { label: w.entrust, kind: 'secondary' },
+    };
+  },
+  act: async ({ ctx, viewer, site }, { slug }, { form, once }) => {
+    const linkTo = (path: string): string => `${site.publicUrl}${path}`;
+    const done = await changeContact(ctx, viewer, { slug, once, linkTo, contactId: form.text('contact') });
+    if (done.ok) return done;
+    return refuse(
+      ...done.refusals.map((one) =>
+        contactFaults.includes(one) ? { field: 'contact', code: codeOf(one) } : one,
+      ),
+    );
+  },
+  refusals: instructionRefusals as Readonly<Record<string, Said>>,
+  back: (_, { slug }) => `/instruction/${slug}`,
+});
+
 type Props = {
   readonly visit: Visit;
   readonly slug: string;
   readonly notes: readonly OfficeNote[];
-  readonly state: FormState;
 };
 
 /** What the office writes for itself on a file, and a place to write. */
-export function OfficeNotes({ visit, slug, notes, state }: Props) {
+export function OfficeNotes({ visit, slug, notes }: Props) {
   const { lang } = visit;
   const w = inLang(instructionWords, lang);
   return (
@@ -50,49 +104,13 @@ export function OfficeNotes({ visit, slug, notes, state }: Props) {
           <TypedText text={note.said} />
         </article>
       ))}
-      <form class="form" method="post" action={visit.href(`/instruction/${slug}/notes`)}>
-        <IdempotencyKey visit={visit} state={state} />
-        <TextArea
-          name="note"
-          label={w.note}
-          state={state}
-          sentences={inLang(instructionRefusals, lang)}
-          rows={3}
-          maxlength={5000}
-        />
-        <div class="form-actions">
-          <button class="button" data-kind="secondary" type="submit">
-            {w.addNote}
-          </button>
-        </div>
-      </form>
+      <noteAddition.Form visit={visit} thing={slug} />
     </section>
   );
 }
 
 /** GET /instruction/:slug: the desk of one file: where it stands, who follows it, what may be done now, the notes of the office. */
-export const showDesk: Screen = (visit) => draw(visit, untouched, 200);
-
-/** POST /instruction/:slug/interlocuteur: entrusts the file to somebody else. */
-export const postContact: Screen = async (visit) => {
-  const input = { ...(await actOn(visit)), contactId: (await visit.form()).text('contact') };
-  const done = await changeContact(visit.ctx, visit.viewer, input);
-  if (done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, `/instruction/${input.slug}`);
-  const fields = { CONTACT_REQUIRED: 'contact', CONTACT_NOT_OF_OFFICE: 'contact', SAME_CONTACT: 'contact' };
-  return draw(visit, await refusedForm(visit, done.refusals, fields), 422);
-};
-
-/** POST /instruction/:slug/notes: keeps a note for the office. */
-export const postNote: Screen = async (visit) => {
-  const form = await visit.form();
-  const read = readForm(form, noteForm);
-  if (!read.ok) return draw(visit, { values: form.values, faults: read.refusals }, 422);
-  const { slug, once } = await actOn(visit);
-  await addOfficeNote(visit.ctx, visit.viewer, { slug, once, said: read.value.note });
-  return redirect(visit, `/instruction/${slug}#notes`);
-};
-
-async function draw(visit: Visit, state: FormState, status: number): Promise<Response> {
+export const showDesk: Screen = async (visit) => {
   const { ctx, lang, viewer } = visit;
   const file = await deskOf(visit);
   const deposits = await listDeposits(ctx, file.id);
@@ -100,13 +118,11 @@ async function draw(visit: Visit, state: FormState, status: number): Promise<Res
   const names = await personName(ctx, file.contactId === null ? [] : [file.contactId]);
   return page(visit, {
     title: file.title[lang],
-    status,
     crumbs: [{ path: '/instruction', label: instructionWords.title[lang] }],
     headers: { 'cache-control': 'private, no-store' },
     body: (
       <>
         <DeskHead visit={visit} file={file} title={file.title[lang]} />
-        <ErrorSummary lang={lang} state={state} sentences={inLang(instructionRefusals, lang)} />
         <Possible visit={visit} file={file} />
         {file.state === 'proposed' && mayInstruct(viewer) && (
           <p class="row">
@@ -122,16 +138,22 @@ async function draw(visit: Visit, state: FormState, status: number): Promise<Res
         )}
         <Facts visit={visit} file={file} contact={names.get(file.contactId ?? '') ?? null} />
         {mayInstruct(viewer) && file.contactId !== null && (
-          <ContactForm visit={visit} file={file} people={office} state={state} />
+          <contactChange.Form visit={visit} thing={{ slug: file.slug, people: office }} />
         )}
         <DepositList visit={visit} slug={file.slug} deposits={deposits} />
         {mayInstruct(viewer) && (
-          <OfficeNotes visit={visit} slug={file.slug} notes={await listNotes(ctx, file.id)} state={state} />
+          <OfficeNotes visit={visit} slug={file.slug} notes={await listNotes(ctx, file.id)} />
         )}
       </>
     ),
   });
-}
+};
+
+/** POST /instruction/:slug/interlocuteur: entrusts the file to somebody else. */
+export const postContact: Screen = contactChange.postOn(showDesk);
+
+/** POST /instruction/:slug/notes: keeps a note for the office. */
+export const postNote: Screen = noteAddition.postOn(showDesk);
 
 /** Where the acts that the table of steps allows are done; those of other parts of the office have their own pages. */
 const places = [
@@ -189,25 +211,5 @@ function Facts({ visit, file, contact }: { visit: Visit; file: FileNow; contact:
         </Fact>
       </dl>
     </section>
-  );
-}
-
-type ContactProps = { visit: Visit; file: FileNow; people: readonly TeamMember[]; state: FormState };
-
-function ContactForm({ visit, file, people, state }: ContactProps) {
-  const w = inLang(instructionWords, visit.lang);
-  return (
-    <details open={state.faults.some((one) => one.field === 'contact')}>
-      <summary>{w.changeContact}</summary>
-      <form class="form" method="post" action={visit.href(`/instruction/${file.slug}/interlocuteur`)}>
-        <IdempotencyKey visit={visit} state={state} />
-        <ContactField visit={visit} state={state} people={people} />
-        <div class="form-actions">
-          <button class="button" data-kind="secondary" type="submit">
-            {w.entrust}
-          </button>
-        </div>
-      </form>
-    </details>
   );
 }

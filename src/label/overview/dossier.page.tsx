@@ -3,12 +3,13 @@ import { may, roleNames } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo, listOrganisations, type TeamMember, teamOf } from '#people/public.ts';
 import { callWords } from '../calls/messages.ts';
 import { lastEdition } from '../calls/queries.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
-import { DossierNav, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierTabs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { ExpectedLine, StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
@@ -115,17 +116,19 @@ export const showDossier: Screen = async (visit) => {
   return page(visit, {
     title: w.dossier,
     crumbs: publicCrumbs(lang, slug, candidature.title),
+    heading: {
+      kicker: call.name[lang],
+      text: w.dossierOf(candidature.title[lang]),
+      lead: open && w.lead,
+      details: (
+        <p>
+          <StateBadge visit={visit} candidature={candidature} />
+        </p>
+      ),
+    },
+    tabs: dossierTabs(lang, slug),
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{call.name[lang]}</p>
-          <h1>{w.dossierOf(candidature.title[lang])}</h1>
-          <p>
-            <StateBadge visit={visit} candidature={candidature} />
-          </p>
-          {open && <p class="lead">{w.lead}</p>}
-        </header>
-        <DossierNav visit={visit} slug={slug} />
         <StandingNotice visit={visit} candidature={candidature} />
         {file && candidature.standing !== 'historical' && (
           <ExpectedLine visit={visit} expected={file.expected} />
@@ -199,11 +202,7 @@ function Team({ visit, team }: { visit: Visit; team: readonly TeamMember[] }) {
 function Closed({ visit, candidature }: { visit: Visit; candidature: Candidature }) {
   const w = inLang(dossierWords, visit.lang);
   if (candidature.standing !== 'historical') {
-    return (
-      <div class="notice" data-kind="info">
-        <p>{w.closed}</p>
-      </div>
-    );
+    return <Notice kind="info" text={w.closed} />;
   }
   return (
     <div class="empty">
@@ -225,13 +224,11 @@ async function newerCall(visit: Visit, { call }: Candidature) {
   const last = await lastEdition(visit.ctx, call.slug);
   if (last === null || last.version <= call.version) return null;
   return (
-    <div class="notice" data-kind="info">
-      <p class="notice-title">{w.newer(last.version)}</p>
-      {last.content.effect && <p>{last.content.effect[lang]}</p>}
+    <Notice kind="info" title={w.newer(last.version)} text={last.content.effect?.[lang]}>
       <p>
         {w.youStay(call.version)}{' '}
         <a href={visit.href(`/appels/${call.slug}`)}>{w.seeVersion(last.version)}</a>
       </p>
-    </div>
+    </Notice>
   );
 }

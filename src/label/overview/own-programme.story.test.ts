@@ -290,7 +290,7 @@ onEmpty(
       },
       { status: 422 },
     );
-    bruno.sees('Écrivez une date comme', 'doit commencer par https');
+    bruno.sees('Saisissez une date', 'doit commencer par https');
     await bruno.submit('Enregistrer un label', { 'Date (facultatif)': '2020-06-01', 'Adresse web': '' });
     bruno.sees('Label accordé pour 3 ans', 'Recueil des actes');
     await bruno.follow('Ajouter une étape');

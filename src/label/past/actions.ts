@@ -1,7 +1,6 @@
 import { commitmentsOf } from '#evidence/public.ts';
 import { addCommitment, type NewCommitment, publishCommitments } from '#evidence/writes.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { present, type Result } from '#kit/base/result.ts';
@@ -15,6 +14,7 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { listOrganisations } from '#people/public.ts';
 import { lastEdition } from '../calls/queries.ts';
@@ -23,7 +23,7 @@ import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { type Candidature, findCandidature, pastSources } from '../candidatures/queries.ts';
 import { commitmentKinds } from '../commitments/commitment-form.rules.ts';
 import { actorNames } from '../core/messages.ts';
-import { onlyOffice } from '../core/office.permissions.ts';
+import { officePermissions, onlyOffice } from '../core/office.permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import {
@@ -141,7 +141,6 @@ type Refusal = Objection<PastFault | FieldRefusal>;
 type Recorded = Promise<Result<string, Refusal>>;
 
 const constraints: Readonly<Record<string, Refusal>> = {
-  [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
   candidature_slug: { field: 'titleFr', code: 'TITLE_TAKEN' },
   waiver_once: { field: 'item', code: 'WAIVED_TWICE' },
 };
@@ -180,11 +179,11 @@ export async function recordPastCandidature(ctx: Ctx, viewer: Viewer, { form, on
   const step = readPastStep(read, null, civilDay(at), []);
   const checked = read.result(slug);
   if (!checked.ok || !call || !step) return checked;
-  return record<string, Refusal>(
-    ctx,
-    { event: 'past_candidature.recorded', subject: `label/candidature/${id}` },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<string, Refusal>(ctx, {
+    allowed: those(officePermissions, 'instruction.keep'),
+    once,
+    events: { event: 'past_candidature.recorded', subject: `label/candidature/${id}` },
+    work: async (tx) => {
       await storePastCandidature(tx, at, {
         id,
         slug,
@@ -201,7 +200,7 @@ export async function recordPastCandidature(ctx: Ctx, viewer: Viewer, { form, on
       return checked;
     },
     constraints,
-  );
+  });
 }
 
 /** The past candidature at this address, for the office. One that is examined here is never edited this way. */
@@ -215,11 +214,11 @@ export async function pastCandidature(ctx: Ctx, viewer: Viewer, slug: string): P
 export async function recordPastStep(ctx: Ctx, viewer: Viewer, slug: string, { form, once }: Sent): Recorded {
   const { id: candidatureId, call } = await pastCandidature(ctx, viewer, slug);
   const at = ctx.now();
-  return record<string, Refusal>(
-    ctx,
-    { event: 'past_step.recorded', subject: `label/candidature/${candidatureId}` },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<string, Refusal>(ctx, {
+    allowed: those(officePermissions, 'instruction.keep'),
+    once,
+    events: { event: 'past_step.recorded', subject: `label/candidature/${candidatureId}` },
+    work: async (tx) => {
       const { state } = await holdCandidature(tx, candidatureId);
       const before = await tx
         .withTables<LabelTables>()
@@ -249,7 +248,7 @@ export async function recordPastStep(ctx: Ctx, viewer: Viewer, slug: string, { f
       return checked;
     },
     constraints,
-  );
+  });
 }
 
 /** Adds a commitment that a source reports of a past candidature. */
@@ -288,11 +287,15 @@ export async function recordPastCommitment(
     read.object('amount', 'AMOUNT_NOT_FOR_KIND');
   const checked = read.result(slug);
   if (!checked.ok) return checked;
-  return record<string, Refusal>(
-    ctx,
-    { event: 'commitment.added', subject, data: { commitment: commitment.id, kind: commitment.kind } },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<string, Refusal>(ctx, {
+    allowed: those(officePermissions, 'instruction.keep'),
+    once,
+    events: {
+      event: 'commitment.added',
+      subject,
+      data: { commitment: commitment.id, kind: commitment.kind },
+    },
+    work: async (tx) => {
       await addCommitment(tx, {
         ...commitment,
         amountReason: commitment.amountCents === null ? (commitment.amountReason ?? null) : null,
@@ -301,5 +304,5 @@ export async function recordPastCommitment(
       return checked;
     },
     constraints,
-  );
+  });
 }

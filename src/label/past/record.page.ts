@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
+import { formWords } from '#kit/forms/messages.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { listOrganisations } from '#people/public.ts';
@@ -46,7 +47,7 @@ export const pastCandidatureForm = actScreens({
           choices: calls.map((one) => ({ value: one.slug, label: one.name[lang] })),
         },
         {
-          kind: 'choice',
+          kind: 'picker',
           name: 'territory',
           label: w.territory,
           hint: w.territoryHint,
@@ -102,10 +103,10 @@ export const pastCommitmentForm = actScreens({
           label: c.kind,
           choices: commitmentKinds.map((value) => ({ value, label: c[value] })),
         },
-        { kind: 'text', name: 'date', label: w.date, hint: w.dateHint, optional: true },
+        { kind: 'date', name: 'date', label: w.date, hint: w.dateHint, optional: true },
         { kind: 'amount', name: 'amount', label: c.amount, optional: true },
         { kind: 'said', name: 'amountReason', label: w.amountReason, optional: true },
-        { kind: 'text', name: 'due', label: c.due, hint: w.dateHint, optional: true },
+        { kind: 'date', name: 'due', label: c.due, hint: w.dateHint, optional: true },
         { kind: 'said', name: 'dueWords', label: w.dueWords, optional: true },
         {
           kind: 'choice',
@@ -155,19 +156,30 @@ function stepQuestions(lang: Lang, past: Candidature | null): Question[] {
     optional: name !== 'source',
     questions,
   });
-  return [
+  const usual: Question[] = [
     { kind: 'choice', name: 'event', label: w.event, choices: choicesOf(inLang(eventNames, lang), events) },
-    { kind: 'text', name: 'date', label: w.date, hint: w.dateHint, optional: true },
+    { kind: 'date', name: 'date', label: w.date, hint: w.dateHint, optional: true },
     { kind: 'said', name: 'basis', label: w.basis },
     rows('source', source),
-    { kind: 'text', name: 'until', label: w.until, hint: w.dateHint, optional: true },
+    { kind: 'date', name: 'until', label: w.until, hint: w.dateHint, optional: true },
+    ...(items.length > 0
+      ? [
+          {
+            kind: 'choice',
+            name: 'item',
+            label: w.item,
+            choices: items,
+            prompt: formWords.choose[lang],
+            when: { name: 'event', is: ['item_waived'] },
+          } as const,
+        ]
+      : []),
+  ];
+  const details: Question[] = [
     { kind: 'tick', name: 'outsideCall', label: w.outsideCall },
     { kind: 'tick', name: 'thematic', label: w.thematic },
     { kind: 'said', name: 'dateWords', label: w.dateWords, optional: true },
     { kind: 'said', name: 'by', label: w.by, optional: true },
-    ...(items.length > 0
-      ? [{ kind: 'choice', name: 'item', label: w.item, optional: true, choices: items } as const]
-      : []),
     rows('participant', [{ kind: 'said', name: 'role', label: w.role }]),
     rows('note', [{ kind: 'said', name: 'text', label: w.text }]),
     rows('quote', [
@@ -175,6 +187,7 @@ function stepQuestions(lang: Lang, past: Candidature | null): Question[] {
       { kind: 'said', name: 'by', label: w.by },
       ...source,
     ]),
-    rows('rival', [{ kind: 'text', name: 'date', label: w.date, hint: w.dateHint }, ...source]),
+    rows('rival', [{ kind: 'date', name: 'date', label: w.date, hint: w.dateHint }, ...source]),
   ];
+  return [...usual, { kind: 'group', name: 'details', label: w.details, folded: true, questions: details }];
 }

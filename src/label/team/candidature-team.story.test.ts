@@ -78,7 +78,7 @@ story('a guest reads the draft by a personal link, until it expires or is closed
     'expired and unknown say the same',
   );
   world.at('2026-11-23T10:00:00Z');
-  await lead.submit(await lead.get(team), 'Fermer le lien de Relecture, CCI');
+  await lead.submit(await lead.get(team), 'Fermer le lien, Relecture, CCI');
   assert.equal((await guest.get(link)).status, 404);
   assert.match((await lead.get(team)).text, /Relecture, CCI, fermé/);
 });

@@ -32,7 +32,7 @@ export const councilRequestForm = actScreens({
       closed: others.length === 0 ? w.none : null,
       questions: [
         {
-          kind: 'choice',
+          kind: 'picker',
           name: 'council',
           label: w.council,
           choices: others.map((one) => ({ value: one.id, label: one.name })),

@@ -1,19 +1,20 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { mayKeepMandate, teamOf } from '#people/public.ts';
 import { addMessage, endMandates, enterPerson, entrustMandate } from '#people/writes.ts';
 import { findCandidature } from '../candidatures/queries.ts';
-import { ownCandidature } from '../core/permissions.ts';
+import { labelPermissions, ownCandidature } from '../core/permissions.ts';
 import { teamWords } from './messages.ts';
 import type { EditorInvited } from './rules.ts';
 
-export type InviteEditorRefusal = 'ALREADY_HELD' | 'ALREADY_DONE';
+export type InviteEditorRefusal = 'ALREADY_HELD';
 
 type Invitation = EditorInvited & {
   readonly slug: string;
@@ -27,7 +28,7 @@ export async function inviteEditor(
   ctx: Ctx,
   viewer: Viewer,
   { name, email, slug, once, lang, publicUrl }: Invitation,
-): Promise<Result<string, InviteEditorRefusal>> {
+): Promise<Result<string, InviteEditorRefusal | Repeated>> {
   const { organisationId } = await ownCandidature(ctx, viewer, slug);
   if (!mayKeepMandate(viewer, 'territory_editor', organisationId)) throw new Stop('FORBIDDEN');
   const { title } = present(await findCandidature(ctx, slug), 'an owned candidature exists');
@@ -37,14 +38,15 @@ export async function inviteEditor(
   const role = 'territory_editor';
   const w = inLang(teamWords, lang);
   const href = `${publicUrl}${addressIn(lang, '/connexion')}?vers=${encodeURIComponent(`/candidatures/${slug}/dossier`)}`;
-  return record<string, InviteEditorRefusal>(
-    ctx,
-    (id) => ({
-      ...{ event: 'mandate.granted', subject: `people/mandate/${id}` },
+  return runAction<string, InviteEditorRefusal>(ctx, {
+    allowed: hidden(labelPermissions, 'candidature.edit'),
+    once,
+    events: (id) => ({
+      event: 'mandate.granted',
+      subject: `people/mandate/${id}`,
       data: { organisation: organisationId, role, starts_on: startsOn, ends_on: null },
     }),
-    async (tx) => {
-      await claimOnce(tx, once, at);
+    work: async (tx) => {
       const personId = await enterPerson(tx, { name, email, standing: 'user' }, at);
       const held = { personId, organisationId, role, startsOn, grantedBy: acting.id } as const;
       const id = await entrustMandate(tx, held, at);
@@ -52,12 +54,11 @@ export async function inviteEditor(
       await addMessage(tx, { recipient: email, subject: w.editorSubject(title[lang]), body }, at);
       return ok(id);
     },
-    {
-      [onceConstraint]: 'ALREADY_DONE',
+    constraints: {
       mandate_held_once: 'ALREADY_HELD',
       mandate_same_start: 'ALREADY_HELD',
     },
-  );
+  });
 }
 
 /** Ends an editor's mandate now. Ended already, or not an editor of this team: nothing is found. */

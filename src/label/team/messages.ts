@@ -1,3 +1,5 @@
+import type { Said } from '#kit/base/i18n.ts';
+
 /** Who writes the file, who is invited to, who only reads it. */
 export const teamWords = {
   title: { fr: 'L’équipe', en: 'The team' },
@@ -21,7 +23,6 @@ export const teamWords = {
     en: 'This person no longer opens the file from now on. What they wrote stays.',
   },
   endNow: { fr: 'Mettre fin maintenant', en: 'End it now' },
-  forPerson: { fr: (name: string) => ` de ${name}`, en: (name: string) => ` of ${name}` },
   inviteEditor: { fr: 'Inviter un contributeur', en: 'Invite an editor' },
   name: { fr: 'Nom', en: 'Name' },
   nameHint: { fr: 'Pour que l’équipe sache qui a écrit.', en: 'So that the team knows who wrote.' },
@@ -98,6 +99,9 @@ export const teamWords = {
     fr: 'Il a expiré, l’équipe l’a fermé, ou l’adresse est incomplète. Demandez-en un autre à qui vous l’a envoyé.',
     en: 'It expired, the team closed it, or the address is incomplete. Ask whoever sent it for another one.',
   },
+} as const;
+
+export const teamRefusals: Readonly<Record<string, Said>> = {
   NAME_REQUIRED: { fr: 'Écrivez un nom.', en: 'Write a name.' },
   READER_REQUIRED: { fr: 'Dites pour qui est ce lien.', en: 'Say for whom this link is.' },
   EMAIL_INVALID: {
@@ -113,7 +117,7 @@ export const teamWords = {
     fr: 'Cette personne écrit déjà avec vous. Si vous avez mis fin à son mandat aujourd’hui, invitez à nouveau demain.',
     en: 'This person already writes with you. If you ended their mandate today, invite again tomorrow.',
   },
-} as const;
+};
 
 export const councilRequestWords = {
   title: { fr: 'Proposer la candidature à une assemblée', en: 'Offer the candidature to a council' },

@@ -1,4 +1,4 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { isId, newId, newSecret, sha256 } from '#kit/base/ids.ts';
@@ -6,6 +6,7 @@ import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addMessage } from '#people/writes.ts';
 import { findCandidature } from '../candidatures/queries.ts';
@@ -27,7 +28,7 @@ export async function lendDraft(
   ctx: Ctx,
   viewer: Viewer,
   { slug, reader, readerEmail, days, once, lang, linkTo }: Lending,
-): Promise<Result<string, 'ALREADY_DONE'>> {
+): Promise<Result<string, Repeated>> {
   const candidatureId = await lentBy(ctx, viewer, slug);
   const { title } = present(await findCandidature(ctx, slug), 'an owned candidature exists');
   const at = ctx.now();
@@ -35,16 +36,19 @@ export async function lendDraft(
   const secret = newSecret();
   const expiresAt = new Date(at.getTime() + days * 86_400_000);
   const w = inLang(teamWords, lang);
-  return record<string, 'ALREADY_DONE'>(
-    ctx,
-    { event: 'draft.lent', subject: `label/draft/${candidatureId}`, data: { link: id, days } },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<string>(ctx, {
+    allowed: those(labelPermissions, 'candidature.lend'),
+    once,
+    events: { event: 'draft.lent', subject: `label/draft/${candidatureId}`, data: { link: id, days } },
+    work: async (tx) => {
       await tx
         .withTables<CandidatureTables>()
         .insertInto('label.reading_link')
         .values({
-          ...{ id, candidature_id: candidatureId, token_hash: sha256(secret), expires_at: expiresAt },
+          id,
+          candidature_id: candidatureId,
+          token_hash: sha256(secret),
+          expires_at: expiresAt,
           ...signature(viewer, at),
         })
         .execute();
@@ -58,8 +62,7 @@ export async function lendDraft(
         .execute();
       return ok(secret);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 /** Closes a reading link before its time. Closed already: nothing changes. */

@@ -46,13 +46,13 @@ export const showReading: Screen = async (visit) => {
   return page(visit, {
     title: w.reading,
     headers,
+    heading: {
+      kicker: w.reading,
+      text: candidature.title[lang],
+      lead: w.readingLead(formatInstant(link.expiresAt, lang)),
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{w.reading}</p>
-          <h1>{candidature.title[lang]}</h1>
-          <p class="lead">{w.readingLead(formatInstant(link.expiresAt, lang))}</p>
-        </header>
         <FrozenAnswers {...shared} call={candidature.call.content} />
         <FrozenSupport {...shared} />
         <FrozenGovernance visit={visit} content={content.governance} />

@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { FormView } from '#kit/forms/form-view.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { SavedAnswer } from '../draft.queries.ts';
@@ -25,14 +26,14 @@ export const earlierWords = {
 
 type Props = {
   readonly visit: Visit;
-  readonly action: string;
+  readonly path: string;
   readonly question: string;
   readonly saved: SavedAnswer | null;
   readonly earlier: EarlierAnswers | null;
 };
 
 /** What the organisation wrote last time: to the same question first, then the rest. Taken by a button, and only where nothing is written. */
-export function EarlierPassages({ visit, action, question, saved, earlier }: Props) {
+export function EarlierPassages({ visit, path, question, saved, earlier }: Props) {
   const { lang } = visit;
   const w = inLang(earlierWords, lang);
   if (earlier === null || earlier.answers.length === 0) return null;
@@ -55,13 +56,16 @@ export function EarlierPassages({ visit, action, question, saved, earlier }: Pro
         <p>{w.notAsked}</p>
       )}
       {same && free && (
-        <form method="post" action={action}>
-          <input type="hidden" name="version" value={String(saved?.version ?? 0)} />
-          <input type="hidden" name="text" value={same.text} />
-          <button type="submit" class="button" data-kind="secondary" name="act" value="save">
-            {w.take}
-          </button>
-        </form>
+        <FormView
+          visit={visit}
+          declaration={EarlierPassages}
+          upload={false}
+          spec={{
+            path,
+            hidden: { version: String(saved?.version ?? 0), text: same.text },
+            button: { label: w.take, kind: 'secondary', name: 'act', value: 'save' },
+          }}
+        />
       )}
       {others.length > 0 && (
         <details>

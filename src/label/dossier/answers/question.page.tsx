@@ -1,15 +1,18 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { ErrorSummary, TextArea } from '#kit/forms/fields.tsx';
+import { FormView } from '#kit/forms/form-view.tsx';
 import { json, redirect } from '#kit/http/answers.ts';
 import { type FormState, readForm, untouched } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import type { Heading } from '#kit/ui/page-head.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { personName } from '#people/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
-import { DossierNav, fileCrumbs } from '../../candidatures/navigation.component.tsx';
+import { dossierTabs, fileCrumbs } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { WaiverNote } from '../../candidatures/waiver.component.tsx';
 import { listWaivers, type Waiver } from '../../candidatures/waivers.queries.ts';
@@ -32,14 +35,14 @@ export interface MyAnswer {
 
 type AnswerConflictProps = {
   readonly visit: Visit;
-  readonly action: string;
+  readonly path: string;
   readonly mine: MyAnswer;
   readonly theirs: SavedAnswer | null;
   readonly theirName: string;
 };
 
 /** Both texts side by side, and three ways out: mine, theirs, or both merged by hand. Nothing is lost before a choice. */
-export function AnswerConflict({ visit, action, mine, theirs, theirName }: AnswerConflictProps) {
+export function AnswerConflict({ visit, path, mine, theirs, theirName }: AnswerConflictProps) {
   const { lang } = visit;
   const w = inLang(dossierWords, lang);
   const version = String(theirs?.version ?? 0);
@@ -54,44 +57,39 @@ export function AnswerConflict({ visit, action, mine, theirs, theirName }: Answe
         <article class="conflict-version" data-whose="mine">
           <h3>{w.mine}</h3>
           <Text visit={visit} text={mine.text} reason={blank ? mine.reason : null} />
-          <form method="post" action={action}>
-            <input type="hidden" name="version" value={version} />
-            <input type="hidden" name="text" value={mine.text} />
-            <input type="hidden" name="reason" value={mine.reason} />
-            <input type="hidden" name="ready" value={mine.ready} />
-            <button type="submit" class="button" name="act" value={blank ? 'blank' : 'save'}>
-              {w.keepMine}
-            </button>
-          </form>
+          <FormView
+            visit={visit}
+            declaration={AnswerConflict}
+            upload={false}
+            spec={{
+              path,
+              hidden: { version, text: mine.text, reason: mine.reason, ready: mine.ready },
+              button: { label: w.keepMine, name: 'act', value: blank ? 'blank' : 'save' },
+            }}
+          />
         </article>
         <article class="conflict-version" data-whose="theirs">
           <h3>{w.theirs}</h3>
           <Text visit={visit} text={theirText} reason={theirs?.blankReason ?? null} />
           <p>
-            <a class="button" data-kind="secondary" href={action}>
+            <a class="button" data-kind="secondary" href={visit.href(path)}>
               {w.keepTheirs}
             </a>
           </p>
         </article>
       </div>
-      <form class="form" method="post" action={action}>
-        <input type="hidden" name="version" value={version} />
-        <input type="hidden" name="ready" value={mine.ready} />
-        <TextArea
-          state={untouched}
-          sentences={w}
-          name="text"
-          label={w.merged}
-          hint={w.mergedHint}
-          rows={14}
-          value={[mine.text, theirText].filter((text) => text !== '').join('\n\n')}
-        />
-        <div class="form-actions">
-          <button type="submit" class="button" data-kind="secondary" name="act" value="save">
-            {w.keepMerged}
-          </button>
-        </div>
-      </form>
+      <FormView
+        visit={visit}
+        declaration={AnswerConflict}
+        upload={false}
+        spec={{
+          path,
+          hidden: { version, ready: mine.ready },
+          values: { text: [mine.text, theirText].filter((text) => text !== '').join('\n\n') },
+          questions: [{ kind: 'long', name: 'text', label: w.merged, hint: w.mergedHint, lines: 14 }],
+          button: { label: w.keepMerged, kind: 'secondary', name: 'act', value: 'save' },
+        }}
+      />
     </section>
   );
 }
@@ -187,25 +185,15 @@ export function QuestionForm({ visit, action, saved, savedHint, state }: Questio
   );
 }
 
-type HeadProps = {
-  readonly visit: Visit;
-  readonly place: QuestionPlace;
-  readonly waivers: readonly Waiver[];
-};
-
 /** What is asked, why, where that was read, and the waiver if the Mission dispensed from it (LBL-09). */
-export function QuestionHead({ visit, place, waivers }: HeadProps) {
+function questionHeading(visit: Visit, place: QuestionPlace, waivers: readonly Waiver[]): Heading {
   const { lang } = visit;
   const w = inLang(dossierWords, lang);
   const { question, criterion } = place;
   const waiver = waivers.find((one) => one.item === question.key || one.item === criterion.key);
-  return (
-    <header class="page-head">
-      <p class="page-kicker">
-        {criterion.key}. {criterion.name[lang]}
-      </p>
+  const details = (
+    <>
       <p class="question-number">{w.questionNumber(place.rank, place.all)}</p>
-      <h1>{question.ask[lang]}</h1>
       <details class="question-help">
         <summary>{w.whyAsked}</summary>
         <p>{question.why[lang]}</p>
@@ -213,8 +201,9 @@ export function QuestionHead({ visit, place, waivers }: HeadProps) {
         <Cited visit={visit} sources={question.sources} />
       </details>
       {waiver && <WaiverNote visit={visit} waiver={waiver} />}
-    </header>
+    </>
   );
+  return { kicker: `${criterion.key}. ${criterion.name[lang]}`, details };
 }
 
 type NavProps = { readonly visit: Visit; readonly slug: string; readonly place: QuestionPlace };
@@ -316,35 +305,42 @@ async function draw(
   const names = await personName(ctx, writers);
   const nameOf = (one: SavedAnswer) => names.get(one.editedBy) ?? w.colleague;
   const savedHint = saved ? w.saved(formatInstant(saved.editedAt, lang), nameOf(saved)) : w.notSaved;
-  const action = visit.href(questionPath(slug, question.key));
+  const path = questionPath(slug, question.key);
   return page(visit, {
     title: question.ask[lang],
     status,
     crumbs: fileCrumbs(lang, slug, candidature.title),
+    heading: questionHeading(visit, place, waivers),
+    tabs: dossierTabs(lang, slug),
     body: (
       <>
-        <DossierNav visit={visit} slug={slug} />
-        <QuestionHead visit={visit} place={place} waivers={waivers} />
         {conflict ? (
           <AnswerConflict
             visit={visit}
-            action={action}
+            path={path}
             mine={conflict.mine}
             theirs={theirs}
             theirName={theirs ? nameOf(theirs) : w.colleague}
           />
         ) : mayStillChange(candidature.state) ? (
           <>
-            <QuestionForm visit={visit} action={action} saved={saved} savedHint={savedHint} state={state} />
+            <QuestionForm
+              visit={visit}
+              action={visit.href(path)}
+              saved={saved}
+              savedHint={savedHint}
+              state={state}
+            />
             <EarlierPassages
-              {...{ visit, action, saved, question: question.key }}
+              visit={visit}
+              path={path}
+              saved={saved}
+              question={question.key}
               earlier={await earlierAnswers(ctx, candidature)}
             />
           </>
         ) : (
-          <div class="notice" data-kind="info">
-            <p>{w.closed}</p>
-          </div>
+          <Notice kind="info" text={w.closed} />
         )}
         <QuestionNav visit={visit} slug={slug} place={place} />
       </>

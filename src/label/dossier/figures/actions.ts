@@ -1,5 +1,5 @@
 import type { Figure, Indicator } from '#evidence/public.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -8,9 +8,10 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { type Candidature, findCandidature } from '../../candidatures/queries.ts';
-import { ownCandidature, signature } from '../../core/permissions.ts';
+import { labelPermissions, ownCandidature, signature } from '../../core/permissions.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { CandidatureTables, LabelTables } from '../../model/tables.ts';
@@ -114,7 +115,7 @@ async function isOffered(
   return offered.some((one) => one.id === figureId);
 }
 
-export type AcceptCountRefusal = 'DRAFT_CLOSED' | 'COUNT_CHANGED' | 'ALREADY_DONE';
+export type AcceptCountRefusal = 'DRAFT_CLOSED' | 'COUNT_CHANGED';
 
 interface Accepted {
   readonly slug: string;
@@ -134,7 +135,7 @@ export async function acceptCount(
   ctx: Ctx,
   viewer: Viewer,
   { slug, indicator, seen, once, publicUrl }: Accepted,
-): Promise<Result<null, AcceptCountRefusal>> {
+): Promise<Result<null, AcceptCountRefusal | Repeated>> {
   await ownCandidature(ctx, viewer, slug);
   const {
     id: candidatureId,
@@ -159,11 +160,11 @@ export async function acceptCount(
     note: null,
   };
   const figure = figureOf(count, cited.id, at, publicUrl);
-  return record<null, AcceptCountRefusal>(
-    ctx,
-    { event: 'figure.counted', subject: `label/draft/${candidatureId}`, data: { indicator } },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<null, AcceptCountRefusal>(ctx, {
+    allowed: hidden(labelPermissions, 'candidature.edit'),
+    once,
+    events: { event: 'figure.counted', subject: `label/draft/${candidatureId}`, data: { indicator } },
+    work: async (tx) => {
       const content = JSON.stringify({ indicator: cited, figure });
       await tx
         .withTables<CandidatureTables>()
@@ -172,8 +173,7 @@ export async function acceptCount(
         .execute();
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 function figureOf(count: RegisterCount, indicatorId: string, at: Date, publicUrl: string): Figure {

@@ -1,17 +1,19 @@
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { type Result, refuse } from '#kit/base/result.ts';
 import { linkScope, scopedPath } from '#kit/context/scope.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type Fault, type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { FormRefusal, WordedRefusal } from '#kit/forms/faults.ts';
+import { type Form, readForm } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { findScope } from '#people/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
-import { DossierNav, fileCrumbs } from '../../candidatures/navigation.component.tsx';
+import { dossierTabs, fileCrumbs } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { WaiverNote } from '../../candidatures/waiver.component.tsx';
 import { listWaivers } from '../../candidatures/waivers.queries.ts';
@@ -19,10 +21,10 @@ import { Cited } from '../../core/citation.component.tsx';
 import { dossierWords } from '../../core/dossier.messages.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
-import { figureForm } from '../answers/rules.ts';
+import { figureForm, reasonMax } from '../answers/rules.ts';
 import { findFigureChoice, type SavedFigure } from '../draft.queries.ts';
 import { acceptCount, chooseFigure } from './actions.ts';
-import { FigureForm, figureText, saidFigure } from './figure.component.tsx';
+import { FigureSource, figureText, saidFigure } from './figure.component.tsx';
 import { registerCountWords } from './messages.ts';
 import {
   evidenceSlug,
@@ -36,14 +38,14 @@ import {
 
 type Props = {
   readonly visit: Visit;
-  /** Where the acceptance is sent. */
-  readonly action: string;
+  /** The page of the figure. */
+  readonly path: string;
   readonly count: RegisterCount;
   readonly unit: string;
 };
 
 /** A number that the register can vouch for, with what it counts, where and when; the team takes it or leaves it. */
-export function CountedInRegister({ visit, action, count, unit }: Props) {
+export function CountedInRegister({ visit, path, count, unit }: Props) {
   const { lang, ctx } = visit;
   const w = inLang(registerCountWords, lang);
   const places = count.territories.map((one) => `${one.name} (${one.code})`).join(', ');
@@ -62,97 +64,167 @@ export function CountedInRegister({ visit, action, count, unit }: Props) {
       <p>
         {w.perimeter} {places || w.wholeRegister}. <a href={visit.href(count.path)}>{w.see}</a>
       </p>
-      <form method="post" action={action}>
-        <IdempotencyKey visit={visit} />
-        <input type="hidden" name="seen" value={String(count.value)} />
-        <p class="field-hint">{w.acceptMeans}</p>
-        <button type="submit" class="button" data-kind="secondary">
-          {w.accept}
-        </button>
-      </form>
+      <acceptance.Form visit={visit} thing={{ path, seen: String(count.value) }} />
     </section>
   );
 }
+
+const figureRefusals: Readonly<Record<string, Said>> = {
+  COUNT_CHANGED: dossierWords.COUNT_CHANGED,
+  DRAFT_CLOSED: dossierWords.DRAFT_CLOSED,
+  FIGURE_NOT_OFFERED: dossierWords.FIGURE_NOT_OFFERED,
+  FIGURE_REQUIRED: dossierWords.FIGURE_REQUIRED,
+  REASON_REQUIRED: dossierWords.REASON_REQUIRED,
+  REASON_TOO_LONG: dossierWords.REASON_TOO_LONG,
+  VERSION_REQUIRED: dossierWords.VERSION_REQUIRED,
+};
 
 interface Shown {
   readonly candidature: Candidature;
   readonly indicator: CallIndicator;
 }
 
-/** GET /candidatures/:slug/dossier/chiffres/:key: the rival figures of one indicator, to choose from. */
-export const showFigureChoice: Screen = async (visit) => draw(visit, await shown(visit), untouched, 200);
-
-/** POST of the same: keeps the choice or the blank with its reason. */
-export const postFigureChoice: Screen = async (visit) => {
-  const at = await shown(visit);
-  const posted = await visit.form();
-  const refused = (faults: readonly Fault[], values = posted.values, theirs?: SavedFigure | null) =>
-    draw(visit, at, { values, faults }, 422, theirs);
-  const read = readForm(posted, figureForm);
-  if (!read.ok) return refused(read.refusals);
-  const { figure, reason, version } = read.value;
-  const choice = figure === 'none' ? { blankReason: reason } : { figureId: figure };
-  const { slug } = at.candidature;
-  const input = { slug, indicator: at.indicator.key, choice, version };
-  const done = await chooseFigure(visit.ctx, visit.viewer, input);
-  if (done.ok) return redirect(visit, `/candidatures/${slug}/dossier`);
-  const [refusal] = done.refusals;
-  if (refusal?.code !== 'STALE') {
-    return refused(
-      done.refusals.map(({ code }) => ({ field: code === 'DRAFT_CLOSED' ? null : 'figure', code })),
-    );
-  }
-  // What the colleague chose is shown; the next try starts from it, so that a second look is enough.
-  const values = { ...posted.values, version: String(refusal.theirs?.version ?? 0) };
-  return refused([{ field: 'figure', code: 'FIGURE_STALE' }], values, refusal.theirs);
-};
-
-/** The page again, with what was refused of another act on it. */
-export const refuseFigure = async (visit: Visit, faults: readonly Fault[]): Promise<Response> =>
-  draw(visit, await shown(visit), { values: {}, faults }, 422);
-
-async function shown(visit: Visit): Promise<Shown> {
-  const candidature = await ownDossier(visit);
-  const { indicators } = candidature.call.content;
-  return { candidature, indicator: found(indicators.find((one) => one.key === visit.params['key'])) };
+interface Choices extends Shown {
+  readonly path: string;
+  readonly offered: readonly OfferedFigure[];
+  /** The territory's figures for other indicators. */
+  readonly others: readonly OfferedFigure[];
+  readonly saved: SavedFigure | null;
 }
 
-async function draw(
-  visit: Visit,
-  { candidature, indicator }: Shown,
-  state: FormState,
-  status: number,
-  theirs?: SavedFigure | null,
-): Promise<Response> {
-  const { ctx, lang } = visit;
-  const w = inLang(dossierWords, lang);
-  const { slug } = candidature;
+const figurePath = ({ params }: Visit): string =>
+  `/candidatures/${params['slug']}/dossier/chiffres/${params['key']}`;
+
+async function load(visit: Visit): Promise<Choices> {
+  const { ctx } = visit;
+  const candidature = await ownDossier(visit);
+  const indicator = found(candidature.call.content.indicators.find((one) => one.key === visit.params['key']));
   const offered = await figuresForFile(ctx, candidature, indicator);
   const others = (await otherFigures(ctx, candidature.organisationId, indicator)).filter(
     ({ id }) => !offered.some((one) => one.id === id),
   );
-  const showsOthers = visit.url.searchParams.has('autres');
-  const path = `/candidatures/${slug}/dossier/chiffres/${indicator.key}`;
   const saved = await findFigureChoice(ctx, candidature.id, indicator.key);
+  return { candidature, indicator, offered, others, saved, path: figurePath(visit) };
+}
+
+const figureChoice = declareForm({
+  load,
+  form: (visit, { path, offered, others, saved }) => {
+    const { lang, url } = visit;
+    const w = inLang(dossierWords, lang);
+    const listed = url.searchParams.has('autres') ? [...offered, ...others] : offered;
+    const suggested = listed.length > 1 ? '' : (listed[0]?.id ?? 'none');
+    const kept = saved === null ? suggested : (saved.figureId ?? 'none');
+    const choices = listed.map((one) => ({
+      value: one.id,
+      label: figureText(saidFigure(one), lang) + (one.recordedAs ? ` (${one.recordedAs[lang]})` : ''),
+      hint: <FigureSource visit={visit} figure={saidFigure(one)} />,
+    }));
+    return {
+      path,
+      hidden: { version: String(saved?.version ?? 0) },
+      values: { figure: url.searchParams.get('chiffre') ?? kept, reason: saved?.blankReason },
+      questions: [
+        {
+          kind: 'radio',
+          name: 'figure',
+          label: w.figureChoose,
+          choices: [...choices, { value: 'none', label: w.figureNone }],
+        },
+        {
+          kind: 'long',
+          name: 'reason',
+          label: w.blankReason,
+          maxlength: reasonMax,
+          when: { name: 'figure', is: ['none'] },
+        },
+      ],
+      button: w.save,
+    };
+  },
+  act: (visit, choices, { form }) => choose(visit, choices, form),
+  refusals: figureRefusals,
+  back: (_, { candidature }) => `/candidatures/${candidature.slug}/dossier`,
+});
+
+async function choose(
+  visit: Visit,
+  { candidature, indicator, offered, saved }: Choices,
+  form: Form,
+): Promise<Result<unknown, FormRefusal<string>>> {
+  const w = inLang(dossierWords, visit.lang);
+  const stale = (theirs: SavedFigure | null): WordedRefusal => ({
+    code: 'FIGURE_STALE',
+    sentence: `${w.FIGURE_STALE} ${w.figureTheirs} ${choiceText(visit, offered, theirs)}`,
+  });
+  const read = readForm(form, figureForm);
+  // The form comes back with the current version, so a colleague's change is reported with the other faults.
+  if (!read.ok)
+    return Number(form.text('version')) < (saved?.version ?? 0)
+      ? refuse<FormRefusal<string>>(...read.refusals, stale(saved))
+      : read;
+  const { figure, reason, version } = read.value;
+  const choice = figure === 'none' ? { blankReason: reason } : { figureId: figure };
+  const input = { slug: candidature.slug, indicator: indicator.key, choice, version };
+  const done = await chooseFigure(visit.ctx, visit.viewer, input);
+  if (done.ok) return done;
+  return refuse(
+    ...done.refusals.map((one) =>
+      one.code === 'STALE'
+        ? stale(one.theirs)
+        : { code: one.code, field: one.code === 'DRAFT_CLOSED' ? null : 'figure' },
+    ),
+  );
+}
+
+const acceptance = declareForm({
+  load: async (visit) => ({ path: figurePath(visit), seen: (await visit.form()).text('seen') }),
+  form: ({ lang }, { path, seen }) => ({
+    path: `${path}/registre`,
+    hidden: { seen },
+    intro: registerCountWords.acceptMeans[lang],
+    button: { label: registerCountWords.accept[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx, viewer, site, params: { slug = '', key = '' } }, { seen }, { once }) =>
+    acceptCount(ctx, viewer, { slug, indicator: key, seen, once, publicUrl: site.publicUrl }),
+  refusals: figureRefusals,
+  back: (_, { path }) => path,
+});
+
+/** GET /candidatures/:slug/dossier/chiffres/:key: the rival figures of one indicator, to choose from. */
+export const showFigureChoice: Screen = async (visit) => draw(visit, await load(visit));
+
+/** POST of the same: keeps the choice or the blank with its reason. */
+export const postFigureChoice: Screen = figureChoice.postOn(draw);
+
+/** POST /candidatures/:slug/dossier/chiffres/:key/registre: adds the register's count to the known figures. */
+export const postCount: Screen = acceptance.postOn(showFigureChoice);
+
+async function draw(visit: Visit, choices: Choices): Promise<Response> {
+  const { candidature, indicator, path, offered, others, saved } = choices;
+  const { ctx, lang } = visit;
+  const w = inLang(dossierWords, lang);
+  const { slug } = candidature;
+  const showsOthers = visit.url.searchParams.has('autres');
   const count = await registerCount(ctx, candidature.id, evidenceSlug(indicator));
   const waiver = (await listWaivers(ctx, candidature.id)).find((one) => one.item === indicator.key);
   const gone = saved !== null && saved.figureId !== null && !offered.some((one) => one.id === saved.figureId);
   return page(visit, {
     title: indicator.name[lang],
-    status,
     crumbs: fileCrumbs(lang, slug, candidature.title),
-    body: (
-      <>
-        <DossierNav visit={visit} slug={slug} />
-        <header class="page-head">
-          <p class="page-kicker">
-            {indicator.criterion}. {w.figureTitle}
-          </p>
-          <h1>{indicator.name[lang]}</h1>
-          <p class="lead">{indicator.definition[lang]}</p>
+    heading: {
+      kicker: `${indicator.criterion}. ${w.figureTitle}`,
+      lead: indicator.definition[lang],
+      details: (
+        <>
           <Cited visit={visit} sources={indicator.sources} />
           {waiver && <WaiverNote visit={visit} waiver={waiver} />}
-        </header>
+        </>
+      ),
+    },
+    tabs: dossierTabs(lang, slug),
+    body: (
+      <>
         <p>{offered.length === 0 ? w.figureNoEvidence : w.figureLead}</p>
         {mayStillChange(candidature.state) && (
           <p class="row">
@@ -168,29 +240,17 @@ async function draw(
             )}
           </p>
         )}
-        {gone && <Notice text={w.figureReplaced} />}
-        {theirs !== undefined && <Notice text={`${w.figureTheirs} ${choiceText(visit, offered, theirs)}`} />}
+        {gone && <Notice kind="warning" text={w.figureReplaced} />}
         {mayStillChange(candidature.state) ? (
-          <FigureForm
-            visit={visit}
-            action={visit.href(`/candidatures/${slug}/dossier/chiffres/${indicator.key}`)}
-            offered={showsOthers ? [...offered, ...others] : offered}
-            saved={saved}
-            state={state}
-          />
+          <figureChoice.Form visit={visit} thing={choices} />
         ) : (
-          <Notice text={w.closed} />
+          <Notice kind="warning" text={w.closed} />
         )}
         {count === null && isCounted(evidenceSlug(indicator)) && (
           <p class="muted">{registerCountWords.nothing[lang]}</p>
         )}
         {count !== null && mayStillChange(candidature.state) && (
-          <CountedInRegister
-            visit={visit}
-            action={visit.href(`/candidatures/${slug}/dossier/chiffres/${indicator.key}/registre`)}
-            count={count}
-            unit={indicator.unit[lang]}
-          />
+          <CountedInRegister visit={visit} path={path} count={count} unit={indicator.unit[lang]} />
         )}
         <p>
           <a href={visit.href(`/candidatures/${slug}/dossier`)}>{w.backToTasks}</a>
@@ -221,33 +281,9 @@ async function newFigurePath(
   return `${scopedPath('territory', linkScope('territory', territory, viewer.mandates), '/chiffres/gestion/nouveau')}?${query}`;
 }
 
-function Notice({ text }: { text: string }) {
-  return (
-    <div class="notice" data-kind="warning">
-      <p>{text}</p>
-    </div>
-  );
-}
-
 function choiceText(visit: Visit, offered: readonly OfferedFigure[], choice: SavedFigure | null): string {
   const w = inLang(dossierWords, visit.lang);
   if (choice?.blankReason != null) return w.leftBlank(choice.blankReason);
   const figure = offered.find((one) => one.id === choice?.figureId);
   return figure ? figureText(saidFigure(figure), visit.lang) : w.emptyText;
 }
-
-/** POST /candidatures/:slug/dossier/chiffres/:key/registre: takes what the register counts among the known figures. */
-export const postCount: Screen = async (visit) => {
-  const { slug = '', key = '' } = visit.params;
-  const form = await visit.form();
-  const done = await acceptCount(visit.ctx, visit.viewer, {
-    ...{ slug, indicator: key, seen: form.text('seen'), publicUrl: visit.site.publicUrl },
-    once: idempotencyKey(visit, form.text('once')),
-  });
-  if (done.ok || done.refusals.includes('ALREADY_DONE'))
-    return redirect(visit, `/candidatures/${slug}/dossier/chiffres/${key}`);
-  return refuseFigure(
-    visit,
-    done.refusals.map((code) => ({ field: null, code })),
-  );
-};

@@ -55,7 +55,10 @@ story(
     const editor = await world.enter('mandate/territory-editor');
     const stale = await editor.post(action, { ...fields, 'seats-0': '6' });
     assert.equal(stale.status, 422);
-    assert.match(stale.text, /Responsable 1 \(fictif\) a composé autre chose.*9 \+ 3 = 12 sièges/);
+    assert.match(
+      stale.text,
+      /Responsable 1 \(fictif\) a modifié la gouvernance entre-temps.*9 \+ 3 = 12 sièges/,
+    );
     assert.match((await editor.submit(stale, button)).text, /6 \+ 10 \+ 14 \+ 13 = 43 sièges/);
 
     const filed = await fileEverything(lead, file);

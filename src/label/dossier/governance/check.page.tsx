@@ -56,25 +56,18 @@ export const showGovernanceCheck: Screen = async (visit) => {
       { path: '/appels', label: w.calls },
       { path: `/appels/${call.slug}`, label: call.name[lang] },
     ],
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">{call.name[lang]}</p>
-          <h1>{w.check}</h1>
-          <p class="lead">{w.checkLead}</p>
-        </header>
-        {rules.length === 0 || variant === undefined ? (
-          <div class="empty">
-            <p>{w.checkNone}</p>
-          </div>
-        ) : (
-          <>
-            {isAsked && <GovernanceAnswers visit={visit} answers={answers} />}
-            <Declaration visit={visit} call={call} wanted={wanted} state={state} variant={variant.key} />
-          </>
-        )}
-      </>
-    ),
+    heading: { kicker: call.name[lang], lead: w.checkLead },
+    body:
+      rules.length === 0 || variant === undefined ? (
+        <div class="empty">
+          <p>{w.checkNone}</p>
+        </div>
+      ) : (
+        <>
+          {isAsked && <GovernanceAnswers visit={visit} answers={answers} />}
+          <Declaration visit={visit} call={call} wanted={wanted} state={state} variant={variant.key} />
+        </>
+      ),
   });
 };
 

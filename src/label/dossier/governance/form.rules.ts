@@ -43,7 +43,7 @@ export function readGovernance(form: Form, means: readonly Measure[]): Result<Go
   const seats: SeatGroup[] = [];
   for (let row = 0; row < seatGroupsMax; row += 1) {
     const text = (name: string) => form.text(`${name}-${row}`);
-    if (['college', 'capacity', 'seats', 'name'].every((name) => text(name) === '')) continue;
+    if (isEmptyGroup(form, row)) continue;
     const fault = (name: string, code: string) => faults.push({ field: `${name}-${row}`, code });
     const count = whole(text('seats') || '1');
     const laureates = text('laureates') === '' ? null : whole(text('laureates'));
@@ -65,6 +65,16 @@ export function readGovernance(form: Form, means: readonly Measure[]): Result<Go
   const declared = readDeclared(new URLSearchParams({ ...form.values }), means);
   faults.push(...declared.faults.map((field) => ({ field, code: 'NUMBER_INVALID' })));
   return faults.length > 0 ? { ok: false, refusals: faults } : ok({ seats, means: declared.declared });
+}
+
+/** How many groups of seats a form holds, up to the last one with something typed. */
+export function typedGroups(form: Form): number {
+  const rows = Array.from({ length: seatGroupsMax }, (_, row) => row);
+  return rows.findLastIndex((row) => !isEmptyGroup(form, row)) + 1;
+}
+
+function isEmptyGroup(form: Form, row: number): boolean {
+  return ['college', 'capacity', 'seats', 'name'].every((name) => form.text(`${name}-${row}`) === '');
 }
 
 /** A composition as its form would have typed it. */

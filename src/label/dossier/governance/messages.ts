@@ -28,7 +28,6 @@ export const governanceWords = {
   byRight: { fr: 'Membre de droit', en: 'Member by right' },
   means: { fr: 'Les moyens', en: 'The means' },
   meansLead: { fr: 'Laissez vide ce qui n’est pas connu.', en: 'Leave blank what is not known.' },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   notKnown: { fr: 'Non connu', en: 'Not known' },
   yes: { fr: 'Oui', en: 'Yes' },
   no: { fr: 'Non', en: 'No' },
@@ -49,10 +48,6 @@ export const governanceWords = {
   asInformation: {
     fr: 'Ces règles ne s’appliquent pas à votre candidature : elles sont montrées à titre d’information.',
     en: 'These rules do not apply to your candidature: they are shown for information.',
-  },
-  theirs: {
-    fr: (name: string) => `${name} a composé autre chose pendant ce temps :`,
-    en: (name: string) => `${name} composed something else meanwhile:`,
   },
   colleague: { fr: 'Un collègue', en: 'A colleague' },
   frozen: { fr: 'Gouvernance', en: 'Steering body' },
@@ -81,7 +76,9 @@ export const governanceWords = {
     en: 'The file can no longer be changed in the present state of the candidature.',
   },
   STALE: {
-    fr: 'Un collègue a enregistré pendant que vous composiez. Sa version est montrée ; la vôtre est dans le formulaire : enregistrez pour la garder.',
-    en: 'A colleague saved while you were composing. Theirs is shown; yours is in the form: save to keep it.',
+    fr: (name: string) =>
+      `${name} a modifié la gouvernance entre-temps. Sa version est affichée et la vôtre est dans le formulaire. Enregistrez pour garder la vôtre.`,
+    en: (name: string) =>
+      `${name} changed the steering body in the meantime. Their version is shown and yours is in the form. Save to keep yours.`,
   },
 } as const;

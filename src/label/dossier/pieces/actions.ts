@@ -1,6 +1,6 @@
 import { findPiece, piecesOf } from '#evidence/public.ts';
 import { addPiece, pieceWithdrawnOnce, withdrawPiece } from '#evidence/writes.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -8,14 +8,15 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { holdCandidature } from '../../candidatures/locks.queries.ts';
-import { candidatureFor, signature } from '../../core/permissions.ts';
+import { candidatureFor, signature, supportPermissions } from '../../core/permissions.ts';
 import { annexSlot, pieceSlots } from '../../model/completeness.rules.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import type { SupportTables } from '../../model/tables.ts';
 
-export type AttachPieceRefusal = 'SLOT_UNKNOWN' | 'FILE_CLOSED' | 'ALREADY_DONE';
+export type AttachPieceRefusal = 'SLOT_UNKNOWN' | 'FILE_CLOSED';
 
 /**
  * Attaches a file that was received and checked to a slot of the candidature, or to its free annexes. The bytes are kept
@@ -25,7 +26,7 @@ export async function attachPiece(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string | undefined; slot: string; file: IncomingFile; once: string },
-): Promise<Result<{ pieceId: string }, AttachPieceRefusal>> {
+): Promise<Result<{ pieceId: string }, AttachPieceRefusal | Repeated>> {
   const candidature = await candidatureFor(ctx, viewer, 'piece.manage', input.slug);
   const { file, slot } = input;
   const at = ctx.now();
@@ -37,11 +38,11 @@ export async function attachPiece(
     subject: `label/draft/${candidature.id}`,
     data: { piece: pieceId, slot, sha256: file.sha256 },
   };
-  return record<{ pieceId: string }, AttachPieceRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<{ pieceId: string }, AttachPieceRefusal>(ctx, {
+    allowed: those(supportPermissions, 'piece.manage'),
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const held = await holdCandidature(tx, candidature.id);
       if (!mayStillChange(held.state)) return refuse('FILE_CLOSED');
       if (!pieceSlots(held.content).includes(slot)) return refuse('SLOT_UNKNOWN');
@@ -58,8 +59,7 @@ export async function attachPiece(
       });
       return ok({ pieceId });
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 export type ExplainPieceBlankRefusal =
@@ -67,15 +67,14 @@ export type ExplainPieceBlankRefusal =
   | 'REASON_TOO_LONG'
   | 'SLOT_UNKNOWN'
   | 'SLOT_FILLED'
-  | 'FILE_CLOSED'
-  | 'ALREADY_DONE';
+  | 'FILE_CLOSED';
 
 /** Says why a required piece is not there (LBL-07, F1.10). A later reason is added beside the earlier one. */
 export async function explainPieceBlank(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string | undefined; slot: string; reason: string; once: string },
-): Promise<Result<null, ExplainPieceBlankRefusal>> {
+): Promise<Result<null, ExplainPieceBlankRefusal | Repeated>> {
   const candidature = await candidatureFor(ctx, viewer, 'piece.manage', input.slug);
   const reason = input.reason.trim();
   if (reason.length < 3) return refuse('REASON_REQUIRED');
@@ -89,11 +88,11 @@ export async function explainPieceBlank(
     subject: `label/draft/${candidature.id}`,
     data: { slot },
   };
-  return record<null, ExplainPieceBlankRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, ExplainPieceBlankRefusal>(ctx, {
+    allowed: those(supportPermissions, 'piece.manage'),
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const held = await holdCandidature(tx, candidature.id);
       if (!mayStillChange(held.state)) return refuse('FILE_CLOSED');
       if (slot === annexSlot || !pieceSlots(held.content).includes(slot)) return refuse('SLOT_UNKNOWN');
@@ -107,8 +106,7 @@ export async function explainPieceBlank(
         .execute();
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 export type TakePieceBackRefusal = 'FILE_CLOSED' | 'ALREADY_WITHDRAWN';

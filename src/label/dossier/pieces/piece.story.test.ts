@@ -59,9 +59,9 @@ story('what is refused is refused at its field, in a sentence, and nothing is ke
     const page = await attachFile(team, pieces, 'deliberation', sent);
     assert.equal(page.status, 422, sent.name);
     assert.match(page.text, sentence);
-    const field = page.root.querySelector('#f-file-deliberation');
+    const field = page.root.querySelector('#f-file');
     assert.equal(field?.getAttribute('aria-invalid'), 'true', sent.name);
-    assert.ok(page.root.querySelector('.error-summary a[href="#f-file-deliberation"]'), sent.name);
+    assert.ok(page.root.querySelector('.error-summary a[href="#f-file"]'), sent.name);
   }
   const elsewhere = await attachFile(team, pieces, 'pas-un-emplacement', pdf);
   assert.equal(elsewhere.status, 422);
