@@ -8,7 +8,6 @@ export { readCalls, readEnvelopes } from './ledger/envelopes.queries.ts';
 export { type Application, type Award, isAward } from './model/application.rules.ts';
 export { awardTotals, lastResult, stateOf } from './model/application-state.rules.ts';
 export { type Call, callState } from './model/call.rules.ts';
-export { type Hand, handOf } from './model/context.rules.ts';
 export { booksShown, type Envelope, type Standing, standings } from './model/envelope.rules.ts';
 export { applicationPath, callPath } from './model/paths.rules.ts';
 export { type MeasureName, measures, measuresOf } from './model/results.rules.ts';

@@ -2,12 +2,12 @@ import { randomUUID } from 'node:crypto';
 import { type RawBuilder, sql } from 'kysely';
 import { closePeriod } from '#funding/envelopes/envelope.actions.ts';
 import { Stage } from '#funding/example/example.ts';
-import type { Hand } from '#funding/model/context.rules.ts';
 import type { EntryKind, Posting } from '#funding/model/entry.rules.ts';
 import type { Envelope } from '#funding/model/envelope.rules.ts';
 import { record } from '#journal/record.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 
 export const [orderer, approver, payee] = [
@@ -98,7 +98,7 @@ export async function approve(ctx: Ctx, order: string): Promise<void> {
   await runSealed(ctx, approval(order));
 }
 
-export function orderersHand(ctx: Ctx): Hand {
+export function orderersHand(ctx: Ctx): ActionContext {
   const viewer = { personId: orderer, name: null, acting: null, mandates: [] };
   return { ctx, viewer, today: '2026-01-01', publicUrl: null };
 }

@@ -11,8 +11,8 @@ import {
   rehearseProject,
   Stage,
 } from '#funding/example/example.ts';
-import type { Hand } from '#funding/model/context.rules.ts';
 import { present } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { mandatesInForce } from '#people/public.ts';
 import { appointAdministrator } from '#people/sign-in/operator.actions.ts';
 import { smallPdf } from '../browser/walk.ts';
@@ -172,7 +172,7 @@ async function fileCandidature(office: Visitor, lead: Visitor): Promise<void> {
 
 async function payAwards(world: World): Promise<void> {
   const stage = new Stage(world.ctx);
-  stage.hand = async (key, days = 0): Promise<Hand> => {
+  stage.hand = async (key, days = 0): Promise<ActionContext> => {
     const [row] = await select<{ id: string }>(
       world.source,
       `select id from people.person where email = '${key}@exemple.invalid'`,

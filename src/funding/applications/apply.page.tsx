@@ -1,5 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
@@ -16,7 +17,6 @@ import { fundingRefusals as refusals } from '../core/refusals.messages.ts';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import { findCall } from '../ledger/envelopes.queries.ts';
 import { type Call, callState } from '../model/call.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { applicationPath, callPath } from '../model/paths.rules.ts';
 import { applicantMandates, fundingPermissions, isApplicant, manages } from '../model/rights.rules.ts';
 import { applicantKinds } from './forms.rules.ts';
@@ -28,11 +28,13 @@ export const requestForm = actScreens({
   refusals,
   load: async (visit) => ({
     call: found(await findCall(visit.ctx, visit.params['slug'])),
-    last: (await ownApplications(handOf(visit))).findLast((one) => isApplicant(handOf(visit), one)),
+    last: (await ownApplications(actionContextOf(visit))).findLast((one) =>
+      isApplicant(actionContextOf(visit), one),
+    ),
   }),
   page: (visit, { call, last }) => {
     const { lang, viewer } = visit;
-    const { today } = handOf(visit);
+    const { today } = actionContextOf(visit);
     const { beneficiary = viewer.acting?.organisationName ?? '', siret = '', territory = '' } = last ?? {};
     const choices = applicantMandates(viewer).map((one) => ({
       value: one.organisationId,
@@ -59,7 +61,7 @@ export const requestForm = actScreens({
     const fits = (viewer: Viewer): boolean => may(viewer, fundingPermissions, 'funding.apply', chosen);
     const applicant = withMandate(visit, fits);
     if (!fits(applicant.viewer)) return refuse({ field: 'organisation', code: 'NOT_OFFERED' } as const);
-    return fileApplication(handOf(applicant), call, sent);
+    return fileApplication(actionContextOf(applicant), call, sent);
   },
   next: applicationPath,
 });
@@ -134,7 +136,7 @@ export const invitationForm = actScreens({
   refusals,
   load: async (visit) => {
     const call = found(await findCall(visit.ctx, visit.params['slug']));
-    if (!manages(handOf(visit), call.envelope)) throw new Stop('FORBIDDEN');
+    if (!manages(actionContextOf(visit), call.envelope)) throw new Stop('FORBIDDEN');
     return call;
   },
   page: ({ lang }, call) => ({
@@ -150,7 +152,7 @@ export const invitationForm = actScreens({
   act: async (visit, call, sent) => {
     if (!(await mayInvite(visit, sent.form.text('email').toLowerCase())))
       return refuse({ field: 'email', code: 'DEMO_ADDRESS' } as const);
-    const done = await inviteApplicant(handOf(visit), call, sent);
+    const done = await inviteApplicant(actionContextOf(visit), call, sent);
     return done.ok ? ok(call) : done;
   },
   next: (call) => `${callPath(call)}?invitation=envoyee`,

@@ -1,13 +1,13 @@
 import { type JournalEvent, record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { mailWords, reminderWords } from '../core/mail.messages.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { writeEntries } from '../ledger/record.actions.ts';
 import type { Application } from '../model/application.rules.ts';
 import { unclaimedTranches } from '../model/application-state.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { entryEvent } from '../model/entry.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
@@ -22,7 +22,7 @@ const aboutOf = ({ what, rank, day }: Due) => `${what}/${rank}/${day}`;
  * What the calendar does by itself: one reminder before a day and one after it, and an award that was not accepted in time goes back
  * to its envelope (FND-07). Any number of programs may run it at once.
  */
-export async function settleDues(hand: Hand): Promise<void> {
+export async function settleDues(hand: ActionContext): Promise<void> {
   const ctx = { ...hand.ctx, author: { kind: 'system', id: 'calendar', mandateId: null } } as const;
   const sent = await ctx.db.withTables<FundingTables>().selectFrom('funding.reminder').selectAll().execute();
   const known = new Set(sent.map((one) => `${one.application_id} ${one.about} ${one.stage}`));
@@ -38,7 +38,12 @@ export async function settleDues(hand: Hand): Promise<void> {
     }
 }
 
-async function settle(tx: Tx, hand: Hand, seen: Application, about: string): Promise<JournalEvent[]> {
+async function settle(
+  tx: Tx,
+  hand: ActionContext,
+  seen: Application,
+  about: string,
+): Promise<JournalEvent[]> {
   await holdEnvelopes(tx, [seen.call.envelope.id]);
   const award = (await holdApplications(tx, [seen]))(seen).application;
   const due = duesOf(award, hand.today).find((one) => aboutOf(one) === about);

@@ -3,6 +3,7 @@ import type { Piece } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { memoize } from '#kit/base/memoize.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
@@ -12,7 +13,6 @@ import { reminderWords } from '../core/mail.messages.ts';
 import { fundingWords, totalNames } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
 import { awardTotals, stateOf, waitingReport } from '../model/application-state.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { duesOf } from './deadlines.rules.ts';
 import { expectedWords, stateNames } from './messages.ts';
@@ -124,7 +124,7 @@ interface Props {
 export function ApplicationTable({ visit, id, caption, applications }: Props) {
   const { lang } = visit;
   const w = inLang(fundingWords, lang);
-  const { today } = handOf(visit);
+  const { today } = actionContextOf(visit);
   return (
     <PagedTable
       visit={visit}

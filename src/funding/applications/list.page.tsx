@@ -1,4 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
@@ -10,7 +11,6 @@ import { fundingPage } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { findCall, readCalls } from '../ledger/envelopes.queries.ts';
 import { callState } from '../model/call.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { callPath } from '../model/paths.rules.ts';
 import { fundingPermissions, manages, withAnyMandate } from '../model/rights.rules.ts';
 import { ApplicationTable } from './list.component.tsx';
@@ -43,7 +43,7 @@ export const showCalls: Screen = async (visit) => {
 export const showCall: Screen = async (visit) => {
   const { ctx, lang, viewer } = visit;
   const w = inLang(callWords, lang);
-  const hand = handOf(visit);
+  const hand = actionContextOf(visit);
   const call = found(await findCall(ctx, visit.params['slug']));
   const awards = await readAwards(ctx, (one) => one.id === call.id);
   const isOpen = callState(call, hand.today) === 'open';

@@ -1,4 +1,5 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
@@ -8,7 +9,6 @@ import { fundingPage } from '../core/layout.component.tsx';
 import { fundingWords, totalNames } from '../core/messages.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { applicationPath, applicationsPath, awardsPath, callsPath } from '../model/paths.rules.ts';
 import { expectedNow, StateBadge, turnOf } from './list.component.tsx';
 import { applicationWords, countWords, stateNames } from './messages.ts';
@@ -21,7 +21,7 @@ const turnIds = { late: 'en-retard', manager: 'gestionnaire', applicant: 'demand
 export async function applicationsList(visit: Visit): Promise<List<Application>> {
   const { lang } = visit;
   const w = inLang(applicationWords, lang);
-  const hand = handOf(visit);
+  const hand = actionContextOf(visit);
   const rows = await ownApplications(hand);
   const turns = ['late', 'manager', 'applicant', 'nobody'] as const;
   return {
@@ -46,7 +46,7 @@ export async function applicationsList(visit: Visit): Promise<List<Application>>
 /** Those that were granted, whatever the instrument. */
 export async function awardsList(visit: Visit): Promise<List<Application>> {
   const w = inLang(applicationWords, visit.lang);
-  const rows = (await ownApplications(handOf(visit))).filter(isAward);
+  const rows = (await ownApplications(actionContextOf(visit))).filter(isAward);
   return {
     path: awardsPath,
     title: w.awards,
@@ -73,7 +73,7 @@ function columnsOf(
   const { lang } = visit;
   const w = inLang(applicationWords, lang);
   const names = inLang(fundingWords, lang);
-  const { today } = handOf(visit);
+  const { today } = actionContextOf(visit);
   const isAwards = of === 'awards';
   const expected = (one: Application): string | null => expectedNow(one, today, lang)[0]?.text ?? null;
   const calls = [...new Set(rows.map((one) => one.call))].map((call) => [call.slug, call.title[lang]]);

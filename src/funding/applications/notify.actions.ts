@@ -1,4 +1,5 @@
 import { addressIn, languages, type Said } from '#kit/base/i18n.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { type Particulars, worded } from '#kit/http/objection.ts';
@@ -6,7 +7,6 @@ import { addressesOfHolders } from '#people/public.ts';
 import { addMessages } from '#people/writes.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
@@ -20,7 +20,7 @@ export interface News extends Particulars {
 
 /** News of an application, from the act that gives it. */
 export interface Letter extends News {
-  readonly hand: Hand;
+  readonly hand: ActionContext;
   readonly application: Pick<Application, 'id' | 'title' | 'call' | 'organisationId'>;
 }
 

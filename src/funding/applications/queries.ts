@@ -1,11 +1,11 @@
 import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { among } from '#kit/db/parameters.ts';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { applicantMandates, oversees } from '../model/rights.rules.ts';
 import { cachedApplications } from './cache.queries.ts';
 import { readApplications } from './rows.queries.ts';
@@ -15,7 +15,7 @@ type Db = Pick<Ctx, 'db'>;
 const awarded = sql<boolean>`exists (select from funding.decision where application_id = application.id and outcome = 'awarded')`;
 
 /** The calls that this person oversees, and the organisations for which they apply. */
-function reachOf(hand: Hand, calls: readonly Call[]): { overseen: string[]; own: string[] } {
+function reachOf(hand: ActionContext, calls: readonly Call[]): { overseen: string[]; own: string[] } {
   return {
     overseen: calls.filter((one) => oversees(hand, one.envelope)).map((one) => one.id),
     own: applicantMandates(hand.viewer).map((one) => one.organisationId),
@@ -23,13 +23,13 @@ function reachOf(hand: Hand, calls: readonly Call[]): { overseen: string[]; own:
 }
 
 /** Whose they are is a condition of the query: one that is not theirs costs what one that does not exist costs. */
-function theirs(hand: Hand, calls: readonly Call[]) {
+function theirs(hand: ActionContext, calls: readonly Call[]) {
   const { overseen, own } = reachOf(hand, calls);
   return sql<boolean>`(${among('call_id', overseen)} or ${among('organisation_id', own)})`;
 }
 
 /** The applications that this person filed or oversees. */
-export async function ownApplications(hand: Hand): Promise<Application[]> {
+export async function ownApplications(hand: ActionContext): Promise<Application[]> {
   const cached = await cachedApplications(hand.ctx);
   if (!cached) return readApplications(hand.ctx, (calls) => theirs(hand, calls));
   const { overseen, own } = reachOf(hand, cached.calls);
@@ -39,7 +39,7 @@ export async function ownApplications(hand: Hand): Promise<Application[]> {
 }
 
 /** One of those, or any award: null for anything else. */
-export async function findApplication(hand: Hand, id = ''): Promise<Application | null> {
+export async function findApplication(hand: ActionContext, id = ''): Promise<Application | null> {
   if (!isId(id)) return null;
   const [one] = await readApplications(
     hand.ctx,

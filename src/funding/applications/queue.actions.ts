@@ -3,6 +3,7 @@ import { onceConstraint } from '#journal/once.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { type Accepted, recordTogether } from '#journal/record-together.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
@@ -10,7 +11,6 @@ import { type Books, bookEntries, type LedgerRefusal, ledgerConstraints } from '
 import { holdEnvelopes, readBooks } from '../ledger/locking.queries.ts';
 import { insertEntries, printOf } from '../ledger/record.actions.ts';
 import type { Application } from '../model/application.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { entryEvent, type SignedPosting } from '../model/entry.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { type Held, holdApplications, sirenOf } from './locking.queries.ts';
@@ -70,7 +70,7 @@ type Answer<Code extends string> = Promise<Result<readonly JournalEvent[], Objec
  * Two actions for one legal unit never share a batch, since its ceilings count both.
  */
 export function enqueueForApplication<Code extends string>(
-  hand: Hand,
+  hand: ActionContext,
   application: Application,
   sent: Sent,
   plan: ApplicationJob<Code>['plan'],
@@ -87,7 +87,7 @@ export function enqueueForApplication<Code extends string>(
 
 /** Queues entries that concern no application. `envelopeIds` are sorted. A refused plan is queued too: a spent idempotency key is reported first. */
 export function enqueueForEnvelopes<Code extends string>(
-  hand: Hand,
+  hand: ActionContext,
   envelopeIds: readonly string[],
   submission: { readonly once: string; readonly print?: string },
   planned: Planned<Code>,

@@ -1,10 +1,10 @@
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
 import { addressesByOrganisation } from '#people/public.ts';
 import type { Application } from '../model/application.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { fundingPermissions, isInterested, keepsBooks, manages } from '../model/rights.rules.ts';
 import { applicationWords } from './messages.ts';
 
@@ -14,7 +14,7 @@ export function applicantRecipients<Row>(
   applicationOf: (row: Row) => Application,
 ): NonNullable<List<Row>['recipients']> {
   if (!mayWithAny(visit.viewer, fundingPermissions, 'applicants.write')) return false;
-  const hand = handOf(visit);
+  const hand = actionContextOf(visit);
   const excluded = (one: Application): string | undefined => {
     if (isInterested(hand, one)) return conflictOfInterest(one.organisationName)[visit.lang];
     if (keepsBooks(hand) || manages(hand, one.call.envelope)) return undefined;

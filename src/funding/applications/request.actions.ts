@@ -1,5 +1,6 @@
 import { newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -7,7 +8,6 @@ import { Stop } from '#kit/http/stop.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import type { Call } from '../model/call.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
@@ -16,7 +16,12 @@ import { tell } from './notify.actions.ts';
 import { type StepScene, stepAction } from './step.actions.ts';
 
 /** Files an application for the organisation that the person acts for. Answers its id. */
-export async function fileApplication(hand: Hand, call: Call, sent: Sent, id = newId(hand.ctx.now())) {
+export async function fileApplication(
+  hand: ActionContext,
+  call: Call,
+  sent: Sent,
+  id = newId(hand.ctx.now()),
+) {
   const organisationId = hand.viewer.acting?.organisationId;
   if (!organisationId || !may(hand.viewer, fundingPermissions, 'funding.apply')) throw new Stop('FORBIDDEN');
   const done = await recordAct(hand, sent, async (tx) => {

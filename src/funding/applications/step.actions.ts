@@ -2,6 +2,7 @@ import { addPiece } from '#evidence/writes.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
@@ -10,7 +11,6 @@ import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { sign } from '../ledger/locking.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import { isOpenTo, type Step } from '../model/application-state.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
@@ -28,7 +28,12 @@ interface Decided extends Pick<JournalEvent, 'event' | 'data'>, Pick<Outcome, 'r
 }
 
 /** Completes an action's result with its application, its author and the idempotency keys of its entries. */
-export function outcomeOf(hand: Hand, application: Application, sent: Sent, decided: Decided): Outcome {
+export function outcomeOf(
+  hand: ActionContext,
+  application: Application,
+  sent: Sent,
+  decided: Decided,
+): Outcome {
   const {
     event,
     subject = applicationSubject(application.id),
@@ -48,7 +53,7 @@ export function outcomeOf(hand: Hand, application: Application, sent: Sent, deci
 
 /** What a step decides on. */
 export interface StepScene extends Sent, Held {
-  readonly hand: Hand;
+  readonly hand: ActionContext;
   /** The columns that most of its rows have. */
   readonly row: { readonly application_id: string; readonly on_day: string; readonly at: Date };
 }
@@ -65,7 +70,7 @@ export function stepAction(
   step: Step,
   work: (scene: StepScene) => Promise<Result<StepDone, Objection<FundingRefusal>>>,
 ) {
-  return async (hand: Hand, seen: Application, sent: Sent) => {
+  return async (hand: ActionContext, seen: Application, sent: Sent) => {
     stopUnlessMayTake(hand, seen, step);
     // Before the rows that name them, so that no row ever lacks its file.
     for (const file of sent.files)

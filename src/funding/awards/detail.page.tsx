@@ -1,6 +1,7 @@
 import { pieceStream, piecesOf } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
@@ -31,7 +32,6 @@ import {
   steps,
 } from '../model/application-state.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
-import { type Hand, handOf } from '../model/context.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import {
   applicationPath,
@@ -124,7 +124,7 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
 
 /** The application at this address, as this person may read it; « introuvable » when they may not know of it. */
 export async function readingOf(visit: Visit): Promise<Reading> {
-  const hand = handOf(visit);
+  const hand = actionContextOf(visit);
   const application = found(await findApplication(hand, visit.params['id']));
   return {
     visit,
@@ -135,7 +135,7 @@ export async function readingOf(visit: Visit): Promise<Reading> {
 }
 
 /** A member of the applicant's team reads as the applicant, whatever else they oversee. */
-function readerOf(hand: Hand, application: Application): Reading['reader'] {
+function readerOf(hand: ActionContext, application: Application): Reading['reader'] {
   if (oversees(hand, application.call.envelope))
     return isInterested(hand, application) ? 'applicant' : 'overseer';
   return withAnyMandate(hand, (one) => isApplicant(one, application)) ? 'applicant' : 'public';
@@ -147,9 +147,9 @@ export const showApplication: Screen = async (visit) => {
   const w = inLang(applicationWords, lang);
   const reading = await readingOf(visit);
   const { application, reader } = reading;
-  const expected = expectedNow(application, handOf(visit).today, lang);
+  const expected = expectedNow(application, actionContextOf(visit).today, lang);
   const award = isAward(application) ? application : null;
-  const hand = handOf(visit);
+  const hand = actionContextOf(visit);
   const obstacle = reader === 'overseer' ? await awardObstacle(hand, application) : null;
   const hasConflict =
     isInterested(hand, application) &&
@@ -174,7 +174,7 @@ export const showApplication: Screen = async (visit) => {
         {hasConflict && <ObstacleNotice text={conflictOfInterest(application.organisationName)[lang]} />}
         {obstacle && <ObstacleNotice text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
         {award && <TotalFigures lang={lang} totals={awardTotals(award)} of="award" />}
-        {award && <p class="muted">{ledgerSource(handOf(visit).today, lang)}</p>}
+        {award && <p class="muted">{ledgerSource(actionContextOf(visit).today, lang)}</p>}
         {award && <AwardThread visit={visit} award={award} />}
         {(award || reader === 'overseer') && <Terms {...reading} />}
         <DecisionFacts {...reading} linksMinutes={await mayReadMinutes(reading)} />
@@ -214,13 +214,13 @@ async function mayReadMinutes({ visit, reader, application: { call, decision } }
   if (reader !== 'overseer' || !cited) return false;
   const agendas = (await committeeOf(visit.ctx, call.envelope))?.agendas ?? [];
   return !isKeptOut(
-    handOf(visit),
+    actionContextOf(visit),
     agendas.filter((one) => minutesPath(call.envelope, one.sitting.id) === cited),
   );
 }
 
 function actionsOf({ visit, application, reader }: Reading, isAwardable: boolean): Crumb[] {
-  const hand = handOf(visit);
+  const hand = actionContextOf(visit);
   const blocked: Partial<Record<Step, boolean>> = {
     award: !isAwardable,
     agree: hasLapsed(application, hand.today),

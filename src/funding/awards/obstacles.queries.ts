@@ -1,3 +1,4 @@
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { awardsTo } from '../applications/queries.ts';
 import { type CeilingRefusal, ceilingsPassed } from '../calls/ceilings.rules.ts';
@@ -5,7 +6,6 @@ import { favourableVote } from '../committee/queries.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import type { voidVotes } from '../model/committee.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 
 // What an action would refuse whatever is typed in its form. Pages show the reason in place of the button.
 
@@ -13,7 +13,7 @@ type AwardRefusal = 'NO_VOTE' | keyof typeof voidVotes | CeilingRefusal | 'OVER_
 
 /** Why the proposed terms cannot be awarded today. */
 export async function awardObstacle(
-  { ctx, today }: Hand,
+  { ctx, today }: ActionContext,
   application: Application,
 ): Promise<Objection<AwardRefusal> | null> {
   const { call, proposal } = application;

@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
@@ -24,7 +25,6 @@ import {
   unclaimedTranches,
   waitingReport,
 } from '../model/application-state.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { measures, measuresOf } from '../model/results.rules.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
@@ -223,7 +223,7 @@ function stepForm(
     ...((step === 'agree' || step === 'report') && { files }),
     load: async (visit) => {
       const reading = await readingOf(visit);
-      stopUnlessMayTake(handOf(visit), reading.application, step);
+      stopUnlessMayTake(actionContextOf(visit), reading.application, step);
       return reading;
     },
     page: ({ lang }, reading) => {
@@ -239,11 +239,11 @@ function stepForm(
           { path: applicationPath(application.id), label: application.title },
         ],
         closed: isOpenTo(application, step) ? null : fundingRefusals.NOT_NOW[lang],
-        values: { day: handOf(visit).today },
+        values: { day: actionContextOf(visit).today },
         ...own({ ...reading, application: shown }, wordsIn(lang)),
       };
     },
-    act: (visit, { application }, sent) => action(handOf(visit), application, sent),
+    act: (visit, { application }, sent) => action(actionContextOf(visit), application, sent),
   });
 }
 

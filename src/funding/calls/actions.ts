@@ -3,6 +3,7 @@ import { addressIn, languages } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { worded } from '#kit/http/objection.ts';
@@ -11,7 +12,6 @@ import { addMessage, enterOrganisation, enterPerson, entrustMandate } from '#peo
 import { mailWords } from '../core/mail.messages.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import type { Call } from '../model/call.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { callPath } from '../model/paths.rules.ts';
 import { manages } from '../model/rights.rules.ts';
@@ -19,7 +19,7 @@ import type { FundingTables } from '../model/tables.ts';
 import { readCall } from './form.rules.ts';
 
 /** Publishes a call on an envelope; its rules no longer change. Answers its address. */
-export async function publishCall(hand: Hand, envelope: Envelope, sent: Sent) {
+export async function publishCall(hand: ActionContext, envelope: Envelope, sent: Sent) {
   if (!manages(hand, envelope)) throw new Stop('FORBIDDEN');
   const typed = readCall(sent.form);
   if (!typed.ok) return typed;
@@ -53,7 +53,7 @@ export async function publishCall(hand: Hand, envelope: Envelope, sent: Sent) {
 }
 
 /** Gives somebody an account from which to apply. Always for a new organisation: a name typed here opens nobody else's files. */
-export async function inviteApplicant(hand: Hand, call: Call, sent: Sent) {
+export async function inviteApplicant(hand: ActionContext, call: Call, sent: Sent) {
   if (!manages(hand, call.envelope)) throw new Stop('FORBIDDEN');
   const read = new FormReader<'EMAIL_INVALID'>(sent.form);
   const [organisation, name, email] = [

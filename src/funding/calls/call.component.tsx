@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -9,7 +10,6 @@ import type { Crumb } from '#kit/ui/page.tsx';
 import { fundingCrumb } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { type Call, callState, shareRules } from '../model/call.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { callPath, callsPath, envelopePath } from '../model/paths.rules.ts';
 import { callWords, demandNames } from './messages.ts';
@@ -29,7 +29,7 @@ export function callCrumbs(lang: Lang, call?: Call): Crumb[] {
 }
 
 export function CallBadge({ visit, call }: Props) {
-  const state = callState(call, handOf(visit).today);
+  const state = callState(call, actionContextOf(visit).today);
   return (
     <span class="badge" data-tone={state === 'open' ? 'success' : undefined}>
       {callWords[state][visit.lang]}
@@ -69,7 +69,7 @@ export function CallRules({ visit, call }: Props) {
       <Fact term={fundingWords.envelope[lang]}>
         <a href={visit.href(envelopePath(envelope))}>{envelope.name[lang]}</a>
       </Fact>
-      <Fact term={fundingWords.manager[lang]}>{managerOn(envelope, handOf(visit).today)?.name}</Fact>
+      <Fact term={fundingWords.manager[lang]}>{managerOn(envelope, actionContextOf(visit).today)?.name}</Fact>
       <Fact term={w.opensOn}>
         {formatPartialDate(call.opensOn, lang)} <CallBadge visit={visit} call={call} />
       </Fact>

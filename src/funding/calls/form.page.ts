@@ -1,4 +1,5 @@
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
@@ -7,7 +8,6 @@ import { instrumentNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { findEnvelope } from '../ledger/envelopes.queries.ts';
 import { shareRules } from '../model/call.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { callPath, envelopePath } from '../model/paths.rules.ts';
 import { manages } from '../model/rights.rules.ts';
 import { publishCall } from './actions.ts';
@@ -19,7 +19,7 @@ export const callForm = actScreens({
   refusals: fundingRefusals,
   load: async (visit) => {
     const envelope = found(await findEnvelope(visit.ctx, visit.params['slug']));
-    if (!manages(handOf(visit), envelope)) throw new Stop('FORBIDDEN');
+    if (!manages(actionContextOf(visit), envelope)) throw new Stop('FORBIDDEN');
     return envelope;
   },
   page: (visit, envelope) => ({
@@ -27,13 +27,13 @@ export const callForm = actScreens({
     lead: callWords.publishLead[visit.lang],
     crumbs: [fundingCrumb(visit.lang), { path: envelopePath(envelope), label: envelope.name[visit.lang] }],
     values: {
-      opensOn: handOf(visit).today,
+      opensOn: actionContextOf(visit).today,
       threshold: String(legalThreshold.cents / 100),
       operator: legalThreshold.operator,
     },
     questions: questions(visit.lang),
   }),
-  act: (visit, envelope, sent) => publishCall(handOf(visit), envelope, sent),
+  act: (visit, envelope, sent) => publishCall(actionContextOf(visit), envelope, sent),
   next: callPath,
 });
 

@@ -1,5 +1,6 @@
 import { draftAgenda, type KnownInterest, noteKnownInterests } from '#council/writes.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { momentOf } from '#kit/dates/calendar.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
@@ -10,7 +11,6 @@ import { endMandates, openMandate } from '#people/writes.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { proposalSubject } from '../model/committee.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { type Envelope, managerOn } from '../model/envelope.rules.ts';
 import { manages } from '../model/rights.rules.ts';
 import { endSecretariat } from './members.actions.ts';
@@ -22,7 +22,7 @@ type Reader = FormReader<CommitteeRefusal>;
 const moved = { field: null, code: 'AGENDA_MOVED' } as const;
 
 /** Puts the ticked terms on the sitting being prepared, or on a new one. Whoever does so keeps the secretariat. */
-export async function putOnSitting(outside: Hand, envelope: Envelope, sent: Sent) {
+export async function putOnSitting(outside: ActionContext, envelope: Envelope, sent: Sent) {
   if (!manages(outside, envelope)) throw new Stop('FORBIDDEN');
   const at = outside.ctx.now();
   return recordAct<CommitteeRefusal | FieldRefusal>(
@@ -83,7 +83,7 @@ export async function putOnSitting(outside: Hand, envelope: Envelope, sent: Sent
   );
 }
 
-function readMeeting(read: Reader, { ctx, today }: Hand) {
+function readMeeting(read: Reader, { ctx, today }: ActionContext) {
   const day = read.day('day');
   if (day < today) read.object('day', 'DAY_PAST');
   const hour = read
@@ -98,7 +98,7 @@ function readMeeting(read: Reader, { ctx, today }: Hand) {
 
 /** Whoever holds a mandate at an applicant's is kept out. Somebody must remain to proclaim the result (decision 0027). */
 async function interestsIn(
-  { ctx }: Hand,
+  { ctx }: ActionContext,
   organisationId: string,
   files: readonly CommitteeFile[],
   read: Reader,
@@ -117,7 +117,7 @@ async function interestsIn(
 }
 
 /** Whoever has left the manager since loses it. */
-async function takeSecretariat(tx: Tx, { ctx, viewer, today }: Hand, organisationId: string) {
+async function takeSecretariat(tx: Tx, { ctx, viewer, today }: ActionContext, organisationId: string) {
   const acting = present(viewer.acting, 'a manager acts under a mandate');
   const colleagues = (await teamOf(ctx, acting.organisationId)).map((one) => one.personId);
   const role = 'council_secretariat';

@@ -2,6 +2,7 @@ import { DocumentBlocks } from '#council/parts.tsx';
 import { minutesToday, type OnAgenda, statutesSay } from '#council/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { redirect } from '#kit/http/answers.ts';
@@ -15,7 +16,6 @@ import { fundingCrumb, fundingPage, ObstacleNotice } from '../core/layout.compon
 import { fundingWords } from '../core/messages.ts';
 import { findEnvelope, readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { committeePath, mayConstitute, minutesPath } from '../model/committee.rules.ts';
-import { type Hand, handOf } from '../model/context.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { applicationPath, envelopePath } from '../model/paths.rules.ts';
 import type { Naming } from '../model/recount.rules.ts';
@@ -148,7 +148,7 @@ export function Sittings({
             {label}
           </a>
         )}
-        {state === 'closed' && !isKeptOut(handOf(visit), places) && (
+        {state === 'closed' && !isKeptOut(actionContextOf(visit), places) && (
           <a href={visit.href(minutesPath(envelope, id))}>{w.read}</a>
         )}
       </div>
@@ -170,7 +170,7 @@ export function Sittings({
 /** For everybody, in which capacity members sit; for those who oversee, their names, the files and the sittings. */
 export const showCommittee: Screen = async (visit) => {
   const { ctx, lang } = visit;
-  const [hand, w] = [handOf(visit), inLang(committeeWords, lang)];
+  const [hand, w] = [actionContextOf(visit), inLang(committeeWords, lang)];
   const envelope = found(await findEnvelope(ctx, visit.params['slug']));
   const committee = await committeeOf(ctx, envelope);
   const [path, crumbs] = [committeePath(envelope), committeeCrumbs(envelope, lang).slice(0, -1)];
@@ -232,11 +232,11 @@ export const showCommittee: Screen = async (visit) => {
 export const showCommitteeMinutes: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const envelope = found(await findEnvelope(ctx, visit.params['slug']));
-  if (!oversees(handOf(visit), envelope)) throw new Stop('NOT_FOUND');
+  if (!oversees(actionContextOf(visit), envelope)) throw new Stop('NOT_FOUND');
   const committee = found(await committeeOf(ctx, envelope));
   const places = committee.agendas.filter((one) => one.sitting.id === visit.params['id']);
   const { sitting } = found(places[0]);
-  if (sitting.state === 'drafted' || isKeptOut(handOf(visit), places)) throw new Stop('NOT_FOUND');
+  if (sitting.state === 'drafted' || isKeptOut(actionContextOf(visit), places)) throw new Stop('NOT_FOUND');
   const { state, text, openedAt } = await minutesToday(ctx, sitting.id, lang);
   const { members } = await assemblyAt(ctx, committee, openedAt ?? sitting.plannedAt ?? ctx.now());
   const names = await visibleNames(
@@ -268,7 +268,7 @@ export const backToCommittee: Screen = async (visit) => {
 };
 
 /** Why this operator may not choose the committee's members. */
-async function namingObstacle(hand: Hand, envelope: Envelope): Promise<Said | null> {
+async function namingObstacle(hand: ActionContext, envelope: Envelope): Promise<Said | null> {
   if (!withAnyMandate(hand, keepsBooks)) return null;
   if (!withAnyMandate(hand, (one) => mayConstitute(one, envelope))) return committeeWords.managerCannotName;
   const own = await ownPendingApplication(hand, envelope);

@@ -2,6 +2,7 @@ import { statutesSay } from '#council/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { refuse } from '#kit/base/result.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
@@ -12,7 +13,6 @@ import { fundingWords } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { findEnvelope } from '../ledger/envelopes.queries.ts';
 import { mayConstitute, quorums } from '../model/committee.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { namedAt } from '../model/recount.rules.ts';
 import { manages, stopIfInterested } from '../model/rights.rules.ts';
 import { putOnSitting } from './agenda.actions.ts';
@@ -42,15 +42,15 @@ const fictitious = Object.fromEntries([
 
 async function load(visit: Visit, may: typeof mayConstitute) {
   const envelope = found(await findEnvelope(visit.ctx, visit.params['slug']));
-  if (!may(handOf(visit), envelope)) throw new Stop('FORBIDDEN');
+  if (!may(actionContextOf(visit), envelope)) throw new Stop('FORBIDDEN');
   const isPlayed = visit.site.demo && envelope.standing === 'rehearsal';
   return { envelope, isPlayed, committee: await committeeOf(visit.ctx, envelope) };
 }
 
 async function loadForOperator(visit: Visit): ReturnType<typeof load> {
   const loaded = await load(visit, mayConstitute);
-  const own = await ownPendingApplication(handOf(visit), loaded.envelope);
-  if (own) stopIfInterested(handOf(visit), own);
+  const own = await ownPendingApplication(actionContextOf(visit), loaded.envelope);
+  if (own) stopIfInterested(actionContextOf(visit), own);
   return loaded;
 }
 
@@ -88,7 +88,7 @@ export const constitutionForm = actScreens({
     for (const field of new FormReader(sent.form).rows('member').map((row) => `${row}email`))
       if (!(await mayInvite(visit, sent.form.text(field).toLowerCase())))
         return refuse({ field, code: 'DEMO_ADDRESS' } as const);
-    return constituteCommittee(handOf(visit), envelope, sent, isPlayed);
+    return constituteCommittee(actionContextOf(visit), envelope, sent, isPlayed);
   },
   refusals,
 });
@@ -96,7 +96,7 @@ export const constitutionForm = actScreens({
 export const agendaForm = actScreens({
   load: async (visit) => {
     const { envelope, committee } = await load(visit, manages);
-    const files = committee ? await committeeFiles(handOf(visit), envelope, committee) : [];
+    const files = committee ? await committeeFiles(actionContextOf(visit), envelope, committee) : [];
     return { envelope, committee, files: files.filter((one) => one.hearing === 'waiting') };
   },
   page: ({ lang }, { envelope, committee, files }) => {
@@ -129,7 +129,7 @@ export const agendaForm = actScreens({
       ],
     };
   },
-  act: (visit, { envelope }, sent) => putOnSitting(handOf(visit), envelope, sent),
+  act: (visit, { envelope }, sent) => putOnSitting(actionContextOf(visit), envelope, sent),
   refusals,
 });
 
@@ -162,7 +162,7 @@ export const namingForm = actScreens({
   },
   act: async (visit, { envelope }, sent) => {
     await stopIfHidden(visit, sent.form.text('person'));
-    return nameMember(handOf(visit), envelope, sent);
+    return nameMember(actionContextOf(visit), envelope, sent);
   },
   refusals,
 });
@@ -196,7 +196,7 @@ export const revocationForm = actScreens({
   },
   act: async (visit, { envelope }, sent) => {
     await stopIfHidden(visit, sent.form.text('person'));
-    return revokeNaming(handOf(visit), envelope, sent);
+    return revokeNaming(actionContextOf(visit), envelope, sent);
   },
   refusals,
 });

@@ -2,6 +2,7 @@ import { z } from 'zod';
 import { seatMembers, storeAssembly } from '#council/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
@@ -10,14 +11,18 @@ import { invitedTeam, teamOf } from '#people/public.ts';
 import { endMandates, enterOrganisation, enterPerson, openMandate } from '#people/writes.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { committeePath, mayConstitute, quorums } from '../model/committee.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { type Envelope, type Management, managerOn } from '../model/envelope.rules.ts';
 import { type CommitteeRefusal, committeeWords } from './messages.ts';
 import { committeeOf, unnamedMembers } from './queries.ts';
 import type { CommitteeTables } from './tables.ts';
 
 /** Makes the committee an assembly behind closed doors. `isPlayed`: anybody may enter as a member without a real address. */
-export async function constituteCommittee(hand: Hand, envelope: Envelope, sent: Sent, isPlayed: boolean) {
+export async function constituteCommittee(
+  hand: ActionContext,
+  envelope: Envelope,
+  sent: Sent,
+  isPlayed: boolean,
+) {
   if (!mayConstitute(hand, envelope)) throw new Stop('FORBIDDEN');
   const typed = await readCommittee(hand, envelope, sent);
   if (!typed.ok) return typed;
@@ -74,7 +79,7 @@ export async function constituteCommittee(hand: Hand, envelope: Envelope, sent: 
   );
 }
 
-async function readCommittee({ ctx, today }: Hand, envelope: Envelope, { form }: Sent) {
+async function readCommittee({ ctx, today }: ActionContext, envelope: Envelope, { form }: Sent) {
   const manager = managerOn(envelope, today);
   const team = manager ? await invitedTeam(ctx, manager.organisationId) : [];
   const read = new FormReader<CommitteeRefusal | 'EMAIL_INVALID'>(form);
@@ -101,7 +106,7 @@ async function readCommittee({ ctx, today }: Hand, envelope: Envelope, { form }:
 }
 
 /** Names somebody whom the secretariat seated, for the votes to come. */
-export async function nameMember(hand: Hand, envelope: Envelope, sent: Sent) {
+export async function nameMember(hand: ActionContext, envelope: Envelope, sent: Sent) {
   if (!mayConstitute(hand, envelope)) throw new Stop('FORBIDDEN');
   const committee = found(await committeeOf(hand.ctx, envelope));
   const seated = await unnamedMembers(hand.ctx, committee);
@@ -133,7 +138,7 @@ export async function nameMember(hand: Hand, envelope: Envelope, sent: Sent) {
 }
 
 /** Ends a naming for the votes to come, and the mandates that opened the committee's doors to that person. */
-export async function revokeNaming(hand: Hand, envelope: Envelope, sent: Sent) {
+export async function revokeNaming(hand: ActionContext, envelope: Envelope, sent: Sent) {
   if (!mayConstitute(hand, envelope)) throw new Stop('FORBIDDEN');
   const { namings, organisationId } = found(await committeeOf(hand.ctx, envelope));
   const lastTerms = new Map(namings.map((one) => [one.personId, one.term]));
@@ -162,7 +167,7 @@ export async function revokeNaming(hand: Hand, envelope: Envelope, sent: Sent) {
 /** Today's manager keeps the committee's secretariat until another one takes over. */
 export async function endSecretariat(
   tx: Tx,
-  { ctx, today }: Hand,
+  { ctx, today }: ActionContext,
   envelope: Envelope,
   next: Pick<Management, 'organisationId' | 'since'>,
 ) {

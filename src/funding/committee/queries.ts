@@ -13,6 +13,7 @@ import {
 import type { Said } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Role } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -20,7 +21,6 @@ import { invitedTeam, teamBetween } from '#people/public.ts';
 import { applicationsById, ownApplications } from '../applications/queries.ts';
 import type { Application, CitedVote, Proposal } from '../model/application.rules.ts';
 import { minutesPath, proposalSubject, unnamedCapacity, voidVotes } from '../model/committee.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { type Envelope, managerOn } from '../model/envelope.rules.ts';
 import { type Ballots, type Naming, namedAt, recount } from '../model/recount.rules.ts';
 import { isInterested } from '../model/rights.rules.ts';
@@ -163,7 +163,7 @@ export interface CommitteeFile extends Application {
 
 /** The applications that wait for a vote or had one, save those in which this reader has an interest. */
 export async function committeeFiles(
-  hand: Hand,
+  hand: ActionContext,
   envelope: Envelope,
   committee: InvestmentCommittee,
 ): Promise<CommitteeFile[]> {
@@ -185,7 +185,7 @@ export async function committeeFiles(
 }
 
 /** A member who also oversees the books learns here no more than in the room. */
-export function isKeptOut({ viewer }: Hand, places: readonly OnAgenda[]): boolean {
+export function isKeptOut({ viewer }: ActionContext, places: readonly OnAgenda[]): boolean {
   return places.some((one) => one.keptOut.includes(viewer.personId ?? ''));
 }
 
@@ -195,7 +195,7 @@ function isToCome({ sitting, state }: OnAgenda): boolean {
 
 /** An application of this person's own team on which the envelope's committee has yet to be heard. */
 export async function ownPendingApplication(
-  hand: Hand,
+  hand: ActionContext,
   envelope: Envelope,
 ): Promise<Application | undefined> {
   return (await ownApplications(hand)).find(

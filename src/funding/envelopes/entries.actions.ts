@@ -1,4 +1,5 @@
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -13,7 +14,6 @@ import { selectEntries } from '../ledger/entries.queries.ts';
 import { envelopesOf, sign } from '../ledger/locking.queries.ts';
 import { printOf } from '../ledger/record.actions.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { contentOf, type Entry, irreversible, type Posting } from '../model/entry.rules.ts';
 import { keepsBooks, stopIfInterested } from '../model/rights.rules.ts';
 
@@ -22,7 +22,7 @@ import { keepsBooks, stopIfInterested } from '../model/rights.rules.ts';
  * The same key again answers the first entry, or `KEY_REUSED` when the content differs (FND-10). The caller has checked the right.
  */
 export async function postEntry(
-  hand: Hand,
+  hand: ActionContext,
   posting: Posting,
 ): Promise<Result<string, Objection<LedgerRefusal>>> {
   const asked = sign(hand, posting);
@@ -41,7 +41,7 @@ export async function postEntry(
 }
 
 /** The only correction: the same entry the other way, with its reason, once (L4). What rests on it is reversed first. */
-export async function reverseEntry(hand: Hand, entry: Entry, sent: Sent) {
+export async function reverseEntry(hand: ActionContext, entry: Entry, sent: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const [award] = entry.awardId ? await applicationsById(hand.ctx, [entry.awardId]) : [];
   if (award) stopIfInterested(hand, award);

@@ -1,6 +1,7 @@
 import { newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -9,7 +10,6 @@ import { endSecretariat } from '../committee/members.actions.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import { readEnvelopes, whoMayManage } from '../ledger/envelopes.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { axes, type Envelope, standings } from '../model/envelope.rules.ts';
 import { type IdentifierRefusal, readIban, readSiret } from '../model/identifiers.rules.ts';
 import { keepsBooks } from '../model/rights.rules.ts';
@@ -17,7 +17,7 @@ import type { FundingTables } from '../model/tables.ts';
 import { postEntry } from './entries.actions.ts';
 
 /** Opens an envelope by an act, with its manager, its first commitment authorisations and any payment appropriations. Answers its address. */
-export async function openEnvelope(hand: Hand, sent: Sent) {
+export async function openEnvelope(hand: ActionContext, sent: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const managers = (await whoMayManage(hand.ctx)).map((one) => one.id);
   const read = new FormReader<IdentifierRefusal | 'NAME_TAKEN'>(sent.form);
@@ -69,7 +69,7 @@ export async function openEnvelope(hand: Hand, sent: Sent) {
 }
 
 /** Brings authorisations or appropriations to an envelope by an act: new ones, or those of another envelope. */
-export async function endowEnvelope(hand: Hand, { id }: Envelope, { form, once }: Sent) {
+export async function endowEnvelope(hand: ActionContext, { id }: Envelope, { form, once }: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const others = (await readEnvelopes(hand.ctx)).map((one) => one.id).filter((one) => one !== id);
   const read = new FormReader(form);
@@ -87,7 +87,7 @@ export async function endowEnvelope(hand: Hand, { id }: Envelope, { form, once }
 }
 
 /** Names another manager, from today or later: what the last one did stays theirs (FND-05). */
-export async function entrustEnvelope(hand: Hand, envelope: Envelope, sent: Sent) {
+export async function entrustEnvelope(hand: ActionContext, envelope: Envelope, sent: Sent) {
   const { id } = envelope;
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const managers = (await whoMayManage(hand.ctx)).map((one) => one.id);
@@ -112,7 +112,7 @@ export async function entrustEnvelope(hand: Hand, envelope: Envelope, sent: Sent
 }
 
 /** Closes the books through a past day, for good, and writes the balances of that day in the journal. */
-export async function closePeriod(hand: Hand, { id }: Envelope, sent: Sent) {
+export async function closePeriod(hand: ActionContext, { id }: Envelope, sent: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const read = new FormReader<'DAY_NOT_OVER'>(sent.form);
   const through = read.day('day');

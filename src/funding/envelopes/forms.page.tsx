@@ -1,4 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
@@ -11,7 +12,6 @@ import { EntryTable, entryQuestions } from '../ledger/entries.component.tsx';
 import { findEntry } from '../ledger/entries.queries.ts';
 import { readEnvelopes, whoMayManage } from '../ledger/envelopes.queries.ts';
 import { envelopeFormWords } from '../ledger/messages.ts';
-import { handOf } from '../model/context.rules.ts';
 import { irreversible } from '../model/entry.rules.ts';
 import { standings } from '../model/envelope.rules.ts';
 import { entryPath, envelopePath } from '../model/paths.rules.ts';
@@ -34,7 +34,7 @@ async function load(visit: Visit) {
     { path: envelopePath(envelope), label: envelope.name[visit.lang] },
   ];
   const others = all.filter((one) => one !== envelope && one.standing === envelope.standing);
-  return { envelope, others, crumbs, values: { day: handOf(visit).today }, ...said(visit.lang) };
+  return { envelope, others, crumbs, values: { day: actionContextOf(visit).today }, ...said(visit.lang) };
 }
 
 /** /financements/enveloppes/nouvelle */
@@ -53,7 +53,7 @@ export const openingForm = actScreens({
       crumbs: [fundingCrumb(lang)],
       closed: manager.choices.length === 0 ? w.noManager : null,
       values: {
-        day: handOf(visit).today,
+        day: actionContextOf(visit).today,
         standing: visit.site.example ? 'rehearsal' : 'real',
         manager: onlyManager?.id ?? '',
       },
@@ -88,7 +88,7 @@ export const openingForm = actScreens({
       ],
     };
   },
-  act: (visit, _manager, sent) => openEnvelope(handOf(visit), sent),
+  act: (visit, _manager, sent) => openEnvelope(actionContextOf(visit), sent),
   next: envelopePath,
 });
 
@@ -123,7 +123,7 @@ export const endowmentForm = actScreens({
       ask.act,
     ],
   }),
-  act: (visit, { envelope }, sent) => endowEnvelope(handOf(visit), envelope, sent),
+  act: (visit, { envelope }, sent) => endowEnvelope(actionContextOf(visit), envelope, sent),
   next: entryPath,
 });
 
@@ -137,7 +137,7 @@ export const closingForm = actScreens({
     crumbs,
     questions: [{ ...ask.day, label: w.through }, ask.act],
   }),
-  act: (visit, { envelope }, sent) => closePeriod(handOf(visit), envelope, sent),
+  act: (visit, { envelope }, sent) => closePeriod(actionContextOf(visit), envelope, sent),
 });
 
 /** /financements/enveloppes/:slug/gestion */
@@ -151,7 +151,7 @@ export const managementForm = actScreens({
     values,
     questions: [manager, ask.day, ask.act],
   }),
-  act: (visit, { envelope }, sent) => entrustEnvelope(handOf(visit), envelope, sent),
+  act: (visit, { envelope }, sent) => entrustEnvelope(actionContextOf(visit), envelope, sent),
 });
 
 /** /financements/ecritures/:id/contrepassation */
@@ -159,8 +159,8 @@ export const reversalForm = actScreens({
   refusals: fundingRefusals,
   load: async (visit) => {
     const entry = found(await findEntry(visit.ctx, visit.params['id']));
-    const award = await findApplication(handOf(visit), entry.awardId ?? '');
-    if (award) stopIfInterested(handOf(visit), award);
+    const award = await findApplication(actionContextOf(visit), entry.awardId ?? '');
+    if (award) stopIfInterested(actionContextOf(visit), award);
     return entry;
   },
   page: (visit, entry) => {
@@ -173,9 +173,9 @@ export const reversalForm = actScreens({
       crumbs: [fundingCrumb(lang), { path: entryPath(entry.id), label: kindNames[entry.kind][lang] }],
       before: <EntryTable visit={visit} entries={[entry]} />,
       closed: why && fundingRefusals[why][lang],
-      values: { day: handOf(visit).today },
+      values: { day: actionContextOf(visit).today },
       questions: [day, act],
     };
   },
-  act: (visit, entry, sent) => reverseEntry(handOf(visit), entry, sent),
+  act: (visit, entry, sent) => reverseEntry(actionContextOf(visit), entry, sent),
 });

@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { exampleId, newId, sha256 } from '#kit/base/ids.ts';
 import { present, type Result } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -23,7 +24,6 @@ import { recordInKind } from '../in-kind/actions.ts';
 import { findCall, findEnvelope } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import { tranchesNow, waitingReport } from '../model/application-state.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { accountInForce } from '../model/order.rules.ts';
 import { approveOrder, confirmPayment, prepareOrder } from '../payments/orders.actions.ts';
 
@@ -59,7 +59,7 @@ export class Stage {
   }
 
   /** Somebody of the example, by their key, under their own mandate. */
-  async hand(who: string, days = 0): Promise<Hand> {
+  async hand(who: string, days = 0): Promise<ActionContext> {
     const personId = exampleId(`person/${who}`);
     const mandates = await mandatesInForce(this.ctx, personId);
     const acting = mandates.find((one) => one.id === exampleId(`mandate/${who}`)) ?? null;
@@ -82,7 +82,7 @@ export class Stage {
   /** Takes a step, having just read the application. */
   async step(
     action: StepAction,
-    hand: Hand,
+    hand: ActionContext,
     id: string,
     fields: Fields,
     files: Sent['files'] = [],

@@ -1,12 +1,12 @@
 import { sql } from 'kysely';
 import { ok, type Result } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import type { Hand } from '../model/context.rules.ts';
 import type { factRefusals } from './messages.ts';
 import { type CurrentFactSheet, type FactReader, type FactSheet, readFact, sheetKinds } from './rules.ts';
 import type { FactTables } from './tables.ts';
@@ -17,7 +17,7 @@ type Refusal = keyof typeof factRefusals | FundingRefusal;
 type Written = Promise<Result<unknown, Objection<Refusal>>>;
 
 /** Creates a sheet with its first fact. */
-export async function createFactSheet(hand: Hand, sent: Sent): Written {
+export async function createFactSheet(hand: ActionContext, sent: Sent): Written {
   const read: FactReader = new FormReader(sent.form);
   const name = read.said('name');
   const sheet = read.result({
@@ -30,7 +30,7 @@ export async function createFactSheet(hand: Hand, sent: Sent): Written {
 }
 
 /** Adds sheets after those that exist, all or none. */
-export function addFactSheets(hand: Hand, sent: Sent, sheets: readonly FactSheet[]): Written {
+export function addFactSheets(hand: ActionContext, sent: Sent, sheets: readonly FactSheet[]): Written {
   const rows = sheets.map(({ slug, kind, name, facts }, index) => ({
     slug,
     kind,
@@ -56,13 +56,13 @@ export function addFactSheets(hand: Hand, sent: Sent, sheets: readonly FactSheet
   );
 }
 
-export function addFact(hand: Hand, sheet: CurrentFactSheet, sent: Sent): Written {
+export function addFact(hand: ActionContext, sheet: CurrentFactSheet, sent: Sent): Written {
   const read: FactReader = new FormReader(sent.form);
   return revise(hand, sent, read.result({ ...sheet, facts: [...sheet.facts, readFact(read)] }));
 }
 
 /** Renames a sheet and withdraws the ticked facts. */
-export function editFactSheet(hand: Hand, sheet: CurrentFactSheet, sent: Sent): Written {
+export function editFactSheet(hand: ActionContext, sheet: CurrentFactSheet, sent: Sent): Written {
   const read: FactReader = new FormReader(sent.form);
   if (sent.form.text('seen') !== `${sheet.version}`) read.object(null, 'SHEET_CHANGED');
   const facts = sheet.facts.filter((_, index) => !read.has(withdrawalField(sheet, index)));
@@ -74,7 +74,11 @@ export function withdrawalField({ version }: CurrentFactSheet, index: number): s
   return `withdraw-${version}-${index}`;
 }
 
-function revise(hand: Hand, sent: Sent, sheet: Result<CurrentFactSheet, Objection<Refusal>>): Written {
+function revise(
+  hand: ActionContext,
+  sent: Sent,
+  sheet: Result<CurrentFactSheet, Objection<Refusal>>,
+): Written {
   return recordAct<Refusal>(
     hand,
     sent,

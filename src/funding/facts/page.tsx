@@ -1,5 +1,6 @@
 import { MarksKey } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
@@ -11,7 +12,6 @@ import { fundingWords } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { readLook } from '../ledger/breakdown.rules.ts';
 import { LookForm } from '../ledger/position.component.tsx';
-import { handOf } from '../model/context.rules.ts';
 import { factsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { addFact, createFactSheet, editFactSheet, withdrawalField } from './actions.ts';
@@ -125,7 +125,7 @@ export const newSheetForm = actScreens({
       ],
     };
   },
-  act: (visit, _, sent) => createFactSheet(handOf(visit), sent),
+  act: (visit, _, sent) => createFactSheet(actionContextOf(visit), sent),
 });
 
 export const newFactForm = actScreens({
@@ -137,7 +137,7 @@ export const newFactForm = actScreens({
     crumbs: crumbsOf(lang),
     questions: factQuestions(lang),
   }),
-  act: (visit, sheet, sent) => addFact(handOf(visit), sheet, sent),
+  act: (visit, sheet, sent) => addFact(actionContextOf(visit), sheet, sent),
 });
 
 export const editSheetForm = actScreens({
@@ -165,5 +165,5 @@ export const editSheetForm = actScreens({
       ],
     };
   },
-  act: (visit, sheet, sent) => editFactSheet(handOf(visit), sheet, sent),
+  act: (visit, sheet, sent) => editFactSheet(actionContextOf(visit), sheet, sent),
 });

@@ -3,6 +3,7 @@ import { addPiece } from '#evidence/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import { identifierDigits, isSiret } from '#kit/base/siren.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
@@ -11,7 +12,6 @@ import { Stop } from '#kit/http/stop.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import { piecesSeal } from '../ledger/seals.rules.ts';
 import type { Award } from '../model/application.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { standings } from '../model/envelope.rules.ts';
 import { keepsBooks } from '../model/rights.rules.ts';
 import type { InKindRefusal } from './messages.ts';
@@ -19,7 +19,7 @@ import { type InKind, inKindSubject } from './rules.ts';
 import type { InKindTables } from './tables.ts';
 
 /** Adds a row to the book in kind, which may go with one of `awards`. It posts nothing to the ledger (L13). */
-export async function recordInKind(hand: Hand, awards: readonly Award[], sent: Sent) {
+export async function recordInKind(hand: ActionContext, awards: readonly Award[], sent: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const typed = readRow(sent, awards, hand.today);
   if (!typed.ok) return typed;
@@ -78,7 +78,7 @@ function readRow({ form, files }: Sent, awards: readonly Award[], today: string)
 }
 
 /** Takes a row out of every sum, once; it stays readable. */
-export async function reverseInKind(hand: Hand, { id }: InKind, sent: Sent) {
+export async function reverseInKind(hand: ActionContext, { id }: InKind, sent: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const read = new FormReader(sent.form);
   const typed = read.result({

@@ -11,6 +11,7 @@ import {
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount, sumCents } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
@@ -26,7 +27,6 @@ import { fundingRefusals } from '../core/refusals.messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import type { Award } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { booksShown, standings } from '../model/envelope.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { fundingPermissions, isInterested, keepsBooks, withAnyMandate } from '../model/rights.rules.ts';
@@ -57,7 +57,7 @@ export function CashAndKind({ visit, rows, awards }: Props & { readonly awards: 
   return (
     <DataTable
       caption={w.sides}
-      note={worded(inKindWords.sidesNote, { day: handOf(visit).today }, lang)}
+      note={worded(inKindWords.sidesNote, { day: actionContextOf(visit).today }, lang)}
       rows={[...Map.groupBy(counted, ({ beneficiary }) => beneficiary.siret ?? beneficiary.name).values()]}
       columns={[
         { head: fundingWords.beneficiary[lang], cell: ([first]) => first?.beneficiary.name },
@@ -79,7 +79,8 @@ export function InKindBook({ visit, rows, pieces }: Props & { readonly pieces: r
       `${formatNumber(quantity, lang)} ${unit}`,
       reversed
         ? worded(inKindWords.reversed, { day: reversed.day, text: reversed.reason }, lang)
-        : withAnyMandate(handOf(visit), keepsBooks) && link(`${inKindPath}/${id}/contrepassation`, w.reverse),
+        : withAnyMandate(actionContextOf(visit), keepsBooks) &&
+            link(`${inKindPath}/${id}/contrepassation`, w.reverse),
     );
   const value = ({ valueCents, method, reversed }: InKind) => {
     const said = valueCents === null ? w.unknown : formatAmount(valueCents, lang);
@@ -144,7 +145,7 @@ export const showInKind: Screen = async (visit) => {
     title: w.title,
     lead: w.lead,
     standing,
-    actions: withAnyMandate(handOf(visit), keepsBooks)
+    actions: withAnyMandate(actionContextOf(visit), keepsBooks)
       ? [{ path: `${inKindPath}/nouveau`, label: w.add }]
       : [],
     body: (
@@ -183,7 +184,7 @@ const refusals = { ...fundingRefusals, ...inKindRefusals };
 
 export const inKindForm = actScreens({
   load: async (visit) => {
-    const hand = handOf(visit);
+    const hand = actionContextOf(visit);
     return (await readAwards(visit.ctx)).filter((one) => !isInterested(hand, one));
   },
   page: (visit, awards) => {
@@ -220,7 +221,7 @@ export const inKindForm = actScreens({
       ],
     };
   },
-  act: (visit, awards, sent) => recordInKind(handOf(visit), awards, sent),
+  act: (visit, awards, sent) => recordInKind(actionContextOf(visit), awards, sent),
   next: inKindBookPath,
   files: { maxBytes: 10 * 1024 * 1024, maxCount: 5, allowed: ['pdf', 'png', 'jpeg'] },
   refusals,
@@ -236,6 +237,6 @@ export const inKindReversalForm = actScreens({
     questions: [{ kind: 'text', name: 'reason', label: inKindWords.reason[lang] }],
     button: inKindWords.reverse[lang],
   }),
-  act: (visit, given, sent) => reverseInKind(handOf(visit), given, sent),
+  act: (visit, given, sent) => reverseInKind(actionContextOf(visit), given, sent),
   refusals,
 });

@@ -1,9 +1,9 @@
 import { present } from '#kit/base/result.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { formOf } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Award } from '../model/application.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { type Axis, managerOn } from '../model/envelope.rules.ts';
 import { type Position, totalsOfAwards } from '../model/position.rules.ts';
 
@@ -41,7 +41,7 @@ export type Look = ReturnType<typeof readLook>;
 
 /** What an address asks of the books. What cannot be read is a fault, and gives way to today, by axis. */
 export function readLook(visit: Visit) {
-  const { today } = handOf(visit);
+  const { today } = actionContextOf(visit);
   const query = visit.url.searchParams;
   const read = new FormReader(formOf(query));
   const typed = read.result(read.has('au') ? read.day('au', today) : today);

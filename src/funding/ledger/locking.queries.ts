@@ -1,9 +1,9 @@
 import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
-import type { Hand } from '../model/context.rules.ts';
 import type { Entry, Posting, SignedPosting } from '../model/entry.rules.ts';
 import { type Books, bookEntries } from './booking.rules.ts';
 
@@ -38,13 +38,13 @@ export async function readBooks(tx: Tx | ReadDb, postings: readonly Posting[]): 
   };
 }
 
-export function sign({ ctx, viewer }: Hand, posting: Posting): SignedPosting {
+export function sign({ ctx, viewer }: ActionContext, posting: Posting): SignedPosting {
   const at = ctx.now();
   return { ...posting, id: newId(at), personId: viewer.personId, at };
 }
 
 /** Later entries have used this one's amount, and must be reversed first. */
-export async function hasDependentEntries({ ctx, today }: Hand, entry: Entry): Promise<boolean> {
+export async function hasDependentEntries({ ctx, today }: ActionContext, entry: Entry): Promise<boolean> {
   const reversal = [{ ...entry, day: today, reverses: entry.id }];
   return bookEntries(await readBooks(ctx.db, reversal), reversal).length > 0;
 }

@@ -3,13 +3,13 @@ import { claimEachOnce, keysOf, servedAnotherForm } from '#journal/once.ts';
 import { type JournalEvent, record } from '#journal/record.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import type { Hand } from '../model/context.rules.ts';
 import { entryEvent, type Posting, type SignedPosting } from '../model/entry.rules.ts';
 import { bookEntries, type LedgerRefusal, ledgerConstraints } from './booking.rules.ts';
 import { envelopesOf, holdEnvelopes, readBooks, sign } from './locking.queries.ts';
@@ -31,7 +31,7 @@ export function printOf({ form, files }: Sent): string {
  * `ALREADY_DONE`, and `KEY_REUSED` when it says something else (L6).
  */
 export function recordAct<Code extends string = never>(
-  hand: Hand,
+  hand: ActionContext,
   sent: Sent,
   work: (tx: Tx) => Promise<Result<Deed, Objection<Code>>>,
   constraints: Readonly<Record<string, Objection<Code>>> = {},
@@ -72,7 +72,7 @@ export async function insertEntries(tx: Tx, entries: readonly SignedPosting[]): 
 /** Posts entries inside a larger act, all or none. The act journals `entryEvent` of each, and translates `ledgerConstraints`. */
 export async function writeEntries(
   tx: Tx,
-  hand: Hand,
+  hand: ActionContext,
   postings: readonly Posting[],
 ): Promise<Result<SignedPosting[], Objection<LedgerRefusal>>> {
   if (postings.length === 0) return ok([]);

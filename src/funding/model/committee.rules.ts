@@ -1,4 +1,4 @@
-import type { Hand } from './context.rules.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { type Envelope, managerOn } from './envelope.rules.ts';
 import { envelopePath } from './paths.rules.ts';
 import { keepsBooks } from './rights.rules.ts';
@@ -16,7 +16,7 @@ export const quorums = ['more_than_half', 'half', 'third'] as const;
 export const unnamedCapacity = 'Membre que l’opérateur n’a pas nommé, ou a révoqué';
 
 /** Nobody chooses the judges of their own deals, whatever the mandate they act under. */
-export function mayConstitute(hand: Hand, envelope: Envelope): boolean {
+export function mayConstitute(hand: ActionContext, envelope: Envelope): boolean {
   const manager = managerOn(envelope, hand.today)?.organisationId;
   return (
     keepsBooks(hand) &&

@@ -1,7 +1,7 @@
 import { present } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Application } from './application.rules.ts';
 import type { TrancheNow } from './application-state.rules.ts';
-import type { Hand } from './context.rules.ts';
 import type { Entry } from './entry.rules.ts';
 import { isInterested, keepsBooks, manages } from './rights.rules.ts';
 
@@ -72,12 +72,12 @@ function orderState(settlement: Entry | null, approval: Approval | null, iban: s
   return approval.iban === iban ? 'approved' : 'blocked';
 }
 
-export function mayPrepare(hand: Hand, award: Application): boolean {
+export function mayPrepare(hand: ActionContext, award: Application): boolean {
   return manages(hand, award.call.envelope) && !isInterested(hand, award);
 }
 
 /** Approves, sends, confirms and voids. */
-export function mayPay(hand: Hand, award: Application): boolean {
+export function mayPay(hand: ActionContext, award: Application): boolean {
   return (keepsBooks(hand) || manages(hand, award.call.envelope)) && !isInterested(hand, award);
 }
 
@@ -93,7 +93,7 @@ export const orderVerbs = { approve: 'approbation', confirm: 'confirmation', voi
 export type OrderVerb = keyof typeof orderVerbs;
 
 /** Why this person cannot do that to the order now; null when they can. Guards, forms and links all ask here. */
-export function orderObstacle({ viewer }: Hand, order: Order, verb: OrderVerb) {
+export function orderObstacle({ viewer }: ActionContext, order: Order, verb: OrderVerb) {
   if (order.settlement) return 'ORDER_SETTLED';
   if (verb === 'confirm' && !order.approval) return 'NOT_APPROVED';
   if (verb === 'approve' && order.approval) return 'ALREADY_APPROVED';

@@ -1,3 +1,4 @@
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import {
   eachMandate,
@@ -10,7 +11,6 @@ import {
 import { Stop } from '#kit/http/stop.ts';
 import type { Application } from './application.rules.ts';
 import { type Step, steps } from './application-state.rules.ts';
-import type { Hand } from './context.rules.ts';
 import { type Envelope, managerOn } from './envelope.rules.ts';
 
 /** The operator keeps the books, a manager spends the envelopes entrusted to them (F3.4), auditors read everything and write nothing. */
@@ -33,7 +33,7 @@ export const fundingPermissions = {
   ],
 } as const satisfies PermissionTable;
 
-type Who = Pick<Hand, 'viewer' | 'today'>;
+type Who = Pick<ActionContext, 'viewer' | 'today'>;
 
 /** Whether one of this person's mandates passes `check`. For reading and for links; a write checks the acting mandate. */
 export function withAnyMandate<T extends Who>(who: T, check: (who: T) => boolean): boolean {

@@ -1,5 +1,6 @@
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -20,7 +21,6 @@ import { envelopePageWords, lookWords } from '../ledger/position.messages.ts';
 import { type Account, accounts, type Balances, totalsOf } from '../model/accounts.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
-import { type Hand, handOf } from '../model/context.rules.ts';
 import { type Entry, entryEvent, irreversible, linesOf, signedCents } from '../model/entry.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { applicationPath, callPath, entryPath, envelopePath } from '../model/paths.rules.ts';
@@ -31,7 +31,7 @@ export const showEnvelope: Screen = async (visit) => {
   const { ctx, lang, href } = visit;
   const w = inLang(envelopePageWords, lang);
   const envelope = found(await findEnvelope(ctx, visit.params['slug']));
-  const [hand, look, path] = [handOf(visit), readLook(visit), envelopePath(envelope)];
+  const [hand, look, path] = [actionContextOf(visit), readLook(visit), envelopePath(envelope)];
   const before = visit.url.searchParams.get('avant');
   if (before !== null && !/^\d{1,18}$/.test(before)) throw new Stop('NOT_FOUND');
   const balances = (await balancesOn(ctx, [envelope.id], look.day))(envelope.id);
@@ -127,7 +127,7 @@ function TrialBalance({ lang, balances }: { lang: Lang; balances: Balances }) {
 export const showEntry: Screen = async (visit) => {
   const { ctx, lang, href } = visit;
   const w = { ...inLang(fundingWords, lang), ...inLang(entryWords, lang) };
-  const hand = handOf(visit);
+  const hand = actionContextOf(visit);
   const entry = found(await findEntry(ctx, visit.params['id']));
   const envelopes = await readEnvelopes(ctx);
   const envelopeOf = (id: string) => found(envelopes.find((one) => one.id === id));
@@ -178,7 +178,11 @@ export const showEntry: Screen = async (visit) => {
   });
 };
 
-async function reversalObstacle(hand: Hand, entry: Entry, award: Application | null): Promise<Said | null> {
+async function reversalObstacle(
+  hand: ActionContext,
+  entry: Entry,
+  award: Application | null,
+): Promise<Said | null> {
   if (award && isInterested(hand, award)) return conflictOfInterest(award.organisationName);
   return (await hasDependentEntries(hand, entry)) ? entryWords.dependedOn : null;
 }

@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { type Cents, decimalEuros, formatAmount } from '#kit/base/money.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload, json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -18,7 +19,6 @@ import {
   TotalFigures,
 } from '../ledger/position.component.tsx';
 import { lookWords } from '../ledger/position.messages.ts';
-import { handOf } from '../model/context.rules.ts';
 import { applicationPath, envelopePath, fundingPath } from '../model/paths.rules.ts';
 import type { EnvelopePosition } from '../model/position.rules.ts';
 import { keepsBooks, withAnyMandate } from '../model/rights.rules.ts';
@@ -90,7 +90,7 @@ export const showOverview: Screen = async (visit) => {
     title: fundingWords.funding[lang],
     lead: w.lead,
     status: look.status,
-    actions: withAnyMandate(handOf(visit), keepsBooks)
+    actions: withAnyMandate(actionContextOf(visit), keepsBooks)
       ? [{ path: `${fundingPath}/enveloppes/nouvelle`, label: w.open }]
       : [],
     body: (

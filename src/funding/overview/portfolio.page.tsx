@@ -2,6 +2,7 @@ import { DocumentBlocks } from '#council/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { PdfFact } from '#kit/pdf/pdf-document.ts';
@@ -16,7 +17,6 @@ import { amountColumn, LookForm, ledgerSource } from '../ledger/position.compone
 import { portfolioWords } from '../ledger/position.messages.ts';
 import type { Award } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { holdingTotals } from '../model/position.rules.ts';
 import { isInterested, oversees } from '../model/rights.rules.ts';
@@ -79,8 +79,9 @@ export const showPortfolio: Screen = async (visit) => {
 /** For those who oversee only, and while something is still held. */
 function valuation(visit: Visit, award: Award): PdfFact[] {
   const { lang } = visit;
-  if (isInterested(handOf(visit), award)) return [];
-  if (!oversees(handOf(visit), award.call.envelope) || awardTotals(award).outstanding === 0n) return [];
+  if (isInterested(actionContextOf(visit), award)) return [];
+  if (!oversees(actionContextOf(visit), award.call.envelope) || awardTotals(award).outstanding === 0n)
+    return [];
   const last = award.valuations.at(-1);
   const said = last && [formatAmount(last.cents, lang), formatPartialDate(last.day, lang), last.method];
   return [{ label: portfolioWords.valuation[lang], value: said?.join(' · ') ?? fundingWords.unknown[lang] }];

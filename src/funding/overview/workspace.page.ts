@@ -1,4 +1,5 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Task, WorkspaceSource } from '#kit/http/workspace.ts';
@@ -26,7 +27,6 @@ import {
 } from '../model/application-state.rules.ts';
 import { type Call, callState } from '../model/call.rules.ts';
 import { committeePath, mayConstitute } from '../model/committee.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { mayPrepare, type Order, type OrderVerb, orderObstacle, orderVerbs } from '../model/order.rules.ts';
 import {
@@ -47,7 +47,7 @@ import { taskWords } from './workspace.messages.ts';
 import { fundingChanges, fundingFigures, fundingTools } from './workspace-tools.page.ts';
 
 /** What waits for this person under the acting mandate. */
-export async function fundingTasks(hand: Hand): Promise<Task[]> {
+export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
   const { ctx, viewer } = hand;
   const mandates = viewer.acting ? [viewer.acting] : [];
   const applications = await ownApplications({ ...hand, viewer: { ...viewer, mandates } });
@@ -93,7 +93,7 @@ function trancheDue({ proposal }: Application, trancheId: string | null): string
   return proposal?.tranches.find((one) => one.id === trancheId)?.dueOn ?? null;
 }
 
-function applicantTasks({ today }: Hand, application: Application): Task[] {
+function applicantTasks({ today }: ActionContext, application: Application): Task[] {
   const [due] = duesOf(application, today);
   if (isOpenTo(application, 'agree'))
     return hasLapsed(application, today) ? [] : [stepTask(application, 'agree', due?.day)];
@@ -107,7 +107,7 @@ function applicantTasks({ today }: Hand, application: Application): Task[] {
 
 /** A call without a last day would stay on the list for ever: only an invited applicant who has filed nothing gets it. */
 function openCallTasks(
-  { today, viewer }: Hand,
+  { today, viewer }: ActionContext,
   calls: readonly Call[],
   filed: readonly Application[],
 ): Task[] {
@@ -118,7 +118,7 @@ function openCallTasks(
     .map((call) => task(`${callPath(call)}/demande`, callWords.apply, call.title, call.closesOn));
 }
 
-function examinationTasks(hand: Hand, application: Application): Task[] {
+function examinationTasks(hand: ActionContext, application: Application): Task[] {
   const late = duesOf(application, hand.today).find(
     (one) => one.stage === 'late' && one.what !== 'agreement',
   );
@@ -132,7 +132,7 @@ function examinationTasks(hand: Hand, application: Application): Task[] {
 }
 
 async function envelopeTasks(
-  hand: Hand,
+  hand: ActionContext,
   envelopes: readonly Envelope[],
   calls: readonly Call[],
 ): Promise<Task[]> {
@@ -153,7 +153,7 @@ async function envelopeTasks(
 }
 
 async function decisionTasks(
-  hand: Hand,
+  hand: ActionContext,
   envelope: Envelope,
   proposed: readonly Application[],
 ): Promise<Task[]> {
@@ -183,7 +183,7 @@ function blockedAwardTasks(application: Application, files: readonly CommitteeFi
 }
 
 async function paymentTasks(
-  hand: Hand,
+  hand: ActionContext,
   envelopes: readonly Envelope[],
   applications: readonly Application[],
 ): Promise<Task[]> {
@@ -212,7 +212,7 @@ const nextVerbs: Partial<Record<Order['state'], OrderVerb>> = {
   blocked: 'void',
 };
 
-function orderTasks(hand: Hand, order: Order): Task[] {
+function orderTasks(hand: ActionContext, order: Order): Task[] {
   const { award, id } = order;
   const verb = nextVerbs[order.state];
   if (!verb || orderObstacle(hand, order, verb)) return [];
@@ -222,7 +222,7 @@ function orderTasks(hand: Hand, order: Order): Task[] {
   return [task(`${paymentsPath}/ordres/${id}/${orderVerbs[verb]}`, paymentWords[verb], award, due)];
 }
 
-async function statementTasks({ ctx, viewer }: Hand): Promise<Task[]> {
+async function statementTasks({ ctx, viewer }: ActionContext): Promise<Task[]> {
   if (!may(viewer, fundingPermissions, 'books.audit')) return [];
   const tasks: Task[] = [];
   for (const standing of new Set((await selectStatements(ctx).execute()).map((one) => one.standing)))

@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
@@ -16,7 +17,6 @@ import { fundingPage } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import { booksShown, type Envelope, type Standing } from '../model/envelope.rules.ts';
 import { mayPrepare, type Order } from '../model/order.rules.ts';
 import { applicationPath, awardsPath, inBooks, paymentsPath, statementsPath } from '../model/paths.rules.ts';
@@ -45,7 +45,7 @@ interface Books {
 }
 
 async function booksOf(visit: Visit): Promise<Books> {
-  const hand = handOf(visit);
+  const hand = actionContextOf(visit);
   const envelopes = (await readEnvelopes(visit.ctx)).filter((one) => oversees(hand, one));
   return { envelopes, standing: booksShown(visit.url.searchParams.get('livres'), envelopes) };
 }
@@ -63,7 +63,7 @@ export const showPayments: Screen = async (visit) => {
   if (other) actions.push({ path: inBooks(paymentsPath, other), label: w[other] });
   return fundingPage(visit, {
     title: w.payments,
-    lead: worded(paymentWords.lead, { day: handOf(visit).today }, lang),
+    lead: worded(paymentWords.lead, { day: actionContextOf(visit).today }, lang),
     standing,
     actions,
     body: await listView(visit, await paymentsList(visit, books)),
@@ -74,7 +74,7 @@ export const showPayments: Screen = async (visit) => {
 export async function paymentsList(visit: Visit, books?: Books): Promise<List<Payment>> {
   const { ctx, lang } = visit;
   const w = inLang(paymentWords, lang);
-  const hand = handOf(visit);
+  const hand = actionContextOf(visit);
   const { envelopes, standing } = books ?? (await booksOf(visit));
   const awards = await readAwards(
     ctx,
@@ -192,7 +192,7 @@ function nextStep(visit: Visit, payment: Payment, obstacles: PaymentObstacles): 
     return links.length > 0 && <Links visit={visit} links={links} />;
   }
   const { lang } = visit;
-  const hand = handOf(visit);
+  const hand = actionContextOf(visit);
   const { award } = payment;
   if (isInterested(hand, award)) return conflictOfInterest(award.organisationName)[lang];
   const obstacle = obstacles.toPrepare(award, payment);

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
@@ -8,7 +9,6 @@ import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { fundingWords } from '../core/messages.ts';
-import { handOf } from '../model/context.rules.ts';
 import {
   accountInForce,
   mayPay,
@@ -77,7 +77,7 @@ export function orderStateCell(visit: Visit, orders: readonly Order[]): (order: 
         <a href={visit.href(entryPath((settlement ?? order).id))}>
           {worded(orderStateWords[order.state], said, lang)}
         </a>
-        {!settlement && isInterested(handOf(visit), order.award) && (
+        {!settlement && isInterested(actionContextOf(visit), order.award) && (
           <p>{conflictOfInterest(order.award.organisationName)[lang]}</p>
         )}
         {order.state === 'approved' && !isSendable(order) && <p>{w.byHand}</p>}
@@ -88,7 +88,7 @@ export function orderStateCell(visit: Visit, orders: readonly Order[]): (order: 
 }
 
 export function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles): Crumb[] {
-  const [hand, w] = [handOf(visit), inLang(paymentWords, visit.lang)];
+  const [hand, w] = [actionContextOf(visit), inLang(paymentWords, visit.lang)];
   const file = order.approval?.fileId;
   const links = file
     ? [
@@ -124,8 +124,13 @@ export function BankLines({ visit, caption, lines }: Props) {
     if (line.repeats)
       links.push({ path: `${statementsPath}/${line.repeats.statementId}`, label: w.countedIn });
     const path = `${statementsPath}/lignes/${line.id}`;
-    const isOwn = line.order !== null && isInterested(handOf(visit), line.order.award);
-    if (isUnexplained(line) && !isOwn && withAnyMandate(handOf(visit), keepsBooks) && path !== visit.path)
+    const isOwn = line.order !== null && isInterested(actionContextOf(visit), line.order.award);
+    if (
+      isUnexplained(line) &&
+      !isOwn &&
+      withAnyMandate(actionContextOf(visit), keepsBooks) &&
+      path !== visit.path
+    )
       links.push({ path, label: w.explain });
     return (
       <div class="stack" data-gap="small">

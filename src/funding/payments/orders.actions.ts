@@ -1,5 +1,6 @@
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -11,7 +12,6 @@ import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import type { Application } from '../model/application.rules.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import {
   accountInForce,
@@ -31,7 +31,7 @@ import { unexplainedDebit } from './statements.queries.ts';
 import type { BankTables } from './tables.ts';
 
 /** Orders all that is payable of a tranche, and holds as much of the payment appropriations (L7). */
-export async function prepareOrder(hand: Hand, award: Application, trancheId: string, sent: Sent) {
+export async function prepareOrder(hand: ActionContext, award: Application, trancheId: string, sent: Sent) {
   stopIfInterested(hand, award);
   if (!mayPrepare(hand, award)) throw new Stop('FORBIDDEN');
   return enqueueForApplication<BankRefusal>(hand, award, sent, async ({ db, application: held }) => {
@@ -64,7 +64,7 @@ export async function prepareOrder(hand: Hand, award: Application, trancheId: st
 
 type OrderRef = Pick<Order, 'id' | 'award'>;
 
-function stopUnlessMayPay(hand: Hand, award: Application): void {
+function stopUnlessMayPay(hand: ActionContext, award: Application): void {
   stopIfInterested(hand, award);
   if (!mayPay(hand, award)) throw new Stop('FORBIDDEN');
 }
@@ -77,7 +77,7 @@ async function lockedOrder(held: Held, id: string): Promise<Order> {
 }
 
 /** The second pair of eyes, on the very account that the page showed. */
-export async function approveOrder(hand: Hand, { id, award }: OrderRef, sent: Sent) {
+export async function approveOrder(hand: ActionContext, { id, award }: OrderRef, sent: Sent) {
   stopUnlessMayPay(hand, award);
   return enqueueForApplication<BankRefusal>(hand, award, sent, async (held) => {
     const order = await lockedOrder(held, id);
@@ -106,7 +106,7 @@ export async function approveOrder(hand: Hand, { id, award }: OrderRef, sent: Se
 }
 
 /** Also when the account has changed since: a transfer that was made is a fact, and hiding it would have it made again. */
-export async function confirmPayment(hand: Hand, { id, award }: OrderRef, sent: Sent) {
+export async function confirmPayment(hand: ActionContext, { id, award }: OrderRef, sent: Sent) {
   stopUnlessMayPay(hand, award);
   return enqueueForApplication<BankRefusal>(hand, award, sent, async (held) => {
     const order = await lockedOrder(held, id);
@@ -127,7 +127,7 @@ export async function confirmPayment(hand: Hand, { id, award }: OrderRef, sent: 
 }
 
 /** The tranche is payable again, so whoever voids what the bank has must know that it did not pay. */
-export async function voidOrder(hand: Hand, { id, award }: OrderRef, sent: Sent) {
+export async function voidOrder(hand: ActionContext, { id, award }: OrderRef, sent: Sent) {
   stopUnlessMayPay(hand, award);
   return enqueueForApplication<BankRefusal>(hand, award, sent, async (held) => {
     const order = await lockedOrder(held, id);
@@ -158,7 +158,7 @@ export function paymentOf(order: Order, day: string, bankReference: string) {
 }
 
 /** Puts in one file the approved orders that this person may pay, if they are still those that the page showed. */
-export function sendOrders(hand: Hand, envelope: Envelope, sent: Sent) {
+export function sendOrders(hand: ActionContext, envelope: Envelope, sent: Sent) {
   return recordAct<BankRefusal>(
     hand,
     sent,

@@ -1,6 +1,7 @@
 import type { ComponentChildren } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { sumCents } from '#kit/base/money.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
 import { download } from '#kit/http/answers.ts';
@@ -17,7 +18,6 @@ import { fundingCrumb, RehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
-import { handOf } from '../model/context.rules.ts';
 import type { Standing } from '../model/envelope.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import {
@@ -43,13 +43,15 @@ export function paymentCrumbs(lang: Lang, standing: Standing): Crumb[] {
 }
 
 export const downloadPaymentFile: Screen = async (visit) => {
-  const { id, body, day, standing } = found(await findPaymentFile(handOf(visit), visit.params['id']));
+  const { id, body, day, standing } = found(
+    await findPaymentFile(actionContextOf(visit), visit.params['id']),
+  );
   const name = `${standing === 'real' ? 'virements' : 'repetition'}-${day}-${id.slice(-6)}.xml`;
   return download(body, name, mediaTypes.xml);
 };
 
 const overseenAwards = (visit: Visit) =>
-  readAwards(visit.ctx, (call) => oversees(handOf(visit), call.envelope));
+  readAwards(visit.ctx, (call) => oversees(actionContextOf(visit), call.envelope));
 
 /** The head of a form about a sum that is owed. */
 function about(
@@ -98,8 +100,8 @@ export const prepareForm = actScreens({
         .map((one) => ({ ...one, award })),
     );
     const tranche = found(all[0]);
-    stopIfInterested(handOf(visit), tranche.award);
-    if (!mayPrepare(handOf(visit), tranche.award)) throw new Stop('FORBIDDEN');
+    stopIfInterested(actionContextOf(visit), tranche.award);
+    if (!mayPrepare(actionContextOf(visit), tranche.award)) throw new Stop('FORBIDDEN');
     return { ...tranche, cents: tranche.balances.payable || tranche.cents };
   },
   page: (visit, tranche) => ({
@@ -107,7 +109,7 @@ export const prepareForm = actScreens({
     hidden: { seen: `${tranche.cents}` },
     questions: [],
   }),
-  act: (visit, { award, id }, sent) => prepareOrder(handOf(visit), award, id, sent),
+  act: (visit, { award, id }, sent) => prepareOrder(actionContextOf(visit), award, id, sent),
 });
 
 function orderForm(
@@ -120,8 +122,8 @@ function orderForm(
     load: async (visit) => {
       const orders = await readOrders(visit.ctx, await overseenAwards(visit));
       const order = found(orders.find((one) => one.id === visit.params['id']));
-      stopIfInterested(handOf(visit), order.award);
-      if (!mayPay(handOf(visit), order.award)) throw new Stop('FORBIDDEN');
+      stopIfInterested(actionContextOf(visit), order.award);
+      if (!mayPay(actionContextOf(visit), order.award)) throw new Stop('FORBIDDEN');
       const hidden = await hiddenFromDemo(visit);
       const signatories = [order.personId ?? '', order.approval?.personId ?? ''].filter(
         (id) => !hidden.has(id),
@@ -140,11 +142,11 @@ function orderForm(
         </>
       );
       return {
-        ...about(visit, verb, order, orderObstacle(handOf(visit), order, verb), facts),
+        ...about(visit, verb, order, orderObstacle(actionContextOf(visit), order, verb), facts),
         ...asks(visit, order),
       };
     },
-    act: (visit, { order }, sent) => action(handOf(visit), order, sent),
+    act: (visit, { order }, sent) => action(actionContextOf(visit), order, sent),
   });
 }
 
@@ -156,7 +158,7 @@ export const approveForm = orderForm('approve', approveOrder, ({ lang }, { award
 }));
 
 export const confirmForm = orderForm('confirm', confirmPayment, (visit) => ({
-  values: { day: handOf(visit).today },
+  values: { day: actionContextOf(visit).today },
   questions: [
     { kind: 'text', name: 'bankReference', label: fundingWords.bankReference[visit.lang] },
     { kind: 'day', name: 'day', label: fundingWords.day[visit.lang] },
@@ -173,7 +175,7 @@ export const voidForm = orderForm('void', voidOrder, ({ lang }, { state }) => {
 export const sendForm = actScreens({
   refusals: bankRefusals,
   load: async (visit) => {
-    const hand = handOf(visit);
+    const hand = actionContextOf(visit);
     const envelopes = await readEnvelopes(visit.ctx);
     const envelope = found(
       envelopes.find((one) => one.id === visit.params['id'] && (keepsBooks(hand) || manages(hand, one))),
@@ -200,5 +202,5 @@ export const sendForm = actScreens({
       questions: [],
     };
   },
-  act: (visit, { envelope }, sent) => sendOrders(handOf(visit), envelope, sent),
+  act: (visit, { envelope }, sent) => sendOrders(actionContextOf(visit), envelope, sent),
 });

@@ -1,4 +1,5 @@
 import { isId } from '#kit/base/ids.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { among } from '#kit/db/parameters.ts';
 import type { Objection } from '#kit/http/objection.ts';
@@ -8,7 +9,6 @@ import { balancesOn } from '../ledger/entries.queries.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import type { TrancheNow } from '../model/application-state.rules.ts';
-import type { Hand } from '../model/context.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { bankId, mayPay, type Order } from '../model/order.rules.ts';
 import { oversees } from '../model/rights.rules.ts';
@@ -17,13 +17,17 @@ import { unexplainedDebits } from './statements.queries.ts';
 import type { BankTables } from './tables.ts';
 
 /** What this person would put in the envelope's next file. */
-export async function sendableOrders(ctx: Pick<Ctx, 'db'>, hand: Hand, { id }: Envelope): Promise<Order[]> {
+export async function sendableOrders(
+  ctx: Pick<Ctx, 'db'>,
+  hand: ActionContext,
+  { id }: Envelope,
+): Promise<Order[]> {
   const orders = await readOrders(ctx, await readAwards(ctx, (call) => call.envelope.id === id));
   return orders.filter((one) => isSendable(one) && mayPay(hand, one.award));
 }
 
 /** Null unless it is of an envelope that this person oversees. */
-export async function findPaymentFile(hand: Hand, id = '') {
+export async function findPaymentFile(hand: ActionContext, id = '') {
   if (!isId(id)) return null;
   const theirs = (await readEnvelopes(hand.ctx)).filter((one) => oversees(hand, one)).map((one) => one.id);
   const file = await hand.ctx.db
@@ -45,7 +49,7 @@ export interface PaymentObstacles {
 }
 
 export async function readPaymentObstacles(
-  { ctx, today }: Hand,
+  { ctx, today }: ActionContext,
   envelopes: readonly Envelope[],
 ): Promise<PaymentObstacles> {
   const balancesOf = await balancesOn(

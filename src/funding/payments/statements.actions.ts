@@ -1,6 +1,7 @@
 import { readFile } from 'node:fs/promises';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
@@ -11,7 +12,6 @@ import { tell } from '../applications/notify.actions.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import type { Hand } from '../model/context.rules.ts';
 import type { Envelope, Standing } from '../model/envelope.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import { bankId } from '../model/order.rules.ts';
@@ -31,7 +31,7 @@ export const originals: Readonly<Record<StatementFormat, { extension: string; me
 
 /** Keeps the statements of a file that are new, and posts the payments that they prove. Answers in which books. */
 export async function recordStatements(
-  hand: Hand,
+  hand: ActionContext,
   sent: Sent,
 ): Promise<Result<Standing, Objection<BankRefusal>>> {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
@@ -136,7 +136,7 @@ async function addIfNew(
 }
 
 /** Says, once, why a line of a statement answers no entry. It moves nothing in the books. */
-export async function explainLine(hand: Hand, line: ReconciledLine, sent: Sent) {
+export async function explainLine(hand: ActionContext, line: ReconciledLine, sent: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   if (line.order) stopIfInterested(hand, line.order.award);
   const read = new FormReader<'NOTHING_TO_EXPLAIN'>(sent.form);

@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { download } from '#kit/http/answers.ts';
@@ -11,7 +12,6 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { fundingPage } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
-import { handOf } from '../model/context.rules.ts';
 import { booksShown, type Standing } from '../model/envelope.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import { inBooks, statementsPath } from '../model/paths.rules.ts';
@@ -51,7 +51,7 @@ export const showStatements: Screen = async (visit) => {
     lead: w.lead,
     crumbs: paymentCrumbs(lang, standing),
     standing,
-    actions: withAnyMandate(handOf(visit), keepsBooks)
+    actions: withAnyMandate(actionContextOf(visit), keepsBooks)
       ? [{ path: inBooks(`${statementsPath}/depot`, standing), label: w.upload }]
       : [],
     body: (
@@ -119,7 +119,7 @@ export const statementForm = actScreens({
       button: w.reconcile,
     };
   },
-  act: (visit, _standing, sent) => recordStatements(handOf(visit), sent),
+  act: (visit, _standing, sent) => recordStatements(actionContextOf(visit), sent),
   next: (standing) => inBooks(statementsPath, standing),
 });
 
@@ -132,7 +132,7 @@ export const explanationForm = actScreens({
     const reconciled = found(
       (await reconciledLines(visit.ctx, line.standing)).find((one) => one.id === line.id),
     );
-    if (reconciled.order) stopIfInterested(handOf(visit), reconciled.order.award);
+    if (reconciled.order) stopIfInterested(actionContextOf(visit), reconciled.order.award);
     return reconciled;
   },
   page: (visit, line) => {
@@ -146,5 +146,5 @@ export const explanationForm = actScreens({
       questions: [{ kind: 'long', name: 'said', label: w.explanation }],
     };
   },
-  act: (visit, line, sent) => explainLine(handOf(visit), line, sent),
+  act: (visit, line, sent) => explainLine(actionContextOf(visit), line, sent),
 });

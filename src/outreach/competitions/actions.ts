@@ -1,6 +1,6 @@
-import type { Hand } from '#funding/public.ts';
 import { newId } from '#kit/base/ids.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { writeAct } from '../core/actions.ts';
@@ -8,7 +8,7 @@ import { readPartialDate, readSource, readTie, type Tie } from '../core/fields.r
 import type { Refusal } from '../core/messages.ts';
 import { type Competition, correctable, stages, units } from '../core/model.rules.ts';
 
-export function openCompetition(hand: Hand, ties: readonly Tie[], sent: Sent) {
+export function openCompetition(hand: ActionContext, ties: readonly Tie[], sent: Sent) {
   const read = new FormReader<Refusal>(sent.form);
   const [name, { id, standing }] = [read.said('name'), readTie(read, ties)];
   const data = { slug: slugOf(name.fr), name: JSON.stringify(name), standing, call_id: id };
@@ -18,7 +18,12 @@ export function openCompetition(hand: Hand, ties: readonly Tie[], sent: Sent) {
 }
 
 /** A first count, a rival or a correction. The database keeps the counts narrowing; the ledger's laureates are compared here. */
-export function countStage(hand: Hand, competition: Competition, sent: Sent, id = newId(hand.ctx.now())) {
+export function countStage(
+  hand: ActionContext,
+  competition: Competition,
+  sent: Sent,
+  id = newId(hand.ctx.now()),
+) {
   const read = new FormReader<Refusal>(sent.form);
   const [stage, value, unit] = [
     read.choice('stage', stages),

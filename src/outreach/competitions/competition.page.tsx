@@ -1,7 +1,8 @@
 import { fundingPage } from '#funding/parts.tsx';
-import { callPath, handOf, measuresOf } from '#funding/public.ts';
+import { callPath, measuresOf } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
@@ -92,7 +93,7 @@ function Bar({ lang, counts, count }: Props & { readonly count: Count }) {
 
 export const showCompetition: Screen = async (visit) => {
   const { lang } = visit;
-  const [hand, w] = [handOf(visit), inLang(competitionWords, lang)];
+  const [hand, w] = [actionContextOf(visit), inLang(competitionWords, lang)];
   const { name, standing, call, awards, counts } = found(await findCompetition(hand, visit.params['slug']));
   return fundingPage(visit, {
     title: name[lang],
@@ -116,7 +117,7 @@ export const showCompetition: Screen = async (visit) => {
 const all = { ...words, ...competitionWords };
 
 export const competitionForm = actScreens({
-  load: (visit) => competitionTies(handOf(visit)),
+  load: (visit) => competitionTies(actionContextOf(visit)),
   page: ({ lang }, ties) => ({
     title: all.create[lang],
     lead: all.createLead[lang],
@@ -131,8 +132,8 @@ export const competitionForm = actScreens({
 
 export const countForm = actScreens({
   load: async (visit) => {
-    const competition = await findCompetition(handOf(visit), visit.params['slug']);
-    return found(writes(handOf(visit), competition?.call) ? competition : null);
+    const competition = await findCompetition(actionContextOf(visit), visit.params['slug']);
+    return found(writes(actionContextOf(visit), competition?.call) ? competition : null);
   },
   page: ({ lang }, competition) => {
     const w = inLang(all, lang);
@@ -160,6 +161,6 @@ export const countForm = actScreens({
       ],
     };
   },
-  act: (visit, competition, sent) => countStage(handOf(visit), competition, sent),
+  act: (visit, competition, sent) => countStage(actionContextOf(visit), competition, sent),
   refusals,
 });

@@ -1,4 +1,5 @@
-import { type Hand, readAwards, readCalls, standings } from '#funding/public.ts';
+import { readAwards, readCalls, standings } from '#funding/public.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { mayWrite } from '../core/access.rules.ts';
 import type { Tie } from '../core/fields.rules.ts';
@@ -14,7 +15,7 @@ export function listCompetitions({ db }: Ctx) {
     .execute();
 }
 
-export async function findCompetition({ ctx, today }: Hand, slug = ''): Promise<Competition | null> {
+export async function findCompetition({ ctx, today }: ActionContext, slug = ''): Promise<Competition | null> {
   const row = (await listCompetitions(ctx)).find((one) => one.slug === slug);
   if (!row) return null;
   const call = (await readCalls(ctx)).find((one) => one.id === row.call_id) ?? null;
@@ -32,7 +33,7 @@ export async function findCompetition({ ctx, today }: Hand, slug = ''): Promise<
 }
 
 /** What this person may tie a competition to. */
-export async function competitionTies(hand: Hand): Promise<Tie[]> {
+export async function competitionTies(hand: ActionContext): Promise<Tie[]> {
   const calls = (await readCalls(hand.ctx)).filter(
     (one) => one.purpose === 'competition' && mayWrite(hand, one),
   );

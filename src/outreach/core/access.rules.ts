@@ -1,4 +1,5 @@
-import { type Call, type Hand, manages, withAnyMandate } from '#funding/public.ts';
+import { type Call, manages, withAnyMandate } from '#funding/public.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { may, type PermissionTable } from '#kit/context/viewer.ts';
 
 export const outreachPermissions = {
@@ -7,13 +8,13 @@ export const outreachPermissions = {
 } as const satisfies PermissionTable;
 
 /** The programme office writes everything (F0.6); a manager, what a call of their attractiveness envelope funds (F3.4). */
-export function writes(hand: Hand, call: Call | null = null): boolean {
+export function writes(hand: ActionContext, call: Call | null = null): boolean {
   if (may(hand.viewer, outreachPermissions, 'outreach.steer')) return true;
   return call?.envelope.axis === 'attractiveness' && manages(hand, call.envelope);
 }
 
 /** For links and lists: under any of this person's mandates. */
-export function mayWrite(hand: Hand, call: Call | null = null): boolean {
+export function mayWrite(hand: ActionContext, call: Call | null = null): boolean {
   return withAnyMandate(hand, (one) => writes(one, call));
 }
 

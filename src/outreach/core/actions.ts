@@ -1,7 +1,7 @@
-import type { Hand } from '#funding/public.ts';
 import { claimOnce, onceConstraint } from '#journal/once.ts';
 import { type JournalEvent, record } from '#journal/record.ts';
 import { sha256 } from '#kit/base/ids.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
@@ -25,7 +25,7 @@ type Deed = Omit<JournalEvent, 'subject'> & { readonly slug: string };
 
 /** Writes what was read without fault. The key is claimed first: a form sent again is not refused for what it did itself. */
 export function writeAct(
-  { ctx }: Hand,
+  { ctx }: ActionContext,
   { form, once }: Sent,
   read: FormReader<Refusal>,
   { slug, ...deed }: Deed,

@@ -1,16 +1,10 @@
 import type { ComponentChildren } from 'preact';
 import { type Cohort, cohortPath } from '#champions/public.ts';
 import { fundingCrumb } from '#funding/parts.tsx';
-import {
-  type Award,
-  applicationPath,
-  handOf,
-  lastResult,
-  type MeasureName,
-  measures,
-} from '#funding/public.ts';
+import { type Award, applicationPath, lastResult, type MeasureName, measures } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
@@ -89,7 +83,7 @@ export function AwardTable({ visit, awards, names }: Props) {
   return (
     <DataTable<Award | null>
       caption={w.awards}
-      note={worded(words.awardsNote, { day: handOf(visit).today }, lang)}
+      note={worded(words.awardsNote, { day: actionContextOf(visit).today }, lang)}
       empty={w.noAward}
       rows={awards}
       {...(awards.length > 1 && { total: null })}

@@ -1,5 +1,5 @@
-import { type Hand, handOf } from '#funding/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
@@ -34,7 +34,7 @@ export function partialDateQuestion(name: string, label: Said, lang: Lang): Ques
 }
 
 /** Acts under the mandate that may write for the funding chosen in the form. */
-export function handForTie(visit: Visit, ties: readonly Tie[], { form }: Sent): Hand {
+export function handForTie(visit: Visit, ties: readonly Tie[], { form }: Sent): ActionContext {
   const call = ties.find((one) => tieKey(one) === form.text('tie'))?.call;
-  return handOf(withMandate(visit, (viewer) => writes({ ...handOf(visit), viewer }, call)));
+  return actionContextOf(withMandate(visit, (viewer) => writes({ ...actionContextOf(visit), viewer }, call)));
 }

@@ -1,9 +1,10 @@
 import { readFile } from 'node:fs/promises';
-import { type Hand, readAwards } from '#funding/public.ts';
+import { readAwards } from '#funding/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { present, type Result } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
@@ -41,7 +42,7 @@ export async function loadOutreachExample(ctx: Ctx): Promise<number> {
     await readFile(new URL('../../../example/outreach.json', import.meta.url), 'utf8'),
   );
   // Forms refuse facts dated in the future, but the example must also load on a clock set back to replay it.
-  const hand: Hand = { ctx, viewer: nobody, today: '9999-12-31', publicUrl: null };
+  const hand: ActionContext = { ctx, viewer: nobody, today: '9999-12-31', publicUrl: null };
   for (const { city, country, since, until, source } of facts.hubs)
     check(
       await recordReportedLabel(
@@ -61,7 +62,7 @@ export async function loadOutreachExample(ctx: Ctx): Promise<number> {
   return facts.hubs.length + facts.competitions.length + missions;
 }
 
-async function loadCompetitions(hand: Hand, facts: Facts): Promise<void> {
+async function loadCompetitions(hand: ActionContext, facts: Facts): Promise<void> {
   for (const { name, counts } of facts.competitions) {
     check(
       await openCompetition(
@@ -79,7 +80,7 @@ async function loadCompetitions(hand: Hand, facts: Facts): Promise<void> {
 }
 
 /** Delegations stay empty: the register's actors are real, and none of them went. */
-async function loadMissions(hand: Hand, { missions }: Facts): Promise<number> {
+async function loadMissions(hand: ActionContext, { missions }: Facts): Promise<number> {
   const awards = await readAwards(hand.ctx, isAbroad);
   let loaded = 0;
   for (const { slug, award: key, plan, results } of missions) {

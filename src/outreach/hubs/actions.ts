@@ -1,5 +1,5 @@
-import type { Hand } from '#funding/public.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { isSameCity } from '#label/public.ts';
@@ -10,7 +10,7 @@ import { hubsOn } from '../core/model.rules.ts';
 import { readHubActs } from './queries.ts';
 
 /** Gives the provisional status « projet » (F4.4), or ends it. */
-export async function recordHubStatus(hand: Hand, sent: Sent) {
+export async function recordHubStatus(hand: ActionContext, sent: Sent) {
   const read = new FormReader<Refusal>(sent.form);
   const place = readPlace(read);
   const status = read.choice('status', ['project', 'ended']);
@@ -30,7 +30,7 @@ export async function recordHubStatus(hand: Hand, sent: Sent) {
 }
 
 /** Records a label that a source reports and the registry does not hold. It needs a term: no act here ends it. */
-export function recordReportedLabel(hand: Hand, sent: Sent): ReturnType<typeof writeAct> {
+export function recordReportedLabel(hand: ActionContext, sent: Sent): ReturnType<typeof writeAct> {
   const read = new FormReader<Refusal>(sent.form);
   const place = readPlace(read);
   const [since, until] = [readPartialDate(read, 'since', hand.today), readPartialDate(read, 'until')];
@@ -47,7 +47,7 @@ export function recordReportedLabel(hand: Hand, sent: Sent): ReturnType<typeof w
 }
 
 /** Records how many hubs a source counts. */
-export function recordHubCount(hand: Hand, sent: Sent): ReturnType<typeof writeAct> {
+export function recordHubCount(hand: ActionContext, sent: Sent): ReturnType<typeof writeAct> {
   const read = new FormReader<Refusal>(sent.form);
   const data = {
     what: JSON.stringify(read.said('what')),

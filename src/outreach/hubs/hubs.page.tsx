@@ -1,6 +1,6 @@
 import { fundingPage } from '#funding/parts.tsx';
-import { handOf } from '#funding/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
@@ -23,7 +23,7 @@ const all = { ...words, ...hubWords };
 /** GET /international/hubs?au=2016-03-01 */
 export const showHubs: Screen = async (visit) => {
   const { ctx, lang } = visit;
-  const [hand, w, asked] = [handOf(visit), inLang(all, lang), dayAsked(visit)];
+  const [hand, w, asked] = [actionContextOf(visit), inLang(all, lang), dayAsked(visit)];
   const day = asked ?? hand.today;
   const acts = await readHubActs(ctx);
   const columns: Column<Hub | HubAct>[] = [
@@ -97,7 +97,7 @@ export const hubForm = actScreens({
       ],
     };
   },
-  act: (visit, _, sent) => recordHubStatus(handOf(visit), sent),
+  act: (visit, _, sent) => recordHubStatus(actionContextOf(visit), sent),
   refusals,
 });
 
@@ -114,7 +114,7 @@ export const reportedLabelForm = actScreens({
       ...sourceQuestions(lang),
     ],
   }),
-  act: (visit, _, sent) => recordReportedLabel(handOf(visit), sent),
+  act: (visit, _, sent) => recordReportedLabel(actionContextOf(visit), sent),
   refusals,
 });
 
@@ -131,6 +131,6 @@ export const hubCountForm = actScreens({
       ...sourceQuestions(lang),
     ],
   }),
-  act: (visit, _, sent) => recordHubCount(handOf(visit), sent),
+  act: (visit, _, sent) => recordHubCount(actionContextOf(visit), sent),
   refusals,
 });

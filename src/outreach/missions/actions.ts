@@ -1,6 +1,7 @@
 import type { CohortWithMembers } from '#champions/public.ts';
-import { type Hand, measures, measuresOf } from '#funding/public.ts';
+import { measures, measuresOf } from '#funding/public.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { writeAct } from '../core/actions.ts';
@@ -11,7 +12,7 @@ import { actorsCalled } from './queries.ts';
 
 /** Announces a mission, or changes its plan: its address stays. */
 export function planMission(
-  hand: Hand,
+  hand: ActionContext,
   { mission, ties }: { mission: Mission | null; ties: readonly Tie[] },
   sent: Sent,
   newSlug?: string,
@@ -35,7 +36,7 @@ export function planMission(
 
 // The journal names no actor: it is public for ever, and a profile may be withdrawn from the register.
 
-export async function joinMission(hand: Hand, { slug, turns }: Mission, sent: Sent) {
+export async function joinMission(hand: ActionContext, { slug, turns }: Mission, sent: Sent) {
   const read = new FormReader<Refusal>(sent.form);
   const text = read.text('actor');
   const named = read.sound('actor') ? await actorsCalled(hand.ctx, text) : [];
@@ -50,7 +51,7 @@ export async function joinMission(hand: Hand, { slug, turns }: Mission, sent: Se
 
 /** Adds the ticked members of a published cohort. */
 export function joinFromCohort(
-  hand: Hand,
+  hand: ActionContext,
   { mission: { slug, turns }, cohort }: { mission: Mission; cohort: CohortWithMembers },
   sent: Sent,
 ): ReturnType<typeof writeAct> {
@@ -70,7 +71,7 @@ export function joinFromCohort(
 }
 
 /** A member leaves with every profile that was merged into it. */
-export function leaveMission(hand: Hand, { slug, turns }: Mission, sent: Sent) {
+export function leaveMission(hand: ActionContext, { slug, turns }: Mission, sent: Sent) {
   const read = new FormReader<Refusal>(sent.form);
   const member = read.text('actor');
   const rows = turns
@@ -82,7 +83,7 @@ export function leaveMission(hand: Hand, { slug, turns }: Mission, sent: Sent) {
   );
 }
 
-export function recordResults(hand: Hand, { slug, startsOn }: Mission, sent: Sent) {
+export function recordResults(hand: ActionContext, { slug, startsOn }: Mission, sent: Sent) {
   const read = new FormReader<Refusal>(sent.form);
   const results = measuresOf.event_abroad
     .filter((measure) => read.has(measure))

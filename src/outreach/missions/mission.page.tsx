@@ -1,7 +1,8 @@
 import { findCohort, listCohorts } from '#champions/public.ts';
 import { fundingPage } from '#funding/parts.tsx';
-import { handOf, measures, measuresOf } from '#funding/public.ts';
+import { measures, measuresOf } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
@@ -40,10 +41,13 @@ export const showMission: Screen = async (visit) => {
   const forms = {
     ajout: w.join,
     ...(delegationOf(mission).length > 0 && { retrait: w.leave }),
-    ...(mission.startsOn <= handOf(visit).today && { resultats: w.record }),
+    ...(mission.startsOn <= actionContextOf(visit).today && { resultats: w.record }),
     modification: w.change,
   };
-  const links = { ...(mayWrite(handOf(visit), award?.call) && forms), presse: pressWords.title[lang] };
+  const links = {
+    ...(mayWrite(actionContextOf(visit), award?.call) && forms),
+    presse: pressWords.title[lang],
+  };
   return fundingPage(visit, {
     title: mission.name[lang],
     kicker: w.one,
@@ -91,7 +95,7 @@ export const showMission: Screen = async (visit) => {
 
 async function load(visit: Visit): Promise<Mission> {
   const mission = await findMission(visit.ctx, visit.params['slug']);
-  return found(writes(handOf(visit), mission?.award?.call) ? mission : null);
+  return found(writes(actionContextOf(visit), mission?.award?.call) ? mission : null);
 }
 
 function crumbsTo(mission: Mission, lang: Lang) {
@@ -101,7 +105,7 @@ function crumbsTo(mission: Mission, lang: Lang) {
 export const missionForm = actScreens({
   load: async (visit) => {
     const mission = 'slug' in visit.params ? await load(visit) : null;
-    return { mission, ties: await missionTies(handOf(visit), mission) };
+    return { mission, ties: await missionTies(actionContextOf(visit), mission) };
   },
   page: ({ lang }, { mission, ties }) => {
     const w = inLang(all, lang);
@@ -135,7 +139,7 @@ function formOn(action: typeof joinMission, page: (lang: Lang, mission: Mission)
   return actScreens({
     load,
     page: ({ lang }, mission) => ({ ...page(lang, mission), crumbs: crumbsTo(mission, lang) }),
-    act: (visit, mission, sent) => action(handOf(visit), mission, sent),
+    act: (visit, mission, sent) => action(actionContextOf(visit), mission, sent),
     refusals,
   });
 }
@@ -160,7 +164,7 @@ export const joinForm = actScreens({
     ),
     questions: [{ kind: 'text', name: 'actor', label: all.actor[lang], hint: all.actorHint[lang] }],
   }),
-  act: (visit, { mission }, sent) => joinMission(handOf(visit), mission, sent),
+  act: (visit, { mission }, sent) => joinMission(actionContextOf(visit), mission, sent),
   refusals,
 });
 
@@ -189,7 +193,7 @@ export const cohortForm = actScreens({
       button: w.join,
     };
   },
-  act: (visit, thing, sent) => joinFromCohort(handOf(visit), thing, sent),
+  act: (visit, thing, sent) => joinFromCohort(actionContextOf(visit), thing, sent),
   refusals,
 });
 

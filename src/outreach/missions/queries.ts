@@ -1,5 +1,6 @@
 import type { CohortWithMembers } from '#champions/public.ts';
-import { type Hand, readAwards, standings } from '#funding/public.ts';
+import { readAwards, standings } from '#funding/public.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
@@ -91,7 +92,7 @@ export async function findMission(ctx: Ctx, slug = ''): Promise<Mission | null> 
 }
 
 /** What this person may tie a mission to. One that exists stays in its books. */
-export async function missionTies(hand: Hand, mission: Mission | null): Promise<Tie[]> {
+export async function missionTies(hand: ActionContext, mission: Mission | null): Promise<Tie[]> {
   const awards = await readAwards(hand.ctx, (call) => isAbroad(call) && mayWrite(hand, call));
   return [
     ...awards.map(({ id, title, beneficiary, call }) => {

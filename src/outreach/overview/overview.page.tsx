@@ -3,8 +3,6 @@ import {
   booksShown,
   callPath,
   callState,
-  type Hand,
-  handOf,
   measuresOf,
   readAwards,
   readCalls,
@@ -12,6 +10,7 @@ import {
   type Standing,
 } from '#funding/public.ts';
 import { inLang, type Said } from '#kit/base/i18n.ts';
+import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { may, mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -37,7 +36,7 @@ import { missionWords, pressWords } from '../missions/messages.ts';
 import { findMission, listMissions, measuredMissions, missionTies } from '../missions/queries.ts';
 
 /** The forms for a new mission and a new competition, where this person has something to tie one to. */
-export async function creationForms(hand: Hand): Promise<Link[]> {
+export async function creationForms(hand: ActionContext): Promise<Link[]> {
   if (!mayWithAny(hand.viewer, outreachPermissions, 'outreach.write')) return [];
   const mission = { path: `${abroadPath}/nouvelle-mission`, label: missionWords.create };
   const competition = { path: `${abroadPath}/nouveau-concours`, label: competitionWords.create };
@@ -51,7 +50,7 @@ export async function creationForms(hand: Hand): Promise<Link[]> {
 
 export const showAbroad: Screen = async (visit) => {
   const { ctx, lang } = visit;
-  const [hand, w] = [handOf(visit), inLang(words, lang)];
+  const [hand, w] = [actionContextOf(visit), inLang(words, lang)];
   const envelopes = await readEnvelopes(ctx);
   const books = booksShown(visit.url.searchParams.get('livres'), envelopes);
   const [other, seeOther] = books === 'real' ? ['repetition', w.seeRehearsal] : ['reels', w.seeReal];
@@ -134,7 +133,7 @@ export const workspace: WorkspaceSource = {
   ],
   tasks: async (ctx, viewer) => {
     if (!may(viewer, outreachPermissions, 'outreach.write')) return [];
-    const hand: Hand = { ctx, viewer, today: civilDay(ctx.now()), publicUrl: null };
+    const hand: ActionContext = { ctx, viewer, today: civilDay(ctx.now()), publicUrl: null };
     const measured = await measuredMissions(ctx);
     const tasks: Task[] = [];
     for (const { slug } of await listMissions(ctx)) {

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { rehearseProject, Stage } from '#funding/example/example.ts';
-import type { Hand } from '#funding/public.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { bringToAdvice, handOn } from '../../../test/harness/decision-steps.ts';
 import { events } from '../../../test/harness/funding-steps.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
@@ -68,7 +68,7 @@ story(
 
 story('the euros are the team’s own awards, in the candidature’s books', async (world) => {
   class TeamStage extends Stage {
-    override hand(who: string, days?: number): Promise<Hand> {
+    override hand(who: string, days?: number): Promise<ActionContext> {
       return super.hand(who === 'beneficiary-1' ? 'territory-lead' : who, days);
     }
   }

@@ -4,13 +4,13 @@ import {
   type Application,
   applicationPath,
   callPath,
-  type Hand,
   isAward,
   ownApplications,
   readAwards,
   readCalls,
 } from '#funding/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
 import { eachMandate } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { listCalls } from '#label/public.ts';
@@ -18,7 +18,7 @@ import { listPosts } from '../posts/queries.ts';
 import { summaryOf } from '../posts/text.rules.ts';
 import { type Entry, inBoth, type ResultKind } from './rules.ts';
 
-export interface SearchReader extends Hand {
+export interface SearchReader extends ActionContext {
   /** Whether they write this site's posts, and so see the unpublished ones. */
   readonly writesPosts: boolean;
 }

@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
-import { handOf } from '#funding/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -65,7 +65,7 @@ export const showSearch: Screen = async (visit) => {
 async function answer(search: Search): Promise<VNode> {
   const { visit, query, only } = search;
   const w = inLang(searchPageWords, visit.lang);
-  const reader = { ...handOf(visit), writesPosts: await canEdit(visit, 'post.write') };
+  const reader = { ...actionContextOf(visit), writesPosts: await canEdit(visit, 'post.write') };
   const found = (await searchSite(reader, query, only ? askedPage(visit) : 1)).filter((one) => one.total > 0);
   const shown = found.filter((one) => !only || one.kind === only);
   const elsewhere = only ? [] : await searchOtherTerritories(visit.ctx, query);
