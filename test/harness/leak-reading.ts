@@ -61,7 +61,11 @@ export async function listened(world: World): Promise<string[]> {
 
 async function saidIn(response: Response): Promise<string> {
   const told = ['location', 'content-disposition', 'content-type', 'set-cookie'];
-  const headers = told.map((name) => response.headers.get(name) ?? '').join(' ');
+  // The cookie of a form kept for after the sign-in is random.
+  const headers = told
+    .map((name) => response.headers.get(name) ?? '')
+    .join(' ')
+    .replace(/(totem_typed=)[\w-]+/, '$1');
   const bytes = Buffer.from(await response.arrayBuffer());
   // A workbook is compressed: a secret would not show in its bytes.
   const isWorkbook = response.headers.get('content-type') === mediaTypes.xlsx;
