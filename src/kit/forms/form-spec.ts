@@ -11,6 +11,8 @@ export interface Button {
   /** Sent with the form when this button is pressed. */
   readonly name?: string;
   readonly value?: string;
+  /** Why it cannot be pressed yet, shown beside it. The action must still refuse. */
+  readonly blocked?: string | undefined;
 }
 
 /** How a form looks. The page that shows a form may replace any of it. */

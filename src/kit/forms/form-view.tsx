@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { useContext } from 'preact/hooks';
+import { useContext, useId } from 'preact/hooks';
 import type { FormState } from '../http/form.ts';
 import type { Visit } from '../http/visit.ts';
 import { conditionsOf } from './conditions.ts';
@@ -83,6 +83,19 @@ export function FormView({ visit, declaration, spec, upload }: Props): VNode {
 }
 
 function SubmitButton({ button, about }: { button: Button; about: VNode | '' | undefined }): VNode {
+  const reason = useId();
+  if (button.blocked)
+    return (
+      <>
+        <button type="button" class="button" aria-disabled="true" aria-describedby={reason}>
+          {button.label}
+          {about}
+        </button>
+        <p class="blocked-reason" id={reason}>
+          {button.blocked}
+        </p>
+      </>
+    );
   return (
     <button type="submit" class="button" data-kind={button.kind} name={button.name} value={button.value}>
       {button.label}
