@@ -32,7 +32,7 @@ before(async () => {
   await play.press('Ouvrir la séance');
   const { secretariat } = play;
   await secretariat.submit(await secretariat.get(`${base}/secretaires`), 'Nommer les secrétaires', {
-    'Sièges des secrétaires': '12',
+    'Secrétaire de séance': '12',
   });
   await play.press('Ouvrir le point 2');
   await play.press('Donner la parole : Rapporteur 1 (fictif)');

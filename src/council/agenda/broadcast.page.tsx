@@ -1,40 +1,74 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
-import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { actScreens } from '#kit/forms/act-screens.tsx';
+import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
-import { page } from '#kit/ui/page.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { acceptRepeat, readFields, refusalsIn } from '../core/form.rules.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import { bracketed } from '../core/wording.rules.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { broadcastForm } from '../sittings/broadcast.rules.ts';
-import { addressOf, onceOf } from '../sittings/request.page.ts';
+import { addressOf } from '../sittings/request.page.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
 import { keepBroadcast } from '../video/actions.ts';
 import { videoWords } from '../video/messages.ts';
 import { readDraft } from './queries.ts';
 import { preparationPath } from './request.page.ts';
 
-/** GET /conseil/seances/:slug/diffusion: where the sitting is followed live, then seen again; while it is drafted too. */
-export const showBroadcast: Screen = (visit) => draw(visit, untouched, 200);
+const refusals = refusalsIn(videoWords);
 
-/** POST: gives, changes or withdraws the address, then back to where it was needed. */
-export const postBroadcast: Screen = async (visit) => {
-  const sitting = await keptSittingOf(visit);
-  const form = await visit.form();
-  const read = readForm(form, broadcastForm);
-  if (!read.ok) return draw(visit, { values: form.values, faults: read.refusals }, 422);
-  const { slug } = sitting;
-  const once = await onceOf(visit);
-  const done = await keepBroadcast(visit.ctx, visit.viewer, { slug, typed: read.value, once });
-  const again = ['ALREADY_DONE', 'NOTHING_CHANGED'];
-  if (done.ok || done.refusals.every((one) => again.includes(one.code)))
-    return redirect(visit, backOf(visit, sitting));
-  return draw(visit, { values: form.values, faults: done.refusals }, 422);
-};
+/** /conseil/seances/:slug/diffusion: the address of the live broadcast, then that of the recording. */
+export const broadcastScreens: ActScreens = actScreens({
+  load: async (visit) => {
+    const sitting = await keptSittingOf(visit);
+    // Until it is convened, where it is held is what the plan says.
+    const { venue } =
+      sitting.state === 'drafted' ? ((await readDraft(visit.ctx.db, sitting.slug)) ?? sitting) : sitting;
+    return { sitting, must: venue === 'video' && sitting.rules.liveBroadcast.value === 'by_video' };
+  },
+  page: (visit, { sitting, must }) => {
+    const w = inLang(videoWords, visit.lang);
+    const closed = sitting.state === 'closed';
+    const { live, recording } = sitting.broadcast;
+    const asked = closed
+      ? { name: 'recording', label: w.recordingField, hint: w.recordingHint }
+      : { name: 'live', label: w.live, hint: w.liveHint };
+    const path = sitting.state === 'drafted' ? preparationPath(sitting.slug) : addressOf(sitting);
+    return {
+      kicker: sitting.title[visit.lang],
+      title: closed ? w.recordingField : w.title,
+      lead: closed ? w.afterwards : w.lead,
+      crumbs: [
+        { path: '/conseil/seances', label: w.sittings },
+        { path, label: sitting.title[visit.lang] },
+      ],
+      before: closed ? (
+        <AfterClosing visit={visit} sitting={sitting} />
+      ) : (
+        <Notice
+          kind={must && live === null ? 'warning' : 'info'}
+          text={must ? w.mandatory : w.optionalHere}
+        />
+      ),
+      saved: { live, recording },
+      questions: [{ kind: 'url', maxlength: 500, ...asked }],
+      button: w.save,
+      beside: <a href={visit.href(backOf(visit, sitting))}>{w.back}</a>,
+    };
+  },
+  act: async ({ ctx, viewer }, { sitting: { slug } }, { form, once }) => {
+    const read = readFields(form, broadcastForm, refusals);
+    if (!read.ok) return read;
+    return acceptRepeat(
+      await keepBroadcast(ctx, viewer, { slug, typed: read.value, once }),
+      'NOTHING_CHANGED',
+    );
+  },
+  refusals: { ...refusals, NOTHING_CHANGED: videoWords.ALREADY_DONE },
+  next: (_done, visit, { sitting }) => backOf(visit, sitting),
+});
 
 /** The sitting, drafted or not, for those who keep its broadcast; « introuvable » for everybody else. */
 async function keptSittingOf(visit: Visit): Promise<SittingNow> {
@@ -50,73 +84,6 @@ function backOf(visit: Visit, sitting: SittingNow): string {
   return addressOf(sitting, chair ? '/bureau' : '/secretariat');
 }
 
-async function draw(visit: Visit, state: FormState, status: number): Promise<Response> {
-  const w = inLang(videoWords, visit.lang);
-  const sitting = await keptSittingOf(visit);
-  const drafted = sitting.state === 'drafted';
-  // Until it is convened, where it is held is what the plan says.
-  const venue = drafted ? (await readDraft(visit.ctx.db, sitting.slug))?.venue : sitting.venue;
-  const must = venue === 'video' && sitting.rules.liveBroadcast.value === 'by_video';
-  const closed = sitting.state === 'closed';
-  const shared = { state, sentences: w, type: 'url', inputmode: 'url', maxlength: 500 } as const;
-  return page(visit, {
-    title: closed ? w.recordingField : w.title,
-    status,
-    crumbs: [
-      { path: '/conseil/seances', label: w.sittings },
-      {
-        path: drafted ? preparationPath(sitting.slug) : addressOf(sitting),
-        label: sitting.title[visit.lang],
-      },
-    ],
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">{sitting.title[visit.lang]}</p>
-          <h1>{closed ? w.recordingField : w.title}</h1>
-          <p class="lead">{closed ? w.afterwards : w.lead}</p>
-        </header>
-        {closed ? (
-          <AfterClosing visit={visit} sitting={sitting} />
-        ) : (
-          <div class="notice" data-kind={must && sitting.broadcast.live === null ? 'warning' : 'info'}>
-            <p>{must ? w.mandatory : w.optionalHere}</p>
-          </div>
-        )}
-        <form class="form" method="post" action={visit.href(visit.path)}>
-          <ErrorSummary lang={visit.lang} state={state} sentences={w} />
-          <IdempotencyKey visit={visit} state={state} />
-          {closed ? (
-            <TextField
-              {...shared}
-              name="recording"
-              label={w.recordingField}
-              hint={w.recordingHint}
-              value={sitting.broadcast.recording ?? ''}
-            />
-          ) : (
-            <TextField
-              {...shared}
-              name="live"
-              label={w.live}
-              hint={w.liveHint}
-              value={sitting.broadcast.live ?? ''}
-            />
-          )}
-          <div class="form-actions">
-            <button class="button" type="submit">
-              {w.save}
-            </button>
-            <a class="button" data-kind="secondary" href={visit.href(backOf(visit, sitting))}>
-              {w.back}
-            </a>
-          </div>
-        </form>
-      </>
-    ),
-  });
-}
-
 /** What the law says of the recording, and that nothing of a closed session is in it. */
 function AfterClosing({ visit, sitting }: { visit: Visit; sitting: SittingNow }) {
   const { lang } = visit;
@@ -126,18 +93,16 @@ function AfterClosing({ visit, sitting }: { visit: Visit; sitting: SittingNow })
   return (
     <>
       {sitting.venue === 'video' && (
-        <div class="notice" data-kind="info">
+        <Notice kind="info">
           <p>
             {says.charAt(0).toUpperCase() + says.slice(1)}
             {bracketed(recording.article, lang)}.{' '}
             {recording.mark === 'I' && <span class="badge">{w.inferred}</span>}
           </p>
-        </div>
+        </Notice>
       )}
       {sitting.closedSessions.some((one) => one.result === 'granted') && (
-        <div class="notice" data-kind="warning">
-          <p>{w.closedParts}</p>
-        </div>
+        <Notice kind="warning" text={w.closedParts} />
       )}
     </>
   );

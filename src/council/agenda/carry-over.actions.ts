@@ -1,14 +1,13 @@
 import { findPiece, type Piece } from '#evidence/public.ts';
 import { addPiece } from '#evidence/writes.ts';
-import { claimOnce } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { those } from '#kit/http/route-line.ts';
 import { carryKnownInterests } from '../attendance/interests.actions.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { ItemNature } from '../law/dated-law.rules.ts';
@@ -18,7 +17,7 @@ import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import { storePlan } from './agenda.writes.ts';
 import { type DraftFault, draftConstraints, type PlanTyped, planFaults } from './form.rules.ts';
 import { pieceSubject } from './queries.ts';
-import { lockDraft } from './sitting.actions.ts';
+import { lockOwnDraft } from './sitting.actions.ts';
 
 export interface CarriedItem {
   readonly item: Pick<
@@ -135,14 +134,11 @@ export function draftFromSitting(
 ): Promise<Result<string, DraftFault>> {
   const at = ctx.now();
   const id = newId(at);
-  return record<string, DraftFault>(
-    ctx,
-    { event: 'sitting.drafted', subject: `council/draft/${id}` },
-    async (tx) => {
-      const { sitting, draft } = await lockDraft(tx, viewer, given.slug, at);
-      if (!may(viewer, convocationPermissions, 'sitting.prepare', draft.assembly.organisationId))
-        throw new Stop('NOT_FOUND');
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(convocationPermissions, 'sitting.prepare'),
+    once: given.once,
+    lock: (tx) => lockOwnDraft(tx, viewer, given.slug, at, 'sitting.prepare'),
+    work: async (tx, { sitting, draft }): Promise<Result<string, DraftFault>> => {
       const { plan } = given;
       const taken = take(sitting, draft);
       const asked = { notice: plan.notice, day: civilDay(plan.plannedAt) };
@@ -163,6 +159,7 @@ export function draftFromSitting(
       await storeCarried(tx, id, carried, (item) => (asTheyWere.has(item) ? item : null), at);
       return ok(slug);
     },
-    draftConstraints,
-  );
+    events: { event: 'sitting.drafted', subject: `council/draft/${id}` },
+    constraints: draftConstraints,
+  });
 }

@@ -105,7 +105,6 @@ function whole(code: DraftCode): DraftFault {
 
 /** What each violated constraint of a draft means: two people may write at the same second. */
 export const draftConstraints: Readonly<Record<string, DraftFault>> = {
-  once_pkey: whole('ALREADY_DONE'),
   AGENDA_FROZEN: whole('AGENDA_FROZEN'),
   ITEM_CARRIED: whole('ITEM_CARRIED'),
   draft_item_rank: whole('AGENDA_MOVED'),

@@ -1,18 +1,32 @@
 import { findPiece, pieceStream } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { newId } from '#kit/base/ids.ts';
-import type { FileLimits } from '#kit/files/incoming-file.ts';
-import { readUpload } from '#kit/files/multipart.ts';
-import { redirect } from '#kit/http/answers.ts';
-import { type Fault, type FormState, readForm, untouched } from '#kit/http/form.ts';
+import type { Result } from '#kit/base/result.ts';
+import { actScreens } from '#kit/forms/act-screens.tsx';
+import type { Sent } from '#kit/forms/declare-form.tsx';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Choice } from '#kit/forms/fields.tsx';
+import type { Fault } from '#kit/http/form.ts';
+import type { ActScreens } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { readFields, refusalsIn } from '../core/form.rules.ts';
 import { titleSaid } from '../core/wording.rules.ts';
-import { onceOf } from '../sittings/request.page.ts';
-import { itemForm, noteForm } from './form.rules.ts';
-import { DraftItemForm, DraftNote, DraftPieces } from './item.component.tsx';
-import { attachItemPiece, saveDraftItem, withdrawItemPiece, writeNote } from './items.actions.ts';
+import type { DraftFault } from './form.rules.ts';
+import { itemForm } from './form.rules.ts';
+import {
+  type DraftedItem,
+  DraftNote,
+  DraftPieces,
+  itemNoteForm,
+  itemPath,
+  loadItem,
+  pieceForm,
+  pieceRemovalForm,
+} from './item-forms.page.tsx';
+import { itemQuestions } from './item-questions.component.ts';
+import { saveDraftItem } from './items.actions.ts';
 import { preparationWords } from './messages.ts';
 import {
   type Dossiers,
@@ -23,200 +37,99 @@ import {
   preparationPath,
 } from './request.page.ts';
 
-/** The three forms of an item's page, each with what was typed in it. */
-export interface ItemStates {
-  readonly item: FormState;
-  readonly note: FormState;
-  readonly piece: FormState;
+const refusals = refusalsIn(preparationWords);
+
+async function saveItem(
+  { ctx, viewer, params }: Visit,
+  { form, once }: Sent,
+): Promise<Result<string, DraftFault | Fault<keyof typeof refusals>>> {
+  const read = readFields(form, itemForm, refusals);
+  if (!read.ok) return read;
+  const { slug = '', id = null } = params;
+  return await saveDraftItem(ctx, viewer, { slug, itemId: id, item: read.value, once });
 }
 
-const blank: ItemStates = { item: untouched, note: untouched, piece: untouched };
-
-/** GET …/preparation/points/nouveau: one more item. */
-export const showNewItem =
-  (dossiers: Dossiers): Screen =>
-  (visit) =>
-    newItemPage(visit, dossiers, untouched, 200);
-
-/** GET …/preparation/points/:id: the item, its note, its pieces. */
-export const showDraftItem =
-  (dossiers: Dossiers): Screen =>
-  (visit) =>
-    itemPage(visit, dossiers, blank, 200);
-
-/** POST …/preparation/points/nouveau: adds it, then its own page, where note and pieces are. */
-export const postNewItem =
-  (dossiers: Dossiers): Screen =>
-  (visit) =>
-    saveItem(visit, dossiers, null);
-
-/** POST …/preparation/points/:id: rewrites it. */
-export const postDraftItem =
-  (dossiers: Dossiers): Screen =>
-  (visit) =>
-    saveItem(visit, dossiers, visit.params['id'] ?? '');
-
-/** POST …/preparation/points/:id/note: another version of its note. */
-export const postItemNote =
-  (dossiers: Dossiers): Screen =>
-  async (visit) => {
-    const form = await visit.form();
-    const read = readForm(form, noteForm);
-    const again = (faults: readonly Fault[]) =>
-      itemPage(visit, dossiers, { ...blank, note: { values: form.values, faults } }, 422);
-    if (!read.ok) return again(read.refusals);
-    const { slug = '', id = '' } = visit.params;
-    const given = { slug, itemId: id, ...read.value, once: await onceOf(visit) };
-    const done = await writeNote(visit.ctx, visit.viewer, given);
-    if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE'))
-      return redirect(visit, preparationPath(slug, `/points/${id}#note`));
-    return again(done.refusals);
-  };
-
-async function saveItem(visit: Visit, dossiers: Dossiers, itemId: string | null): Promise<Response> {
-  const form = await visit.form();
-  const read = readForm(form, itemForm);
-  const again = (faults: readonly Fault[]) => {
-    const state = { values: form.values, faults };
-    return itemId === null
-      ? newItemPage(visit, dossiers, state, 422)
-      : itemPage(visit, dossiers, { ...blank, item: state }, 422);
-  };
-  if (!read.ok) return again(read.refusals);
-  const slug = visit.params['slug'] ?? '';
-  const given = { slug, itemId, item: read.value, once: await onceOf(visit) };
-  const done = await saveDraftItem(visit.ctx, visit.viewer, given);
-  if (done.ok) return redirect(visit, preparationPath(slug, `/points/${done.value}`));
-  if (done.refusals.some((one) => one.code === 'ALREADY_DONE')) return redirect(visit, preparationPath(slug));
-  return again(done.refusals);
-}
-
-async function newItemPage(
-  visit: Visit,
-  dossiers: Dossiers,
-  state: FormState,
-  status: number,
-): Promise<Response> {
-  const w = inLang(preparationWords, visit.lang);
-  const draft = await draftOf(visit);
-  return page(visit, {
-    title: w.itemNew,
-    status,
-    crumbs: draftCrumbs(visit, draft),
-    body: (
-      <>
-        <header class="page-head">
-          <h1>{w.itemNew}</h1>
-          <p class="lead">{w.agendaEmptyHint}</p>
-        </header>
-        <DraftItemForm
-          visit={visit}
-          state={state}
-          item={null}
-          profile={draft.assembly.profile}
-          dossiers={await dossierChoices(visit, dossiers)}
-        />
-      </>
-    ),
+/** …/preparation/points/nouveau: adds an item, then leads to its page. */
+export function newItemForm(dossiers: Dossiers): ActScreens {
+  return actScreens({
+    load: async (visit) => ({ draft: await draftOf(visit), choices: await dossierChoices(visit, dossiers) }),
+    page: (visit, { draft, choices }) => {
+      const w = inLang(preparationWords, visit.lang);
+      const { profile } = draft.assembly;
+      const hint = profile === 'commune_under_3500' ? w.noteSmallCommune : w.noteLater;
+      return {
+        title: w.itemNew,
+        lead: w.agendaEmptyHint,
+        crumbs: draftCrumbs(visit, draft),
+        questions: [
+          ...itemQuestions(visit.lang, profile, choices),
+          { kind: 'long', name: 'note', label: w.note, hint, optional: true, lines: 6, maxlength: 50_000 },
+        ],
+        button: w.saveItem,
+      };
+    },
+    act: (visit, _thing, sent) => saveItem(visit, sent),
+    refusals,
+    next: (id, _visit, { draft }) => preparationPath(draft.slug, `/points/${id}`),
   });
 }
 
-/** The page of an item of the draft, after a visit or a refusal of one of its forms. */
-export async function itemPage(
-  visit: Visit,
-  dossiers: Dossiers,
-  states: Partial<ItemStates>,
-  status: number,
-): Promise<Response> {
-  const w = inLang(preparationWords, visit.lang);
-  const draft = await draftOf(visit);
-  const item = itemOf(visit, draft);
-  const { item: own, note, piece } = { ...blank, ...states };
-  const path = preparationPath(draft.slug, `/points/${item.id}`);
-  const at = { ...visit, path };
-  const changes = draft.state === 'drafted' ? 'possible' : 'closed';
-  return page(at, {
-    title: titleSaid(item.titleFr, item.titleEn)[visit.lang],
-    status,
-    crumbs: draftCrumbs(visit, draft),
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">{w.itemTitle(item.rank)}</p>
-          <h1>{titleSaid(item.titleFr, item.titleEn)[visit.lang]}</h1>
-          {changes === 'closed' && <p class="lead">{w.frozen}</p>}
-        </header>
-        {item.carriedFrom === null ? (
-          changes === 'possible' && (
-            <DraftItemForm
-              visit={at}
-              state={own}
-              item={item}
-              profile={draft.assembly.profile}
-              dossiers={await dossierChoices(visit, dossiers, item.subject)}
-            />
-          )
-        ) : (
-          <div class="notice" data-kind="info">
-            <p>{w.carriedNote}</p>
-            <p>{item.object}</p>
-          </div>
-        )}
-        <DraftNote visit={at} item={item} state={note} changes={changes} profile={draft.assembly.profile} />
-        <DraftPieces visit={at} item={item} state={piece} changes={changes} />
-      </>
-    ),
+type ItemScreens = Readonly<Record<'show' | 'save' | 'saveNote' | 'attach' | 'detach', Screen>>;
+
+/** …/preparation/points/:id: the item, its note and its attachments. */
+export function itemScreens(dossiers: Dossiers): ItemScreens {
+  const load = async (visit: Visit): Promise<DraftedItem & { readonly choices: readonly Choice[] }> => {
+    const drafted = await loadItem(visit);
+    return { ...drafted, choices: await dossierChoices(visit, dossiers, drafted.item.subject) };
+  };
+  const editForm = declareForm({
+    load,
+    form: ({ lang }, { draft, item, choices }) => {
+      const { titleFr, titleEn, object, rapporteur, subject, matterCode, nature, budgetSentOn } = item;
+      return {
+        path: itemPath({ draft, item }),
+        saved: { titleFr, titleEn, object, rapporteur, subject, matterCode, nature, budgetSentOn },
+        questions: itemQuestions(lang, draft.assembly.profile, choices),
+        button: preparationWords.saveItem[lang],
+      };
+    },
+    act: (visit, _thing, sent) => saveItem(visit, sent),
+    refusals,
+    back: (_visit, drafted) => itemPath(drafted),
   });
+  const show = async (from: Visit): Promise<Response> => {
+    const w = inLang(preparationWords, from.lang);
+    const thing = await load(from);
+    const { draft, item } = thing;
+    const visit = { ...from, path: itemPath(thing) };
+    const drafted = draft.state === 'drafted';
+    return page(visit, {
+      title: titleSaid(item.titleFr, item.titleEn)[visit.lang],
+      heading: { kicker: w.itemTitle(item.rank), lead: !drafted && w.frozen },
+      crumbs: draftCrumbs(visit, draft),
+      body: (
+        <>
+          {item.carriedFrom === null ? (
+            drafted && <editForm.Form visit={visit} thing={thing} />
+          ) : (
+            <Notice kind="info" text={w.carriedNote}>
+              <p>{item.object}</p>
+            </Notice>
+          )}
+          <DraftNote visit={visit} draft={draft} item={item} refused={from.path.endsWith('/note')} />
+          <DraftPieces visit={visit} draft={draft} item={item} />
+        </>
+      ),
+    });
+  };
+  return {
+    show,
+    save: editForm.postOn(show),
+    saveNote: itemNoteForm.postOn(show),
+    attach: pieceForm.postOn(show),
+    detach: pieceRemovalForm.postOn(show),
+  };
 }
-
-/** What a piece may be: 20 MB, types an office reads without a special program. */
-const pieceLimits = {
-  maxBytes: 20_000_000,
-  allowed: ['pdf', 'odt', 'docx', 'xlsx', 'ods', 'png', 'jpeg', 'csv'],
-} as const satisfies FileLimits;
-
-/** POST …/preparation/points/:id/pieces: attaches a file, read as a stream and never held in memory. */
-export const postItemPiece =
-  (dossiers: Dossiers): Screen =>
-  async (visit) => {
-    // Before a byte is read: whose draft it is.
-    itemOf(visit, await draftOf(visit));
-    const { slug = '', id = '' } = visit.params;
-    const upload = await readUpload(visit.request, { file: pieceLimits });
-    if (!upload.ok) return again(visit, dossiers, [...new Set(upload.refusals.map((one) => one.code))]);
-    try {
-      const [file] = upload.value.files('file');
-      if (!file) return await again(visit, dossiers, ['FILE_MISSING']);
-      const typed = upload.value.texts.get('once') ?? '';
-      const once = /^[\w-]{8,200}$/.test(typed) ? typed : newId(visit.ctx.now());
-      const done = await attachItemPiece(visit.ctx, visit.viewer, { slug, itemId: id, file, once });
-      if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE'))
-        return redirect(visit, preparationPath(slug, `/points/${id}#pieces`));
-      return await again(
-        visit,
-        dossiers,
-        done.refusals.map((one) => one.code),
-      );
-    } finally {
-      await upload.value.discard();
-    }
-  };
-
-/** POST …/preparation/points/:id/pieces/:piece/retrait */
-export const postPieceWithdrawal =
-  (dossiers: Dossiers): Screen =>
-  async (visit) => {
-    const { slug = '', id = '', piece = '' } = visit.params;
-    const given = { slug, itemId: id, pieceId: piece, once: await onceOf(visit) };
-    const done = await withdrawItemPiece(visit.ctx, visit.viewer, given);
-    if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE'))
-      return redirect(visit, preparationPath(slug, `/points/${id}#pieces`));
-    return again(
-      visit,
-      dossiers,
-      done.refusals.map((one) => one.code),
-    );
-  };
 
 /** GET …/preparation/points/:id/pieces/:piece: the bytes, for whoever prepares the sitting. */
 export const downloadDraftPiece: Screen = async (visit) => {
@@ -224,8 +137,3 @@ export const downloadDraftPiece: Screen = async (visit) => {
   const { id } = found(item.pieces.find((one) => one.id === visit.params['piece']));
   return found(await pieceStream(visit.ctx, found(await findPiece(visit.ctx, id))));
 };
-
-function again(visit: Visit, dossiers: Dossiers, codes: readonly string[]): Promise<Response> {
-  const faults = codes.map((code) => ({ field: 'file', code }));
-  return itemPage(visit, dossiers, { piece: { values: {}, faults } }, 422);
-}

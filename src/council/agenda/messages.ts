@@ -83,7 +83,7 @@ export const preparationWords = {
   up: { fr: 'Monter', en: 'Move up' },
   down: { fr: 'Descendre', en: 'Move down' },
   remove: { fr: 'Retirer', en: 'Remove' },
-  theItem: { fr: (rank: number) => ` le point ${rank}`, en: (rank: number) => ` item ${rank}` },
+  theItem: { fr: (rank: number) => `point ${rank}`, en: (rank: number) => `item ${rank}` },
   noteReady: { fr: 'Note écrite', en: 'Note written' },
   noteMissing: { fr: 'Note à écrire', en: 'Note to be written' },
   pieceCount: {

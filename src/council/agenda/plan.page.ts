@@ -75,6 +75,7 @@ function planFields(visit: Visit, { profile, draft, kinds, ...shown }: PlanPage)
     {
       kind: 'long',
       name: 'urgencyReason',
+      when: { name: 'notice', is: ['urgent'] },
       label: w.urgencyReason,
       hint: w.urgencyReasonHint,
       optional: true,

@@ -1,24 +1,21 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import type { Result } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { refusalsIn } from '../core/form.rules.ts';
 import { citation, titleSaid } from '../core/wording.rules.ts';
 import { needsNote } from '../law/dated-law.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
 import { type Draft, type DraftItem, noteOf } from '../model/draft.rules.ts';
 import { quorumRequired } from '../model/quorum-required.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
-import { addressOf, onceOf } from '../sittings/request.page.ts';
+import { addressOf } from '../sittings/request.page.ts';
 import { readBroadcast } from '../sittings/sitting.queries.ts';
 import { videoWords } from '../video/messages.ts';
 import { SemesterNotice } from '../video/semester.component.tsx';
 import { findSemester } from '../video/semester.queries.ts';
-import type { DraftFault } from './form.rules.ts';
 import { moveDraftItem, removeDraftItem } from './items.actions.ts';
 import { preparationWords } from './messages.ts';
 import { draftOf, preparationPath } from './request.page.ts';
@@ -35,7 +32,7 @@ export function DraftAgenda({ visit, draft }: { visit: Visit; draft: Draft }) {
         <p>{w.agendaEmptyHint}</p>
         {drafted && (
           <p>
-            <a class="button" href={add}>
+            <a class="button" data-kind="secondary" href={add}>
               {w.addItem}
             </a>
           </p>
@@ -86,46 +83,56 @@ function DraftLine({ visit, draft, item }: { visit: Visit; draft: Draft; item: D
       <span class="badge" data-tone={written ? 'success' : missing ? 'todo' : undefined}>
         {written ? w.noteReady : missing ? w.noteMissing : w.noteOptional}
       </span>
-      {draft.state === 'drafted' && <LineActs visit={visit} draft={draft} item={item} base={base} />}
+      {draft.state === 'drafted' && <LineActs visit={visit} draft={draft} item={item} />}
     </li>
   );
 }
 
-function LineActs({
-  visit,
-  draft,
-  item,
-  base,
-}: {
-  visit: Visit;
-  draft: Draft;
-  item: DraftItem;
-  base: string;
-}) {
-  const w = inLang(preparationWords, visit.lang);
-  const ways = [
-    ...(item.rank > 1 ? (['up'] as const) : []),
-    ...(item.rank < draft.items.length ? (['down'] as const) : []),
-  ];
+interface Line {
+  readonly slug: string;
+  readonly itemId: string;
+  readonly way?: 'up' | 'down';
+}
+
+function agendaPath({ slug }: Line): string {
+  return preparationPath(slug, '#ordre-du-jour');
+}
+
+const moveForm = declareForm({
+  load: async ({ params: { slug = '', id = '' }, form }): Promise<Required<Line>> => ({
+    slug,
+    itemId: id,
+    way: (await form()).text('way') === 'down' ? 'down' : 'up',
+  }),
+  form: ({ lang }, { slug, itemId, way }) => ({
+    path: preparationPath(slug, `/points/${itemId}/rang`),
+    hidden: { way },
+    button: { label: preparationWords[way][lang], kind: 'quiet' },
+  }),
+  act: ({ ctx, viewer }, line, { once }) => moveDraftItem(ctx, viewer, { ...line, once }),
+  refusals: refusalsIn(preparationWords),
+  back: (_visit, line) => agendaPath(line),
+});
+
+const removalForm = declareForm({
+  load: ({ params: { slug = '', id = '' } }): Line => ({ slug, itemId: id }),
+  form: ({ lang }, { slug, itemId }) => ({
+    path: preparationPath(slug, `/points/${itemId}/retrait`),
+    button: { label: preparationWords.remove[lang], kind: 'quiet' },
+  }),
+  act: ({ ctx, viewer }, line, { once }) => removeDraftItem(ctx, viewer, { ...line, once }),
+  refusals: refusalsIn(preparationWords),
+  back: (_visit, line) => agendaPath(line),
+});
+
+function LineActs({ visit, draft, item }: { visit: Visit; draft: Draft; item: DraftItem }): VNode {
+  const line = { slug: draft.slug, itemId: item.id };
+  const shared = { visit, about: preparationWords.theItem[visit.lang](item.rank) };
   return (
     <div class="row">
-      {ways.map((way) => (
-        <form key={way} method="post" action={visit.href(`${base}/rang`)}>
-          <IdempotencyKey visit={visit} />
-          <input type="hidden" name="way" value={way} />
-          <button class="button" data-kind="quiet" type="submit">
-            {w[way]}
-            <span class="visually-hidden">{w.theItem(item.rank)}</span>
-          </button>
-        </form>
-      ))}
-      <form method="post" action={visit.href(`${base}/retrait`)}>
-        <IdempotencyKey visit={visit} />
-        <button class="button" data-kind="quiet" type="submit">
-          {w.remove}
-          <span class="visually-hidden">{w.theItem(item.rank)}</span>
-        </button>
-      </form>
+      {item.rank > 1 && <moveForm.Form {...shared} thing={{ ...line, way: 'up' }} />}
+      {item.rank < draft.items.length && <moveForm.Form {...shared} thing={{ ...line, way: 'down' }} />}
+      <removalForm.Form {...shared} thing={line} />
     </div>
   );
 }
@@ -169,31 +176,14 @@ export function PlanFacts({ visit, draft, live }: { visit: Visit; draft: Draft; 
   );
 }
 
-/** GET /conseil/seances/:slug/preparation: the sitting being prepared, its agenda, what is left to write. */
-export const showPreparation: Screen = (visit) => draw(visit, untouched, 200);
-
 /** POST …/preparation/points/:id/rang: one place up or down. */
-export const postDraftRank: Screen = async (visit) => {
-  const way = (await visit.form()).text('way') === 'down' ? 'down' : 'up';
-  return answer(visit, await moveDraftItem(visit.ctx, visit.viewer, { ...(await oneItem(visit)), way }));
-};
+export const postDraftRank: Screen = moveForm.postOn(showPreparation);
 
 /** POST …/preparation/points/:id/retrait: off the agenda. */
-export const postDraftRemoval: Screen = async (visit) =>
-  answer(visit, await removeDraftItem(visit.ctx, visit.viewer, await oneItem(visit)));
+export const postDraftRemoval: Screen = removalForm.postOn(showPreparation);
 
-async function oneItem(visit: Visit) {
-  const { slug = '', id = '' } = visit.params;
-  return { slug, itemId: id, once: await onceOf(visit) };
-}
-
-async function answer(visit: Visit, done: Result<unknown, DraftFault>): Promise<Response> {
-  const path = preparationPath(visit.params['slug'] ?? '', '#ordre-du-jour');
-  if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE')) return redirect(visit, path);
-  return draw(visit, { values: {}, faults: done.refusals }, 422);
-}
-
-async function draw(visit: Visit, state: FormState, status: number): Promise<Response> {
+/** GET /conseil/seances/:slug/preparation: the sitting being prepared, its agenda, what is left to write. */
+export async function showPreparation(visit: Visit): Promise<Response> {
   const w = inLang(preparationWords, visit.lang);
   const draft = await draftOf(visit);
   const v = inLang(videoWords, visit.lang);
@@ -204,30 +194,14 @@ async function draw(visit: Visit, state: FormState, status: number): Promise<Res
   const title = titleSaid(draft.titleFr, draft.titleEn)[visit.lang];
   return page(visit, {
     title,
-    status,
+    heading: { kicker, lead: drafted ? w.preparingHint : w.frozen },
+    actions: [
+      { path: addressOf(draft, '/convocation'), label: drafted ? w.checkAndSend : w.notice, main: true },
+      drafted && { path: preparationPath(draft.slug, '/seance'), label: w.editPlan },
+    ],
     crumbs: [{ path: '/conseil/seances', label: w.sittings }],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{kicker}</p>
-          <h1>{title}</h1>
-          <p class="lead">{drafted ? w.preparingHint : w.frozen}</p>
-          <div class="page-actions">
-            <a class="button" href={visit.href(addressOf(draft, '/convocation'))}>
-              {drafted ? w.checkAndSend : w.notice}
-            </a>
-            {drafted && (
-              <a
-                class="button"
-                data-kind="secondary"
-                href={visit.href(preparationPath(draft.slug, '/seance'))}
-              >
-                {w.editPlan}
-              </a>
-            )}
-          </div>
-        </header>
-        <ErrorSummary lang={visit.lang} state={state} sentences={w} />
         <PlanFacts visit={visit} draft={draft} live={live} />
         {!sittingIsOver(draft.state) && (
           <p>

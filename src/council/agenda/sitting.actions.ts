@@ -1,11 +1,12 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
@@ -26,11 +27,10 @@ export function draftSitting(
   if (!acting || !may(viewer, convocationPermissions, 'sitting.prepare')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   const id = newId(at);
-  return record<string, DraftFault>(
-    ctx,
-    { event: 'sitting.drafted', subject: `council/draft/${id}` },
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<string, DraftFault>(ctx, {
+    allowed: those(convocationPermissions, 'sitting.prepare'),
+    once: given.once,
+    work: async (tx) => {
       const { plan } = given;
       const asked = { notice: plan.notice, day: civilDay(plan.plannedAt) };
       // A second convocation begins from the sitting that lacked its quorum, never from nothing.
@@ -45,8 +45,9 @@ export function draftSitting(
         .executeTakeFirst();
       return ok(await storePlan(tx, { id, assemblyId: found(assembly).id, plan, follows: null }, at));
     },
-    draftConstraints,
-  );
+    events: { event: 'sitting.drafted', subject: `council/draft/${id}` },
+    constraints: draftConstraints,
+  });
 }
 
 /** Takes a sitting that was prepared here, with its draft: acts on it wait in line. Another's is « introuvable ». */
@@ -58,6 +59,20 @@ export async function lockDraft(
 ): Promise<{ readonly sitting: SittingNow; readonly draft: Draft }> {
   const sitting = await lockSitting(tx, viewer, slug, at);
   return { sitting, draft: found(await readDraft(tx, slug)) };
+}
+
+/** `lockDraft`, for somebody who has this permission in the sitting's assembly. */
+export async function lockOwnDraft(
+  tx: Tx,
+  viewer: Viewer,
+  slug: string,
+  at: Date,
+  verb: keyof typeof convocationPermissions,
+): ReturnType<typeof lockDraft> {
+  const locked = await lockDraft(tx, viewer, slug, at);
+  if (!may(viewer, convocationPermissions, verb, locked.draft.assembly.organisationId))
+    throw new Stop('NOT_FOUND');
+  return locked;
 }
 
 /**
@@ -77,20 +92,18 @@ export function changeDraft<T>(
 ): Promise<Result<T, DraftFault>> {
   const at = ctx.now();
   let subject = '';
-  return record<T, DraftFault>(
-    ctx,
-    (value) => ({ event: given.event, subject, data: given.data?.(value) ?? {} }),
-    async (tx) => {
-      const { draft } = await lockDraft(tx, viewer, given.slug, at);
-      if (!may(viewer, convocationPermissions, 'sitting.prepare', draft.assembly.organisationId))
-        throw new Stop('NOT_FOUND');
+  return runAction(ctx, {
+    allowed: those(convocationPermissions, 'sitting.prepare'),
+    once: given.once,
+    lock: (tx) => lockOwnDraft(tx, viewer, given.slug, at, 'sitting.prepare'),
+    work: async (tx, { draft }): Promise<Result<T, DraftFault>> => {
       subject = `council/draft/${draft.id}`;
-      await claimOnce(tx, given.once, at);
       if (draft.state !== 'drafted') return refuse<DraftFault>({ field: null, code: 'AGENDA_FROZEN' });
       return change(tx, draft, at);
     },
-    draftConstraints,
-  );
+    events: (value) => ({ event: given.event, subject, data: given.data?.(value) ?? {} }),
+    constraints: draftConstraints,
+  });
 }
 
 /** Changes the title, the date, the place or the kind of convocation of a sitting not yet convened. */

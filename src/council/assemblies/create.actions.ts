@@ -1,9 +1,9 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { memberPermissions } from '../core/permissions.ts';
 import { storeAssembly } from './assembly.writes.ts';
@@ -24,9 +24,14 @@ export async function createAssembly(
   const id = newId(at);
   const { seats, profile, statutes, source } = given;
   const owner = { id: acting.organisationId, slug: acting.organisationSlug };
-  return record<string, AssemblyFault>(
-    ctx,
-    {
+  return runAction<string, AssemblyFault>(ctx, {
+    allowed: those(memberPermissions, 'assembly.create'),
+    once: given.once,
+    work: async (tx) => {
+      await storeAssembly(tx, { ...given, id, organisation: owner, openTo: 'everybody' });
+      return ok(id);
+    },
+    events: {
       event: 'assembly.created',
       subject: `council/assembly/${id}`,
       data: {
@@ -37,15 +42,9 @@ export async function createAssembly(
         ...(statutes ? { statutes: { ...statutes } } : {}),
       },
     },
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
-      await storeAssembly(tx, { ...given, id, organisation: owner, openTo: 'everybody' });
-      return ok(id);
-    },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       assembly_of_organisation_once: { field: null, code: 'ASSEMBLY_EXISTS' },
       assembly_slug_key: { field: null, code: 'ASSEMBLY_EXISTS' },
     },
-  );
+  });
 }

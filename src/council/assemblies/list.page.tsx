@@ -10,11 +10,9 @@ export const showAssemblies: Screen = async (visit) => {
   const assemblies = (await listAssemblies(visit.ctx)).filter((one) => one.openTo === 'everybody');
   return page(visit, {
     title: w.assemblies,
+    heading: {},
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.assemblies}</h1>
-        </header>
         {assemblies.length === 0 ? (
           <div class="empty">
             <h2>{w.empty}</h2>

@@ -1,13 +1,13 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { those } from '#kit/http/route-line.ts';
 import { addressesOf } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
-import { lockDraft } from '../agenda/sitting.actions.ts';
+import { lockOwnDraft } from '../agenda/sitting.actions.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import { sittingTransition } from '../model/sitting-state.rules.ts';
@@ -80,14 +80,11 @@ export function cancelSitting(
   },
 ): Promise<Result<readonly JournalEvent[], ConvocationRefusal>> {
   const at = ctx.now();
-  return record<readonly JournalEvent[], ConvocationRefusal>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const { sitting, draft } = await lockDraft(tx, viewer, given.slug, at);
-      if (!may(viewer, convocationPermissions, 'sitting.cancel', draft.assembly.organisationId))
-        throw new Stop('NOT_FOUND');
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(convocationPermissions, 'sitting.cancel'),
+    once: given.once,
+    lock: (tx) => lockOwnDraft(tx, viewer, given.slug, at, 'sitting.cancel'),
+    work: async (tx, { sitting, draft }): Promise<Result<readonly JournalEvent[], ConvocationRefusal>> => {
       const reason = given.reason.trim();
       const faults = cancellationFaults(sitting.state, reason);
       const step = sittingTransition(sitting.state, 'cancel');
@@ -100,6 +97,7 @@ export function cancelSitting(
       const counted = { ...told, ...(copies > 0 && { substitutes: copies }) };
       return ok([sittingEvent(sitting, 'sitting.cancelled', counted)]);
     },
-    convocationConstraints,
-  );
+    events: (events) => events,
+    constraints: convocationConstraints,
+  });
 }

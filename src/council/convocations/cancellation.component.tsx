@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { cancellationWords } from './messages.ts';
@@ -18,15 +19,13 @@ export function CancelledNotice({ visit, sitting }: Given) {
   if (sitting.cancellation === null) return null;
   const { reason, at } = sitting.cancellation;
   return (
-    <div class="notice" data-kind="error">
-      <p class="notice-title">{w.cancelled}</p>
-      <p>{w.since(formatInstant(at, visit.lang))}</p>
+    <Notice kind="error" title={w.cancelled} text={w.since(formatInstant(at, visit.lang))}>
       <p>
         {w.reason}
         {visit.lang === 'fr' ? ' : ' : ': '}
         {reason}
       </p>
-    </div>
+    </Notice>
   );
 }
 
@@ -51,13 +50,13 @@ export function AnotherDate({ visit, sitting, other }: Given & { other: Replacem
   const base = '/conseil/seances';
   if (other && other.state !== 'drafted')
     return (
-      <div class="notice" data-kind="info">
+      <Notice kind="info">
         <p>
           <a href={visit.href(`${base}/${other.slug}`)}>
             {w.anewConvened(other.plannedAt ? formatInstant(other.plannedAt, visit.lang) : '')}
           </a>
         </p>
-      </div>
+      </Notice>
     );
   const { organisationId } = sitting.assembly;
   if (!mayWithAny(visit.viewer, convocationPermissions, 'sitting.prepare', organisationId)) return null;

@@ -111,7 +111,7 @@ story('the telling has the same proofs as the convocation, whose own stay', asyn
     once: 'remise-trop-tot',
   });
   assert.match(early.text, /Ce jour n’est pas entre l’envoi et aujourd’hui/);
-  const handed = await secretary.submit(follow, 'Noter la remise de l’annulation au siège 4');
+  const handed = await secretary.submit(follow, 'Noter la remise, annulation, siège 4');
   assert.match(row(handed, 4)[4] ?? '', /Remise par écrit le 23 novembre 2026/);
   const president = await world.enter('mandate/council-president');
   assert.equal((await president.get(`${base}/convocation`)).root.querySelector('#siege-4'), null);
@@ -146,7 +146,7 @@ story('nothing happens any more in a cancelled sitting, whatever asks', async (w
   }
   const desk = await president.get(`${base}/bureau`);
   assert.match(desk.text, /Séance annulée/);
-  for (const button of ['Ouvrir la séance', 'Retirer le point 1', 'Constater le défaut de quorum'])
+  for (const button of ['Ouvrir la séance', 'Retirer, point 1', 'Constater le défaut de quorum'])
     assert.doesNotMatch(desk.text, new RegExp(button));
   assert.equal((await member.get(`${base}/ma-place`)).status, 200);
   const gave = await secretary.submit(await secretary.get(`${base}/diffusion`), 'Enregistrer', {

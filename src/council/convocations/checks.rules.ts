@@ -117,7 +117,7 @@ export type ConvocationCode =
 export interface ConvocationRefusal {
   readonly code: ConvocationCode;
   readonly field: string | null;
-  readonly ranks: readonly number[];
+  readonly ranks?: readonly number[];
 }
 
 export function refusedFor(code: ConvocationCode, field: string | null = null): ConvocationRefusal {
@@ -126,7 +126,6 @@ export function refusedFor(code: ConvocationCode, field: string | null = null): 
 
 /** What each violated constraint means: two people may act at the same second. */
 export const convocationConstraints: Readonly<Record<string, ConvocationRefusal>> = {
-  once_pkey: refusedFor('ALREADY_DONE'),
   convocation_once: refusedFor('ALREADY_CONVENED'),
   AGENDA_FROZEN: refusedFor('ALREADY_CONVENED'),
   convocation_clear_days: refusedFor('NOTICE_TOO_SHORT'),

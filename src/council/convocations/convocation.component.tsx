@@ -1,13 +1,18 @@
+import type { Lang } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import type { Result } from '#kit/base/result.ts';
+import { refuse } from '#kit/base/result.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { WordedRefusal } from '#kit/forms/faults.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { PieceLine } from '../agenda/item.component.tsx';
 import { DeclarationsToReview } from '../attendance/interests.component.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
-import { citation } from '../core/wording.rules.ts';
+import { bracketed, citation } from '../core/wording.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
 import { quorumRequired } from '../model/quorum-required.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
@@ -92,9 +97,7 @@ export function ConvocationConduct({ visit, sitting }: { visit: Visit; sitting: 
       <DeclarationsToReview visit={visit} sitting={sitting} />
       <LateBudget visit={visit} sitting={sitting} />
       {convocation.urgency === 'to_rule' && !sittingIsOver(sitting.state) && (
-        <div class="notice" data-kind="warning">
-          <p class="notice-title">{w.urgencyTitle}</p>
-          <p>{w.urgencyLead}</p>
+        <Notice kind="warning" title={w.urgencyTitle} text={w.urgencyLead}>
           {sitting.state === 'opened' && (
             <p>
               <a class="button" href={visit.href(`${base}/urgence`)}>
@@ -102,16 +105,13 @@ export function ConvocationConduct({ visit, sitting }: { visit: Visit; sitting: 
               </a>
             </p>
           )}
-        </div>
+        </Notice>
       )}
       {convocation.notice === 'second' && !sittingIsOver(sitting.state) && (
-        <div class="notice" data-kind="info">
-          <p>{w.notNeeded}</p>
-        </div>
+        <Notice kind="info" text={w.notNeeded} />
       )}
       {left.length > 0 && (
-        <div class="notice" data-kind="info">
-          <p>{w.secondHint(left.length)}</p>
+        <Notice kind="info" text={w.secondHint(left.length)}>
           {prepares && (
             <p>
               <a class="button" href={visit.href(`${base}/seconde-convocation`)}>
@@ -119,7 +119,7 @@ export function ConvocationConduct({ visit, sitting }: { visit: Visit; sitting: 
               </a>
             </p>
           )}
-        </div>
+        </Notice>
       )}
     </>
   );
@@ -163,11 +163,7 @@ export function ConvocationFacts({ visit, slug, convocation }: ConvocationFactsP
         {w.convenedTitle}
       </h2>
       <p>{w.convened(w[convocation.notice], formatInstant(convocation.sentAt, lang))}.</p>
-      {convocation.notice === 'second' && (
-        <div class="notice" data-kind="info">
-          <p>{w.notNeeded}</p>
-        </div>
-      )}
+      {convocation.notice === 'second' && <Notice kind="info" text={w.notNeeded} />}
       <dl class="facts">
         <div>
           <dt>{w.when}</dt>
@@ -278,46 +274,23 @@ function Urgency({ visit, convocation }: { visit: Visit; convocation: Convocatio
   );
 }
 
-/** Every refusal of an act at once, each with the article of law behind it. Nothing when there is none. */
-export function ConvocationRefusals({
-  visit,
-  refusals,
-}: {
-  visit: Visit;
-  refusals: readonly ConvocationRefusal[];
-}) {
-  if (refusals.length === 0) return null;
-  const w = inLang(convocationWords, visit.lang);
+/** A refusal with the items it concerns and its article of law. */
+export function refusalSentence(
+  lang: Lang,
+  { code, ranks = [] }: Pick<ConvocationRefusal, 'code' | 'ranks'>,
+): string {
   return (
-    <div class="notice" data-kind="error" role="alert" tabindex={-1} id="refusal">
-      <p class="notice-title">
-        <span class="notice-kind">{w.refusedKind}</span> {w.refusedTitle}
-      </p>
-      <LackList visit={visit} lacks={refusals} />
-    </div>
+    convocationRefusals[code][lang] +
+    convocationWords.items[lang](ranks) +
+    bracketed(articleBehindRefusal(code) ?? null, lang)
   );
 }
 
-/** Reasons as a list, each with the items it concerns and its article. */
-export function LackList({
-  visit,
-  lacks,
-}: {
-  visit: Visit;
-  lacks: readonly Pick<ConvocationRefusal, 'code' | 'ranks'>[];
-}) {
-  const w = inLang(convocationWords, visit.lang);
-  return (
-    <ul>
-      {lacks.map(({ code, ranks }) => {
-        const article = articleBehindRefusal(code);
-        return (
-          <li key={code}>
-            {convocationRefusals[code][visit.lang]}
-            {w.items(ranks)} {article && <small>({citation(article, visit.lang)})</small>}
-          </li>
-        );
-      })}
-    </ul>
-  );
+export function withSentences(
+  lang: Lang,
+  done: Result<unknown, ConvocationRefusal>,
+): Result<unknown, WordedRefusal> {
+  return done.ok
+    ? done
+    : refuse(...done.refusals.map((one) => ({ ...one, sentence: refusalSentence(lang, one) })));
 }

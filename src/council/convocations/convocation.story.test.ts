@@ -79,9 +79,9 @@ story(
       const page = await secretary.get(`${base}/preparation`);
       return page.root.querySelectorAll('.agenda-title').map((one) => one.text.trim());
     };
-    await secretary.submit(await secretary.get(`${base}/preparation`), 'Monter le point 3');
+    await secretary.submit(await secretary.get(`${base}/preparation`), 'Monter, point 3');
     assert.deepEqual(await order(), ['Alpha', 'Charlie', 'Bravo']);
-    const removed = await secretary.submit(await secretary.get(`${base}/preparation`), 'Retirer le point 1');
+    const removed = await secretary.submit(await secretary.get(`${base}/preparation`), 'Retirer, point 1');
     assert.equal(removed.status, 200);
     assert.deepEqual(await order(), ['Charlie', 'Bravo']);
     const link = removed.root.querySelector('.agenda-title a')?.getAttribute('href') ?? '';
@@ -190,7 +190,7 @@ story('each member gets a sending; reading is said by a button, never by a mere 
   });
   assert.equal(tomorrow.status, 422);
   assert.match(tomorrow.text, /Ce jour n’est pas entre l’envoi et aujourd’hui/);
-  const handed = await secretary.submit(follow, 'Noter la remise au siège 3');
+  const handed = await secretary.submit(follow, 'Noter la remise, siège 3');
   assert.match(row(handed, 3), /Remise par écrit le 23 novembre 2026/);
 
   const links = await personalLinks(world.visitor());
@@ -209,8 +209,12 @@ story('each member gets a sending; reading is said by a button, never by a mere 
   assert.equal((await reader.get(`/convocations/${'x'.repeat(43)}`)).status, 404);
 
   const colleague = await world.enter(`mandate/council-member-${seat === 2 ? 4 : 2}`);
-  for (const path of [base, `${base}/ma-convocation`, '/journal', '/conseil/convocations'])
-    assert.doesNotMatch((await colleague.get(path)).text, new RegExp(`Siège ${seat} |Lecture notée`), path);
+  for (const path of [base, `${base}/ma-convocation`, '/journal', '/conseil/convocations']) {
+    const page = await colleague.get(path);
+    // The list from which to choose a representative names every colleague, whether they read or not.
+    page.root.querySelector('select[name="holder"]')?.remove();
+    assert.doesNotMatch(page.text, new RegExp(`Siège ${seat} |Lecture notée`), path);
+  }
   assert.notEqual((await colleague.get(`${base}/convocation`)).status, 200);
   const journal = (await world.visitor().get('/journal')).body;
   assert.match(journal, /convocation\.read/);
@@ -228,6 +232,12 @@ story('members reply until the opening; what is expected is no quorum', async (w
   assert.equal(missing.status, 422);
   assert.match(missing.text, /Dites par quel siège vous serez représenté/);
   assert.match(missing.body, /<option value="represented" selected/);
+  const holders = own.root.querySelectorAll('[data-when] select[name="holder"] option');
+  assert.deepEqual(
+    holders.map((one) => one.getAttribute('value')),
+    ['', '1', '3', '4', '5', '6', '7'],
+  );
+  assert.match(holders[2]?.text ?? '', /^.+ \(siège 3\)$/);
   const self = await member.submit(missing, 'Répondre', { 'Par qui': '2' });
   assert.match(self.text, /On ne se représente pas soi-même/);
   const given = await member.submit(self, 'Répondre', { 'Par qui': '5' });

@@ -1,6 +1,6 @@
 import { z } from 'zod';
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -9,6 +9,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { addMessages } from '#people/writes.ts';
 import { lockDraft } from '../agenda/sitting.actions.ts';
@@ -48,15 +49,20 @@ export function copyConvocation(
   given: { readonly slug: string; readonly page: string; readonly sent: Sent },
 ): Promise<Result<JournalEvent, Objection<CopyRefusal | FieldRefusal>>> {
   const at = ctx.now();
-  return record<JournalEvent, Objection<CopyRefusal | FieldRefusal>>(
-    ctx,
-    (event) => [event],
-    async (tx) => {
+  return runAction(ctx, {
+    allowed: those(convocationPermissions, 'sitting.prepare'),
+    once: given.sent.once,
+    lock: async (tx) => {
       const { sitting, draft } = await lockDraft(tx, viewer, given.slug, at);
       const convocation = found(await findConvocation({ db: tx }, draft.id));
       const prepares = may(viewer, convocationPermissions, 'sitting.prepare', draft.assembly.organisationId);
       if (!prepares || !owesCopy(convocation)) throw new Stop('NOT_FOUND');
-      await claimOnce(tx, given.sent.once, at);
+      return { sitting, draft, convocation };
+    },
+    work: async (
+      tx,
+      { sitting, draft, convocation },
+    ): Promise<Result<JournalEvent, Objection<CopyRefusal | FieldRefusal>>> => {
       const read = new FormReader<CopyRefusal>(given.sent.form);
       if (read.has('recipients') === read.has('sentOn')) read.object('recipients', 'COPY_EITHER');
       if (read.has('recipients') && sitting.state !== 'convened') read.object('recipients', 'COPY_TOO_LATE');
@@ -79,6 +85,6 @@ export function copyConvocation(
         .execute();
       return ok(sittingEvent(sitting, 'convocation.copied', { sentOn, messages }));
     },
-    { once_pkey: { field: null, code: 'ALREADY_DONE' } },
-  );
+    events: (event) => [event],
+  });
 }

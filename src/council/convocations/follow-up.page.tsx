@@ -4,11 +4,11 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailFailureReason, MailNotice } from '#people/parts.tsx';
 import { hiddenFromDemo } from '#people/public.ts';
@@ -18,12 +18,11 @@ import { titleSaid } from '../core/wording.rules.ts';
 import { memberWords } from '../members/messages.ts';
 import { substituteWords } from '../members/substitutes.messages.ts';
 import type { Draft } from '../model/draft.rules.ts';
-import { addressOf, onceOf } from '../sittings/request.page.ts';
+import { addressOf } from '../sittings/request.page.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
 import { expectedAttendance } from './attendance.rules.ts';
 import { AnotherDate, CancelLink, CancelledNotice } from './cancellation.component.tsx';
-import type { ConvocationRefusal } from './checks.rules.ts';
-import { ConvocationFacts, ConvocationRefusals } from './convocation.component.tsx';
+import { ConvocationFacts, withSentences } from './convocation.component.tsx';
 import { cancellationWords, convocationWords } from './messages.ts';
 import { type Convocation, findConvocation, findReplacement } from './queries.ts';
 import { handConvocation } from './replies.actions.ts';
@@ -70,9 +69,7 @@ export function ExpectedPresence({
           {found.silent}
         </li>
       </ul>
-      <div class="notice" data-kind="warning">
-        <p>{w.onTheSpot}</p>
-      </div>
+      <Notice kind="warning" text={w.onTheSpot} />
     </section>
   );
 }
@@ -121,12 +118,10 @@ export function SendingsTable({ visit, slug, convocation, sendings }: Props) {
           cell: (one) => (
             <Delivery
               visit={visit}
-              seat={one.seatNumber}
               handedOn={one.handedOn}
               message={one.message}
               last={lastDay(convocation)}
-              action={`/conseil/seances/${slug}/convocation/remises/${one.seatNumber}`}
-              field={`f-handedOn-${one.seatNumber}`}
+              handover={{ slug, seatNumber: one.seatNumber, of: 'convocation' }}
             />
           ),
         },
@@ -163,33 +158,55 @@ function CancellationDelivery({
   return (
     <Delivery
       visit={visit}
-      seat={one.seatNumber}
       handedOn={handedOn}
       message={message}
       last={null}
-      action={`/conseil/seances/${slug}/annulation/remises/${one.seatNumber}`}
-      field={`f-toldOn-${one.seatNumber}`}
+      handover={{ slug, seatNumber: one.seatNumber, of: 'cancellation' }}
     />
   );
 }
 
+interface Handover {
+  readonly slug: string;
+  readonly seatNumber: number;
+  readonly of: 'convocation' | 'cancellation';
+}
+
+const handoverForm = declareForm({
+  load: ({ path, params: { slug = '', seat = '' } }): Handover => ({
+    slug,
+    seatNumber: /^\d{1,4}$/.test(seat) ? Number(seat) : 0,
+    of: path.includes('/annulation/remises/') ? 'cancellation' : 'convocation',
+  }),
+  form: ({ lang, ctx }, { slug, seatNumber, of }) => {
+    const w = inLang(convocationWords, lang);
+    const cancels = of === 'cancellation';
+    return {
+      path: addressOf({ slug }, `/${cancels ? 'annulation' : 'convocation'}/remises/${seatNumber}`),
+      values: { handedOn: civilDay(ctx.now()) },
+      questions: [{ kind: 'day', name: 'handedOn', label: w.handDay }],
+      button: { label: w.hand, kind: 'secondary' },
+      about: (cancels ? cancellationWords.notice[lang] : '') + w.ofSeat(seatNumber),
+    };
+  },
+  act: async ({ ctx, viewer, lang }, handover, { form, once }) =>
+    withSentences(
+      lang,
+      await handConvocation(ctx, viewer, { ...handover, handedOn: form.text('handedOn'), once }),
+    ),
+  refusals: {},
+  back: (_visit, { slug, seatNumber }) => addressOf({ slug }, `/convocation#siege-${seatNumber}`),
+});
+
+interface DeliveryProps extends Pick<SendingFollowed, 'handedOn' | 'message'> {
+  readonly visit: Visit;
+  readonly handover: Handover;
+  /** The last day on which it could lawfully leave; null: any day will do. */
+  readonly last: string | null;
+}
+
 /** What is known of a delivery; where it is not by e-mail, or that failed, the handing over to be noted. */
-function Delivery({
-  visit,
-  seat,
-  handedOn,
-  message,
-  last,
-  action,
-  field,
-}: Pick<Props, 'visit'> &
-  Pick<SendingFollowed, 'handedOn' | 'message'> & {
-    readonly seat: number;
-    /** The last day on which it could lawfully leave; null: any day will do. */
-    readonly last: string | null;
-    readonly action: string;
-    readonly field: string;
-  }) {
+function Delivery({ visit, handover, handedOn, message, last }: DeliveryProps): VNode {
   const w = inLang(convocationWords, visit.lang);
   if (handedOn !== null) return <>{w.handedOn(dayOf(handedOn, visit))}</>;
   const state = message?.state ?? null;
@@ -212,24 +229,15 @@ function Delivery({
       ? w.notHanded
       : { waiting: w.retrying, sending: w.sendingNow, given_up: w.givenUp }[state];
   return (
-    <form class="row" method="post" action={visit.href(action)}>
+    <>
       <p>{said}</p>
       {message?.failure && (
         <p class="muted">
           <MailFailureReason lang={visit.lang} message={message} />
         </p>
       )}
-      <IdempotencyKey visit={visit} />
-      <label for={field}>{w.handDay}</label>
-      <input id={field} name="handedOn" type="date" value={civilDay(visit.ctx.now())} />
-      <button class="button" data-kind="secondary" type="submit">
-        {w.hand}
-        <span class="visually-hidden">
-          {last === null && cancellationWords.notice[visit.lang]}
-          {w.ofSeat(seat)}
-        </span>
-      </button>
-    </form>
+      <handoverForm.Form visit={visit} thing={handover} />
+    </>
   );
 }
 
@@ -297,9 +305,7 @@ function Undelivered({
   const substitutes = copies.filter((one) => (one.cancelled ?? one).message?.failed);
   if (members.length + substitutes.length === 0) return null;
   return (
-    <div class="notice" data-kind="error">
-      <p class="notice-title">{w.undelivered(members.length + substitutes.length)}</p>
-      <p>{w.undeliveredHint}</p>
+    <Notice kind="error" title={w.undelivered(members.length + substitutes.length)} text={w.undeliveredHint}>
       <ul class="row">
         {members.map(({ seatNumber }) => (
           <li key={seatNumber}>
@@ -314,35 +320,17 @@ function Undelivered({
           </li>
         )}
       </ul>
-    </div>
+    </Notice>
   );
 }
 
-/** POST /conseil/seances/:slug/convocation/remises/:seat: the convocation of this seat was handed over in writing. */
-export const postHandover: Screen = async (visit) => {
-  const { slug = '', seat = '' } = visit.params;
-  const form = await visit.form();
-  const seatNumber = /^\d{1,4}$/.test(seat) ? Number(seat) : 0;
-  const given = {
-    slug,
-    seatNumber,
-    handedOn: form.text('handedOn'),
-    of: 'convocation',
-    once: await onceOf(visit),
-  } as const;
-  const done = await handConvocation(visit.ctx, visit.viewer, given);
-  const path = addressOf({ slug }, `/convocation#siege-${seatNumber}`);
-  if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE')) return redirect(visit, path);
-  return drawFollowUp(visit, await draftOf(visit), done.refusals, 422);
-};
+/** POST …/convocation/remises/:seat and …/annulation/remises/:seat: it was handed over in writing. */
+export const postHandover: Screen = handoverForm.postOn(async (visit) =>
+  drawFollowUp(visit, await draftOf(visit)),
+);
 
 /** Once the convocation has left: each sending, reading and reply for the secretariat, totals alone for the president. */
-export async function drawFollowUp(
-  from: Visit,
-  draft: Draft,
-  refusals: readonly ConvocationRefusal[],
-  status: number,
-): Promise<Response> {
+export async function drawFollowUp(from: Visit, draft: Draft): Promise<Response> {
   const visit = { ...from, path: addressOf(draft, '/convocation') };
   const w = inLang(convocationWords, visit.lang);
   const sitting = found(await findSitting(visit.ctx, draft.slug));
@@ -360,22 +348,19 @@ export async function drawFollowUp(
   );
   return page(visit, {
     title: w.followTitle,
-    status,
     headers: { 'cache-control': 'private, no-store' },
     crumbs: [
       { path: '/conseil/seances', label: w.sittings },
       { path: addressOf(draft), label: titleSaid(draft.titleFr, draft.titleEn)[visit.lang] },
     ],
+    heading: {
+      kicker: titleSaid(draft.titleFr, draft.titleEn)[visit.lang],
+      lead: follows ? w.followLead : w.followTotals,
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{titleSaid(draft.titleFr, draft.titleEn)[visit.lang]}</p>
-          <h1>{w.followTitle}</h1>
-          <p class="lead">{follows ? w.followLead : w.followTotals}</p>
-        </header>
         <MailNotice visit={visit} />
         {follows && <Undelivered visit={visit} sendings={sendings} copies={copies} />}
-        <ConvocationRefusals visit={visit} refusals={refusals} />
         <CancelledNotice visit={visit} sitting={sitting} />
         <AnotherDate visit={visit} sitting={sitting} other={await findReplacement(visit.ctx, sitting)} />
         {sitting.state !== 'cancelled' && <ExpectedPresence visit={visit} sendings={sendings} />}

@@ -16,12 +16,9 @@ export const showConvocations: Screen = async (visit) => {
     title: w.registerTitle,
     description: w.registerLead,
     crumbs: [{ path: '/conseil/seances', label: w.sittings }],
+    heading: { lead: w.registerLead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.registerTitle}</h1>
-          <p class="lead">{w.registerLead}</p>
-        </header>
         {lines.length === 0 ? (
           <div class="empty">
             <h2>{w.registerNone}</h2>

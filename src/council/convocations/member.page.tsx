@@ -1,36 +1,110 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import type { Result } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { ErrorSummary, SelectField, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Choice } from '#kit/forms/fields.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { hiddenFromDemo } from '#people/public.ts';
 import { isKeptFrom } from '../assemblies/closed-doors.rules.ts';
+import { readMembers } from '../assemblies/queries.ts';
+import { acceptRepeat } from '../core/form.rules.ts';
+import { seatChoice } from '../core/seat-choice.rules.ts';
 import type { Answer } from '../model/convocation.tables.ts';
-import type { SittingState } from '../model/sitting-state.rules.ts';
-import { addressOf, onceOf } from '../sittings/request.page.ts';
+import type { SittingNow } from '../model/sitting.rules.ts';
+import { addressOf } from '../sittings/request.page.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
 import { Broadcast } from '../video/broadcast.component.tsx';
 import { CancelledNotice } from './cancellation.component.tsx';
-import type { ConvocationRefusal } from './checks.rules.ts';
 import { ConvenedItemMore, ConvocationFacts } from './convocation.component.tsx';
 import { cancellationWords, convocationRefusals, convocationWords } from './messages.ts';
 import { findConvocation } from './queries.ts';
 import { confirmReading, replyAttendance } from './replies.actions.ts';
 import { type OwnSending, readOwnSending, type SendingKey } from './sendings.queries.ts';
 
-interface Props {
-  readonly visit: Visit;
-  /** The address of the page: its acts are below it. */
-  readonly base: string;
+interface Own {
+  readonly key: SendingKey;
   readonly sending: OwnSending;
+  readonly sitting: SittingNow;
+  /** The other members, by seat number. */
+  readonly colleagues: readonly Choice[];
 }
 
+interface Props {
+  readonly visit: Visit;
+  readonly own: Own;
+}
+
+async function loadOwn(visit: Visit): Promise<Own> {
+  const key = keyOf(visit);
+  const sending = found(await readOwnSending(visit.ctx.db, key));
+  const sitting = found(await findSitting(visit.ctx, sending.slug));
+  const hidden = await hiddenFromDemo(visit);
+  const others = await readMembers(
+    visit.ctx.db,
+    sitting.seats.filter((seat) => seat.id !== sending.seatId),
+  );
+  const colleagues = others.map(({ number, name, personId }) =>
+    seatChoice(visit.lang, number, hidden.has(personId) ? null : name),
+  );
+  return { key, sending, sitting, colleagues };
+}
+
+const readingForm = declareForm({
+  load: keyOf,
+  form: ({ lang }, key) => ({
+    path: `${baseOf(key)}/lecture`,
+    intro: convocationWords.readHint[lang],
+    button: { label: convocationWords.readButton[lang], kind: 'secondary' },
+  }),
+  act: async ({ ctx }, key, { once }) =>
+    acceptRepeat(await confirmReading(ctx, { key, once }), 'ALREADY_READ'),
+  refusals: convocationRefusals,
+  back: (_visit, key) => baseOf(key),
+});
+
+const replyForm = declareForm({
+  load: loadOwn,
+  form: ({ lang }, { key, sending, sitting, colleagues }) => {
+    const w = inLang(convocationWords, lang);
+    const last = sending.replies.at(-1);
+    const proxies = !sitting.personalVotes;
+    const choices = answers
+      .filter((value) => proxies || value !== 'represented')
+      .map((value) => ({ value, label: w[value] }));
+    const holder: Question = {
+      kind: 'picker',
+      name: 'holder',
+      label: w.holder,
+      choices: colleagues,
+      when: { name: 'answer', is: ['represented'] },
+    };
+    return {
+      path: `${baseOf(key)}/reponse`,
+      intro: w.replyHint,
+      saved: { answer: last?.answer, holder: last?.holderNumber?.toString() },
+      questions: [
+        { kind: 'choice', name: 'answer', label: w.answer, width: 'medium', choices },
+        ...(proxies ? [holder] : []),
+      ],
+      button: last ? w.changeButton : w.replyButton,
+    };
+  },
+  act: ({ ctx }, { key }, { form, once }) =>
+    replyAttendance(ctx, {
+      key,
+      once,
+      answer: answers.find((one) => one === form.text('answer')) ?? null,
+      holderNumber: /^\d{1,4}$/.test(form.text('holder')) ? Number(form.text('holder')) : null,
+    }),
+  refusals: convocationRefusals,
+  back: (_visit, { key }) => baseOf(key),
+});
+
 /** When it was sent, and the button by which the member says having read it. */
-export function OwnReading({ visit, base, sending }: Props) {
+function OwnReading({ visit, own: { key, sending } }: Props): VNode {
   const w = inLang(convocationWords, visit.lang);
   return (
     <section class="panel stack" aria-labelledby="reading">
@@ -45,32 +119,18 @@ export function OwnReading({ visit, base, sending }: Props) {
           </span>
         </p>
       ) : (
-        <form class="stack" method="post" action={visit.href(`${base}/lecture`)}>
-          <IdempotencyKey visit={visit} />
-          <p class="muted" id="reading-hint">
-            {w.readHint}
-          </p>
-          <button class="button" type="submit" aria-describedby="reading-hint">
-            {w.readButton}
-          </button>
-        </form>
+        <readingForm.Form visit={visit} thing={key} />
       )}
     </section>
   );
 }
 
 /** Will they be there: the last reply, the form to give or change it until the opening, and the replies before. */
-export function OwnReply({
-  visit,
-  base,
-  sending,
-  state,
-  sitting,
-  proxies,
-}: Props & { state: FormState; sitting: SittingState; proxies: boolean }) {
+function OwnReply({ visit, own }: Props): VNode {
+  const { sending, sitting } = own;
   const w = inLang(convocationWords, visit.lang);
   const last = sending.replies.at(-1) ?? null;
-  const open = sitting === 'convened';
+  const open = sitting.state === 'convened';
   return (
     <section class="panel stack" aria-labelledby="reply">
       <h2 class="panel-title" id="reply">
@@ -82,9 +142,11 @@ export function OwnReply({
         </p>
       )}
       {open ? (
-        <ReplyForm visit={visit} base={base} sending={sending} state={state} proxies={proxies} />
+        <replyForm.Form visit={visit} thing={own} />
       ) : (
-        <p class="muted">{sitting === 'cancelled' ? cancellationWords.replyOver[visit.lang] : w.replyOver}</p>
+        <p class="muted">
+          {sitting.state === 'cancelled' ? cancellationWords.replyOver[visit.lang] : w.replyOver}
+        </p>
       )}
       {sending.replies.length > 1 && (
         <details>
@@ -103,52 +165,6 @@ export function OwnReply({
   );
 }
 
-function ReplyForm({ visit, base, sending, state, proxies }: Props & { state: FormState; proxies: boolean }) {
-  const w = inLang(convocationWords, visit.lang);
-  const last = sending.replies.at(-1) ?? null;
-  const sentences = Object.fromEntries(
-    Object.entries(convocationRefusals).map(([code, said]) => [code, said[visit.lang]]),
-  );
-  const shared = { state, sentences };
-  const answers = (['present', 'late', 'absent', 'represented'] as const)
-    .filter((value) => proxies || value !== 'represented')
-    .map((value) => ({
-      value,
-      label: w[value],
-    }));
-  return (
-    <form class="form" method="post" action={visit.href(`${base}/reponse`)}>
-      <ErrorSummary lang={visit.lang} state={state} sentences={sentences} />
-      <IdempotencyKey visit={visit} />
-      <p class="muted">{w.replyHint}</p>
-      <SelectField
-        {...shared}
-        name="answer"
-        width="medium"
-        label={w.answer}
-        value={last?.answer ?? ''}
-        choices={[...(last ? [] : [{ value: '', label: w.choose }]), ...answers]}
-      />
-      {proxies && (
-        <TextField
-          {...shared}
-          name="holder"
-          width="short"
-          inputmode="numeric"
-          label={w.holder}
-          hint={w.holderHint}
-          value={last?.holderNumber ? String(last.holderNumber) : ''}
-        />
-      )}
-      <div class="form-actions">
-        <button class="button" type="submit" data-kind={last ? 'secondary' : undefined}>
-          {last ? w.changeButton : w.replyButton}
-        </button>
-      </div>
-    </form>
-  );
-}
-
 function replySaid(visit: Visit, reply: OwnSending['replies'][number]): string {
   const w = inLang(convocationWords, visit.lang);
   const { answer, holderNumber, at } = reply;
@@ -158,35 +174,17 @@ function replySaid(visit: Visit, reply: OwnSending['replies'][number]): string {
 
 const answers: readonly Answer[] = ['present', 'late', 'absent', 'represented'];
 
-/** The reply chosen in a form; null when none was, or when it is no reply. */
-export function answerOf(text: string): Answer | null {
-  return answers.find((one) => one === text) ?? null;
-}
-
 /**
  * GET /convocations/:token and /conseil/seances/:slug/ma-convocation: a member's own convocation, by the personal link of
  * the e-mail or signed in. Nothing is noted by looking: mail scanners and browsers fetch pages ahead of people.
  */
-export const showOwnConvocation: Screen = (visit) => draw(visit, untouched, 200);
+export const showOwnConvocation: Screen = draw;
 
 /** POST …/lecture: the member says having read it. */
-export const postReading: Screen = async (visit) => {
-  const asked = { key: keyOf(visit), once: await onceOf(visit) };
-  return answer(visit, await confirmReading(visit.ctx, asked));
-};
+export const postReading: Screen = readingForm.postOn(draw);
 
 /** POST …/reponse: what the member expects to do. */
-export const postReply: Screen = async (visit) => {
-  const form = await visit.form();
-  const holder = form.text('holder');
-  const asked = {
-    key: keyOf(visit),
-    once: await onceOf(visit),
-    answer: answerOf(form.text('answer')),
-    holderNumber: /^\d{1,4}$/.test(holder) ? Number(holder) : null,
-  };
-  return answer(visit, await replyAttendance(visit.ctx, asked));
-};
+export const postReply: Screen = replyForm.postOn(draw);
 
 /** Which door: the secret in the address, or the account. What has not the shape of a secret never reaches the database. */
 function keyOf(visit: Visit): SendingKey {
@@ -202,49 +200,26 @@ function baseOf(key: SendingKey): string {
   return key.by === 'link' ? `/convocations/${key.secret}` : addressOf(key, '/ma-convocation');
 }
 
-async function answer(visit: Visit, done: Result<unknown, ConvocationRefusal>): Promise<Response> {
-  const again = ['ALREADY_DONE', 'ALREADY_READ'];
-  if (done.ok || done.refusals.every((one) => again.includes(one.code)))
-    return redirect(visit, baseOf(keyOf(visit)));
-  const { values } = await visit.form();
-  const faults = done.refusals.map(({ field, code }) => ({ field, code }));
-  return draw(visit, { values, faults }, 422);
-}
-
-async function draw(from: Visit, state: FormState, status: number): Promise<Response> {
-  const key = keyOf(from);
-  const base = baseOf(key);
-  const visit = { ...from, path: base };
+async function draw(from: Visit): Promise<Response> {
+  const own = await loadOwn(from);
+  const { sending, sitting } = own;
+  const visit = { ...from, path: baseOf(own.key) };
   const w = inLang(convocationWords, visit.lang);
-  const sending = found(await readOwnSending(visit.ctx.db, key));
-  const sitting = found(await findSitting(visit.ctx, sending.slug));
   const convocation = found(await findConvocation(visit.ctx, sitting.id));
   return page(visit, {
     title: w.ownTitle,
-    status,
+    heading: {
+      kicker: w.ownKicker(sending.seatNumber) + (sitting.members === 'fictitious' ? `, ${w.fictitious}` : ''),
+      lead: sitting.title[visit.lang],
+    },
     // The address is a secret: it is neither kept by what stands between nor told to the next site.
     headers: { 'cache-control': 'private, no-store' },
     crumbs: [{ path: addressOf(sitting), label: sitting.title[visit.lang] }],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">
-            {w.ownKicker(sending.seatNumber)}
-            {sitting.members === 'fictitious' && `, ${w.fictitious}`}
-          </p>
-          <h1>{w.ownTitle}</h1>
-          <p class="lead">{sitting.title[visit.lang]}</p>
-        </header>
         <CancelledNotice visit={visit} sitting={sitting} />
-        <OwnReading visit={visit} base={base} sending={sending} />
-        <OwnReply
-          proxies={!sitting.personalVotes}
-          visit={visit}
-          base={base}
-          sending={sending}
-          state={state}
-          sitting={sitting.state}
-        />
+        <OwnReading visit={visit} own={own} />
+        <OwnReply visit={visit} own={own} />
         <Broadcast visit={visit} sitting={sitting} />
         <ConvocationFacts visit={visit} slug={sitting.slug} convocation={convocation} />
         <section class="stack" aria-labelledby="agenda">

@@ -142,7 +142,7 @@ export const convocationWords = {
   noReply: { fr: 'Sans réponse', en: 'No reply' },
   handDay: { fr: 'Remise le', en: 'Handed over on' },
   hand: { fr: 'Noter la remise', en: 'Note the handing over' },
-  ofSeat: { fr: (number: number) => ` au siège ${number}`, en: (number: number) => ` to seat ${number}` },
+  ofSeat: { fr: (number: number) => `siège ${number}`, en: (number: number) => `seat ${number}` },
   expectedTitle: { fr: 'Présence attendue', en: 'Expected presence' },
   expected: {
     fr: (expected: number, inOffice: number) =>
@@ -309,7 +309,7 @@ export const cancellationWords = {
     fr: 'La séance est annulée : aucune réponse n’est attendue.',
     en: 'The sitting is cancelled: no reply is expected.',
   },
-  notice: { fr: ' de l’annulation', en: ' of the cancelling' },
+  notice: { fr: 'annulation, ', en: 'cancellation, ' },
 } as const;
 
 /** What is said where the council rules on the urgency of its convocation. */

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { preparationWords } from '../agenda/messages.ts';
 import type { PlanPage } from '../agenda/plan.page.ts';
 import { planScreens } from '../agenda/plan.page.ts';
@@ -46,9 +47,7 @@ async function newDatePage(visit: Visit): Promise<PlanPage> {
           </ul>
         </section>
       ) : (
-        <div class="notice" data-kind="warning">
-          <p>{w.NOT_CANCELLED}</p>
-        </div>
+        <Notice kind="warning" text={w.NOT_CANCELLED} />
       ),
     profile: before.assembly.profile,
     draft: { ...before, plannedAt: null },
@@ -78,9 +77,7 @@ async function secondConvocationPage(visit: Visit): Promise<PlanPage> {
     ],
     before:
       left.length === 0 ? (
-        <div class="notice" data-kind="warning">
-          <p>{w.NOTHING_LEFT}</p>
-        </div>
+        <Notice kind="warning" text={w.NOTHING_LEFT} />
       ) : (
         <section class="panel" aria-labelledby="left">
           <h2 class="panel-title" id="left">

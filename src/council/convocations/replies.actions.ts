@@ -1,13 +1,14 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { found, Stop } from '#kit/http/stop.ts';
-import { lockDraft } from '../agenda/sitting.actions.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import { lockOwnDraft } from '../agenda/sitting.actions.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { Answer, ConvocationTables } from '../model/convocation.tables.ts';
 import { type ConvocationRefusal, convocationConstraints, refusedFor } from './checks.rules.ts';
@@ -88,15 +89,15 @@ async function answer(
   const sending = found(await readOwnSending(ctx.db, asked.key));
   const signed: Ctx = { ...ctx, author: { kind: 'link', id: sending.id, mandateId: null } };
   const signing: JournalEvent = { event, subject: `council/convocation/${sending.convocationId}` };
-  return record<null, ConvocationRefusal>(
-    signed,
-    signing,
-    async (tx) => {
-      await claimOnce(tx, asked.once, at);
+  return runAction<null, ConvocationRefusal>(signed, {
+    allowed: everybody(),
+    once: asked.once,
+    work: async (tx) => {
       return work(tx, found(await readOwnSending(tx, asked.key)), at);
     },
-    convocationConstraints,
-  );
+    events: signing,
+    constraints: convocationConstraints,
+  });
 }
 
 async function storeReading(
@@ -148,14 +149,11 @@ export function handConvocation(
   },
 ): Promise<Result<readonly JournalEvent[], ConvocationRefusal>> {
   const at = ctx.now();
-  return record<readonly JournalEvent[], ConvocationRefusal>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const { draft } = await lockDraft(tx, viewer, given.slug, at);
-      if (!may(viewer, convocationPermissions, 'sending.follow', draft.assembly.organisationId))
-        throw new Stop('NOT_FOUND');
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(convocationPermissions, 'sending.follow'),
+    once: given.once,
+    lock: (tx) => lockOwnDraft(tx, viewer, given.slug, at, 'sending.follow'),
+    work: async (tx, { draft }): Promise<Result<readonly JournalEvent[], ConvocationRefusal>> => {
       const db = tx.withTables<ConvocationTables>();
       const sending = await db
         .selectFrom('council.convocation_sending as sending')
@@ -176,13 +174,14 @@ export function handConvocation(
       const from = cancels ? civilDay(found(toldAt)) : sentOn;
       const day = given.handedOn;
       if (!isPlainDate(day) || day < from || day > civilDay(at))
-        return refuse(refusedFor('HANDED_ON_INVALID', `handedOn-${given.seatNumber}`));
+        return refuse(refusedFor('HANDED_ON_INVALID', 'handedOn'));
       const table = cancels ? 'council.cancellation_handover' : 'council.convocation_handover';
       await db.insertInto(table).values({ sending_id: id, handed_on: day, at }).execute();
       const subject = `council/convocation/${convocation}`;
       const event = cancels ? 'cancellation.handed_over' : 'convocation.handed_over';
       return ok([{ event, subject, data: { sending: id, on: day } }]);
     },
-    convocationConstraints,
-  );
+    events: (events) => events,
+    constraints: convocationConstraints,
+  });
 }

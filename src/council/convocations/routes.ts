@@ -1,7 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { convocationPermissions } from '../core/permissions.ts';
-import { postCancelling, postCancellingHandover, showCancelling } from './cancel.page.tsx';
+import { cancelForm } from './cancel.page.tsx';
 import { copyForm } from './copies.page.tsx';
 import { downloadConvenedPiece, showFrozenAgenda } from './files.page.ts';
 import { postHandover } from './follow-up.page.tsx';
@@ -9,7 +9,7 @@ import { showConvocations } from './list.page.tsx';
 import { postReading, postReply, showOwnConvocation } from './member.page.tsx';
 import { newDateForm, secondConvocationForm } from './reconvene.page.tsx';
 import { postConvocation, showConvocation } from './send.page.tsx';
-import { postRuling, showRuling } from './urgency.page.tsx';
+import { rulingForm } from './urgency.page.tsx';
 
 const prepare = those(convocationPermissions, 'sitting.prepare');
 const sitting = '/conseil/seances/:slug';
@@ -29,17 +29,15 @@ export const convocationRoutes: readonly Route[] = [
   ),
   ...form(`${sitting}/convocation/copie`, prepare, copyForm),
   ...form(`${sitting}/seconde-convocation`, prepare, secondConvocationForm),
-  at('GET', `${sitting}/annulation`, cancel, showCancelling),
-  at('POST', `${sitting}/annulation`, cancel, postCancelling),
+  ...form(`${sitting}/annulation`, cancel, cancelForm),
   at(
     'POST',
     `${sitting}/annulation/remises/:seat`,
     those(convocationPermissions, 'sending.follow'),
-    postCancellingHandover,
+    postHandover,
   ),
   ...form(`${sitting}/nouvelle-date`, prepare, newDateForm),
-  at('GET', `${sitting}/urgence`, ruling, showRuling),
-  at('POST', `${sitting}/urgence`, ruling, postRuling),
+  ...form(`${sitting}/urgence`, ruling, rulingForm),
   at('GET', `${sitting}/ma-convocation`, answer, showOwnConvocation),
   at('POST', `${sitting}/ma-convocation/lecture`, answer, postReading),
   at('POST', `${sitting}/ma-convocation/reponse`, answer, postReply),

@@ -168,10 +168,7 @@ story(
     await deliverOutbox(world.ctx, mailer);
     const nextDay = await world.enter('mandate/council-secretariat');
     assert.match(await row(5, nextDay), /Pris par le serveur.*parti après le dernier jour licite/);
-    const handed = await nextDay.submit(
-      await nextDay.get(`${base}/convocation`),
-      'Noter la remise au siège 4',
-    );
+    const handed = await nextDay.submit(await nextDay.get(`${base}/convocation`), 'Noter la remise, siège 4');
     assert.match(handed.text, /Remise par écrit le 24 novembre 2026/);
   },
 );

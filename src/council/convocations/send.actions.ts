@@ -1,15 +1,15 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { Stop } from '#kit/http/stop.ts';
+import { those } from '#kit/http/route-line.ts';
 import { addressesOf } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
-import { lockDraft } from '../agenda/sitting.actions.ts';
+import { lockOwnDraft } from '../agenda/sitting.actions.ts';
 import {
   type ConvenedMember,
   nextConvocationNumber,
@@ -277,14 +277,11 @@ export function sendConvocation(
   },
 ): Promise<Result<readonly JournalEvent[], ConvocationRefusal>> {
   const at = ctx.now();
-  return record<readonly JournalEvent[], ConvocationRefusal>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const { sitting, draft } = await lockDraft(tx, viewer, given.slug, at);
-      if (!may(viewer, convocationPermissions, 'sitting.prepare', draft.assembly.organisationId))
-        throw new Stop('NOT_FOUND');
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(convocationPermissions, 'sitting.prepare'),
+    once: given.once,
+    lock: (tx) => lockOwnDraft(tx, viewer, given.slug, at, 'sitting.prepare'),
+    work: async (tx, { sitting, draft }): Promise<Result<readonly JournalEvent[], ConvocationRefusal>> => {
       const days = { sent: civilDay(at), sitting: civilDay(draft.plannedAt) };
       const ready = convocationLacks(draft, { ...days, members: sitting.seats.length });
       const short = ready.notice.lawful === 'no' ? 'raised' : 'clear';
@@ -318,6 +315,7 @@ export function sendConvocation(
         }),
       ]);
     },
-    convocationConstraints,
-  );
+    events: (events) => events,
+    constraints: convocationConstraints,
+  });
 }

@@ -1,9 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { draftCrumbs, draftOf, preparationPath } from '../agenda/request.page.ts';
@@ -14,14 +14,14 @@ import { copiesRule } from '../law/dated-law.rules.ts';
 import type { ConvocationNotice } from '../law/notice.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
 import type { Draft } from '../model/draft.rules.ts';
-import { addressOf, onceOf } from '../sittings/request.page.ts';
+import { addressOf } from '../sittings/request.page.ts';
 import { readBroadcast } from '../sittings/sitting.queries.ts';
 import { videoWords } from '../video/messages.ts';
 import { SemesterNotice } from '../video/semester.component.tsx';
 import { findSemester } from '../video/semester.queries.ts';
-import { type ConvocationRefusal, convocationLacks } from './checks.rules.ts';
+import { convocationLacks } from './checks.rules.ts';
 import { frozenAgenda } from './content.rules.ts';
-import { ConvocationRefusals, LackList } from './convocation.component.tsx';
+import { refusalSentence, withSentences } from './convocation.component.tsx';
 import { copyWords } from './copies.messages.ts';
 import { drawFollowUp } from './follow-up.page.tsx';
 import { convocationWords } from './messages.ts';
@@ -91,8 +91,7 @@ function LawfulWays({ visit, draft, notice }: Props) {
   const w = inLang(convocationWords, visit.lang);
   const { earliest, earliestUrgent, urgencyWouldDo } = notice;
   return (
-    <div class="notice" data-kind="info">
-      <p class="notice-title">{w.ways}</p>
+    <Notice kind="info" title={w.ways}>
       <ul>
         <li>
           {w.wayLater(dayOf(earliest, visit))} <small>({citation(notice.article, visit.lang)})</small>
@@ -106,7 +105,7 @@ function LawfulWays({ visit, draft, notice }: Props) {
       <p>
         <a href={visit.href(`/conseil/seances/${draft.slug}/preparation/seance`)}>{w.changePlan}</a>
       </p>
-    </div>
+    </Notice>
   );
 }
 
@@ -118,36 +117,36 @@ function dayOf(day: string, visit: Visit): string {
 /** GET /conseil/seances/:slug/convocation: before the sending what it takes, after it what became of it. */
 export const showConvocation: Screen = async (visit) => {
   const draft = await draftOf(visit);
-  return draft.state === 'drafted' ? drawCheck(visit, draft, [], 200) : drawFollowUp(visit, draft, [], 200);
+  return draft.state === 'drafted' ? drawCheck(visit, draft) : drawFollowUp(visit, draft);
 };
 
-/** POST: convenes the council, or the same page with every reason, each with its article. */
-export const postConvocation: Screen = async (visit) => {
-  const form = await visit.form();
-  const { publicUrl } = visit.site;
-  const slug = visit.params['slug'] ?? '';
-  const done = await sendConvocation(visit.ctx, visit.viewer, {
-    slug,
-    seen: form.text('seen'),
-    once: await onceOf(visit),
-    // A convocation is written in French: its links lead to the French pages.
-    linkTo: (secret) => `${publicUrl}/convocations/${secret}`,
-    pageOf: (sitting) => publicUrl + addressOf({ slug: sitting }),
-  });
-  const path = addressOf({ slug }, '/convocation');
-  if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE')) return redirect(visit, path);
-  const draft = await draftOf(visit);
-  return draft.state === 'drafted'
-    ? drawCheck(visit, draft, done.refusals, 422)
-    : drawFollowUp(visit, draft, done.refusals, 422);
-};
+const sendForm = declareForm({
+  load: draftOf,
+  form: ({ lang }, draft) => ({
+    path: addressOf(draft, '/convocation'),
+    hidden: { seen: frozenAgenda(draft).sha256 },
+    button: convocationWords.send[lang],
+  }),
+  act: async ({ ctx, viewer, lang, site: { publicUrl } }, { slug }, { form, once }) =>
+    withSentences(
+      lang,
+      await sendConvocation(ctx, viewer, {
+        slug,
+        seen: form.text('seen'),
+        once,
+        // A convocation is written in French: its links lead to the French pages.
+        linkTo: (secret) => `${publicUrl}/convocations/${secret}`,
+        pageOf: (sitting) => publicUrl + addressOf({ slug: sitting }),
+      }),
+    ),
+  refusals: {},
+  back: (_visit, draft) => addressOf(draft, '/convocation'),
+});
 
-async function drawCheck(
-  visit: Visit,
-  draft: Draft,
-  refusals: readonly ConvocationRefusal[],
-  status: number,
-): Promise<Response> {
+/** POST: convenes the council, or shows the same page with every reason. */
+export const postConvocation: Screen = sendForm.postOn(showConvocation);
+
+async function drawCheck(visit: Visit, draft: Draft): Promise<Response> {
   const w = inLang(convocationWords, visit.lang);
   const now = visit.ctx.now();
   const members = await membersInOffice(visit.ctx.db, draft.assembly.id, civilDay(now));
@@ -158,20 +157,22 @@ async function drawCheck(
   const { live } = await readBroadcast(visit.ctx.db, draft.id);
   return page(visit, {
     title: w.title,
-    status,
     crumbs: draftCrumbs(visit, draft),
+    heading: { kicker: draft.assembly.name, lead: w.checkLead },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{draft.assembly.name}</p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.checkLead}</p>
-        </header>
         <MailNotice visit={visit} />
-        <ConvocationRefusals visit={visit} refusals={refusals} />
         <section class="stack" aria-labelledby="lacks">
           <h2 id="lacks">{w.lacksTitle}</h2>
-          {ready.lacks.length === 0 ? <p>{w.lacksNone}</p> : <LackList visit={visit} lacks={ready.lacks} />}
+          {ready.lacks.length === 0 ? (
+            <p>{w.lacksNone}</p>
+          ) : (
+            <ul>
+              {ready.lacks.map((lack) => (
+                <li key={lack.code}>{refusalSentence(visit.lang, lack)}</li>
+              ))}
+            </ul>
+          )}
         </section>
         <NoticeWarnings
           visit={visit}
@@ -205,25 +206,13 @@ async function drawCheck(
           </p>
           <p class="muted">{w.fingerprintHint}</p>
         </section>
-        <form class="row" method="post" action={visit.href(addressOf(draft, '/convocation'))}>
-          <IdempotencyKey visit={visit} />
-          <input type="hidden" name="seen" value={agenda.sha256} />
-          {ready.lacks.length === 0 ? (
-            <button class="button" type="submit" aria-describedby="send-hint">
-              {w.send}
-            </button>
-          ) : (
-            <button class="button" type="button" aria-disabled="true" aria-describedby="lacks">
-              {w.send}
-            </button>
-          )}
-          <a class="button" data-kind="secondary" href={visit.href(preparationPath(draft.slug))}>
-            {w.backToDraft}
-          </a>
-          <p class="muted" id="send-hint">
-            {ready.lacks.length === 0 ? w.sendHint : w.sendBlocked}
-          </p>
-        </form>
+        <sendForm.Form
+          visit={visit}
+          thing={draft}
+          intro={ready.lacks.length === 0 && w.sendHint}
+          button={{ label: w.send, blocked: ready.lacks.length > 0 ? w.sendBlocked : undefined }}
+          beside={<a href={visit.href(preparationPath(draft.slug))}>{w.backToDraft}</a>}
+        />
       </>
     ),
   });
@@ -247,13 +236,7 @@ function LiveAddress({ visit, draft, live }: { visit: Visit; draft: Draft; live:
   return (
     <section class="stack" aria-labelledby="live">
       <h2 id="live">{w.title}</h2>
-      {live === null ? (
-        <div class="notice" data-kind="warning">
-          <p>{w.missing}</p>
-        </div>
-      ) : (
-        <p class="broadcast">{live}</p>
-      )}
+      {live === null ? <Notice kind="warning" text={w.missing} /> : <p class="broadcast">{live}</p>}
       <p>
         <a href={visit.href(addressOf(draft, '/diffusion'))}>{live === null ? w.give : w.change}</a>
       </p>

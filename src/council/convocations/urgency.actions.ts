@@ -1,8 +1,9 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { those } from '#kit/http/route-line.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
@@ -33,12 +34,11 @@ export function ruleUrgency(
   given: RulingGiven,
 ): Promise<Result<readonly JournalEvent[], ConvocationRefusal>> {
   const at = ctx.now();
-  return record<readonly JournalEvent[], ConvocationRefusal>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(convocationPermissions, 'urgency.record'),
+    once: given.once,
+    lock: (tx) => lockSitting(tx, viewer, given.slug, at),
+    work: async (tx, sitting): Promise<Result<readonly JournalEvent[], ConvocationRefusal>> => {
       const allowed = may(viewer, convocationPermissions, 'urgency.record', sitting.assembly.organisationId);
       const refusals = [...(allowed ? [] : [refusedFor('ROLE_NOT_ALLOWED')]), ...refusalsOf(sitting, given)];
       if (given.outcome === null || refusals.length > 0) return refuse(...refusals);
@@ -54,8 +54,9 @@ export function ruleUrgency(
       const ranks = postponed.map((item) => item.rank);
       return ok([sittingEvent(sitting, 'urgency.ruled', { outcome, postponed: ranks, present, inOffice })]);
     },
-    convocationConstraints,
-  );
+    events: (events) => events,
+    constraints: convocationConstraints,
+  });
 }
 
 function refusalsOf(sitting: SittingNow, given: RulingGiven): ConvocationRefusal[] {

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { DatedRuleText } from '../law/dated-law.component.tsx';
 import type { NoticeWarning } from './warnings.rules.ts';
 
@@ -26,12 +27,17 @@ export function NoticeWarnings({ visit, warnings }: { visit: Visit; warnings: re
   return (
     <>
       {warnings.map(({ code, rank, sent, lastSending, rule }) => (
-        <div class="notice" data-kind="warning" key={rank}>
-          <p class="notice-title">
-            {sentences[code][lang](rank, formatPartialDate(sent, lang), formatPartialDate(lastSending, lang))}
-          </p>
+        <Notice
+          kind="warning"
+          key={rank}
+          title={sentences[code][lang](
+            rank,
+            formatPartialDate(sent, lang),
+            formatPartialDate(lastSending, lang),
+          )}
+        >
           <DatedRuleText visit={visit} rule={rule} />
-        </div>
+        </Notice>
       ))}
     </>
   );

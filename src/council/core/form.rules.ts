@@ -1,6 +1,7 @@
 import type { z } from 'zod';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
+import { ok } from '#kit/base/result.ts';
 import type { Fault, Form } from '#kit/http/form.ts';
 import { readForm } from '#kit/http/form.ts';
 
@@ -22,4 +23,14 @@ export function readFields<Schema extends z.ZodType, Code extends string>(
     ok: false,
     refusals: read.refusals.map(({ field, code }) => ({ field, code: isKnown(code) ? code : 'REQUIRED' })),
   };
+}
+
+/** Counts as done what was refused only because it is done already: `ALREADY_DONE`, or one of `codes`. */
+export function acceptRepeat<Refusal extends { readonly code: string }>(
+  done: Result<unknown, Refusal>,
+  ...codes: readonly string[]
+): Result<unknown, Refusal> {
+  const repeated =
+    !done.ok && done.refusals.every(({ code }) => code === 'ALREADY_DONE' || codes.includes(code));
+  return repeated ? ok(null) : done;
 }

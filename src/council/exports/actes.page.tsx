@@ -5,6 +5,7 @@ import { download } from '#kit/http/answers.ts';
 import { untouched } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { deliberationPermissions } from '../core/permissions.ts';
 import { actsObject } from '../deliberations/identifiers.rules.ts';
@@ -27,18 +28,10 @@ export const showActes: Screen = async (visit) => {
       { path: '/conseil/deliberations', label: w.deliberations },
       { path: `/conseil/deliberations/${act.slug}`, label: act.title[visit.lang] },
     ],
+    heading: { kicker: act.title[visit.lang], lead: w.actesLead },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{act.title[visit.lang]}</p>
-          <h1>{w.actesTitle}</h1>
-          <p class="lead">{w.actesLead}</p>
-        </header>
-        {act.standing === 'rehearsal' && (
-          <div class="notice" data-kind="info">
-            <p>{w.actesRehearsal}</p>
-          </div>
-        )}
+        {act.standing === 'rehearsal' && <Notice kind="info" text={w.actesRehearsal} />}
         <Message visit={visit} act={act} given={given} />
         <form
           class="form"

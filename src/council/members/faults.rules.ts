@@ -171,7 +171,6 @@ export function replacementFaults(
 
 /** The constraints that two secretaries may violate at the same second, and what that means to the person. */
 export const memberConstraints: Readonly<Record<string, MemberFault>> = {
-  once_pkey: { field: null, code: 'ALREADY_DONE' },
   seat_held_once: { field: 'starts', code: 'SEAT_HELD' },
   seat_assembly_id_number_starts_on_key: { field: 'starts', code: 'SEAT_HELD' },
   seat_person_once: { field: 'email', code: 'PERSON_SITS_ALREADY' },

@@ -1,11 +1,12 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
@@ -37,12 +38,11 @@ export async function changeGroup(
 ): Promise<Result<readonly JournalEvent[], MemberFault>> {
   if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<readonly JournalEvent[], MemberFault>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const assembly = await lockAssembly(tx, viewer);
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(memberPermissions, 'members.keep'),
+    once: given.once,
+    lock: (tx) => lockAssembly(tx, viewer),
+    work: async (tx, assembly): Promise<Result<readonly JournalEvent[], MemberFault>> => {
       const held = heldNow(assembly, given.number, given.holdingId);
       if ('code' in held) return refuse(held);
       const faults = groupChangeFaults(assembly, held, given);
@@ -58,8 +58,9 @@ export async function changeGroup(
       };
       return ok([left, await storeHolding(tx, assembly, next, at)]);
     },
-    memberConstraints,
-  );
+    events: (events) => events,
+    constraints: memberConstraints,
+  });
 }
 
 /** Adds a group after the others of this locked assembly; its standing is that of the assembly. */
@@ -95,19 +96,18 @@ export async function createGroup(
 ): Promise<Result<JournalEvent, GroupFault>> {
   if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<JournalEvent, GroupFault>(
-    ctx,
-    (event) => event,
-    async (tx) => {
-      const assembly = await lockAssembly(tx, viewer);
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(memberPermissions, 'members.keep'),
+    once: given.once,
+    lock: (tx) => lockAssembly(tx, viewer),
+    work: async (tx, assembly): Promise<Result<JournalEvent, GroupFault>> => {
       const code = groupNameFault(given.name, assembly.standing);
       if (code !== null) return refuse<GroupFault>({ field: 'name', code });
       return ok((await storeGroup(tx, assembly, given.name, at)).event);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    events: (event) => event,
+    constraints: {
       group_name_once: { field: 'name', code: 'GROUP_NAME_TAKEN' },
     },
-  );
+  });
 }

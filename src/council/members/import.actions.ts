@@ -1,10 +1,12 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { plainWords } from '#kit/base/text.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
 import { memberPermissions } from '../core/permissions.ts';
@@ -15,7 +17,6 @@ import type { JudgedRow } from './import.rules.ts';
 import { memberEvent, type Notice, storeMember } from './seats.actions.ts';
 
 export type ImportRefusal =
-  | 'ALREADY_DONE'
   | 'IMPORT_NOT_IN_REHEARSAL'
   | 'FILE_HAS_FAULTS'
   | 'GROUPS_NOT_ACCEPTED'
@@ -40,15 +41,14 @@ export async function importMembers(
   viewer: Viewer,
   given: MembersFile,
   notice: Notice,
-): Promise<Result<readonly JournalEvent[], ImportRefusal>> {
+): Promise<Result<readonly JournalEvent[], ImportRefusal | Repeated>> {
   if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<readonly JournalEvent[], ImportRefusal>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const assembly = await lockAssembly(tx, viewer);
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(memberPermissions, 'members.keep'),
+    once: given.once,
+    lock: (tx) => lockAssembly(tx, viewer),
+    work: async (tx, assembly): Promise<Result<readonly JournalEvent[], ImportRefusal>> => {
       if (assembly.standing === 'rehearsal') return refuse('IMPORT_NOT_IN_REHEARSAL');
       const judged = await judgeMembersFile(tx, assembly, given.text);
       if (!judged.ok || judged.value.faulty.length > 0) return refuse('FILE_HAS_FAULTS');
@@ -65,13 +65,13 @@ export async function importMembers(
         events.push(await storeMember(tx, groups.assembly, memberOf(row, groups.assembly), how, at));
       return ok(events);
     },
-    {
-      [onceConstraint]: 'ALREADY_DONE',
+    events: (events) => events,
+    constraints: {
       seat_held_once: 'SEATS_TAKEN_MEANWHILE',
       seat_person_once: 'PERSON_SITS_MEANWHILE',
       MEMBER_SUBSTITUTES: 'PERSON_SUBSTITUTES',
     },
-  );
+  });
 }
 
 async function storeGroups(tx: Tx, before: AssemblyNow, names: readonly string[], at: Date) {

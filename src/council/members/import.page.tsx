@@ -1,22 +1,25 @@
 import { readFile } from 'node:fs/promises';
-import type { ComponentChildren, VNode } from 'preact';
+import type { Lang } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { plainWords } from '#kit/base/text.ts';
+import type { Result } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { readUpload } from '#kit/files/multipart.ts';
 import { toCsv } from '#kit/formats/csv.ts';
-import { ErrorSummary, SelectField, sentenceOf, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { FormRefusal, WordedRefusal } from '#kit/forms/faults.ts';
 import { formWords } from '#kit/forms/messages.ts';
-import { csvDownload, redirect } from '#kit/http/answers.ts';
-import { type Fault, type FormState, untouched } from '#kit/http/form.ts';
+import type { Question } from '#kit/forms/questions.tsx';
+import { csvDownload } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { sheetFaultSentence } from '#kit/tables/messages.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
 import { tableExtensions, tableUpload } from '#kit/tables/upload.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { page } from '#kit/ui/page.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
+import { refusalsIn } from '../core/form.rules.ts';
 import { heldFrom } from './faults.rules.ts';
 import { importMembers } from './import.actions.ts';
 import { columnHints, columnNames, membersImportWords } from './import.messages.ts';
@@ -32,75 +35,8 @@ import {
 import type { ListedAssembly } from './import-rne.rules.ts';
 import { RehearsalNotice } from './members.component.tsx';
 import { memberWords } from './messages.ts';
+import type { MembersFound } from './queries.ts';
 import { checkInvited, membersPath, noticeOf, ownMembersOf } from './request.page.ts';
-
-interface ImportConfirmProps {
-  readonly visit: Visit;
-  readonly judged: JudgedImport;
-  /** The text of the file, which travels with the form: nothing is kept before the confirmation. */
-  readonly text: string;
-}
-
-/** Installs them all; the groups that the assembly lacks are ticked one by one first. */
-export function ImportConfirm({
-  visit,
-  judged,
-  text,
-  state,
-  ticked,
-}: ImportConfirmProps & { state: FormState; ticked: readonly string[] }) {
-  const w = inLang(membersImportWords, visit.lang);
-  const accepted = new Set(ticked.map(plainWords));
-  return (
-    <form class="form" method="post" action={visit.href('/conseil/membres/import/confirmation')}>
-      <IdempotencyKey visit={visit} state={state} />
-      <input type="hidden" name="text" value={text} />
-      {judged.newGroups.length > 0 && (
-        <fieldset>
-          <legend>{w.newGroupsTitle}</legend>
-          <p class="field-hint">{w.newGroupsHint}</p>
-          {judged.newGroups.map((name, index) => (
-            <div key={name} class="choice">
-              <input
-                type="checkbox"
-                id={`create-${index}`}
-                name="create"
-                value={name}
-                checked={accepted.has(plainWords(name))}
-              />
-              <label for={`create-${index}`}>{w.createGroup(name)}</label>
-            </div>
-          ))}
-        </fieldset>
-      )}
-      <p class="field-hint">{w.confirmHint}</p>
-      <MailNotice visit={visit} />
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.confirm(judged.rows.length)}
-        </button>
-      </div>
-    </form>
-  );
-}
-
-/** The rows to correct as a file, each with its reason: corrected, it can be read again. With `all`, every row. */
-export function RefusedDownload({
-  visit,
-  text,
-  all,
-}: Omit<ImportConfirmProps, 'judged'> & { all?: boolean }) {
-  const w = inLang(membersImportWords, visit.lang);
-  return (
-    <form method="post" action={visit.href('/conseil/membres/import/refus')} data-turbo="false">
-      <input type="hidden" name="text" value={text} />
-      {all && <input type="hidden" name="rows" value="all" />}
-      <button class="button" data-kind="secondary" type="submit">
-        {all ? w.downloadAll : w.downloadRefused}
-      </button>
-    </form>
-  );
-}
 
 type ImportPreviewProps = { readonly visit: Visit; readonly judged: JudgedImport };
 
@@ -117,7 +53,7 @@ export function ImportSummary({ visit, judged, file }: ImportPreviewProps & { fi
   const w = inLang(membersImportWords, visit.lang);
   const faulty = judged.faulty.length;
   return (
-    <div class="notice" data-kind={faulty > 0 ? 'warning' : 'success'} role="status">
+    <Notice kind={faulty > 0 ? 'warning' : 'success'} role="status">
       <p>
         <span class="notice-kind">
           {w.rowsRead(judged.rows.length)}, {w.rowsFaulty(faulty)}.
@@ -132,7 +68,7 @@ export function ImportSummary({ visit, judged, file }: ImportPreviewProps & { fi
       {judged.orderAssumed && <p>{w.orderAssumed}</p>}
       {file !== null && file.setAside.length > 0 && <p>{w.setAside(file.setAside.join(', '))}</p>}
       {file !== null && file.ignored.length > 0 && <p>{w.ignored(file.ignored.join(', '))}</p>}
-    </div>
+    </Notice>
   );
 }
 
@@ -231,186 +167,205 @@ function assemblyLabel({ code, name }: ListedAssembly): string {
 /** No department has more communes. */
 const choicesMax = 1000;
 
-interface UploadProps {
-  readonly visit: Visit;
-  readonly state: FormState;
-  /** The assemblies of the file that was just sent, when one must be chosen. */
-  readonly among?: readonly ListedAssembly[];
+const importPath = `${membersPath}/import`;
+const refusals = refusalsIn(membersImportWords);
+
+interface Upload {
+  readonly members: MembersFound;
+  /** The assemblies of the file that was just refused, when one must be chosen. */
+  among: readonly ListedAssembly[];
 }
 
-function AssemblyField({ visit, state, among = [] }: UploadProps): VNode {
-  const w = inLang(membersImportWords, visit.lang);
-  const field = { state, sentences: w, name: 'assembly', label: w.assembly };
+/** The text of a file travels with the forms: nothing is kept before the confirmation. */
+interface Preview {
+  readonly members: MembersFound;
+  readonly text: string;
+  readonly judged: Result<JudgedImport, TableFault>;
+}
+
+function assemblyQuestion(lang: Lang, among: readonly ListedAssembly[]): Question {
+  const w = inLang(membersImportWords, lang);
+  const asked = { name: 'assembly', label: w.assembly };
   if (among.length === 0 || among.length > choicesMax)
-    return (
-      <TextField {...field} hint={w.assemblyHint} optional={formWords.optional[visit.lang]} maxlength={200} />
-    );
+    return { ...asked, kind: 'text', hint: w.assemblyHint, optional: true, maxlength: 200 };
   const choices = among.map((one) => ({ value: one.code, label: assemblyLabel(one) }));
-  return (
-    <SelectField {...field} choices={[{ value: '', label: formWords.choose[visit.lang] }, ...choices]} />
-  );
+  return { ...asked, kind: 'picker', choices, prompt: formWords.choose[lang] };
 }
 
-/** Sends the file to be read; nothing is written by it. */
-export function ImportUpload({ visit, state, again, among }: UploadProps & { again: boolean }) {
-  const w = inLang(membersImportWords, visit.lang);
-  const faults = state.faults.filter((one) => one.field === 'file');
-  const described = ['f-file-hint', faults.length > 0 && 'f-file-error'].filter(Boolean).join(' ');
-  return (
-    <form
-      class="form"
-      method="post"
-      enctype="multipart/form-data"
-      action={visit.href('/conseil/membres/import')}
-      data-turbo="false"
-    >
-      <div class="field" data-state={faults.length > 0 ? 'error' : undefined}>
-        <label for="f-file">{w.file}</label>
-        <p class="field-hint" id="f-file-hint">
-          {w.fileHint}
-        </p>
-        {faults.length > 0 && (
-          <div id="f-file-error">
-            {faults.map((fault) => (
-              <p class="field-error" key={fault.code}>
-                {sentenceOf(fault, w)}
-              </p>
-            ))}
-          </div>
-        )}
-        <input
-          id="f-file"
-          name="file"
-          type="file"
-          accept={tableExtensions}
-          aria-describedby={described}
-          aria-invalid={faults.length > 0 ? 'true' : undefined}
-        />
-      </div>
-      <AssemblyField visit={visit} state={state} among={among} />
-      <div class="form-actions">
-        <button class="button" data-kind={again ? 'secondary' : undefined} type="submit">
-          {again ? w.readAgain : w.read}
-        </button>
-      </div>
-    </form>
-  );
+function refuseTable(lang: Lang, faults: readonly TableFault[]): Result<never, WordedRefusal> {
+  const w = inLang(membersImportWords, lang);
+  const worded = (fault: TableFault): WordedRefusal => {
+    if (fault instanceof SheetFault)
+      return { code: 'SHEET', field: 'file', sentence: sheetFaultSentence(fault, lang) };
+    const sentence = w[fault.code] + ('column' in fault ? ` « ${columnNames[fault.column]} ».` : '');
+    return { code: fault.code, field: 'among' in fault ? 'assembly' : 'file', sentence };
+  };
+  return refuse(...faults.map(worded));
 }
 
-/** GET /conseil/membres/import: which columns, a template, and the file to send. */
-export const showImport: Screen = (visit) => drawStart(visit, []);
-
-/** POST: reads the file and shows everything it says and everything that is wrong. Nothing is written. */
-export const postImport: Screen = async (visit) => {
-  const { assembly, day } = await ownMembersOf(visit);
-  if (assembly.standing === 'rehearsal') return drawStart(visit, ['IMPORT_NOT_IN_REHEARSAL']);
-  const upload = await readUpload(visit.request, { file: tableUpload });
-  if (!upload.ok) return drawStart(visit, [...new Set(upload.refusals.map((one) => one.code))]);
-  try {
-    const [file] = upload.value.files('file');
-    if (!file) return await drawStart(visit, ['FILE_MISSING']);
+const uploadForm: DeclaredForm<Upload> = declareForm({
+  load: async (visit): Promise<Upload> => ({ members: await ownMembersOf(visit), among: [] }),
+  fileField: 'file',
+  files: tableUpload,
+  form: ({ lang }, { among }) => {
+    const w = inLang(membersImportWords, lang);
+    return {
+      path: importPath,
+      data: { turbo: 'false' },
+      questions: [
+        { kind: 'files', name: 'file', label: w.file, hint: w.fileHint, accept: tableExtensions },
+        assemblyQuestion(lang, among),
+      ],
+      button: w.read,
+    };
+  },
+  act: async (
+    visit,
+    upload,
+    { form, files: [file] },
+  ): Promise<Result<Response, FormRefusal<keyof typeof refusals>>> => {
+    const { members } = upload;
+    const { assembly, day } = members;
+    if (assembly.standing === 'rehearsal') return refuse('IMPORT_NOT_IN_REHEARSAL');
+    if (!file) return refuse({ field: 'file', code: 'FILE_MISSING' });
     const seats = Array.from({ length: assembly.seats }, (_, rank) => rank + 1);
     const read = await readMembers(await readFile(file.path), {
-      assembly: upload.value.texts.get('assembly') ?? '',
+      assembly: form.text('assembly'),
       freeSeats: seats.filter((number) => !heldFrom(assembly.holdings, number, day)),
     });
-    if (!read.ok) return await drawTableFaults(visit, read.refusals);
-    return await drawPreview(visit, membersText(read.value.rows), untouched, [], read.value);
-  } finally {
-    await upload.value.discard();
-  }
-};
+    if (!read.ok) {
+      upload.among = read.refusals.find((fault) => 'among' in fault)?.among ?? [];
+      return refuseTable(visit.lang, read.refusals);
+    }
+    const text = membersText(read.value.rows);
+    const judged = await judgeMembersFile(visit.ctx.db, assembly, text);
+    if (!judged.ok) return refuseTable(visit.lang, judged.refusals);
+    return ok(drawPreview(visit, { members, text, judged }, read.value));
+  },
+  refusals,
+  next: (preview) => preview,
+  back: () => importPath,
+});
+
+async function loadPreview(visit: Visit): Promise<Preview> {
+  const members = await ownMembersOf(visit);
+  const text = (await visit.form()).values['text'] ?? '';
+  return { members, text, judged: await judgeMembersFile(visit.ctx.db, members.assembly, text) };
+}
+
+const confirmForm: DeclaredForm<Preview> = declareForm({
+  load: loadPreview,
+  form: (visit, { text, judged }) => {
+    const w = inLang(membersImportWords, visit.lang);
+    const { rows, newGroups } = judged.ok ? judged.value : { rows: [], newGroups: [] };
+    const choices = newGroups.map((value) => ({ value, label: w.createGroup(value) }));
+    return {
+      path: `${importPath}/confirmation`,
+      hidden: { text },
+      intro: (
+        <>
+          <p>{w.confirmHint}</p>
+          <MailNotice visit={visit} />
+        </>
+      ),
+      questions:
+        choices.length === 0
+          ? []
+          : [{ kind: 'ticks', name: 'create', label: w.newGroupsTitle, hint: w.newGroupsHint, choices }],
+      button: w.confirm(rows.length),
+    };
+  },
+  act: async (visit, { members: { assembly }, text, judged }, { form, once }) => {
+    if (!judged.ok && assembly.standing !== 'rehearsal') return refuseTable(visit.lang, judged.refusals);
+    if (judged.ok && visit.site.demo)
+      await checkInvited(
+        visit,
+        judged.value.rows.map((row) => row.cells.email),
+      );
+    const given = { text, acceptedGroups: form.all('create'), once };
+    return await importMembers(visit.ctx, visit.viewer, given, noticeOf(visit, assembly));
+  },
+  refusals,
+  back: () => membersPath,
+});
+
+/** The rows to correct as a file, each with its reason. With `all`, every row. */
+const downloadForm: DeclaredForm<Preview & { readonly all: boolean }> = declareForm({
+  load: async (visit) => ({
+    ...(await loadPreview(visit)),
+    all: (await visit.form()).text('rows') === 'all',
+  }),
+  form: ({ lang }, { text, all }) => ({
+    path: `${importPath}/refus`,
+    data: { turbo: 'false' },
+    hidden: { text, ...(all && { rows: 'all' }) },
+    button: { label: membersImportWords[all ? 'downloadAll' : 'downloadRefused'][lang], kind: 'secondary' },
+  }),
+  act: (visit, { judged, all }) =>
+    Promise.resolve(ok(judged.ok ? rowsFile(visit, judged.value, all) : importPath)),
+  refusals: {},
+  next: (answer) => answer,
+  back: () => importPath,
+});
+
+/** GET /conseil/membres/import: which columns, a template, and the file to send. */
+export const showImport: Screen = async (visit) =>
+  drawStart(visit, { members: await ownMembersOf(visit), among: [] });
+
+/** POST: reads the file and shows everything it says and everything that is wrong. Nothing is written. */
+export const postImport: Screen = uploadForm.postOn(drawStart);
 
 /** POST …/confirmation: installs them all, or shows the same preview with what stands against it. */
-export const postImportConfirmation: Screen = async (visit) => {
-  const { assembly } = await ownMembersOf(visit);
-  const form = await visit.form();
-  const text = form.values['text'] ?? '';
-  const ticked = form.all('create');
-  const judged = visit.site.demo ? await judgeMembersFile(visit.ctx.db, assembly, text) : null;
-  if (judged?.ok)
-    await checkInvited(
-      visit,
-      judged.value.rows.map((row) => row.cells.email),
-    );
-  const given = { text, acceptedGroups: ticked, once: idempotencyKey(visit, form.text('once')) };
-  const done = await importMembers(visit.ctx, visit.viewer, given, noticeOf(visit, assembly));
-  if (done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, membersPath);
-  if (done.refusals.includes('IMPORT_NOT_IN_REHEARSAL')) return drawStart(visit, done.refusals);
-  const faults = done.refusals.map((code) => ({ field: null, code }));
-  return drawPreview(visit, text, { values: form.values, faults }, ticked);
-};
+export const postImportConfirmation: Screen = confirmForm.postOn(async (visit) =>
+  drawPreview(visit, await loadPreview(visit), null),
+);
 
-async function drawPreview(
-  visit: Visit,
-  text: string,
-  state: FormState,
-  ticked: readonly string[],
-  file: MembersTable | null = null,
-): Promise<Response> {
-  const { assembly } = await ownMembersOf(visit);
-  const judged = await judgeMembersFile(visit.ctx.db, assembly, text);
-  if (!judged.ok) return drawTableFaults(visit, judged.refusals);
+/** POST …/refus: the rows to correct, or all of them, as a file. */
+export const downloadRefused: Screen = downloadForm.postOn(showImport);
+
+function drawPreview(visit: Visit, preview: Preview, file: MembersTable | null): Response {
+  const { members, judged } = preview;
+  const upload = { members, among: [] };
+  if (!judged.ok || members.assembly.standing === 'rehearsal') return drawStart(visit, upload);
   const faulty = judged.value.faulty.length > 0;
   const w = inLang(membersImportWords, visit.lang);
   const common = { visit, judged: judged.value };
-  return frame(visit, {
+  return page(visit, {
+    ...frameOf(visit),
     title: w.previewTitle,
-    kicker: assembly.name,
-    status: faulty || state.faults.length > 0 ? 422 : 200,
+    heading: { kicker: members.assembly.name },
+    status: faulty ? 422 : 200,
     body: (
       <>
-        <ErrorSummary lang={visit.lang} state={state} sentences={w} />
         <ImportSummary {...common} file={file} />
         <FaultyRows {...common} />
-        {faulty && <RefusedDownload visit={visit} text={text} />}
-        {!faulty && <GoodRows {...common} />}
-        {file?.rne && <RefusedDownload visit={visit} text={text} all />}
-        {!faulty && <ImportConfirm {...common} text={text} state={state} ticked={ticked} />}
-        <ImportUpload visit={visit} state={untouched} again />
+        {faulty ? (
+          <downloadForm.Form visit={visit} thing={{ ...preview, all: false }} />
+        ) : (
+          <GoodRows {...common} />
+        )}
+        {file?.rne && <downloadForm.Form visit={visit} thing={{ ...preview, all: true }} />}
+        {!faulty && <confirmForm.Form visit={visit} thing={preview} />}
+        <uploadForm.Form visit={visit} thing={upload} button={{ label: w.readAgain, kind: 'secondary' }} />
       </>
     ),
   });
 }
 
-function drawTableFaults(visit: Visit, faults: readonly TableFault[]): Promise<Response> {
+function drawStart(visit: Visit, upload: Upload): Response {
+  const { assembly } = upload.members;
   const w = inLang(membersImportWords, visit.lang);
-  const sentences = faults.map((fault) => {
-    if (fault instanceof SheetFault) return sheetFaultSentence(fault, visit.lang);
-    if ('among' in fault) return fault.code;
-    return w[fault.code] + ('column' in fault ? ` « ${columnNames[fault.column]} ».` : '');
-  });
-  // Each is a sentence of its own, shown as it is.
-  return drawStart(visit, sentences, faults.find((fault) => 'among' in fault)?.among);
-}
-
-async function drawStart(
-  visit: Visit,
-  codes: readonly string[],
-  among?: readonly ListedAssembly[],
-): Promise<Response> {
-  const { assembly } = await ownMembersOf(visit);
-  const w = inLang(membersImportWords, visit.lang);
-  const faults: Fault[] = codes.map((code) => ({
-    field: code === 'IMPORT_NOT_IN_REHEARSAL' ? null : code.startsWith('ASSEMBLY_') ? 'assembly' : 'file',
-    code,
-  }));
-  const state = { values: {}, faults };
-  return frame(visit, {
+  return page(visit, {
+    ...frameOf(visit),
     title: w.title,
-    kicker: assembly.name,
-    lead: w.lead,
-    status: faults.length > 0 ? 422 : 200,
+    heading: { kicker: assembly.name, lead: w.lead },
     body: (
       <>
-        <ErrorSummary lang={visit.lang} state={state} sentences={w} />
+        <RehearsalNotice visit={visit} assembly={assembly} />
         {assembly.standing === 'rehearsal' ? (
-          <>
-            <RehearsalNotice visit={visit} assembly={assembly} />
-            <p>{w.rehearsalOnly}</p>
-          </>
+          <p>{w.rehearsalOnly}</p>
         ) : (
-          <ImportUpload visit={visit} state={state} again={false} among={among} />
+          <uploadForm.Form visit={visit} thing={upload} />
         )}
         <ImportColumns visit={visit} />
       </>
@@ -418,36 +373,15 @@ async function drawStart(
   });
 }
 
-function frame(
-  visit: Visit,
-  said: {
-    readonly title: string;
-    readonly kicker: string;
-    readonly lead?: string;
-    readonly status: number;
-    readonly body: ComponentChildren;
-  },
-): Response {
-  const words = inLang(memberWords, visit.lang);
-  return page(visit, {
-    title: said.title,
-    status: said.status,
+function frameOf({ lang }: Visit): Pick<PageOptions, 'crumbs' | 'headers'> {
+  const w = inLang(memberWords, lang);
+  return {
     crumbs: [
-      { path: '/conseil', label: words.council },
-      { path: membersPath, label: words.title },
+      { path: '/conseil', label: w.council },
+      { path: membersPath, label: w.title },
     ],
     headers: { 'cache-control': 'private, no-store' },
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">{said.kicker}</p>
-          <h1>{said.title}</h1>
-          {said.lead && <p class="lead">{said.lead}</p>}
-        </header>
-        {said.body}
-      </>
-    ),
-  });
+  };
 }
 
 const head = memberColumns.map((column) => columnNames[column]);
@@ -459,21 +393,17 @@ export const downloadTemplate: Screen = async (visit) => {
   return csvDownload(toCsv(head, [[1, w.templateName, w.templateGroup, day, '']]), 'membres-modele.csv');
 };
 
-/** POST /conseil/membres/import/refus: the rows to correct, with the line and everything that is wrong in two last columns; or all. */
-export const downloadRefused: Screen = async (visit) => {
-  const { assembly } = await ownMembersOf(visit);
-  const form = await visit.form();
-  const judged = await judgeMembersFile(visit.ctx.db, assembly, form.values['text'] ?? '');
-  if (!judged.ok) return redirect(visit, `${membersPath}/import`);
-  if (form.text('rows') === 'all') {
-    const all = judged.value.rows.map((row) => memberColumns.map((column) => row.cells[column]));
+/** Rows to correct get their line and their faults in two last columns. */
+function rowsFile(visit: Visit, judged: JudgedImport, everyRow: boolean): Response {
+  if (everyRow) {
+    const all = judged.rows.map((row) => memberColumns.map((column) => row.cells[column]));
     return csvDownload(toCsv(head, all), 'membres.csv');
   }
   const w = inLang(membersImportWords, visit.lang);
-  const rows = judged.value.faulty.map((row) => [
+  const rows = judged.faulty.map((row) => [
     ...memberColumns.map((column) => row.cells[column]),
     row.line,
     row.faults.map((fault) => rowFaultText(visit, fault)).join(' ; '),
   ]);
   return csvDownload(toCsv([...head, w.line, w.reason], rows), 'membres-a-corriger.csv');
-};
+}

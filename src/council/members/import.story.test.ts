@@ -104,7 +104,7 @@ story('what is no list of members is refused by name', async (world) => {
     const page = await sendMembers(secretariat, content, name);
     assert.equal(page.status, 422, name);
     assert.match(page.text, sentence);
-    assert.ok(page.root.querySelector('#f-file-error'), 'said at the field too');
+    assert.ok(page.root.querySelector('#f-file-about .field-error'), 'said at the field too');
   }
   const template = await secretariat.raw('/conseil/membres/modele.csv');
   const read = await sendMembers(secretariat, await template.text());

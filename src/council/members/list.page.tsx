@@ -5,6 +5,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownHref } from '../assemblies/link.component.ts';
 import { memberPermissions } from '../core/permissions.ts';
@@ -117,14 +118,13 @@ export const showMembers: Screen = async (visit) => {
     title: w.title,
     description: w.lead(assembly.name),
     crumbs: [{ path: '/conseil', label: w.council }],
+    heading: {
+      kicker: assembly.name,
+      lead: w.lead(assembly.name),
+      details: mayKeep(visit, assembly) && <Keeping visit={visit} members={members} />,
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{assembly.name}</p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead(assembly.name)}</p>
-          {mayKeep(visit, assembly) && <Keeping visit={visit} members={members} />}
-        </header>
         <OwnToCreate visit={visit} members={members} />
         <RehearsalNotice visit={visit} assembly={assembly} />
         <MembersFigures visit={visit} members={members} />
@@ -154,14 +154,13 @@ function OwnToCreate({ visit, members }: Props) {
   if (asked || members.assembly.organisationId === acting.organisationId) return null;
   const w = inLang(memberWords, visit.lang);
   return (
-    <div class="notice" data-kind="info">
-      <p>{w.notYours(members.assembly.name, acting.organisationName)}</p>
+    <Notice kind="info" text={w.notYours(members.assembly.name, acting.organisationName)}>
       <p>
         <a class="button" href={ownHref(visit, '/conseil/assemblee')}>
           {w.createAssembly}
         </a>
       </p>
-    </div>
+    </Notice>
   );
 }
 
@@ -209,11 +208,9 @@ function noAssembly(visit: Visit): Response {
   return page(visit, {
     title: w.title,
     crumbs: [{ path: '/conseil', label: w.council }],
+    heading: {},
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-        </header>
         <div class="empty">
           <h2>{w.noAssembly}</h2>
           <p>{w.noAssemblyHint}</p>

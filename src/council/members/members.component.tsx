@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import type { AssemblyNow, HoldingNow } from '../model/assembly.rules.ts';
 import { holdsOn } from '../model/holding.rules.ts';
 import { begunWords, endedWords, memberWords } from './messages.ts';
@@ -123,10 +124,10 @@ export function RehearsalNotice({
   if (assembly.standing !== 'rehearsal') return null;
   const w = inLang(memberWords, visit.lang);
   return (
-    <div class="notice" data-kind="info">
+    <Notice kind="info">
       <p>
         <span class="notice-kind">{w.rehearsal}</span> {w.rehearsalHint}
       </p>
-    </div>
+    </Notice>
   );
 }

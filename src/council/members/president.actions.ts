@@ -1,5 +1,4 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import type { Result } from '#kit/base/result.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -9,10 +8,12 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { mayKeepMandate, teamOf } from '#people/public.ts';
 import { entrustMandate } from '#people/writes.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
+import { memberPermissions } from '../core/permissions.ts';
 
 type PresidentObjection = Objection<FieldRefusal | 'PRESIDENT_EXISTS'>;
 
@@ -34,12 +35,11 @@ export async function namePresident(
   const at = ctx.now();
   const [organisationId, startsOn] = [acting.organisationId, civilDay(at)];
   const data = { organisation: organisationId, role, starts_on: startsOn, ends_on: null };
-  return record<string, PresidentObjection>(
-    ctx,
-    (id) => ({ event: 'mandate.granted', subject: `people/mandate/${id}`, data }),
-    async (tx) => {
-      await lockAssembly(tx, viewer);
-      await claimOnce(tx, once, at);
+  return runAction(ctx, {
+    allowed: those(memberPermissions, 'members.keep'),
+    once,
+    lock: (tx) => lockAssembly(tx, viewer),
+    work: async (tx): Promise<Result<string, PresidentObjection>> => {
       const team = await teamOf({ db: tx, now: ctx.now }, organisationId);
       if (team.some((one) => one.role === role)) return refuse(exists);
       return ok(
@@ -50,10 +50,10 @@ export async function namePresident(
         ),
       );
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    events: (id) => ({ event: 'mandate.granted', subject: `people/mandate/${id}`, data }),
+    constraints: {
       mandate_held_once: exists,
       mandate_same_start: exists,
     },
-  );
+  });
 }

@@ -18,7 +18,7 @@ export const presidentForm: ActScreens = actScreens({
     title: workspaceWords.namePresident[lang],
     lead: memberFormWords.presidentLead[lang],
     crumbs: [{ path: membersPath, label: memberWords.title[lang] }],
-    questions: [{ kind: 'choice', name: 'member', label: memberFormWords.member[lang], choices }],
+    questions: [{ kind: 'picker', name: 'member', label: memberFormWords.member[lang], choices }],
   }),
   act: (visit, choices, sent) =>
     namePresident(

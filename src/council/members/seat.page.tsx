@@ -112,12 +112,9 @@ export const showSeat: Screen = async (visit) => {
       { path: '/conseil', label: w.council },
       { path: membersPath, label: w.title },
     ],
+    heading: { kicker: assembly.name },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{assembly.name}</p>
-          <h1>{w.seatNumber(number)}</h1>
-        </header>
         <RehearsalNotice visit={visit} assembly={assembly} />
         {held === null ? (
           <p class="lead">{w.vacantToday}</p>

@@ -1,11 +1,12 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addMessage, endMandates, enterPerson, openMandate } from '#people/writes.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
@@ -168,19 +169,19 @@ export async function installMember(
 ): Promise<Result<JournalEvent, MemberFault>> {
   if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<JournalEvent, MemberFault>(
-    ctx,
-    (event) => event,
-    async (tx) => {
-      const assembly = await lockAssembly(tx, viewer);
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(memberPermissions, 'members.keep'),
+    once: given.once,
+    lock: (tx) => lockAssembly(tx, viewer),
+    work: async (tx, assembly): Promise<Result<JournalEvent, MemberFault>> => {
       const faults = seatingFaults(assembly, given);
       if (faults.length > 0) return refuse(...faults);
       const how = { begunBy: 'installed', grantedBy: viewer.acting?.id ?? '', notice } as const;
       return ok(await storeMember(tx, assembly, given, how, at));
     },
-    memberConstraints,
-  );
+    events: (event) => event,
+    constraints: memberConstraints,
+  });
 }
 
 /** Records that a member left: the seat is vacant from that day, and the member's mandates here end with it. */
@@ -191,12 +192,11 @@ export async function recordDeparture(
 ): Promise<Result<JournalEvent, MemberFault>> {
   if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<JournalEvent, MemberFault>(
-    ctx,
-    (event) => event,
-    async (tx) => {
-      const assembly = await lockAssembly(tx, viewer);
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(memberPermissions, 'members.keep'),
+    once: given.once,
+    lock: (tx) => lockAssembly(tx, viewer),
+    work: async (tx, assembly): Promise<Result<JournalEvent, MemberFault>> => {
       const held = heldNow(assembly, given.number, given.holdingId);
       if ('code' in held) return refuse(held);
       const faults = departureFaults(held, given, civilDay(at));
@@ -209,8 +209,9 @@ export async function recordDeparture(
       await storeMandatesEnd(tx, assembly, held, endsOn, at);
       return ok(await storeEnd(tx, assembly, held, { endsOn, endedBy }));
     },
-    memberConstraints,
-  );
+    events: (event) => event,
+    constraints: memberConstraints,
+  });
 }
 
 export type Replacement = Departing & NewMember & { readonly once: string };
@@ -224,12 +225,11 @@ export async function replaceMember(
 ): Promise<Result<readonly JournalEvent[], MemberFault>> {
   if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<readonly JournalEvent[], MemberFault>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const assembly = await lockAssembly(tx, viewer);
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(memberPermissions, 'members.keep'),
+    once: given.once,
+    lock: (tx) => lockAssembly(tx, viewer),
+    work: async (tx, assembly): Promise<Result<readonly JournalEvent[], MemberFault>> => {
       const held = heldNow(assembly, given.number, given.holdingId);
       if ('code' in held) return refuse(held);
       const { endsOn } = given;
@@ -244,6 +244,7 @@ export async function replaceMember(
       const how = { begunBy: 'replaces', grantedBy: viewer.acting?.id ?? '', notice } as const;
       return ok([left, await storeMember(tx, assembly, given, how, at)]);
     },
-    memberConstraints,
-  );
+    events: (events) => events,
+    constraints: memberConstraints,
+  });
 }

@@ -1,11 +1,12 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addMessage, endMandates, enterPerson, openMandate } from '#people/writes.ts';
 import { lockAssembly } from '../assemblies/lock.actions.ts';
@@ -100,20 +101,20 @@ export async function nameSubstitute(
 ): Promise<Result<JournalEvent, MemberFault>> {
   if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<JournalEvent, MemberFault>(
-    ctx,
-    (event) => event,
-    async (tx) => {
-      const assembly = await lockAssembly(tx, viewer);
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(memberPermissions, 'members.keep'),
+    once: given.once,
+    lock: (tx) => lockAssembly(tx, viewer),
+    work: async (tx, assembly): Promise<Result<JournalEvent, MemberFault>> => {
       const rules = await readRules(tx.withTables<ProfileTables>(), assembly);
       const faults = namingFaults(assembly, rules, given);
       if (faults.length > 0) return refuse(...faults);
       const how = { grantedBy: viewer.acting?.id ?? '', notice };
       return ok(await storeSubstitute(tx, assembly, given, how, at));
     },
-    memberConstraints,
-  );
+    events: (event) => event,
+    constraints: memberConstraints,
+  });
 }
 
 export interface EndedSubstitute {
@@ -134,12 +135,11 @@ export async function endSubstitute(
 ): Promise<Result<JournalEvent, MemberFault>> {
   if (!may(viewer, memberPermissions, 'members.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<JournalEvent, MemberFault>(
-    ctx,
-    (event) => event,
-    async (tx) => {
-      const assembly = await lockAssembly(tx, viewer);
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(memberPermissions, 'members.keep'),
+    once: given.once,
+    lock: (tx) => lockAssembly(tx, viewer),
+    work: async (tx, assembly): Promise<Result<JournalEvent, MemberFault>> => {
       const named = openSubstitute(assembly, given.number);
       if (named?.id !== given.substituteId) return refuse({ field: null, code: 'SUBSTITUTE_CHANGED' });
       const faults = namingEndFaults(named, given, civilDay(at));
@@ -150,6 +150,7 @@ export async function endSubstitute(
       );
       return ok(await storeSubstituteEnd(tx, assembly, named, { endsOn: given.endsOn, endedBy }, at));
     },
-    memberConstraints,
-  );
+    events: (event) => event,
+    constraints: memberConstraints,
+  });
 }

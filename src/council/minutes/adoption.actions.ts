@@ -39,7 +39,7 @@ export interface Adoption {
  */
 export function adoptMinutes(ctx: Ctx, viewer: Viewer, given: Adoption): Promise<RecordActed> {
   if (!may(viewer, recordPermissions, 'minutes.adopt')) throw new Stop('NOT_FOUND');
-  return inRecord(ctx, viewer, given, async (tx, { sitting, secretariesNamedAt }, at) => {
+  return inRecord(ctx, viewer, 'minutes.adopt', given, async (tx, { sitting, secretariesNamedAt }, at) => {
     const adopting = await laterSitting(tx, sitting, given.adoptingSlug);
     const life = await readMinutesLife(tx, sitting.id);
     const refusals = [...adoptMinutesRefusals(life, given, adopting, secretariesNamedAt)];
@@ -122,7 +122,7 @@ export function signMinutes(
   },
 ): Promise<RecordActed> {
   if (!may(viewer, recordPermissions, 'minutes.adopt')) throw new Stop('NOT_FOUND');
-  return inRecord(ctx, viewer, given, async (tx, kept, at) => {
+  return inRecord(ctx, viewer, 'minutes.adopt', given, async (tx, kept, at) => {
     const { sitting } = kept;
     const life = await readMinutesLife(tx, sitting.id);
     const seat = sitting.seats.find((one) => one.number === given.seat);

@@ -6,6 +6,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { addressOf } from '../sittings/request.page.ts';
 import { type Adoption, adoptMinutes } from './adoption.actions.ts';
 import type { RecordRefused } from './checks.rules.ts';
@@ -37,11 +38,7 @@ export const adoptionForm: ActScreens = actScreens({
       crumbs: recordCrumbs(visit, sitting, [
         { path: addressOf(sitting, '/proces-verbal'), label: w.draftMinutes },
       ]),
-      before: later.length === 0 && (
-        <div class="notice" data-kind="warning">
-          <p>{w.noLater}</p>
-        </div>
-      ),
+      before: later.length === 0 && <Notice kind="warning" text={w.noLater} />,
       hidden: { version: String(version) },
       questions: [
         { kind: 'choice', name: 'adopting', label: w.adopting, choices, prompt: w.choose },

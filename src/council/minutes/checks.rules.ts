@@ -265,7 +265,6 @@ export const recordArticles: Readonly<Record<RecordRefusalCode, string | null>> 
 
 /** The constraints that two devices may violate at the same second, and what that means to the person. */
 export const recordConstraints: Readonly<Record<string, RecordRefused>> = {
-  once_pkey: { field: null, code: 'ALREADY_DONE' },
   secretary_naming_once: { field: null, code: 'NAMED_MEANWHILE' },
   secretary_named_once: { field: 'seats', code: 'NAMED_TWICE' },
   minutes_version_once: { field: null, code: 'SETTLED_MEANWHILE' },

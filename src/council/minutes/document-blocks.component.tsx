@@ -1,4 +1,5 @@
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 
 /** The blocks of a document as a page, below a title of level two: the same words as its PDF. */
@@ -47,11 +48,7 @@ function Block({ block }: { block: PdfBlock }) {
         </p>
       );
     case 'note':
-      return (
-        <div class="notice" data-kind="info">
-          <p>{block.text}</p>
-        </div>
-      );
+      return <Notice kind="info" text={block.text} />;
     case 'paragraph':
       return <TypedText text={block.text} />;
   }

@@ -1,4 +1,4 @@
-import { claimOnce } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { type JournalEvent, record } from '#journal/record.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -7,6 +7,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
@@ -26,20 +27,21 @@ export type RecordActed = Result<readonly JournalEvent[], RecordRefused>;
 export function inRecord(
   ctx: Ctx,
   viewer: Viewer,
+  verb: keyof typeof recordPermissions,
   given: { readonly slug: string; readonly once: string },
   work: (tx: Tx, kept: SittingRecord, at: Date) => Promise<RecordActed>,
 ): Promise<RecordActed> {
   const at = ctx.now();
-  return record<readonly JournalEvent[], RecordRefused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const locked = await lockSitting(tx, viewer, given.slug, at);
-      await claimOnce(tx, given.once, at);
+  return runAction(ctx, {
+    allowed: those(recordPermissions, verb),
+    once: given.once,
+    lock: (tx) => lockSitting(tx, viewer, given.slug, at),
+    work: async (tx, locked): Promise<Result<readonly JournalEvent[], RecordRefused>> => {
       return work(tx, await readRecord(tx, locked.id, civilDay(at)), at);
     },
-    recordConstraints,
-  );
+    events: (events) => events,
+    constraints: recordConstraints,
+  });
 }
 
 /**
@@ -59,7 +61,7 @@ export function nameSecretaries(
   },
 ): Promise<RecordActed> {
   if (!may(viewer, recordPermissions, 'secretaries.name')) throw new Stop('NOT_FOUND');
-  return inRecord(ctx, viewer, given, async (tx, kept, at) => {
+  return inRecord(ctx, viewer, 'secretaries.name', given, async (tx, kept, at) => {
     const { sitting } = kept;
     const life = await readMinutesLife(tx, sitting.id);
     const refusals = [...refusalsOf(kept, given, life.adoption !== null)];
@@ -193,7 +195,7 @@ export function settleMinutes(
   given: { readonly slug: string; readonly version: number; readonly once: string },
 ): Promise<RecordActed> {
   if (!may(viewer, recordPermissions, 'minutes.write')) throw new Stop('NOT_FOUND');
-  return inRecord(ctx, viewer, given, async (tx, kept, at) => {
+  return inRecord(ctx, viewer, 'minutes.write', given, async (tx, kept, at) => {
     const { sitting } = kept;
     const life = await readMinutesLife(tx, sitting.id);
     const minutes = minutesOf(kept);

@@ -1,17 +1,17 @@
+import type { VNode } from 'preact';
 import { z } from 'zod';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { ErrorSummary, TextArea } from '#kit/forms/fields.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import type { SittingNow } from '../model/sitting.rules.ts';
+import { readFields } from '../core/form.rules.ts';
+import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import { addressOf, rankOf } from '../sittings/request.page.ts';
 import { saveItemRecord } from './draft.actions.ts';
-import { recordSentences, recordWords } from './messages.ts';
+import { recordRefusals, recordWords } from './messages.ts';
 import type { ItemWritten } from './minutes.rules.ts';
 import { findMinutes } from './queries.ts';
 import { keptSittingOf, recordCrumbs } from './request.page.ts';
@@ -21,74 +21,37 @@ export interface MyRecord {
   readonly summary: string;
 }
 
-/** Both texts of an item side by side, and three ways out: mine, the saved one, or both merged. Nothing is lost. */
-export function RecordConflict({
-  visit,
-  action,
-  mine,
-  theirs,
-}: {
-  visit: Visit;
-  action: string;
-  mine: MyRecord;
-  theirs: ItemWritten | null;
-}) {
+/** The typed text and the saved one, and three choices: keep either, or merge them. */
+function RecordConflict({ visit, shown }: { visit: Visit; shown: Shown }): VNode {
   const w = inLang(recordWords, visit.lang);
-  const version = String(theirs?.version ?? 0);
-  const both = (field: keyof MyRecord) =>
-    [...new Set([mine[field], theirs?.[field] ?? ''])].filter((text) => text !== '').join('\n\n');
+  const { texts: mine, saved } = shown;
+  const both = (field: keyof MyRecord): string =>
+    [...new Set([mine[field], saved?.[field] ?? ''])].filter((text) => text !== '').join('\n\n');
+  const merged = { ...shown, texts: { report: both('report'), summary: both('summary') } };
   return (
     <section class="conflict" aria-labelledby="conflict">
       <h2 id="conflict">{w.conflict}</h2>
-      <p role="alert">{w.conflictLead}</p>
       <div class="conflict-versions">
         <article class="conflict-version" data-whose="mine">
           <h3>{w.mine}</h3>
-          <Texts visit={visit} texts={mine} />
-          <form method="post" action={action}>
-            <input type="hidden" name="version" value={version} />
-            <input type="hidden" name="report" value={mine.report} />
-            <input type="hidden" name="summary" value={mine.summary} />
-            <button type="submit" class="button">
-              {w.keepMine}
-            </button>
-          </form>
+          <recordForm.Form visit={visit} thing={shown} button={w.keepMine} />
         </article>
         <article class="conflict-version" data-whose="theirs">
           <h3>{w.theirs}</h3>
-          <Texts visit={visit} texts={theirs ?? { report: '', summary: '' }} />
+          <Texts visit={visit} texts={saved ?? blank} />
           <p>
-            <a class="button" data-kind="secondary" href={action}>
+            <a class="button" data-kind="secondary" href={visit.href(pathOf(shown))}>
               {w.keepTheirs}
             </a>
           </p>
         </article>
       </div>
-      <form class="form" method="post" action={action}>
-        <h3>{w.merged}</h3>
-        <input type="hidden" name="version" value={version} />
-        <TextArea
-          state={untouched}
-          sentences={w}
-          name="report"
-          label={w.report}
-          rows={3}
-          value={both('report')}
-        />
-        <TextArea
-          state={untouched}
-          sentences={w}
-          name="summary"
-          label={w.summary}
-          rows={14}
-          value={both('summary')}
-        />
-        <div class="form-actions">
-          <button type="submit" class="button" data-kind="secondary">
-            {w.keepMerged}
-          </button>
-        </div>
-      </form>
+      <recordForm.Form
+        visit={visit}
+        thing={merged}
+        intro={<h3>{w.merged}</h3>}
+        button={{ label: w.keepMerged, kind: 'secondary' }}
+      />
     </section>
   );
 }
@@ -116,119 +79,97 @@ const schema = z.object({
   version: z.coerce.number().int().min(0),
 });
 
+const blank: MyRecord = { report: '', summary: '' };
+
 interface Shown {
   readonly sitting: SittingNow;
-  readonly rank: number;
+  readonly item: ItemNow;
+  readonly adopted: boolean;
+  readonly saved: ItemWritten | null;
+  /** What the form holds. */
+  readonly texts: MyRecord;
+  /** The form that was sent had shown another version. */
+  readonly stale: boolean;
 }
-type Conflict = { readonly mine: MyRecord; readonly theirs: ItemWritten | null };
 
-/** GET /conseil/seances/:slug/proces-verbal/points/:rank: what the secretary writes of one item. */
-export const showItemRecord: Screen = async (visit) => draw(visit, await shown(visit), untouched, 200);
+async function load(visit: Visit): Promise<Shown> {
+  const sitting = await keptSittingOf(visit, 'minutes.write');
+  const { record, life } = await findMinutes(visit.ctx, sitting);
+  const item = found(record.sitting.items.find((one) => one.rank === rankOf(visit)));
+  const saved = record.written.get(item.id) ?? null;
+  const posted = visit.request.method === 'POST' ? await visit.form() : null;
+  const texts = posted
+    ? { report: posted.text('report'), summary: posted.text('summary') }
+    : (saved ?? blank);
+  const stale = posted !== null && Number(posted.text('version')) !== (saved?.version ?? 0);
+  return { sitting, item, adopted: life.adoption !== null, saved, texts, stale };
+}
 
-/** POST: keeps it as one more version, or shows both texts when a colleague wrote meanwhile. */
-export const postItemRecord: Screen = async (visit) => {
-  const at = await shown(visit);
-  const posted = await visit.form();
-  const read = readForm(posted, schema);
-  if (!read.ok) return draw(visit, at, { values: posted.values, faults: read.refusals }, 422);
-  const { report, summary, version } = read.value;
-  const mine = { report: report.trim(), summary: summary.trim() };
-  const given = { slug: at.sitting.slug, rank: at.rank, ...mine, version };
-  const done = await saveItemRecord(visit.ctx, visit.viewer, given);
-  if (done.ok) return redirect(visit, addressOf(at.sitting, '/proces-verbal'));
-  const stale = done.refusals.find((one) => one.code === 'STALE');
-  if (stale) return draw(visit, at, untouched, 422, { mine, theirs: stale.theirs });
-  const faults = [{ field: null, code: 'MINUTES_ADOPTED' }];
-  return draw(visit, at, { values: posted.values, faults }, 422);
+function pathOf({ sitting, item }: Shown): string {
+  return addressOf(sitting, `/proces-verbal/points/${item.rank}`);
+}
+
+const refusals = {
+  MINUTES_ADOPTED: recordRefusals.MINUTES_ADOPTED,
+  STALE: recordWords.conflictLead,
+  TOO_LONG: recordWords.tooLong,
 };
 
-async function shown(visit: Visit): Promise<Shown> {
-  const sitting = await keptSittingOf(visit, 'minutes.write');
-  const rank = rankOf(visit);
-  found(sitting.items.find((one) => one.rank === rank));
-  return { sitting, rank };
-}
+const recordForm = declareForm({
+  load,
+  form: ({ lang }, shown) => {
+    const w = inLang(recordWords, lang);
+    return {
+      path: pathOf(shown),
+      hidden: { version: String(shown.saved?.version ?? 0) },
+      values: { report: shown.texts.report, summary: shown.texts.summary },
+      questions: [
+        { kind: 'long', name: 'report', label: w.report, hint: w.reportHint },
+        { kind: 'long', name: 'summary', label: w.summary, hint: w.summaryHint, lines: 14 },
+      ],
+      button: w.save,
+    };
+  },
+  act: async ({ ctx, viewer }, { sitting, item, texts }, { form }) => {
+    const read = readFields(form, schema, refusals);
+    if (!read.ok) return read;
+    return await saveItemRecord(ctx, viewer, {
+      slug: sitting.slug,
+      rank: item.rank,
+      ...texts,
+      version: read.value.version,
+    });
+  },
+  refusals,
+  back: (_visit, { sitting }) => addressOf(sitting, '/proces-verbal'),
+});
 
-async function draw(
-  visit: Visit,
-  { sitting, rank }: Shown,
-  state: FormState,
-  status: number,
-  conflict?: Conflict,
-): Promise<Response> {
+/** POST: keeps it as one more version, or shows both texts when a colleague wrote meanwhile. */
+export const postItemRecord: Screen = recordForm.postOn(showItemRecord);
+
+/** GET /conseil/seances/:slug/proces-verbal/points/:rank: what the secretary writes of one item. */
+export async function showItemRecord(visit: Visit): Promise<Response> {
   const { lang } = visit;
   const w = inLang(recordWords, lang);
-  const minutes = await findMinutes(visit.ctx, sitting);
-  const item = found(minutes.record.sitting.items.find((one) => one.rank === rank));
-  const saved = minutes.record.written.get(item.id) ?? null;
-  const action = visit.href(addressOf(sitting, `/proces-verbal/points/${rank}`));
+  const shown = await load(visit);
+  const { sitting, item, saved, adopted } = shown;
   return page(visit, {
-    title: w.itemTitle(rank),
-    status,
+    title: w.itemTitle(item.rank),
+    heading: {
+      kicker: w.itemTitle(item.rank),
+      text: item.title[lang],
+      lead: saved && w.savedVersion(saved.version, formatInstant(saved.editedAt, lang)),
+    },
     crumbs: recordCrumbs(visit, sitting, [
       { path: addressOf(sitting, '/proces-verbal'), label: w.draftMinutes },
     ]),
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">{w.itemTitle(rank)}</p>
-          <h1>{item.title[lang]}</h1>
-          {saved && <p class="lead">{w.savedVersion(saved.version, formatInstant(saved.editedAt, lang))}</p>}
-        </header>
-        {conflict ? (
-          <RecordConflict visit={visit} action={action} mine={conflict.mine} theirs={conflict.theirs} />
-        ) : minutes.life.adoption === null ? (
-          <RecordForm visit={visit} action={action} saved={saved} state={state} />
-        ) : (
-          <div class="notice" data-kind="info">
-            <p>{w.closedToWriting}</p>
-          </div>
-        )}
-      </>
-    ),
+    notice: adopted && { kind: 'info', text: w.closedToWriting },
+    body:
+      !adopted &&
+      (shown.stale ? (
+        <RecordConflict visit={visit} shown={shown} />
+      ) : (
+        <recordForm.Form visit={visit} thing={shown} />
+      )),
   });
-}
-
-function RecordForm({
-  visit,
-  action,
-  saved,
-  state,
-}: {
-  visit: Visit;
-  action: string;
-  saved: ItemWritten | null;
-  state: FormState;
-}) {
-  const w = inLang(recordWords, visit.lang);
-  const sentences = { ...recordSentences(visit.lang), TOO_LONG: w.tooLong };
-  return (
-    <form class="form" method="post" action={action}>
-      <ErrorSummary lang={visit.lang} state={state} sentences={sentences} />
-      <input type="hidden" name="version" value={state.values['version'] ?? String(saved?.version ?? 0)} />
-      <TextArea
-        state={state}
-        sentences={sentences}
-        name="report"
-        label={w.report}
-        hint={w.reportHint}
-        rows={3}
-        value={saved?.report ?? ''}
-      />
-      <TextArea
-        state={state}
-        sentences={sentences}
-        name="summary"
-        label={w.summary}
-        hint={w.summaryHint}
-        rows={14}
-        value={saved?.summary ?? ''}
-      />
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.save}
-        </button>
-      </div>
-    </form>
-  );
 }

@@ -1,11 +1,9 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import { inLang } from '#kit/base/i18n.ts';
 import { citation } from '../core/wording.rules.ts';
 import {
   type MinutesField,
   type MinutesState,
   type RecordRefusalCode,
-  type RecordRefused,
   recordArticles,
 } from './checks.rules.ts';
 import type { Examined } from './examined.rules.ts';
@@ -33,11 +31,9 @@ export const recordWords = {
     fr: 'Au début de la séance, le conseil nomme un ou plusieurs de ses membres secrétaires (L2121-15 CGCT). Nommer de nouveau remplace : la première nomination reste au journal.',
     en: 'At the beginning of the sitting the council names one or more of its members secretaries (L2121-15 CGCT). Naming again replaces: the first naming stays in the journal.',
   },
-  seats: { fr: 'Sièges des secrétaires', en: 'Seats of the secretaries' },
-  seatsHint: {
-    fr: 'Numéros de siège séparés par une virgule ou une espace, par exemple 12, 57.',
-    en: 'Seat numbers separated by a comma or a space, such as 12, 57.',
-  },
+  seats: { fr: 'Secrétaire de séance', en: 'Meeting secretary' },
+  moreSecretaries: { fr: 'Ajouter des secrétaires', en: 'Add more secretaries' },
+  otherSecretary: { fr: (rank: number) => `Secrétaire ${rank}`, en: (rank: number) => `Secretary ${rank}` },
   listed: { fr: 'Délibérations examinées', en: 'Deliberations examined' },
   listedLead: {
     fr: 'Tout ce que le conseil a examiné dans cette séance : adopté, mais aussi rejeté, retiré ou reporté (L2121-25 CGCT).',
@@ -388,12 +384,3 @@ export const recordRefusals = Object.fromEntries(
     return [code, { fr: cited('fr'), en: cited('en') }];
   }),
 ) as Readonly<Record<RecordRefusalCode, Said>>;
-
-export function recordSentences(lang: Lang): Readonly<Record<RecordRefusalCode, string>> {
-  return inLang(recordRefusals, lang);
-}
-
-/** Was it refused only because the same form had been sent already? */
-export function isDone(refusals: readonly RecordRefused[]): boolean {
-  return refusals.every((one) => one.code === 'ALREADY_DONE');
-}

@@ -37,7 +37,7 @@ async function heldSitting(world: World): Promise<Rehearsal> {
 
 async function name(play: Rehearsal, seats: string) {
   const page = await play.secretariat.get(`${play.base}/secretaires`);
-  return play.secretariat.submit(page, 'Nommer les secrétaires', { 'Sièges des secrétaires': seats });
+  return play.secretariat.submit(page, 'Nommer les secrétaires', { 'Secrétaire de séance': seats });
 }
 
 async function write(play: Rehearsal, rank: number, summary: string, report = '') {
@@ -82,7 +82,13 @@ story(
     assert.match(wrong.text, /nommé deux fois/);
     assert.match(wrong.text, /n’est pas tenu dans cette assemblée/);
     assert.match(wrong.text, /n’a pas été noté présent/);
-    assert.equal(wrong.form('Nommer les secrétaires').fields['seats'], '12, 12, 80, 999');
+    const picked = { 'Secrétaire de séance': '12', 'Secrétaire 2': '80' };
+    const absent = await play.secretariat.submit(wrong, 'Nommer les secrétaires', picked);
+    assert.match(absent.text, /n’a pas été noté présent/);
+    const { seats, seats2 } = absent.form('Nommer les secrétaires').fields;
+    assert.deepEqual([seats, seats2], ['12', '80']);
+    await play.secretariat.submit(absent, 'Nommer les secrétaires', { 'Secrétaire 2': '13' });
+    assert.match((await world.visitor().get(play.base)).text, /Secrétaires de séance : sièges 12 et 13/);
     const stale = await play.secretariat.get(`${play.base}/secretaires`);
     await name(play, '12 57');
     assert.match(
@@ -90,7 +96,7 @@ story(
       /Secrétaires de séance : sièges 12 et 57 \(L2121-15 CGCT\)/,
     );
     const late = await play.secretariat.submit(stale, 'Nommer les secrétaires', {
-      'Sièges des secrétaires': '3',
+      'Secrétaire de séance': '3',
     });
     assert.equal(late.status, 422);
     assert.match(late.text, /nommé des secrétaires entre-temps/);
@@ -225,7 +231,7 @@ story(
     await next.press('Ouvrir la séance');
     const rename = await secretariat.get(`${play.base}/secretaires`);
     world.at('2026-12-14T17:01:00Z');
-    await secretariat.submit(rename, 'Nommer les secrétaires', { 'Sièges des secrétaires': '12, 57' });
+    await secretariat.submit(rename, 'Nommer les secrétaires', { 'Secrétaire de séance': '12, 57' });
     const moved = await secretariat.submit(
       await secretariat.get(`${address}/approbation`),
       'Noter l’adoption',

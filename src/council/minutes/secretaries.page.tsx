@@ -1,12 +1,17 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
+import { seatChoice } from '../core/seat-choice.rules.ts';
 import { memberList } from '../model/member-list.rules.ts';
 import { memberBy } from './build.rules.ts';
 import { nameSecretaries } from './draft.actions.ts';
 import { recordRefusals, recordWords } from './messages.ts';
 import { findMinutes } from './queries.ts';
 import { keptSittingOf, recordCrumbs } from './request.page.ts';
+
+/** A program may also send every seat number in `seats`, separated by commas. */
+const otherFields = ['seats2', 'seats3', 'seats4', 'seats5'];
 
 /** /conseil/seances/:slug/secretaires: who is named, and the form that names. */
 export const secretariesForm: ActScreens = actScreens({
@@ -15,6 +20,18 @@ export const secretariesForm: ActScreens = actScreens({
     const w = inLang(recordWords, visit.lang);
     const member = memberBy(record);
     const named = record.secretarySeatIds?.map((id) => member(id)) ?? [];
+    const choices = record.sitting.seats.map(({ id, number }) =>
+      seatChoice(visit.lang, number, member(id).name),
+    );
+    const others = otherFields.map(
+      (name, index): Question => ({
+        kind: 'picker',
+        name,
+        label: w.otherSecretary(index + 2),
+        optional: true,
+        choices,
+      }),
+    );
     return {
       title: w.secretaries,
       lead: w.secretariesLead,
@@ -22,15 +39,19 @@ export const secretariesForm: ActScreens = actScreens({
       crumbs: recordCrumbs(visit, record.sitting),
       before: <p>{named.length === 0 ? w.noSecretary : w.secretariesAre(memberList(named, visit.lang))}</p>,
       hidden: { namings: String(record.namings) },
-      questions: [{ kind: 'text', name: 'seats', label: w.seats, hint: w.seatsHint }],
+      questions: [
+        { kind: 'picker', name: 'seats', label: w.seats, choices },
+        { kind: 'group', name: 'others', label: w.moreSecretaries, folded: true, questions: others },
+      ],
     };
   },
   act: (visit, { record }, { form, once }) =>
     nameSecretaries(visit.ctx, visit.viewer, {
       slug: record.sitting.slug,
       // What is not a number names the seat 0, which nobody holds: it is refused, not dropped.
-      seats: form
-        .text('seats')
+      seats: ['seats', ...otherFields]
+        .map((name) => form.text(name))
+        .join(',')
         .split(/[\s,;]+/)
         .filter((text) => text !== '')
         .map((text) => (/^\d{1,4}$/.test(text) ? Number(text) : 0)),

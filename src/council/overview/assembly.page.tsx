@@ -3,6 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import {
   type AssemblyDescribed,
@@ -103,12 +104,12 @@ export function Discrepancy({ visit, pair }: InLang & { pair: GroupsDiscrepancy 
       : w.omitted(group.name, group.seats, formatPartialDate(more.asOf, visit.lang)),
   );
   return (
-    <div class="notice" data-kind="warning">
+    <Notice kind="warning">
       <p class="notice-title">
         <span class="notice-kind">{w.discrepancy}</span> {w.discrepancyTitle}
       </p>
       <p>{w.discrepancyText(fewer.groups.length, more.groups.length, names.join(', '))}</p>
-    </div>
+    </Notice>
   );
 }
 
@@ -123,18 +124,17 @@ export const showAssembly: Screen = async (visit) => {
   return page(visit, {
     title: w.council,
     description: w.lead(assembly.name),
+    heading: {
+      kicker: assembly.name,
+      lead: w.lead(assembly.name),
+      details: others && (
+        <p>
+          <a href={visit.href('/assemblees')}>{w.allAssemblies}</a>
+        </p>
+      ),
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{assembly.name}</p>
-          <h1>{w.council}</h1>
-          <p class="lead">{w.lead(assembly.name)}</p>
-          {others && (
-            <p>
-              <a href={visit.href('/assemblees')}>{w.allAssemblies}</a>
-            </p>
-          )}
-        </header>
         <ul class="cards">
           <li class="card">
             <h2 class="card-title">
@@ -250,11 +250,9 @@ function noAssembly(visit: Visit, others: boolean): Response {
   const w = inLang(assemblyWords, visit.lang);
   return page(visit, {
     title: w.council,
+    heading: {},
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.council}</h1>
-        </header>
         <div class="empty">
           <h2>{w.empty}</h2>
           <p>{w.emptyHint}</p>

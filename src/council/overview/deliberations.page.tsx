@@ -6,7 +6,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { page } from '#kit/ui/page.tsx';
+import { type PageOptions, page } from '#kit/ui/page.tsx';
 import { insideReader } from '../assemblies/closed-doors.rules.ts';
 import { deliberationPermissions, recordPermissions } from '../core/permissions.ts';
 import { DeliberationCard, DeliberationDate } from '../deliberations/card.component.tsx';
@@ -54,13 +54,13 @@ export const showDeliberation =
     const shared = { visit, deliberation: linked ? deliberation : { ...deliberation, subject: null } };
     return page(visit, {
       title: deliberation.title[visit.lang],
+      ...headOf(shared),
       crumbs: [
         { path: '/conseil', label: w.council },
         { path: '/conseil/deliberations', label: w.deliberations },
       ],
       body: (
         <>
-          <Head {...shared} />
           <DeliberationResult {...shared} />
           <DeliberationAmendments visit={visit} amendments={amendments} />
           <DeliberationAct {...shared} />
@@ -101,7 +101,7 @@ interface Props {
   readonly deliberation: Deliberation;
 }
 
-function Head({ visit, deliberation }: Props) {
+function headOf({ visit, deliberation }: Props): Pick<PageOptions, 'heading' | 'actions'> {
   const w = inLang(deliberationWords, visit.lang);
   const { slug, assembly, subject } = deliberation;
   const { viewer } = visit;
@@ -112,45 +112,26 @@ function Head({ visit, deliberation }: Props) {
   const mayComplete =
     deliberation.standing === 'historical' &&
     mayWithAny(viewer, deliberationPermissions, 'deliberation.complete', assembly.organisationId);
-  return (
-    <header class="page-head">
-      <p class="page-kicker">{standingWords[deliberation.standing][visit.lang]}</p>
-      <h1>{deliberation.title[visit.lang]}</h1>
-      <p class="lead">
-        {assembly.name}, <DeliberationDate visit={visit} dated={deliberation} />
-      </p>
-      <div class="page-actions">
-        {mayNumber && (
-          <a class="button" href={visit.href(`/conseil/deliberations/${slug}/numero`)}>
-            {w.numberIt}
-          </a>
-        )}
-        {open &&
-          mayWithAny(viewer, deliberationPermissions, 'deliberation.transmit', assembly.organisationId) && (
-            <a class="button" data-kind="secondary" href={visit.href(`/conseil/deliberations/${slug}/actes`)}>
-              {exportWords.actes[visit.lang]}
-            </a>
-          )}
-        {mayComplete && (
-          <a
-            class="button"
-            data-kind="secondary"
-            href={visit.href(`/conseil/deliberations/${slug}/complement`)}
-          >
-            {w.complete}
-          </a>
-        )}
-        {subject !== null && (
-          <a class="button" data-kind="secondary" href={visit.href(`/sujets/${subject}`)}>
-            {w.subject}
-          </a>
-        )}
-        <a class="button" data-kind="secondary" href={visit.href(`/conseil/deliberations/${slug}/extrait`)}>
-          {w.extract}
-        </a>
-      </div>
-    </header>
-  );
+  const mayTransmit =
+    open && mayWithAny(viewer, deliberationPermissions, 'deliberation.transmit', assembly.organisationId);
+  const base = `/conseil/deliberations/${slug}`;
+  return {
+    heading: {
+      kicker: standingWords[deliberation.standing][visit.lang],
+      lead: (
+        <>
+          {assembly.name}, <DeliberationDate visit={visit} dated={deliberation} />
+        </>
+      ),
+    },
+    actions: [
+      mayNumber && { path: `${base}/numero`, label: w.numberIt, main: true },
+      mayTransmit && { path: `${base}/actes`, label: exportWords.actes[visit.lang] },
+      mayComplete && { path: `${base}/complement`, label: w.complete },
+      subject !== null && { path: `/sujets/${subject}`, label: w.subject },
+      { path: `${base}/extrait`, label: w.extract },
+    ],
+  };
 }
 
 /** Publication and transmission of an act proclaimed here; of what was voted elsewhere, nothing is recorded. */
@@ -231,12 +212,9 @@ export const showDeliberations: Screen = async (visit) => {
     title: w.deliberations,
     description: w.listLead,
     crumbs: [{ path: '/conseil', label: w.council }],
+    heading: { lead: w.listLead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.deliberations}</h1>
-          <p class="lead">{w.listLead}</p>
-        </header>
         {all.length === 0 && (
           <div class="empty">
             <h2>{w.none}</h2>

@@ -94,17 +94,18 @@ export const showRules: Screen = async (visit) => {
     title: w.title,
     description: w.description,
     crumbs: [{ path: '/conseil', label: memberWords.council[visit.lang] }],
+    heading: {
+      kicker: (
+        <>
+          {w.regime}
+          {visit.lang === 'fr' ? '\u00a0: ' : ': '}
+          {profile.name[visit.lang]}
+        </>
+      ),
+      lead: w.lead(found?.assembly.name ?? w.theCommonLaw),
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">
-            {w.regime}
-            {visit.lang === 'fr' ? '\u00a0: ' : ': '}
-            {profile.name[visit.lang]}
-          </p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead(found?.assembly.name ?? w.theCommonLaw)}</p>
-        </header>
         {found === null && <p>{w.noAssembly}</p>}
         {inferred.length > 0 && <p>{w.inferred(inferred.length)}</p>}
         <Convening visit={visit} profile={profile} />

@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { isKeptFrom } from '../assemblies/closed-doors.rules.ts';
 import { QuorumFoundLine } from '../attendance/quorum.component.tsx';
@@ -247,16 +248,8 @@ export const showSitting: Screen = async (visit: Visit) => {
     body: (
       <>
         <SittingHead visit={visit} sitting={sitting} title={sitting.title[visit.lang]} />
-        {sitting.standing === 'rehearsal' && (
-          <div class="notice" data-kind="info">
-            <p>{w.rehearsalNote}</p>
-          </div>
-        )}
-        {sitting.assembly.openTo === 'members' && (
-          <div class="notice" data-kind="info">
-            <p>{w.behindDoors}</p>
-          </div>
-        )}
+        {sitting.standing === 'rehearsal' && <Notice kind="info" text={w.rehearsalNote} />}
+        {sitting.assembly.openTo === 'members' && <Notice kind="info" text={w.behindDoors} />}
         <DeskLinks visit={visit} sitting={sitting} />
         <Broadcast visit={visit} sitting={sitting} />
         {sitting.state === 'cancelled' && (
@@ -297,11 +290,9 @@ function drawClosed(visit: Visit, sitting: SittingNow): Response {
     title: sitting.title[visit.lang],
     live: liveOf(sitting),
     crumbs: [{ path: '/conseil/seances', label: councilWords.sittings[visit.lang] }],
+    heading: {},
     body: (
       <>
-        <header class="page-head">
-          <h1>{sitting.title[visit.lang]}</h1>
-        </header>
         <ClosedToPublic visit={visit} />
         <DeskLinks visit={visit} sitting={sitting} />
       </>

@@ -1,8 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -10,43 +9,43 @@ import { preparationWords } from '../agenda/messages.ts';
 import type { PreparedLine } from '../agenda/queries.ts';
 import { listPrepared } from '../agenda/queries.ts';
 import { insideOrganisation } from '../assemblies/closed-doors.rules.ts';
-import { ownHref } from '../assemblies/link.component.ts';
+import { ownHref, ownPath } from '../assemblies/link.component.ts';
 import { assemblyOfOrganisation } from '../assemblies/queries.ts';
 import { convocationWords } from '../convocations/messages.ts';
 import { convocationPermissions, councilPermissions } from '../core/permissions.ts';
 import { sittingTones } from '../desks/head.component.tsx';
 import { councilWords } from '../model/messages.ts';
-import type { Refused } from '../model/refusals.rules.ts';
 import { sittingStates } from '../model/sitting-state.rules.ts';
 import { startRehearsal } from '../rehearsal/start.actions.ts';
-import { RefusalNotice } from '../sittings/act-button.component.tsx';
 import { deskWords } from '../sittings/desk.messages.ts';
 import { listSittings, type SittingLine } from '../sittings/list.queries.ts';
-import { addressOf, onceOf } from '../sittings/request.page.ts';
+import { refusalWords } from '../sittings/refusals.messages.ts';
+import { addressOf } from '../sittings/request.page.ts';
 
 /** GET /conseil/seances: every sitting, rehearsals marked as such. */
 export const showSittings: Screen = (visit) => {
   const own = visit.viewer.acting?.organisationId;
-  return draw(
-    withMandate(visit, (one) => may(one, convocationPermissions, 'sitting.prepare', own)),
-    [],
-    200,
-  );
+  return draw(withMandate(visit, (one) => may(one, convocationPermissions, 'sitting.prepare', own)));
 };
+
+const rehearsalForm = declareForm({
+  load: () => null,
+  form: (visit) => ({
+    path: ownPath(visit, '/conseil/seances'),
+    intro: deskWords.newRehearsalHint[visit.lang],
+    button: { label: deskWords.newRehearsal[visit.lang], kind: 'secondary' },
+  }),
+  act: ({ ctx, viewer }, _thing, { once }) => startRehearsal(ctx, viewer, once),
+  refusals: refusalWords,
+  next: (slug, { viewer }) =>
+    addressOf({ slug }, viewer.acting?.role === 'council_president' ? '/bureau' : '/secretariat'),
+  back: () => '/conseil/seances',
+});
 
 /** POST /conseil/seances: a fresh rehearsal, then its first page. */
-export const postRehearsal: Screen = async (visit) => {
-  const started = await startRehearsal(visit.ctx, visit.viewer, await onceOf(visit));
-  if (started.ok) {
-    const chair = visit.viewer.acting?.role === 'council_president';
-    return redirect(visit, addressOf({ slug: started.value }, chair ? '/bureau' : '/secretariat'));
-  }
-  if (started.refusals.every((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, '/conseil/seances');
-  return draw(visit, started.refusals, 422);
-};
+export const postRehearsal: Screen = rehearsalForm.postOn(draw);
 
-async function draw(visit: Visit, refusals: readonly Refused[], status: number): Promise<Response> {
+async function draw(visit: Visit): Promise<Response> {
   const w = inLang(councilWords, visit.lang);
   const { acting } = visit.viewer;
   const sittings = await listSittings(visit.ctx, insideOrganisation(visit.viewer));
@@ -56,16 +55,11 @@ async function draw(visit: Visit, refusals: readonly Refused[], status: number):
   return page(visit, {
     title: w.sittings,
     description: w.sittingsLead,
-    status,
     feed: '/conseil/seances.atom',
     crumbs: [{ path: '/conseil', label: w.council }],
+    heading: { lead: w.sittingsLead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.sittings}</h1>
-          <p class="lead">{w.sittingsLead}</p>
-        </header>
-        <RefusalNotice lang={visit.lang} refusals={refusals} />
         {acting && (await assemblyOfOrganisation(visit.ctx, acting.organisationId)) && (
           <PreparedList visit={visit} prepared={await listPrepared(visit.ctx, acting.organisationId)} />
         )}
@@ -84,7 +78,7 @@ async function draw(visit: Visit, refusals: readonly Refused[], status: number):
         <SittingFeeds visit={visit} />
         {rehearsing &&
           may(visit.viewer, councilPermissions, 'rehearsal.start', rehearsing.assembly.organisationId) && (
-            <NewRehearsal visit={visit} />
+            <rehearsalForm.Form visit={visit} thing={null} />
           )}
       </>
     ),
@@ -112,19 +106,6 @@ function SittingCard({ visit, sitting }: { visit: Visit; sitting: SittingLine })
         {w.itemCount(sitting.items)}
       </p>
     </li>
-  );
-}
-
-function NewRehearsal({ visit }: { visit: Visit }) {
-  const w = inLang(deskWords, visit.lang);
-  return (
-    <form class="panel stack" method="post" action={ownHref(visit, '/conseil/seances')}>
-      <IdempotencyKey visit={visit} />
-      <p>{w.newRehearsalHint}</p>
-      <button class="button" data-kind="secondary" type="submit">
-        {w.newRehearsal}
-      </button>
-    </form>
   );
 }
 

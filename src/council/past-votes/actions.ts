@@ -1,5 +1,5 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
@@ -8,6 +8,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { AssemblyDescribed } from '../assemblies/assembly.rules.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
@@ -66,16 +67,15 @@ export async function describeGroups(
   const at = ctx.now();
   const read = readGroupsDescription(form, assembly, civilDay(at));
   if (!read.ok) return read;
-  return record<null, PastObjection>(
-    ctx,
-    { event: 'assembly.described', subject: `council/assembly/${assembly.id}` },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<null, PastObjection>(ctx, {
+    allowed: those(deliberationPermissions, 'assembly.identify'),
+    once,
+    work: async (tx) => {
       await storeGroupsDescription(tx, assembly.id, { ...read.value, key: newId(at) }, () => newId(at));
       return ok(null);
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
-  );
+    events: { event: 'assembly.described', subject: `council/assembly/${assembly.id}` },
+  });
 }
 
 /** Writes a deliberation voted outside Totem. `idFor` gives each row its id, from a name of its own. */
@@ -175,14 +175,13 @@ export async function recordPastDeliberation(
   if (!read.ok) return read;
   // Titles recur, from year to year and between assemblies.
   const slug = `${slugOf(read.value.title.fr)}-${newId(at).slice(-8)}`;
-  const done = await record<JournalEvent, PastObjection>(
-    ctx,
-    (event) => event,
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  const done = await runAction<JournalEvent, PastObjection>(ctx, {
+    allowed: those(deliberationPermissions, 'deliberation.complete'),
+    once,
+    work: async (tx) => {
       return ok(await storePastDeliberation(tx, assembly.id, { ...read.value, slug }, () => newId(at), at));
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
-  );
+    events: (event) => event,
+  });
   return done.ok ? ok(slug) : done;
 }

@@ -1,18 +1,16 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { ErrorSummary, SelectField, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { recordPermissions } from '../core/permissions.ts';
-import { isDone, recordSentences } from '../minutes/messages.ts';
+import { recordRefusals } from '../minutes/messages.ts';
 import { keptSittingOf } from '../minutes/request.page.ts';
 import { councilWords } from '../model/messages.ts';
-import { onceOf } from '../sittings/request.page.ts';
 import { DeadlineTable } from './deadlines.component.tsx';
 import { deadlineWords } from './messages.ts';
 import { listDeadlines, type SittingDeadlines } from './queries.ts';
@@ -20,24 +18,34 @@ import { recordSending } from './transmission.actions.ts';
 
 const address = '/conseil/echeances';
 
-/** GET /conseil/echeances: every deadline of the viewer's own assembly, those missed counted first. */
-export const showDeadlines: Screen = (visit) => draw(visit, untouched, '', 200);
+const sendingForm = declareForm({
+  load: async (visit) => (await keptSittingOf(visit, 'act.transmit')).slug,
+  form: ({ lang }, slug) => {
+    const w = inLang(deadlineWords, lang);
+    const choices = (['examined_list', 'minutes'] as const).map((value) => ({ value, label: w[value] }));
+    return {
+      path: `/conseil/seances/${slug}/communications`,
+      folded: w.sendTitle,
+      questions: [
+        { kind: 'choice', name: 'what', label: w.sendWhat, choices, prompt: false },
+        { kind: 'day', name: 'sentOn', label: w.sentOn },
+      ],
+      button: { label: w.recordSending, kind: 'secondary' },
+    };
+  },
+  act: ({ ctx, viewer }, slug, { form, once }) => {
+    const what = form.text('what') === 'minutes' ? 'minutes' : 'examined_list';
+    return recordSending(ctx, viewer, { slug, what, sentOn: form.text('sentOn'), once });
+  },
+  refusals: recordRefusals,
+  back: () => address,
+});
 
 /** POST /conseil/seances/:slug/communications: a sending to the municipal councillors of the communes. */
-export const postSending: Screen = async (visit) => {
-  const { slug } = await keptSittingOf(visit, 'act.transmit');
-  const form = await visit.form();
-  const done = await recordSending(visit.ctx, visit.viewer, {
-    slug,
-    what: form.text('what') === 'minutes' ? 'minutes' : 'examined_list',
-    sentOn: form.text('sentOn'),
-    once: await onceOf(visit),
-  });
-  if (done.ok || isDone(done.refusals)) return redirect(visit, address);
-  return draw(visit, { values: form.values, faults: done.refusals }, slug, 422);
-};
+export const postSending: Screen = sendingForm.postOn(showDeadlines);
 
-async function draw(from: Visit, state: FormState, refused: string, status: number): Promise<Response> {
+/** GET /conseil/echeances: every deadline of the viewer's own assembly, those missed counted first. */
+export async function showDeadlines(from: Visit): Promise<Response> {
   const visit = { ...from, path: address };
   const organisationId = visit.viewer.acting?.organisationId;
   if (organisationId === undefined) throw new Stop('NOT_FOUND');
@@ -46,44 +54,24 @@ async function draw(from: Visit, state: FormState, refused: string, status: numb
   const late = sittings.flatMap((one) => one.deadlines).filter((one) => one.state === 'late').length;
   return page(visit, {
     title: w.title,
-    status,
     crumbs: [{ path: '/conseil', label: councilWords.council[visit.lang] }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
-        <ErrorSummary lang={visit.lang} state={state} sentences={recordSentences(visit.lang)} />
         {sittings.length === 0 ? (
           <p>{w.none}</p>
         ) : (
-          <div class="notice" data-kind={late > 0 ? 'warning' : 'success'}>
-            <p>{late > 0 ? w.late(late) : w.nothingLate}</p>
-          </div>
+          <Notice kind={late > 0 ? 'warning' : 'success'} text={late > 0 ? w.late(late) : w.nothingLate} />
         )}
         {sittings.map((sitting) => (
-          <OneSitting
-            key={sitting.slug}
-            visit={visit}
-            sitting={sitting}
-            state={sitting.slug === refused ? state : untouched}
-          />
+          <OneSitting key={sitting.slug} visit={visit} sitting={sitting} />
         ))}
       </>
     ),
   });
 }
 
-function OneSitting({
-  visit,
-  sitting,
-  state,
-}: {
-  visit: Visit;
-  sitting: SittingDeadlines;
-  state: FormState;
-}) {
+function OneSitting({ visit, sitting }: { visit: Visit; sitting: SittingDeadlines }): VNode {
   const { lang } = visit;
   const w = inLang(deadlineWords, lang);
   const base = `/conseil/seances/${sitting.slug}`;
@@ -98,7 +86,7 @@ function OneSitting({
       </p>
       <DeadlineTable visit={visit} caption={w.ofSitting(sitting.title[lang])} deadlines={sitting.deadlines} />
       {mayWithAny(visit.viewer, recordPermissions, 'act.transmit', visit.viewer.acting?.organisationId) && (
-        <SendingForm visit={visit} sitting={sitting} state={state} />
+        <sendingForm.Form visit={visit} thing={sitting.slug} />
       )}
       {sitting.acts.map((act) => (
         <section key={act.slug} class="stack" aria-labelledby={`a-${act.slug}`}>
@@ -119,40 +107,5 @@ function OneSitting({
         </section>
       ))}
     </section>
-  );
-}
-
-function SendingForm({
-  visit,
-  sitting,
-  state,
-}: {
-  visit: Visit;
-  sitting: SittingDeadlines;
-  state: FormState;
-}) {
-  const { lang } = visit;
-  const w = inLang(deadlineWords, lang);
-  const shared = { state, sentences: recordSentences(lang) };
-  return (
-    <details class="panel" open={state.faults.length > 0}>
-      <summary>{w.sendTitle}</summary>
-      <form class="form" method="post" action={visit.href(`/conseil/seances/${sitting.slug}/communications`)}>
-        <IdempotencyKey visit={visit} />
-        <SelectField
-          {...shared}
-          name="what"
-          label={w.sendWhat}
-          choices={[
-            { value: 'examined_list', label: w.examined_list },
-            { value: 'minutes', label: w.minutes },
-          ]}
-        />
-        <TextField {...shared} name="sentOn" label={w.sentOn} type="date" width="short" />
-        <button class="button" data-kind="secondary" type="submit">
-          {w.recordSending}
-        </button>
-      </form>
-    </details>
   );
 }

@@ -26,14 +26,17 @@ export const showExamined: Screen = async (visit) => {
     title: w.listed,
     description: w.listedLead,
     crumbs: recordCrumbs(visit, sitting),
+    heading: {
+      kicker: sitting.title[visit.lang],
+      lead: w.listedLead,
+      details: (
+        <>
+          <p>{onlineLine(sitting, visit.lang)}</p>
+        </>
+      ),
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{sitting.title[visit.lang]}</p>
-          <h1>{w.listed}</h1>
-          <p class="lead">{w.listedLead}</p>
-          <p>{onlineLine(sitting, visit.lang)}</p>
-        </header>
         <div class="row no-print">
           <a class="button" href={visit.href(addressOf(sitting, '/deliberations-examinees.pdf'))}>
             {w.pdf}

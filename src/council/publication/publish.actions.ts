@@ -1,6 +1,5 @@
 import { addPiece } from '#evidence/writes.ts';
-import { claimOnce } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { type Lang, languages } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -8,6 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
@@ -55,15 +55,10 @@ export async function publishAct(
   const at = ctx.now();
   const author = { name: given.author, capacity: given.capacity };
   const files = await keepFiles(ctx, act, publishedUnder(known, author, at), draw);
-  return record<null, RecordRefused>(
-    ctx,
-    {
-      event: 'deliberation.published',
-      subject: extractSubject(act.id),
-      data: { sha256: Object.fromEntries(files.map((file) => [file.lang, file.sha256])) },
-    },
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<null, RecordRefused>(ctx, {
+    allowed: those(recordPermissions, 'act.transmit'),
+    once: given.once,
+    work: async (tx) => {
       await tx
         .withTables<RecordTables>()
         .insertInto('council.act_publication')
@@ -77,8 +72,13 @@ export async function publishAct(
       for (const file of files) await addFile(tx, act, file, { at, addedBy: `person/${viewer.personId}` });
       return ok(null);
     },
-    recordConstraints,
-  );
+    events: {
+      event: 'deliberation.published',
+      subject: extractSubject(act.id),
+      data: { sha256: Object.fromEntries(files.map((file) => [file.lang, file.sha256])) },
+    },
+    constraints: recordConstraints,
+  });
 }
 
 // The bytes are kept before the rows are written, so that no row ever lacks its file.

@@ -1,73 +1,87 @@
 import { currentCheckpoint, withCheckpoint } from '#journal/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import type { Result } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
-import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { recordPermissions } from '../core/permissions.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
-import type { RecordRefused } from '../minutes/checks.rules.ts';
-import { isDone, recordSentences } from '../minutes/messages.ts';
+import { recordRefusals } from '../minutes/messages.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
-import { onceOf } from '../sittings/request.page.ts';
 import { extractCheckpoint } from './checkpoint.queries.ts';
 import { extractOf, extractPdf } from './extract.component.ts';
 import { deadlineWords } from './messages.ts';
-import type { ActPublicity } from './publicity.rules.ts';
 import { type DrawExtract, publishAct } from './publish.actions.ts';
 import { findPublicity, readPublishedExtract } from './queries.ts';
 import { PublicityStamp, PublishedFile } from './stamp.component.tsx';
 import { recordTransmission } from './transmission.actions.ts';
 
-/** GET /conseil/deliberations/:slug/publicite: what is recorded, and the two forms of the secretariat of that assembly. */
-export const showPublicity: Screen = async (visit) => draw(visit, await ownAct(visit), untouched, 200);
+const transmissionForm = declareForm({
+  load: async (visit) => {
+    const act = await ownAct(visit);
+    return { act, publicity: await findPublicity(visit.ctx, act.id) };
+  },
+  form: ({ lang }, { act, publicity: { transmissions, sentOn, receivedOn, receipt } }) => {
+    const w = inLang(deadlineWords, lang);
+    return {
+      path: `${addressOf(act)}/transmission`,
+      intro: w.transmitHint,
+      hidden: { rank: String(transmissions) },
+      values: { sentOn, receivedOn, receipt },
+      questions: [
+        { kind: 'day', name: 'sentOn', label: w.sentOn },
+        { kind: 'day', name: 'receivedOn', label: w.receivedOn, optional: true },
+        { kind: 'text', name: 'receipt', label: w.receipt, hint: w.receiptHint, optional: true },
+      ],
+      button: { label: w.recordTransmission, kind: 'secondary' },
+    };
+  },
+  act: ({ ctx, viewer }, { act }, { form, once }) =>
+    recordTransmission(ctx, viewer, {
+      slug: act.slug,
+      sentOn: form.text('sentOn'),
+      receivedOn: form.text('receivedOn'),
+      receipt: form.text('receipt'),
+      rank: /^\d{1,4}$/.test(form.text('rank')) ? Number(form.text('rank')) : 0,
+      once,
+    }),
+  refusals: recordRefusals,
+  back: (_visit, { act }) => addressOf(act),
+});
+
+const publicationForm = declareForm({
+  load: ownAct,
+  form: ({ lang }, act) => {
+    const w = inLang(deadlineWords, lang);
+    return {
+      path: `${addressOf(act)}/publication`,
+      intro: w.publishHint,
+      questions: [
+        { kind: 'text', name: 'author', label: w.author, maxlength: 200 },
+        { kind: 'text', name: 'capacity', label: w.capacity, hint: w.capacityHint, maxlength: 200 },
+      ],
+      button: w.publish,
+    };
+  },
+  act: async ({ ctx, viewer }, act, { form, once }) => {
+    const given = { slug: act.slug, author: form.text('author'), capacity: form.text('capacity'), once };
+    const checkpoint = (await extractCheckpoint(ctx, act.id)) ?? (await currentCheckpoint(ctx));
+    const drawExtract: DrawExtract = (lang, published, publicity) =>
+      renderPdf(withCheckpoint(extractPdf(extractOf(lang, published, publicity)), checkpoint));
+    return publishAct(ctx, viewer, given, drawExtract);
+  },
+  refusals: recordRefusals,
+  back: (_visit, act) => addressOf(act),
+});
 
 /** POST …/publicite/transmission: sent to the préfecture, received there. */
-export const postTransmission: Screen = async (visit) => {
-  const act = await ownAct(visit);
-  const form = await visit.form();
-  const given = {
-    slug: act.slug,
-    sentOn: form.text('sentOn'),
-    receivedOn: form.text('receivedOn'),
-    receipt: form.text('receipt'),
-    rank: /^\d{1,4}$/.test(form.text('rank')) ? Number(form.text('rank')) : 0,
-    once: await onceOf(visit),
-  };
-  return answer(visit, act, await recordTransmission(visit.ctx, visit.viewer, given));
-};
+export const postTransmission: Screen = transmissionForm.postOn(showPublicity);
 
 /** POST …/publicite/publication: put online now, under this author. */
-export const postPublication: Screen = async (visit) => {
-  const act = await ownAct(visit);
-  const form = await visit.form();
-  const given = {
-    slug: act.slug,
-    author: form.text('author'),
-    capacity: form.text('capacity'),
-    once: await onceOf(visit),
-  };
-  const checkpoint = (await extractCheckpoint(visit.ctx, act.id)) ?? (await currentCheckpoint(visit.ctx));
-  const drawExtract: DrawExtract = (lang, published, publicity) =>
-    renderPdf(withCheckpoint(extractPdf(extractOf(lang, published, publicity)), checkpoint));
-  return answer(visit, act, await publishAct(visit.ctx, visit.viewer, given, drawExtract));
-};
-
-async function answer(
-  visit: Visit,
-  act: Deliberation,
-  done: Result<unknown, RecordRefused>,
-): Promise<Response> {
-  if (done.ok || isDone(done.refusals)) return redirect(visit, addressOf(act));
-  const { values } = await visit.form();
-  return draw(visit, act, { values, faults: done.refusals }, 422);
-}
+export const postPublication: Screen = publicationForm.postOn(showPublicity);
 
 function addressOf(act: Pick<Deliberation, 'slug'>): string {
   return `/conseil/deliberations/${act.slug}/publicite`;
@@ -81,7 +95,9 @@ async function ownAct(visit: Visit): Promise<Deliberation> {
   return act;
 }
 
-async function draw(from: Visit, act: Deliberation, state: FormState, status: number): Promise<Response> {
+/** GET /conseil/deliberations/:slug/publicite: what is recorded, and the two forms of the secretariat of that assembly. */
+export async function showPublicity(from: Visit): Promise<Response> {
+  const act = await ownAct(from);
   const visit = { ...from, path: addressOf(act) };
   const { lang } = visit;
   const w = inLang(deadlineWords, lang);
@@ -89,96 +105,31 @@ async function draw(from: Visit, act: Deliberation, state: FormState, status: nu
   const file = await readPublishedExtract(visit.ctx, act.id, lang);
   return page(visit, {
     title: w.publicity,
-    status,
     crumbs: [
       { path: '/conseil/deliberations', label: w.deliberations },
       { path: `/conseil/deliberations/${act.slug}`, label: act.title[lang] },
     ],
+    heading: { kicker: act.title[lang], lead: w.publicityLead },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{act.title[lang]}</p>
-          <h1>{w.publicity}</h1>
-          <p class="lead">{w.publicityLead}</p>
-        </header>
-        {act.standing === 'rehearsal' && (
-          <div class="notice" data-kind="info">
-            <p>{w.rehearsal}</p>
-          </div>
-        )}
-        <ErrorSummary lang={lang} state={state} sentences={recordSentences(lang)} />
+        {act.standing === 'rehearsal' && <Notice kind="info" text={w.rehearsal} />}
         <PublicityStamp visit={visit} publicity={publicity} />
         {file !== null && <PublishedFile visit={visit} slug={act.slug} file={file} />}
-        {publicity.publishedAt === null && <PublicationForm visit={visit} state={state} />}
-        <TransmissionForm visit={visit} publicity={publicity} state={state} />
+        {publicity.publishedAt === null && (
+          <section class="panel" aria-labelledby="publication">
+            <h2 class="panel-title" id="publication">
+              {w.publishTitle}
+            </h2>
+            <publicationForm.Form visit={visit} thing={act} />
+          </section>
+        )}
+        <section class="panel" aria-labelledby="transmission">
+          <h2 class="panel-title" id="transmission">
+            {w.transmitTitle}
+          </h2>
+          <transmissionForm.Form visit={visit} thing={{ act, publicity }} />
+        </section>
       </>
     ),
   });
-}
-
-function PublicationForm({ visit, state }: { visit: Visit; state: FormState }) {
-  const w = inLang(deadlineWords, visit.lang);
-  const shared = { state, sentences: recordSentences(visit.lang) };
-  return (
-    <section class="panel" aria-labelledby="publication">
-      <h2 class="panel-title" id="publication">
-        {w.publishTitle}
-      </h2>
-      <p>{w.publishHint}</p>
-      <form class="form" method="post" action={visit.href(`${visit.path}/publication`)}>
-        <IdempotencyKey visit={visit} />
-        <TextField {...shared} name="author" label={w.author} maxlength={200} />
-        <TextField {...shared} name="capacity" label={w.capacity} hint={w.capacityHint} maxlength={200} />
-        <button class="button" type="submit">
-          {w.publish}
-        </button>
-      </form>
-    </section>
-  );
-}
-
-function TransmissionForm({
-  visit,
-  publicity,
-  state,
-}: {
-  visit: Visit;
-  publicity: ActPublicity;
-  state: FormState;
-}) {
-  const w = inLang(deadlineWords, visit.lang);
-  const shared = { state, sentences: recordSentences(visit.lang) };
-  const day = { type: 'date', width: 'short' } as const;
-  return (
-    <section class="panel" aria-labelledby="transmission">
-      <h2 class="panel-title" id="transmission">
-        {w.transmitTitle}
-      </h2>
-      <p>{w.transmitHint}</p>
-      <form class="form" method="post" action={visit.href(`${visit.path}/transmission`)}>
-        <IdempotencyKey visit={visit} />
-        <input type="hidden" name="rank" value={publicity.transmissions} />
-        <TextField {...shared} {...day} name="sentOn" label={w.sentOn} value={publicity.sentOn ?? ''} />
-        <TextField
-          {...shared}
-          {...day}
-          name="receivedOn"
-          label={w.receivedOn}
-          optional={w.optional}
-          value={publicity.receivedOn ?? ''}
-        />
-        <TextField
-          {...shared}
-          name="receipt"
-          label={w.receipt}
-          hint={w.receiptHint}
-          optional={w.optional}
-          value={publicity.receipt ?? ''}
-        />
-        <button class="button" type="submit">
-          {w.recordTransmission}
-        </button>
-      </form>
-    </section>
-  );
 }

@@ -1,10 +1,10 @@
-import { claimOnce } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { isPlainDate } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
@@ -45,15 +45,10 @@ export async function recordTransmission(
   const refusals = [...refusalsOf(given, act.date, civilDay(at))];
   if (refusals.length > 0) return refuse(...refusals);
   const received = given.receivedOn === '' ? null : { on: given.receivedOn, receipt: given.receipt };
-  return record<null, RecordRefused>(
-    ctx,
-    {
-      event: received === null ? 'deliberation.transmitted' : 'deliberation.received_by_prefecture',
-      subject: `council/deliberation/${act.id}`,
-      data: { sentOn: given.sentOn, receivedOn: received?.on ?? null, receipt: received?.receipt ?? null },
-    },
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<null, RecordRefused>(ctx, {
+    allowed: those(recordPermissions, 'act.transmit'),
+    once: given.once,
+    work: async (tx) => {
       await tx
         .withTables<RecordTables>()
         .insertInto('council.act_transmission')
@@ -68,8 +63,13 @@ export async function recordTransmission(
         .execute();
       return ok(null);
     },
-    recordConstraints,
-  );
+    events: {
+      event: received === null ? 'deliberation.transmitted' : 'deliberation.received_by_prefecture',
+      subject: `council/deliberation/${act.id}`,
+      data: { sentOn: given.sentOn, receivedOn: received?.on ?? null, receipt: received?.receipt ?? null },
+    },
+    constraints: recordConstraints,
+  });
 }
 
 function* refusalsOf(given: Transmission, decidedOn: string | null, today: string): Generator<RecordRefused> {
@@ -105,7 +105,7 @@ export function recordSending(
   },
 ): Promise<RecordActed> {
   if (!may(viewer, recordPermissions, 'act.transmit')) throw new Stop('NOT_FOUND');
-  return inRecord(ctx, viewer, given, async (tx, { sitting }, at) => {
+  return inRecord(ctx, viewer, 'act.transmit', given, async (tx, { sitting }, at) => {
     const { closedAt } = momentsOf(sitting);
     const { adoption } = await readMinutesLife(tx, sitting.id);
     const refusals: RecordRefused[] = [];

@@ -1,5 +1,5 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -9,6 +9,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { enterOrganisation, enterPerson, entrustMandate } from '#people/writes.ts';
 import { lockSittingSlugs } from '../agenda/agenda.writes.ts';
@@ -92,11 +93,10 @@ export async function createRehearsalAssembly(
   const { profile } = real;
   const statutes =
     profile === 'association' ? statutesOf(await readRules(ctx.db.withTables<ProfileTables>(), real)) : null;
-  const done = await record<{ slug: string; events: JournalEvent[] }, RehearsalObjection>(
-    ctx,
-    (made) => made.events,
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  const done = await runAction<{ slug: string; events: JournalEvent[] }, RehearsalObjection>(ctx, {
+    allowed: those(memberPermissions, 'assembly.create'),
+    once,
+    work: async (tx) => {
       const organisationId = await enterOrganisation(tx, { slug, name, kind: 'council' }, at);
       await storeAssembly(tx, {
         id,
@@ -131,11 +131,11 @@ export async function createRehearsalAssembly(
       events.push(sittingEvent(sitting, 'sitting.convened', { standing: 'rehearsal' }));
       return ok({ slug: sitting.slug, events });
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    events: (made) => made.events,
+    constraints: {
       organisation_slug_key: { field: null, code: 'REHEARSAL_EXISTS' },
     },
-  );
+  });
   return done.ok ? ok(done.value.slug) : done;
 }
 

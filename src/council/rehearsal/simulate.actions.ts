@@ -1,9 +1,10 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { councilPermissions } from '../core/permissions.ts';
 import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
@@ -31,13 +32,15 @@ export function simulateBallots(
   given: SimulatedBallots,
 ): Promise<Result<readonly JournalEvent[], Refused>> {
   const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
+  return runAction(ctx, {
+    allowed: those(councilPermissions, 'sitting.conduct'),
+    once: given.once,
+    lock: async (tx) => {
       const sitting = await lockSitting(tx, viewer, given.slug, at);
       const item = found(itemAt(sitting, given.rank));
-      await claimOnce(tx, given.once, at);
+      return { sitting, item };
+    },
+    work: async (tx, { sitting, item }): Promise<Result<readonly JournalEvent[], Refused>> => {
       const vote = lastVote(item);
       const refusals = [...simulateBallotsRefusals(sitting, vote, viewer)];
       if (refusals.length > 0 || !vote) return refuse(...refusals);
@@ -47,8 +50,9 @@ export function simulateBallots(
       const numbers = seats.map((seat) => seat.number).toReversed();
       return ok([sittingEvent(sitting, 'ballots.simulated', { vote: vote.id, seats: numbers })]);
     },
-    sittingConstraints,
-  );
+    events: (events) => events,
+    constraints: sittingConstraints,
+  });
 }
 
 async function storeSimulatedBallots(

@@ -1,11 +1,11 @@
-import { claimOnce } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { lockSittingSlugs } from '../agenda/agenda.writes.ts';
 import { storePresenceCode } from '../attendance/presence.actions.ts';
 import { councilPermissions } from '../core/permissions.ts';
@@ -131,18 +131,18 @@ export async function startRehearsal(
   if (!acting || !may(viewer, councilPermissions, 'rehearsal.start'))
     return refuse({ code: 'ROLE_NOT_ALLOWED' });
   const at = ctx.now();
-  const done = await record<{ id: string; slug: string }, Refused>(
-    ctx,
-    (made) => sittingEvent(made, 'sitting.convened', { standing: 'rehearsal' }),
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  const done = await runAction<{ id: string; slug: string }, Refused>(ctx, {
+    allowed: those(councilPermissions, 'rehearsal.start'),
+    once,
+    work: async (tx) => {
       const hall = await rehearsalHall(tx, acting.organisationId, civilDay(at));
       if (!hall) return refuse<Refused>({ code: 'REHEARSAL_ONLY' });
       await lockSittingSlugs(tx);
       return ok(await storeRehearsal(tx, { ...hall, idFor: () => newId(at) }, at));
     },
-    sittingConstraints,
-  );
+    events: (made) => sittingEvent(made, 'sitting.convened', { standing: 'rehearsal' }),
+    constraints: sittingConstraints,
+  });
   return done.ok ? ok(done.value.slug) : done;
 }
 

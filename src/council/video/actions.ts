@@ -1,8 +1,8 @@
-import { claimOnce } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { readSemesterReading } from '../assemblies/profile.queries.ts';
 import { convocationPermissions } from '../core/permissions.ts';
@@ -35,11 +35,10 @@ export function chooseSemester(
   if (!acting || !may(viewer, convocationPermissions, 'semester.choose')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   let subject = '';
-  return record<SemesterReading, SemesterFault>(
-    ctx,
-    (reading) => ({ event: 'semester.reading_kept', subject, data: { reading } }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<SemesterReading, SemesterFault>(ctx, {
+    allowed: those(convocationPermissions, 'semester.choose'),
+    once: given.once,
+    work: async (tx) => {
       const db = tx.withTables<ProfileTables>();
       const row = await db
         .selectFrom('council.assembly')
@@ -59,8 +58,9 @@ export function chooseSemester(
         .execute();
       return ok(reading);
     },
-    semesterConstraints,
-  );
+    events: (reading) => ({ event: 'semester.reading_kept', subject, data: { reading } }),
+    constraints: semesterConstraints,
+  });
 }
 
 /**
@@ -74,15 +74,17 @@ export function keepBroadcast(
 ): Promise<Result<readonly (keyof BroadcastNow)[], BroadcastFault>> {
   const at = ctx.now();
   let subject = '';
-  return record<readonly (keyof BroadcastNow)[], BroadcastFault>(
-    ctx,
-    (changed) => ({ event: 'sitting.broadcast_given', subject, data: { changed: [...changed] } }),
-    async (tx) => {
+  return runAction(ctx, {
+    allowed: those(convocationPermissions, 'broadcast.keep'),
+    once: given.once,
+    lock: async (tx) => {
       const sitting = await lockSitting(tx, viewer, given.slug, at);
       if (!may(viewer, convocationPermissions, 'broadcast.keep', sitting.assembly.organisationId))
         throw new Stop('NOT_FOUND');
+      return sitting;
+    },
+    work: async (tx, sitting): Promise<Result<readonly (keyof BroadcastNow)[], BroadcastFault>> => {
       subject = `council/${sitting.state === 'drafted' ? 'draft' : 'sitting'}/${sitting.id}`;
-      await claimOnce(tx, given.once, at);
       const faults = broadcastFaults(sitting, given.typed);
       if (faults.length > 0) return refuse(...faults);
       const changed = broadcastChanges(sitting.broadcast, given.typed);
@@ -97,6 +99,7 @@ export function keepBroadcast(
       }
       return ok(changed);
     },
-    broadcastConstraints,
-  );
+    events: (changed) => ({ event: 'sitting.broadcast_given', subject, data: { changed: [...changed] } }),
+    constraints: broadcastConstraints,
+  });
 }

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { broadcastShown, mustBroadcast } from '../sittings/broadcast.rules.ts';
@@ -38,14 +39,13 @@ export function BroadcastDesk({ visit, sitting }: Given) {
   const path = visit.href(`/conseil/seances/${sitting.slug}/diffusion`);
   if (sitting.broadcast.live === null && mustBroadcast(sitting) && sitting.state === 'convened')
     return (
-      <div class="notice" data-kind="warning">
-        <p>{w.missing}</p>
+      <Notice kind="warning" text={w.missing}>
         <p>
           <a class="button" href={path}>
             {w.give}
           </a>
         </p>
-      </div>
+      </Notice>
     );
   return (
     <p>

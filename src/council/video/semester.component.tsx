@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { citation } from '../core/wording.rules.ts';
 import { semesterNames } from '../law/profile.messages.ts';
 import type { SemesterState } from '../law/semester.rules.ts';
@@ -24,14 +25,8 @@ export function SemesterNotice({ visit, found }: { visit: Visit; found: Semester
   return (
     <section class="stack" aria-labelledby="semester">
       <h2 id="semester">{w.semesterTitle}</h2>
-      {ended && (
-        <div class="notice" data-kind="error">
-          <p>{w.endedWithout(ended.from, ended.to)}</p>
-        </div>
-      )}
-      <div class="notice" data-kind={kinds[answer.state]}>
-        <p>{w.semester(answer)}</p>
-      </div>
+      {ended && <Notice kind="error" text={w.endedWithout(ended.from, ended.to)} />}
+      <Notice kind={kinds[answer.state]} text={w.semester(answer)} />
       <p>
         {w.reading}
         {colon}

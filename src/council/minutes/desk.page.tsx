@@ -1,10 +1,8 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { type FormState, untouched } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { recordPermissions } from '../core/permissions.ts';
@@ -13,7 +11,8 @@ import { memberName } from '../model/member-list.rules.ts';
 import { memberBy, minutesOf } from './build.rules.ts';
 import { fieldArticles, type MinutesFault, type MinutesField, minutesFaults } from './checks.rules.ts';
 import { DocumentBlocks } from './document-blocks.component.tsx';
-import { fieldWords, recordSentences, recordWords } from './messages.ts';
+import { settlingForm, signatureForm } from './forms.page.ts';
+import { fieldWords, recordWords } from './messages.ts';
 import type { MinutesFound } from './queries.ts';
 import { minutesText } from './text.rules.ts';
 
@@ -249,25 +248,11 @@ function Versions({ visit, found, writes }: Props & { writes: boolean }) {
         ))}
       </ul>
       {writes && (
-        <form class="stack" method="post" action={visit.href(`${base}/projet`)}>
-          <IdempotencyKey visit={visit} />
-          <input type="hidden" name="version" value={versions.length} />
-          <p>{w.settleHint}</p>
-          {ready ? (
-            <button class="button" type="submit">
-              {w.settle}
-            </button>
-          ) : (
-            <>
-              <button class="button" type="button" aria-disabled="true" aria-describedby="settle-blocked">
-                {w.settle}
-              </button>
-              <p class="blocked-reason" id="settle-blocked">
-                {w.settleBlocked}
-              </p>
-            </>
-          )}
-        </form>
+        <settlingForm.Form
+          visit={visit}
+          thing={found}
+          button={{ label: w.settle, blocked: ready ? undefined : w.settleBlocked }}
+        />
       )}
       {versions.length > 0 && adoption === null && (
         <p>
@@ -281,49 +266,20 @@ function Versions({ visit, found, writes }: Props & { writes: boolean }) {
 }
 
 /** The signatures still to come, one form each. Nothing before the adoption, nor once all are there. */
-export function MinutesSignatures({
-  visit,
-  found,
-  state,
-}: {
-  visit: Visit;
-  found: MinutesFound;
-  state: FormState;
-}) {
+export function MinutesSignatures({ visit, found }: Props): VNode | null {
   const { lang } = visit;
   const w = inLang(recordWords, lang);
   if (found.life.adoption === null || found.due.length === 0) return null;
   const member = memberBy(found.record);
-  const sentences = recordSentences(lang);
-  const action = visit.href(`/conseil/seances/${found.record.sitting.slug}/proces-verbal/signatures`);
   return (
     <section class="panel" aria-labelledby="signatures">
       <h2 class="panel-title" id="signatures">
         {w.signatures}
       </h2>
       <p>{w.signaturesHint}</p>
-      <ErrorSummary lang={lang} state={state} sentences={sentences} />
       {found.due.map((one) => {
-        const who = member(one.seatId);
-        const mine = state.values['who'] === `${one.capacity}-${who.seat}`;
-        return (
-          <form key={`${one.capacity}-${one.seatId}`} class="form" method="post" action={action}>
-            <IdempotencyKey visit={visit} />
-            <input type="hidden" name="who" value={`${one.capacity}-${who.seat}`} />
-            <TextField
-              state={mine ? state : untouched}
-              sentences={sentences}
-              // Several forms, one page: each field keeps an id of its own.
-              name={`signedOn-${one.capacity}-${who.seat}`}
-              label={w.signedOn(memberName(who, lang), w[one.capacity])}
-              type="date"
-              width="short"
-            />
-            <button class="button" data-kind="secondary" type="submit">
-              {w.recordSignature}
-            </button>
-          </form>
-        );
+        const who = `${one.capacity}-${member(one.seatId).seat}`;
+        return <signatureForm.Form key={who} visit={visit} thing={{ found, who }} />;
       })}
     </section>
   );

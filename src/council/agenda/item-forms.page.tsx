@@ -1,0 +1,162 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { refuse } from '#kit/base/result.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { readFields, refusalsIn } from '../core/form.rules.ts';
+import { type Draft, type DraftItem, type NoteVersion, noteOf } from '../model/draft.rules.ts';
+import { noteForm } from './form.rules.ts';
+import { PieceLine } from './item.component.tsx';
+import { attachItemPiece, withdrawItemPiece, writeNote } from './items.actions.ts';
+import { preparationWords } from './messages.ts';
+import { draftOf, itemOf, preparationPath } from './request.page.ts';
+
+export interface DraftedItem {
+  readonly draft: Draft;
+  readonly item: DraftItem;
+}
+
+type ItemProps = DraftedItem & { readonly visit: Visit };
+
+export async function loadItem(visit: Visit): Promise<DraftedItem> {
+  const draft = await draftOf(visit);
+  return { draft, item: itemOf(visit, draft) };
+}
+
+export function itemPath({ draft, item }: DraftedItem, rest = ''): string {
+  return preparationPath(draft.slug, `/points/${item.id}${rest}`);
+}
+
+const refusals = refusalsIn(preparationWords);
+
+export const itemNoteForm: DeclaredForm<DraftedItem> = declareForm({
+  load: loadItem,
+  form: (visit, drafted) => {
+    const w = inLang(preparationWords, visit.lang);
+    const last = noteOf(drafted.item);
+    return {
+      path: itemPath(drafted, '/note'),
+      hidden: { basedOn: String(last?.version ?? 0) },
+      values: { text: last?.text },
+      questions: [{ kind: 'long', name: 'text', label: w.noteText, lines: 12, maxlength: 50_000 }],
+      button: { label: w.saveNote, kind: 'secondary' },
+      beside: last && <p class="muted">{versionLine(visit, last)}</p>,
+    };
+  },
+  act: async ({ ctx, viewer }, { draft, item }, { form, once }) => {
+    const read = readFields(form, noteForm, refusals);
+    if (!read.ok) return read;
+    return await writeNote(ctx, viewer, { slug: draft.slug, itemId: item.id, ...read.value, once });
+  },
+  refusals,
+  back: (_visit, drafted) => itemPath(drafted, '#note'),
+});
+
+export const pieceForm: DeclaredForm<DraftedItem> = declareForm({
+  load: loadItem,
+  fileField: 'file',
+  files: { maxBytes: 20_000_000, allowed: ['pdf', 'odt', 'docx', 'xlsx', 'ods', 'png', 'jpeg', 'csv'] },
+  form: ({ lang }, drafted) => {
+    const w = inLang(preparationWords, lang);
+    const accept = '.pdf,.odt,.docx,.ods,.xlsx,.csv,.png,.jpg,.jpeg';
+    return {
+      path: itemPath(drafted, '/pieces'),
+      // The browser shows the progress of a long upload.
+      data: { turbo: 'false' },
+      questions: [{ kind: 'files', name: 'file', label: w.file, hint: w.fileHint, accept }],
+      button: { label: w.attach, kind: 'secondary' },
+    };
+  },
+  act: async ({ ctx, viewer }, { draft, item }, { files: [file], once }) =>
+    file
+      ? await attachItemPiece(ctx, viewer, { slug: draft.slug, itemId: item.id, file, once })
+      : refuse({ field: 'file', code: 'FILE_MISSING' as const }),
+  refusals,
+  back: (_visit, drafted) => itemPath(drafted, '#pieces'),
+});
+
+export const pieceRemovalForm: DeclaredForm<DraftedItem & { readonly pieceId: string }> = declareForm({
+  load: async (visit) => ({ ...(await loadItem(visit)), pieceId: visit.params['piece'] ?? '' }),
+  form: ({ lang }, drafted) => ({
+    path: itemPath(drafted, `/pieces/${drafted.pieceId}/retrait`),
+    button: { label: preparationWords.remove[lang], kind: 'quiet' },
+  }),
+  act: ({ ctx, viewer }, { draft, item, pieceId }, { once }) =>
+    withdrawItemPiece(ctx, viewer, { slug: draft.slug, itemId: item.id, pieceId, once }),
+  refusals,
+  back: (_visit, drafted) => itemPath(drafted, '#pieces'),
+});
+
+/** The explanatory note of an item and its earlier versions. `refused`: the saved text is shown beside the typed one. */
+export function DraftNote({ visit, draft, item, refused }: ItemProps & { readonly refused: boolean }): VNode {
+  const w = inLang(preparationWords, visit.lang);
+  const { profile } = draft.assembly;
+  const drafted = draft.state === 'drafted';
+  const last = noteOf(item);
+  return (
+    <section class="panel stack" id="note" aria-labelledby="note-title">
+      <h2 class="panel-title" id="note-title">
+        {w.note}
+      </h2>
+      <p class="muted">{profile === 'commune_under_3500' ? w.noteSmallCommune : w.noteLead}</p>
+      {last && !drafted && <TypedText text={last.text} />}
+      {drafted && <itemNoteForm.Form visit={visit} thing={{ draft, item }} />}
+      {refused && last && (
+        <details open>
+          <summary>{w.noteTheirs}</summary>
+          <TypedText text={last.text} />
+        </details>
+      )}
+      {item.notes.length > 1 && (
+        <details>
+          <summary>{w.noteEarlier}</summary>
+          {item.notes
+            .slice(0, -1)
+            .toReversed()
+            .map((note) => (
+              <article key={note.version}>
+                <h3>{versionLine(visit, note)}</h3>
+                <TypedText text={note.text} />
+              </article>
+            ))}
+        </details>
+      )}
+    </section>
+  );
+}
+
+function versionLine(visit: Visit, note: NoteVersion): string {
+  return preparationWords.noteVersion[visit.lang](note.version, formatInstant(note.at, visit.lang));
+}
+
+/** The pieces of an item being prepared: what is attached, how to withdraw it, how to attach one more. */
+export function DraftPieces({ visit, draft, item }: ItemProps): VNode {
+  const w = inLang(preparationWords, visit.lang);
+  return (
+    <section class="panel stack" id="pieces" aria-labelledby="pieces-title">
+      <h2 class="panel-title" id="pieces-title">
+        {w.pieces}
+      </h2>
+      <p class="muted">{w.piecesLead}</p>
+      {item.pieces.length === 0 && <p>{w.piecesNone}</p>}
+      {item.pieces.map((piece) => (
+        <div key={piece.id}>
+          <ul class="pieces">
+            <PieceLine visit={visit} piece={piece} path={`${visit.path}/pieces/${piece.id}`} />
+          </ul>
+          {draft.state === 'drafted' && (
+            <pieceRemovalForm.Form
+              visit={visit}
+              thing={{ draft, item, pieceId: piece.id }}
+              about={piece.filename}
+            />
+          )}
+        </div>
+      ))}
+      {draft.state === 'drafted' && <pieceForm.Form visit={visit} thing={{ draft, item }} />}
+    </section>
+  );
+}
