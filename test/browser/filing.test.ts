@@ -60,11 +60,11 @@ test('with scripts off, everything missing is left blank with a reason, then fil
     const address = (await missing.getAttribute('href')) ?? '';
     await missing.click();
     if (address.includes('/questions/')) {
-      await lead.getByLabel('Raison du blanc').fill('Pas encore connu');
+      await lead.getByLabel('Raison de l’absence de réponse').fill('Pas encore connu');
       await lead.getByRole('button', { name: 'Laisser vide' }).click();
     } else if (address.includes('/chiffres/')) {
       await lead.getByLabel('Aucun').check();
-      await lead.getByLabel('Raison du blanc').fill('Introuvable');
+      await lead.getByLabel('Raison de l’absence de réponse').fill('Introuvable');
       await lead.getByRole('button', { name: 'Enregistrer' }).click();
     } else {
       const slot = address.slice(address.indexOf('#') + 1);
@@ -78,7 +78,7 @@ test('with scripts off, everything missing is left blank with a reason, then fil
   await lead.goto(`${app.url}${file}/depot`);
   await lead.getByLabel('J’atteste').check();
   await lead.getByRole('button', { name: 'Déposer' }).click();
-  await lead.getByRole('heading', { name: 'Version 1, figée' }).waitFor();
+  await lead.getByRole('heading', { name: 'Version 1 déposée' }).waitFor();
   const reader = await enter('programme-office');
   await reader.goto(lead.url());
   assert.deepEqual(await axeViolations(reader), []);

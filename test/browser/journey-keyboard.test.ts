@@ -40,7 +40,7 @@ async function leaveBlank({ page, heading, reads }: Walker, keys: Keyboard, name
   }
   await heading(name);
   if (page.url().includes('/questions/')) {
-    await keys.types('Raison du blanc', 'Pas encore travaillé');
+    await keys.types('Raison de l’absence de réponse', 'Pas encore travaillé');
     await keys.enters('button', 'Laisser vide');
     await reads('Enregistré le');
     return;
@@ -50,7 +50,7 @@ async function leaveBlank({ page, heading, reads }: Walker, keys: Keyboard, name
   // From the first choice, the arrow up leads round to the last: « aucun ».
   if ((await radios.count()) > 1) await page.keyboard.press('ArrowUp');
   assert.ok(await radios.last().isChecked());
-  await keys.types('Raison du blanc', 'Aucune source ne le compte');
+  await keys.types('Raison de l’absence de réponse', 'Aucune source ne le compte');
   await keys.enters('button', 'Enregistrer');
   await heading(/^Dossier : /);
 }
@@ -92,7 +92,7 @@ test('a candidature is answered, left blank with reasons, checked and filed by k
   await walker.heading('Déposer le dossier');
   await keys.ticks('checkbox', /^J’atteste/);
   await keys.enters('button', 'Déposer');
-  await walker.heading('Version 1, figée');
+  await walker.heading('Version 1 déposée');
 });
 
 test('a sitting is opened, an item put to the vote, a ballot cast and the result proclaimed by keyboard alone', async () => {

@@ -28,11 +28,8 @@ export async function twoWriteOneFile(street: Street): Promise<void> {
   await lead.presses('Enregistrer');
   await lead.heading('Deux versions de cette réponse');
   const version = (whose: string) => lead.page.getByRole('article').filter({ hasText: whose });
-  assert.match(await wordsOf(version('La vôtre, non enregistrée')), /Les startups mènent la démarche\./);
-  assert.match(
-    await wordsOf(version('Celle qui est enregistrée')),
-    /Les entrepreneurs président le comité\./,
-  );
+  assert.match(await wordsOf(version('Votre version, non enregistrée')), /Les startups mènent la démarche\./);
+  assert.match(await wordsOf(version('La version enregistrée')), /Les entrepreneurs président le comité\./);
   await lead.writes('Réunir les deux', 'Les entrepreneurs président ; les startups mènent.');
   await lead.presses('Enregistrer le texte réuni');
   await lead.ticks('Cette réponse est prête');
@@ -47,14 +44,14 @@ export async function figureIsChosen(street: Street): Promise<void> {
   await editor.follows(/^Compléter le dossier de candidature/);
   await editor.follows('Nombre d’emplois');
   await editor.heading('Nombre d’emplois');
-  await editor.reads('aucun n’est écarté');
+  await editor.reads('Les autres chiffres sont conservés');
   await editor.ticks('environ 30 000 emplois');
   await editor.presses('Enregistrer');
   await editor.heading(/^Dossier : /);
   await editor.follows('Où peut-on expérimenter sur le territoire ?');
   await editor.presses('Laisser vide');
-  await editor.reads('Dites pourquoi vous laissez vide.');
-  await editor.writes('Raison du blanc', 'Les terrains d’essai ne sont pas encore choisis.');
+  await editor.reads('Indiquez pourquoi vous laissez cet élément vide.');
+  await editor.writes('Raison de l’absence de réponse', 'Les terrains d’essai ne sont pas encore choisis.');
   await editor.presses('Laisser vide');
   await editor.reads('Enregistré le');
   await editor.follows('Revenir à la liste');
@@ -129,7 +126,7 @@ export async function leadFiles(street: Street): Promise<void> {
     'Indicateurs sans chiffre ni raison',
   );
   await lead.follows('Dépôt', lead.page.locator('.view-tabs'));
-  await lead.reads('Pas encore : quelque chose n’est ni rempli ni laissé vide avec une raison.');
+  await lead.reads('Avant de déposer, remplissez chaque élément ou indiquez pourquoi il reste vide.');
   assert.equal(await leaveTheRestBlank(lead), 9);
   await lead.reads('Rien ne manque : tout est rempli, ou laissé vide avec une raison.');
   await lead.follows('Aller au dépôt');
@@ -139,13 +136,13 @@ export async function leadFiles(street: Street): Promise<void> {
   await lead.reads('Cochez l’attestation pour déposer.');
   await lead.ticks(/^J’atteste/);
   await lead.presses('Déposer');
-  await lead.heading('Version 1, figée');
+  await lead.heading('Version 1 déposée');
   const download = lead.page.waitForEvent('download');
   await lead.follows(/récépissé/i);
   const receipt = readFileSync(await (await download).path());
   assert.match(receipt.subarray(0, 8).toString('latin1'), /^%PDF-1\./);
 
-  await lead.reads('Le brouillon reste ouvert');
+  await lead.reads('Vous pouvez encore modifier le brouillon');
   await lead.opens(`${file}/dossier/questions/entrepreneurs`);
   await lead.writes('Votre réponse', 'Une suite, pour la version suivante.');
   await lead.reads('Enregistré à');
@@ -166,14 +163,14 @@ async function leaveTheRestBlank(lead: Walker): Promise<number> {
     await missing.first().click();
     await lead.heading(name.trim());
     if (address.includes('/questions/')) {
-      await lead.writes('Raison du blanc', 'Pas encore travaillé');
+      await lead.writes('Raison de l’absence de réponse', 'Pas encore travaillé');
       await lead.presses('Laisser vide');
       await lead.page.waitForFunction(() =>
         document.querySelector('.saved')?.textContent?.includes('Enregistré le'),
       );
     } else {
       await lead.ticks('Aucun : laisser vide avec une raison');
-      await lead.writes('Raison du blanc', 'Aucune source ne le compte');
+      await lead.writes('Raison de l’absence de réponse', 'Aucune source ne le compte');
       await lead.presses('Enregistrer');
       await lead.heading(/^Dossier : /);
     }

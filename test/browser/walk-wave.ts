@@ -21,7 +21,7 @@ export async function teamCompletesItsFile({ street }: Stage, look: Look): Promi
   await lead.opens(`${fileOf('brest')}/depot`);
   await lead.ticks(/^J’atteste/);
   await lead.presses('Déposer');
-  await lead.heading('Version 2, figée');
+  await lead.heading('Version 2 déposée');
 }
 
 /** Grenoble: complete with a contact, exempted from naming a director (F6.12). */
@@ -64,7 +64,7 @@ export async function totemIsAskedAbout({ street }: Stage): Promise<void> {
   await lead.opens(`${fileOf('grenoble')}/depot`);
   await lead.ticks(/^J’atteste/);
   await lead.presses('Déposer');
-  await lead.heading('Version 2, figée');
+  await lead.heading('Version 2 déposée');
   await lead.opens(`${fileOf('grenoble')}/dossier/echanges`);
   await lead.writes('Votre réponse', 'En janvier 2015 : c’est écrit dans la version 2.');
   await lead.presses(/^Répondre/);

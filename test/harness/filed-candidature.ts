@@ -31,7 +31,7 @@ async function explain(lead: Visitor, link: string): Promise<void> {
   }
   const page = await lead.get(link);
   if (link.includes('/questions/'))
-    await lead.submit(page, 'Laisser vide', { 'Raison du blanc': 'Pas encore connu' });
+    await lead.submit(page, 'Laisser vide', { 'Raison de l’absence de réponse': 'Pas encore connu' });
   else {
     const { fields, action } = page.form('Enregistrer');
     await lead.post(action, { ...fields, figure: 'none', reason: 'Introuvable' });

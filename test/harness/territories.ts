@@ -54,7 +54,7 @@ export async function fileEverything(lead: Visitor, file: string): Promise<strin
     if (!link) break;
     const page = await lead.get(link.replace(/#.*/, ''));
     if (link.includes('/questions/'))
-      await lead.submit(page, 'Laisser vide', { 'Raison du blanc': 'Pas encore connu' });
+      await lead.submit(page, 'Laisser vide', { 'Raison de l’absence de réponse': 'Pas encore connu' });
     else if (link.includes('/chiffres/')) {
       const { fields, action } = page.form('Enregistrer');
       await lead.post(action, { ...fields, figure: 'none', reason: 'Introuvable' });

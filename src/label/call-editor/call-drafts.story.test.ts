@@ -11,8 +11,8 @@ story(
     const office = await enter('mandate/programme-office');
     const begun = await office.submit(await office.get(drafts), 'Ouvrir le brouillon', names);
     assert.equal(begun.path, draft);
-    assert.match(begun.text, /3 choses empêchent de publier/);
-    assert.match(begun.text, /C1 › Ce qui est regardé \(français\) : à écrire/);
+    assert.match(begun.text, /3 points à corriger avant de publier/);
+    assert.match(begun.text, /C1 › Points évalués \(français\) : à remplir/);
     await office.submit(begun, 'Ajouter un critère');
     await office.submit(await office.get(`${draft}/cadre`), 'Enregistrer', {
       'À qui l’appel s’adresse (français)': 'des capitales',
@@ -32,13 +32,13 @@ story(
       await office.submit(await office.get(`${draft}/${key}`), 'Enregistrer', {
         'Nom (français)': `Élan ${key}`,
         'Nom (anglais)': `Drive ${key}`,
-        'Ce qui est regardé (français)': 'Le projet',
-        'Ce qui est regardé (anglais)': 'The project',
+        'Points évalués (français)': 'Le projet',
+        'Points évalués (anglais)': 'The project',
         'Poids, en %': weight,
         Seuil: '2,5',
       });
     const refused = await office.get(draft);
-    assert.match(refused.text, /L’appel fermerait avant d’ouvrir/);
+    assert.match(refused.text, /La date de clôture est antérieure à la date d’ouverture/);
     assert.match(refused.text, /Les poids des critères font 90 %, et non 100 %/);
     assert.match(refused.text, /Le seuil est hors de l’échelle des notes : l’ensemble/);
     assert.match(refused.text, /Somme des poids : 90 %/);
@@ -47,7 +47,7 @@ story(
       act: 'publish',
       version: refused.form('Ajouter un critère').fields['version'] ?? '',
     });
-    assert.match(forced.text, /3 choses empêchent de publier/, 'the act refuses as the page does');
+    assert.match(forced.text, /3 points à corriger avant de publier/, 'the act refuses as the page does');
     assert.equal((await visitor().get('/appels/capitales-2027')).status, 404);
     await office.submit(await office.get(`${draft}/cadre`), 'Enregistrer', {
       'Ferme le': '2027-09-30',
@@ -72,7 +72,11 @@ story(
     const office = await enter('mandate/programme-office');
     const start = { ...names, 'Partir de': 'french-tech-2019' };
     const begun = await office.submit(await office.get(drafts), 'Ouvrir le brouillon', start);
-    assert.match(begun.text, /Rien n’empêche de publier/, 'what a published edition asks for holds together');
+    assert.match(
+      begun.text,
+      /Le brouillon peut être publié/,
+      'what a published edition asks for holds together',
+    );
     let page = await office.submit(await office.get(`${draft}/C1`), 'Ajouter : question');
     page = await office.submit(await office.get(`${draft}/C1`), 'Ajouter : question');
     const ask = (rank: number) => `questions.${rank}.ask.fr`;
@@ -87,8 +91,8 @@ story(
     const kept = page.form('Ajouter : question').fields;
     assert.deepEqual([kept[ask(0)], kept[ask(1)]], ['Seconde ?', 'Première ?']);
     assert.equal(kept['questions.0.key'], 'c1-question-2', 'a question keeps its key when it moves');
-    assert.match(page.text, /Question 1 › Pourquoi elle est posée \(français\) : à écrire/);
-    assert.doesNotMatch(page.text, /\(anglais\) : à écrire/);
+    assert.match(page.text, /Question 1 › Pourquoi elle est posée \(français\) : à remplir/);
+    assert.doesNotMatch(page.text, /\(anglais\) : à remplir/);
     await office.post(action, { ...kept, act: 'remove:questions.0' });
     await office.post(action, {
       ...(await office.get(`${draft}/C1`)).form('Ajouter : question').fields,
@@ -102,7 +106,7 @@ story(
         ?.replace(/key$/, '') ?? '';
     await office.post(`${draft}/regles`, { ...typed, [`${board}values.0.value`]: '13', act: 'save' });
     const judged = await office.get(draft);
-    assert.match(judged.text, /Le cas d’essai « .* » est jugé autrement qu’il ne l’annonce\. Verdict obtenu/);
+    assert.match(judged.text, /Le cas d’essai « .* » ne donne pas le résultat attendu\. Résultat obtenu/);
   },
 );
 
@@ -127,7 +131,7 @@ story(
     assert.equal(forced.form('Enregistrer').fields['name.fr'], 'Élan', 'who read both may decide');
     const stale = await one.post(draft, { act: 'abandon', version: '1' });
     assert.equal(stale.status, 409);
-    assert.match(stale.text, /Le brouillon a changé pendant que vous lisiez/);
+    assert.match(stale.text, /Le brouillon a changé entre-temps/);
   },
 );
 
@@ -137,7 +141,7 @@ story(
     const office = await enter('mandate/programme-office');
     const list = await office.get(drafts);
     const begun = await office.submit(list, 'Préparer un erratum', { Édition: 'french-tech-2014' });
-    assert.match(begun.text, /Une version suivante dit ce qu’elle change et pour qui/);
+    assert.match(begun.text, /Indiquez ce que cette version change et qui est concerné/);
     const again = await office.submit(list, 'Préparer un erratum', { Édition: 'french-tech-2014' });
     assert.match(again.text, /Un brouillon de cette édition est déjà ouvert/);
     const path = `${drafts}/french-tech-2014`;
@@ -152,14 +156,22 @@ story(
     await office.submit(ready, 'Publier cette version');
     const seen = await visitor().get('/appels/french-tech-2014');
     assert.match(seen.text, /Ce que cette version change Deux mois de vérification/);
-    assert.match(seen.text, /Ce qui diffère de la version 1.*Durées et plafonds › Mois pour vérifier .* 1 2/);
-    const rows = seen.root.querySelectorAll('section[aria-label="Ce qui diffère de la version 1"] tbody tr');
+    assert.match(
+      seen.text,
+      /Modifications depuis la version 1.*Durées et plafonds › Mois pour vérifier .* 1 2/,
+    );
+    const rows = seen.root.querySelectorAll(
+      'section[aria-label="Modifications depuis la version 1"] tbody tr',
+    );
     assert.equal(rows.length, 1, 'nothing else is said to differ');
-    assert.match((await visitor().get('/appels/french-tech-2014?version=1')).text, /n’est plus en vigueur/);
+    assert.match(
+      (await visitor().get('/appels/french-tech-2014?version=1')).text,
+      /ne s’applique plus aux nouvelles candidatures/,
+    );
     const lead = await enter('mandate/territory-lead');
     const dossier = await lead.get('/candidatures/digital-grenoble-repetition/dossier');
     assert.match(dossier.text, /L’appel a été corrigé : version 2 Deux mois de vérification/);
-    assert.match(dossier.text, /Votre candidature reste sous la version 1/);
+    assert.match(dossier.text, /La version 1 continue de s’appliquer à votre candidature/);
   },
 );
 
@@ -173,7 +185,7 @@ story('a draft goes out and comes back as JSON; what is no call is refused whole
     'Fichier de l’appel': JSON.stringify(misshapen),
   });
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /« criteria » : absent.*« name » : absent/s);
+  assert.match(refused.text, /« criteria » est absent.*« name » est absent/s);
   const whole = { ...file, slug: 'autre', name: { fr: 'Capitales de 2027', en: 'Capitals of 2027' } };
   const done = await office.submit(page, 'Remplacer le brouillon', {
     'Fichier de l’appel': JSON.stringify(whole),
@@ -202,11 +214,11 @@ story(
   'the whole edition is printed: numbered articles, rules, verdicts, what is not known',
   async ({ visitor }) => {
     const { text } = await visitor().get('/appels/french-tech-2019/imprimer');
-    assert.match(text, /Table des articles/);
+    assert.match(text, /Sommaire/);
     assert.match(text, /Article 1\. Objet et calendrier/);
     assert.match(text, /Le texte du règlement n’est pas connu/);
     assert.match(text, /Autre valeur, non appliquée au moins 25 \[\d, lu\]/);
-    assert.match(text, /Enfreint : R\d+/);
+    assert.match(text, /Non respecté : R\d+/);
     assert.match(text, /Les critères ne sont pas pondérés/);
     const pdf = await visitor().raw('/en/appels/french-tech-2019/edition.pdf');
     assert.equal(pdf.headers.get('content-type'), 'application/pdf');

@@ -96,9 +96,9 @@ test('a difference follows things by their key, and says what came, went and mov
     (one) => `${one.where.fr} | ${one.was?.fr.slice(0, 40) ?? '∅'} | ${one.now?.fr.slice(0, 40) ?? '∅'}`,
   );
   assert.deepEqual(said, [
-    'Règle « Un totem » | La règle, en mots : Un totem | ∅',
-    'Règle « Treize au plus » › La règle, en mots | Douze au plus | Treize au plus',
-    'Règle « Un site » | ∅ | La règle, en mots : Un site',
+    'Règle « Un totem » | Énoncé de la règle : Un totem | ∅',
+    'Règle « Treize au plus » › Énoncé de la règle | Douze au plus | Treize au plus',
+    'Règle « Un site » | ∅ | Énoncé de la règle : Un site',
     'Règles vérifiables : ordre | « Treize au plus » ; « Un local » | « Un local » ; « Treize au plus »',
   ]);
   assert.deepEqual(callDifferences(callFields, { was, now: was, files: [was, was] }), []);

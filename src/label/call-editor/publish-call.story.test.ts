@@ -35,12 +35,9 @@ story(
     for (const value of board.values) value.active = value.value === 25;
     const wrong = await office.post(path, { act: 'publish', once: 'publish-1', file: JSON.stringify(file) });
     assert.equal(wrong.status, 422);
-    assert.match(
-      wrong.text,
-      /Aucune déclaration ne peut tenir ces règles ensemble : board-12 × board-entrepreneurs/,
-    );
-    assert.match(wrong.text, /dit ce qu’elle change et pour qui/);
-    assert.match(wrong.text, /Le cas d’essai « communaute-de-douze » est jugé autrement/);
+    assert.match(wrong.text, /Ces règles se contredisent : board-12 × board-entrepreneurs/);
+    assert.match(wrong.text, /Indiquez ce que cette version change et qui est concerné/);
+    assert.match(wrong.text, /Le cas d’essai « communaute-de-douze » ne donne pas le résultat attendu/);
     assert.deepEqual(fileIn(wrong.body), file, 'what was typed is kept');
     for (const value of board.values) value.active = value.value === 4;
     const most = file.rules.find((rule) => rule.key === 'board-12')?.values[0];
@@ -50,7 +47,7 @@ story(
     tooMany.broken = [];
     const right = JSON.stringify({ ...file, effect });
     const checked = await office.post(path, { act: 'check', once: 'publish-1', file: right });
-    assert.match(checked.text, /Rien à redire.*règles : 14 ; cas d’essai tenus : 4/s);
+    assert.match(checked.text, /Aucune erreur.*règles : 14 ; cas d’essai réussis : 4/s);
     assert.match(
       (await visitor().get('/appels/french-tech-2019')).text,
       /au plus 12/,
@@ -75,7 +72,7 @@ story('what is no file at all is told so; who may not publish finds no door', as
   assert.equal(broken.status, 422);
   assert.match(broken.text, /Ce texte n’est pas du JSON/);
   const empty = await office.post(path, { act: 'publish', once: 'publish-4', file: '{}' });
-  assert.match(empty.text, /« criteria » : absent/);
+  assert.match(empty.text, /« criteria » est absent/);
   assert.equal((await office.get(`${path}?depuis=nulle-part`)).status, 404);
   assert.match((await office.get('/appels')).text, /Publier une édition/);
   const lead = await enter('mandate/territory-lead');

@@ -24,19 +24,19 @@ export const frameFields: readonly DraftField[] = [
   name,
   {
     ...{ kind: 'said', name: 'effect', rows: 3, optional: true },
-    label: said('Ce que cette version change, et pour qui', 'What this version changes, and for whom'),
+    label: said('Ce que cette version change, et pour qui', 'What this version changes, and who is affected'),
     hint: said(
       'Obligatoire pour un erratum ; vide pour une première version.',
-      'Required for an erratum; empty for a first version.',
+      'Required for a correction. Leave blank for a first version.',
     ),
   },
   {
     ...{ kind: 'said', name: 'territory' },
-    label: said('À qui l’appel s’adresse', 'Whom the call is for'),
-    hint: said('Par exemple : « des métropoles ».', 'For instance: “métropoles”.'),
+    label: said('À qui l’appel s’adresse', 'Who can apply'),
+    hint: said('Par exemple : « des métropoles ».', 'For example: “metropolitan areas”.'),
   },
   {
-    ...{ kind: 'choice', name: 'kind', label: said('Forme de l’appel', 'Kind of call') },
+    ...{ kind: 'choice', name: 'kind', label: said('Forme de l’appel', 'Type of call') },
     choices: [
       { value: 'permanent', label: said('permanent, sans date butoir', 'permanent, without a deadline') },
       { value: 'dated', label: said('entre deux dates', 'between two dates') },
@@ -60,51 +60,55 @@ export const frameFields: readonly DraftField[] = [
   },
   {
     ...{ kind: 'number', name: 'numerusClausus' },
-    label: said('Nombre maximal de labels', 'Highest number of labels'),
-    hint: said('Vide : pas de plafond, ou plafond non connu.', 'Empty: no ceiling, or one not known.'),
+    label: said('Nombre maximal de labels', 'Maximum number of labels'),
+    hint: said(
+      'Laissez vide s’il n’y a pas de plafond ou s’il n’est pas connu.',
+      'Leave blank if there is no limit or it is not known.',
+    ),
   },
   {
-    ...{ kind: 'group', name: 'parameters', label: said('Durées et plafonds', 'Durations and ceilings') },
+    ...{ kind: 'group', name: 'parameters', label: said('Durées et plafonds', 'Durations and limits') },
     fields: [
       {
-        ...{ kind: 'choice', name: 'ceilingKnown', label: said('Sans nombre maximal', 'Without a number') },
-        choices: yesNo(
-          said('il n’y a pas de plafond', 'there is no ceiling'),
-          said('non connu', 'not known'),
-        ),
+        ...{
+          kind: 'choice',
+          name: 'ceilingKnown',
+          label: said('Si le nombre maximal est vide', 'If the maximum number is blank'),
+        },
+        choices: yesNo(said('il n’y a pas de plafond', 'there is no limit'), said('non connu', 'not known')),
       },
       {
         ...{ kind: 'number', name: 'completenessMonths' },
         label: said(
           'Mois pour vérifier qu’un dossier est complet',
-          'Months to check that a file is complete',
+          'Months to check that an application is complete',
         ),
       },
       {
         ...{ kind: 'number', name: 'validityYears' },
-        label: said('Durée du premier label, en années', 'First label, in years'),
+        label: said('Durée du premier label, en années', 'Length of the first label, in years'),
       },
       {
         ...{ kind: 'number', name: 'confirmationYears' },
-        label: said('Durée de la confirmation, en années', 'Confirmation, in years'),
+        label: said('Durée de la confirmation, en années', 'Length after confirmation, in years'),
       },
       {
         ...{ kind: 'text', name: 'validUntil', optional: true, width: 'short', hint: dateHint },
-        label: said('Fin commune à tous les labels', 'One end for every label'),
+        label: said('Fin commune à tous les labels', 'End date for all labels'),
       },
       {
-        ...{ kind: 'choice', name: 'summaryFirst', label: said('Premier envoi', 'What is sent first') },
+        ...{ kind: 'choice', name: 'summaryFirst', label: said('Premier envoi', 'First submission') },
         choices: [
-          { value: false, label: said('le dossier complet', 'the full file') },
+          { value: false, label: said('le dossier complet', 'the full application') },
           { value: true, label: said('une synthèse', 'a summary') },
         ],
       },
       {
         kind: 'choice',
         name: 'outsideAdvice',
-        label: said('Avis du comité', 'Advice of the committee'),
+        label: said('Avis du comité', 'Committee’s opinion'),
         choices: [
-          { value: null, label: said('délibéré dans Totem', 'deliberated in Totem') },
+          { value: null, label: said('délibéré dans Totem', 'decided in Totem') },
           { value: true, label: said('peut être rendu hors de Totem', 'may be given outside Totem') },
         ],
       },
@@ -112,64 +116,70 @@ export const frameFields: readonly DraftField[] = [
         ...{ kind: 'number', name: 'visitReplyDays' },
         label: said(
           'Jours pour répondre au compte rendu d’une visite',
-          'Days to answer the report of a visit',
+          'Days to reply to a site visit report',
         ),
       },
       {
         ...{ kind: 'number', name: 'replyDays' },
         label: said(
           'Jours pour répondre à un audit ou à un refus envisagé',
-          'Days to answer an audit or an intended refusal',
+          'Days to reply to an audit or a planned refusal',
         ),
       },
       {
         ...{ kind: 'number', name: 'auditReportDays' },
-        label: said('Jours pour remplacer un rapport d’audit', 'Days to replace an audit’s report'),
+        label: said('Jours pour remplacer un rapport d’audit', 'Days to replace an audit report'),
       },
       {
         ...{ kind: 'choice', name: 'oneSignatoryPerStructure' },
-        label: said('Lettres de soutien d’une même structure', 'Letters of support from one structure'),
+        label: said(
+          'Lettres de soutien d’une même structure',
+          'Letters of support from the same organisation',
+        ),
         choices: [
           { value: null, label: said('non connu', 'not known') },
-          { value: 'yes', label: said('une seule', 'one only') },
+          { value: 'yes', label: said('une seule', 'only one') },
           { value: 'no', label: said('plusieurs', 'several') },
         ],
       },
     ],
   },
   {
-    ...{ kind: 'group', name: 'scale', unless: 'max', label: said('Échelle des notes', 'Scale of scores') },
-    hint: said('Vide : l’édition ne note pas.', 'Empty: the edition scores nothing.'),
+    ...{ kind: 'group', name: 'scale', unless: 'max', label: said('Échelle des notes', 'Scoring scale') },
+    hint: said(
+      'Laissez vide si les dossiers ne sont pas notés.',
+      'Leave blank if applications are not scored.',
+    ),
     fields: [
       { kind: 'number', name: 'min', label: said('Note la plus basse', 'Lowest score') },
       { kind: 'number', name: 'max', label: said('Note la plus haute', 'Highest score') },
-      { kind: 'number', name: 'step', label: said('Par pas de', 'By steps of') },
+      { kind: 'number', name: 'step', label: said('Par pas de', 'In steps of') },
     ],
   },
   {
     ...{ kind: 'number', name: 'threshold' },
-    label: said('Seuil de l’ensemble', 'Threshold of the whole'),
+    label: said('Seuil de l’ensemble', 'Overall threshold'),
     hint: said(
-      'La moyenne (pondérée si les critères le sont) à atteindre ; vide : aucun.',
-      'The mean (weighted if the criteria are) to reach; empty: none.',
+      'Moyenne à atteindre, pondérée si les critères le sont. Laissez vide s’il n’y a pas de seuil.',
+      'The minimum average, weighted if the criteria are. Leave blank for no threshold.',
     ),
   },
   {
     ...{ kind: 'lines', name: 'expertises' },
-    label: said('Expertises requises pour l’examen', 'Expertises that the examination needs'),
-    hint: said('Une par ligne : finance, territoire…', 'One a line: finance, territoire…'),
+    label: said('Expertises requises pour l’examen', 'Expertise required for the review'),
+    hint: said('Une par ligne : finance, territoire…', 'One per line: finance, territoire…'),
   },
   {
     ...{ kind: 'list', name: 'variants', key: 'key', one: said('variante', 'variant') },
-    label: said('Ce que l’édition donne', 'What the edition gives'),
+    label: said('Labels et titres attribués', 'Labels and titles awarded'),
     hint: said(
       'Une métropole, une communauté, un hub à l’étranger, un réseau qui n’est pas un label…',
-      'A métropole, a community, a hub abroad, a network that is not a label…',
+      'A metropolitan area, a community, a hub abroad, a network that is not a label…',
     ),
     fields: [
       name,
       {
-        ...{ kind: 'choice', name: 'isLabel', label: said('Nature', 'Nature') },
+        ...{ kind: 'choice', name: 'isLabel', label: said('Nature', 'Type') },
         choices: yesNo(said('un label', 'a label'), said('pas un label', 'not a label')),
       },
       {
@@ -179,7 +189,7 @@ export const frameFields: readonly DraftField[] = [
           { value: true, label: said('à l’étranger', 'abroad') },
         ],
       },
-      { kind: 'number', name: 'given', label: said('Combien ont été donnés', 'How many were given') },
+      { kind: 'number', name: 'given', label: said('Nombre attribué', 'Number awarded') },
       cites,
     ],
   },
@@ -197,17 +207,17 @@ const question: DraftList = {
 
 const indicator: DraftList = {
   ...{ kind: 'list', name: 'indicators', key: 'key', one: said('indicateur', 'indicator') },
-  label: said('Chiffres demandés', 'Figures asked for'),
+  label: said('Chiffres demandés', 'Required figures'),
   fields: [
     name,
     { kind: 'said', name: 'definition', rows: 2, label: said('Définition', 'Definition') },
     { kind: 'said', name: 'unit', label: said('Unité', 'Unit') },
     {
       ...{ kind: 'text', name: 'evidence', optional: true },
-      label: said('Chiffre du site qui y répond', 'Figure of the site that answers it'),
+      label: said('Chiffre correspondant sur le site', 'Matching figure on the site'),
       hint: said(
-        'La fin de son adresse, facultative. Avec acteurs, entreprises ou emplois, le registre du territoire propose aussi son décompte.',
-        'The end of its address, optional. With acteurs, entreprises or emplois, the territory’s register also offers its count.',
+        'Facultatif. Saisissez la fin de son adresse web. Avec « acteurs », « entreprises » ou « emplois », le total du registre est aussi proposé.',
+        'Optional. Enter the last part of its web address. With “acteurs”, “entreprises” or “emplois”, the register’s total is also offered.',
       ),
     },
     cites,
@@ -216,18 +226,24 @@ const indicator: DraftList = {
 
 const criterion: readonly DraftField[] = [
   name,
-  { kind: 'said', name: 'looksAt', rows: 3, label: said('Ce qui est regardé', 'What is looked at') },
+  { kind: 'said', name: 'looksAt', rows: 3, label: said('Points évalués', 'What is assessed') },
   {
     ...{ kind: 'number', name: 'weight', label: said('Poids, en %', 'Weight, in %') },
-    hint: said('Vide : non pondéré, ce qui n’est pas zéro.', 'Empty: not weighted, which is not zero.'),
+    hint: said(
+      'Laissez vide si les critères ne sont pas pondérés.',
+      'Leave blank if the criteria are not weighted.',
+    ),
   },
   {
     ...{ kind: 'number', name: 'threshold', label: said('Seuil', 'Threshold') },
-    hint: said('La note à atteindre ; vide : aucun seuil.', 'The score to reach; empty: no threshold.'),
+    hint: said(
+      'Note minimale. Laissez vide s’il n’y a pas de seuil.',
+      'The minimum score. Leave blank for no threshold.',
+    ),
   },
   {
     ...{ kind: 'said', name: 'guidance', rows: 5, optional: true },
-    label: said('Ce qui est regardé à chaque note', 'What is looked at for each score'),
+    label: said('Guide de notation', 'Scoring guide'),
   },
   cites,
   question,
@@ -235,16 +251,16 @@ const criterion: readonly DraftField[] = [
 export const criterionFields: readonly DraftField[] = [...criterion, indicator];
 
 const pieces: DraftList = {
-  ...{ kind: 'list', name: 'pieces', key: 'slot', one: said('pièce', 'piece') },
-  label: said('Pièces demandées', 'Pieces asked for'),
+  ...{ kind: 'list', name: 'pieces', key: 'slot', one: said('pièce', 'document') },
+  label: said('Pièces demandées', 'Required documents'),
   fields: [name, { kind: 'said', name: 'why', rows: 2, label: said('Pourquoi', 'Why') }, cites],
 };
 const regulation: DraftField = {
   ...{ kind: 'said', name: 'regulation', rows: 12, optional: true },
-  label: said('Texte du règlement', 'Text of the regulation'),
+  label: said('Texte du règlement', 'Rules text'),
   hint: said(
-    'Une ligne vide sépare deux paragraphes ; chacun aura son numéro à l’impression.',
-    'An empty line separates two paragraphs; each gets its number in print.',
+    'Séparez les paragraphes par une ligne vide. Ils seront numérotés à l’impression.',
+    'Separate paragraphs with a blank line. They are numbered when printed.',
   ),
 };
 export const textFields: readonly DraftField[] = [
@@ -266,15 +282,15 @@ const ofRules = (name: string, label: Said): DraftField => ({
 export const ruleFields: readonly DraftField[] = [
   {
     ...{ kind: 'list', name: 'rules', key: 'key', one: said('règle', 'rule') },
-    label: said('Règles vérifiables', 'Rules that can be checked'),
+    label: said('Règles vérifiables', 'Checkable rules'),
     fields: [
-      { kind: 'said', name: 'says', rows: 2, label: said('La règle, en mots', 'The rule, in words') },
+      { kind: 'said', name: 'says', rows: 2, label: said('Énoncé de la règle', 'Wording of the rule') },
       {
         ...{ kind: 'choice', name: 'measure', label: said('Ce qu’elle mesure', 'What it measures') },
         choices: measureKeys.map((value) => ({ value, label: measures[value].name })),
       },
       {
-        ...{ kind: 'choice', name: 'needs', label: said('Il faut', 'It needs') },
+        ...{ kind: 'choice', name: 'needs', label: said('Condition', 'Condition') },
         choices: [
           { value: 'at_least', label: said('au moins', 'at least') },
           { value: 'at_most', label: said('au plus', 'at most') },
@@ -283,8 +299,8 @@ export const ruleFields: readonly DraftField[] = [
       },
       {
         ...{ kind: 'list', name: 'values', one: said('valeur', 'value'), begun: true },
-        label: said('Valeurs données par les sources', 'Values that sources give'),
-        hint: said('Une seule est appliquée.', 'One only is applied.'),
+        label: said('Valeurs données par les sources', 'Values given by the sources'),
+        hint: said('Une seule est appliquée.', 'Only one is applied.'),
         fields: [
           { kind: 'number', name: 'value', label: said('Valeur', 'Value') },
           {
@@ -296,29 +312,32 @@ export const ruleFields: readonly DraftField[] = [
       },
       {
         ...{ kind: 'among', of: 'variants', many: true, name: 'variants' },
-        label: said('Vaut pour (aucune case : pour toutes)', 'Binds (no box: every one)'),
+        label: said(
+          'Variantes concernées (toutes si rien n’est coché)',
+          'Applies to (all variants if none is ticked)',
+        ),
       },
     ],
   },
   {
     ...{ kind: 'list', name: 'cases', key: 'key', one: said('cas', 'case') },
-    label: said('Cas d’essai', 'Worked cases'),
+    label: said('Cas d’essai', 'Test cases'),
     hint: said(
-      'Un cas est jugé par les règles à chaque enregistrement : s’il l’est autrement qu’annoncé, rien ne se publie.',
-      'The rules judge a case at each save: judged otherwise than it says, nothing is published.',
+      'Les cas sont testés à chaque enregistrement. Pour publier, tous doivent donner le résultat attendu.',
+      'The cases are tested each time you save. To publish, they must all give the expected result.',
     ),
     fields: [
-      { kind: 'said', name: 'says', rows: 2, label: said('Le cas, en mots', 'The case, in words') },
+      { kind: 'said', name: 'says', rows: 2, label: said('Description du cas', 'Description of the case') },
       {
         kind: 'among',
         of: 'variants',
         many: false,
         name: 'variant',
-        label: said('Pour devenir', 'To become'),
+        label: said('Label demandé', 'Label applied for'),
       },
-      { kind: 'declared', name: 'declared', label: said('Ce qui est déclaré', 'What is declared') },
-      ofRules('broken', said('Règles enfreintes', 'Rules broken')),
-      ofRules('unknown', said('Règles qui ne peuvent être dites', 'Rules that cannot be told')),
+      { kind: 'declared', name: 'declared', label: said('Valeurs déclarées', 'Declared values') },
+      ofRules('broken', said('Règles enfreintes', 'Rules not met')),
+      ofRules('unknown', said('Règles non vérifiables', 'Rules that cannot be checked')),
     ],
   },
 ];
@@ -339,13 +358,17 @@ const about = (name: string, label: Said, one: Said): DraftList => ({
   ],
 });
 export const aboutFields: readonly DraftField[] = [
-  about('facts', said('Ce qui est connu', 'What is known'), said('fait', 'fact')),
+  about('facts', said('Faits connus', 'Known facts'), said('fait', 'fact')),
   about(
     'conflicts',
-    said('Ce que des sources contredisent', 'What sources contradict'),
+    said('Contradictions entre les sources', 'Contradictions between sources'),
     said('contradiction', 'contradiction'),
   ),
-  about('unknowns', said('Ce qui n’est pas connu', 'What is not known'), said('inconnue', 'unknown')),
+  about(
+    'unknowns',
+    said('Informations manquantes', 'Missing information'),
+    said('information manquante', 'missing item'),
+  ),
 ];
 
 /** A whole call file, in the order in which it is read; its sources are named by what cites them. */

@@ -1,11 +1,11 @@
 /** What the programme office reads while it prepares an edition. */
 export const draftCallWords = {
-  drafts: { fr: 'Brouillons d’éditions', en: 'Drafts of editions' },
+  drafts: { fr: 'Brouillons d’éditions', en: 'Draft editions' },
   draftsLead: {
-    fr: 'Une édition se prépare ici, à plusieurs, et n’est vue de personne d’autre. Publiée, elle ne change plus ; un erratum en est une autre version.',
-    en: 'An edition is prepared here, by several people, and nobody else sees it. Once published it never changes; an erratum is another version of it.',
+    fr: 'Préparez une édition ici, à plusieurs. Les brouillons ne sont pas publics. Une édition publiée n’est plus modifiable : pour la corriger, publiez un erratum.',
+    en: 'Prepare an edition here with your colleagues. Drafts are not public. A published edition cannot be edited: to correct it, publish a new version.',
   },
-  noDraft: { fr: 'Aucun brouillon en cours', en: 'No draft under way' },
+  noDraft: { fr: 'Aucun brouillon en cours', en: 'No drafts' },
   savedBy: {
     fr: (at: string, who: string) => `Enregistré le ${at} par ${who}`,
     en: (at: string, who: string) => `Saved on ${at} by ${who}`,
@@ -13,15 +13,15 @@ export const draftCallWords = {
   colleague: { fr: 'un collègue', en: 'a colleague' },
   erratum: { fr: 'Corriger une édition publiée', en: 'Correct a published edition' },
   erratumHint: {
-    fr: 'La version suivante dira ce qu’elle change et pour qui. Les candidatures restent sous la version à laquelle elles répondent.',
-    en: 'The next version will say what it changes and for whom. Candidatures stay under the version they answer.',
+    fr: 'Vous indiquerez ce qui change et qui est concerné. Les candidatures déjà ouvertes gardent leur version de l’appel.',
+    en: 'You will state what changes and who is affected. Existing applications keep their version of the call.',
   },
   of: { fr: 'Édition', en: 'Edition' },
-  openErratum: { fr: 'Préparer un erratum', en: 'Prepare an erratum' },
+  openErratum: { fr: 'Préparer un erratum', en: 'Prepare a correction' },
   edition: { fr: 'Préparer une nouvelle édition', en: 'Prepare a new edition' },
   nameFr: { fr: 'Nom en français', en: 'Name in French' },
   nameEn: { fr: 'Nom en anglais', en: 'Name in English' },
-  from: { fr: 'Partir de', en: 'Begin with' },
+  from: { fr: 'Partir de', en: 'Start from' },
   template: { fr: 'Modèle :', en: 'Template:' },
   fromHint: {
     fr: 'Un modèle prend le nom de votre appel. Tout y reste modifiable avant la publication.',
@@ -30,31 +30,34 @@ export const draftCallWords = {
   blank: { fr: 'une page blanche', en: 'a blank page' },
   openEdition: { fr: 'Ouvrir le brouillon', en: 'Open the draft' },
   NAME_MISSING: {
-    fr: 'Donnez le nom de l’édition en français.',
-    en: 'Give the name of the edition in French.',
+    fr: 'Saisissez le nom de l’édition en français.',
+    en: 'Enter the name of the edition in French.',
   },
   NAME_TAKEN: {
     fr: 'Une édition publiée porte déjà ce nom : préparez plutôt un erratum.',
-    en: 'A published edition bears this name already: prepare an erratum instead.',
+    en: 'A published edition already has this name. Prepare a correction instead.',
   },
   UNKNOWN_EDITION: { fr: 'Cette édition n’existe pas.', en: 'This edition does not exist.' },
   ALREADY_OPEN: {
-    fr: 'Un brouillon de cette édition est déjà ouvert : continuez-le.',
-    en: 'A draft of this edition is open already: go on with it.',
+    fr: 'Un brouillon de cette édition est déjà ouvert. Vous le trouverez dans la liste.',
+    en: 'A draft of this edition is already open. You can find it in the list.',
   },
   kicker: {
     fr: (version: string) => `Brouillon, version ${version} de l’édition`,
     en: (version: string) => `Draft, version ${version} of the edition`,
   },
-  pages: { fr: 'À écrire', en: 'To write' },
+  pages: { fr: 'À remplir', en: 'To fill in' },
   cadre: {
-    fr: 'Le cadre : dates, durées, notes, variantes',
-    en: 'The frame: dates, durations, scores, variants',
+    fr: 'Paramètres : dates, durées, notes, variantes',
+    en: 'Settings: dates, durations, scores, variants',
   },
-  texte: { fr: 'Le texte, les pièces et les sources', en: 'The text, the pieces and the sources' },
-  regles: { fr: 'Les règles et leurs cas d’essai', en: 'The rules and their worked cases' },
-  constats: { fr: 'Ce qui est connu, contredit, inconnu', en: 'What is known, contradicted, unknown' },
-  criteria: { fr: 'Les critères', en: 'The criteria' },
+  texte: { fr: 'Le texte, les pièces et les sources', en: 'Rules text, documents and sources' },
+  regles: { fr: 'Les règles et leurs cas d’essai', en: 'Rules and test cases' },
+  constats: {
+    fr: 'Faits connus, contradictions et informations manquantes',
+    en: 'Known facts, contradictions and missing information',
+  },
+  criteria: { fr: 'Les critères', en: 'Criteria' },
   criterion: { fr: (key: string) => `Critère ${key}`, en: (key: string) => `Criterion ${key}` },
   unnamed: { fr: 'sans nom', en: 'unnamed' },
   addCriterion: { fr: 'Ajouter un critère', en: 'Add a criterion' },
@@ -62,24 +65,27 @@ export const draftCallWords = {
   notWeighted: { fr: 'non pondéré', en: 'not weighted' },
   weightsSum: {
     fr: (sum: string) => `Somme des poids : ${sum} %.`,
-    en: (sum: string) => `Sum of the weights: ${sum}%.`,
+    en: (sum: string) => `Total weight: ${sum}%.`,
   },
-  pageFine: { fr: 'rien à redire', en: 'nothing to say' },
+  pageFine: { fr: 'complet', en: 'complete' },
   toMend: {
-    fr: (count: number) => `${count} à reprendre`,
-    en: (count: number) => `${count} to mend`,
+    fr: (count: number) => `${count} à corriger`,
+    en: (count: number) => `${count} to fix`,
   },
   faultsTitle: {
     fr: (count: number) =>
-      count === 1 ? 'Une chose empêche de publier' : `${count} choses empêchent de publier`,
+      count === 1 ? '1 point à corriger avant de publier' : `${count} points à corriger avant de publier`,
     en: (count: number) =>
-      count === 1 ? 'One thing prevents publication' : `${count} things prevent publication`,
+      count === 1 ? '1 problem to fix before publishing' : `${count} problems to fix before publishing`,
   },
-  pageFaults: { fr: 'À reprendre sur cette page', en: 'To mend on this page' },
-  empty: { fr: (what: string) => `${what} : à écrire.`, en: (what: string) => `${what}: to be written.` },
+  pageFaults: { fr: 'À corriger sur cette page', en: 'To fix on this page' },
+  empty: {
+    fr: (what: string) => `${what} : à remplir.`,
+    en: (what: string) => `${what}: fill in this field.`,
+  },
   wrong: {
-    fr: (what: string) => `${what} : ce qui est écrit ne convient pas.`,
-    en: (what: string) => `${what}: what is written does not suit.`,
+    fr: (what: string) => `${what} : cette valeur n’est pas valide.`,
+    en: (what: string) => `${what}: this value is not valid.`,
   },
   wrongDate: {
     fr: (what: string) => `${what} : saisissez une date, par exemple 31/12/2026.`,
@@ -89,22 +95,22 @@ export const draftCallWords = {
     fr: 'Le brouillon n’a pas été publié. Corrigez les points listés ci-dessous.',
     en: 'The draft was not published. Fix the problems listed below.',
   },
-  fine: { fr: 'Rien n’empêche de publier', en: 'Nothing prevents publication' },
+  fine: { fr: 'Le brouillon peut être publié', en: 'The draft is ready to publish' },
   publishLead: {
-    fr: 'Une fois publiée, cette version ne change plus : chacun la lit, les candidatures y répondent.',
-    en: 'Once published, this version never changes: everybody reads it, candidatures answer it.',
+    fr: 'Une fois publiée, cette version sera visible de tous et ne pourra plus être modifiée.',
+    en: 'Once published, this version is public and cannot be edited.',
   },
   publish: { fr: 'Publier cette version', en: 'Publish this version' },
-  changes: { fr: 'Ce qui change depuis la version publiée', en: 'What changes since the published version' },
-  otherwise: { fr: 'Autrement', en: 'Otherwise' },
-  file: { fr: 'Le brouillon en un fichier JSON', en: 'The draft as one JSON file' },
+  changes: { fr: 'Modifications depuis la version publiée', en: 'Changes since the published version' },
+  otherwise: { fr: 'Autres actions', en: 'Other actions' },
+  file: { fr: 'Modifier le brouillon en JSON', en: 'Edit the draft as JSON' },
   fileLead: {
-    fr: 'Copiez-le pour le garder ou l’écrire ailleurs ; collez-en un autre pour remplacer tout le brouillon. L’ancien texte reste gardé.',
-    en: 'Copy it to keep it or write it elsewhere; paste another to replace the whole draft. The former text is kept.',
+    fr: 'Copiez ce texte pour le sauvegarder, ou collez-en un autre pour remplacer tout le brouillon. L’ancien texte est conservé.',
+    en: 'Copy this text to keep a backup, or paste another to replace the whole draft. The previous text is kept.',
   },
-  fileField: { fr: 'Fichier de l’appel', en: 'File of the call' },
+  fileField: { fr: 'Fichier de l’appel', en: 'Call file' },
   replace: { fr: 'Remplacer le brouillon', en: 'Replace the draft' },
-  abandon: { fr: 'Abandonner ce brouillon', en: 'Give this draft up' },
+  abandon: { fr: 'Abandonner ce brouillon', en: 'Discard this draft' },
   save: { fr: 'Enregistrer', en: 'Save' },
   up: { fr: 'Monter', en: 'Move up' },
   remove: { fr: 'Retirer', en: 'Remove' },
@@ -114,24 +120,24 @@ export const draftCallWords = {
   noSource: { fr: 'aucune source', en: 'no source' },
   sources: { fr: (names: string) => `Sources : ${names}`, en: (names: string) => `Sources: ${names}` },
   source: { fr: 'Source', en: 'Source' },
-  mark: { fr: 'Solidité', en: 'Strength' },
-  markS: { fr: 'lu dans la source', en: 'read in the source' },
-  markP: { fr: 'lu dans la presse', en: 'read in the press' },
-  markI: { fr: 'déduit', en: 'deduced' },
-  'mark?': { fr: 'non établi', en: 'not established' },
+  mark: { fr: 'Fiabilité', en: 'Reliability' },
+  markS: { fr: 'lu dans la source', en: 'stated in the source' },
+  markP: { fr: 'lu dans la presse', en: 'reported in the press' },
+  markI: { fr: 'déduit', en: 'inferred' },
+  'mark?': { fr: 'non établi', en: 'not confirmed' },
   notDeclared: { fr: 'non déclaré', en: 'not declared' },
-  noRule: { fr: 'Écrivez d’abord une règle, puis enregistrez.', en: 'Write a rule first, then save.' },
+  noRule: { fr: 'Ajoutez d’abord une règle, puis enregistrez.', en: 'Add a rule first, then save.' },
   noVariant: {
-    fr: 'Écrivez d’abord une variante dans le cadre.',
-    en: 'Write a variant in the frame first.',
+    fr: 'Ajoutez d’abord une variante dans les paramètres.',
+    en: 'Add a variant in the settings first.',
   },
   obtained: {
-    fr: (said: string) => `Verdict obtenu : ${said}`,
-    en: (said: string) => `Verdict obtained: ${said}`,
+    fr: (said: string) => `Résultat obtenu : ${said}`,
+    en: (said: string) => `Actual result: ${said}`,
   },
   STALE: {
-    fr: 'Le brouillon a changé pendant que vous lisiez : relisez-le, puis recommencez.',
-    en: 'The draft changed while you were reading: read it again, then start over.',
+    fr: 'Le brouillon a changé entre-temps. Vérifiez-le, puis recommencez.',
+    en: 'The draft has changed in the meantime. Check it, then try again.',
   },
   conflict: {
     fr: 'Un collègue a enregistré cette page avant vous',
@@ -139,124 +145,126 @@ export const draftCallWords = {
   },
   conflictLead: {
     fr: (who: string, at: string) =>
-      `${who} l’a fait le ${at}. Rien n’est perdu : votre texte est dans le formulaire ci-dessous, le sien est enregistré. Voici où ils diffèrent.`,
+      `${who} l’a enregistrée le ${at}. Votre texte est toujours dans le formulaire ci-dessous. Voici les différences.`,
     en: (who: string, at: string) =>
-      `${who} did so on ${at}. Nothing is lost: your text is in the form below, theirs is saved. This is where they differ.`,
+      `${who} saved it on ${at}. Your text is still in the form below. Here are the differences.`,
   },
   keepTheirs: { fr: 'Garder son texte', en: 'Keep their text' },
   keepMineHint: {
-    fr: 'Pour garder le vôtre, complétez-le du sien s’il le faut, puis enregistrez.',
-    en: 'To keep yours, complete it with theirs if need be, then save.',
+    fr: 'Pour garder votre texte, complétez-le si besoin, puis enregistrez.',
+    en: 'To keep your text, edit it if needed, then save.',
   },
-  theirs: { fr: 'Le sien', en: 'Theirs' },
-  mine: { fr: 'Le vôtre', en: 'Yours' },
+  theirs: { fr: 'Son texte', en: 'Their text' },
+  mine: { fr: 'Votre texte', en: 'Your text' },
   was: { fr: 'Avant', en: 'Before' },
   now: { fr: 'Maintenant', en: 'Now' },
-  where: { fr: 'Où', en: 'Where' },
-  absent: { fr: 'n’y était pas', en: 'was not there' },
-  gone: { fr: 'n’y est plus', en: 'is no longer there' },
+  where: { fr: 'Champ', en: 'Field' },
+  absent: { fr: 'absent', en: 'not present' },
+  gone: { fr: 'supprimé', en: 'deleted' },
 };
 
 /** What the page says where the programme office checks and publishes an edition. */
 export const publishCallWords = {
   title: { fr: 'Publier une édition', en: 'Publish an edition' },
   lead: {
-    fr: 'Une édition est un fichier : critères, règles, cas d’essai, sources. Vérifier ne publie rien. Une édition publiée ne change plus : une correction est une version suivante, qui dit ce qu’elle change et pour qui.',
-    en: 'An edition is a file: criteria, rules, worked cases, sources. Checking publishes nothing. A published edition never changes: a correction is a next version, which says what it changes and for whom.',
+    fr: 'Collez le fichier de l’édition : critères, règles, cas d’essai et sources. Vous pouvez le vérifier sans le publier. Pour corriger une édition publiée, publiez une nouvelle version.',
+    en: 'Paste the edition’s file: criteria, rules, test cases and sources. You can check it without publishing it. To correct a published edition, publish a new version.',
   },
   startFrom: { fr: 'Partir d’une édition', en: 'Start from an edition' },
   fromOne: {
     fr: (name: string, version: number) => `${name}, version ${version}`,
     en: (name: string, version: number) => `${name}, version ${version}`,
   },
-  file: { fr: 'Le fichier de l’édition (JSON)', en: 'The file of the edition (JSON)' },
+  file: { fr: 'Le fichier de l’édition (JSON)', en: 'Edition file (JSON)' },
   fileHint: {
-    fr: 'Chaque texte en français et en anglais ; chaque élément avec sa source ; null quand une chose n’est pas connue.',
-    en: 'Each text in French and in English; each item with its source; null where something is not known.',
+    fr: 'Donnez chaque texte en français et en anglais, et la source de chaque élément. Mettez null pour une valeur non connue.',
+    en: 'Give each text in French and English, and a source for each item. Use null for a value that is not known.',
   },
   check: { fr: 'Vérifier', en: 'Check' },
   publish: { fr: 'Publier', en: 'Publish' },
   fine: {
-    fr: 'Rien à redire : cette version peut être publiée.',
-    en: 'Nothing to mend: this version can be published.',
+    fr: 'Aucune erreur : cette version peut être publiée.',
+    en: 'No errors: this version can be published.',
   },
   holds: {
     fr: (criteria: number, rules: number, cases: number) =>
-      `Critères : ${criteria} ; règles : ${rules} ; cas d’essai tenus : ${cases}.`,
+      `Critères : ${criteria} ; règles : ${rules} ; cas d’essai réussis : ${cases}.`,
     en: (criteria: number, rules: number, cases: number) =>
-      `Criteria: ${criteria}; rules: ${rules}; worked cases that hold: ${cases}.`,
+      `Criteria: ${criteria}; rules: ${rules}; test cases passed: ${cases}.`,
   },
   SHAPE: {
-    fr: (at: string) => `« ${at} » : absent, ou d’une autre forme que celle attendue.`,
-    en: (at: string) => `“${at}”: absent, or of another shape than the one expected.`,
+    fr: (at: string) => `« ${at} » est absent ou n’a pas le bon format.`,
+    en: (at: string) => `“${at}” is missing or has the wrong format.`,
   },
   UNKNOWN_SOURCE: {
-    fr: (at: string) => `Source que le fichier ne nomme pas, ${at}.`,
-    en: (at: string) => `A source that the file does not name, ${at}.`,
+    fr: (at: string) => `Cette source n’est pas dans la liste des sources : ${at}.`,
+    en: (at: string) => `This source is not in the list of sources: ${at}.`,
   },
   UNKNOWN_CRITERION: {
-    fr: (at: string) => `Indicateur d’un critère qui n’existe pas, ${at}.`,
-    en: (at: string) => `An indicator of a criterion that does not exist, ${at}.`,
+    fr: (at: string) => `Un indicateur renvoie à un critère qui n’existe pas : ${at}.`,
+    en: (at: string) => `An indicator refers to a criterion that does not exist: ${at}.`,
   },
   KEY_TWICE: {
-    fr: (at: string) => `« ${at} » nomme deux éléments.`,
-    en: (at: string) => `“${at}” names two items.`,
+    fr: (at: string) => `L’identifiant « ${at} » est utilisé deux fois.`,
+    en: (at: string) => `The key “${at}” is used twice.`,
   },
   PERMANENT_CLOSES: {
     fr: () => 'Un appel permanent n’a pas de date limite.',
     en: () => 'A permanent call has no deadline.',
   },
   CLOSES_BEFORE_OPENING: {
-    fr: () => 'L’appel fermerait avant d’ouvrir.',
-    en: () => 'The call would close before it opens.',
+    fr: () => 'La date de clôture est antérieure à la date d’ouverture.',
+    en: () => 'The closing date is before the opening date.',
   },
   NO_EFFECT: {
-    fr: () => 'Une version suivante dit ce qu’elle change et pour qui.',
-    en: () => 'A next version says what it changes and for whom.',
+    fr: () => 'Indiquez ce que cette version change et qui est concerné.',
+    en: () => 'State what this version changes and who is affected.',
   },
   CONTRADICTION: {
-    fr: (at: string) => `Aucune déclaration ne peut tenir ces règles ensemble : ${at}.`,
-    en: (at: string) => `No declaration can keep these rules together: ${at}.`,
+    fr: (at: string) => `Ces règles se contredisent : ${at}.`,
+    en: (at: string) => `These rules contradict each other: ${at}.`,
   },
   NO_ACTIVE_VALUE: {
-    fr: (at: string) => `La règle « ${at} » n’applique pas une valeur et une seule.`,
-    en: (at: string) => `The rule “${at}” does not apply one value and one only.`,
+    fr: (at: string) => `La règle « ${at} » doit avoir exactement une valeur appliquée.`,
+    en: (at: string) => `The rule “${at}” must have exactly one applied value.`,
   },
   UNKNOWN_VARIANT: {
-    fr: (at: string) => `L’édition ne donne rien de ce nom, ${at}.`,
-    en: (at: string) => `The edition gives nothing of that name, ${at}.`,
+    fr: (at: string) => `Cette variante n’existe pas dans l’édition : ${at}.`,
+    en: (at: string) => `This variant does not exist in the edition: ${at}.`,
   },
   UNKNOWN_RULE: {
-    fr: (at: string) => `Un cas d’essai attend une règle qui n’existe pas, ${at}.`,
-    en: (at: string) => `A worked case expects a rule that does not exist, ${at}.`,
+    fr: (at: string) => `Un cas d’essai renvoie à une règle qui n’existe pas : ${at}.`,
+    en: (at: string) => `A test case refers to a rule that does not exist: ${at}.`,
   },
   CASE_FAILS: {
-    fr: (at: string) => `Le cas d’essai « ${at} » est jugé autrement qu’il ne l’annonce.`,
-    en: (at: string) => `The worked case “${at}” is judged otherwise than it says.`,
+    fr: (at: string) => `Le cas d’essai « ${at} » ne donne pas le résultat attendu.`,
+    en: (at: string) => `The test case “${at}” does not give the expected result.`,
   },
   WEIGHTS_PARTIAL: {
-    fr: (at: string) => `Des critères sont pondérés et d’autres non : ${at}. Tous le sont, ou aucun.`,
-    en: (at: string) => `Some criteria are weighted and others are not: ${at}. All are, or none.`,
+    fr: (at: string) =>
+      `Des critères sont pondérés et d’autres non : ${at}. Saisissez un poids pour tous les critères, ou pour aucun.`,
+    en: (at: string) =>
+      `Some criteria are weighted and others are not: ${at}. Enter a weight for all criteria, or for none.`,
   },
   WEIGHTS_SUM: {
     fr: (at: string) => `Les poids des critères font ${at} %, et non 100 %.`,
-    en: (at: string) => `The weights of the criteria make ${at}%, not 100%.`,
+    en: (at: string) => `The criteria’s weights add up to ${at}%, not 100%.`,
   },
   SCALE_EMPTY: {
-    fr: (at: string) => `L’échelle des notes finit avant de commencer : ${at}.`,
-    en: (at: string) => `The scale of scores ends before it begins: ${at}.`,
+    fr: (at: string) => `La note la plus haute doit dépasser la note la plus basse : ${at}.`,
+    en: (at: string) => `The highest score must be above the lowest score: ${at}.`,
   },
   SCALE_STEP: {
     fr: (at: string) => `Par pas de ${at}, l’échelle n’atteint pas sa note la plus haute.`,
-    en: (at: string) => `By steps of ${at}, the scale misses its highest score.`,
+    en: (at: string) => `With steps of ${at}, the scale does not reach its highest score.`,
   },
   THRESHOLD_WITHOUT_SCALE: {
     fr: (at: string) => `Un seuil est fixé (${wholeFr(at)}) sans échelle des notes.`,
-    en: (at: string) => `A threshold is set (${wholeEn(at)}) without a scale of scores.`,
+    en: (at: string) => `A threshold is set (${wholeEn(at)}) but there is no scoring scale.`,
   },
   THRESHOLD_OFF_SCALE: {
     fr: (at: string) => `Le seuil est hors de l’échelle des notes : ${wholeFr(at)}.`,
-    en: (at: string) => `The threshold is off the scale of scores: ${wholeEn(at)}.`,
+    en: (at: string) => `The threshold is outside the scoring scale: ${wholeEn(at)}.`,
   },
   NOT_JSON: {
     fr: (at: string) => `Ce texte n’est pas du JSON : ${at}.`,
@@ -264,11 +272,11 @@ export const publishCallWords = {
   },
   VERSION_NOT_NEXT: {
     fr: (at: string) => `La version à publier est la ${at} : les précédentes existent déjà.`,
-    en: (at: string) => `The version to publish is ${at}: those before exist already.`,
+    en: (at: string) => `The next version must be number ${at}. Earlier versions already exist.`,
   },
   NOT_ALLOWED: {
-    fr: () => 'Seule la Mission du programme publie une édition.',
-    en: () => 'Only the programme office publishes an edition.',
+    fr: () => 'Seule la Mission peut publier une édition.',
+    en: () => 'Only the programme office can publish an edition.',
   },
   ALREADY_DONE: {
     fr: () => 'Cette version vient d’être publiée.',
@@ -278,4 +286,4 @@ export const publishCallWords = {
 
 /** The threshold of the whole has no criterion to name. */
 const wholeFr = (at: string): string => (at === 'whole' ? 'l’ensemble' : at);
-const wholeEn = (at: string): string => (at === 'whole' ? 'the whole' : at);
+const wholeEn = (at: string): string => (at === 'whole' ? 'overall score' : at);

@@ -29,7 +29,7 @@ story(
     assert.match(text, /Nombre maximal de labels.*non connu/s);
     assert.ok(!/ces questions sont rédigées/.test(text), 'no question is claimed where none is known');
     const networks = await visitor().get('/en/appels/french-tech-reseaux-2016');
-    assert.match(networks.text, /officially not a label; 9 given/);
+    assert.match(networks.text, /officially not a label; 9 awarded/);
   },
 );
 
@@ -39,11 +39,11 @@ story(
     const base = '/appels/french-tech-2019/gouvernance';
     const asked = `${base}?pour=capitale&entrepreneurShare=33,3&fullTimeStaff=2&legalPerson=oui`;
     const { text } = await visitor().get(asked);
-    assert.match(text, /2 règles tenues, 1 non tenue, 4 qui ne peuvent être dites/);
-    assert.match(text, /non tenue.*Déclaré : 33,3 % ; attendu : au moins 75 %/s);
-    assert.match(text, /Sous l’autre valeur, au moins 3 ETP, la réponse serait inverse/);
+    assert.match(text, /2 règles respectées, 1 non respectée, 4 non vérifiables/);
+    assert.match(text, /non respectée.*Déclaré : 33,3 % ; attendu : au moins 75 %/s);
+    assert.match(text, /Avec l’autre valeur \(au moins 3 ETP\), le résultat serait inverse/);
     const english = await visitor().get(`/en${asked.replace('33,3', '33.3')}`);
-    assert.match(english.text, /2 rules kept, 1 broken, 4 that cannot be told/);
+    assert.match(english.text, /2 rules met, 1 not met, 4 that cannot be checked/);
     const answers = (await (await visitor().raw(`${asked}&format=json`)).json()) as {
       answers: { verdict: string; rule: { key: string } }[];
     };
@@ -57,9 +57,9 @@ story(
     const wrong = await visitor().get(
       '/appels/french-tech-2019/gouvernance?pour=village&entrepreneurShare=beaucoup&champions=-3',
     );
-    assert.match(wrong.text, /ne donne rien de ce nom/);
-    assert.match(wrong.text, /« Part d’entrepreneurs de start-up dans les instances » attend un nombre/);
-    assert.match(wrong.text, /« Entreprises en hypercroissance sur le territoire » attend un nombre/);
+    assert.match(wrong.text, /Ce label n’existe pas dans cette édition/);
+    assert.match(wrong.text, /« Part d’entrepreneurs de start-up dans les instances » : saisissez un nombre/);
+    assert.match(wrong.text, /« Entreprises en hypercroissance sur le territoire » : saisissez un nombre/);
     assert.match(wrong.body, /value="beaucoup"/);
     const none = await visitor().get('/appels/french-tech-2014/gouvernance');
     assert.match(none.text, /Aucune règle vérifiable n’est connue/);

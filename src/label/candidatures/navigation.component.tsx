@@ -6,8 +6,8 @@ import { type Tab, Tabs } from '#kit/ui/page-head.tsx';
 import { dossierNavWords } from '../core/dossier.messages.ts';
 
 const words = {
-  candidatures: { fr: 'Candidatures', en: 'Candidatures' },
-  file: { fr: 'Dossier', en: 'File' },
+  candidatures: { fr: 'Candidatures', en: 'Applications' },
+  file: { fr: 'Dossier', en: 'Application' },
 } as const;
 
 /** The way from the list of candidatures to a page of a team's file. */

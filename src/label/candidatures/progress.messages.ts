@@ -1,3 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
+
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Expectation, ExpectedAct } from './expected-now.rules.ts';
@@ -5,43 +7,43 @@ import type { Expectation, ExpectedAct } from './expected-now.rules.ts';
 /** What is expected, from whom: the same sentence on every page that says where a file stands. */
 const acts: Readonly<Record<ExpectedAct, Said>> = {
   read_summary: {
-    fr: 'La Mission lit la synthèse et dit si elle invite à déposer un dossier',
-    en: 'The Mission reads the summary and says whether it invites a full file',
+    fr: 'La Mission lit la synthèse et décide d’inviter ou non l’équipe à déposer un dossier',
+    en: 'The programme office reads the summary and decides whether to invite a full application',
   },
-  open_draft: { fr: 'L’équipe ouvre son dossier', en: 'The team opens its file' },
+  open_draft: { fr: 'L’équipe ouvre son dossier', en: 'The team starts its application' },
   finish_draft: {
     fr: 'L’équipe termine son dossier et le dépose',
-    en: 'The team finishes its file and files it',
+    en: 'The team finishes and submits its application',
   },
   check_completeness: {
     fr: 'La Mission vérifie que le dossier est complet',
-    en: 'The Mission checks that the file is complete',
+    en: 'The programme office checks that the application is complete',
   },
   complete_file: {
     fr: 'L’équipe complète son dossier et le dépose à nouveau',
-    en: 'The team completes its file and files it again',
+    en: 'The team completes its application and submits it again',
   },
   answer_requests: {
     fr: 'L’équipe répond aux demandes de la Mission',
-    en: 'The team answers the Mission’s requests',
+    en: 'The team answers the programme office’s requests',
   },
   read_answers: {
     fr: 'La Mission examine les réponses de l’équipe',
-    en: 'The Mission reads the team’s answers',
+    en: 'The programme office reviews the team’s answers',
   },
   go_on: {
-    fr: 'La Mission poursuit l’instruction, jusqu’à présenter le projet au jury',
-    en: 'The Mission goes on examining, until it puts the project before the jury',
+    fr: 'La Mission poursuit l’instruction avant de présenter le projet au jury',
+    en: 'The programme office continues its review before presenting the project to the jury',
   },
   choose_session: {
     fr: 'La Mission inscrit le projet à une session du comité',
-    en: 'The Mission puts the project on a session of the committee',
+    en: 'The programme office schedules the project for a committee session',
   },
-  give_advice: { fr: 'Le comité d’experts rend son avis', en: 'The committee of experts gives its advice' },
+  give_advice: { fr: 'Le comité d’experts rend son avis', en: 'The expert committee gives its opinion' },
   decide: { fr: 'L’autorité décide', en: 'The authority decides' },
   keep_commitments: {
     fr: 'L’équipe tient ses engagements',
-    en: 'The team keeps its commitments',
+    en: 'The team carries out its commitments',
   },
   decide_confirmation: {
     fr: 'L’autorité confirme le label ou le retire',
@@ -58,18 +60,17 @@ const acts: Readonly<Record<ExpectedAct, Said>> = {
 };
 
 export const expectedWords = {
-  title: { fr: 'Où en est le dossier :', en: 'Where the file stands:' },
-  nothing: { fr: 'Rien n’est attendu de personne.', en: 'Nothing is expected of anybody.' },
+  title: { fr: 'Où en est le dossier :', en: 'Application status:' },
+  nothing: { fr: 'Aucune action n’est attendue.', en: 'No action is needed.' },
   left: {
     fr: (due: string, days: number) =>
-      `d’ici le ${due} (${days === 0 ? 'dernier jour' : `reste ${days} ${days > 1 ? 'jours' : 'jour'}`})`,
+      `d’ici le ${due} (${days === 0 ? 'dernier jour' : `reste ${counted(days, 'fr', 'jour')}`})`,
     en: (due: string, days: number) =>
-      `by ${due} (${days === 0 ? 'last day' : `${days} ${days === 1 ? 'day' : 'days'} left`})`,
+      `by ${due} (${days === 0 ? 'last day' : `${counted(days, 'en', 'day')} left`})`,
   },
   over: {
-    fr: (due: string, days: number) =>
-      `en retard de ${days} ${days > 1 ? 'jours' : 'jour'}, c’était dû le ${due}`,
-    en: (due: string, days: number) => `${days} ${days === 1 ? 'day' : 'days'} late, it was due on ${due}`,
+    fr: (due: string, days: number) => `en retard de ${counted(days, 'fr', 'jour')} (échéance le ${due})`,
+    en: (due: string, days: number) => `${counted(days, 'en', 'day')} late (due on ${due})`,
   },
 } as const;
 

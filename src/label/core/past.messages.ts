@@ -5,18 +5,21 @@ export const pastWords = {
   title: { fr: 'Enregistrer un label antérieur', en: 'Record an earlier label' },
   lead: {
     fr: 'Pour une candidature menée hors de Totem. Saisissez les étapes connues de la plus ancienne à la plus récente. Elles sont publiées avec leurs sources et ne se modifient plus.',
-    en: 'For a candidature handled outside Totem. Enter the known steps from oldest to newest. They are published with their sources and cannot be edited.',
+    en: 'For an application handled outside Totem. Enter the known steps from oldest to newest. They are published with their sources and cannot be edited.',
   },
   noCall: {
-    fr: 'Publiez d’abord l’appel auquel cette candidature répondait, avec ses dates d’alors.',
-    en: 'First publish the call that this candidature answered, with its dates at the time.',
+    fr: 'Publiez d’abord l’appel auquel cette candidature répondait, avec ses dates d’origine.',
+    en: 'First publish the call that this application was for, with its original dates.',
   },
-  ended: { fr: 'Aucune étape ne peut suivre la dernière.', en: 'No step can follow the last one.' },
+  ended: {
+    fr: 'Cette candidature est terminée : vous ne pouvez plus ajouter d’étape.',
+    en: 'This application has ended: you cannot add another step.',
+  },
   addStep: { fr: 'Ajouter une étape connue', en: 'Add a known step' },
   addCommitment: { fr: 'Ajouter un engagement connu', en: 'Add a known commitment' },
   commitmentLead: {
-    fr: 'Il est publié dans les mots de sa source.',
-    en: 'It is published in the words of its source.',
+    fr: 'Reprenez les termes de la source. L’engagement sera publié tel quel.',
+    en: 'Use the source’s wording. The commitment is published as you enter it.',
   },
   noSource: {
     fr: 'L’équipe du territoire doit d’abord enregistrer la source de cet engagement.',
@@ -27,15 +30,18 @@ export const pastWords = {
   call: { fr: 'Appel', en: 'Call' },
   territory: { fr: 'Territoire', en: 'Territory' },
   territoryHint: {
-    fr: 'Un territoire dont vous êtes de l’équipe n’est pas proposé : conflit d’intérêts.',
-    en: 'A territory whose team you belong to is not offered: conflict of interest.',
+    fr: 'Pour éviter un conflit d’intérêts, les territoires dont vous faites partie ne sont pas proposés.',
+    en: 'To avoid a conflict of interest, territories whose team you belong to are not listed.',
   },
   carrier: { fr: 'Structure porteuse', en: 'Lead organisation' },
   departments: { fr: 'Numéros des départements', en: 'Department numbers' },
   event: { fr: 'Étape', en: 'Step' },
   date: { fr: 'Date', en: 'Date' },
-  dateHint: { fr: '2021-03-31, 2021-03 ou 2021.', en: '2021-03-31, 2021-03 or 2021.' },
-  dateWords: { fr: 'Date dans les mots de la source', en: 'Date in the source’s words' },
+  dateHint: {
+    fr: 'Par exemple 31/03/2021, 03/2021 ou 2021.',
+    en: 'For example 31/03/2021, 03/2021 or 2021.',
+  },
+  dateWords: { fr: 'Date telle qu’écrite dans la source', en: 'Date as written in the source' },
   basis: { fr: 'Ce qui s’est passé', en: 'What happened' },
   by: { fr: 'Par qui', en: 'By whom' },
   until: {
@@ -56,17 +62,17 @@ export const pastWords = {
   quote: { fr: 'Citation', en: 'Quotation' },
   rival: { fr: 'Autre date rapportée', en: 'Other reported date' },
   amountReason: { fr: 'Pourquoi le montant n’est pas connu', en: 'Why the amount is not known' },
-  dueWords: { fr: 'Échéance dans les mots de la source', en: 'Due date in the source’s words' },
+  dueWords: { fr: 'Échéance telle qu’écrite dans la source', en: 'Due date as written in the source' },
 } as const;
 
 export const pastRefusals: Readonly<Record<PastFault, Said>> = {
   DATE_INVALID: {
     fr: 'Saisissez une date, par exemple 31/03/2021, 03/2021 ou 2021.',
-    en: 'Write a date such as 2021-03-31, 2021-03 or 2021.',
+    en: 'Enter a date, for example 31/03/2021, 03/2021 or 2021.',
   },
   DATE_ORDER: {
     fr: 'Cette date précède une étape déjà enregistrée.',
-    en: 'This date precedes a step already recorded.',
+    en: 'This date is earlier than a step already recorded.',
   },
   ENDS_BEFORE: {
     fr: 'Le label ne peut pas finir avant cette étape.',
@@ -77,8 +83,8 @@ export const pastRefusals: Readonly<Record<PastFault, Said>> = {
     en: 'The address must start with https:// or http://.',
   },
   DEPARTMENT_INVALID: {
-    fr: 'Écrivez des numéros séparés par des virgules : 22, 2A, 974.',
-    en: 'Write numbers separated by commas: 22, 2A, 974.',
+    fr: 'Saisissez des numéros séparés par des virgules : 22, 2A, 974.',
+    en: 'Enter numbers separated by commas: 22, 2A, 974.',
   },
   TITLE_TAKEN: {
     fr: 'Ce titre n’est pas disponible : ajoutez-y l’année.',

@@ -112,12 +112,12 @@ story(
     const page = await editor.get(question);
     const refused = await editor.submit(page, 'Laisser vide', {
       [answerLabel]: 'Un début',
-      'Raison du blanc': '  ',
+      'Raison de l’absence de réponse': '  ',
     });
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /Dites pourquoi vous laissez vide/);
+    assert.match(refused.text, /Indiquez pourquoi vous laissez cet élément vide/);
     assert.equal(refused.form('Enregistrer').fields['text'], 'Un début');
-    await editor.submit(refused, 'Laisser vide', { 'Raison du blanc': 'Pas encore désigné' });
+    await editor.submit(refused, 'Laisser vide', { 'Raison de l’absence de réponse': 'Pas encore désigné' });
     assert.match((await editor.get(`${file}/dossier`)).text, /Raison : Pas encore désigné/);
   },
 );
@@ -136,7 +136,7 @@ story(
     const { fields, action } = jobs.form('Enregistrer');
     const unexplained = await editor.post(action, { ...fields, figure: 'none' });
     assert.equal(unexplained.status, 422);
-    assert.match(unexplained.text, /Dites pourquoi vous laissez vide/);
+    assert.match(unexplained.text, /Indiquez pourquoi vous laissez cet élément vide/);
     const forged = await editor.post(action, { ...fields, figure: '00000000-0000-7000-8000-000000000000' });
     assert.equal(forged.status, 422);
     assert.match(forged.text, /proposé pour cet indicateur/);

@@ -33,7 +33,7 @@ story(
     world.at('2026-12-23T23:30:00Z');
     const after = await world.enter('mandate/programme-office');
     const late = await after.get('/instruction?retard=oui');
-    assert.match(late.text, /en retard de 1 jour, c’était dû le 23 décembre 2026/);
+    assert.match(late.text, /en retard de 1 jour \(échéance le 23 décembre 2026\)/);
   },
 );
 

@@ -102,7 +102,7 @@ story(
     assert.match(page.text, /La candidature s’arrête et ne reprend pas/);
     assert.match((await lead.submit(page, 'Retirer la candidature')).text, /Abandonnée/);
     const desk = await office.get(rehearsalDesk);
-    assert.match(desk.text, /Rien n’est attendu de personne/);
+    assert.match(desk.text, /Aucune action n’est attendue/);
     assert.match(desk.text, /Demandes ouvertes 0/);
     assert.equal((await lead.post(path, { once: 'a-second-time' })).status, 422);
   },

@@ -9,7 +9,7 @@ story(
   'two filed versions are compared word by word; the draft is compared by its team only',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
-    assert.match((await lead.get(comparison)).text, /Il n’y a encore rien à comparer/);
+    assert.match((await lead.get(comparison)).text, /Il faut au moins deux versions/);
     const write = async (text: string) =>
       lead.submit(await lead.get(`${file}/dossier/questions/projet`), 'Enregistrer', {
         'Votre réponse': text,
@@ -35,9 +35,9 @@ story(
       assert.doesNotMatch(page.text, /vingt/);
     }
     assert.match((await lead.get(`${comparison}?de=2&a=brouillon`)).text, /\+ ?\[ajouté\] vingt/);
-    assert.match((await lead.get(`${comparison}?de=2&a=2`)).text, /Les deux versions disent la même chose/);
+    assert.match((await lead.get(`${comparison}?de=2&a=2`)).text, /Les deux versions sont identiques/);
     assert.equal((await office.get(`${comparison}?de=2&a=brouillon`)).status, 404);
-    assert.doesNotMatch((await office.get(comparison)).text, /brouillon d’aujourd’hui/);
+    assert.doesNotMatch((await office.get(comparison)).text, /brouillon actuel/);
     assert.equal((await lead.get(`${comparison}?de=1&a=3`)).status, 404);
   },
 );
@@ -69,7 +69,7 @@ story('what the register counts becomes a figure with its source once the team t
   const { fields, action } = page.form('Ajouter ce chiffre aux chiffres connus');
   const stale = await lead.post(action, { ...fields, seen: '1' });
   assert.equal(stale.status, 422);
-  assert.match(stale.text, /Le registre a changé depuis que vous avez lu ce nombre/);
+  assert.match(stale.text, /Le registre a changé entre-temps/);
   const taken = await lead.post(action, fields);
   await lead.post(action, fields);
   const offered = taken.root

@@ -17,7 +17,7 @@ async function explainEverything(editor: Visitor): Promise<void> {
     if (!link) return;
     const page = await editor.get(link.replace(/#.*/, ''));
     if (link.includes('/questions/')) {
-      await editor.submit(page, 'Laisser vide', { 'Raison du blanc': 'Pas encore connu' });
+      await editor.submit(page, 'Laisser vide', { 'Raison de l’absence de réponse': 'Pas encore connu' });
     } else if (link.includes('/chiffres/')) {
       const { fields, action } = page.form('Enregistrer');
       await editor.post(action, { ...fields, figure: 'none', reason: 'Introuvable' });
@@ -41,10 +41,10 @@ story(
   async ({ enter }) => {
     const lead = await enter('mandate/territory-lead');
     const page = await lead.get(`${file}/depot`);
-    assert.match(page.text, /Pas encore/);
+    assert.match(page.text, /Avant de déposer, remplissez/);
     const forced = await lead.post(`${file}/depot`, { attests: 'yes', seen: 'x', once: 'forced-by-hand' });
     assert.equal(forced.status, 422);
-    assert.match(forced.text, /Chaque blanc doit avoir sa raison/);
+    assert.match(forced.text, /Remplissez les éléments listés ci-dessous/);
     assert.match(forced.text, /Le brouillon a changé/);
     assert.match(forced.text, /Questions sans réponse ni raison/);
   },
@@ -62,7 +62,7 @@ story(
     assert.match(unattested.text, /Cochez l’attestation/);
     const done = await lead.submit(summary, 'Déposer', { 'J’atteste': 'yes' });
     assert.match(done.path, /depots\/1$/);
-    assert.match(done.text, /Version 1, figée/);
+    assert.match(done.text, /Version 1 déposée/);
 
     const first = await filed(world, 1);
     assert.equal(depositHash(first.content), first.sha256, 'anybody can compute the hash again');
@@ -98,7 +98,7 @@ story(
     assert.match(page.text, /d’ici le 23 décembre 2026 \(reste 30 jours\)/);
     assert.ok(!page.text.includes('Trois axes'), 'the content of a file is not public');
     world.at('2026-12-26T09:00:00Z');
-    assert.match((await visitor.get(file)).text, /en retard de 3 jours, c’était dû le 23 décembre 2026/);
+    assert.match((await visitor.get(file)).text, /en retard de 3 jours \(échéance le 23 décembre 2026\)/);
     const journal = await visitor.get(`/journal?sujet=label/candidature/${candidature}`);
     assert.match(journal.text, /candidature\.filed/);
   },
@@ -133,7 +133,7 @@ story(
     const editor = await world.enter('mandate/territory-editor');
     await explainEverything(editor);
     const page = await editor.get(`${file}/depot`);
-    assert.match(page.text, /Seul le responsable de la candidature dépose/);
+    assert.match(page.text, /Seul le responsable de la candidature peut déposer/);
     const forced = await editor.post(`${file}/depot`, { attests: 'yes', seen: 'x', once: 'forced-by-hand' });
     assert.equal(forced.status, 403);
     const lead = await world.enter('mandate/territory-lead');

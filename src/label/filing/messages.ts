@@ -1,106 +1,109 @@
+import { counted } from '#kit/base/grammar.ts';
+
 import type { Said } from '#kit/base/i18n.ts';
 import { timeZoneName } from '#kit/dates/instant.ts';
 
 /** What filing says: the summary before it, the frozen version after it. */
 export const filingWords = {
-  title: { fr: 'Déposer le dossier', en: 'File the application' },
-  again: { fr: 'Déposer une nouvelle version', en: 'File a new version' },
+  title: { fr: 'Déposer le dossier', en: 'Submit the application' },
+  again: { fr: 'Déposer une nouvelle version', en: 'Submit a new version' },
   lead: {
-    fr: 'Relisez ce qui sera figé. Le dépôt garde une copie numérotée avec son empreinte ; votre brouillon reste modifiable.',
-    en: 'Read again what will be frozen. Filing keeps a numbered copy with its fingerprint; your draft can still be changed.',
+    fr: 'Relisez votre dossier avant de le déposer. Une copie numérotée sera conservée avec son empreinte. Votre brouillon restera modifiable.',
+    en: 'Check your application before you submit it. A numbered copy is kept with its checksum. You can still edit your draft afterwards.',
   },
   attests: {
     fr: 'J’atteste que ces réponses sont sincères et que les raisons des blancs sont exactes, à ma connaissance.',
-    en: 'I certify that these answers are sincere and that the reasons for the blanks are accurate, to my knowledge.',
+    en: 'I certify that, to the best of my knowledge, these answers are truthful and the reasons given for blank items are accurate.',
   },
-  button: { fr: 'Déposer', en: 'File' },
+  button: { fr: 'Déposer', en: 'Submit' },
   basis: {
     fr: (number: number) => `Version ${number} du dossier déposée par l’équipe.`,
-    en: (number: number) => `Version ${number} of the file deposited by the team.`,
+    en: (number: number) => `Version ${number} of the application submitted by the team.`,
   },
   leadOnly: {
-    fr: 'Seul le responsable de la candidature dépose. Vous pouvez préparer le dossier et le lui signaler.',
-    en: 'Only the team lead files. You can prepare the file and tell them.',
+    fr: 'Seul le responsable de la candidature peut déposer. Prévenez-le quand le dossier est prêt.',
+    en: 'Only the team lead can submit. Tell them when the application is ready.',
   },
   notNow: {
     fr: 'Le règlement ne prévoit pas de dépôt dans l’état actuel de la candidature.',
-    en: 'The process knows no deposit in the present state of the candidature.',
+    en: 'The application cannot be submitted at this stage.',
   },
   CALL_NOT_OPEN: {
-    fr: 'Le dépôt est arrivé hors des dates de l’appel : ce qui compte est l’instant où il a été reçu.',
-    en: 'The deposit arrived outside the dates of the call: what counts is the instant it was received.',
+    fr: 'Le dépôt a été reçu en dehors des dates de l’appel. L’heure de réception fait foi.',
+    en: 'The application was received outside the call’s dates. The time of receipt applies.',
   },
   missingFirst: {
-    fr: 'Pas encore : quelque chose n’est ni rempli ni laissé vide avec une raison.',
-    en: 'Not yet: something is neither filled in nor left blank with a reason.',
+    fr: 'Avant de déposer, remplissez chaque élément ou indiquez pourquoi il reste vide.',
+    en: 'Before you submit, fill in each item or explain why it is blank.',
   },
-  seeMissing: { fr: 'Voir tout ce qui manque', en: 'See everything missing' },
+  seeMissing: { fr: 'Voir tout ce qui manque', en: 'See what is missing' },
   unchanged: {
     fr: (number: number) =>
       `Rien n’a changé depuis la version ${number} : un nouveau dépôt serait identique.`,
-    en: (number: number) => `Nothing changed since version ${number}: a new deposit would be identical.`,
+    en: (number: number) =>
+      `Nothing has changed since version ${number}. A new submission would be identical.`,
   },
-  deposits: { fr: 'Versions déposées', en: 'Filed versions' },
-  noDeposit: { fr: 'Aucune version déposée ici.', en: 'No version filed here.' },
+  deposits: { fr: 'Versions déposées', en: 'Submitted versions' },
+  noDeposit: { fr: 'Aucune version déposée ici.', en: 'No version has been submitted here.' },
   version: { fr: (number: number) => `Version ${number}`, en: (number: number) => `Version ${number}` },
-  filedAt: { fr: 'Déposée le', en: 'Filed on' },
-  filedBy: { fr: 'Déposée par', en: 'Filed by' },
+  filedAt: { fr: 'Déposée le', en: 'Submitted on' },
+  filedBy: { fr: 'Déposée par', en: 'Submitted by' },
   formerMember: { fr: 'un membre de l’équipe', en: 'a team member' },
-  hash: { fr: 'Empreinte SHA-256', en: 'SHA-256 fingerprint' },
+  hash: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
   hashHelp: {
-    fr: 'Calculée sur le texte JSON canonique de la version : quiconque le détient peut la recalculer.',
-    en: 'Computed on the canonical JSON text of the version: anybody who holds it can compute it again.',
+    fr: 'Vous pouvez la recalculer à partir du texte JSON canonique de cette version.',
+    en: 'You can recalculate it from this version’s canonical JSON text.',
   },
   asJson: { fr: 'Cette version en JSON', en: 'This version as JSON' },
   frozen: {
-    fr: (number: number) => `Version ${number}, figée`,
-    en: (number: number) => `Version ${number}, frozen`,
+    fr: (number: number) => `Version ${number} déposée`,
+    en: (number: number) => `Submitted version ${number}`,
   },
   done: {
-    fr: (number: number) => `la version ${number} est déposée`,
-    en: (number: number) => `version ${number} is filed`,
+    fr: (number: number) => `La version ${number} est déposée`,
+    en: (number: number) => `Version ${number} has been submitted`,
   },
   livesOn: {
-    fr: 'Le brouillon reste ouvert : ce que vous y changerez ira dans la version suivante.',
-    en: 'The draft stays open: what you change in it goes into the next version.',
+    fr: 'Vous pouvez encore modifier le brouillon. Vos modifications iront dans la version suivante.',
+    en: 'You can still edit the draft. Your changes will go into the next version.',
   },
   waived: { fr: 'Dispense :', en: 'Waiver:' },
   notFilled: {
-    fr: 'ni rempli, ni laissé vide avec une raison',
-    en: 'neither filled in nor left blank with a reason',
+    fr: 'non renseigné',
+    en: 'not provided',
   },
   left: { fr: 'Laissé vide :', en: 'Left blank:' },
   letters: { fr: 'Lettres de soutien', en: 'Letters of support' },
-  noLetter: { fr: 'Aucune lettre signée.', en: 'No signed letter.' },
+  noLetter: { fr: 'Aucune lettre signée.', en: 'No signed letters.' },
   commitments: { fr: 'Engagements', en: 'Commitments' },
-  noCommitment: { fr: 'Aucun engagement.', en: 'No commitment.' },
+  noCommitment: { fr: 'Aucun engagement.', en: 'No commitments.' },
   amount: { fr: 'Montant :', en: 'Amount:' },
   due: { fr: 'Échéance :', en: 'Due:' },
   files: { fr: 'Fichiers', en: 'Files' },
   attested: { fr: 'Attestation', en: 'Certification' },
   callVersion: {
-    fr: (name: string, version: number) => `Répond à : ${name}, version ${version}`,
-    en: (name: string, version: number) => `Answers: ${name}, version ${version}`,
+    fr: (name: string, version: number) => `${name}, version ${version}`,
+    en: (name: string, version: number) => `${name}, version ${version}`,
   },
   recommendations: { fr: 'Recommandations et réponses', en: 'Recommendations and answers' },
   correctedHere: { fr: 'Corrigé dans cette version.', en: 'Corrected in this version.' },
   unanswered: { fr: 'Pas encore de réponse.', en: 'No answer yet.' },
   RECOMMENDATION_UNANSWERED: {
     fr: 'Répondez à chaque recommandation sur la page des échanges avant de déposer.',
-    en: 'Answer each recommendation on the page of exchanges before filing.',
+    en: 'Answer each recommendation on the Messages page before you submit.',
   },
   BLANK_WITHOUT_REASON: {
-    fr: 'Chaque blanc doit avoir sa raison : complétez la liste ci-dessous.',
-    en: 'Every blank needs its reason: complete the list below.',
+    fr: 'Remplissez les éléments listés ci-dessous, ou indiquez pourquoi ils restent vides.',
+    en: 'Fill in the items listed below, or explain why they are blank.',
   },
-  ATTEST_REQUIRED: { fr: 'Cochez l’attestation pour déposer.', en: 'Tick the certification to file.' },
+  ATTEST_REQUIRED: { fr: 'Cochez l’attestation pour déposer.', en: 'Tick the box to submit.' },
   DRAFT_CHANGED: {
     fr: 'Le brouillon a changé depuis que vous avez lu ce résumé. Le voici à jour : relisez-le, puis déposez.',
-    en: 'The draft changed since you read this summary. Here it is up to date: read it again, then file.',
+    en: 'The draft has changed since you opened this page. Check the updated version below, then submit.',
   },
   NOT_FROM_THIS_STATE: {
     fr: 'Le règlement ne prévoit pas de dépôt dans l’état actuel de la candidature.',
-    en: 'The process knows no deposit in the present state of the candidature.',
+    en: 'The application cannot be submitted at this stage.',
   },
 } as const;
 
@@ -118,19 +121,19 @@ export const comparisonWords = {
     en: (from: string, to: string) => `From ${from} to ${to}`,
   },
   version: { fr: (number: number) => `version ${number}`, en: (number: number) => `version ${number}` },
-  draft: { fr: 'brouillon d’aujourd’hui', en: 'today’s draft' },
+  draft: { fr: 'brouillon actuel', en: 'current draft' },
   from: { fr: 'Comparer', en: 'Compare' },
   to: { fr: 'Avec', en: 'With' },
-  show: { fr: 'Montrer la différence', en: 'Show the difference' },
+  show: { fr: 'Afficher les différences', en: 'Show the differences' },
   link: { fr: 'Comparer deux versions', en: 'Compare two versions' },
   legend: {
     fr: 'Les mots ajoutés sont soulignés et précédés de « + » ; les mots retirés sont barrés et précédés de « − ».',
     en: 'Added words are underlined and preceded by “+”; removed words are struck through and preceded by “−”.',
   },
-  same: { fr: 'Les deux versions disent la même chose.', en: 'Both versions say the same.' },
+  same: { fr: 'Les deux versions sont identiques.', en: 'The two versions are identical.' },
   one: {
-    fr: 'Il n’y a encore rien à comparer : aucune version n’est déposée, ou une seule.',
-    en: 'There is nothing to compare yet: no version is filed, or only one.',
+    fr: 'Il faut au moins deux versions pour faire une comparaison.',
+    en: 'You need at least two versions to compare.',
   },
   answers: { fr: 'Réponses', en: 'Answers' },
   figures: { fr: 'Chiffres', en: 'Figures' },
@@ -145,7 +148,7 @@ export const comparisonWords = {
   removed: { fr: 'retiré', en: 'removed' },
   endOf: { fr: 'fin', en: 'end' },
   blank: { fr: 'Laissé vide :', en: 'Left blank:' },
-  noReason: { fr: 'sans raison écrite', en: 'without a written reason' },
+  noReason: { fr: 'raison non renseignée', en: 'no reason given' },
   waived: { fr: 'Dispense :', en: 'Waiver:' },
   letterVersion: {
     fr: (version: number) => `version ${version} de la lettre`,
@@ -153,13 +156,12 @@ export const comparisonWords = {
   },
   counts: {
     fr: (added: number, removed: number) =>
-      `${added} ${added > 1 ? 'mots ajoutés' : 'mot ajouté'}, ${removed} ${removed > 1 ? 'mots retirés' : 'mot retiré'}`,
-    en: (added: number, removed: number) =>
-      `${added} ${added === 1 ? 'word' : 'words'} added, ${removed} removed`,
+      `${counted(added, 'fr', 'mot ajouté', 'mots ajoutés')}, ${counted(removed, 'fr', 'mot retiré', 'mots retirés')}`,
+    en: (added: number, removed: number) => `${counted(added, 'en', 'word')} added, ${removed} removed`,
   },
 } as const;
 
-/** What the receipt of a deposit says, on paper. */
+/** What the receipt of a deposit says, on paper. It is rebuilt at each download, so rewording it changes receipts already issued. */
 export const receiptWords = {
   title: { fr: 'Récépissé de dépôt', en: 'Receipt of filing' },
   subtitle: {
@@ -220,7 +222,7 @@ export const receiptWords = {
     fr: 'Récépissé établi par le programme à partir de la version figée ; demandé deux fois, il est identique à l’octet près.',
     en: 'Receipt drawn up by the program from the frozen version; asked for twice, it is identical to the byte.',
   },
-  link: { fr: 'Récépissé de dépôt (PDF)', en: 'Receipt of filing (PDF)' },
+  link: { fr: 'Récépissé de dépôt (PDF)', en: 'Submission receipt (PDF)' },
   linkFor: {
     fr: (number: number) => `, version ${number}`,
     en: (number: number) => `, version ${number}`,

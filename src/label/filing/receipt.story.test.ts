@@ -28,7 +28,7 @@ async function fileIt(world: World) {
   for (const one of check.root.querySelectorAll('main section[aria-labelledby^=missing] a')) {
     const page = await editor.get(one.getAttribute('href') ?? '');
     if (page.path.includes('/questions/')) {
-      await editor.submit(page, 'Laisser vide', { 'Raison du blanc': 'Pas encore connu' });
+      await editor.submit(page, 'Laisser vide', { 'Raison de l’absence de réponse': 'Pas encore connu' });
     } else {
       const { fields, action } = page.form('Enregistrer');
       await editor.post(action, { ...fields, figure: 'none', reason: 'Introuvable' });

@@ -52,7 +52,7 @@ story('a lead opens a candidature: the template is recorded, and nobody else lea
     names,
   );
   assert.equal(twin.status, 422);
-  assert.match(twin.text, /Votre organisation a déjà une candidature de ce titre/);
+  assert.match(twin.text, /Votre organisation a déjà une candidature avec ce titre/);
 
   const others = [
     world.visitor(),
@@ -96,7 +96,7 @@ story('everything wrong with an opening is told at once, and an editor opens non
   });
   assert.equal(refused.status, 422);
   assert.match(refused.text, /« Nulle-Part » n’est ni un code ni un nom de territoire connu/);
-  assert.match(refused.text, /« Saint-Denis » désigne plusieurs territoires ; écrivez un code : /);
+  assert.match(refused.text, /« Saint-Denis » désigne plusieurs territoires\. Saisissez un code : /);
   assert.equal(refused.root.querySelectorAll('.error-summary li').length, 4);
   const editor = await world.enter('mandate/territory-editor');
   assert.equal((await editor.get('/candidatures/nouvelle')).status, 403);
@@ -135,8 +135,8 @@ story('a call may want a summary first: the office invites, then the team opens 
   const lead = await world.enter('mandate/territory-lead');
   const form = await lead.get('/candidatures/nouvelle?appel=appel-2015');
   const empty = await lead.submit(form, 'Déposer la synthèse', names);
-  assert.match(empty.text, /Écrivez la synthèse/);
-  assert.match(empty.text, /Chaque indicateur porte un chiffre, ou la raison/);
+  assert.match(empty.text, /Saisissez la synthèse/);
+  assert.match(empty.text, /Pour chaque indicateur, choisissez un chiffre ou indiquez pourquoi il manque\./);
   const { fields, action } = form.form('Déposer la synthèse');
   const reasons = Object.keys(fields).filter((name) => name.startsWith('reason-'));
   const figure = form.root.querySelectorAll('#f-figure-entreprises option')[1]?.getAttribute('value') ?? '';
@@ -209,19 +209,19 @@ story('a candidature says what it asks to become; abroad, it names a city and a 
   const lead = await world.enter('mandate/territory-lead');
   const open = async (title: string, variant: string, place: string) =>
     lead.submit(await lead.get('/candidatures/nouvelle?appel=appel-2027'), 'Ouvrir le brouillon', {
-      ...{ ...names, 'Titre en français': title, 'Pour devenir': variant, Territoire: place },
+      ...{ ...names, 'Titre en français': title, 'Label demandé': variant, Territoire: place },
     });
   const abroad = 'communaute-etranger';
-  assert.match((await open('Un', '', '38')).text, /Choisissez ce que vous demandez à devenir/);
+  assert.match((await open('Un', '', '38')).text, /Choisissez le label demandé/);
   assert.match((await open('Un', 'capitale', 'Boston, Canada')).text, /« Canada » n’est ni un code/);
   for (const place of ['Montréal', 'Lyon, France', ', Canada', 'Ys, Atlantide'])
-    assert.match((await open('Un', abroad, place)).text, /Écrivez la ville, une virgule/, place);
+    assert.match((await open('Un', abroad, place)).text, /Saisissez la ville, une virgule/, place);
   await open('Un', abroad, 'Montréal, Canada');
   await open('Deux', abroad, 'montreal, CA');
   assert.match((await open('Trois', abroad, 'Berlin, Germany')).path, /trois\/dossier$/);
   await fileEverything(lead, '/candidatures/digital-grenoble-un');
   const { text } = await lead.get('/candidatures/digital-grenoble-un');
-  assert.match(text, /Territoire : Montréal, Canada\. Pour devenir : Communauté French Tech, à l’étranger/);
+  assert.match(text, /Territoire : Montréal, Canada\. Label demandé : Communauté French Tech, à l’étranger/);
   assert.match(text, /Sur le même territoire.*Deux.*même ville/);
   assert.doesNotMatch(text, /Trois/);
   const hub = await findCandidature(world.ctx, 'digital-grenoble-un');

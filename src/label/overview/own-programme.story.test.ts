@@ -224,7 +224,7 @@ onEmpty(
       Territoire: 'Lannion (22113)',
     });
     await erwan.follow('Acteurs recensés');
-    erwan.sees('Le registre n’a rien à compter');
+    erwan.sees('Le registre ne permet pas de calculer ce chiffre');
     await erwan.follow('Liste des tâches', 'Emplois');
     assert.doesNotMatch(erwan.text, /1 250|autres chiffres/);
     const { fields } = (await own.visitor('Anna').get(`/candidatures/${slug}/dossier/chiffres/emplois`)).form(
@@ -276,7 +276,7 @@ onEmpty(
     const told = {
       'Ce qui s’est passé': 'Décision de la Région.',
       'Nom de la source': 'Recueil des actes',
-      Solidité: 'lu dans la source',
+      Fiabilité: 'lu dans la source',
     };
     await bruno.goTo('Labels', 'Enregistrer un label antérieur');
     await bruno.submit(
@@ -305,7 +305,7 @@ onEmpty(
       Texte: 'Ouvrir un lieu',
       [commitmentWords.owner.fr]: 'La Région',
       [commitmentWords.kind.fr]: commitmentWords.cash.fr,
-      Solidité: 'lu dans la source',
+      Fiabilité: 'lu dans la source',
     });
     bruno.sees('Ouvrir un lieu');
     assert.deepEqual(

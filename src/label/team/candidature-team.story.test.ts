@@ -11,19 +11,19 @@ story('a lead invites an editor, sees them come, and ends their mandate', async 
   const page = await lead.get(team);
   const empty = await lead.submit(page, 'Envoyer l’invitation');
   assert.equal(empty.status, 422);
-  assert.match(empty.text, /Écrivez un nom/);
-  assert.match(empty.text, /Écrivez une adresse complète/);
+  assert.match(empty.text, /Saisissez un nom/);
+  assert.match(empty.text, /Saisissez une adresse complète/);
   const invitation = { Nom: 'Nouvelle recrue', 'Adresse électronique': email };
   const invited = await lead.submit(page, 'Envoyer l’invitation', invitation);
   assert.match(invited.text, /Nouvelle recrue nouvelle@example\.org .*Pas encore/);
   assert.equal((await lead.submit(page, 'Envoyer l’invitation', invitation)).status, 200, 'sent twice: once');
   const twice = await lead.submit(await lead.get(team), 'Envoyer l’invitation', invitation);
-  assert.match(twice.text, /Cette personne écrit déjà avec vous/);
+  assert.match(twice.text, /Cette personne fait déjà partie de l’équipe/);
 
   const editor = await signIn(world, email);
   assert.equal((await editor.get(`${file}/dossier`)).status, 200);
   const theirs = await editor.get(team);
-  assert.match(theirs.text, /Le responsable de la candidature invite/);
+  assert.match(theirs.text, /Seul le responsable de la candidature peut inviter/);
   assert.doesNotMatch(theirs.text, /@/, 'addresses are for whoever keeps the mandates');
   const forced = { act: 'invite', name: 'X', email: 'x@example.org', once: 'forced-by-hand' };
   assert.equal((await editor.post(team, forced)).status, 403);

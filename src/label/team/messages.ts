@@ -2,59 +2,62 @@ import type { Said } from '#kit/base/i18n.ts';
 
 /** Who writes the file, who is invited to, who only reads it. */
 export const teamWords = {
-  title: { fr: 'L’équipe', en: 'The team' },
+  title: { fr: 'L’équipe', en: 'Team' },
   lead: {
-    fr: 'Un mandat vaut pour toutes les candidatures de votre organisation. Le responsable dépose ; les contributeurs écrivent.',
-    en: 'A mandate holds for every candidature of your organisation. The lead files; the editors write.',
+    fr: 'Un rôle s’applique à toutes les candidatures de votre organisation. Les contributeurs rédigent le dossier et le responsable le dépose.',
+    en: 'A role applies to all your organisation’s applications. Editors write the application and the lead submits it.',
   },
-  manage: { fr: 'Gérer l’équipe et les lecteurs', en: 'Manage the team and the readers' },
-  members: { fr: 'Qui écrit', en: 'Who writes' },
+  manage: { fr: 'Gérer l’équipe et les lecteurs', en: 'Manage the team and readers' },
+  members: { fr: 'Membres de l’équipe', en: 'Team members' },
   member: { fr: 'Personne', en: 'Person' },
-  role: { fr: 'Mandat', en: 'Mandate' },
+  role: { fr: 'Rôle', en: 'Role' },
   since: { fr: 'Depuis', en: 'Since' },
-  came: { fr: 'Est venu', en: 'Came' },
+  came: { fr: 'Connexion', en: 'Signed in' },
   notCame: { fr: 'Pas encore', en: 'Not yet' },
   acts: { fr: 'Actions', en: 'Actions' },
-  erased: { fr: 'personne effacée', en: 'erased person' },
+  erased: { fr: 'personne effacée', en: 'deleted person' },
   until: { fr: (day: string) => `jusqu’au ${day}`, en: (day: string) => `until ${day}` },
-  end: { fr: 'Mettre fin au mandat', en: 'End the mandate' },
+  end: { fr: 'Retirer de l’équipe', en: 'Remove from the team' },
   endMeans: {
-    fr: 'Cette personne n’ouvrira plus le dossier dès maintenant. Ce qu’elle a écrit reste.',
-    en: 'This person no longer opens the file from now on. What they wrote stays.',
+    fr: 'Cette personne n’aura plus accès au dossier. Ses contributions sont conservées.',
+    en: 'This person will no longer have access to the application. Their contributions are kept.',
   },
-  endNow: { fr: 'Mettre fin maintenant', en: 'End it now' },
+  endNow: { fr: 'Confirmer le retrait', en: 'Confirm removal' },
   inviteEditor: { fr: 'Inviter un contributeur', en: 'Invite an editor' },
   name: { fr: 'Nom', en: 'Name' },
-  nameHint: { fr: 'Pour que l’équipe sache qui a écrit.', en: 'So that the team knows who wrote.' },
+  nameHint: {
+    fr: 'Il est affiché à côté de ses contributions.',
+    en: 'It is shown next to their contributions.',
+  },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   emailHint: {
     fr: 'Sert à lui envoyer l’invitation, puis ses liens de connexion.',
-    en: 'Serves to send the invitation, then their sign-in links.',
+    en: 'Used to send the invitation and sign-in links.',
   },
   invite: { fr: 'Envoyer l’invitation', en: 'Send the invitation' },
   leadOnly: {
-    fr: 'Le responsable de la candidature invite et met fin aux mandats.',
-    en: 'The team lead invites and ends mandates.',
+    fr: 'Seul le responsable de la candidature peut inviter ou retirer des membres.',
+    en: 'Only the team lead can invite or remove members.',
   },
-  readers: { fr: 'Qui lit sans écrire', en: 'Who reads without writing' },
+  readers: { fr: 'Accès en lecture seule', en: 'Read-only access' },
   readersLead: {
-    fr: 'Un lien personnel ouvre le brouillon en lecture, sans compte. Il expire, et vous pouvez le fermer avant.',
-    en: 'A personal link opens the draft for reading, without an account. It expires, and you may close it before.',
+    fr: 'Envoyez un lien personnel pour faire lire le brouillon sans compte. Vous pouvez fermer le lien avant son expiration.',
+    en: 'Send a personal link to let someone read the draft without an account. You can close the link before it expires.',
   },
-  noReader: { fr: 'Personne pour le moment.', en: 'Nobody for now.' },
-  reader: { fr: 'Pour qui', en: 'For whom' },
+  noReader: { fr: 'Personne pour le moment.', en: 'No readers yet.' },
+  reader: { fr: 'Pour qui', en: 'Recipient' },
   readerHint: {
-    fr: 'Ce que l’équipe lira dans cette liste : « relecture, CCI ».',
-    en: 'What the team will read in this list: “proofreading, chamber of commerce”.',
+    fr: 'Ce nom s’affiche dans la liste, par exemple « relecture, CCI ».',
+    en: 'This name is shown in the list, for example “proofreading, chamber of commerce”.',
   },
   readerEmailHint: {
     fr: 'Sert à envoyer le lien une fois. Elle n’est gardée qu’avec le courriel.',
-    en: 'Serves to send the link once. It is kept with the e-mail only.',
+    en: 'Only used to send the link. It is stored only with that e-mail.',
   },
-  days: { fr: 'Ouvert pendant', en: 'Open for' },
+  days: { fr: 'Ouvert pendant', en: 'Valid for' },
   daysOf: { fr: (days: number) => `${days} jours`, en: (days: number) => `${days} days` },
   lend: { fr: 'Envoyer un lien de lecture', en: 'Send a reading link' },
-  state: { fr: 'État', en: 'State' },
+  state: { fr: 'État', en: 'Status' },
   ends: { fr: 'Expire le', en: 'Expires on' },
   waiting: { fr: 'envoyé', en: 'sent' },
   notSent: { fr: 'à transmettre', en: 'to be passed on' },
@@ -62,20 +65,20 @@ export const teamWords = {
   expired: { fr: 'expiré', en: 'expired' },
   closed: { fr: 'fermé', en: 'closed' },
   close: { fr: 'Fermer le lien', en: 'Close the link' },
-  linkOnce: { fr: 'Lien de lecture, montré cette seule fois', en: 'Reading link, shown this once' },
+  linkOnce: { fr: 'Lien de lecture, affiché une seule fois', en: 'Reading link, shown only once' },
   linkOnceHint: {
-    fr: 'Cette démonstration n’envoie aucun courriel : le voici. Seule son empreinte est gardée.',
-    en: 'This demonstration sends no e-mail: here it is. Only its fingerprint is kept.',
+    fr: 'Cette démonstration n’envoie aucun courriel. Copiez ce lien maintenant : il ne sera plus affiché.',
+    en: 'This demonstration does not send e-mails. Copy this link now: it will not be shown again.',
   },
   editorSubject: {
     fr: (title: string) => `Vous êtes invité à écrire « ${title} »`,
-    en: (title: string) => `You are invited to write “${title}”`,
+    en: (title: string) => `You are invited to work on “${title}”`,
   },
   editorBody: {
     fr: (title: string, organisation: string, href: string) =>
-      `Bonjour,\n\n${organisation} vous invite à écrire avec elle le dossier « ${title} ».\n\nDemandez un lien de connexion à cette adresse, avec l’adresse électronique qui reçoit ce message :\n\n${href}`,
+      `Bonjour,\n\n${organisation} vous invite à contribuer au dossier « ${title} ».\n\nPour vous connecter, ouvrez cette page et saisissez l’adresse électronique à laquelle vous avez reçu ce message :\n\n${href}`,
     en: (title: string, organisation: string, href: string) =>
-      `Hello,\n\n${organisation} invites you to write the file “${title}” with them.\n\nAsk for a sign-in link at this address, with the e-mail address that receives this message:\n\n${href}`,
+      `Hello,\n\n${organisation} invites you to work on the application “${title}”.\n\nTo sign in, open this page and enter the e-mail address that received this message:\n\n${href}`,
   },
   readerSubject: {
     fr: (title: string) => `À lire : « ${title} »`,
@@ -85,28 +88,27 @@ export const teamWords = {
     fr: (title: string, day: string, href: string) =>
       `Bonjour,\n\nVoici le brouillon du dossier « ${title} », à lire jusqu’au ${day}. Ce lien est personnel :\n\n${href}`,
     en: (title: string, day: string, href: string) =>
-      `Hello,\n\nHere is the draft of the file “${title}”, to read until ${day}. This link is personal:\n\n${href}`,
+      `Hello,\n\nYou can read the draft application “${title}” until ${day}. This link is personal:\n\n${href}`,
   },
-  reading: { fr: 'Brouillon, en lecture seule', en: 'Draft, for reading only' },
+  reading: { fr: 'Brouillon, en lecture seule', en: 'Draft, read-only' },
   readingLead: {
     fr: (day: string) =>
-      `Ce lien est personnel et s’ouvre jusqu’au ${day}. L’équipe peut encore tout changer.`,
-    en: (day: string) =>
-      `This link is personal and opens until ${day}. The team may still change everything.`,
+      `Ce lien est personnel et valable jusqu’au ${day}. L’équipe peut encore modifier le brouillon.`,
+    en: (day: string) => `This link is personal and valid until ${day}. The team can still edit the draft.`,
   },
-  gone: { fr: 'Ce lien ne s’ouvre pas', en: 'This link does not open' },
+  gone: { fr: 'Ce lien n’est pas valide', en: 'This link is not valid' },
   goneHint: {
-    fr: 'Il a expiré, l’équipe l’a fermé, ou l’adresse est incomplète. Demandez-en un autre à qui vous l’a envoyé.',
-    en: 'It expired, the team closed it, or the address is incomplete. Ask whoever sent it for another one.',
+    fr: 'Il a expiré, l’équipe l’a fermé, ou l’adresse est incomplète. Demandez un nouveau lien à la personne qui vous l’a envoyé.',
+    en: 'It has expired, the team closed it, or the address is incomplete. Ask the sender for a new link.',
   },
 } as const;
 
 export const teamRefusals: Readonly<Record<string, Said>> = {
-  NAME_REQUIRED: { fr: 'Écrivez un nom.', en: 'Write a name.' },
-  READER_REQUIRED: { fr: 'Dites pour qui est ce lien.', en: 'Say for whom this link is.' },
+  NAME_REQUIRED: { fr: 'Saisissez un nom.', en: 'Enter a name.' },
+  READER_REQUIRED: { fr: 'Indiquez à qui ce lien est destiné.', en: 'Enter who this link is for.' },
   EMAIL_INVALID: {
-    fr: 'Écrivez une adresse complète : nom@exemple.fr.',
-    en: 'Write a whole address: name@example.com.',
+    fr: 'Saisissez une adresse complète, par exemple nom@exemple.fr.',
+    en: 'Enter a full address, for example name@example.com.',
   },
   DAYS_UNKNOWN: { fr: 'Choisissez une durée de la liste.', en: 'Choose a duration from the list.' },
   DEMO_ADDRESS: {
@@ -114,21 +116,21 @@ export const teamRefusals: Readonly<Record<string, Said>> = {
     en: 'In a demonstration, use an address ending in .invalid.',
   },
   ALREADY_HELD: {
-    fr: 'Cette personne écrit déjà avec vous. Si vous avez mis fin à son mandat aujourd’hui, invitez à nouveau demain.',
-    en: 'This person already writes with you. If you ended their mandate today, invite again tomorrow.',
+    fr: 'Cette personne fait déjà partie de l’équipe. Si vous l’avez retirée aujourd’hui, vous pourrez l’inviter à nouveau demain.',
+    en: 'This person is already in the team. If you removed them today, you can invite them again tomorrow.',
   },
 };
 
 export const councilRequestWords = {
-  title: { fr: 'Proposer la candidature à une assemblée', en: 'Offer the candidature to a council' },
+  title: { fr: 'Proposer la candidature à une assemblée', en: 'Send the application to a council' },
   lead: {
-    fr: 'Son secrétariat pourra l’inscrire à un ordre du jour avant le dépôt. Il n’en lira que le titre.',
-    en: 'Its secretariat will be able to put it on an agenda before it is filed. It will only read the title.',
+    fr: 'Son secrétariat pourra l’inscrire à un ordre du jour avant le dépôt. Il n’en verra que le titre.',
+    en: 'The council’s clerk can then put it on an agenda before it is submitted. The clerk will only see its title.',
   },
   council: { fr: 'Assemblée', en: 'Council' },
-  offered: { fr: 'Déjà proposée à :', en: 'Already offered to:' },
+  offered: { fr: 'Déjà proposée à :', en: 'Already sent to:' },
   none: {
     fr: 'Il n’y a aucune autre assemblée à qui la proposer.',
-    en: 'There is no other council to offer it to.',
+    en: 'There is no other council to send it to.',
   },
 } as const;

@@ -11,7 +11,7 @@ export const earlierWords = {
   title: { fr: 'Ce que vous aviez écrit', en: 'What you wrote before' },
   from: {
     fr: (title: string, number: number, day: string) => `${title}, version ${number} déposée le ${day}`,
-    en: (title: string, number: number, day: string) => `${title}, version ${number} filed on ${day}`,
+    en: (title: string, number: number, day: string) => `${title}, version ${number} submitted on ${day}`,
   },
   notAsked: {
     fr: 'Cette question n’avait pas de réponse écrite. Les autres réponses peuvent servir.',

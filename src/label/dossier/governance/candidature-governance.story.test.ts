@@ -12,7 +12,7 @@ story(
     const lead = await world.enter('mandate/territory-lead');
     const own = await lead.get(governance);
     assert.match(own.text, /5 \+ 10 \+ 14 \+ 13 = 42 sièges/);
-    assert.match(own.text, /Cet appel ne chiffre aucune règle de gouvernance/);
+    assert.match(own.text, /Cet appel ne fixe aucune règle chiffrée de gouvernance/);
     const later = await lead.get(`${governance}?regles=french-tech-2019&pour=communaute`);
     assert.match(later.text, /montrées à titre d’information/);
     assert.match(later.text, /Déclaré : 33,3 %/);

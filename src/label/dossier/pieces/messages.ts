@@ -1,7 +1,7 @@
 export const pieceRefusals = {
   FILE_TOO_LARGE: {
-    fr: 'Ce fichier dépasse 20 Mo. Rien n’a été gardé : allégez-le, ou joignez-le en plusieurs fichiers.',
-    en: 'This file is over 20 MB. Nothing was kept: make it smaller, or attach it as several files.',
+    fr: 'Ce fichier dépasse 20 Mo et n’a pas été enregistré. Réduisez sa taille ou découpez-le en plusieurs fichiers.',
+    en: 'This file is over 20 MB and was not saved. Make it smaller, or split it into several files.',
   },
   FILE_TYPE_NOT_ALLOWED: {
     fr: 'Ce type de fichier n’est pas accepté. Acceptés : PDF, ODT, DOCX, ODS, XLSX, CSV, PNG, JPEG.',
@@ -9,35 +9,35 @@ export const pieceRefusals = {
   },
   FILE_CONTENT_MISMATCH: {
     fr: 'Le contenu du fichier ne correspond pas à son extension, ou il contient des macros. Enregistrez-le à nouveau dans ce format.',
-    en: 'The content of the file does not match its extension, or it holds macros. Save it again in this format.',
+    en: 'The file’s content does not match its extension, or it contains macros. Save it again in this format.',
   },
   FILE_EMPTY: { fr: 'Ce fichier est vide.', en: 'This file is empty.' },
   FILE_NAME_INVALID: {
-    fr: 'Le nom du fichier contient un signe interdit, ou il est trop long. Renommez-le avec des lettres et des chiffres.',
-    en: 'The file name holds a forbidden sign, or is too long. Rename it with letters and digits.',
+    fr: 'Le nom du fichier contient un caractère interdit, ou il est trop long. Renommez-le avec des lettres et des chiffres.',
+    en: 'The file name is too long or contains a character that is not allowed. Rename it using letters and digits.',
   },
   FILE_MISSING: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
   TOO_MANY_FILES: { fr: 'Joignez un fichier à la fois.', en: 'Attach one file at a time.' },
   FORM_UNREADABLE: {
-    fr: 'L’envoi a été interrompu ou n’est pas lisible. Rien n’a été gardé : recommencez.',
-    en: 'The upload was interrupted or cannot be read. Nothing was kept: try again.',
+    fr: 'L’envoi a été interrompu ou n’est pas lisible. Le fichier n’a pas été enregistré : recommencez.',
+    en: 'The upload was interrupted or could not be read. The file was not saved: try again.',
   },
   SLOT_UNKNOWN: {
     fr: 'Cet appel ne demande pas cette pièce.',
     en: 'This call does not ask for this document.',
   },
   FILE_CLOSED: {
-    fr: 'Le dossier a été transmis entre-temps : ses pièces ne changent plus.',
-    en: 'The file was passed on meanwhile: its documents no longer change.',
+    fr: 'Le dossier a été transmis entre-temps : ses pièces ne sont plus modifiables.',
+    en: 'The application has just moved on to the next stage. Its documents can no longer be changed.',
   },
   REASON_REQUIRED: {
-    fr: 'Dites en quelques mots pourquoi la pièce manque.',
-    en: 'Say in a few words why the document is missing.',
+    fr: 'Indiquez en quelques mots pourquoi la pièce manque.',
+    en: 'Explain briefly why the document is missing.',
   },
   REASON_TOO_LONG: { fr: 'La raison dépasse 2 000 caractères.', en: 'The reason is over 2,000 characters.' },
   SLOT_FILLED: {
-    fr: 'Une pièce est jointe ici : la place n’est pas vide.',
-    en: 'A document is attached here: the place is not empty.',
+    fr: 'Une pièce est déjà jointe ici.',
+    en: 'A document is already attached here.',
   },
 } as const;
 
@@ -45,19 +45,19 @@ export const pieceRefusals = {
 export const pieceWords = {
   title: { fr: 'Pièces', en: 'Documents' },
   lead: {
-    fr: 'Les documents que l’appel demande, et ceux que vous voulez joindre. Une place peut rester vide, avec sa raison.',
-    en: 'The documents the call asks for, and those you wish to attach. A place may stay empty, with its reason.',
+    fr: 'Joignez les documents demandés par l’appel et vos annexes. Si une pièce manque, indiquez pourquoi.',
+    en: 'Attach the documents required by the call and any others. If a document is missing, explain why.',
   },
   accepted: {
     fr: 'PDF, ODT, DOCX, ODS, XLSX, CSV, PNG ou JPEG, 20 Mo au plus par fichier.',
     en: 'PDF, ODT, DOCX, ODS, XLSX, CSV, PNG or JPEG, at most 20 MB per file.',
   },
-  annexes: { fr: 'Annexes libres', en: 'Free annexes' },
+  annexes: { fr: 'Annexes libres', en: 'Other attachments' },
   annexesWhy: {
-    fr: 'Ce que l’appel ne demande pas mais qui éclaire le dossier.',
-    en: 'What the call does not ask for but sheds light on the file.',
+    fr: 'Tout autre document utile à votre dossier.',
+    en: 'Any other document that supports your application.',
   },
-  annexesNone: { fr: 'Aucune annexe.', en: 'No annex.' },
+  annexesNone: { fr: 'Aucune annexe.', en: 'No attachments.' },
   provided: { fr: 'Jointe', en: 'Attached' },
   explained: { fr: 'Laissée vide', en: 'Left blank' },
   missing: { fr: 'À joindre', en: 'To attach' },
@@ -67,25 +67,25 @@ export const pieceWords = {
     fr: (day: string, who: string) => `Écrite le ${day} par ${who}.`,
     en: (day: string, who: string) => `Written on ${day} by ${who}.`,
   },
-  addedBy: { fr: (who: string) => `Déposée par ${who}`, en: (who: string) => `Filed by ${who}` },
+  addedBy: { fr: (who: string) => `Déposée par ${who}`, en: (who: string) => `Added by ${who}` },
   withdrawnBy: { fr: (who: string) => `Retirée par ${who}`, en: (who: string) => `Withdrawn by ${who}` },
   someone: { fr: 'un membre de l’équipe', en: 'a team member' },
-  erased: { fr: 'personne effacée', en: 'erased person' },
+  erased: { fr: 'personne effacée', en: 'deleted person' },
   withdrawnList: { fr: 'Pièces retirées', en: 'Withdrawn documents' },
   file: { fr: 'Fichier', en: 'File' },
   fileFor: { fr: (name: string) => `Fichier pour « ${name} »`, en: (name: string) => `File for “${name}”` },
   upload: { fr: 'Joindre', en: 'Attach' },
   uploadMore: { fr: 'Joindre un autre fichier', en: 'Attach another file' },
   withdraw: { fr: 'Retirer', en: 'Withdraw' },
-  blankTitle: { fr: 'Laisser vide et dire pourquoi', en: 'Leave blank and say why' },
+  blankTitle: { fr: 'Laisser vide et dire pourquoi', en: 'Leave blank and explain why' },
   blankReason: {
     fr: (name: string) => `Pourquoi « ${name} » manque`,
     en: (name: string) => `Why “${name}” is missing`,
   },
   blankButton: { fr: 'Enregistrer la raison', en: 'Save the reason' },
   closed: {
-    fr: 'Le dossier est transmis : ses pièces ne changent plus.',
-    en: 'The file has been passed on: its documents no longer change.',
+    fr: 'Le dossier est transmis : ses pièces ne sont plus modifiables.',
+    en: 'The application has moved on to the next stage. Its documents can no longer be changed.',
   },
   none: { fr: 'Aucune pièce n’est jointe.', en: 'No document is attached.' },
   ...pieceRefusals,

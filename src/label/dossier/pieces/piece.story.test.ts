@@ -50,9 +50,12 @@ story('what is refused is refused at its field, in a sentence, and nothing is ke
     [new File(['MZ'], 'programme.exe'), /Ce type de fichier n’est pas accepté/],
     [new File(['<svg onload="alert(1)"/>'], 'image.svg'), /Ce type de fichier n’est pas accepté/],
     [new File([], 'vide.pdf'), /Ce fichier est vide/],
-    [new File([sampleFiles.pdf], '../../etc/passwd.pdf'), /Le nom du fichier contient un signe interdit/],
-    [new File([sampleFiles.pdf], `${'a'.repeat(300)}.pdf`), /Le nom du fichier contient un signe interdit/],
-    [new File([sampleFiles.pdf], 'piece\u202Egpj.pdf'), /Le nom du fichier contient un signe interdit/],
+    [new File([sampleFiles.pdf], '../../etc/passwd.pdf'), /Le nom du fichier contient un caractère interdit/],
+    [
+      new File([sampleFiles.pdf], `${'a'.repeat(300)}.pdf`),
+      /Le nom du fichier contient un caractère interdit/,
+    ],
+    [new File([sampleFiles.pdf], 'piece\u202Egpj.pdf'), /Le nom du fichier contient un caractère interdit/],
     [new File([], ''), /Choisissez un fichier/],
   ];
   for (const [sent, sentence] of cases) {
@@ -144,7 +147,7 @@ story('a slot is left empty with a reason; without words it is refused', async (
   const button = 'Enregistrer la raison, Dossier de candidature, sur le modèle fourni';
   const refused = await team.submit(await team.get(pieces), button);
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /Dites en quelques mots pourquoi la pièce manque/);
+  assert.match(refused.text, /Indiquez en quelques mots pourquoi la pièce manque/);
   const page = await team.submit(refused, button, {
     'Pourquoi « Dossier': 'Le modèle n’a pas été retrouvé.',
   });
@@ -186,7 +189,7 @@ story('once the file is passed on, nothing is attached, withdrawn or explained',
     `update label.candidature set state = 'proposed' where slug = 'digital-grenoble-repetition'`,
   );
   const closed = await team.get(pieces);
-  assert.match(closed.text, /Le dossier est transmis : ses pièces ne changent plus/);
+  assert.match(closed.text, /Le dossier est transmis : ses pièces ne sont plus modifiables/);
   assert.doesNotMatch(closed.text, /Joindre|Retirer/);
   assert.equal((await attachFile(team, pieces, 'deliberation', pdf)).status, 422);
   assert.equal((await team.submit(open, 'Retirer, Délibération n° 1.pdf')).status, 422);
