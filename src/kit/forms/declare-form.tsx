@@ -36,6 +36,8 @@ export interface FormHandling<Thing, Code extends string, Done> {
     sent: Sent,
   ): Promise<Result<Done, FormRefusal<NoInfer<Code> | FieldRefusal>>>;
   readonly refusals: Readonly<Record<Code, Said>>;
+  /** The field beside which a refusal with this code is shown, for an action that names none. */
+  readonly faultFields?: Readonly<Record<string, string>>;
   /** Where to go once it is done, or the answer itself; back, unless said. */
   next?(done: Done, visit: Visit, thing: Thing): string | Response | Promise<Response>;
   /** Headers of the redirection, such as a cookie. */
@@ -163,7 +165,11 @@ async function refuse<Thing, Done>(
   const spec = declaration.form(visit, thing);
   const fields = fieldsOf(spec.questions, visit.lang);
   const values = typedTexts(form, fields);
-  const faults = faultsOf(refusals, declaration.refusals, { lang: visit.lang, fields, values });
+  const placed = refusals.map((one) => {
+    const refusal = typeof one === 'string' ? { code: one, field: null } : one;
+    return { ...refusal, field: refusal.field ?? declaration.faultFields?.[refusal.code] };
+  });
+  const faults = faultsOf(placed, declaration.refusals, { lang: visit.lang, fields, values });
   const status = codes.map((code) => declaration.statuses?.[code]).find(Boolean) ?? 422;
   return drawAgain(submission, spec, { values, faults }, status, codes);
 }
