@@ -3,8 +3,6 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary, SelectField, TextArea, TextField } from '#kit/forms/fields.tsx';
-import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Audit, Finding } from '../decisions/audit.queries.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
@@ -260,54 +258,6 @@ function Evidence({
   );
 }
 
-function deliverySaid({ lang }: Visit, { outcome, happened, said }: Delivery): string {
+export function deliverySaid({ lang }: Visit, { outcome, happened, said }: Delivery): string {
   return `${standingNames[outcome][lang]}, ${formatPartialDate(happened, lang)}, « ${said} »`;
-}
-
-/** Adds a finding. The deliveries offered are those of the follow-up, named with what they say. */
-export function FindingForm({
-  visit,
-  audit,
-  deliveries,
-  path,
-  state,
-}: AuditFindingsProps & { readonly path: string; readonly state: FormState }) {
-  const { lang } = visit;
-  const w = inLang(auditWords, lang);
-  const common = { state, sentences: w };
-  return (
-    <section class="stack" aria-labelledby="constat">
-      <h3 id="constat">{w.addFinding}</h3>
-      <form class="form" method="post" action={visit.href(path)}>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
-        <SelectField
-          {...common}
-          name="commitment"
-          label={w.about}
-          choices={[
-            { value: '', label: w.choose },
-            ...audit.after.commitments.map(({ id, wording }) => ({ value: id, label: wording.fr })),
-          ]}
-        />
-        <TextArea {...common} name="said" label={w.said} rows={3} maxlength={5000} />
-        <SelectField
-          {...common}
-          name="evidence"
-          label={w.evidence}
-          choices={[
-            { value: '', label: w.choose },
-            ...deliveries.map((one) => ({ value: one.id, label: deliverySaid(visit, one) })),
-            { value: 'address', label: w.anAddress },
-            { value: 'none', label: w.noEvidence },
-          ]}
-        />
-        <TextField {...common} name="url" type="url" label={w.url} optional={w.optional} maxlength={1000} />
-        <div class="form-actions">
-          <button class="button" data-kind="secondary" type="submit">
-            {w.add}
-          </button>
-        </div>
-      </form>
-    </section>
-  );
 }

@@ -1,175 +1,163 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { refuse } from '#kit/base/result.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary, TextArea } from '#kit/forms/fields.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type Form, type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { TypedText } from '#kit/ui/typed-text.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
-import { LabelHead } from '../candidatures/status.component.tsx';
-import { RefusalList } from '../core/forms.component.tsx';
-import { instructionWords } from '../core/office.messages.ts';
+import { StateBadge } from '../candidatures/status.component.tsx';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { type Audit, asReported, readAudit } from '../decisions/audit.queries.ts';
-import { DeskRooms } from '../examination/desk.component.tsx';
+import { deskTabs } from '../examination/desk.component.tsx';
+import type { Delivery } from '../follow-up/commitment-facts.rules.ts';
 import { readFollowUp } from '../follow-up/queries.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import { auditDelays, lastReplacement } from '../model/reply-period.rules.ts';
 import { addFinding, giveAuditReport, openAudit } from './audit.actions.ts';
-import { AuditComparison, FindingForm, Findings } from './audit.component.tsx';
-import { auditWords } from './messages.ts';
+import { AuditComparison, deliverySaid, Findings } from './audit.component.tsx';
+import { auditRefusals, auditWords } from './messages.ts';
 import { Notices } from './notices.component.tsx';
 import { openDeadlineOf } from './queries.ts';
 
-interface Props {
-  readonly visit: Visit;
-  readonly audit: Audit;
-  readonly call: CallContent;
-  readonly today: string;
-  readonly path: string;
-  readonly state: FormState;
-}
-
-/** Gives the report, or replaces it while the call lets it be (JRY-24); afterwards, says since when it stays. */
-export function ReportForm({ visit, audit, call, today, path, state }: Props) {
-  const { lang } = visit;
-  const w = inLang(auditWords, lang);
-  const [first] = audit.reports;
-  const last = first ? lastReplacement(civilDay(first.at), auditDelays(call.parameters).reportDays) : null;
-  if (last !== null && today > last)
-    return <p class="muted">{w.REPORT_FINAL(formatPartialDate(last, lang))}</p>;
-  return (
-    <section class="stack" aria-labelledby="donner">
-      <h3 id="donner">{last === null ? w.giveReport : w.replaceReport}</h3>
-      {last !== null && <p>{w.replaceUntil(formatPartialDate(last, lang))}</p>}
-      <form class="form" method="post" action={visit.href(path)}>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
-        <TextArea
-          name="report"
-          label={w.reportText}
-          hint={w.reportHint}
-          state={state}
-          sentences={w}
-          rows={10}
-          maxlength={20000}
-          value={audit.reports.at(-1)?.said ?? ''}
-        />
-        <div class="form-actions">
-          <button class="button" type="submit">
-            {w.sendReport}
-          </button>
-        </div>
-      </form>
-    </section>
-  );
-}
-
 const auditPath = (slug: string) => `/instruction/${slug}/audit`;
 
-interface Said {
-  readonly finding?: FormState;
-  readonly report?: FormState;
-  /** What was typed in a form that is gone: given back all the same. */
-  readonly unsent?: string;
-  readonly refusals?: readonly string[];
+interface AuditOnDesk {
+  readonly slug: string;
+  readonly audit: Audit | null;
+  readonly deliveries: readonly Delivery[];
 }
 
-/** GET /instruction/:slug/audit: both frozen copies, the findings, the report and its answers. For the office and the State. */
-export const showAudit: Screen = (visit) => auditPage(visit, {}, 200);
+async function loadAudit(visit: Visit): Promise<AuditOnDesk> {
+  const { id, slug } = await knownCandidature(visit);
+  const deliveries = (await readFollowUp(visit.ctx, id)).flatMap((one) => one.deliveries);
+  return { slug, audit: await readAudit(visit.ctx, id), deliveries };
+}
 
-/** POST of the same: opens the audit (T18). */
-export const postAudit: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const w = inLang(auditWords, visit.lang);
-  const done = await openAudit(visit.ctx, visit.viewer, slug);
-  if (done.ok) return redirect(visit, auditPath(slug));
-  const refusals = done.refusals.map((one) =>
-    one.code === 'PERIOD_RUNNING' ? w.PERIOD_RUNNING(formatPartialDate(one.until, visit.lang)) : w[one.code],
-  );
-  return auditPage(visit, { refusals }, 422);
-};
+const opening = declareForm({
+  load: ({ params }) => params['slug'] ?? '',
+  form: ({ lang }, slug) => ({ path: auditPath(slug), button: auditWords.open[lang] }),
+  act: async ({ ctx, viewer }, slug) => {
+    const done = await openAudit(ctx, viewer, slug);
+    return done.ok
+      ? done
+      : refuse(...done.refusals.map((one) => ('until' in one ? { ...one, day: one.until } : one)));
+  },
+  refusals: auditRefusals,
+  back: (_, slug) => auditPath(slug),
+});
 
-/** POST /instruction/:slug/audit/constats: adds a finding. */
-export const postFinding: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const form = await visit.form();
-  const draft = {
-    commitmentId: form.text('commitment'),
-    said: form.text('said'),
-    evidence: form.text('evidence'),
-    url: form.text('url'),
-  };
-  const done = await addFinding(visit.ctx, visit.viewer, { slug, draft });
-  if (done.ok) return redirect(visit, `${auditPath(slug)}#constats`);
-  const fieldOf = {
+const newFinding = declareForm({
+  load: loadAudit,
+  form: (visit, { slug, audit, deliveries }) => {
+    const w = inLang(auditWords, visit.lang);
+    const commitments = (audit?.after.commitments ?? []).map(({ id, wording }) => ({
+      value: id,
+      label: wording.fr,
+    }));
+    const evidence = [
+      ...deliveries.map((one) => ({ value: one.id, label: deliverySaid(visit, one) })),
+      { value: 'address', label: w.anAddress },
+      { value: 'none', label: w.noEvidence },
+    ];
+    return {
+      path: `${auditPath(slug)}/constats`,
+      questions: [
+        { kind: 'choice', name: 'commitment', label: w.about, choices: commitments },
+        { kind: 'long', name: 'said', label: w.said, maxlength: 5000 },
+        { kind: 'choice', name: 'evidence', label: w.evidence, choices: evidence },
+        {
+          kind: 'url',
+          name: 'url',
+          label: w.url,
+          maxlength: 1000,
+          when: { name: 'evidence', is: ['address'] },
+        },
+      ],
+      button: { label: w.add, kind: 'secondary' },
+    };
+  },
+  act: ({ ctx, viewer }, { slug }, { form: { text } }) => {
+    const draft = {
+      commitmentId: text('commitment'),
+      said: text('said'),
+      evidence: text('evidence'),
+      url: text('url'),
+    };
+    return addFinding(ctx, viewer, { slug, draft });
+  },
+  refusals: auditRefusals,
+  faultFields: {
     COMMITMENT_REQUIRED: 'commitment',
     FINDING_REQUIRED: 'said',
     PROOF_REQUIRED: 'evidence',
     PROOF_OF_ANOTHER: 'evidence',
     PROOF_EXISTS: 'evidence',
     URL_INVALID: 'url',
-    NO_OPEN_AUDIT: null,
-  } as const;
-  const faults = done.refusals.map((code) => ({ field: fieldOf[code], code }));
-  return auditPage(
-    visit,
-    {
-      finding: { values: form.values, faults },
-      unsent: done.refusals.includes('NO_OPEN_AUDIT') ? draft.said : '',
-    },
-    422,
-  );
-};
+  },
+  back: (_, { slug }) => `${auditPath(slug)}#constats`,
+});
 
-/** POST /instruction/:slug/audit/rapport: gives the report to the territory, or replaces it. */
-export const postReport: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const form: Form = await visit.form();
-  const link = `${visit.site.publicUrl}/candidatures/${slug}/dossier/observations`;
-  const done = await giveAuditReport(visit.ctx, visit.viewer, { slug, said: form.text('report'), link });
-  if (done.ok) return redirect(visit, `${auditPath(slug)}#rapport`);
-  const w = inLang(auditWords, visit.lang);
-  const gone = done.refusals.some(({ code }) => code === 'REPORT_FINAL' || code === 'NO_OPEN_AUDIT');
-  const final = done.refusals.flatMap((one) =>
-    one.code === 'REPORT_FINAL' ? [w.REPORT_FINAL(formatPartialDate(one.since, visit.lang))] : [],
-  );
-  const faults = done.refusals
-    .filter((one) => one.code !== 'REPORT_FINAL')
-    .map(({ code }) => ({ field: code === 'REPORT_REQUIRED' ? 'report' : null, code }));
-  return auditPage(
-    visit,
-    { report: { values: form.values, faults }, refusals: final, unsent: gone ? form.text('report') : '' },
-    422,
-  );
-};
+const report = declareForm({
+  load: loadAudit,
+  form: ({ lang }, { slug, audit }) => {
+    const w = inLang(auditWords, lang);
+    return {
+      path: `${auditPath(slug)}/rapport`,
+      questions: [
+        {
+          kind: 'long',
+          name: 'report',
+          label: w.reportText,
+          hint: w.reportHint,
+          lines: 10,
+          maxlength: 20000,
+        },
+      ],
+      saved: { report: audit?.reports.at(-1)?.said },
+      button: w.sendReport,
+    };
+  },
+  act: async ({ ctx, viewer, site }, { slug }, { form }) => {
+    const link = `${site.publicUrl}/candidatures/${slug}/dossier/observations`;
+    const done = await giveAuditReport(ctx, viewer, { slug, said: form.text('report'), link });
+    return done.ok
+      ? done
+      : refuse(...done.refusals.map((one) => ('since' in one ? { ...one, day: one.since } : one)));
+  },
+  refusals: auditRefusals,
+  faultFields: { REPORT_REQUIRED: 'report' },
+  back: (_, { slug }) => `${auditPath(slug)}#rapport`,
+});
 
-async function auditPage(visit: Visit, said: Said, status: number): Promise<Response> {
+export const postAudit: Screen = opening.postOn(showAudit);
+export const postFinding: Screen = newFinding.postOn(showAudit);
+export const postReport: Screen = report.postOn(showAudit);
+
+/** GET /instruction/:slug/audit: both frozen copies, the findings, the report and its answers. For the office and the State. */
+export async function showAudit(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(auditWords, lang);
   const candidature = await knownCandidature(visit);
   const audit = await readAudit(ctx, candidature.id);
   return page(visit, {
     title: w.title,
-    status,
     crumbs: publicCrumbs(lang, candidature.slug, candidature.title),
-    body: (
-      <>
-        <LabelHead visit={visit} candidature={candidature} title={w.title} lead={w.lead} />
-        <DeskRooms visit={visit} file={candidature} />
-        <RefusalList sentences={said.refusals ?? []} />
-        {said.unsent && (
-          <div class="notice" data-kind="warning">
-            <p>{instructionWords.unsent[lang]}</p>
-            <TypedText text={said.unsent} />
-          </div>
-        )}
-        {audit === null ? await notOpened(visit, candidature) : await opened(visit, candidature, audit, said)}
-      </>
-    ),
+    tabs: deskTabs({ visit, file: candidature }),
+    heading: {
+      kicker: candidature.title[lang],
+      lead: w.lead,
+      details: (
+        <p>
+          <StateBadge visit={visit} candidature={candidature} />
+        </p>
+      ),
+    },
+    body: audit === null ? await notOpened(visit, candidature) : await opened(visit, candidature, audit),
   });
 }
 
@@ -181,23 +169,19 @@ async function notOpened(visit: Visit, { id, slug, state, standing }: Candidatur
       <h2>{w.notYet}</h2>
       <p>{end === null ? w.notYetHint : w.opensOn(formatPartialDate(end.due, visit.lang))}</p>
       {state === 'labelled_trial' && standing !== 'historical' && mayInstruct(visit.viewer) && (
-        <form method="post" action={visit.href(auditPath(slug))}>
-          <button class="button" type="submit">
-            {w.open}
-          </button>
-        </form>
+        <opening.Form visit={visit} thing={slug} />
       )}
     </div>
   );
 }
 
-async function opened(visit: Visit, { id, slug, call }: Candidature, audit: Audit, said: Said) {
+async function opened(visit: Visit, { id, slug, call }: Candidature, audit: Audit) {
   const { ctx, lang } = visit;
   const w = inLang(auditWords, lang);
   const deliveries = (await readFollowUp(ctx, id)).flatMap((one) => one.deliveries);
   const today = civilDay(ctx.now());
   const keeps = audit.endedAt === null && mayInstruct(visit.viewer);
-  const path = auditPath(slug);
+  const thing = { slug, audit, deliveries };
   const reported = asReported(audit);
   const shown = mayInstruct(visit.viewer) ? audit : reported;
   const unreported = shown.findings.length - reported.findings.length;
@@ -211,32 +195,48 @@ async function opened(visit: Visit, { id, slug, call }: Candidature, audit: Audi
       <section aria-labelledby="constats">
         <h2 id="constats">{w.findings}</h2>
         <Findings visit={visit} audit={shown} deliveries={deliveries} />
-        {unreported > 0 && (
-          <p class="notice" data-kind="info">
-            {w.unreported(unreported)}
-          </p>
-        )}
+        {unreported > 0 && <Notice kind="info" text={w.unreported(unreported)} />}
         {keeps && (
-          <FindingForm
-            {...{ visit, audit, deliveries, path: `${path}/constats`, state: said.finding ?? untouched }}
-          />
+          <section class="stack" aria-labelledby="constat">
+            <h3 id="constat">{w.addFinding}</h3>
+            <newFinding.Form visit={visit} thing={thing} />
+          </section>
         )}
       </section>
       <section aria-labelledby="rapport">
         <h2 id="rapport">{w.report}</h2>
         {audit.reports.length === 0 && <p>{w.reportNone}</p>}
         <Notices visit={visit} notices={audit.reports} today={today} />
-        {keeps && (
-          <ReportForm
-            {...{ visit, audit, call: call.content, today }}
-            path={`${path}/rapport`}
-            state={said.report ?? untouched}
-          />
-        )}
+        {keeps && <ReportSection visit={visit} thing={thing} call={call.content} />}
       </section>
       <p>
         <a href={visit.href(`/decisions/${slug}`)}>{w.decide}</a>
       </p>
     </>
+  );
+}
+
+/** Gives the report, or replaces it while the call allows; afterwards, says since when it is final. */
+function ReportSection({
+  visit,
+  thing,
+  call,
+}: {
+  visit: Visit;
+  thing: AuditOnDesk;
+  call: CallContent;
+}): VNode {
+  const { lang } = visit;
+  const w = inLang(auditWords, lang);
+  const first = thing.audit?.reports[0];
+  const last = first ? lastReplacement(civilDay(first.at), auditDelays(call.parameters).reportDays) : null;
+  if (last !== null && civilDay(visit.ctx.now()) > last)
+    return <p class="muted">{w.reportFinal(formatPartialDate(last, lang))}</p>;
+  return (
+    <section class="stack" aria-labelledby="donner">
+      <h3 id="donner">{last === null ? w.giveReport : w.replaceReport}</h3>
+      {last !== null && <p>{w.replaceUntil(formatPartialDate(last, lang))}</p>}
+      <report.Form visit={visit} thing={thing} />
+    </section>
   );
 }

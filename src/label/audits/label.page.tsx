@@ -1,79 +1,100 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { refuse } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { TextArea } from '#kit/forms/fields.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { renewalsOf } from '../candidatures/renewal.queries.ts';
 import { asAuthority } from '../candidatures/route-guards.page.ts';
-import { LabelHead } from '../candidatures/status.component.tsx';
-import { RefusalList } from '../core/forms.component.tsx';
+import { StateBadge } from '../candidatures/status.component.tsx';
 import { readNotices } from '../decisions/audit.queries.ts';
-import { DeskRooms } from '../examination/desk.component.tsx';
+import { deskTabs } from '../examination/desk.component.tsx';
 import { programmeEvents } from '../model/candidature-steps.rules.ts';
-import { type ActOnLabelRefusal, actOnLabel } from './label.actions.ts';
-import { decidedActs, type LabelAct, labelActs } from './label-act.rules.ts';
+import { actOnLabel } from './label.actions.ts';
+import { decidedActs, labelActs } from './label-act.rules.ts';
 import { announceNonRenewal } from './notices.actions.ts';
 import { Notices } from './notices.component.tsx';
 import { RenewalList } from './renewal.component.tsx';
-import { actNames, labelActWords } from './renewal.messages.ts';
+import { actNames, labelActRefusals, labelActWords } from './renewal.messages.ts';
 
 const actPath = (slug: string) => `/instruction/${slug}/label`;
 
-interface Refused {
-  readonly sentences: readonly string[];
-  /** The form that was refused, and what it held. */
-  readonly act: string;
-  readonly state: FormState;
-}
-const nothingRefused: Refused = { sentences: [], act: '', state: untouched };
+const decision = declareForm({
+  load: async (visit) => {
+    const sent = (await visit.form()).text('act');
+    return { act: found(labelActs.find((one) => one === sent)), candidature: await knownCandidature(visit) };
+  },
+  form: ({ lang }, { act, candidature }) => {
+    const w = inLang(labelActWords, lang);
+    const reasons: Question = {
+      kind: 'long',
+      name: 'reasons',
+      label: w.reasons,
+      hint: w.reasonsHint,
+      maxlength: 5000,
+    };
+    const hint = act === 'put_back_in_play' ? w.untilPlay : w.untilPeriod;
+    return {
+      path: actPath(candidature.slug),
+      hidden: { act },
+      questions:
+        act === 'not_renewed' ? [reasons] : [reasons, { kind: 'day', name: 'until', label: w.until, hint }],
+      button: { label: actNames[act][lang], kind: act === 'not_renewed' ? 'secondary' : undefined },
+    };
+  },
+  act: async (visit, { act, candidature: { slug, title } }, { form }) => {
+    const { publicUrl } = visit.site;
+    const link = { fr: `${publicUrl}/candidatures/${slug}`, en: `${publicUrl}/en/candidatures/${slug}` };
+    const until = form.text('until') || null;
+    const input = { slug, act, reasons: form.text('reasons'), until, place: { title, link } };
+    const { ctx, viewer } = act === 'put_back_in_play' ? visit : asAuthority(visit);
+    const done = await actOnLabel(ctx, viewer, input);
+    return done.ok
+      ? done
+      : refuse(...done.refusals.map((one) => ('until' in one ? { ...one, day: one.until } : one)));
+  },
+  refusals: labelActRefusals,
+  faultFields: {
+    REASONS_REQUIRED: 'reasons',
+    UNTIL_REQUIRED: 'until',
+    UNTIL_INVALID: 'until',
+    UNTIL_PAST: 'until',
+    UNTIL_IN_PERIOD: 'until',
+  },
+  back: (_, { candidature }) => `/candidatures/${candidature.slug}`,
+});
 
-/** GET /instruction/:slug/label: the acts that whoever acts may take on this label today (T21–T23). */
-export const showLabelActs: Screen = (visit) => actsPage(visit, nothingRefused, 200);
+/** Tells the territory why the State thinks of not renewing. */
+const announcement = declareForm({
+  load: ({ params }) => params['slug'] ?? '',
+  form: ({ lang }, slug) => {
+    const w = inLang(labelActWords, lang);
+    return {
+      path: `${actPath(slug)}/annonce`,
+      intro: w.announceHint,
+      questions: [{ kind: 'long', name: 'notice', label: w.announceReasons, lines: 5, maxlength: 5000 }],
+      button: { label: w.sendNotice, kind: 'secondary' },
+    };
+  },
+  act: ({ ctx, viewer, site }, slug, { form }) => {
+    const link = `${site.publicUrl}/candidatures/${slug}/dossier/observations`;
+    return announceNonRenewal(ctx, viewer, { slug, reasons: form.text('notice'), link });
+  },
+  refusals: labelActRefusals,
+  faultFields: { REASONS_REQUIRED: 'notice' },
+  back: (_, slug) => actPath(slug),
+});
 
-/** POST of the same: takes one. */
-export const postLabelAct: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const form = await visit.form();
-  const act = found(labelActs.find((one) => one === form.text('act')));
-  const until = form.text('until');
-  const { title } = await knownCandidature(visit);
-  const { publicUrl } = visit.site;
-  const link = { fr: `${publicUrl}/candidatures/${slug}`, en: `${publicUrl}/en/candidatures/${slug}` };
-  const input = { slug, act, reasons: form.text('reasons'), until: until || null, place: { title, link } };
-  const { ctx, viewer } = act === 'put_back_in_play' ? visit : asAuthority(visit);
-  const done = await actOnLabel(ctx, viewer, input);
-  if (done.ok) return redirect(visit, `/candidatures/${slug}`);
-  const sentences = done.refusals.map((one) => sentenceFor(visit, one));
-  return actsPage(visit, { sentences, act, state: { values: form.values, faults: [] } }, 422);
-};
+export const postLabelAct: Screen = decision.postOn(showLabelActs);
+export const postNonRenewalNotice: Screen = announcement.postOn(showLabelActs);
 
-/** POST /instruction/:slug/label/annonce: tells the territory why the State thinks of not renewing. */
-export const postNonRenewalNotice: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const form = await visit.form();
-  const link = `${visit.site.publicUrl}/candidatures/${slug}/dossier/observations`;
-  const done = await announceNonRenewal(visit.ctx, visit.viewer, {
-    slug,
-    reasons: form.text('notice'),
-    link,
-  });
-  if (done.ok) return redirect(visit, actPath(slug));
-  const sentences = done.refusals.map((code) => labelActWords[code][visit.lang]);
-  return actsPage(visit, { sentences, act: 'notice', state: { values: form.values, faults: [] } }, 422);
-};
-
-function sentenceFor({ lang }: Visit, refusal: ActOnLabelRefusal): string {
-  const w = inLang(labelActWords, lang);
-  return 'until' in refusal ? w[refusal.code](formatPartialDate(refusal.until, lang)) : w[refusal.code];
-}
-
-async function actsPage(visit: Visit, refused: Refused, status: number): Promise<Response> {
+/** GET /instruction/:slug/label: the decisions that the viewer may take on this label today. */
+export async function showLabelActs(visit: Visit): Promise<Response> {
   const { ctx, lang, viewer } = visit;
   const w = inLang(labelActWords, lang);
   const candidature = await knownCandidature(visit);
@@ -86,17 +107,25 @@ async function actsPage(visit: Visit, refused: Refused, status: number): Promise
   const announces = acts.includes('not_renewed');
   return page(visit, {
     title: w.title,
-    status,
     crumbs: publicCrumbs(lang, slug, candidature.title),
+    tabs: deskTabs({ visit, file: candidature }),
+    heading: {
+      kicker: candidature.title[lang],
+      lead: w.lead,
+      details: (
+        <p>
+          <StateBadge visit={visit} candidature={candidature} />
+        </p>
+      ),
+    },
     body: (
       <>
-        <LabelHead visit={visit} candidature={candidature} title={w.title} lead={w.lead} />
-        <DeskRooms visit={visit} file={candidature} />
-        <RefusalList sentences={refused.sentences} />
         {elsewhere && (
-          <p class="notice" data-kind="info">
-            {w.elsewhere} <a href={visit.href(`/decisions/${slug}`)}>{w.decisionPage}</a>.
-          </p>
+          <Notice kind="info">
+            <p>
+              {w.elsewhere} <a href={visit.href(`/decisions/${slug}`)}>{w.decisionPage}</a>.
+            </p>
+          </Notice>
         )}
         {acts.length === 0 && !elsewhere && (
           <div class="empty">
@@ -105,9 +134,17 @@ async function actsPage(visit: Visit, refused: Refused, status: number): Promise
           </div>
         )}
         {acts.map((act) => (
-          <ActForm key={act} visit={visit} slug={slug} act={act} refused={refused} />
+          <section key={act} class="panel" aria-labelledby={`acte-${act}`}>
+            <h2 id={`acte-${act}`}>{actNames[act][lang]}</h2>
+            <decision.Form visit={visit} thing={{ act, candidature }} />
+          </section>
         ))}
-        {announces && <NoticeForm visit={visit} slug={slug} refused={refused} />}
+        {announces && (
+          <section class="panel" aria-labelledby="annonce">
+            <h2 id="annonce">{w.announce}</h2>
+            <announcement.Form visit={visit} thing={slug} />
+          </section>
+        )}
         {state === 'back_in_play' && <RenewalList visit={visit} renewals={renewals} />}
         {notices.length > 0 && (
           <section aria-labelledby="dit">
@@ -118,88 +155,4 @@ async function actsPage(visit: Visit, refused: Refused, status: number): Promise
       </>
     ),
   });
-}
-
-type FormProps = { readonly visit: Visit; readonly slug: string; readonly refused: Refused };
-
-function ActForm({ visit, slug, act, refused }: FormProps & { readonly act: LabelAct }) {
-  const { lang } = visit;
-  const w = inLang(labelActWords, lang);
-  const state = refused.act === act ? refused.state : untouched;
-  const dated = act !== 'not_renewed';
-  const id = `acte-${act}`;
-  return (
-    <section class="panel" aria-labelledby={id}>
-      <h2 id={id}>{actNames[act][lang]}</h2>
-      <form class="form" method="post" action={visit.href(actPath(slug))}>
-        <input type="hidden" name="act" value={act} />
-        <Field id={`${act}-reasons`} label={w.reasons} hint={w.reasonsHint}>
-          <textarea id={`f-${act}-reasons`} name="reasons" rows={3} maxlength={5000}>
-            {state.values['reasons'] ?? ''}
-          </textarea>
-        </Field>
-        {dated && (
-          <Field
-            id={`${act}-until`}
-            label={w.until}
-            hint={act === 'put_back_in_play' ? w.untilPlay : w.untilPeriod}
-          >
-            <input id={`f-${act}-until`} name="until" type="date" value={state.values['until'] ?? ''} />
-          </Field>
-        )}
-        <div class="form-actions">
-          <button class="button" type="submit">
-            {actNames[act][lang]}
-          </button>
-        </div>
-      </form>
-    </section>
-  );
-}
-
-/** Several forms of this page have the same fields: their ids say which. */
-function Field({
-  id,
-  label,
-  hint,
-  children,
-}: {
-  id: string;
-  label: string;
-  hint: string;
-  children: preact.ComponentChildren;
-}) {
-  return (
-    <div class="field">
-      <label for={`f-${id}`}>{label}</label>
-      <p class="field-hint">{hint}</p>
-      {children}
-    </div>
-  );
-}
-
-function NoticeForm({ visit, slug, refused }: FormProps) {
-  const w = inLang(labelActWords, visit.lang);
-  const state = refused.act === 'notice' ? refused.state : untouched;
-  return (
-    <section class="panel" aria-labelledby="annonce">
-      <h2 id="annonce">{w.announce}</h2>
-      <p>{w.announceHint}</p>
-      <form class="form" method="post" action={visit.href(`${actPath(slug)}/annonce`)}>
-        <TextArea
-          name="notice"
-          label={w.announceReasons}
-          state={state}
-          sentences={w}
-          rows={5}
-          maxlength={5000}
-        />
-        <div class="form-actions">
-          <button class="button" data-kind="secondary" type="submit">
-            {w.sendNotice}
-          </button>
-        </div>
-      </form>
-    </section>
-  );
 }

@@ -94,9 +94,15 @@ export const auditWords = {
     en: (day: string) =>
       `It may be replaced up to and including ${day}; each version stays, and opens the answer again.`,
   },
+  reportFinal: {
+    fr: (day: string) => `Le rapport ne peut plus être remplacé depuis le ${day}.`,
+    en: (day: string) => `The report could be replaced until ${day}. It is now final.`,
+  },
   sendReport: { fr: 'Envoyer le rapport', en: 'Send the report' },
   decide: { fr: 'Confirmer le label ou non', en: 'Confirm the label or not' },
-  // Refusals.
+} as const;
+
+export const auditRefusals: Readonly<Record<string, Said>> = {
   NOT_FROM_THIS_STATE: {
     fr: 'Le bilan ne s’ouvre qu’à la fin de la première période d’un label suivi ici.',
     en: 'The audit is only opened at the end of the first period of a label followed here.',
@@ -106,8 +112,8 @@ export const auditWords = {
     en: 'An audit of this label is already open.',
   },
   PERIOD_RUNNING: {
-    fr: (day: string) => `La première période court jusqu’au ${day}.`,
-    en: (day: string) => `The first period runs until ${day}.`,
+    fr: 'La première période court jusqu’au {day}.',
+    en: 'The first period runs until {day}.',
   },
   NO_OPEN_AUDIT: { fr: 'Aucun bilan n’est ouvert.', en: 'No audit is open.' },
   COMMITMENT_REQUIRED: { fr: 'Choisissez l’engagement.', en: 'Choose the commitment.' },
@@ -131,10 +137,10 @@ export const auditWords = {
     en: 'A report rests on one finding at least.',
   },
   REPORT_FINAL: {
-    fr: (day: string) => `Le rapport ne se remplace plus depuis le ${day}.`,
-    en: (day: string) => `The report has no longer been replaceable since ${day}.`,
+    fr: 'Le rapport ne se remplace plus depuis le {day}.',
+    en: 'The report has no longer been replaceable since {day}.',
   },
-} as const;
+};
 
 /** What a territory reads before a decision about its label, and where it answers (JRY-25). */
 export const noticeWords = {
@@ -170,7 +176,9 @@ export const noticeWords = {
   },
   send: { fr: 'Envoyer la réponse', en: 'Send the answer' },
   leadOnly: { fr: 'La personne qui dirige l’équipe répond.', en: 'Whoever leads the team answers.' },
-  // Refusals.
+} as const;
+
+export const noticeRefusals: Readonly<Record<string, Said>> = {
   REPLY_REQUIRED: { fr: 'Écrivez votre réponse.', en: 'Write your answer.' },
   NOTHING_TO_ANSWER: { fr: 'Rien n’attend de réponse.', en: 'Nothing awaits an answer.' },
   REPLY_LATE: {
@@ -181,7 +189,7 @@ export const noticeWords = {
     fr: 'L’équipe a déjà répondu à cette version.',
     en: 'The team has already answered this version.',
   },
-} as const;
+};
 
 /** Tells the team’s lead, in both languages. */
 export function noticeMessage(told: {

@@ -1,9 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { ErrorSummary, TextArea } from '#kit/forms/fields.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -15,27 +13,39 @@ import { asReported, readAudit, readNotices } from '../decisions/audit.queries.t
 import { decisionPlace } from '../decisions/mail-link.page.ts';
 import { readFollowUp } from '../follow-up/queries.ts';
 import { AuditComparison, Findings } from './audit.component.tsx';
-import { auditWords, noticeWords } from './messages.ts';
+import { auditWords, noticeRefusals, noticeWords } from './messages.ts';
 import { answerNotice } from './notices.actions.ts';
 import { Notices } from './notices.component.tsx';
 
 const path = (slug: string) => `/candidatures/${slug}/dossier/observations`;
 
-/** GET /candidatures/:slug/dossier/observations: what the territory is told before a decision, and its answer (JRY-25). */
-export const showNotices: Screen = (visit) => noticesPage(visit, untouched, 200);
+/** The team's lead answers, once for each version. */
+const reply = declareForm({
+  load: ownDossier,
+  form: ({ lang }, { slug }) => {
+    const w = inLang(noticeWords, lang);
+    return {
+      path: path(slug),
+      questions: [
+        { kind: 'long', name: 'reply', label: w.yours, hint: w.yoursHint, lines: 8, maxlength: 20000 },
+      ],
+      button: w.send,
+    };
+  },
+  act: (visit, candidature, { form }) => {
+    const { slug } = candidature;
+    const place = decisionPlace(visit, candidature, `/instruction/${slug}/label`);
+    return answerNotice(visit.ctx, visit.viewer, { slug, said: form.text('reply'), place });
+  },
+  refusals: noticeRefusals,
+  faultFields: { REPLY_REQUIRED: 'reply' },
+  back: (_, { slug }) => path(slug),
+});
 
-/** POST of the same: the team's lead answers, once for each version. */
-export const postNoticeAnswer: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const form = await visit.form();
-  const place = decisionPlace(visit, await ownDossier(visit), `/instruction/${slug}/label`);
-  const done = await answerNotice(visit.ctx, visit.viewer, { slug, said: form.text('reply'), place });
-  if (done.ok) return redirect(visit, path(slug));
-  const faults = done.refusals.map((code) => ({ field: code === 'REPLY_REQUIRED' ? 'reply' : null, code }));
-  return noticesPage(visit, { values: form.values, faults }, 422);
-};
+export const postNoticeAnswer: Screen = reply.postOn(showNotices);
 
-async function noticesPage(visit: Visit, state: FormState, status: number): Promise<Response> {
+/** GET /candidatures/:slug/dossier/observations: what the territory is told before a decision, and its answer. */
+export async function showNotices(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(noticeWords, lang);
   const slug = visit.params['slug'] ?? '';
@@ -52,16 +62,11 @@ async function noticesPage(visit: Visit, state: FormState, status: number): Prom
   const deliveries = (await readFollowUp(ctx, id)).flatMap((one) => one.deliveries);
   return page(visit, {
     title: w.title,
-    status,
     crumbs: fileCrumbs(lang, slug, candidature.title),
     headers: { 'cache-control': 'private, no-store' },
+    heading: { kicker: candidature.title[lang], lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{candidature.title[lang]}</p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         {notices.length === 0 && (
           <div class="empty">
             <h2>{w.none}</h2>
@@ -74,8 +79,7 @@ async function noticesPage(visit: Visit, state: FormState, status: number): Prom
             <Notices visit={visit} notices={notices} today={today} />
           </section>
         )}
-        {(waits || state.faults.length > 0) &&
-          (leads ? <ReplyForm visit={visit} slug={slug} state={state} /> : <p>{w.leadOnly}</p>)}
+        {waits && (leads ? <reply.Form visit={visit} thing={candidature} /> : <p>{w.leadOnly}</p>)}
         {audit !== null && (
           <>
             <h2>{auditWords.findings[lang]}</h2>
@@ -86,27 +90,4 @@ async function noticesPage(visit: Visit, state: FormState, status: number): Prom
       </>
     ),
   });
-}
-
-function ReplyForm({ visit, slug, state }: { visit: Visit; slug: string; state: FormState }) {
-  const w = inLang(noticeWords, visit.lang);
-  return (
-    <form class="form" method="post" action={visit.href(path(slug))}>
-      <ErrorSummary lang={visit.lang} state={state} sentences={w} />
-      <TextArea
-        name="reply"
-        label={w.yours}
-        hint={w.yoursHint}
-        state={state}
-        sentences={w}
-        rows={8}
-        maxlength={20000}
-      />
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.send}
-        </button>
-      </div>
-    </form>
-  );
 }

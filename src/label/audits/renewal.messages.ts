@@ -67,7 +67,9 @@ export const labelActWords = {
   },
   announceReasons: { fr: 'Ce que vous envisagez, et pourquoi', en: 'What you are considering, and why' },
   sendNotice: { fr: 'Envoyer au territoire', en: 'Send to the territory' },
-  // Refusals.
+} as const;
+
+export const labelActRefusals: Readonly<Record<string, Said>> = {
   NOT_NOW: {
     fr: 'Cet acte n’est pas possible dans l’état actuel du label, ou pas pour votre fonction.',
     en: 'This act is not possible in the present state of the label, or not for your role.',
@@ -90,12 +92,12 @@ export const labelActWords = {
     en: 'The call does not say how long the label holds. Give its last day.',
   },
   TOO_EARLY: {
-    fr: (day: string) => `Le label peut être remis en jeu à partir du ${day}.`,
-    en: (day: string) => `The label may be put back in play from ${day}.`,
+    fr: 'Le label peut être remis en jeu à partir du {day}.',
+    en: 'The label may be put back in play from {day}.',
   },
   UNTIL_IN_PERIOD: {
-    fr: (day: string) => `Le label vaut déjà jusqu’au ${day}. Donnez ce jour ou un jour plus tardif.`,
-    en: (day: string) => `The label already holds until ${day}. Give that day or a later one.`,
+    fr: 'Le label vaut déjà jusqu’au {day}. Donnez ce jour ou un jour plus tardif.',
+    en: 'The label already holds until {day}. Give that day or a later one.',
   },
   UNTIL_PAST: { fr: 'Ce dernier jour doit être à venir.', en: 'This last day must be to come.' },
   RENEWAL_NOT_FILED: {
@@ -108,14 +110,14 @@ export const labelActWords = {
   },
   NOT_IN_PLAY: { fr: 'Ce label n’est pas remis en jeu.', en: 'This label is not back in play.' },
   PERIOD_RUNNING: {
-    fr: (day: string) => `La période court jusqu’au ${day} : rien avant ce jour.`,
-    en: (day: string) => `The period runs until ${day}: nothing before that day.`,
+    fr: 'La période court jusqu’au {day} : rien avant ce jour.',
+    en: 'The period runs until {day}: nothing before that day.',
   },
   REPLY_RUNNING: {
-    fr: (day: string) => `Le territoire peut encore répondre jusqu’au ${day} compris.`,
-    en: (day: string) => `The territory may still answer up to and including ${day}.`,
+    fr: 'Le territoire peut encore répondre jusqu’au {day} compris.',
+    en: 'The territory may still answer up to and including {day}.',
   },
-} as const;
+};
 
 /** What the page says by which a territory asks for its label again. */
 export const renewalWords = {
@@ -135,7 +137,9 @@ export const renewalWords = {
     en: 'Renewal is asked for once the label is confirmed.',
   },
   leadOnly: { fr: 'La personne qui dirige l’équipe le demande.', en: 'Whoever leads the team asks for it.' },
-  // Refusals.
+} as const;
+
+export const renewalRefusals: Readonly<Record<string, Said>> = {
   NOT_RENEWABLE: {
     fr: 'Le renouvellement se demande une fois le label confirmé.',
     en: 'Renewal is asked for once the label is confirmed.',
@@ -145,4 +149,4 @@ export const renewalWords = {
     fr: 'Ce renouvellement est déjà demandé sur cet appel.',
     en: 'This renewal is already asked for on this call.',
   },
-} as const;
+};

@@ -1,27 +1,28 @@
 import { commitmentsOf, findCommitment } from '#evidence/public.ts';
 import { addCommitment, addCommitmentEvent } from '#evidence/writes.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { pastSources } from '../candidatures/queries.ts';
-import { candidatureFor, signature } from '../core/permissions.ts';
+import { candidatureFor, signature, supportPermissions } from '../core/permissions.ts';
 import { mayAddCommitment, mayAmendCommitment } from '../model/support-window.rules.ts';
 import type { Amendment, CommitmentDraft } from './commitment-form.rules.ts';
 
-export type TakeCommitmentRefusal = 'FILE_CLOSED' | 'ALREADY_DONE';
+export type TakeCommitmentRefusal = 'FILE_CLOSED';
 
 /** Writes down a commitment of a candidature, in the words used; unknown amounts and dates stay unknown (GRE-13). */
 export async function takeCommitment(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string | undefined; draft: CommitmentDraft; once: string },
-): Promise<Result<{ commitmentId: string }, TakeCommitmentRefusal>> {
+): Promise<Result<{ commitmentId: string }, TakeCommitmentRefusal | Repeated>> {
   const candidature = await candidatureFor(ctx, viewer, 'commitment.manage', input.slug);
   const at = ctx.now();
   const commitmentId = newId(at);
@@ -32,11 +33,11 @@ export async function takeCommitment(
     subject: `label/draft/${candidature.id}`,
     data: { commitment: commitmentId, kind: input.draft.kind },
   };
-  return record<{ commitmentId: string }, TakeCommitmentRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<{ commitmentId: string }, TakeCommitmentRefusal>(ctx, {
+    allowed: those(supportPermissions, 'commitment.manage'),
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const held = await holdCandidature(tx, candidature.id);
       if (!mayAddCommitment(held)) return refuse('FILE_CLOSED');
       await addCommitment(tx, {
@@ -51,22 +52,17 @@ export async function takeCommitment(
       });
       return ok({ commitmentId });
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
-export type AmendCommitmentRefusal =
-  | 'FILE_CLOSED'
-  | 'AMOUNT_NOT_FOR_KIND'
-  | 'SOURCE_UNKNOWN'
-  | 'ALREADY_DONE';
+export type AmendCommitmentRefusal = 'FILE_CLOSED' | 'AMOUNT_NOT_FOR_KIND' | 'SOURCE_UNKNOWN';
 
 /** Adds what happened to a commitment: an amount, another date, its fulfilment, a note. The first words stay (GRE-13). */
 export async function amendCommitment(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string | undefined; commitmentId: string; amendment: Amendment; once: string },
-): Promise<Result<null, AmendCommitmentRefusal>> {
+): Promise<Result<null, AmendCommitmentRefusal | Repeated>> {
   const candidature = await candidatureFor(ctx, viewer, 'commitment.manage', input.slug);
   const commitment = await findCommitment(ctx, input.commitmentId);
   // A commitment of another candidature is as unknown as one that never was.
@@ -83,11 +79,11 @@ export async function amendCommitment(
     subject: `label/draft/${candidature.id}`,
     data: { commitment: commitment.id, kind: amendment.kind },
   };
-  return record<null, AmendCommitmentRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, AmendCommitmentRefusal>(ctx, {
+    allowed: those(supportPermissions, 'commitment.manage'),
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const held = await holdCandidature(tx, candidature.id);
       if (!mayAmendCommitment(held)) return refuse('FILE_CLOSED');
       await addCommitmentEvent(tx, {
@@ -99,6 +95,5 @@ export async function amendCommitment(
       });
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }

@@ -25,7 +25,7 @@ test('every fault of a commitment at once', () => {
     'owner:OWNER_REQUIRED',
     'kind:KIND_REQUIRED',
     'amount:AMOUNT_INVALID',
-    'due_year:DUE_INVALID',
+    'due:DUE_INVALID',
   ]);
   assert.deepEqual(faults(commitmentForm, { ...totem, kind: 'result', amount: '12' }), [
     'amount:AMOUNT_NOT_FOR_KIND',
@@ -59,13 +59,13 @@ test('every fault of an amendment at once', () => {
   assert.deepEqual(faults(amendmentForm, {}), [
     'words:WORDS_REQUIRED',
     'what:WHAT_REQUIRED',
-    'at_year:AT_REQUIRED',
+    'at:AT_REQUIRED',
   ]);
   assert.deepEqual(faults(amendmentForm, { what: 'amount_set', words: 'x', at_year: '2027' }), [
     'amount:AMOUNT_REQUIRED',
   ]);
   assert.deepEqual(faults(amendmentForm, { what: 'due_changed', words: 'x', at_year: '2027' }), [
-    'due_year:DUE_REQUIRED',
+    'due:DUE_REQUIRED',
   ]);
   assert.deepEqual(faults(amendmentForm, { what: 'note', words: 'x', amount: '3' }), [
     'what:AMOUNT_OR_OTHER',

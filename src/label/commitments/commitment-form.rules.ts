@@ -37,18 +37,28 @@ export interface CommitmentDraft {
   readonly due: PartialDate | null;
 }
 
-const dateParts = (name: string) => ({
-  [`${name}_day`]: text(2),
-  [`${name}_month`]: text(2),
-  [`${name}_year`]: text(4),
-});
-
-function dateOf(typed: Readonly<Record<string, unknown>>, name: string) {
-  const part = (which: string) => String(typed[`${name}_${which}`] ?? '');
-  return dueFromParts({ day: part('day'), month: part('month'), year: part('year') });
+/** The fields of a date: `due`, which the pages send, and `due_day`, `due_month` and `due_year`, which programs may send instead. */
+export function dateFields(name: string): Record<string, ReturnType<typeof text>> {
+  return {
+    [name]: text(100),
+    [`${name}_day`]: text(2),
+    [`${name}_month`]: text(2),
+    [`${name}_year`]: text(4),
+  };
 }
 
-/** Reads a new commitment. Messages are codes of `commitmentWords`; every fault at once. */
+export function dateOf(
+  typed: Readonly<Record<string, unknown>>,
+  name: string,
+): Result<PartialDate | null, 'DUE_INVALID'> {
+  const field = (suffix: string): string => String(typed[name + suffix] ?? '');
+  const parts = dueFromParts({ day: field('_day'), month: field('_month'), year: field('_year') });
+  const whole = field('');
+  if (whole === '' || !parts.ok || parts.value !== null) return parts;
+  return isPartialDate(whole) ? ok(whole) : refuse('DUE_INVALID');
+}
+
+/** Reads a new commitment. Messages are codes of `commitmentRefusals`; every fault at once. */
 export const commitmentForm = z
   .object({
     wording: text(1000).refine((words) => words !== '', 'WORDING_REQUIRED'),
@@ -56,7 +66,7 @@ export const commitmentForm = z
     owner: text(200).refine((name) => name !== '', 'OWNER_REQUIRED'),
     kind: z.enum(['', ...commitmentKinds], { error: 'KIND_REQUIRED' }).prefault(''),
     amount: text(40),
-    ...dateParts('due'),
+    ...dateFields('due'),
   })
   .superRefine((typed, check) => {
     const fault = (field: string, message: string) =>
@@ -66,7 +76,7 @@ export const commitmentForm = z
     // A result has no price: an amount there would be added to nothing, and read as money.
     else if (typed.amount !== '' && (typed.kind === 'result' || typed.kind === 'trajectory'))
       fault('amount', 'AMOUNT_NOT_FOR_KIND');
-    if (!dateOf(typed, 'due').ok) fault('due_year', 'DUE_INVALID');
+    if (!dateOf(typed, 'due').ok) fault('due', 'DUE_INVALID');
   })
   .transform((typed): CommitmentDraft => {
     const [amount, due] = [readAmount(typed.amount), dateOf(typed, 'due')];
@@ -99,22 +109,22 @@ export const amendmentForm = z
     source: text(40),
     mark: z.enum(sourceMarks, { error: 'CHOICE_UNKNOWN' }).optional(),
     amount: text(40),
-    ...dateParts('at'),
-    ...dateParts('due'),
+    ...dateFields('at'),
+    ...dateFields('due'),
   })
   .superRefine((typed, check) => {
     const fault = (field: string, message: string) =>
       check.addIssue({ code: 'custom', path: [field], message });
     const [at, due, amount] = [dateOf(typed, 'at'), dateOf(typed, 'due'), readAmount(typed.amount)];
     if (typed.what === '') fault('what', 'WHAT_REQUIRED');
-    if (!at.ok) fault('at_year', 'DUE_INVALID');
+    if (!at.ok) fault('at', 'DUE_INVALID');
     // An amount or a fulfilment without a date could not be put in order; a note may have none.
-    else if (at.value === null && typed.what !== 'note') fault('at_year', 'AT_REQUIRED');
+    else if (at.value === null && typed.what !== 'note') fault('at', 'AT_REQUIRED');
     if (!amount.ok) fault('amount', 'AMOUNT_INVALID');
     else if (typed.what === 'amount_set' && amount.value === null) fault('amount', 'AMOUNT_REQUIRED');
     else if (typed.what !== 'amount_set' && amount.value !== null) fault('what', 'AMOUNT_OR_OTHER');
-    if (!due.ok) fault('due_year', 'DUE_INVALID');
-    else if (typed.what === 'due_changed' && due.value === null) fault('due_year', 'DUE_REQUIRED');
+    if (!due.ok) fault('due', 'DUE_INVALID');
+    else if (typed.what === 'due_changed' && due.value === null) fault('due', 'DUE_REQUIRED');
     else if (typed.what !== 'due_changed' && due.value !== null) fault('what', 'DUE_OR_OTHER');
   })
   .transform((typed): Amendment => {

@@ -1,3 +1,4 @@
+import type { Said } from '#kit/base/i18n.ts';
 /** What the pages of a candidature's commitments say. */
 export const commitmentWords = {
   title: { fr: 'Engagements', en: 'Commitments' },
@@ -54,6 +55,10 @@ export const commitmentWords = {
     en: 'Leave empty if not known: it will read “not known”, never zero.',
   },
   due: { fr: 'Pour quand', en: 'By when' },
+  dateHint: {
+    fr: 'Une date, un mois ou une année, par exemple 31/12/2026, 12/2026 ou 2026.',
+    en: 'A date, a month or a year, for example 31/12/2026, 12/2026 or 2026.',
+  },
   noSource: { fr: 'Aucune', en: 'None' },
   sourceHint: {
     fr: 'Parmi celles de la page « Sources » du territoire.',
@@ -84,7 +89,9 @@ export const commitmentWords = {
     fr: 'Dans l’état actuel de la candidature, aucun engagement ne s’ajoute. Ce qui arrive à ceux-ci peut toujours être noté.',
     en: 'In the present state of the candidature no commitment is added. What happens to these can still be noted.',
   },
-  // Refusals.
+} as const;
+
+export const commitmentRefusals: Readonly<Record<string, Said>> = {
   WORDING_REQUIRED: { fr: 'Dites ce qui est promis.', en: 'Say what is promised.' },
   OWNER_REQUIRED: { fr: 'Dites qui s’engage.', en: 'Say who commits.' },
   KIND_REQUIRED: { fr: 'Choisissez la nature de l’engagement.', en: 'Choose the kind of commitment.' },
@@ -123,4 +130,4 @@ export const commitmentWords = {
     fr: 'Dans l’état actuel de la candidature, cela ne peut plus être ajouté.',
     en: 'In the present state of the candidature this can no longer be added.',
   },
-} as const;
+};

@@ -26,12 +26,9 @@ export const showDeadlines: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     crumbs: [{ path: '/labels', label: labelsWords.title[lang] }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         {parts.map(({ id, title, none, rows }) => (
           <section key={id}>
             <h2 id={id}>{title}</h2>

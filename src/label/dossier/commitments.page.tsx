@@ -10,17 +10,13 @@ import {
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, readForm, untouched } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { DossierNav, fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { findCandidature, pastSources } from '../candidatures/queries.ts';
-import { amendCommitment, takeCommitment } from '../commitments/actions.ts';
-import { amendmentForm, commitmentForm } from '../commitments/commitment-form.rules.ts';
-import { AmendmentForm, CommitmentForm } from '../commitments/fields.component.tsx';
+import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
 import { commitmentWords } from '../commitments/messages.ts';
 import { candidatureFor } from '../core/permissions.ts';
 import { LetterPromiseFacts } from '../letters/letter.component.tsx';
@@ -107,25 +103,11 @@ function Total({ visit, sum }: { visit: Visit; sum: Sum }) {
   );
 }
 
-export const commitmentsPath = (slug: string) => `/candidatures/${slug}/dossier/engagements`;
+export const postCommitment: Screen = newCommitment.postOn(showTeamCommitments);
+export const postAmendment: Screen = newAmendment.postOn(showTeamCommitment);
 
 /** GET /candidatures/:slug/dossier/engagements: what is promised, totals that say « non connu », a form to add one. */
-export const showTeamCommitments: Screen = (visit) => commitmentsPage(visit, untouched, 200);
-
-/** POST /candidatures/:slug/dossier/engagements: writes a commitment down. */
-export const postCommitment: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const form = await visit.form();
-  const read = readForm(form, commitmentForm);
-  if (!read.ok) return commitmentsPage(visit, { values: form.values, faults: read.refusals }, 422);
-  const once = idempotencyKey(visit, form.text('once'));
-  const done = await takeCommitment(visit.ctx, visit.viewer, { slug, draft: read.value, once });
-  if (done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, commitmentsPath(slug));
-  const faults = done.refusals.map((code) => ({ field: null, code }));
-  return commitmentsPage(visit, { values: form.values, faults }, 422);
-};
-
-async function commitmentsPage(visit: Visit, state: FormState, status: number): Promise<Response> {
+export async function showTeamCommitments(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(commitmentWords, lang);
   const slug = visit.params['slug'] ?? '';
@@ -136,16 +118,11 @@ async function commitmentsPage(visit: Visit, state: FormState, status: number): 
   const path = commitmentsPath(slug);
   return page(visit, {
     title: w.title,
-    status,
     crumbs: fileCrumbs(lang, slug, candidature.title),
     headers: { 'cache-control': 'private, no-store' },
+    heading: { kicker: candidature.title[lang], lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{candidature.title[lang]}</p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <DossierNav visit={visit} slug={slug} />
         {commitments.length === 0 ? (
           <div class="empty">
@@ -161,11 +138,12 @@ async function commitmentsPage(visit: Visit, state: FormState, status: number): 
         )}
         <Promises visit={visit} letters={promising} />
         {mayAddCommitment(candidature) ? (
-          <CommitmentForm visit={visit} path={path} state={state} />
+          <section aria-labelledby="add-title">
+            <h2 id="add-title">{w.addTitle}</h2>
+            <newCommitment.Form visit={visit} thing={slug} />
+          </section>
         ) : (
-          <div class="notice" data-kind="info">
-            <p>{w.closed}</p>
-          </div>
+          <Notice kind="info" text={w.closed} />
         )}
       </>
     ),
@@ -190,29 +168,7 @@ function Promises({ visit, letters }: { visit: Visit; letters: readonly SignedLe
 }
 
 /** GET /candidatures/:slug/dossier/engagements/:id: one commitment, its first words, what happened since, what to add. */
-export const showTeamCommitment: Screen = (visit) => commitmentPage(visit, untouched, 200);
-
-/** POST /candidatures/:slug/dossier/engagements/:id: adds what happened, dated; the first words stay. */
-export const postAmendment: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const commitmentId = visit.params['id'] ?? '';
-  const form = await visit.form();
-  const read = readForm(form, amendmentForm);
-  if (!read.ok) return commitmentPage(visit, { values: form.values, faults: read.refusals }, 422);
-  const once = idempotencyKey(visit, form.text('once'));
-  const input = { slug, commitmentId, amendment: read.value, once };
-  const done = await amendCommitment(visit.ctx, visit.viewer, input);
-  if (done.ok || done.refusals.includes('ALREADY_DONE')) {
-    return redirect(visit, `${commitmentsPath(slug)}/${commitmentId}`);
-  }
-  const faults = done.refusals.map((code) => ({
-    field: code === 'AMOUNT_NOT_FOR_KIND' ? 'amount' : code === 'SOURCE_UNKNOWN' ? 'source' : null,
-    code,
-  }));
-  return commitmentPage(visit, { values: form.values, faults }, 422);
-};
-
-async function commitmentPage(visit: Visit, state: FormState, status: number): Promise<Response> {
+export async function showTeamCommitment(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(commitmentWords, lang);
   const slug = visit.params['slug'] ?? '';
@@ -223,25 +179,22 @@ async function commitmentPage(visit: Visit, state: FormState, status: number): P
   const list = commitmentsPath(slug);
   return page(visit, {
     title: commitment.wording.fr,
-    status,
     crumbs: [...fileCrumbs(lang, slug, candidature.title), { path: list, label: w.title }],
     headers: { 'cache-control': 'private, no-store' },
+    heading: { kicker: w.title, text: w.followTitle },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{w.title}</p>
-          <h1>{w.followTitle}</h1>
-        </header>
         <CommitmentCard visit={visit} commitment={commitment} level={2} linked={false} />
         <History visit={visit} commitment={commitment} />
         <MarksKey visit={visit} />
         {mayAmendCommitment(candidature) && (
-          <AmendmentForm
-            visit={visit}
-            path={`${list}/${commitment.id}`}
-            state={state}
-            sources={await pastSources(ctx, candidature)}
-          />
+          <section aria-labelledby="amend-title">
+            <h2 id="amend-title">{w.amendTitle}</h2>
+            <newAmendment.Form
+              visit={visit}
+              thing={{ slug, id: commitment.id, sources: await pastSources(ctx, candidature) }}
+            />
+          </section>
         )}
       </>
     ),

@@ -5,11 +5,20 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { TeamMember } from '#people/public.ts';
 import { type FileNow, fileOnDesk } from '../candidatures/progress.queries.ts';
+import { findCandidature } from '../candidatures/queries.ts';
+import { type CallItem, callItems } from '../model/call-items.rules.ts';
 import { officePeople } from './queries.ts';
 
 /** The filed candidature whose desk this address opens; the gate lets nobody but the office and the deciding authority in. */
 export async function deskOf(visit: Visit): Promise<FileNow> {
   return found(await fileOnDesk(visit.ctx, visit.params['slug'] ?? ''));
+}
+
+/** The same, with the items that its call asks for. */
+export async function deskWithItems(visit: Visit): Promise<{ file: FileNow; items: readonly CallItem[] }> {
+  const file = await deskOf(visit);
+  const { call } = found(await findCandidature(visit.ctx, file.slug));
+  return { file, items: callItems(call.content) };
 }
 
 /** Who may be named contact by whoever looks. */
@@ -34,4 +43,16 @@ export async function refusedForm(
 ): Promise<FormState> {
   const faults = refusals.map((code): Fault => ({ field: fields[code] ?? null, code }));
   return { values: (await visit.form()).values, faults };
+}
+
+interface ActionInput {
+  readonly slug: string;
+  readonly once: string;
+  /** Writes the full address of a path, for mails. */
+  readonly linkTo: (path: string) => string;
+}
+
+/** What an action on a candidature receives besides the answers of its declared form. */
+export function actionInput(visit: Visit, once: string): ActionInput {
+  return { slug: visit.params['slug'] ?? '', once, linkTo: (path) => `${visit.site.publicUrl}${path}` };
 }

@@ -1,5 +1,5 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -17,20 +17,17 @@ import { mayInstruct } from '../core/office.permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { nameContact } from './contact.actions.ts';
+import { instructionKeep } from './permissions.ts';
 import { officePeople } from './queries.ts';
 
-export type AcceptCompletenessRefusal =
-  | 'NOT_NOW'
-  | 'CONTACT_REQUIRED'
-  | 'CONTACT_NOT_OF_OFFICE'
-  | 'ALREADY_DONE';
+export type AcceptCompletenessRefusal = 'NOT_NOW' | 'CONTACT_REQUIRED' | 'CONTACT_NOT_OF_OFFICE';
 
 /** T5: the file is complete and the co-construction begins, with a contact named: without one it does not (LBL-08, F1.11). */
 export async function acceptCompleteness(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; contactId: string; once: string; linkTo: (path: string) => string },
-): Promise<Result<null, AcceptCompletenessRefusal>> {
+): Promise<Result<null, AcceptCompletenessRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { contactId, linkTo } = input;
@@ -41,11 +38,11 @@ export async function acceptCompleteness(
     subject: `label/candidature/${id}`,
     data: { contact: contactId },
   };
-  return record<null, AcceptCompletenessRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, AcceptCompletenessRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const people = await officePeople({ db: readOnly(tx), now: ctx.now }, office, id);
       const refusals: AcceptCompletenessRefusal[] = [];
@@ -69,8 +66,7 @@ export async function acceptCompleteness(
       await tellPeople(tx, at, others, instructionMail('yours', file.title, linkTo(`/instruction/${slug}`)));
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 export interface MissingListed {
@@ -82,29 +78,24 @@ export interface MissingListed {
   readonly due: string | null;
 }
 
-export type RefuseCompletenessRefusal =
-  | 'NOT_NOW'
-  | 'MISSING_ITEM_REQUIRED'
-  | 'ITEM_UNKNOWN'
-  | 'DUE_PAST'
-  | 'ALREADY_DONE';
+export type RefuseCompletenessRefusal = 'NOT_NOW' | 'MISSING_ITEM_REQUIRED' | 'ITEM_UNKNOWN' | 'DUE_PAST';
 
 /** T6: the file is to be completed, with the list of what is missing, at least one thing (F1.12). */
 export async function refuseCompleteness(
   ctx: Ctx,
   viewer: Viewer,
   input: MissingListed & { slug: string; once: string; linkTo: (path: string) => string },
-): Promise<Result<null, RefuseCompletenessRefusal>> {
+): Promise<Result<null, RefuseCompletenessRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { items, others, said, due } = input;
   const at = ctx.now();
   const event = { event: 'completeness.refused', subject: `label/candidature/${id}` };
-  return record<null, RefuseCompletenessRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, RefuseCompletenessRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const known = callItems(file.call).map((one) => one.key);
       const refusals: RefuseCompletenessRefusal[] = [];
@@ -132,6 +123,5 @@ export async function refuseCompleteness(
       await tellTeam(tx, at, file, instructionMail('refused', file.title, link));
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }

@@ -1,5 +1,5 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -12,6 +12,7 @@ import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import type { InstructionTables } from '../model/examination.tables.ts';
+import { instructionKeep } from './permissions.ts';
 import { officePeople } from './queries.ts';
 
 /** Names who follows a candidature from now on; the one before stays known. The caller holds the candidature. */
@@ -32,7 +33,11 @@ export async function nameContact(
   await db
     .insertInto('label.contact')
     .values({
-      ...{ id: newId(at), candidature_id: candidatureId, contact_id: contactId, at, ended_at: null },
+      id: newId(at),
+      candidature_id: candidatureId,
+      contact_id: contactId,
+      at,
+      ended_at: null,
       person_id: present(viewer.personId, 'a contact is named by somebody'),
       mandate_id: present(viewer.acting, 'a contact is named under a mandate').id,
     })
@@ -41,14 +46,14 @@ export async function nameContact(
 
 export type ChangeContactRefusal =
   /** The first contact is named when completeness is accepted. */
-  'NO_CONTACT_YET' | 'CONTACT_REQUIRED' | 'CONTACT_NOT_OF_OFFICE' | 'SAME_CONTACT' | 'ALREADY_DONE';
+  'NO_CONTACT_YET' | 'CONTACT_REQUIRED' | 'CONTACT_NOT_OF_OFFICE' | 'SAME_CONTACT';
 
 /** Entrusts a candidature to somebody else of the office; the team is told, and whoever receives it. */
 export async function changeContact(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; contactId: string; once: string; linkTo: (path: string) => string },
-): Promise<Result<null, ChangeContactRefusal>> {
+): Promise<Result<null, ChangeContactRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { contactId, linkTo } = input;
@@ -59,11 +64,11 @@ export async function changeContact(
     subject: `label/candidature/${id}`,
     data: { contact: contactId },
   };
-  return record<null, ChangeContactRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, ChangeContactRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const people = await officePeople({ db: readOnly(tx), now: ctx.now }, office, id);
       const refusals: ChangeContactRefusal[] = [];
@@ -79,6 +84,5 @@ export async function changeContact(
       await tellPeople(tx, at, others, instructionMail('yours', file.title, linkTo(`/instruction/${slug}`)));
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }

@@ -1,8 +1,10 @@
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { SelectField } from '#kit/forms/fields.tsx';
 import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Crumb } from '#kit/ui/page.tsx';
+import type { Crumb, PageOptions } from '#kit/ui/page.tsx';
+import { PageHead, type Tab, Tabs } from '#kit/ui/page-head.tsx';
 import type { TeamMember } from '#people/public.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
@@ -47,42 +49,51 @@ interface DeskRoomsProps {
   readonly file: Pick<FileNow, 'slug' | 'state' | 'standing'>;
 }
 
-/** From any page of a file's examination to the others; a fact of the past was examined elsewhere, and has none. */
-export function DeskRooms({ visit, file }: DeskRoomsProps) {
-  const w = inLang(instructionWords, visit.lang);
-  if (file.standing === 'historical') return null;
-  return (
-    <nav class="no-print" aria-label={w.rooms}>
-      <ul class="row">
-        {roomsOf(file.state).map((room) => {
-          const path = places[room](file.slug);
-          return (
-            <li key={room}>
-              <a href={visit.href(path)} aria-current={visit.path === path ? 'page' : undefined}>
-                {w[room]}
-              </a>
-            </li>
-          );
-        })}
-      </ul>
-    </nav>
-  );
+/** The pages of a candidature's review. A past candidature was reviewed elsewhere, and has none. */
+export function deskTabs({ visit, file }: DeskRoomsProps): Tab[] {
+  if (file.standing === 'historical') return [];
+  return roomsOf(file.state).map((room) => ({
+    path: places[room](file.slug),
+    label: instructionWords[room][visit.lang],
+  }));
+}
+
+export function DeskRooms(props: DeskRoomsProps): VNode | null {
+  const tabs = deskTabs(props);
+  return tabs.length > 0 ? <Tabs visit={props.visit} tabs={tabs} /> : null;
+}
+
+/** The options of `page` that the review pages of a candidature share. */
+export function deskFrame(visit: Visit, file: FileNow, title: string): Omit<PageOptions, 'body'> {
+  const { lang } = visit;
+  return {
+    title,
+    heading: {
+      kicker: title === file.title[lang] ? instructionWords.title[lang] : file.title[lang],
+      details: (
+        <p class="row">
+          <FileBadges visit={visit} file={file} />
+        </p>
+      ),
+    },
+    tabs: deskTabs({ visit, file }),
+    crumbs: deskCrumbs(lang, file),
+    headers: { 'cache-control': 'private, no-store' },
+  };
 }
 
 type DeskHeadProps = { readonly visit: Visit; readonly file: FileNow; readonly title: string };
 
-/** What heads each page of a file’s desk: whose file, where it stands, the rooms of its examination. */
-export function DeskHead({ visit, file, title }: DeskHeadProps) {
-  const w = inLang(instructionWords, visit.lang);
+/** The same heading and tabs, for a page that draws them in its body. */
+export function DeskHead({ visit, file, title }: DeskHeadProps): VNode {
   return (
     <>
-      <header class="page-head">
-        <p class="page-kicker">{title === file.title[visit.lang] ? w.title : file.title[visit.lang]}</p>
-        <h1>{title}</h1>
-        <p class="row">
-          <FileBadges visit={visit} file={file} />
-        </p>
-      </header>
+      <PageHead
+        visit={visit}
+        title={title}
+        heading={deskFrame(visit, file, title).heading ?? {}}
+        actions={[]}
+      />
       <DeskRooms visit={visit} file={file} />
       <ExpectedLine visit={visit} expected={file.expected} />
     </>

@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { instructionRefusals } from '../core/office.messages.ts';
 import type { RequestReason, RequestState, Resolution, TurnKind } from '../model/request-life.rules.ts';
 
 export const reasonNames: Readonly<Record<RequestReason, Said>> = {
@@ -124,8 +125,9 @@ export const requestWords = {
   },
 } as const;
 
-/** Why a request, an answer or an end is refused, by code; those shared with other acts are in `instructionRefusals`. */
-export const requestRefusals = {
+/** The refusals of the review's forms, by code. */
+export const requestRefusals: Readonly<Record<string, Said>> = {
+  ...instructionRefusals,
   REASON_REQUIRED: { fr: 'Dites ce que vous demandez.', en: 'Say what you ask.' },
   MESSAGE_REQUIRED: { fr: 'Écrivez un message à l’équipe.', en: 'Write a message to the team.' },
   CLOCK_REQUIRED: { fr: 'Dites ce que devient le délai.', en: 'Say what becomes of the time.' },
@@ -145,4 +147,4 @@ export const requestRefusals = {
     fr: 'L’équipe n’a pas encore répondu : la demande peut seulement être retirée.',
     en: 'The team has not answered yet: the request can only be withdrawn.',
   },
-} as const;
+};

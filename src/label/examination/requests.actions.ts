@@ -1,11 +1,12 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { restartClock, stopClock } from '../candidatures/completeness-clock.actions.ts';
 import { depositsSince } from '../candidatures/deposits.queries.ts';
@@ -32,6 +33,7 @@ import {
   resolutionsOf,
   waitsForTeam,
 } from '../model/request-life.rules.ts';
+import { instructionKeep } from './permissions.ts';
 import type { AnswerDraft, RequestDraft } from './requests.rules.ts';
 
 /**
@@ -63,7 +65,7 @@ async function take(...args: Parameters<typeof takeStep>): Promise<void> {
   assert(step.ok, 'a file held since it was decided may still be spoken about');
 }
 
-export type OpenRequestRefusal = 'NOT_NOW' | 'ITEM_UNKNOWN' | 'DUE_PAST' | 'ALREADY_DONE';
+export type OpenRequestRefusal = 'NOT_NOW' | 'ITEM_UNKNOWN' | 'DUE_PAST';
 
 /**
  * Asks the team something, or a correction (J4.3, T8a): what it is about, why, until when. While completeness is checked, the
@@ -73,17 +75,17 @@ export async function openRequest(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; request: RequestDraft; once: string; linkTo: (path: string) => string },
-): Promise<Result<{ id: string }, OpenRequestRefusal>> {
+): Promise<Result<{ id: string }, OpenRequestRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { request } = input;
   const at = ctx.now();
-  return record<{ id: string }, OpenRequestRefusal>(
-    ctx,
+  return runAction<{ id: string }, OpenRequestRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
     // The journal is public: it does not say how much is asked of whom.
-    (made) => ({ event: 'request.opened', subject: `label/request/${made.id}` }),
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+    events: (made) => ({ event: 'request.opened', subject: `label/request/${made.id}` }),
+    work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const refusals: OpenRequestRefusal[] = [];
       if (!eventsFor('programme_office', file.state).includes('round_opened')) refusals.push('NOT_NOW');
@@ -99,11 +101,10 @@ export async function openRequest(
       await tellTeam(tx, at, file, instructionMail('asked', file.title, link));
       return ok({ id: present(made, 'one request was written').id });
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
-export type AnswerRequestRefusal = 'NOT_NOW' | AnswerRefusal | 'ALREADY_DONE';
+export type AnswerRequestRefusal = 'NOT_NOW' | AnswerRefusal;
 
 /** T8b: the team answers a request, in words, by a version already filed or by the next one. Its lead signs, as for a deposit. */
 export async function answerRequest(
@@ -116,18 +117,18 @@ export async function answerRequest(
     once: string;
     linkTo: (path: string) => string;
   },
-): Promise<Result<null, AnswerRequestRefusal>> {
+): Promise<Result<null, AnswerRequestRefusal | Repeated>> {
   const { id, organisationId } = await ownCandidature(ctx, viewer, input.slug);
   if (!may(viewer, labelPermissions, 'candidature.file', organisationId)) throw new Stop('FORBIDDEN');
   const { slug, requestId, draft } = input;
   const { answer, said } = draft;
   const at = ctx.now();
   const event = { event: 'request.answered', subject: `label/request/${requestId}` };
-  return record<null, AnswerRequestRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, AnswerRequestRefusal>(ctx, {
+    allowed: those(labelPermissions, 'candidature.file'),
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const request = found(await holdRequest(tx, id, requestId));
       const since = await depositsSince({ db: readOnly(tx) }, id, request.at);
@@ -145,11 +146,10 @@ export async function answerRequest(
       await tellPeople(tx, at, [reader], instructionMail('answered', file.title, desk));
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
-export type RepeatRequestRefusal = 'NOT_NOW' | 'REQUEST_RESOLVED' | 'DUE_PAST' | 'ALREADY_DONE';
+export type RepeatRequestRefusal = 'NOT_NOW' | 'REQUEST_RESOLVED' | 'DUE_PAST';
 
 /** Another round on the same request (T8a): the answer is not enough, or the team is given more time. */
 export async function repeatRequest(
@@ -163,17 +163,17 @@ export async function repeatRequest(
     once: string;
     linkTo: (path: string) => string;
   },
-): Promise<Result<null, RepeatRequestRefusal>> {
+): Promise<Result<null, RepeatRequestRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { requestId, said, due } = input;
   const at = ctx.now();
   const event = { event: 'request.repeated', subject: `label/request/${requestId}` };
-  return record<null, RepeatRequestRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, RepeatRequestRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const request = found(await holdRequest(tx, id, requestId));
       const refusals: RepeatRequestRefusal[] = [];
@@ -188,11 +188,10 @@ export async function repeatRequest(
       await tellTeam(tx, at, file, instructionMail('askedAgain', file.title, link));
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
-export type ResolveRequestRefusal = 'REQUEST_RESOLVED' | 'NOT_ANSWERED' | 'ALREADY_DONE';
+export type ResolveRequestRefusal = 'REQUEST_RESOLVED' | 'NOT_ANSWERED';
 
 /** Ends a request: by what changed, by what was explained, or withdrawn (J4.3). A stopped clock is taken up where it was. */
 export async function resolveRequest(
@@ -206,17 +205,17 @@ export async function resolveRequest(
     once: string;
     linkTo: (path: string) => string;
   },
-): Promise<Result<null, ResolveRequestRefusal>> {
+): Promise<Result<null, ResolveRequestRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { requestId, resolution, said } = input;
   const at = ctx.now();
   const event = { event: 'request.resolved', subject: `label/request/${requestId}`, data: { resolution } };
-  return record<null, ResolveRequestRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, ResolveRequestRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const request = found(await holdRequest(tx, id, requestId));
       if (request.state === 'resolved') return refuse('REQUEST_RESOLVED');
@@ -227,6 +226,5 @@ export async function resolveRequest(
       await tellTeam(tx, at, file, instructionMail('resolved', file.title, link));
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }

@@ -1,15 +1,12 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, hidden, signedIn } from '#kit/http/route-line.ts';
-import { officePermissions } from '../core/office.permissions.ts';
+import { at, form, signedIn } from '#kit/http/route-line.ts';
 import { postAcceptance, postMissing, showCheck } from './completeness.page.tsx';
 import { postAnswer, showExchanges } from './exchanges.page.tsx';
+import { instructionKeep, instructionRead } from './permissions.ts';
 import { postAgain, postResolution, showRequest } from './request.page.tsx';
 import { postRequest, showRequests } from './requests.page.tsx';
 import { postWaiver, showWaivers } from './waivers.page.tsx';
-import { postWithdrawal, showWithdrawal } from './withdrawal.page.tsx';
-
-const instructionRead = hidden(officePermissions, 'instruction.read');
-const instructionKeep = hidden(officePermissions, 'instruction.keep');
+import { withdrawalScreens } from './withdrawal.page.tsx';
 
 export const examinationRoutes: readonly Route[] = [
   at('GET', '/instruction/:slug/completude', instructionRead, showCheck),
@@ -24,6 +21,5 @@ export const examinationRoutes: readonly Route[] = [
   at('POST', '/instruction/:slug/dispenses', instructionKeep, postWaiver),
   at('GET', '/candidatures/:slug/dossier/echanges', signedIn(), showExchanges),
   at('POST', '/candidatures/:slug/dossier/echanges', signedIn(), postAnswer),
-  at('GET', '/candidatures/:slug/dossier/retrait', signedIn(), showWithdrawal),
-  at('POST', '/candidatures/:slug/dossier/retrait', signedIn(), postWithdrawal),
+  ...form('/candidatures/:slug/dossier/retrait', signedIn(), withdrawalScreens),
 ];

@@ -1,5 +1,5 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -16,27 +16,28 @@ import { mayInstruct } from '../core/office.permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
+import { instructionKeep } from './permissions.ts';
 import type { WaiverDraft } from './requests.rules.ts';
 
-export type GrantWaiverRefusal = 'NOT_NOW' | 'ITEM_UNKNOWN' | 'ALREADY_WAIVED' | 'ALREADY_DONE';
+export type GrantWaiverRefusal = 'NOT_NOW' | 'ITEM_UNKNOWN' | 'ALREADY_WAIVED';
 
 /** T10: an item need not be filled in, by whom, when, why and on which act (LBL-09, F6.12). Once an item; for good. */
 export async function grantWaiver(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; waiver: WaiverDraft; once: string; linkTo: (path: string) => string },
-): Promise<Result<null, GrantWaiverRefusal>> {
+): Promise<Result<null, GrantWaiverRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { item, reason, reason_en: english, basis } = input.waiver;
   const by = present(viewer.acting, 'the office acts under a mandate').organisationName;
   const at = ctx.now();
   const event = { event: 'item.waived', subject: `label/candidature/${id}`, data: { item } };
-  return record<null, GrantWaiverRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, GrantWaiverRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const waived = callItems(file.call).find((one) => one.key === item);
       const refusals: GrantWaiverRefusal[] = [];
@@ -45,7 +46,9 @@ export async function grantWaiver(
       if (refusals.length > 0) return refuse(...refusals);
       const { fr, en } = instructionWords.waivedBasis;
       const step = await takeStep(tx, at, viewer, {
-        ...{ candidatureId: id, event: 'item_waived', details: { waiver: item } },
+        candidatureId: id,
+        event: 'item_waived',
+        details: { waiver: item },
         basis: { fr: fr(waived.name.fr), en: en(waived.name.en) },
       });
       assert(step.ok, 'a file held since it was decided is still in co-construction');
@@ -53,22 +56,26 @@ export async function grantWaiver(
         .withTables<LabelTables>()
         .insertInto('label.waiver')
         .values({
-          ...{ id: newId(at), candidature_id: id, item, granted_by_fr: by, granted_by_en: by, basis },
-          ...{
-            known_date: civilDay(at),
-            date_fr: null,
-            date_en: null,
-            mark: null,
-            sources: '[]',
-            added_at: at,
-          },
-          ...{ reason_fr: reason, reason_en: english === '' ? reason : english },
+          id: newId(at),
+          candidature_id: id,
+          item,
+          granted_by_fr: by,
+          granted_by_en: by,
+          basis,
+          known_date: civilDay(at),
+          date_fr: null,
+          date_en: null,
+          mark: null,
+          sources: '[]',
+          added_at: at,
+          reason_fr: reason,
+          reason_en: english === '' ? reason : english,
         })
         .execute();
       const link = input.linkTo(`/candidatures/${slug}/dossier/verification`);
       await tellTeam(tx, at, file, instructionMail('waived', file.title, link));
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE', waiver_once: 'ALREADY_WAIVED' },
-  );
+    constraints: { waiver_once: 'ALREADY_WAIVED' },
+  });
 }

@@ -1,8 +1,9 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { assert, ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { holdFile, holdJury } from '../candidatures/locks.queries.ts';
 import { tellPeople } from '../candidatures/notifications.queries.ts';
@@ -17,17 +18,17 @@ export async function withdrawCandidature(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; once: string; linkTo: (path: string) => string },
-): Promise<Result<null, 'NOT_NOW' | 'ALREADY_DONE'>> {
+): Promise<Result<null, 'NOT_NOW' | Repeated>> {
   const { id, organisationId } = await ownCandidature(ctx, viewer, input.slug);
   if (!may(viewer, labelPermissions, 'candidature.file', organisationId)) throw new Stop('FORBIDDEN');
   const { slug } = input;
   const at = ctx.now();
   const event = { event: 'candidature.withdrawn', subject: `label/candidature/${id}` };
-  return record<null, 'NOT_NOW' | 'ALREADY_DONE'>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, 'NOT_NOW'>(ctx, {
+    allowed: those(labelPermissions, 'candidature.file'),
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       await holdJury(tx);
       const file = await holdFile(ctx, tx, { id, slug });
       if (!eventsFor('territory_lead', file.state).includes('withdrawn')) return refuse('NOT_NOW');
@@ -39,6 +40,5 @@ export async function withdrawCandidature(
       await tellPeople(tx, at, [file.contactId], instructionMail('withdrawn', file.title, desk));
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }

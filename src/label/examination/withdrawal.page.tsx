@@ -1,67 +1,39 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
-import { page } from '#kit/ui/page.tsx';
+import { actScreens } from '#kit/forms/act-screens.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { instructionRefusals } from '../core/office.messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
-import { actOn } from './access.page.ts';
+import { actionInput } from './access.page.ts';
 import { requestWords } from './messages.ts';
 import { withdrawCandidature } from './withdrawal.actions.ts';
 
-/** GET /candidatures/:slug/dossier/retrait: what withdrawing means, before doing it. */
-export const showWithdrawal: Screen = (visit) => draw(visit, 200);
-
-/** POST of the same (T25). */
-export const postWithdrawal: Screen = async (visit) => {
-  const input = await actOn(visit);
-  const done = await withdrawCandidature(visit.ctx, visit.viewer, input);
-  if (done.ok || done.refusals.includes('ALREADY_DONE'))
-    return redirect(visit, `/candidatures/${input.slug}`);
-  return draw(visit, 422);
-};
-
-async function draw(visit: Visit, status: number): Promise<Response> {
-  const { lang, viewer } = visit;
-  const w = inLang(requestWords, lang);
-  const { slug, title, organisationId, state } = await ownDossier(visit);
-  const lead = may(viewer, labelPermissions, 'candidature.file', organisationId);
-  const possible = eventsFor('territory_lead', state).includes('withdrawn');
-  const back = visit.href(`/candidatures/${slug}/dossier`);
-  return page(visit, {
-    title: w.withdraw,
-    status,
-    crumbs: fileCrumbs(lang, slug, title),
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">{title[lang]}</p>
-          <h1>{w.withdrawTitle}</h1>
-          <p class="lead">{w.withdrawLead}</p>
-        </header>
-        {possible && lead ? (
-          <form method="post" action={visit.href(`/candidatures/${slug}/dossier/retrait`)}>
-            <IdempotencyKey visit={visit} />
-            <div class="form-actions">
-              <button class="button" data-kind="danger" type="submit">
-                {w.withdraw}
-              </button>
-              <a href={back}>{w.keep}</a>
-            </div>
-          </form>
-        ) : (
-          <div class="notice" data-kind="info">
-            <p>{possible ? w.leadWithdraws : instructionRefusals.NOT_NOW[lang]}</p>
-            <p>
-              <a href={back}>{w.keep}</a>
-            </p>
-          </div>
-        )}
-      </>
-    ),
-  });
-}
+/** /candidatures/:slug/dossier/retrait: what withdrawing means, before doing it. */
+export const withdrawalScreens = actScreens({
+  load: ownDossier,
+  page: ({ lang, viewer, href }, { slug, title, organisationId, state }) => {
+    const w = inLang(requestWords, lang);
+    const lead = may(viewer, labelPermissions, 'candidature.file', organisationId);
+    const possible = eventsFor('territory_lead', state).includes('withdrawn');
+    const closed = possible ? w.leadWithdraws : instructionRefusals.NOT_NOW[lang];
+    return {
+      kicker: title[lang],
+      title: w.withdrawTitle,
+      lead: w.withdrawLead,
+      crumbs: fileCrumbs(lang, slug, title),
+      closed: possible && lead ? null : closed,
+      button: { label: w.withdraw, kind: 'danger' },
+      beside: <a href={href(`/candidatures/${slug}/dossier`)}>{w.keep}</a>,
+    };
+  },
+  act: async (visit, _, { once }) => {
+    const done = await withdrawCandidature(visit.ctx, visit.viewer, actionInput(visit, once));
+    // Sent twice, it leads to the public page too, not back to the draft.
+    return done.ok || done.refusals.includes('NOT_NOW') ? done : ok(null);
+  },
+  refusals: instructionRefusals,
+  next: (_, __, { slug }) => `/candidatures/${slug}`,
+});

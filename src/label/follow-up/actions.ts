@@ -1,7 +1,7 @@
 import { commitmentsOf, findCommitment } from '#evidence/public.ts';
 import { addCommitmentEvent, addPiece, publishCommitments } from '#evidence/writes.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -10,16 +10,23 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
-import { followedCandidature, labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
+import {
+  followedCandidature,
+  labelPermissions,
+  lifePermissions,
+  ownCandidature,
+  signature,
+} from '../core/permissions.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
 import { type PublicationRefusal, publicationRefusals } from './engagement-document.rules.ts';
 import { type FollowUp, isFollowed, type Meeting } from './follow-up-form.rules.ts';
 import { engagementWords } from './messages.ts';
 
-export type FollowCommitmentRefusal = 'NOT_FOLLOWED' | 'ALREADY_DONE';
+export type FollowCommitmentRefusal = 'NOT_FOLLOWED';
 
 interface Input {
   readonly slug: string;
@@ -38,7 +45,7 @@ export async function followCommitment(
   ctx: Ctx,
   viewer: Viewer,
   input: Input,
-): Promise<Result<null, FollowCommitmentRefusal>> {
+): Promise<Result<null, FollowCommitmentRefusal | Repeated>> {
   const { id } = await followedCandidature(ctx, viewer, input.slug);
   const commitment = await findCommitment(ctx, input.commitmentId);
   const isTheirs = commitment?.subject === `label/candidature/${id}`;
@@ -51,17 +58,16 @@ export async function followCommitment(
     subject: `label/candidature/${id}`,
     data: { commitment: commitment.id, what: followUp.what },
   };
-  return record<null, FollowCommitmentRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, ctx.now());
+  return runAction<null, FollowCommitmentRefusal>(ctx, {
+    allowed: those(lifePermissions, 'follow-up.write'),
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       if (!isFollowed(await holdCandidature(tx, id))) return refuse('NOT_FOLLOWED');
       await write(ctx, tx, viewer, { ...input, candidatureId: id });
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 async function write(
@@ -102,30 +108,37 @@ async function write(
     .withTables<LifeTables>()
     .insertInto('label.delivery')
     .values({
-      ...{ id: newId(at), candidature_id: candidatureId, commitment_id: commitmentId, outcome: what },
-      ...{ happened, said, piece_id: pieceId, url: address?.url ?? null, seen_on: address?.seenOn ?? null },
+      id: newId(at),
+      candidature_id: candidatureId,
+      commitment_id: commitmentId,
+      outcome: what,
+      happened,
+      said,
+      piece_id: pieceId,
+      url: address?.url ?? null,
+      seen_on: address?.seenOn ?? null,
       ...signature(viewer, at),
     })
     .execute();
 }
 
-export type NoteMeetingRefusal = 'NOT_FOLLOWED' | 'ALREADY_DONE';
+export type NoteMeetingRefusal = 'NOT_FOLLOWED';
 
 /** Writes down a meeting of the territory and the office during the label (F1.16); what was written stays. */
 export async function noteMeeting(
   ctx: Ctx,
   viewer: Viewer,
   input: { readonly slug: string; readonly meeting: Meeting; readonly once: string },
-): Promise<Result<null, NoteMeetingRefusal>> {
+): Promise<Result<null, NoteMeetingRefusal | Repeated>> {
   const { id } = await followedCandidature(ctx, viewer, input.slug);
   const at = ctx.now();
   const { heldOn, present, said } = input.meeting;
   const event = { event: 'meeting.noted', subject: `label/candidature/${id}`, data: { heldOn } };
-  return record<null, NoteMeetingRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, NoteMeetingRefusal>(ctx, {
+    allowed: those(lifePermissions, 'follow-up.write'),
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       if (!isFollowed(await holdCandidature(tx, id))) return refuse('NOT_FOLLOWED');
       await tx
         .withTables<LifeTables>()
@@ -141,27 +154,24 @@ export async function noteMeeting(
         .execute();
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
-
-export type PublishRefusal = PublicationRefusal | { readonly code: 'ALREADY_DONE' };
 
 /** Publishes the commitments of a labelled territory as its « document d'engagement » (T17). Only the team's lead does. */
 export async function publishEngagements(
   ctx: Ctx,
   viewer: Viewer,
   input: { readonly slug: string; readonly once: string },
-): Promise<Result<{ published: number }, PublishRefusal>> {
+): Promise<Result<{ published: number }, PublicationRefusal | Repeated>> {
   const own = await ownCandidature(ctx, viewer, input.slug);
   if (!may(viewer, labelPermissions, 'candidature.file', own.organisationId)) throw new Stop('FORBIDDEN');
   const subject = `label/candidature/${own.id}`;
   const at = ctx.now();
-  return record<{ published: number }, PublishRefusal>(
-    ctx,
-    ({ published }) => ({ event: 'commitments.published', subject, data: { published } }),
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<{ published: number }, PublicationRefusal>(ctx, {
+    allowed: those(labelPermissions, 'candidature.file'),
+    once: input.once,
+    events: ({ published }) => ({ event: 'commitments.published', subject, data: { published } }),
+    work: async (tx) => {
       const { state } = await holdCandidature(tx, own.id);
       const commitments = await commitmentsOf({ db: readOnly(tx) }, subject);
       const refusals = publicationRefusals(state, commitments);
@@ -174,6 +184,5 @@ export async function publishEngagements(
       assert((await takeStep(tx, at, viewer, step)).ok, 'the rule let this step through');
       return ok({ published });
     },
-    { [onceConstraint]: { code: 'ALREADY_DONE' } },
-  );
+  });
 }

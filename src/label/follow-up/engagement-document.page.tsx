@@ -2,11 +2,11 @@ import { Mark, MarksKey, SourceLine, Worded } from '#evidence/parts.tsx';
 import { type Commitment, commitmentsOf } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
+import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -16,9 +16,9 @@ import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { StandingNotice } from '../candidatures/status.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
-import { type PublishRefusal, publishEngagements } from './actions.ts';
+import { publishEngagements } from './actions.ts';
 import { publicationRefusals } from './engagement-document.rules.ts';
-import { engagementWords } from './messages.ts';
+import { engagementRefusals, engagementWords } from './messages.ts';
 
 type Props = {
   readonly visit: Visit;
@@ -90,24 +90,27 @@ function Due({ visit, commitment }: { visit: Visit; commitment: Commitment }) {
   );
 }
 
-/** GET /candidatures/:slug/engagements: the « document d'engagement », made from the commitments themselves (LBL-11). */
-export const showEngagementDocument: Screen = (visit) => documentPage(visit, [], 200);
+const publication = declareForm({
+  load: ({ params }) => params['slug'] ?? '',
+  form: ({ lang }, slug) => ({
+    path: `/candidatures/${slug}/engagements`,
+    button: engagementWords.publish[lang],
+  }),
+  act: async ({ ctx, viewer }, slug, { once }) => {
+    const done = await publishEngagements(ctx, viewer, { slug, once });
+    if (done.ok) return done;
+    return refuse(
+      ...done.refusals.map((one) => ('wording' in one ? { code: one.code, text: one.wording } : one)),
+    );
+  },
+  refusals: engagementRefusals,
+  back: (_, slug) => `/candidatures/${slug}/engagements`,
+});
 
-/** POST of the same: the team's lead publishes it (T17). */
-export const postEngagementDocument: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const once = idempotencyKey(visit, (await visit.form()).text('once'));
-  const done = await publishEngagements(visit.ctx, visit.viewer, { slug, once });
-  if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, `/candidatures/${slug}/engagements`);
-  return documentPage(visit, done.refusals, 422);
-};
+export const postEngagementDocument: Screen = publication.postOn(showEngagementDocument);
 
-async function documentPage(
-  visit: Visit,
-  refusals: readonly PublishRefusal[],
-  status: number,
-): Promise<Response> {
+/** GET /candidatures/:slug/engagements: the « document d'engagement », made from the commitments themselves. */
+export async function showEngagementDocument(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(engagementWords, lang);
   const candidature = await knownCandidature(visit);
@@ -116,17 +119,11 @@ async function documentPage(
   return page(visit, {
     title: w.title,
     description: w.lead,
-    status,
     crumbs: publicCrumbs(lang, candidature.slug, candidature.title),
+    heading: { kicker: candidature.title[lang], lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{candidature.title[lang]}</p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <StandingNotice visit={visit} candidature={candidature} />
-        {refusals.length > 0 && <Refusals visit={visit} refusals={refusals} />}
         {published.length === 0 ? (
           <div class="empty">
             <h2>{w.none}</h2>
@@ -189,32 +186,10 @@ function Preview({
         <a href={visit.href(`/candidatures/${candidature.slug}/dossier/engagements`)}>{w.write}</a>
       </p>
       {may(visit.viewer, labelPermissions, 'candidature.file', own) ? (
-        <form method="post" action={visit.href(`/candidatures/${candidature.slug}/engagements`)}>
-          <IdempotencyKey visit={visit} />
-          <button class="button" type="submit">
-            {w.publish}
-          </button>
-        </form>
+        <publication.Form visit={visit} thing={candidature.slug} />
       ) : (
         <p class="muted">{w.leadOnly}</p>
       )}
     </section>
-  );
-}
-
-function Refusals({ visit, refusals }: { visit: Visit; refusals: readonly PublishRefusal[] }) {
-  const w = inLang(engagementWords, visit.lang);
-  return (
-    <div class="error-summary" role="alert" tabindex={-1}>
-      <ul>
-        {refusals.map((one) =>
-          one.code === 'ALREADY_DONE' ? null : (
-            <li key={`${one.code} ${'commitment' in one ? one.commitment : ''}`}>
-              {one.code === 'NO_OWNER' ? w.NO_OWNER(one.wording) : w[one.code]}
-            </li>
-          ),
-        )}
-      </ul>
-    </div>
   );
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import { addMonths, lastDay } from '#kit/dates/calendar.ts';
 import { earliestDay, isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
-import { dueFromParts } from '../commitments/commitment-form.rules.ts';
+import { dateFields, dateOf } from '../commitments/commitment-form.rules.ts';
 import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import { type Outcome, outcomes } from '../model/commitment-standing.rules.ts';
 
@@ -58,15 +58,8 @@ export type FollowUp =
     }
   | { readonly what: 'due_changed'; readonly due: PartialDate; readonly said: string };
 
-const dateParts = (name: string) => ({
-  [`${name}_day`]: text(2),
-  [`${name}_month`]: text(2),
-  [`${name}_year`]: text(4),
-});
-
-function dateOf(typed: Readonly<Record<string, unknown>>, name: string): PartialDate | null {
-  const part = (which: string) => String(typed[`${name}_${which}`] ?? '');
-  const read = dueFromParts({ day: part('day'), month: part('month'), year: part('year') });
+function knownDate(typed: Readonly<Record<string, unknown>>, name: string): PartialDate | null {
+  const read = dateOf(typed, name);
   return read.ok ? read.value : null;
 }
 
@@ -81,8 +74,8 @@ export function followUpForm(today: string, piece: 'given' | 'none') {
       said: text(2000).refine((words) => words !== '', 'SAID_REQUIRED'),
       url: text(1000),
       seen_on: text(10),
-      ...dateParts('happened'),
-      ...dateParts('due'),
+      ...dateFields('happened'),
+      ...dateFields('due'),
     })
     .superRefine((typed, check) => {
       for (const [field, message] of followUpFaults(typed, today, piece))
@@ -90,8 +83,8 @@ export function followUpForm(today: string, piece: 'given' | 'none') {
     })
     .transform((typed): FollowUp => {
       const { what, said, url, seen_on: seenOn } = typed;
-      if (what === 'due_changed') return { what, due: dateOf(typed, 'due') ?? '', said };
-      const happened = dateOf(typed, 'happened') ?? '';
+      if (what === 'due_changed') return { what, due: knownDate(typed, 'due') ?? '', said };
+      const happened = knownDate(typed, 'happened') ?? '';
       return {
         what: what === '' ? 'kept' : what,
         happened,
@@ -112,14 +105,14 @@ function followUpFaults(typed: Typed, today: string, piece: 'given' | 'none'): [
   if (what === '') return [['what', 'WHAT_REQUIRED']];
   const faults: [string, string][] = [];
   if (what === 'due_changed') {
-    const due = dateOf(typed, 'due');
-    if (due === null) faults.push(['due_year', 'DUE_REQUIRED']);
-    else if (lastDay(due) < today) faults.push(['due_year', 'DUE_PAST']);
+    const due = knownDate(typed, 'due');
+    if (due === null) faults.push(['due', 'DUE_REQUIRED']);
+    else if (lastDay(due) < today) faults.push(['due', 'DUE_PAST']);
     return faults;
   }
-  const happened = dateOf(typed, 'happened');
-  if (happened === null) faults.push(['happened_year', 'HAPPENED_REQUIRED']);
-  else if (earliestDay(happened) > today) faults.push(['happened_year', 'HAPPENED_FUTURE']);
+  const happened = knownDate(typed, 'happened');
+  if (happened === null) faults.push(['happened', 'HAPPENED_REQUIRED']);
+  else if (earliestDay(happened) > today) faults.push(['happened', 'HAPPENED_FUTURE']);
   const isShown = what === 'kept' || what === 'partly_kept';
   if (isShown && url === '' && piece === 'none') faults.push(['url', 'EVIDENCE_REQUIRED']);
   if (url !== '' && piece === 'given') faults.push(['url', 'EVIDENCE_TWICE']);

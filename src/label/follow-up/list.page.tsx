@@ -2,24 +2,23 @@ import { MarksKey } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary, TextArea, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { readForm } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { candidatureHistory } from '../candidatures/history.queries.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
-import { LabelHead, StandingNotice } from '../candidatures/status.component.tsx';
+import { StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { followedCandidature, mayFollowUp } from '../core/permissions.ts';
 import { commitmentStandings } from '../model/commitment-standing.rules.ts';
 import { noteMeeting } from './actions.ts';
 import { FollowedCard, StandingOf } from './commitment.component.tsx';
 import { isFollowed, type Meeting, meetingForm, meetingOverdue } from './follow-up-form.rules.ts';
-import { followUpWords } from './messages.ts';
+import { followUpRefusals, followUpWords } from './messages.ts';
 import { type Followed, listMeetings, readFollowUp } from './queries.ts';
 
 /** The meetings of a label: when, who by role, what was said. */
@@ -51,50 +50,37 @@ export function Meetings({
   );
 }
 
-/** Notes a meeting. */
-export function MeetingForm({ visit, slug, state }: { visit: Visit; slug: string; state: FormState }) {
-  const w = inLang(followUpWords, visit.lang);
-  const common = { state, sentences: w };
-  return (
-    <section class="stack no-print" aria-labelledby="noter-reunion">
-      <h3 id="noter-reunion">{w.addMeeting}</h3>
-      <form class="form" method="post" action={visit.href(`/candidatures/${slug}/suivi`)}>
-        <ErrorSummary lang={visit.lang} state={state} sentences={w} />
-        <IdempotencyKey visit={visit} state={state} />
-        <TextField {...common} name="held_on" type="date" label={w.heldOn} width="short" />
-        <TextField {...common} name="present" label={w.present} hint={w.presentHint} maxlength={1000} />
-        <TextArea {...common} name="said" label={w.saidThen} rows={6} maxlength={5000} />
-        <div class="form-actions">
-          <button class="button" type="submit">
-            {w.saveMeeting}
-          </button>
-        </div>
-      </form>
-    </section>
-  );
-}
-
 export const followUpPath = (slug: string) => `/candidatures/${slug}/suivi`;
 
+const newMeeting = declareForm({
+  load: async ({ ctx, viewer, params: { slug = '' } }) => {
+    await followedCandidature(ctx, viewer, slug);
+    return slug;
+  },
+  form: ({ lang }, slug) => {
+    const w = inLang(followUpWords, lang);
+    return {
+      path: followUpPath(slug),
+      questions: [
+        { kind: 'day', name: 'held_on', label: w.heldOn },
+        { kind: 'text', name: 'present', label: w.present, hint: w.presentHint, maxlength: 1000 },
+        { kind: 'long', name: 'said', label: w.saidThen, lines: 6, maxlength: 5000 },
+      ],
+      button: w.saveMeeting,
+    };
+  },
+  act: async ({ ctx, viewer }, slug, { form, once }) => {
+    const read = readForm(form, meetingForm(civilDay(ctx.now())));
+    return read.ok ? noteMeeting(ctx, viewer, { slug, meeting: read.value, once }) : read;
+  },
+  refusals: followUpRefusals,
+  back: (_, slug) => followUpPath(slug),
+});
+
+export const postMeeting: Screen = newMeeting.postOn(showFollowUp);
+
 /** GET /candidatures/:slug/suivi: what became of each commitment, and the meetings. Anybody reads it. */
-export const showFollowUp: Screen = (visit) => followUpPage(visit, untouched, 200);
-
-/** POST of the same: the team or the office notes a meeting. */
-export const postMeeting: Screen = async (visit) => {
-  const { ctx, viewer } = visit;
-  const slug = visit.params['slug'] ?? '';
-  await followedCandidature(ctx, viewer, slug);
-  const form = await visit.form();
-  const read = readForm(form, meetingForm(civilDay(ctx.now())));
-  if (!read.ok) return followUpPage(visit, { values: form.values, faults: read.refusals }, 422);
-  const once = idempotencyKey(visit, form.text('once'));
-  const done = await noteMeeting(ctx, viewer, { slug, meeting: read.value, once });
-  if (done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, followUpPath(slug));
-  const faults = done.refusals.map((code) => ({ field: null, code }));
-  return followUpPage(visit, { values: form.values, faults }, 422);
-};
-
-async function followUpPage(visit: Visit, state: FormState, status: number): Promise<Response> {
+export async function showFollowUp(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(followUpWords, lang);
   const candidature = await knownCandidature(visit);
@@ -108,11 +94,18 @@ async function followUpPage(visit: Visit, state: FormState, status: number): Pro
   return page(visit, {
     title: w.title,
     description: w.lead,
-    status,
     crumbs: publicCrumbs(lang, candidature.slug, candidature.title),
+    heading: {
+      kicker: candidature.title[lang],
+      lead: w.lead,
+      details: (
+        <p>
+          <StateBadge visit={visit} candidature={candidature} />
+        </p>
+      ),
+    },
     body: (
       <>
-        <LabelHead visit={visit} candidature={candidature} title={w.title} lead={w.lead} />
         <StandingNotice visit={visit} candidature={candidature} />
         <section aria-labelledby="engagements">
           <h2 id="engagements">{w.commitments}</h2>
@@ -122,15 +115,18 @@ async function followUpPage(visit: Visit, state: FormState, status: number): Pro
           <h2 id="reunions">{w.meetings}</h2>
           <p class="muted">{w.meetingsHint}</p>
           {overdue !== null && isFollowed(candidature) && (
-            <p class="notice" data-kind="warning">
-              {w.meetingOverdue(formatPartialDate(overdue, lang))}
-            </p>
+            <Notice kind="warning" text={w.meetingOverdue(formatPartialDate(overdue, lang))} />
           )}
           {meetings.length === 0 && (
             <p>{candidature.standing === 'historical' ? w.meetingsPast : w.meetingsNone}</p>
           )}
           <Meetings visit={visit} meetings={meetings} />
-          {writes && <MeetingForm visit={visit} slug={candidature.slug} state={state} />}
+          {writes && (
+            <section class="stack no-print" aria-labelledby="noter-reunion">
+              <h3 id="noter-reunion">{w.addMeeting}</h3>
+              <newMeeting.Form visit={visit} thing={candidature.slug} />
+            </section>
+          )}
         </section>
       </>
     ),

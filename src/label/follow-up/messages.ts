@@ -104,6 +104,10 @@ export const followUpWords = {
   },
   saidThen: { fr: 'Ce qui a été dit', en: 'What was said' },
   saveMeeting: { fr: 'Ajouter la réunion', en: 'Add the meeting' },
+  closed: {
+    fr: 'Le suivi ne peut pas être complété dans l’état actuel du label.',
+    en: 'The follow-up cannot be updated while the label has this status.',
+  },
   // One commitment.
   what: { fr: 'Quoi', en: 'What' },
   choose: { fr: 'Choisissez', en: 'Choose' },
@@ -124,7 +128,9 @@ export const followUpWords = {
   file: { fr: 'Ou un fichier', en: 'Or a file' },
   newDue: { fr: 'Nouvelle date (si elle change)', en: 'New date (if it changes)' },
   add: { fr: 'Ajouter au suivi', en: 'Add to the follow-up' },
-  // Refusals.
+} as const;
+
+export const followUpRefusals: Readonly<Record<string, Said>> = {
   TOO_LONG: { fr: 'C’est trop long pour ce champ.', en: 'This is too long for this field.' },
   PRESENT_REQUIRED: { fr: 'Dites qui était là, par fonction.', en: 'Say who was there, by role.' },
   SAID_REQUIRED: { fr: 'Dites ce qui s’est passé, ou pourquoi.', en: 'Say what happened, or why.' },
@@ -152,11 +158,8 @@ export const followUpWords = {
   },
   SEEN_REQUIRED: { fr: 'Dites quel jour vous avez lu cette adresse.', en: 'Say on which day you read it.' },
   SEEN_FUTURE: { fr: 'Ce jour n’est pas encore venu.', en: 'This day has not come yet.' },
-  NOT_FOLLOWED: {
-    fr: 'Dans l’état actuel du label, rien ne s’ajoute au suivi.',
-    en: 'In the present state of the label, nothing is added to the follow-up.',
-  },
-} as const;
+  NOT_FOLLOWED: followUpWords.closed,
+};
 
 /** What the public « document d'engagement » says (T17, LBL-11). */
 export const engagementWords = {
@@ -202,7 +205,9 @@ export const engagementWords = {
     en: (count: number) =>
       count === 1 ? 'One commitment is published.' : `${count} commitments are published.`,
   },
-  // Refusals.
+} as const;
+
+export const engagementRefusals: Readonly<Record<string, Said>> = {
   NOT_FROM_THIS_STATE: {
     fr: 'Le document se publie pendant la première période du label, pas dans l’état actuel.',
     en: 'The document is published during the label’s first period, not in the present state.',
@@ -216,7 +221,7 @@ export const engagementWords = {
     en: 'Every commitment is public already.',
   },
   NO_OWNER: {
-    fr: (wording: string) => `« ${wording} » : dites qui s’engage.`,
-    en: (wording: string) => `“${wording}”: say who commits.`,
+    fr: '« {text} » : dites qui s’engage.',
+    en: '“{text}”: say who commits.',
   },
-} as const;
+};

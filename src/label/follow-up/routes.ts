@@ -1,7 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, signedIn, those } from '#kit/http/route-line.ts';
+import { at, everybody, form, signedIn, those } from '#kit/http/route-line.ts';
 import { lifePermissions } from '../core/permissions.ts';
-import { downloadProof, postFollowCommitment, showFollowCommitment } from './commitment.page.tsx';
+import { downloadProof, followCommitmentScreens } from './commitment.page.tsx';
 import { postEngagementDocument, showEngagementDocument } from './engagement-document.page.tsx';
 import { postMeeting, showFollowUp } from './list.page.tsx';
 
@@ -15,6 +15,5 @@ export const followUpRoutes: readonly Route[] = [
   at('GET', '/candidatures/:slug/suivi', everybody(), showFollowUp, { steady: true } as const),
   at('POST', '/candidatures/:slug/suivi', followUpWrite, postMeeting),
   at('GET', '/candidatures/:slug/suivi/preuves/:id', everybody(), downloadProof),
-  at('GET', '/candidatures/:slug/suivi/:id', followUpWrite, showFollowCommitment),
-  at('POST', '/candidatures/:slug/suivi/:id', followUpWrite, postFollowCommitment, { upload: true }),
+  ...form('/candidatures/:slug/suivi/:id', followUpWrite, followCommitmentScreens),
 ];

@@ -3,6 +3,7 @@ import { isId } from '#kit/base/ids.ts';
 import { may } from '#kit/context/viewer.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { filedLetters } from '../candidatures/locks.queries.ts';
@@ -36,20 +37,13 @@ export const showLetter: Screen = async (visit) => {
       ? [...fileCrumbs(visit.lang, slug, candidature.title), { path: lettersPath(slug), label: title }]
       : publicCrumbs(visit.lang, slug, candidature.title),
     headers: { 'cache-control': 'private, no-store' },
+    heading: { kicker: title },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{title}</p>
-          <h1>{current.structureName}</h1>
-        </header>
         <LetterSheet visit={visit} letter={current} />
         <p>{current.publication === 'published' ? w.willPublish : w.wontPublish}</p>
         <LetterProof visit={visit} letter={current} />
-        {current.hashHolds === 'no' && (
-          <div class="notice" data-kind="error" role="alert">
-            <p>{w.hashBroken}</p>
-          </div>
-        )}
+        {current.hashHolds === 'no' && <Notice kind="error" text={w.hashBroken} />}
         {earlier.length > 0 && (
           <section class="stack">
             <h2>{w.earlier}</h2>

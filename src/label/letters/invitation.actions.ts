@@ -1,21 +1,23 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addMessage } from '#people/writes.ts';
 import { holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
-import { candidatureFor, signature } from '../core/permissions.ts';
+import { candidatureFor, signature, supportPermissions } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import type { SupportTables } from '../model/tables.ts';
 import { letterLinkEnd } from './letter.rules.ts';
 import type { InvitationDraft } from './letter-form.rules.ts';
 import { letterMessage } from './messages.ts';
 
-export type InviteLetterRefusal = 'FILE_CLOSED' | 'ALREADY_DONE';
+export type InviteLetterRefusal = 'FILE_CLOSED';
 
 export interface LetterInvited {
   readonly invitationId: string;
@@ -31,7 +33,7 @@ export async function inviteLetter(
   ctx: Ctx,
   viewer: Viewer,
   input: InvitationDraft & { slug: string | undefined; once: string; linkTo: (secret: string) => string },
-): Promise<Result<LetterInvited, InviteLetterRefusal>> {
+): Promise<Result<LetterInvited, InviteLetterRefusal | Repeated>> {
   const candidature = await candidatureFor(ctx, viewer, 'letter.manage', input.slug);
   const at = ctx.now();
   const invitationId = newId(at);
@@ -41,11 +43,11 @@ export async function inviteLetter(
     subject: `label/draft/${candidature.id}`,
     data: { invitation: invitationId },
   };
-  return record<LetterInvited, InviteLetterRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<LetterInvited, InviteLetterRefusal>(ctx, {
+    allowed: those(supportPermissions, 'letter.manage'),
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const held = await holdCandidature(tx, candidature.id);
       if (!mayStillChange(held.state)) return refuse('FILE_CLOSED');
       const db = tx.withTables<SupportTables>();
@@ -76,16 +78,10 @@ export async function inviteLetter(
       await addMessage(tx, { recipient: input.email, ...mail, usefulUntil: expiresAt }, at);
       return ok({ invitationId, secret });
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
-export type RemindLetterRefusal =
-  | 'FILE_CLOSED'
-  | 'ALREADY_REVOKED'
-  | 'ALREADY_SIGNED'
-  | 'NO_ADDRESS'
-  | 'ALREADY_DONE';
+export type RemindLetterRefusal = 'FILE_CLOSED' | 'ALREADY_REVOKED' | 'ALREADY_SIGNED' | 'NO_ADDRESS';
 
 /**
  * Writes again to somebody invited. The first secret is not kept, so the reminder carries a new link of thirty days; the
@@ -100,7 +96,7 @@ export async function remindLetter(
     once: string;
     linkTo: (secret: string, lang: 'fr' | 'en') => string;
   },
-): Promise<Result<{ invitationId: string; secret: string }, RemindLetterRefusal>> {
+): Promise<Result<{ invitationId: string; secret: string }, RemindLetterRefusal | Repeated>> {
   const candidature = await candidatureFor(ctx, viewer, 'letter.manage', input.slug);
   const at = ctx.now();
   const { invitationId } = input;
@@ -110,14 +106,17 @@ export async function remindLetter(
     subject: `label/draft/${candidature.id}`,
     data: { invitation: invitationId },
   };
-  return record<{ invitationId: string; secret: string }, RemindLetterRefusal>(
-    ctx,
-    event,
-    async (tx) => {
+  return runAction(ctx, {
+    allowed: those(supportPermissions, 'letter.manage'),
+    once: input.once,
+    events: event,
+    lock: async (tx) => {
       const held = await holdCandidature(tx, candidature.id);
       const invitation = await holdInvitation(tx, candidature.id, invitationId);
       if (!invitation) throw new Stop('NOT_FOUND');
-      await claimOnce(tx, input.once, at);
+      return { held, invitation };
+    },
+    work: async (tx, { held, invitation }): Promise<Result<LetterInvited, RemindLetterRefusal>> => {
       const refusals: RemindLetterRefusal[] = [];
       if (!mayStillChange(held.state)) refusals.push('FILE_CLOSED');
       if (invitation.revokedAt !== null) refusals.push('ALREADY_REVOKED');
@@ -142,8 +141,7 @@ export async function remindLetter(
       await addMessage(tx, { recipient: to, ...mail, usefulUntil: expiresAt }, at);
       return ok({ invitationId, secret });
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 export type RevokeLetterRefusal = 'FILE_CLOSED' | 'ALREADY_REVOKED';

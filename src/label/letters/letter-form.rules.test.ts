@@ -58,7 +58,7 @@ test('every fault at once, each at its field', () => {
   ]);
   assert.deepEqual(
     faults(letterForm, { ...typed, promise: 'cash', promise_amount: 'beaucoup', due_month: '6' }),
-    ['promise_wording:PROMISE_WORDING_REQUIRED', 'promise_amount:AMOUNT_INVALID', 'due_year:DUE_INVALID'],
+    ['promise_wording:PROMISE_WORDING_REQUIRED', 'promise_amount:AMOUNT_INVALID', 'due:DUE_INVALID'],
   );
   assert.deepEqual(faults(letterForm, { ...typed, promise_wording: 'Un bureau' }), [
     'promise:PROMISE_KIND_REQUIRED',

@@ -1,6 +1,6 @@
 import { z } from 'zod';
 import { readAmount } from '#kit/base/money.ts';
-import { dueFromParts } from '../commitments/commitment-form.rules.ts';
+import { dateFields, dateOf } from '../commitments/commitment-form.rules.ts';
 import { promiseKinds, type TextPublication } from '../model/deposit-content.rules.ts';
 import { type LetterPromise, structureKey } from './letter.rules.ts';
 
@@ -27,7 +27,7 @@ export interface LetterDraft {
 /** The longest letter, in characters: about eight pages. */
 export const letterBodyMax = 20_000;
 
-/** Reads the outsider's form. Messages are codes of `letterWords`; every fault comes at once, each at its field. */
+/** Reads the outsider's form. Messages are codes of `signingRefusals`; every fault comes at once, each at its field. */
 export const letterForm = z
   .object({
     structure: line('STRUCTURE_REQUIRED').refine(namesStructure, 'STRUCTURE_REQUIRED'),
@@ -37,24 +37,24 @@ export const letterForm = z
     promise: z.enum(['none', ...promiseKinds], { error: 'PROMISE_UNKNOWN' }).default('none'),
     promise_wording: maybe(1000),
     promise_amount: maybe(40),
-    due_day: maybe(2),
-    due_month: maybe(2),
-    due_year: maybe(4),
+    ...dateFields('due'),
     publish: z.string().prefault(''),
   })
   .superRefine((typed, check) => {
     const fault = (field: string, message: string) =>
       check.addIssue({ code: 'custom', path: [field], message });
+    const due = dateOf(typed, 'due');
     const promised = typed.promise !== 'none';
     // Words or an amount under « rien de précis » are a promise whose nature was forgotten: ask, do not drop them.
-    const said = typed.promise_wording !== '' || typed.promise_amount !== '' || typed.due_year !== '';
+    const said =
+      typed.promise_wording !== '' || typed.promise_amount !== '' || (due.ok && due.value !== null);
     if (!promised && said) fault('promise', 'PROMISE_KIND_REQUIRED');
     if (promised && typed.promise_wording === '') fault('promise_wording', 'PROMISE_WORDING_REQUIRED');
     if (!readAmount(typed.promise_amount).ok) fault('promise_amount', 'AMOUNT_INVALID');
-    if (!dueOf(typed).ok) fault('due_year', 'DUE_INVALID');
+    if (!due.ok) fault('due', 'DUE_INVALID');
   })
   .transform((typed): LetterDraft => {
-    const [amount, due] = [readAmount(typed.promise_amount), dueOf(typed)];
+    const [amount, due] = [readAmount(typed.promise_amount), dateOf(typed, 'due')];
     return {
       structureName: typed.structure,
       capacity: typed.capacity,
@@ -72,10 +72,6 @@ export const letterForm = z
             },
     };
   });
-
-function dueOf(typed: { due_day: string; due_month: string; due_year: string }) {
-  return dueFromParts({ day: typed.due_day, month: typed.due_month, year: typed.due_year });
-}
 
 // A name made of signs alone names nothing; an empty one is already told.
 function namesStructure(name: string): boolean {
@@ -109,7 +105,6 @@ export function typedLetter(
   letter: Omit<LetterDraft, 'signatoryName'> & { readonly signatoryName: string | null },
 ): Record<string, string> {
   const { promise } = letter;
-  const [year = '', month = '', day = ''] = promise?.due?.split('-') ?? [];
   return {
     structure: letter.structureName,
     capacity: letter.capacity,
@@ -118,9 +113,7 @@ export function typedLetter(
     promise: promise?.kind ?? 'none',
     promise_wording: promise?.wording ?? '',
     promise_amount: promise?.amountCents == null ? '' : typedAmount(promise.amountCents),
-    due_day: day,
-    due_month: month,
-    due_year: year,
+    due: promise?.due ?? '',
     publish: letter.publication === 'published' ? 'yes' : '',
   };
 }

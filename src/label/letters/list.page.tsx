@@ -1,13 +1,15 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
+import { ok } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { ErrorSummary, SelectField, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { choicesOf } from '#kit/forms/questions.tsx';
 import { redirect } from '#kit/http/answers.ts';
-import { type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { readForm } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { mayInvite } from '#people/public.ts';
@@ -20,55 +22,118 @@ import { AlsoSupports } from './letter.component.tsx';
 import type { LetterState } from './letter.rules.ts';
 import { invitationForm } from './letter-form.rules.ts';
 import { carryLetterLink, letterAddress, takeLetterLink } from './link-cookie.page.ts';
-import { letterWords } from './messages.ts';
+import { letterRefusals, letterWords } from './messages.ts';
 import { type TeamLetter, teamLetters } from './queries.ts';
 
-/** The form that invites a signatory; each personal datum says what it is for (LBL-25). */
-export function LetterInvitation({ visit, path, state }: { visit: Visit; path: string; state: FormState }) {
-  const w = inLang(letterWords, visit.lang);
-  const common = { state, sentences: w };
-  return (
-    <section aria-labelledby="invite-title">
-      <h2 id="invite-title">{w.inviteTitle}</h2>
-      <form class="form" method="post" action={visit.href(path)}>
-        <ErrorSummary lang={visit.lang} state={state} sentences={w} />
-        <IdempotencyKey visit={visit} state={state} />
-        <TextField
-          {...common}
-          name="structure"
-          label={w.inviteStructure}
-          maxlength={200}
-          autocomplete="organization"
-        />
-        <TextField {...common} name="email" label={w.email} hint={w.emailPurpose} type="email" />
-        <SelectField
-          {...common}
-          name="lang"
-          label={w.lang}
-          width="medium"
-          value={visit.lang}
-          choices={[
-            { value: 'fr', label: w.langFr },
-            { value: 'en', label: w.langEn },
-          ]}
-        />
-        <TextField
-          {...common}
-          name="actor"
-          label={w.inviteActor}
-          hint={w.inviteActorHint}
-          optional={w.optional}
-          width="medium"
-        />
-        <div class="form-actions">
-          <button class="button" type="submit">
-            {w.invite}
-          </button>
-        </div>
-      </form>
-    </section>
-  );
+export const lettersPath = (slug: string) => `/candidatures/${slug}/dossier/lettres`;
+
+/** Invites a signatory; each personal datum says what it is for. */
+const invitation = declareForm({
+  load: async ({ ctx, viewer, params: { slug = '' } }) => {
+    await candidatureFor(ctx, viewer, 'letter.manage', slug);
+    return slug;
+  },
+  form: ({ lang }, slug) => {
+    const w = inLang(letterWords, lang);
+    return {
+      path: lettersPath(slug),
+      questions: [
+        {
+          kind: 'text',
+          name: 'structure',
+          label: w.inviteStructure,
+          maxlength: 200,
+          autocomplete: 'organization',
+        },
+        { kind: 'email', name: 'email', label: w.email, hint: w.emailPurpose, autocomplete: 'off' },
+        {
+          kind: 'choice',
+          name: 'lang',
+          label: w.lang,
+          width: 'medium',
+          prompt: false,
+          choices: choicesOf({ fr: w.langFr, en: w.langEn }),
+        },
+        {
+          kind: 'text',
+          name: 'actor',
+          label: w.inviteActor,
+          hint: w.inviteActorHint,
+          optional: true,
+          width: 'medium',
+        },
+      ],
+      values: { lang },
+      button: w.invite,
+    };
+  },
+  act: async (visit, slug, { form, once }) => {
+    const read = readForm(form, invitationForm);
+    if (!read.ok) return read;
+    const linkTo = (secret: string): string => letterAddress(visit, secret, read.value.lang);
+    return inviteLetter(visit.ctx, visit.viewer, { ...read.value, slug, once, linkTo });
+  },
+  refusals: letterRefusals,
+  next: ({ secret }, visit, slug) =>
+    redirect(visit, lettersPath(slug), carryLetterLink(visit, lettersPath(slug), secret)),
+  back: (_, slug) => lettersPath(slug),
+});
+
+interface InvitationRow {
+  readonly slug: string;
+  readonly invitationId: string;
 }
+
+function invitationOf({ params: { slug = '', id = '' } }: Visit): InvitationRow {
+  if (!isId(id)) throw new Stop('NOT_FOUND');
+  return { slug, invitationId: id };
+}
+
+/** Writes again, with a new link. */
+const reminder = declareForm({
+  load: invitationOf,
+  form: ({ lang }, { slug, invitationId }) => ({
+    path: `${lettersPath(slug)}/${invitationId}/rappel`,
+    button: { label: letterWords.remind[lang], kind: 'quiet' },
+  }),
+  act: (visit, row, { once }) =>
+    remindLetter(visit.ctx, visit.viewer, {
+      ...row,
+      once,
+      linkTo: (secret, lang) => letterAddress(visit, secret, lang),
+    }),
+  refusals: letterRefusals,
+  next: async ({ secret }, visit, { slug, invitationId }) => {
+    const own = await candidatureFor(visit.ctx, visit.viewer, 'letter.manage', slug);
+    const letter = (await visibleLetters(visit, own.id)).find((one) => one.invitationId === invitationId);
+    const path = lettersPath(slug);
+    // Whoever may not see the address does not get its personal link either.
+    return redirect(visit, path, letter?.email ? carryLetterLink(visit, path, secret) : {});
+  },
+  back: (_, { slug }) => lettersPath(slug),
+});
+
+/** Withdraws an invitation, with its letter if there is one. */
+const revocation = declareForm({
+  load: invitationOf,
+  form: ({ lang }, { slug, invitationId }) => ({
+    path: `${lettersPath(slug)}/${invitationId}/revocation`,
+    folded: letterWords.revoke[lang],
+    intro: letterWords.revokeMeans[lang],
+    button: { label: letterWords.revokeNow[lang], kind: 'danger' },
+  }),
+  act: async ({ ctx, viewer }, row) => {
+    const done = await revokeLetter(ctx, viewer, row);
+    // A second click changes nothing.
+    return !done.ok && done.refusals.includes('ALREADY_REVOKED') ? ok(null) : done;
+  },
+  refusals: letterRefusals,
+  back: (_, { slug }) => lettersPath(slug),
+});
+
+export const postLetterInvitation: Screen = invitation.postOn(showLetters);
+export const postLetterReminder: Screen = reminder.postOn(showLetters);
+export const postLetterRevocation: Screen = revocation.postOn(showLetters);
 
 const tones: Readonly<Record<LetterState, string>> = {
   invited: 'todo',
@@ -160,69 +225,25 @@ function LetterActs({
 }) {
   const w = inLang(letterWords, visit.lang);
   const named = <span class="visually-hidden">{w.forStructure(letter.structureName)}</span>;
-  const own = `${path}/${letter.invitationId}`;
+  const row = { slug: visit.params['slug'] ?? '', invitationId: letter.invitationId };
   const waiting = letter.state !== 'signed' && letter.state !== 'revoked';
   return (
     <div class="row">
       {letter.version > 0 && (
-        <a href={visit.href(own)}>
+        <a href={visit.href(`${path}/${letter.invitationId}`)}>
           {w.read}
           {named}
         </a>
       )}
       {changes === 'possible' && waiting && (
-        <form method="post" action={visit.href(`${own}/rappel`)}>
-          <IdempotencyKey visit={visit} />
-          <button class="button" data-kind="quiet" type="submit">
-            {w.remind}
-            {named}
-          </button>
-        </form>
+        <reminder.Form visit={visit} thing={row} about={letter.structureName} />
       )}
       {changes === 'possible' && letter.state !== 'revoked' && (
-        <details>
-          <summary>
-            {w.revoke}
-            {named}
-          </summary>
-          <p>{w.revokeMeans}</p>
-          <form method="post" action={visit.href(`${own}/revocation`)}>
-            <button class="button" data-kind="danger" type="submit">
-              {w.revokeNow}
-              {named}
-            </button>
-          </form>
-        </details>
+        <revocation.Form visit={visit} thing={row} about={letter.structureName} />
       )}
     </div>
   );
 }
-
-export const lettersPath = (slug: string) => `/candidatures/${slug}/dossier/lettres`;
-
-/** GET /candidatures/:slug/dossier/lettres: who was invited, who opened, who signed; invite, remind, set aside. */
-export const showLetters: Screen = (visit) => lettersPage(visit, untouched, 200);
-
-/** POST /candidatures/:slug/dossier/lettres: invites a signatory. */
-export const postLetterInvitation: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  await candidatureFor(visit.ctx, visit.viewer, 'letter.manage', slug);
-  const form = await visit.form();
-  const read = readForm(form, invitationForm);
-  if (!read.ok) return lettersPage(visit, { values: form.values, faults: read.refusals }, 422);
-  const { lang } = read.value;
-  const done = await inviteLetter(visit.ctx, visit.viewer, {
-    ...read.value,
-    slug,
-    once: idempotencyKey(visit, form.text('once')),
-    linkTo: (secret) => letterAddress(visit, secret, lang),
-  });
-  const path = lettersPath(slug);
-  if (done.ok) return redirect(visit, path, carryLetterLink(visit, path, done.value.secret));
-  if (done.refusals.includes('ALREADY_DONE')) return redirect(visit, path);
-  const faults = done.refusals.map((code) => ({ field: null, code }));
-  return lettersPage(visit, { values: form.values, faults }, 422);
-};
 
 /** The invitations, without the addresses that a demo visitor may not see. */
 export async function visibleLetters(visit: Visit, candidatureId: string): Promise<TeamLetter[]> {
@@ -234,8 +255,8 @@ export async function visibleLetters(visit: Visit, candidatureId: string): Promi
   return letters;
 }
 
-/** The page, after a visit or a refusal. */
-export async function lettersPage(visit: Visit, state: FormState, status: number): Promise<Response> {
+/** GET /candidatures/:slug/dossier/lettres: who was invited, who opened, who signed. */
+export async function showLetters(visit: Visit): Promise<Response> {
   const w = inLang(letterWords, visit.lang);
   const slug = visit.params['slug'] ?? '';
   const own = await candidatureFor(visit.ctx, visit.viewer, 'letter.manage', slug);
@@ -247,26 +268,20 @@ export async function lettersPage(visit: Visit, state: FormState, status: number
   const { oneSignatoryPerStructure } = candidature.call.content.parameters;
   return page(visit, {
     title: w.title,
-    status,
     crumbs: fileCrumbs(visit.lang, slug, candidature.title),
     headers: { 'cache-control': 'private, no-store', ...link?.headers },
+    heading: { kicker: candidature.title[visit.lang], lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{candidature.title[visit.lang]}</p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}
         <DossierNav visit={visit} slug={slug} />
         {link && (
-          <div class="notice" data-kind="success" role="status">
-            <p class="notice-title">{w.linkOnce}</p>
+          <Notice kind="success" title={w.linkOnce}>
             <p>
               <a href={`/lettres/${link.secret}`}>{letterAddress(visit, link.secret, 'fr')}</a>
             </p>
             <p>{w.linkOnceHint}</p>
-          </div>
+          </Notice>
         )}
         <p>{oneSignatoryPerStructure === 'yes' ? w.ruleOne : w.ruleAny}</p>
         {letters.length === 0 ? (
@@ -278,49 +293,14 @@ export async function lettersPage(visit: Visit, state: FormState, status: number
           <LetterTable visit={visit} path={path} letters={letters} changes={changes} />
         )}
         {changes === 'possible' ? (
-          <LetterInvitation visit={visit} path={path} state={state} />
+          <section aria-labelledby="invite-title">
+            <h2 id="invite-title">{w.inviteTitle}</h2>
+            <invitation.Form visit={visit} thing={slug} />
+          </section>
         ) : (
-          <div class="notice" data-kind="info">
-            <p>{w.closedTeam}</p>
-          </div>
+          <Notice kind="info" text={w.closedTeam} />
         )}
       </>
     ),
   });
 }
-
-/** POST /candidatures/:slug/dossier/lettres/:id/rappel: writes again, with a new link. */
-export const postLetterReminder: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const invitationId = visit.params['id'] ?? '';
-  if (!isId(invitationId)) throw new Stop('NOT_FOUND');
-  const form = await visit.form();
-  const done = await remindLetter(visit.ctx, visit.viewer, {
-    slug,
-    invitationId,
-    once: idempotencyKey(visit, form.text('once')),
-    linkTo: (secret, lang) => letterAddress(visit, secret, lang),
-  });
-  const path = lettersPath(slug);
-  if (done.ok) {
-    const own = await candidatureFor(visit.ctx, visit.viewer, 'letter.manage', slug);
-    const letter = (await visibleLetters(visit, own.id)).find((one) => one.invitationId === invitationId);
-    // Whoever may not see the address does not get its personal link either.
-    return redirect(visit, path, letter?.email ? carryLetterLink(visit, path, done.value.secret) : {});
-  }
-  if (done.refusals.includes('ALREADY_DONE')) return redirect(visit, path);
-  const faults = done.refusals.map((code) => ({ field: null, code }));
-  return lettersPage(visit, { values: {}, faults }, 422);
-};
-
-/** POST /candidatures/:slug/dossier/lettres/:id/revocation: sets an invitation aside, with its letter if there is one. */
-export const postLetterRevocation: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  const invitationId = visit.params['id'] ?? '';
-  if (!isId(invitationId)) throw new Stop('NOT_FOUND');
-  const done = await revokeLetter(visit.ctx, visit.viewer, { slug, invitationId });
-  // Set aside already is what was asked for: a second click changes nothing.
-  if (done.ok || done.refusals.includes('ALREADY_REVOKED')) return redirect(visit, lettersPath(slug));
-  const faults = done.refusals.map((code) => ({ field: null, code }));
-  return lettersPage(visit, { values: {}, faults }, 422);
-};

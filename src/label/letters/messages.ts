@@ -1,3 +1,4 @@
+import type { Said } from '#kit/base/i18n.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 
 /** What the letters of support say to the team, to the public, and in the e-mail. */
@@ -102,7 +103,9 @@ export const letterWords = {
     en: (m: LetterMail) =>
       `Hello,\n\nThe team of the candidature "${m.candidature}" (${m.carrier}) invites ${m.structure} to support it.\n\nYour personal link, without an account, valid until ${m.until}:\n\n${m.link}\n\nThere you will read what is done with your data before writing anything. If this message is not for you, ignore it: nothing will be signed.\n`,
   },
-  // Refusals.
+} as const;
+
+export const letterRefusals: Readonly<Record<string, Said>> = {
   STRUCTURE_REQUIRED: { fr: 'Écrivez le nom de la structure.', en: 'Write the name of the structure.' },
   TOO_LONG: { fr: 'C’est trop long pour ce champ.', en: 'This is too long for this field.' },
   ONE_LINE: { fr: 'Écrivez sur une seule ligne.', en: 'Write on one line.' },
@@ -132,7 +135,7 @@ export const letterWords = {
     fr: 'L’adresse a été effacée : écartez cette invitation et faites-en une autre.',
     en: 'The address was erased: set this invitation aside and make another.',
   },
-} as const;
+};
 
 export interface LetterMail {
   readonly carrier: string;

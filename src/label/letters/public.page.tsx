@@ -62,15 +62,7 @@ export const showPublicLetters: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     crumbs: publicCrumbs(visit.lang, slug, candidature.title),
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">{candidature.title[visit.lang]}</p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.publicLead}</p>
-        </header>
-        {letters === null ? <p>{w.notYetPublic}</p> : <LetterList visit={visit} letters={letters} />}
-      </>
-    ),
+    heading: { kicker: candidature.title[visit.lang], lead: w.publicLead },
+    body: <>{letters === null ? <p>{w.notYetPublic}</p> : <LetterList visit={visit} letters={letters} />}</>,
   });
 };

@@ -1,10 +1,12 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { everybody } from '#kit/http/route-line.ts';
 import { isNotClosedLink } from '#people/public.ts';
 import { filedLetters, holdCandidature, holdInvitation } from '../candidatures/locks.queries.ts';
 import { letterWindow } from '../model/support-window.rules.ts';
@@ -41,12 +43,7 @@ export async function openLetter(
   );
 }
 
-export type SignLetterRefusal =
-  | 'LINK_GONE'
-  | 'FILE_CLOSED'
-  | 'STRUCTURE_ALREADY_SIGNED'
-  | 'STALE'
-  | 'ALREADY_DONE';
+export type SignLetterRefusal = 'LINK_GONE' | 'FILE_CLOSED' | 'STRUCTURE_ALREADY_SIGNED' | 'STALE';
 
 export interface LetterSigned {
   readonly version: number;
@@ -62,20 +59,20 @@ export async function signLetter(
   ctx: Ctx,
   secret: string,
   input: { draft: LetterDraft; basedOn: number; once: string; lang: 'fr' | 'en' },
-): Promise<Result<LetterSigned, SignLetterRefusal>> {
+): Promise<Result<LetterSigned, SignLetterRefusal | Repeated>> {
   const link = await linkOf(ctx, secret);
   if (!link || link.expiresAt <= ctx.now()) return refuse('LINK_GONE');
   const at = ctx.now();
   const signed: Ctx = { ...ctx, author: { kind: 'link', id: link.invitationId, mandateId: null } };
-  return record<LetterSigned, SignLetterRefusal>(
-    signed,
-    ({ version, sha256: hash }) => ({
+  return runAction<LetterSigned, SignLetterRefusal>(signed, {
+    allowed: everybody(),
+    once: input.once,
+    events: ({ version, sha256: hash }) => ({
       event: version === 1 ? 'letter.signed' : 'letter.corrected',
       subject: `label/draft/${link.candidatureId}`,
       data: { invitation: link.invitationId, version, sha256: hash },
     }),
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+    work: async (tx) => {
       const held = await holdCandidature(tx, link.candidatureId);
       const invitation = await holdInvitation(tx, link.candidatureId, link.invitationId);
       if (!invitation || letterDoor({ ...link, revokedAt: invitation.revokedAt }, at) !== 'open') {
@@ -103,12 +100,11 @@ export async function signLetter(
       await keep(tx, letter);
       return ok({ version: letter.version, sha256: letterHash(letter) });
     },
-    {
-      [onceConstraint]: 'ALREADY_DONE',
+    constraints: {
       letter_version_once: 'STALE',
       letter_one_per_structure: 'STRUCTURE_ALREADY_SIGNED',
     },
-  );
+  });
 }
 
 async function linkOf(ctx: Ctx, secret: string) {

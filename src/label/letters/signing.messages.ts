@@ -1,3 +1,4 @@
+import type { Said } from '#kit/base/i18n.ts';
 /** What the outsider reads, by a personal link: who asks, what becomes of the data, the form, its refusals. */
 export const letterSigningWords = {
   askTitle: {
@@ -40,6 +41,7 @@ export const letterSigningWords = {
     fr: 'Le contenu ne donne plus l’empreinte signée : quelque chose a été changé hors du programme.',
     en: 'The content no longer gives the signed fingerprint: something was changed outside the program.',
   },
+  otherVersion: { fr: 'Version signée entre-temps', en: 'Version signed in the meantime' },
   yourLetter: { fr: 'Votre lettre', en: 'Your letter' },
   structure: { fr: 'Structure', en: 'Structure' },
   optional: { fr: '(facultatif)', en: '(optional)' },
@@ -137,7 +139,9 @@ export const letterSigningWords = {
     fr: 'Cette candidature ne reçoit plus de lettres. Merci d’y avoir pensé.',
     en: 'This candidature no longer takes letters. Thank you for considering it.',
   },
-  // Refusals.
+} as const;
+
+export const signingRefusals: Readonly<Record<string, Said>> = {
   STRUCTURE_REQUIRED: { fr: 'Écrivez le nom de la structure.', en: 'Write the name of the structure.' },
   CAPACITY_REQUIRED: {
     fr: 'Dites votre fonction dans la structure.',
@@ -177,4 +181,4 @@ export const letterSigningWords = {
     fr: 'Le dossier a été transmis entre-temps : aucune lettre ne peut plus changer.',
     en: 'The file was passed on meanwhile: no letter can change any more.',
   },
-} as const;
+};

@@ -1,19 +1,26 @@
 import type { ComponentChildren } from 'preact';
+import type { Lang } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { ok, type Result } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { ErrorSummary, SelectField, sentenceOf, TextArea, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import type { Question } from '#kit/forms/questions.tsx';
+import { choicesOf } from '#kit/forms/questions.tsx';
 import { redirect } from '#kit/http/answers.ts';
-import { type Fault, type FormState, readForm, untouched } from '#kit/http/form.ts';
+import { readForm } from '#kit/http/form.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { PartialDateField } from '../commitments/fields.component.tsx';
+import { commitmentWords } from '../commitments/messages.ts';
 import { LetterProof, LetterSheet } from './letter.component.tsx';
 import { type LetterDraft, letterBodyMax, letterForm, typedLetter } from './letter-form.rules.ts';
 import { findLetterLink, type LetterLink, type OpenLetterLink } from './link.queries.ts';
 import { letterWords } from './messages.ts';
-import { openLetter, type SignLetterRefusal, signLetter } from './signing.actions.ts';
-import { letterSigningWords } from './signing.messages.ts';
+import { openLetter, signLetter } from './signing.actions.ts';
+import { letterSigningWords, signingRefusals } from './signing.messages.ts';
 
 /** Before anything is typed: who asks, for what, what is done with the data (LBL-25), until when the link opens. */
 export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink }) {
@@ -40,127 +47,108 @@ export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink 
   );
 }
 
-interface FieldsProps {
-  readonly visit: Visit;
-  readonly state: FormState;
+/** Who signs, each datum with what becomes of it; the text; what is promised, if anything; whether the text is published. */
+function letterQuestions(lang: Lang): Question[] {
+  const w = inLang(letterSigningWords, lang);
+  const line = { kind: 'text', maxlength: 200 } as const;
+  const promises = choicesOf({ none: w.promiseNone, cash: w.cash, in_kind: w.in_kind, result: w.result });
+  return [
+    { ...line, name: 'structure', label: w.structure, hint: w.structureHint, autocomplete: 'organization' },
+    {
+      ...line,
+      name: 'capacity',
+      label: w.capacity,
+      hint: w.capacityHint,
+      autocomplete: 'organization-title',
+    },
+    { ...line, name: 'name', label: w.name, hint: w.nameHint, autocomplete: 'name' },
+    { kind: 'long', name: 'body', label: w.body, hint: w.bodyHint, lines: 14, maxlength: letterBodyMax },
+    {
+      kind: 'choice',
+      name: 'promise',
+      label: w.promise,
+      hint: w.promiseHint,
+      width: 'medium',
+      prompt: false,
+      choices: promises,
+    },
+    { kind: 'text', name: 'promise_wording', label: w.promiseWording, optional: true, maxlength: 1000 },
+    {
+      kind: 'amount',
+      name: 'promise_amount',
+      label: w.promiseAmount,
+      hint: w.promiseAmountHint,
+      optional: true,
+    },
+    { kind: 'date', name: 'due', label: w.due, hint: commitmentWords.dateHint[lang], optional: true },
+    { kind: 'tick', name: 'publish', label: w.publish, hint: w.publishHint },
+  ];
 }
 
-/** Who signs: structure, capacity, name, each with what becomes of it (LBL-25); then the text. */
-export function SignatoryFields({ visit, state, structure }: FieldsProps & { structure: string }) {
-  const w = inLang(letterSigningWords, visit.lang);
-  const common = { state, sentences: w };
-  return (
-    <>
-      <TextField
-        {...common}
-        name="structure"
-        label={w.structure}
-        hint={w.structureHint}
-        value={structure}
-        maxlength={200}
-        autocomplete="organization"
-      />
-      <TextField
-        {...common}
-        name="capacity"
-        label={w.capacity}
-        hint={w.capacityHint}
-        maxlength={200}
-        autocomplete="organization-title"
-      />
-      <TextField
-        {...common}
-        name="name"
-        label={w.name}
-        hint={w.nameHint}
-        maxlength={200}
-        autocomplete="name"
-      />
-      <TextArea
-        {...common}
-        name="body"
-        label={w.body}
-        hint={w.bodyHint}
-        rows={14}
-        maxlength={letterBodyMax}
-      />
-    </>
-  );
+/** A letter being written. Nothing is stored before it is signed: what was typed travels in the form. */
+interface Writing {
+  readonly link: OpenLetterLink;
+  /** The signed version that the signatory has read; 0 for none. */
+  readonly version: number;
+  readonly values: Readonly<Record<string, string>>;
+  /** `stale` when another version was signed meanwhile. */
+  readonly stage: 'form' | 'stale' | 'preview';
 }
 
-/** What is promised, if something is. « Rien de précis » is an answer. */
-export function PromiseFields({ visit, state }: FieldsProps) {
-  const w = inLang(letterSigningWords, visit.lang);
-  const common = { state, sentences: w };
-  return (
-    <>
-      <SelectField
-        {...common}
-        name="promise"
-        label={w.promise}
-        hint={w.promiseHint}
-        width="medium"
-        value="none"
-        choices={[
-          { value: 'none', label: w.promiseNone },
-          { value: 'cash', label: w.cash },
-          { value: 'in_kind', label: w.in_kind },
-          { value: 'result', label: w.result },
-        ]}
-      />
-      <TextField
-        {...common}
-        name="promise_wording"
-        label={w.promiseWording}
-        optional={w.optional}
-        maxlength={1000}
-      />
-      <TextField
-        {...common}
-        name="promise_amount"
-        label={w.promiseAmount}
-        hint={w.promiseAmountHint}
-        optional={w.optional}
-        width="short"
-        inputmode="decimal"
-      />
-      <PartialDateField
-        visit={visit}
-        state={state}
-        name="due"
-        legend={w.due}
-        optional={w.optional}
-        sentences={w}
-      />
-    </>
-  );
+function sentVersion(text: string): number {
+  return /^\d{1,4}$/.test(text) ? Number(text) : 0;
 }
 
-/** The box « publier », unticked until the signatory ticks it. */
-export function PublishField({ visit, state }: FieldsProps) {
-  const w = inLang(letterSigningWords, visit.lang);
-  const fault = state.faults.find((one) => one.field === 'publish');
-  return (
-    <fieldset class="field" data-state={fault ? 'error' : undefined}>
-      <legend>{w.publishLegend}</legend>
-      {fault && <p class="field-error">{sentenceOf(fault, w)}</p>}
-      <div class="choice">
-        <input
-          type="checkbox"
-          id="f-publish"
-          name="publish"
-          value="yes"
-          checked={state.values['publish'] === 'yes'}
-          aria-describedby="f-publish-hint"
-        />
-        <label for="f-publish">{w.publish}</label>
-        <p class="field-hint" id="f-publish-hint">
-          {w.publishHint}
-        </p>
-      </div>
-    </fieldset>
-  );
-}
+/** Shows the letter as it will read, goes back to the form, or signs, by the button pressed. */
+const letter: DeclaredForm<Writing> = declareForm({
+  load: async (visit): Promise<Writing> => {
+    const opened = await linkOf(visit);
+    const link = found(opened.door === 'open' ? opened : null);
+    const { text } = await visit.form();
+    const [version, current] = [sentVersion(text('version')), link.letters[0]?.version ?? 0];
+    // Once both versions were shown, signing again replaces the other one.
+    if (text('step') === 'sign' && version !== current)
+      return { link, version: current, values: {}, stage: 'stale' };
+    return { link, version, values: {}, stage: 'form' };
+  },
+  form: ({ lang, path }, { version, values, stage }) => {
+    const w = inLang(letterSigningWords, lang);
+    // A POST that answers with a page is left to the browser.
+    const shared = { path, values, data: { turbo: 'false' } };
+    if (stage !== 'preview')
+      return {
+        ...shared,
+        hidden: { version: String(version) },
+        questions: letterQuestions(lang),
+        button: { label: w.preview, name: 'step', value: 'preview' },
+      };
+    const typed = Object.entries(values).filter(([name]) => name !== 'step' && name !== 'once');
+    return {
+      ...shared,
+      hidden: { ...Object.fromEntries(typed), version: String(version) },
+      button: [
+        { label: w.sign, name: 'step', value: 'sign' },
+        { label: w.edit, name: 'step', value: 'edit', kind: 'secondary' },
+      ],
+    };
+  },
+  act: async (visit, writing, { form, once }): Promise<Result<Response, FormRefusal<string>>> => {
+    const step = form.text('step');
+    const typed = { ...writing, values: form.values };
+    if (step === 'edit') return ok(letterFormPage(visit, typed));
+    const read = readForm(form, letterForm);
+    if (!read.ok) return read;
+    if (step !== 'sign') return ok(letterPreviewPage(visit, typed, read.value));
+    const input = { draft: read.value, basedOn: sentVersion(form.text('version')), once, lang: visit.lang };
+    const done = await signLetter(visit.ctx, visit.params['token'] ?? '', input);
+    if (done.ok) return ok(redirect(visit, visit.path));
+    return done.refusals.includes('LINK_GONE') ? ok(await showLetterLink(visit)) : done;
+  },
+  refusals: signingRefusals,
+  faultFields: { STRUCTURE_ALREADY_SIGNED: 'structure' },
+  next: (answer) => answer,
+  back: (visit) => visit.path,
+});
 
 // A personal link is a secret in an address: no cache keeps it, no index lists it, no other site receives it.
 const discreet = {
@@ -168,66 +156,33 @@ const discreet = {
   'x-robots-tag': 'noindex',
 };
 
-/** The form, empty, corrected or refused. `action` is the link's own address. */
-export function letterFormPage(visit: Visit, link: OpenLetterLink, state: FormState, status = 200): Response {
+/** The form, empty, corrected or refused. */
+function letterFormPage(visit: Visit, writing: Writing): Response {
   const w = inLang(letterSigningWords, visit.lang);
+  const { link, stage } = writing;
   const [current] = link.letters;
-  const stale = state.faults.some((one) => one.code === 'STALE');
-  return letterPage(visit, link, status, [
+  return letterPage(visit, link, [
     <LetterAsk key="ask" visit={visit} link={link} />,
-    stale && current && (
+    stage === 'stale' && current && (
       <section key="conflict" class="conflict" aria-labelledby="conflict-title">
-        <h2 id="conflict-title">{w.STALE}</h2>
+        <h2 id="conflict-title">{w.otherVersion}</h2>
         <LetterSheet visit={visit} letter={current} />
       </section>
     ),
-    // A POST that answers a page (the preview) is the browser's business, not a script's.
-    <form key="form" class="form" method="post" action={visit.href(visit.path)} data-turbo="false">
-      <h2>{w.yourLetter}</h2>
-      <ErrorSummary lang={visit.lang} state={state} sentences={w} />
-      <Hidden visit={visit} state={state} version={current?.version ?? 0} />
-      <SignatoryFields visit={visit} state={state} structure={link.invitation.structureName} />
-      <PromiseFields visit={visit} state={state} />
-      <PublishField visit={visit} state={state} />
-      <div class="form-actions">
-        <button class="button" type="submit" name="step" value="preview">
-          {w.preview}
-        </button>
-      </div>
-    </form>,
+    <letter.Form key="form" visit={visit} thing={writing} intro={<h2>{w.yourLetter}</h2>} />,
   ]);
 }
 
-/** What will be signed, as it will read; everything typed travels in the form, nothing is stored yet. */
-export function letterPreviewPage(
-  visit: Visit,
-  link: OpenLetterLink,
-  state: FormState,
-  draft: LetterDraft,
-): Response {
+/** What will be signed, as it will read. */
+function letterPreviewPage(visit: Visit, writing: Writing, draft: LetterDraft): Response {
   const w = inLang(letterSigningWords, visit.lang);
-  const typed = Object.entries(state.values).filter(([name]) => !['step', 'once', 'version'].includes(name));
-  return letterPage(visit, link, 200, [
+  return letterPage(visit, writing.link, [
     <section key="preview" class="stack" aria-labelledby="preview-title">
       <h2 id="preview-title">{w.previewTitle}</h2>
       <p>{w.previewHint}</p>
       <LetterSheet visit={visit} letter={{ ...draft, lang: visit.lang, signedAt: null }} />
       <p>{draft.publication === 'published' ? w.willPublish : w.wontPublish}</p>
-      <p>{w.signMeans}</p>
-      <form method="post" action={visit.href(visit.path)} data-turbo="false">
-        <Hidden visit={visit} state={state} version={link.letters[0]?.version ?? 0} />
-        {typed.map(([name, value]) => (
-          <input key={name} type="hidden" name={name} value={value} />
-        ))}
-        <div class="form-actions">
-          <button class="button" type="submit" name="step" value="sign">
-            {w.sign}
-          </button>
-          <button class="button" data-kind="secondary" type="submit" name="step" value="edit">
-            {w.edit}
-          </button>
-        </div>
-      </form>
+      <letter.Form visit={visit} thing={{ ...writing, stage: 'preview' }} intro={w.signMeans} />
     </section>,
   ]);
 }
@@ -237,12 +192,11 @@ export function letterSignedPage(visit: Visit, link: OpenLetterLink): Response {
   const w = inLang(letterSigningWords, visit.lang);
   const [current] = link.letters;
   if (!current) return letterNoticePage(visit, 'closed');
-  return letterPage(visit, link, 200, [
-    <div key="done" class="notice" data-kind="success" role="status">
-      <p class="notice-title">{w.signedTitle}</p>
+  return letterPage(visit, link, [
+    <Notice key="done" kind="success" title={w.signedTitle}>
       <LetterProof visit={visit} letter={current} />
       <p>{w.keepHash}</p>
-    </div>,
+    </Notice>,
     <LetterSheet key="sheet" visit={visit} letter={current} />,
     <p key="publication">{current.publication === 'published' ? w.willPublish : w.wontPublish}</p>,
     link.window === 'may_correct' ? (
@@ -265,43 +219,14 @@ export function letterNoticePage(visit: Visit, why: 'unknown' | 'expired' | 'rev
     title: w[`${why}Title`],
     status: why === 'unknown' ? 404 : 410,
     headers: discreet,
-    body: (
-      <div class="notice" data-kind="warning">
-        <h1 class="notice-title">{w[`${why}Title`]}</h1>
-        <p>{w[`${why}Text`]}</p>
-      </div>
-    ),
+    heading: {},
+    body: <Notice kind="warning" text={w[`${why}Text`]} />,
   });
 }
 
-function letterPage(visit: Visit, link: OpenLetterLink, status: number, body: ComponentChildren): Response {
-  const w = inLang(letterSigningWords, visit.lang);
-  const title = w.askTitle(link.candidature.title[visit.lang]);
-  return page(visit, {
-    title,
-    status,
-    headers: discreet,
-    body: (
-      <>
-        <header class="page-head">
-          <h1>{title}</h1>
-        </header>
-        {body}
-      </>
-    ),
-  });
-}
-
-function Hidden({ visit, state, version }: { visit: Visit; state: FormState; version: number }) {
-  // After « une autre version », signing again is a choice made with both versions before one's eyes.
-  const stale = state.faults.some((one) => one.code === 'STALE');
-  const seen = stale ? String(version) : (state.values['version'] ?? String(version));
-  return (
-    <>
-      <IdempotencyKey visit={visit} state={state} />
-      <input type="hidden" name="version" value={seen} />
-    </>
-  );
+function letterPage(visit: Visit, link: OpenLetterLink, body: ComponentChildren): Response {
+  const title = letterSigningWords.askTitle[visit.lang](link.candidature.title[visit.lang]);
+  return page(visit, { title, heading: {}, headers: discreet, body });
 }
 
 /** GET /lettres/:token: an outsider reads who asks and what for, writes, or finds the letter signed. No account. */
@@ -312,49 +237,28 @@ export const showLetterLink: Screen = async (visit) => {
   if (window === 'closed') return letterNoticePage(visit, 'closed');
   if (invitation.openedAt === null) await openLetter(visit.ctx, invitation);
   const [current] = letters;
-  if (!current) return letterFormPage(visit, link, untouched);
+  if (!current)
+    return letterFormPage(visit, {
+      link,
+      version: 0,
+      values: { structure: invitation.structureName },
+      stage: 'form',
+    });
   const correcting = window === 'may_correct' && visit.url.searchParams.get('corriger') === '1';
   if (!correcting) return letterSignedPage(visit, link);
-  return letterFormPage(visit, link, { values: typedLetter(current), faults: [] });
-};
-
-/** POST /lettres/:token: shows the letter as it will read, goes back to the form, or signs, by the button pressed. */
-export const postLetterLink: Screen = async (visit) => {
-  const link = await linkOf(visit);
-  if (link.door !== 'open') return letterNoticePage(visit, link.door);
-  const form = await visit.form();
-  const step = form.text('step');
-  const state: FormState = { values: form.values, faults: [] };
-  if (step === 'edit') return letterFormPage(visit, link, state);
-  const read = readForm(form, letterForm);
-  if (!read.ok) return letterFormPage(visit, link, { ...state, faults: read.refusals }, 422);
-  if (step !== 'sign') return letterPreviewPage(visit, link, state, read.value);
-  return sign(visit, link, state, read.value);
-};
-
-async function sign(
-  visit: Visit,
-  link: OpenLetterLink,
-  state: FormState,
-  draft: LetterDraft,
-): Promise<Response> {
-  const version = state.values['version'] ?? '';
-  const done = await signLetter(visit.ctx, visit.params['token'] ?? '', {
-    draft,
-    basedOn: /^\d{1,4}$/.test(version) ? Number(version) : 0,
-    once: idempotencyKey(visit, state.values['once']),
-    lang: visit.lang,
+  return letterFormPage(visit, {
+    link,
+    version: current.version,
+    values: typedLetter(current),
+    stage: 'form',
   });
-  if (done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, visit.path);
-  if (done.refusals.includes('LINK_GONE')) return showLetterLink(visit);
-  const again = done.refusals.includes('STALE') ? await linkOf(visit) : link;
-  const faults = done.refusals.map(faultOf);
-  return letterFormPage(visit, again.door === 'open' ? again : link, { ...state, faults }, 422);
-}
+};
 
-function faultOf(code: SignLetterRefusal): Fault {
-  return { field: code === 'STRUCTURE_ALREADY_SIGNED' ? 'structure' : null, code };
-}
+/** POST /lettres/:token. */
+export const postLetterLink: Screen = async (visit) => {
+  const { door } = await linkOf(visit);
+  return door === 'open' ? letter.postOn(letterFormPage)(visit) : letterNoticePage(visit, door);
+};
 
 async function linkOf(visit: Visit): Promise<LetterLink> {
   const token = visit.params['token'] ?? '';

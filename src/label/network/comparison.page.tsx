@@ -4,8 +4,8 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { RefusalList } from '../core/forms.component.tsx';
 import { examinerPermissions } from '../core/permissions.ts';
 import { type ComparedCell, comparedMax, comparedMin } from './compare-territories.rules.ts';
 import { type ComparedRow, compareNetwork } from './comparison.queries.ts';
@@ -29,12 +29,9 @@ export const showNetworkComparison: Screen = async (visit) => {
       { path: '/labels', label: labelsWords.title[lang] },
       { path: '/labels/reseau', label: w.title },
     ],
+    heading: { lead: w.comparisonLead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.comparison}</h1>
-          <p class="lead">{w.comparisonLead}</p>
-        </header>
         {isCounted ? (
           <>
             <h2 id="comparaison">{w.countedOn(formatPartialDate(civilDay(ctx.now()), lang))}</h2>
@@ -43,7 +40,7 @@ export const showNetworkComparison: Screen = async (visit) => {
             {reader === 'public' && <p class="muted">{w.filedHint}</p>}
           </>
         ) : (
-          <RefusalList sentences={[w.NOT_TWO_TO_FOUR]} />
+          <Notice kind="error" text={w.NOT_TWO_TO_FOUR} />
         )}
         <p class="no-print">
           <a href={visit.href(`/labels/reseau?au=${day}#liste`)}>{w.back}</a>

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { isPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { labelsWords } from './messages.ts';
 
 /** The day that an address asks for; null when it is none. */
@@ -16,11 +17,7 @@ export function DayChoice({ visit, path, asked }: { visit: Visit; path: string; 
   const w = inLang(labelsWords, visit.lang);
   return (
     <>
-      {asked === null && (
-        <div class="notice" data-kind="warning" role="status">
-          <p>{w.badDay}</p>
-        </div>
-      )}
+      {asked === null && <Notice kind="warning" role="status" text={w.badDay} />}
       <form method="get" action={visit.href(path)} class="row no-print">
         <label for="au">{w.day}</label>
         <input type="date" id="au" name="au" value={asked ?? civilDay(visit.ctx.now())} />

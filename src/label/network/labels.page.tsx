@@ -23,12 +23,9 @@ export const showLabels: Screen = async (visit) => {
     title: w.title,
     description: w.lead,
     crumbs: [{ path: '/candidatures', label: w.territory }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <DayChoice visit={visit} path="/labels" asked={asked} />
         <h2 id="labels-on">{w.on(formatPartialDate(day, lang))}</h2>
         <p>{w.count(count('held', 'suspended'), count('perhaps', 'undated'))}</p>

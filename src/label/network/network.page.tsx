@@ -3,6 +3,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { departmentNames } from '#sirene/public.ts';
 import { Cited } from '../core/citation.component.tsx';
@@ -88,19 +89,16 @@ export const showNetwork: Screen = async (visit) => {
     title: w.title,
     description: w.lead,
     crumbs: [{ path: '/labels', label: words.title }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         {!chosen && day !== today && (
-          <div class="notice" data-kind="info">
+          <Notice kind="info">
             <p>
               {w.pastDay(formatPartialDate(day, lang))}{' '}
               <a href={visit.href(`/labels/reseau?au=${today}`)}>{w.today}</a>
             </p>
-          </div>
+          </Notice>
         )}
         <DayChoice visit={visit} path="/labels/reseau" asked={asked} />
         <section aria-labelledby="carte">

@@ -262,11 +262,11 @@ export const visitRefusals = {
     fr: 'Dites ce que montre la photographie, dans une langue au moins.',
     en: 'Say what the photograph shows, in one language at least.',
   },
-  PHOTO_TOO_LARGE: {
+  FILE_TOO_LARGE: {
     fr: 'Cette photographie dépasse 10 Mo. Rien n’a été gardé : réduisez-la.',
     en: 'This photograph is over 10 MB. Nothing was kept: make it smaller.',
   },
-  PHOTO_TYPE: {
+  FILE_TYPE_NOT_ALLOWED: {
     fr: 'Ce type de fichier n’est pas accepté. Acceptés : PNG, JPEG.',
     en: 'This type of file is not accepted. Accepted: PNG, JPEG.',
   },
@@ -286,3 +286,9 @@ export const visitRefusals = {
   REPLY_LATE: { fr: 'Le délai de réponse est passé.', en: 'The period to answer is over.' },
   TOO_LONG: { fr: 'C’est trop long pour ce champ.', en: 'This is too long for this field.' },
 } as const;
+
+/** The same, for forms, whose rules give their codes as plain texts. */
+export const visitFormRefusals: Readonly<Record<string, Said>> = {
+  ...visitRefusals,
+  FILE_MISSING: { fr: 'Choisissez une photo.', en: 'Choose a photo.' },
+};

@@ -1,5 +1,6 @@
 import { addPiece, pieceWithdrawnOnce, withdrawPiece } from '#evidence/writes.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -12,19 +13,20 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
+import { instructionKeep } from '../examination/permissions.ts';
 import type { VisitTables } from '../model/examination.tables.ts';
 import { type PhotoDraft, stillAhead } from './planning.rules.ts';
 import { photoSubject } from './queries.ts';
 import { holdVisit } from './storage.actions.ts';
 
-export type AddPhotoRefusal = 'VISIT_AHEAD' | 'REPORT_SENT' | 'TAKEN_LATER' | 'ALREADY_DONE';
+export type AddPhotoRefusal = 'VISIT_AHEAD' | 'REPORT_SENT' | 'TAKEN_LATER';
 
 /** Adds a photograph that was received and checked, with its day and caption. Its bytes are kept before the row is written. */
 export async function addVisitPhoto(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; visitId: string; file: IncomingFile; photo: PhotoDraft; once: string },
-): Promise<Result<null, AddPhotoRefusal>> {
+): Promise<Result<null, AddPhotoRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId, file, photo } = input;
@@ -37,11 +39,11 @@ export async function addVisitPhoto(
     subject: `label/visit/${visitId}`,
     data: { piece: pieceId, sha256: file.sha256 },
   };
-  return record<null, AddPhotoRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, AddPhotoRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: event,
+    work: async (tx) => {
       const { visit } = await holdVisit(ctx, tx, { id, slug }, visitId);
       const refusals: AddPhotoRefusal[] = [];
       if (visit.state !== 'planned') refusals.push('REPORT_SENT');
@@ -49,22 +51,30 @@ export async function addVisitPhoto(
       if (photo.takenOn > civilDay(at)) refusals.push('TAKEN_LATER');
       if (refusals.length > 0) return refuse(...refusals);
       await addPiece(tx, {
-        ...{ id: pieceId, subject: photoSubject(visitId), slot: 'photo', filename: file.name, mediaType },
-        ...{ bytes: file.size, sha256: file.sha256, at },
+        id: pieceId,
+        subject: photoSubject(visitId),
+        slot: 'photo',
+        filename: file.name,
+        mediaType,
+        bytes: file.size,
+        sha256: file.sha256,
+        at,
         addedBy: `person/${signature(viewer, at).person_id}`,
       });
       await tx
         .withTables<VisitTables>()
         .insertInto('label.site_visit_photo')
         .values({
-          ...{ piece_id: pieceId, visit_id: visitId, taken_on: photo.takenOn },
-          ...{ caption_fr: photo.caption.fr, caption_en: photo.caption.en },
+          piece_id: pieceId,
+          visit_id: visitId,
+          taken_on: photo.takenOn,
+          caption_fr: photo.caption.fr,
+          caption_en: photo.caption.en,
         })
         .execute();
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 /** Takes a photograph out of a report that nobody has received yet; its fingerprint stays known. */

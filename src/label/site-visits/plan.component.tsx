@@ -1,19 +1,13 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { civilDay, formatHour, formatInstant } from '#kit/dates/instant.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { sentenceOf, TextArea, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { DayField } from '../core/forms.component.tsx';
-import { instructionWords } from '../core/office.messages.ts';
 import type { CallContent } from '../model/call-content.rules.ts';
 import { type Attendee, type SiteVisitState, visitSides } from '../model/site-visit.rules.ts';
-import { sideNames, visitRefusals, visitStates, visitWords } from './messages.ts';
-import { attendeeLines } from './planning.rules.ts';
-import type { SiteVisit, WholeVisit } from './queries.ts';
+import { sideNames, visitStates, visitWords } from './messages.ts';
+import type { SiteVisit } from './queries.ts';
 
 const tones = { planned: 'info', sent: 'warning', closed: 'success', cancelled: undefined } as const;
 
@@ -92,118 +86,6 @@ export function AttendeeFacts({ lang, attendees }: { lang: Lang; attendees: read
           </Fact>
         ))}
     </>
-  );
-}
-
-type VisitPlanFormProps = {
-  readonly visit: Visit;
-  readonly action: string;
-  readonly call: CallContent;
-  readonly state: FormState;
-  /** The visit whose plan changes; null for a new one. */
-  readonly site: WholeVisit | null;
-};
-
-/** When, where, with whom and what for: the same fields for a new visit and for one that changes. */
-export function VisitPlanForm({ visit, action, call, state, site }: VisitPlanFormProps) {
-  const { lang } = visit;
-  const w = inLang(visitWords, lang);
-  const optional = instructionWords.optional[lang];
-  const field = { state, sentences: inLang(visitRefusals, lang) };
-  const plan = site?.plan;
-  return (
-    <form class="form" method="post" action={visit.href(action)}>
-      <IdempotencyKey visit={visit} state={state} />
-      {plan && <input type="hidden" name="version" value={String(plan.version)} />}
-      <DayField {...field} name="day" label={w.day} value={plan ? civilDay(plan.startsAt) : ''} />
-      <TextField
-        {...field}
-        name="hour"
-        label={w.hour}
-        hint={w.hourHint}
-        width="short"
-        value={plan ? formatHour(plan.startsAt, 'fr') : ''}
-      />
-      <TextArea
-        {...field}
-        name="places"
-        label={w.places}
-        hint={w.placesHint}
-        rows={3}
-        maxlength={2000}
-        value={plan?.places.join('\n') ?? ''}
-      />
-      <CriteriaField visit={visit} state={state} call={call} planned={plan?.criteria ?? []} />
-      {visitSides.map((side, rank) => (
-        <TextArea
-          key={side}
-          {...field}
-          name={side}
-          label={sideNames[side][lang]}
-          {...(rank === 0 && { hint: w.rolesHint })}
-          {...(side === 'others' && { optional })}
-          rows={2}
-          maxlength={2000}
-          value={plan ? attendeeLines(plan.attendees, side) : ''}
-        />
-      ))}
-      <TextArea
-        {...field}
-        name="names"
-        label={w.names}
-        hint={w.namesHint}
-        optional={optional}
-        rows={2}
-        maxlength={2000}
-        value={site?.names ?? ''}
-      />
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {site ? w.changeNow : w.planNow}
-        </button>
-      </div>
-    </form>
-  );
-}
-
-type CriteriaProps = Pick<VisitPlanFormProps, 'visit' | 'state' | 'call'> & {
-  readonly planned: readonly string[];
-};
-
-/** `criteria` holds what was ticked, joined by spaces: see `planning.rules.ts`. */
-function CriteriaField({ visit, state, call, planned }: CriteriaProps) {
-  const { lang } = visit;
-  const typed = state.values['criteria'];
-  const ticked = typed === undefined ? planned : typed.split(' ');
-  const fault = state.faults.find((one) => one.field === 'criteria');
-  return (
-    <fieldset
-      class="field"
-      id="f-criteria"
-      data-state={fault ? 'error' : undefined}
-      aria-describedby={fault ? 'f-criteria-error' : undefined}
-    >
-      <legend>{visitWords.criteria[lang]}</legend>
-      {fault && (
-        <p class="field-error" id="f-criteria-error">
-          {sentenceOf(fault, inLang(visitRefusals, lang))}
-        </p>
-      )}
-      {call.criteria.map(({ key, name }) => (
-        <div key={key} class="choice">
-          <input
-            type="checkbox"
-            id={`criterion-${key}`}
-            name="criteria"
-            value={key}
-            checked={ticked.includes(key)}
-          />
-          <label for={`criterion-${key}`}>
-            {key}. {name[lang]}
-          </label>
-        </div>
-      ))}
-    </fieldset>
   );
 }
 

@@ -1,4 +1,5 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -13,6 +14,7 @@ import { tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
+import { instructionKeep } from '../examination/permissions.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import type { VisitTables } from '../model/examination.tables.ts';
 import type { VisitPlan } from '../model/site-visit.rules.ts';
@@ -21,12 +23,7 @@ import { type PlanDraft, stillAhead } from './planning.rules.ts';
 import type { WholeVisit } from './queries.ts';
 import { forgetNames, holdVisit, storePlan, turnVisit } from './storage.actions.ts';
 
-export type PlanVisitRefusal =
-  | 'NOT_NOW'
-  | 'HOUR_REQUIRED'
-  | 'DAY_PAST'
-  | 'CRITERION_UNKNOWN'
-  | 'ALREADY_DONE';
+export type PlanVisitRefusal = 'NOT_NOW' | 'HOUR_REQUIRED' | 'DAY_PAST' | 'CRITERION_UNKNOWN';
 
 /**
  * Plans a visit on site (J10.2) and tells the team. The journal is public and a visit to come is not: it says that one was planned,
@@ -36,17 +33,17 @@ export async function planSiteVisit(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; draft: PlanDraft; once: string; linkTo: (path: string) => string },
-): Promise<Result<{ id: string }, PlanVisitRefusal>> {
+): Promise<Result<{ id: string }, PlanVisitRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { plan, names, day, hour } = input.draft;
   const at = ctx.now();
   const visitId = newId(at);
-  return record<{ id: string }, PlanVisitRefusal>(
-    ctx,
-    { event: 'visit.planned', subject: `label/visit/${visitId}` },
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<{ id: string }, PlanVisitRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: { event: 'visit.planned', subject: `label/visit/${visitId}` },
+    work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const startsAt = momentOf(day, hour);
       const refusals: PlanVisitRefusal[] = [];
@@ -74,8 +71,7 @@ export async function planSiteVisit(
       await tellTeam(tx, at, file, visitMail('planned', startsAt, file.title, link));
       return ok({ id: visitId });
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 export type ChangeVisitRefusal =
@@ -149,16 +145,16 @@ export async function cancelSiteVisit(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; visitId: string; once: string; linkTo: (path: string) => string },
-): Promise<Result<null, 'VISIT_OVER' | 'ALREADY_DONE'>> {
+): Promise<Result<null, 'VISIT_OVER' | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId } = input;
   const at = ctx.now();
-  return record<null, 'VISIT_OVER' | 'ALREADY_DONE'>(
-    ctx,
-    { event: 'visit.cancelled', subject: `label/visit/${visitId}` },
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, 'VISIT_OVER'>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: { event: 'visit.cancelled', subject: `label/visit/${visitId}` },
+    work: async (tx) => {
       const { file, visit } = await holdVisit(ctx, tx, { id, slug }, visitId);
       if (visit.state !== 'planned') return refuse('VISIT_OVER');
       await turnVisit(tx, visitId, 'cancelled');
@@ -167,6 +163,5 @@ export async function cancelSiteVisit(
       await tellTeam(tx, at, file, visitMail('cancelled', visit.plan.startsAt, file.title, link));
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }

@@ -1,4 +1,5 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -6,12 +7,14 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { tellPeople, tellTeam } from '../candidatures/notifications.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { labelPermissions, ownCandidature, signature } from '../core/permissions.ts';
+import { instructionKeep } from '../examination/permissions.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import type { VisitTables } from '../model/examination.tables.ts';
 import { replyDaysElse } from '../model/reply-period.rules.ts';
@@ -70,7 +73,9 @@ export async function saveVisitNotes(
       .withTables<VisitTables>()
       .insertInto('label.site_visit_notes')
       .values({
-        ...{ visit_id: visitId, version: visit.notes.version + 1, content: JSON.stringify(notes) },
+        visit_id: visitId,
+        version: visit.notes.version + 1,
+        content: JSON.stringify(notes),
         ...signature(viewer, at),
       })
       .execute();
@@ -78,13 +83,7 @@ export async function saveVisitNotes(
   });
 }
 
-export type SendReportRefusal =
-  | 'NOT_NOW'
-  | 'VISIT_AHEAD'
-  | 'REPORT_SENT'
-  | 'REPORT_CHANGED'
-  | ReportRefusal
-  | 'ALREADY_DONE';
+export type SendReportRefusal = 'NOT_NOW' | 'VISIT_AHEAD' | 'REPORT_SENT' | 'REPORT_CHANGED' | ReportRefusal;
 
 /**
  * Sends the draft report to the team, frozen as it reads it, and opens the period in which it may reply (JRY-21). `seen`: the
@@ -94,16 +93,16 @@ export async function sendVisitReport(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; visitId: string; seen: string; once: string; linkTo: (path: string) => string },
-): Promise<Result<null, SendReportRefusal>> {
+): Promise<Result<null, SendReportRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId } = input;
   const at = ctx.now();
-  return record<null, SendReportRefusal>(
-    ctx,
-    { event: 'visit.submitted', subject: `label/visit/${visitId}` },
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, SendReportRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: { event: 'visit.submitted', subject: `label/visit/${visitId}` },
+    work: async (tx) => {
       const { file, visit } = await holdVisit(ctx, tx, { id, slug }, visitId);
       if (visit.state !== 'planned') return refuse('REPORT_SENT');
       const { plan, notes, photos } = visit;
@@ -118,13 +117,12 @@ export async function sendVisitReport(
         .withTables<VisitTables>()
         .insertInto('label.site_visit_report')
         .values({
-          ...{
-            visit_id: visitId,
-            stage: 'draft',
-            content: JSON.stringify(report),
-            sha256: reportHash(report),
-          },
-          ...{ reply_until: addDays(civilDay(at), days), ...signature(viewer, at) },
+          visit_id: visitId,
+          stage: 'draft',
+          content: JSON.stringify(report),
+          sha256: reportHash(report),
+          reply_until: addDays(civilDay(at), days),
+          ...signature(viewer, at),
         })
         .execute();
       await turnVisit(tx, visitId, 'sent');
@@ -132,11 +130,10 @@ export async function sendVisitReport(
       await tellTeam(tx, at, file, visitMail('sent', plan.startsAt, file.title, link));
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
-export type ReplyToVisitRefusal = 'REPLY_EMPTY' | ReplyRefusal | 'ALREADY_DONE';
+export type ReplyToVisitRefusal = 'REPLY_EMPTY' | ReplyRefusal;
 
 /** The team answers the draft report, once (JRY-21): on the whole, or observation by observation. Its lead signs. */
 export async function replyToVisit(
@@ -149,19 +146,21 @@ export async function replyToVisit(
     once: string;
     linkTo: (path: string) => string;
   },
-): Promise<Result<null, ReplyToVisitRefusal>> {
+): Promise<Result<null, ReplyToVisitRefusal | Repeated>> {
   const own = await ownCandidature(ctx, viewer, input.slug);
   if (!may(viewer, labelPermissions, 'candidature.file', own.organisationId)) throw new Stop('FORBIDDEN');
   const { slug, visitId, reply } = input;
   const at = ctx.now();
-  return record<null, ReplyToVisitRefusal>(
-    ctx,
-    { event: 'visit.answered', subject: `label/visit/${visitId}` },
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<null, ReplyToVisitRefusal>(ctx, {
+    allowed: those(labelPermissions, 'candidature.file'),
+    once: input.once,
+    events: { event: 'visit.answered', subject: `label/visit/${visitId}` },
+    work: async (tx) => {
       const { file, visit } = await holdVisit(ctx, tx, { id: own.id, slug }, visitId);
       const refusals: ReplyToVisitRefusal[] = replyRefusals({
-        ...{ state: visit.state, reply: visit.reply ? 'given' : 'none', today: civilDay(at) },
+        state: visit.state,
+        reply: visit.reply ? 'given' : 'none',
+        today: civilDay(at),
         replyUntil: visit.draft?.replyUntil ?? null,
       });
       if (reply.said === '' && Object.keys(reply.about).length === 0) refusals.push('REPLY_EMPTY');
@@ -176,11 +175,11 @@ export async function replyToVisit(
       await tellPeople(tx, at, [file.contactId], mail);
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE', site_visit_replied_once: 'REPLY_GIVEN' },
-  );
+    constraints: { site_visit_replied_once: 'REPLY_GIVEN' },
+  });
 }
 
-export type CloseVisitRefusal = ClosingRefusal | 'NOT_NOW' | 'ALREADY_DONE';
+export type CloseVisitRefusal = ClosingRefusal | 'NOT_NOW';
 
 /**
  * T9: closes the report, once the team replied or had its whole period to (JRY-21). What the team read stays word for word; its reply
@@ -196,26 +195,30 @@ export async function closeSiteVisit(
     once: string;
     linkTo: (path: string) => string;
   },
-): Promise<Result<{ sha256: string }, CloseVisitRefusal>> {
+): Promise<Result<{ sha256: string }, CloseVisitRefusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const { visitId, conclusion } = input;
   const at = ctx.now();
-  return record<{ sha256: string }, CloseVisitRefusal>(
-    ctx,
-    (data) => ({ event: 'visit.reported', subject: `label/candidature/${id}`, data: { ...data } }),
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<{ sha256: string }, CloseVisitRefusal>(ctx, {
+    allowed: instructionKeep,
+    once: input.once,
+    events: (data) => ({ event: 'visit.reported', subject: `label/candidature/${id}`, data: { ...data } }),
+    work: async (tx) => {
       const { file, visit } = await holdVisit(ctx, tx, { id, slug }, visitId);
       const { draft, reply, state, plan } = visit;
       const refusals: CloseVisitRefusal[] = closingRefusals({
-        ...{ state, reply: reply ? 'given' : 'none', today: civilDay(at) },
+        state,
+        reply: reply ? 'given' : 'none',
+        today: civilDay(at),
         replyUntil: draft?.replyUntil ?? null,
       });
       if (refusals.length > 0) return refuse(...refusals);
       const { report } = present(draft, 'a report that was sent is kept');
       const step = await takeStep(tx, at, viewer, {
-        ...{ candidatureId: id, event: 'visit_reported', basis: visitStepBasis(plan.startsAt) },
+        candidatureId: id,
+        event: 'visit_reported',
+        basis: visitStepBasis(plan.startsAt),
         details: { participants: report.attendees.map((one) => one.role) },
       });
       if (!step.ok) return refuse('NOT_NOW');
@@ -225,8 +228,12 @@ export async function closeSiteVisit(
         .withTables<VisitTables>()
         .insertInto('label.site_visit_report')
         .values({
-          ...{ visit_id: visitId, stage: 'final', content: JSON.stringify(final), sha256 },
-          ...{ reply_until: null, ...signature(viewer, at) },
+          visit_id: visitId,
+          stage: 'final',
+          content: JSON.stringify(final),
+          sha256,
+          reply_until: null,
+          ...signature(viewer, at),
         })
         .execute();
       await turnVisit(tx, visitId, 'closed');
@@ -235,6 +242,5 @@ export async function closeSiteVisit(
       await tellTeam(tx, at, file, visitMail('closed', plan.startsAt, file.title, link));
       return ok({ sha256 });
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }

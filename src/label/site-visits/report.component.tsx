@@ -1,37 +1,20 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { civilDay, formatInstant } from '#kit/dates/instant.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { sentenceOf, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { DayField } from '../core/forms.component.tsx';
-import { instructionWords } from '../core/office.messages.ts';
-import { pieceWords } from '../dossier/pieces/messages.ts';
 import type { FinalReport, TeamReply, VisitPhoto, VisitReport } from '../model/site-visit.rules.ts';
-import { visitRefusals, visitWords } from './messages.ts';
+import { visitWords } from './messages.ts';
 import { AttendeeFacts } from './plan.component.tsx';
-import type { WholeVisit } from './queries.ts';
-
-const { FILE_CONTENT_MISMATCH, FILE_EMPTY, FILE_NAME_INVALID, FILE_MISSING, TOO_MANY_FILES } = pieceWords;
-
-/** Everything that may be refused on a visit’s page: a photograph is a piece with a lower ceiling and fewer types. */
-export const photoSentences = {
-  ...{ FILE_CONTENT_MISMATCH, FILE_EMPTY, FILE_NAME_INVALID, FILE_MISSING, TOO_MANY_FILES },
-  FORM_UNREADABLE: pieceWords.FORM_UNREADABLE,
-  ...visitRefusals,
-  FILE_TOO_LARGE: visitRefusals.PHOTO_TOO_LARGE,
-  FILE_TYPE_NOT_ALLOWED: visitRefusals.PHOTO_TYPE,
-} as const;
 
 type PhotosProps = {
   readonly visit: Visit;
   /** Where the photographs of this visit are read: `/candidatures/:slug/dossier/visites/:id`. */
   readonly path: string;
   readonly photos: readonly VisitPhoto[];
-  /** Where to take one out; null once the report is sent. */
-  readonly removal: string | null;
+  /** The button that takes one out, until the report is sent. */
+  readonly removal?: (photo: VisitPhoto, caption: string) => VNode;
 };
 
 /** Each photograph with its caption, in the reader’s language where there is one, its day and its fingerprint. */
@@ -54,78 +37,11 @@ export function VisitPhotos({ visit, path, photos, removal }: PhotosProps) {
           <p>
             <code class="hash">sha256:{photo.sha256}</code>
           </p>
-          {removal !== null && (
-            <form method="post" action={visit.href(removal)}>
-              <input type="hidden" name="photo" value={photo.id} />
-              <button class="button" data-kind="quiet" type="submit">
-                {w.removePhoto}
-                <span class="visually-hidden">, {caption}</span>
-              </button>
-            </form>
-          )}
+          {removal?.(photo, caption)}
         </figcaption>
       </figure>
     );
   });
-}
-
-type FormProps = {
-  readonly visit: Visit;
-  readonly action: string;
-  readonly site: WholeVisit;
-  readonly state: FormState;
-};
-
-/** Sends one photograph with its day and caption. Left to the browser, which shows how far a long upload is. */
-export function PhotoForm({ visit, action, site, state }: FormProps) {
-  const { lang } = visit;
-  const w = inLang(visitWords, lang);
-  const optional = instructionWords.optional[lang];
-  const field = { state, sentences: inLang(visitRefusals, lang) };
-  const faults = state.faults.filter((one) => one.field === 'photo');
-  const described = ['f-photo-hint', faults.length > 0 && 'f-photo-error'].filter(Boolean).join(' ');
-  return (
-    <form
-      class="form"
-      method="post"
-      enctype="multipart/form-data"
-      action={visit.href(action)}
-      data-turbo="false"
-    >
-      <IdempotencyKey visit={visit} state={state} />
-      <div class="field" data-state={faults.length > 0 ? 'error' : undefined}>
-        <label for="f-photo">{w.photo}</label>
-        <p class="field-hint" id="f-photo-hint">
-          {w.photoHint}
-        </p>
-        {faults.length > 0 && (
-          <div id="f-photo-error">
-            {faults.map((fault) => (
-              <p class="field-error" key={fault.code}>
-                {sentenceOf(fault, inLang(photoSentences, lang))}
-              </p>
-            ))}
-          </div>
-        )}
-        <input
-          id="f-photo"
-          name="photo"
-          type="file"
-          accept=".png,.jpg,.jpeg"
-          aria-describedby={described}
-          aria-invalid={faults.length > 0 ? 'true' : undefined}
-        />
-      </div>
-      <DayField {...field} name="taken" label={w.taken} value={civilDay(site.plan.startsAt)} />
-      <TextField {...field} name="caption" label={w.caption} hint={w.captionHint} maxlength={300} />
-      <TextField {...field} name="caption_en" label={w.captionEnglish} optional={optional} maxlength={300} />
-      <div class="form-actions">
-        <button class="button" data-kind="secondary" type="submit">
-          {w.addPhoto}
-        </button>
-      </div>
-    </form>
-  );
 }
 
 type Props = {
@@ -183,7 +99,7 @@ export function VisitReportSaid({ visit, path, report, reply }: Props) {
       {report.photos.length > 0 && (
         <>
           <h3>{w.photos}</h3>
-          <VisitPhotos visit={visit} path={path} photos={report.photos} removal={null} />
+          <VisitPhotos visit={visit} path={path} photos={report.photos} />
         </>
       )}
       {reply && (

@@ -1,6 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, hidden, signedIn } from '#kit/http/route-line.ts';
-import { officePermissions } from '../core/office.permissions.ts';
+import { at, signedIn } from '#kit/http/route-line.ts';
+import { instructionKeep, instructionRead } from '../examination/permissions.ts';
 import {
   postCancellation,
   postClosing,
@@ -13,9 +13,6 @@ import {
 } from './detail.page.tsx';
 import { postSiteVisit, showSiteVisits } from './list.page.tsx';
 import { downloadVisitPhoto, postVisitReply, showTeamVisit } from './team.page.tsx';
-
-const instructionRead = hidden(officePermissions, 'instruction.read');
-const instructionKeep = hidden(officePermissions, 'instruction.keep');
 
 export const siteVisitsRoutes: readonly Route[] = [
   at('GET', '/instruction/:slug/visites', instructionRead, showSiteVisits),

@@ -1,33 +1,28 @@
 import { findPiece, pieceStream } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { isId } from '#kit/base/ids.ts';
+import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary, TextArea } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { DossierNav, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
-import { Unsent } from '../core/forms.component.tsx';
-import { instructionWords } from '../core/office.messages.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { labelPermissions } from '../core/permissions.ts';
-import { actOn } from '../examination/access.page.ts';
+import { actionInput } from '../examination/access.page.ts';
 import { isEntrusted } from '../jury/conflicts.queries.ts';
-import type { VisitReport } from '../model/site-visit.rules.ts';
-import { visitRefusals, visitWords } from './messages.ts';
+import { visitFormRefusals, visitRefusals, visitWords } from './messages.ts';
 import { VisitBadge, VisitPlanFacts } from './plan.component.tsx';
 import { replyRefusals } from './planning.rules.ts';
 import { findSiteVisit, type WholeVisit } from './queries.ts';
 import { replyToVisit } from './report.actions.ts';
 import { FinalReportSaid, VisitReportSaid } from './report.component.tsx';
-import { observedField, otherField } from './report.rules.ts';
 
 interface ReadableVisit {
   readonly candidature: Candidature;
@@ -59,40 +54,54 @@ async function readerOf({ ctx, viewer }: Visit, candidature: Candidature): Promi
   return 'other';
 }
 
+const replyField = (field: string) => `reply-${field}`;
+const pathOf = (slug: string, id: string) => `/candidatures/${slug}/dossier/visites/${id}`;
+
+/** The team's one reply, on the whole and observation by observation. */
+const replyForm = declareForm({
+  load: readableVisit,
+  form: ({ lang }, { candidature, site }) => {
+    const w = inLang(visitWords, lang);
+    const comments = (site.draft?.report.observations ?? []).map(
+      ({ field, criterion }): Question => ({
+        kind: 'long',
+        name: replyField(field),
+        label: w.replyTo(criterion?.[lang] ?? w.other),
+        optional: true,
+        lines: 2,
+        maxlength: 5000,
+      }),
+    );
+    return {
+      path: pathOf(candidature.slug, site.id),
+      intro: w.replyLead,
+      questions: [{ kind: 'long', name: 'said', label: w.replyAll, lines: 5, maxlength: 5000 }, ...comments],
+      button: w.replyNow,
+    };
+  },
+  act: async (visit, { site }, { form, once }) => {
+    const observed = site.draft?.report.observations.map((one) => one.field) ?? [];
+    const tooLong = [...observed.map(replyField), 'said'].filter((field) => form.text(field).length > 5000);
+    if (tooLong.length > 0) return refuse(...tooLong.map((field) => ({ field, code: 'TOO_LONG' })));
+    const typed = observed.map((field) => [field, form.text(replyField(field))] as const);
+    const reply = {
+      said: form.text('said'),
+      about: Object.fromEntries(typed.filter(([, text]) => text !== '')),
+    };
+    return replyToVisit(visit.ctx, visit.viewer, { ...actionInput(visit, once), visitId: site.id, reply });
+  },
+  refusals: visitFormRefusals,
+  faultFields: { REPLY_EMPTY: 'said' },
+  back: (_, { candidature, site }) => pathOf(candidature.slug, site.id),
+});
+
+export const postVisitReply: Screen = replyForm.postOn(showTeamVisit);
+
 /**
  * GET /candidatures/:slug/dossier/visites/:id: for the team, the plan, then the draft report and its reply; for all who may read the
  * final report, that report.
  */
-export const showTeamVisit: Screen = (visit) => draw(visit, untouched, 200);
-
-/** POST of the same: the team’s one reply, on the whole and observation by observation. */
-export const postVisitReply: Screen = async (visit) => {
-  const visitId = visit.params['id'] ?? '';
-  if (!isId(visitId)) throw new Stop('NOT_FOUND');
-  const form = await visit.form();
-  const { site, candidature } = await readableVisit(visit);
-  const fields = [...candidature.call.content.criteria.map((one) => observedField(one.key)), otherField];
-  const seen = fields.filter((field) => site.draft?.report.observations.some((one) => one.field === field));
-  const typed = seen.map((field) => [field, form.text(replyField(field))] as const);
-  const tooLong = [
-    ...typed.map(([field, text]) => [replyField(field), text] as const),
-    ['said', form.text('said')] as const,
-  ]
-    .filter(([, text]) => text.length > 5000)
-    .map(([field]) => ({ field, code: 'TOO_LONG' }));
-  if (tooLong.length > 0) return draw(visit, { values: form.values, faults: tooLong }, 422);
-  const about = Object.fromEntries(typed.filter(([, text]) => text !== ''));
-  const input = { ...(await actOn(visit)), visitId, reply: { said: form.text('said'), about } };
-  const done = await replyToVisit(visit.ctx, visit.viewer, input);
-  if (done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, pathOf(input.slug, visitId));
-  const faults = done.refusals.map((code) => ({ field: code === 'REPLY_EMPTY' ? 'said' : null, code }));
-  return draw(visit, { values: form.values, faults }, 422);
-};
-
-const replyField = (field: string) => `reply-${field}`;
-const pathOf = (slug: string, id: string) => `/candidatures/${slug}/dossier/visites/${id}`;
-
-async function draw(visit: Visit, state: FormState, status: number): Promise<Response> {
+export async function showTeamVisit(visit: Visit): Promise<Response> {
   const { lang, ctx, viewer } = visit;
   const w = inLang(visitWords, lang);
   const { candidature, site, reader } = await readableVisit(visit);
@@ -101,35 +110,34 @@ async function draw(visit: Visit, state: FormState, status: number): Promise<Res
   const path = pathOf(slug, site.id);
   const { draft, reply, final } = site;
   const open = replyRefusals({
-    ...{ state: site.state, reply: reply ? 'given' : 'none', today: civilDay(ctx.now()) },
+    state: site.state,
+    reply: reply ? 'given' : 'none',
+    today: civilDay(ctx.now()),
     replyUntil: draft?.replyUntil ?? null,
   });
   const lead = may(viewer, labelPermissions, 'candidature.file', candidature.organisationId);
   return page(visit, {
     title,
-    status,
+    heading: {
+      kicker: project[lang],
+      details: (
+        <p>
+          <VisitBadge state={site.state} lang={lang} />
+        </p>
+      ),
+    },
     crumbs: reader === 'team' ? fileCrumbs(lang, slug, project) : publicCrumbs(lang, slug, project),
     headers: { 'cache-control': 'private, no-store' },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{project[lang]}</p>
-          <h1>{title}</h1>
-          <p>
-            <VisitBadge state={site.state} lang={lang} />
-          </p>
-        </header>
         {reader === 'team' && <DossierNav visit={visit} slug={slug} />}
-        <ErrorSummary lang={lang} state={state} sentences={inLang(visitRefusals, lang)} />
-        {open.length > 0 && <Unsent lang={lang} state={state} fields={/^(said|reply-)/} />}
         {site.state === 'sent' && draft && (
-          <div class="notice" data-kind={open.length === 0 ? 'warning' : 'info'}>
-            <p>
-              {open.length === 0
-                ? w.replyUntil(formatPartialDate(draft.replyUntil, lang))
-                : visitRefusals[open[0] ?? 'VISIT_OVER'][lang]}
-            </p>
-          </div>
+          <Notice
+            kind={open.length === 0 ? 'warning' : 'info'}
+            text={
+              open[0] ? visitRefusals[open[0]][lang] : w.replyUntil(formatPartialDate(draft.replyUntil, lang))
+            }
+          />
         )}
         <VisitPlanFacts
           visit={visit}
@@ -139,63 +147,19 @@ async function draw(visit: Visit, state: FormState, status: number): Promise<Res
         />
         {draft && !final && <VisitReportSaid visit={visit} path={path} report={draft.report} reply={reply} />}
         {draft && reader === 'team' && open.length === 0 && (
-          <ReplyForm
-            visit={visit}
-            action={path}
-            report={draft.report}
-            state={state}
-            by={lead ? 'lead' : 'editor'}
-          />
+          <section aria-labelledby="reply">
+            <h2 id="reply">{w.reply}</h2>
+            {lead ? (
+              <replyForm.Form visit={visit} thing={{ candidature, site, reader }} />
+            ) : (
+              <p>{w.leadReplies}</p>
+            )}
+          </section>
         )}
         {final && <FinalReportSaid visit={visit} path={path} final={final} />}
       </>
     ),
   });
-}
-
-type ReplyProps = {
-  readonly visit: Visit;
-  readonly action: string;
-  readonly report: VisitReport;
-  readonly state: FormState;
-  readonly by: 'lead' | 'editor';
-};
-
-function ReplyForm({ visit, action, report, state, by }: ReplyProps) {
-  const { lang } = visit;
-  const w = inLang(visitWords, lang);
-  const optional = instructionWords.optional[lang];
-  const field = { state, sentences: inLang(visitRefusals, lang) };
-  return (
-    <section aria-labelledby="reply">
-      <h2 id="reply">{w.reply}</h2>
-      {by === 'editor' ? (
-        <p>{w.leadReplies}</p>
-      ) : (
-        <form class="form" method="post" action={visit.href(action)}>
-          <IdempotencyKey visit={visit} state={state} />
-          <p>{w.replyLead}</p>
-          <TextArea {...field} name="said" label={w.replyAll} rows={5} maxlength={5000} />
-          {report.observations.map(({ field: observed, criterion }) => (
-            <TextArea
-              key={observed}
-              {...field}
-              name={replyField(observed)}
-              label={w.replyTo(criterion?.[lang] ?? w.other)}
-              optional={optional}
-              rows={2}
-              maxlength={5000}
-            />
-          ))}
-          <div class="form-actions">
-            <button class="button" type="submit">
-              {w.replyNow}
-            </button>
-          </div>
-        </form>
-      )}
-    </section>
-  );
 }
 
 /**
