@@ -115,9 +115,9 @@ async function inLabel(as: Site): Promise<SeenPage[]> {
   const visit = await withVisit(as.world, inDays(10));
   const request = await office.submit(await office.get(`${rehearsalDesk}/demandes`), 'Envoyer la demande', {
     'À propos de': 'projet',
-    'Ce que vous demandez': 'outdated',
+    'Type de demande': 'outdated',
     'Message à l’équipe': 'Les axes ont changé.',
-    'Répondre avant': inDays(7),
+    'Date limite de réponse': inDays(7),
   });
   const seen = [link, letters, visit.team].map((path) => lead.get(path));
   const decision = await office.get(`/decisions/${dossierSlug(2)}`);

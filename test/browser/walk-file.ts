@@ -96,7 +96,7 @@ export async function outsiderSignsALetter(street: Street): Promise<void> {
   await lead.writes('Structure du signataire', 'Structure 1 (fictive)');
   await lead.writes('Adresse électronique du signataire', 'signataire-1@exemple.invalid');
   await lead.presses('Envoyer l’invitation');
-  await lead.reads('Lien personnel, montré cette seule fois');
+  await lead.reads('Lien personnel, affiché une seule fois');
 
   const outsider = await street.passerBy();
   await outsider.opens('/boite-locale');

@@ -51,7 +51,7 @@ export async function commitmentsArePublic({ street }: Stage): Promise<void> {
 export async function totemIsLate({ street }: Stage, look: Look): Promise<void> {
   const anybody = await street.passerBy();
   await anybody.opens(`${fileOf('grenoble')}/suivi`);
-  await anybody.reads('En retard', /environ 2 mois à ce jour/);
+  await anybody.reads('En retard', /environ 2 mois de retard à ce jour/);
   await look(anybody, 'en-retard');
 }
 
@@ -59,16 +59,14 @@ export async function totemIsLate({ street }: Stage, look: Look): Promise<void> 
 export async function totemOpens({ street }: Stage, look: Look): Promise<void> {
   const lead = await street.as(chiefOf('grenoble'));
   await lead.opens(`${fileOf('grenoble')}/suivi`);
-  await lead.follows(/^Noter la suite/);
-  await lead.page.getByLabel(/^Quoi\s*$/).selectOption('kept');
+  await lead.follows(/^Mettre à jour le suivi/);
+  await lead.page.getByLabel(/^Type de mise à jour\s*$/).selectOption('kept');
   await lead.page.locator('[name=said]').fill('Le totem ouvre (répétition).');
-  await lead.page.locator('[name=happened_day]').fill('26');
-  await lead.page.locator('[name=happened_month]').fill('8');
-  await lead.page.locator('[name=happened_year]').fill('2015');
+  await lead.page.locator('[name=happened]').fill('26/08/2015');
   const proof = { name: 'ouverture.pdf', mimeType: 'application/pdf', buffer: smallPdf() };
   await lead.page.locator('[name=file]').setInputFiles(proof);
   await lead.page.locator('main form[enctype] button[type=submit]').click();
-  await lead.reads(/environ 7 mois après la première promesse/, 'janvier 2015');
+  await lead.reads(/environ 7 mois après l’échéance initiale/, 'janvier 2015');
   await look(lead, 'totem-ouvert');
 }
 
@@ -79,7 +77,7 @@ export async function labelIsConfirmed({ world, street }: Stage, look: Look): Pr
   await office.opens(audit);
   await office.presses('Ouvrir le bilan');
   await office.reads('Version 2, déposée le 10 juillet 2014');
-  await office.page.getByLabel('Sur quel engagement').selectOption({ index: 1 });
+  await office.page.getByLabel('Engagement concerné').selectOption({ index: 1 });
   await office.writes(/^Constat\s*$/, 'Le totem a ouvert sept mois après la date promise.');
   await office.page.getByLabel(/^Preuve\s*$/).selectOption({ index: 1 });
   await office.sends('Ajouter le constat');

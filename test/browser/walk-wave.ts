@@ -7,7 +7,7 @@ import { chiefOf, type Look, type Stage } from './wave-stage.ts';
 export async function teamCompletesItsFile({ street }: Stage, look: Look): Promise<void> {
   const office = await street.as('Chargé de mission 1 (fictif)');
   await office.opens(`${deskOf('brest')}/completude`);
-  await office.writes('Autre chose qui manque', 'Un calendrier');
+  await office.writes('Autres éléments manquants', 'Un calendrier');
   await office.presses('Demander à compléter');
   await office.reads('À compléter');
   const lead = await street.as(chiefOf('brest'));
@@ -37,8 +37,8 @@ export async function directorIsWaived({ street }: Stage): Promise<void> {
   const office = await street.as('Chargé de mission 1 (fictif)');
   await office.opens(`${deskOf('grenoble')}/dispenses`);
   await office.page.getByLabel('Point du dossier').selectOption('directeur');
-  await office.writes(/^Pourquoi\s*$/, 'Le directeur sera choisi avec les entrepreneurs (répétition).');
-  await office.writes('Sur quel acte', 'Courrier de la Mission du 10 juillet 2014 (répétition)');
+  await office.writes(/^Motif\s*$/, 'Le directeur sera choisi avec les entrepreneurs (répétition).');
+  await office.writes('Acte de référence', 'Courrier de la Mission du 10 juillet 2014 (répétition)');
   await office.presses('Dispenser de ce point');
   await office.reads('Le directeur sera choisi avec les entrepreneurs (répétition).');
 }
@@ -49,7 +49,7 @@ export async function totemIsAskedAbout({ street }: Stage): Promise<void> {
   await office.opens(`${deskOf('grenoble')}/demandes`);
   await office.writes('Message à l’équipe', 'Quand le totem ouvre-t-il ?');
   await office.presses('Envoyer la demande');
-  await office.reads('Attend l’équipe');
+  await office.reads('En attente de l’équipe');
   const request = office.page.url();
 
   const lead = await street.as(chiefOf('grenoble'));
@@ -57,8 +57,7 @@ export async function totemIsAskedAbout({ street }: Stage): Promise<void> {
   await lead.writes('Ce qui est promis', 'Mettre à disposition un totem');
   await lead.writes('Qui s’engage', 'Grenoble-Alpes Métropole');
   await lead.page.getByLabel('Nature').selectOption({ index: 2 });
-  await lead.writes('Mois', '1');
-  await lead.writes('Année', '2015');
+  await lead.writes('Échéance', '01/2015');
   await lead.presses('Ajouter l’engagement');
   await lead.reads('Mettre à disposition un totem', 'janvier 2015');
   await lead.opens(`${fileOf('grenoble')}/depot`);
@@ -68,19 +67,19 @@ export async function totemIsAskedAbout({ street }: Stage): Promise<void> {
   await lead.opens(`${fileOf('grenoble')}/dossier/echanges`);
   await lead.writes('Votre réponse', 'En janvier 2015 : c’est écrit dans la version 2.');
   await lead.presses(/^Répondre/);
-  await lead.reads('Attend la Mission');
+  await lead.reads('En attente de la Mission');
 
   await office.opens(new URL(request).pathname);
   await office.reads('En janvier 2015 : c’est écrit dans la version 2.');
   await office.presses('Clore');
-  await office.reads('Close');
+  await office.reads('Clôturée');
 }
 
 /** The Mission goes and sees on 23 September (G7), reports, hears the team, and makes its report final. */
 export async function missionGoesThere({ world, street }: Stage, look: Look): Promise<void> {
   const planner = await street.as('Chargé de mission 1 (fictif)');
   await planner.opens(`${deskOf('grenoble')}/visites`);
-  await planner.writes('Jour', '2014-09-23');
+  await planner.writes(/^Date\s*$/, '2014-09-23');
   await planner.writes('Heure', '09:30');
   await planner.writes('Lieux, dans l’ordre', 'Inovallée\nLe futur totem');
   await planner.ticks(/^C5\./);
@@ -100,7 +99,7 @@ export async function missionGoesThere({ world, street }: Stage, look: Look): Pr
   await office.reads('Compte rendu soumis à l’équipe');
   const lead = await street.as(chiefOf('grenoble'));
   await lead.opens(`${fileOf('grenoble')}/dossier/visites/${visit.split('/').at(-1)}`);
-  await lead.writes('Sur l’ensemble', 'Ils commencent en octobre (répétition).');
+  await lead.writes('Réponse générale', 'Ils commencent en octobre (répétition).');
   await lead.presses('Envoyer la réponse');
   await lead.reads('Ils commencent en octobre (répétition).');
   await office.opens(visit);

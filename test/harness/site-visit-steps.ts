@@ -6,7 +6,7 @@ import type { World } from './world.ts';
 /** The visits of the rehearsal candidature, in the office. */
 export const siteVisits = `${rehearsalDesk}/visites`;
 const planned = {
-  Jour: '2026-12-03',
+  Date: '2026-12-03',
   Heure: '09:30',
   'Lieux, dans l’ordre': 'Gare de Grenoble\nLe totem',
   'Pour la Mission': 'le directeur de la Mission | the director of the Mission',
@@ -18,9 +18,7 @@ export async function planVisit(
   page: SeenPage,
   change: Readonly<Record<string, string>> = {},
 ) {
-  const button = page.text.includes('Prévoir la visite')
-    ? 'Prévoir la visite'
-    : 'Enregistrer le nouveau plan';
+  const button = page.text.includes('Prévoir la visite') ? 'Prévoir la visite' : 'Enregistrer le programme';
   const form = page.form(button);
   const fields = Object.entries({ ...planned, ...change }).map(([label, value]) => [
     form.named(label),
@@ -35,14 +33,14 @@ export async function planVisit(
 }
 
 /** The office planned a visit on 3 December 2026 at 09:30; the clock stands at 23 November. */
-export async function withVisit(world: World, day = planned.Jour) {
+export async function withVisit(world: World, day = planned.Date) {
   const lead = await fileRehearsal(world);
   const office = await acceptRehearsal(world);
   const page = await planVisit(office, await office.get(siteVisits), {
-    Jour: day,
+    Date: day,
     'Noms des participants': 'Ada Exemple',
   });
-  assert.match(page.text, day === planned.Jour ? /Visite du 3 décembre 2026/ : /Visite du/);
+  assert.match(page.text, day === planned.Date ? /Visite du 3 décembre 2026/ : /Visite du/);
   const id = page.path.split('/').at(-1) ?? '';
   return { lead, office, page, id, team: `${rehearsalFile}/dossier/visites/${id}` };
 }

@@ -4,6 +4,7 @@ import { refuse } from '#kit/base/result.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
+import { formWords } from '#kit/forms/messages.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
@@ -67,7 +68,13 @@ const newFinding = declareForm({
     return {
       path: `${auditPath(slug)}/constats`,
       questions: [
-        { kind: 'choice', name: 'commitment', label: w.about, choices: commitments },
+        {
+          kind: 'choice',
+          name: 'commitment',
+          label: w.about,
+          prompt: formWords.choose[visit.lang],
+          choices: commitments,
+        },
         { kind: 'long', name: 'said', label: w.said, maxlength: 5000 },
         { kind: 'choice', name: 'evidence', label: w.evidence, choices: evidence },
         {

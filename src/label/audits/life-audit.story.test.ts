@@ -35,7 +35,7 @@ story(
     const opened = await office.submit(await office.get(audit), 'Ouvrir le bilan');
     assert.equal(opened.status, 200);
     assert.match(opened.text, /Version 1, déposée le 23 novembre 2026/);
-    assert.match(opened.text, /100 emplois.*n’est plus donné/s);
+    assert.match(opened.text, /100 emplois.*n’est plus renseigné/s);
     assert.match(
       opened.text,
       /Ouvrir un totem Montant : non connu Échéance : mars 2027 En retard .* septembre 2027 promis, puis en retard, échéance modifiée/,
@@ -67,10 +67,10 @@ story(
     let office = await world.enter('mandate/programme-office');
     await office.post(audit, {});
     const bare = await office.post(`${audit}/rapport`, { report: '' });
-    assert.match(bare.text, /Écrivez le rapport/);
-    assert.match(bare.text, /repose sur au moins un constat/);
+    assert.match(bare.text, /Saisissez le rapport/);
+    assert.match(bare.text, /Ajoutez au moins un constat/);
     const unproved = await office.post(`${audit}/constats`, { commitment: promise, said: 'Pas ouvert.' });
-    assert.match(unproved.text, /Dites ce qui le montre/);
+    assert.match(unproved.text, /Choisissez une preuve/);
     await office.submit(unproved, 'Ajouter le constat', { Preuve: 'none' });
     const given = await office.submit(await office.get(audit), 'Envoyer le rapport', {
       Rapport: 'Premier rapport.',
@@ -80,7 +80,7 @@ story(
 
     const state = await world.enter('mandate/deciding-authority');
     const elsewhere = await state.get(acts);
-    assert.match(elsewhere.text, /cela se décide sur la page de décision/);
+    assert.match(elsewhere.text, /ouvrez la page de décision/);
     assert.match(elsewhere.body, /href="\/decisions\/essai"/);
     assert.equal((await state.post(acts, { act: 'not_confirmed', reasons: 'Non.' })).status, 404);
     await handOn(world, 'not_confirmed', {}, decision);
@@ -104,8 +104,8 @@ story(
     world.at('2027-12-16T23:00:00Z');
     const late = await office.post(`${audit}/rapport`, { report: 'Troisième.' });
     assert.equal(late.status, 422);
-    assert.match(late.text, /Votre texte n’a pas été envoyé : Troisième\./);
-    assert.match(late.text, /ne se remplace plus depuis le 16 décembre 2027/);
+    assert.match(late.text, /Votre texte n’a pas été enregistré.*Troisième\./);
+    assert.match(late.text, /ne peut plus être remplacé depuis le 16 décembre 2027/);
     const sign = async () =>
       (await world.enter('mandate/deciding-authority')).post(`${decision}/reponse`, {
         ...{ answer: 'approved', version: '1', comment: '' },
@@ -172,7 +172,7 @@ story(
     );
     assert.equal(file.path, '/candidatures/essai-french-tech-2014-2030/dossier');
     const twice = await lead.post('/candidatures/essai/renouvellement', { edition: 'french-tech-2014' });
-    assert.match(twice.text, /déjà demandé sur cet appel/);
+    assert.match(twice.text, /déjà été demandé pour cet appel/);
     const [row] = await sqlOn(
       world,
       `select id from label.candidature where slug = 'essai-french-tech-2014-2030'`,

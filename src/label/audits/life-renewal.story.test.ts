@@ -65,13 +65,13 @@ story('each period is renewed on a file of its own, that was not withdrawn', asy
 story('a renewal takes no day that is none, nor a term of its call that has passed', async (world) => {
   await backInPlay(world);
   await askAndFile(world);
-  assert.match((await renew(world, '2028-02-30')).text, /Écrivez un jour qui existe/);
+  assert.match((await renew(world, '2028-02-30')).text, /Saisissez une date, par exemple/);
   await sqlOn(
     world,
     `update label.candidature set edition_id = (select id from label.edition where content #>> '{parameters,validUntil}' = '2025')
      where slug like 'essai-%'`,
   );
-  assert.match((await renew(world)).text, /Le terme que l’appel fixe à ses labels est passé/);
+  assert.match((await renew(world)).text, /La date de fin fixée par l’appel est passée/);
 });
 
 story('a request for renewal is on the same ground, and its team’s own until it is filed', async (world) => {

@@ -135,7 +135,7 @@ async function write(
       ...{ id: newId(at), candidature_id: id, number: 1, from_state: null, event: 'draft_opened' },
       ...{ to_state: 'draft', actor: 'carrier', at, known_date: null, date_fr: null, date_en: null },
       basis_fr: `Le territoire demande le renouvellement de « ${label.title.fr} ».`,
-      basis_en: `The territory asks for the renewal of “${label.title.en}”.`,
+      basis_en: `The territory applies to renew “${label.title.en}”.`,
       ...{
         mark: null,
         sources: '[]',

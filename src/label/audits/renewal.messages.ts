@@ -4,8 +4,8 @@ import type { LabelAct } from './label-act.rules.ts';
 /** What each act says of itself in the history; the reasons follow. */
 export const actBases: Readonly<Record<LabelAct, Said>> = {
   put_back_in_play: {
-    fr: 'La période arrive à son terme : le label est remis en jeu, comme pour tous.',
-    en: 'The period comes to its end: the label is put back in play, as for all.',
+    fr: 'La période arrive à son terme : le label est remis en jeu, comme pour tous les territoires.',
+    en: 'The period is ending: the label is up for renewal, as for all territories.',
   },
   renewed: { fr: 'L’autorité renouvelle le label.', en: 'The authority renews the label.' },
   not_renewed: {
@@ -16,137 +16,140 @@ export const actBases: Readonly<Record<LabelAct, Said>> = {
 
 /** The button of each act. */
 export const actNames: Readonly<Record<LabelAct, Said>> = {
-  put_back_in_play: { fr: 'Remettre le label en jeu', en: 'Put the label back in play' },
+  put_back_in_play: { fr: 'Remettre le label en jeu', en: 'Put the label up for renewal' },
   renewed: { fr: 'Renouveler le label', en: 'Renew the label' },
   not_renewed: { fr: 'Ne pas renouveler le label', en: 'Do not renew the label' },
 };
 
 /** The page on which a label is put back in play, renewed or not. */
 export const labelActWords = {
-  title: { fr: 'Décider de la suite du label', en: 'Decide what the label becomes' },
+  title: { fr: 'Décider de la suite du label', en: 'Decide on the label’s renewal' },
   lead: {
-    fr: 'Seuls les actes possibles aujourd’hui, pour votre fonction, sont ici. Chacun est daté, motivé, et entre au registre des labels.',
-    en: 'Only the acts possible today, for your role, are here. Each is dated, reasoned, and enters the registry of labels.',
+    fr: 'Voici les décisions que votre rôle permet aujourd’hui. Chacune est datée, motivée et inscrite au registre des labels.',
+    en: 'These are the decisions your role allows today. Each is recorded in the label register with its date and reasons.',
   },
-  none: { fr: 'Aucun acte possible pour l’instant', en: 'No act possible for now' },
+  none: { fr: 'Aucune décision possible pour l’instant', en: 'No decision available yet' },
   noneHint: {
-    fr: 'Ce que le label attend, et de qui, se lit dans les échéances et dans son histoire.',
-    en: 'What the label awaits, and from whom, is read in the deadlines and in its history.',
+    fr: 'Consultez les échéances et l’historique du label pour connaître la prochaine étape.',
+    en: 'See the label’s deadlines and history for the next step.',
   },
   reasons: { fr: 'Motifs', en: 'Reasons' },
   reasonsHint: {
-    fr: 'Publics : ils s’inscrivent dans l’histoire du label.',
-    en: 'Public: they are written in the label’s history.',
+    fr: 'Ils seront publiés dans l’historique du label.',
+    en: 'They will be published in the label’s history.',
   },
   until: { fr: 'Jusqu’au', en: 'Until' },
   untilPeriod: {
-    fr: 'Vide : la durée que prévoit l’appel auquel répond la demande.',
-    en: 'Empty: the duration that the call of the request provides for.',
+    fr: 'Laissez vide pour appliquer la durée prévue par l’appel.',
+    en: 'Leave empty to use the duration set by the call.',
   },
   untilPlay: {
-    fr: 'Dernier jour pour un nouvel acte. Sans lui, le label expire le lendemain, de lui-même.',
-    en: 'Last day for a new act. Without one, the label expires the next day, by itself.',
+    fr: 'Date limite pour renouveler le label. Sans décision, il expire automatiquement le lendemain.',
+    en: 'Deadline to renew the label. Without a decision, it expires automatically the next day.',
   },
   elsewhere: {
-    fr: 'Confirmer ou retirer le label, le suspendre ou lever sa suspension : cela se décide sur',
-    en: 'Confirming or withdrawing the label, suspending it or lifting its suspension: this is decided on',
+    fr: 'Pour confirmer, retirer ou suspendre le label, ou lever sa suspension, ouvrez',
+    en: 'To confirm, withdraw or suspend the label, or lift its suspension, open',
   },
   decisionPage: { fr: 'la page de décision', en: 'the decision page' },
-  renewals: { fr: 'Demandes de renouvellement', en: 'Requests for renewal' },
-  filed: { fr: 'dossier déposé', en: 'file deposited' },
-  notFiled: { fr: 'pas encore déposé', en: 'not deposited yet' },
+  renewals: { fr: 'Demandes de renouvellement', en: 'Renewal requests' },
+  filed: { fr: 'dossier déposé', en: 'application submitted' },
+  notFiled: { fr: 'pas encore déposé', en: 'not submitted yet' },
   noRenewal: {
     fr: 'Le territoire n’a déposé aucune demande pour cette période.',
-    en: 'The territory filed no request for this period.',
+    en: 'The territory has not submitted a request for this period.',
   },
-  told: { fr: 'Ce qui a été dit au territoire', en: 'What the territory was told' },
-  announce: { fr: 'Annoncer un refus de renouveler', en: 'Announce a refusal to renew' },
+  told: { fr: 'Documents envoyés au territoire', en: 'Documents sent to the territory' },
+  announce: { fr: 'Annoncer un projet de non-renouvellement', en: 'Give notice of non-renewal' },
   announceHint: {
-    fr: 'Le territoire lit vos raisons et répond. Vous décidez ensuite.',
-    en: 'The territory reads your reasons and answers. You decide afterwards.',
+    fr: 'Le territoire reçoit vos motifs et peut répondre avant votre décision.',
+    en: 'The territory receives your reasons and can reply before you decide.',
   },
-  announceReasons: { fr: 'Ce que vous envisagez, et pourquoi', en: 'What you are considering, and why' },
+  announceReasons: { fr: 'Décision envisagée et motifs', en: 'Intended decision and reasons' },
   sendNotice: { fr: 'Envoyer au territoire', en: 'Send to the territory' },
 } as const;
 
 export const labelActRefusals: Readonly<Record<string, Said>> = {
   NOT_NOW: {
-    fr: 'Cet acte n’est pas possible dans l’état actuel du label, ou pas pour votre fonction.',
-    en: 'This act is not possible in the present state of the label, or not for your role.',
+    fr: 'Cette décision n’est pas possible dans l’état actuel du label, ou avec votre rôle.',
+    en: 'This decision is not available for the label’s current status, or for your role.',
   },
-  REASONS_REQUIRED: { fr: 'Écrivez les motifs.', en: 'Write the reasons.' },
+  REASONS_REQUIRED: { fr: 'Saisissez les motifs.', en: 'Enter the reasons.' },
   UNTIL_REQUIRED: {
-    fr: 'Donnez le dernier jour pour un nouvel acte.',
-    en: 'Give the last day for a new act.',
+    fr: 'Saisissez la date limite de renouvellement.',
+    en: 'Enter the renewal deadline.',
   },
   UNTIL_INVALID: {
-    fr: 'Écrivez un jour qui existe, comme 2031-06-30.',
-    en: 'Write a day that exists, such as 2031-06-30.',
+    fr: 'Saisissez une date, par exemple 30/06/2031.',
+    en: 'Enter a date, for example 30/06/2031.',
   },
   CALL_TERM_PAST: {
-    fr: 'Le terme que l’appel fixe à ses labels est passé. Donnez le dernier jour de celui-ci.',
-    en: 'The term that the call sets for its labels has passed. Give the last day of this one.',
+    fr: 'La date de fin fixée par l’appel est passée. Saisissez la date de fin de ce label.',
+    en: 'The end date set by the call has passed. Enter this label’s end date.',
   },
   CALL_TERM_UNKNOWN: {
-    fr: 'L’appel ne fixe pas la durée du label. Donnez son dernier jour.',
-    en: 'The call does not say how long the label holds. Give its last day.',
+    fr: 'L’appel ne fixe pas la durée du label. Saisissez sa date de fin.',
+    en: 'The call does not set the label’s duration. Enter its end date.',
   },
   TOO_EARLY: {
     fr: 'Le label peut être remis en jeu à partir du {day}.',
-    en: 'The label may be put back in play from {day}.',
+    en: 'The label can be put up for renewal from {day}.',
   },
   UNTIL_IN_PERIOD: {
-    fr: 'Le label vaut déjà jusqu’au {day}. Donnez ce jour ou un jour plus tardif.',
-    en: 'The label already holds until {day}. Give that day or a later one.',
+    fr: 'Le label est déjà valable jusqu’au {day}. Saisissez cette date ou une date ultérieure.',
+    en: 'The label is already valid until {day}. Enter that date or a later one.',
   },
-  UNTIL_PAST: { fr: 'Ce dernier jour doit être à venir.', en: 'This last day must be to come.' },
+  UNTIL_PAST: { fr: 'Saisissez une date à venir.', en: 'Enter a future date.' },
   RENEWAL_NOT_FILED: {
     fr: 'Le renouvellement n’est pas automatique : le territoire n’a déposé aucun dossier pour le demander.',
-    en: 'Renewal is not automatic: the territory deposited no file that asks for it.',
+    en: 'Renewal is not automatic, and the territory has not submitted a renewal application.',
   },
   NOT_TOLD: {
-    fr: 'Le territoire n’a pas été entendu : donnez-lui d’abord le rapport, ou vos raisons.',
-    en: 'The territory was not heard: first give it the report, or your reasons.',
+    fr: 'Le territoire n’a pas été entendu : envoyez-lui d’abord le rapport ou vos motifs.',
+    en: 'The territory has not been able to reply. Send it the report or your reasons first.',
   },
-  NOT_IN_PLAY: { fr: 'Ce label n’est pas remis en jeu.', en: 'This label is not back in play.' },
+  NOT_IN_PLAY: { fr: 'Ce label n’est pas remis en jeu.', en: 'This label is not up for renewal.' },
   PERIOD_RUNNING: {
-    fr: 'La période court jusqu’au {day} : rien avant ce jour.',
-    en: 'The period runs until {day}: nothing before that day.',
+    fr: 'La période court jusqu’au {day} : aucune décision n’est possible avant.',
+    en: 'The period runs until {day}. No decision can be taken before then.',
   },
   REPLY_RUNNING: {
     fr: 'Le territoire peut encore répondre jusqu’au {day} compris.',
-    en: 'The territory may still answer up to and including {day}.',
+    en: 'The territory can still reply until the end of {day}.',
   },
 };
 
 /** What the page says by which a territory asks for its label again. */
 export const renewalWords = {
-  title: { fr: 'Demander le renouvellement', en: 'Ask for the renewal' },
+  title: { fr: 'Demander le renouvellement', en: 'Apply for renewal' },
   lead: {
-    fr: 'Une nouvelle candidature s’ouvre, remplie de ce que disait la dernière : réponses, chiffres, pièces. Relisez tout, puis déposez-la.',
-    en: 'A new candidature opens, filled with what the last one said: answers, figures, pieces. Read it all again, then file it.',
+    fr: 'Une nouvelle candidature sera créée avec les réponses, les chiffres et les pièces de la précédente. Relisez-la, puis déposez-la.',
+    en: 'A new application will be created with the answers, figures and documents of the previous one. Check it, then submit it.',
   },
-  edition: { fr: 'À quel appel répondez-vous ?', en: 'Which call are you answering?' },
+  edition: { fr: 'À quel appel répondez-vous ?', en: 'Which call are you applying to?' },
   editionHint: {
-    fr: 'Les appels ouverts aujourd’hui. Ce qu’un autre appel ne demande plus n’est pas repris.',
-    en: 'The calls open today. What another call no longer asks for is not carried over.',
+    fr: 'Seuls les appels ouverts sont proposés. Les éléments que l’appel choisi ne demande pas ne sont pas repris.',
+    en: 'Only open calls are listed. Items that the chosen call does not ask for are not copied.',
   },
-  open: { fr: 'Ouvrir la candidature', en: 'Open the candidature' },
+  open: { fr: 'Ouvrir la candidature', en: 'Create the application' },
   closed: {
-    fr: 'Le renouvellement se demande une fois le label confirmé.',
-    en: 'Renewal is asked for once the label is confirmed.',
+    fr: 'Vous pourrez demander le renouvellement une fois le label confirmé.',
+    en: 'You can apply for renewal once the label is confirmed.',
   },
-  leadOnly: { fr: 'La personne qui dirige l’équipe le demande.', en: 'Whoever leads the team asks for it.' },
+  leadOnly: {
+    fr: 'Seul le responsable de la candidature peut demander le renouvellement.',
+    en: 'Only the team lead can apply for renewal.',
+  },
 } as const;
 
 export const renewalRefusals: Readonly<Record<string, Said>> = {
   NOT_RENEWABLE: {
-    fr: 'Le renouvellement se demande une fois le label confirmé.',
-    en: 'Renewal is asked for once the label is confirmed.',
+    fr: 'Vous pourrez demander le renouvellement une fois le label confirmé.',
+    en: 'You can apply for renewal once the label is confirmed.',
   },
   EDITION_REQUIRED: { fr: 'Choisissez un appel ouvert.', en: 'Choose an open call.' },
   ALREADY_ASKED: {
-    fr: 'Ce renouvellement est déjà demandé sur cet appel.',
-    en: 'This renewal is already asked for on this call.',
+    fr: 'Un renouvellement a déjà été demandé pour cet appel.',
+    en: 'A renewal has already been requested under this call.',
   },
 };

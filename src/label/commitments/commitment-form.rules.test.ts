@@ -19,6 +19,13 @@ test('an empty amount and an empty date are unknown, never zero', () => {
   assert.equal(commitmentForm.parse({ ...totem, amount: '0' }).amountCents, 0n);
 });
 
+test('a date is read from its one field, or from the three that programs send', () => {
+  assert.equal(commitmentForm.parse({ ...totem, due: '2027-06' }).due, '2027-06');
+  assert.equal(commitmentForm.parse({ ...totem, due_month: '6', due_year: '2027' }).due, '2027-06');
+  assert.equal(commitmentForm.parse({ ...totem, due: '2026', due_year: '2027' }).due, '2027');
+  assert.deepEqual(faults(commitmentForm, { ...totem, due: 'bientôt' }), ['due:DUE_INVALID']);
+});
+
 test('every fault of a commitment at once', () => {
   assert.deepEqual(faults(commitmentForm, { amount: 'x', due_day: '3' }), [
     'wording:WORDING_REQUIRED',

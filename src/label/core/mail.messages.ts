@@ -4,41 +4,44 @@ import type { Said } from '#kit/base/i18n.ts';
 export const instructionMails = {
   summary: {
     fr: 'Une synthèse attend la réponse de la Mission.',
-    en: 'A summary awaits the Mission’s answer.',
+    en: 'A summary is waiting for the programme office’s reply.',
   },
   accepted: {
-    fr: 'Votre dossier est complet : l’instruction commence, avec un interlocuteur nommé.',
-    en: 'Your file is complete: the examination begins, with a named contact.',
+    fr: 'Votre dossier est complet. L’instruction commence et un interlocuteur a été désigné.',
+    en: 'Your application is complete. The review is starting and you have been given a contact.',
   },
   refused: {
-    fr: 'Votre dossier est à compléter : la liste de ce qui manque est sur la page des échanges.',
-    en: 'Your file is to be completed: what is missing is listed on the page of exchanges.',
+    fr: 'Votre dossier est à compléter : la liste des éléments manquants est sur la page des échanges.',
+    en: 'Your application is incomplete. The missing items are listed on the messages page.',
   },
   contact: {
     fr: 'Vous avez un nouvel interlocuteur à la Mission.',
-    en: 'You have a new contact at the Mission.',
+    en: 'You have a new contact at the programme office.',
   },
-  yours: { fr: 'Ce dossier vous est confié.', en: 'This file is entrusted to you.' },
-  asked: { fr: 'La Mission vous adresse une demande.', en: 'The Mission sends you a request.' },
+  yours: { fr: 'Ce dossier vous est confié.', en: 'This application has been assigned to you.' },
+  asked: { fr: 'La Mission vous adresse une demande.', en: 'The programme office has sent you a request.' },
   askedAgain: {
-    fr: 'La Mission a lu votre réponse et revient vers vous.',
-    en: 'The Mission read your answer and comes back to you.',
+    fr: 'La Mission vous relance au sujet d’une demande.',
+    en: 'The programme office has followed up on a request.',
   },
-  answered: { fr: 'L’équipe a répondu à une demande.', en: 'The team answered a request.' },
+  answered: { fr: 'L’équipe a répondu à une demande.', en: 'The team has replied to a request.' },
   filed: {
     fr: 'L’équipe a déposé une nouvelle version de son dossier.',
-    en: 'The team filed a new version of its file.',
+    en: 'The team has submitted a new version of its application.',
   },
-  resolved: { fr: 'La Mission a clos une de ses demandes.', en: 'The Mission closed one of its requests.' },
+  resolved: {
+    fr: 'La Mission a clos une de ses demandes.',
+    en: 'The programme office has closed one of its requests.',
+  },
   waived: {
     fr: 'La Mission vous dispense d’un point du dossier.',
-    en: 'The Mission exempts you from an item of the file.',
+    en: 'The programme office has waived an item of your application.',
   },
   proposed: {
     fr: 'La Mission présente votre projet au jury.',
-    en: 'The Mission puts your project before the jury.',
+    en: 'The programme office has sent your application to the jury.',
   },
-  withdrawn: { fr: 'L’équipe a retiré sa candidature.', en: 'The team withdrew its candidature.' },
+  withdrawn: { fr: 'L’équipe a retiré sa candidature.', en: 'The team has withdrawn its application.' },
 } as const satisfies Readonly<Record<string, Said>>;
 
 /** The language of its reader is not known: the message says it in French, then in English. */
@@ -58,6 +61,6 @@ export function mailSaying(
 ): { readonly subject: string; readonly body: string } {
   return {
     subject: `« ${title.fr} » : ${fr}`.slice(0, 200),
-    body: `Bonjour,\n\n${fr}\n\nÀ lire ici, une fois connecté :\n${link}\n\nHello,\n\n${en}\n\nRead it at the address above, once signed in.\n`,
+    body: `Bonjour,\n\n${fr}\n\nConnectez-vous pour en savoir plus :\n${link}\n\nHello,\n\n${en}\n\nSign in at the address above for details.\n`,
   };
 }

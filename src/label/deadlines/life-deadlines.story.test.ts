@@ -52,7 +52,7 @@ story(
     assert.match((await mailTo(world, 'essai-lead@exemple.invalid')).at(-1) ?? '', /le label a expiré/);
 
     const { text } = await world.visitor().get('/candidatures/essai');
-    assert.match(text, /Aucun acte de renouvellement jusqu’au 24 mai 2031 : le label expire.*l’échéance/s);
+    assert.match(text, /Aucune décision de renouvellement au 24 mai 2031 : le label expire.*l’échéance/s);
     const on = async (day: string) => {
       const answer = await (await world.visitor().raw(`/labels.json?au=${day}`)).json();
       const { labels } = answer as { labels: { slug: string; standing: { kind: string; state: string } }[] };
@@ -102,7 +102,7 @@ story('the State refuses to renew only once the territory could answer its reaso
   const unheard = await end();
   assert.equal(unheard.status, 422);
   assert.match(unheard.text, /Le territoire n’a pas été entendu/);
-  const reasons = { 'Ce que vous envisagez, et pourquoi': 'La feuille de route n’est pas tenue.' };
+  const reasons = { 'Décision envisagée et motifs': 'La feuille de route n’est pas tenue.' };
   assert.equal((await send('Envoyer au territoire', reasons)).status, 200);
   assert.match((await end()).text, /Le territoire peut encore répondre jusqu’au 8 décembre 2026 compris/);
   world.at('2026-12-09T09:00:00Z');

@@ -1,3 +1,4 @@
+import { de } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { DeadlineKind } from '../model/label-deadlines.rules.ts';
@@ -7,22 +8,22 @@ export const deadlineNames: Readonly<Record<DeadlineKind, Said>> = {
   trial_end: { fr: 'Fin de la première période', en: 'End of the first period' },
   period_end: { fr: 'Fin de la période du label', en: 'End of the label’s period' },
   renewal_end: { fr: 'Dernier jour pour renouveler le label', en: 'Last day to renew the label' },
-  reply_end: { fr: 'Dernier jour des observations de l’équipe', en: 'Last day for the team’s observations' },
+  reply_end: { fr: 'Dernier jour des observations de l’équipe', en: 'Last day for the team’s comments' },
 };
 
 /** What is expected, and of whom, once the day has come. */
 export const deadlineNext: Readonly<Record<DeadlineKind, Said>> = {
   trial_end: {
     fr: 'La Mission ouvre le bilan du label. Un label encore suspendu ce jour-là expire le lendemain.',
-    en: 'The Mission opens the audit of the label. A label still suspended on that day expires the next.',
+    en: 'The programme office opens the label audit. If the label is still suspended on that day, it expires the next day.',
   },
   period_end: {
-    fr: 'La Mission remet le label en jeu au plus tard ce jour-là. Sinon, il expire le lendemain, de lui-même.',
-    en: 'The Mission puts the label back in play by that day. Otherwise it expires the next day, by itself.',
+    fr: 'La Mission remet le label en jeu au plus tard ce jour-là. Sinon, il expire automatiquement le lendemain.',
+    en: 'The programme office must put the label up for renewal by that day. Otherwise it expires automatically the next day.',
   },
   renewal_end: {
-    fr: 'Sans acte de renouvellement, le label expire le lendemain, de lui-même.',
-    en: 'Without an act of renewal, the label expires the next day, by itself.',
+    fr: 'Sans décision de renouvellement, le label expire automatiquement le lendemain.',
+    en: 'Without a renewal decision, the label expires automatically the next day.',
   },
   reply_end: {
     fr: 'Ensuite, l’autorité peut décider sans attendre la réponse.',
@@ -32,35 +33,35 @@ export const deadlineNext: Readonly<Record<DeadlineKind, Said>> = {
 
 /** What the office reads of the deadlines of labels. */
 export const deadlineWords = {
-  title: { fr: 'Échéances des labels', en: 'Deadlines of the labels' },
+  title: { fr: 'Échéances des labels', en: 'Label deadlines' },
   lead: {
-    fr: 'Ce qui vient et ce qui est en retard. Chaque échéance naît de l’acte qui la fait courir, a ses rappels, et dit ce qui se fera sans personne.',
-    en: 'What is coming and what is late. Each deadline is born of the act that starts it, has its reminders, and says what will happen without anybody.',
+    fr: 'Les échéances à venir et en retard, avec leurs rappels et l’étape suivante.',
+    en: 'Upcoming and overdue deadlines, with their reminders and the next step.',
   },
-  late: { fr: 'En retard', en: 'Late' },
-  lateNone: { fr: 'Rien n’est en retard.', en: 'Nothing is late.' },
-  coming: { fr: 'À venir', en: 'Coming' },
-  comingNone: { fr: 'Aucune échéance n’est ouverte.', en: 'No deadline is open.' },
-  unknown: { fr: 'Labels sans terme connu', en: 'Labels without a known end' },
+  late: { fr: 'En retard', en: 'Overdue' },
+  lateNone: { fr: 'Rien n’est en retard.', en: 'Nothing is overdue.' },
+  coming: { fr: 'À venir', en: 'Upcoming' },
+  comingNone: { fr: 'Aucune échéance à venir.', en: 'No upcoming deadlines.' },
+  unknown: { fr: 'Labels sans terme connu', en: 'Labels with no known end date' },
   unknownLead: {
-    fr: 'L’appel auquel ils répondent ne dit pas combien de temps dure le label : aucune échéance n’est inventée.',
-    en: 'The call they answer does not say how long the label lasts: no deadline is made up.',
+    fr: 'Leur appel ne fixe pas la durée du label : aucune échéance n’est calculée.',
+    en: 'Their call does not set the label’s duration, so no deadline is calculated.',
   },
   what: { fr: 'Échéance', en: 'Deadline' },
-  day: { fr: 'Jour', en: 'Day' },
+  day: { fr: 'Date', en: 'Date' },
   label: { fr: 'Label', en: 'Label' },
-  next: { fr: 'Ensuite', en: 'Then' },
+  next: { fr: 'Étape suivante', en: 'Next step' },
   reminders: { fr: 'Rappels', en: 'Reminders' },
   noReminder: { fr: 'aucun', en: 'none' },
   sent: { fr: (day: string) => `émis le ${day}`, en: (day: string) => `issued on ${day}` },
-  planned: { fr: (day: string) => `prévu le ${day}`, en: (day: string) => `planned on ${day}` },
+  planned: { fr: (day: string) => `prévu le ${day}`, en: (day: string) => `planned for ${day}` },
   daysLeft: {
     fr: (days: number) => (days === 0 ? 'aujourd’hui' : days === 1 ? 'demain' : `dans ${days} jours`),
     en: (days: number) => (days === 0 ? 'today' : days === 1 ? 'tomorrow' : `in ${days} days`),
   },
   daysOver: {
-    fr: (days: number) => (days === 1 ? 'passé d’un jour' : `passé de ${days} jours`),
-    en: (days: number) => (days === 1 ? 'one day over' : `${days} days over`),
+    fr: (days: number) => (days === 1 ? '1 jour de retard' : `${days} jours de retard`),
+    en: (days: number) => (days === 1 ? '1 day overdue' : `${days} days overdue`),
   },
 };
 
@@ -98,15 +99,15 @@ export function expiryMessage(told: Pick<Told, 'title' | 'due' | 'link'>): { sub
   const [fr, en] = [formatPartialDate(told.due, 'fr'), formatPartialDate(told.due, 'en')];
   return {
     subject: `${told.title.fr}\u00a0: le label a expiré`,
-    body: `Le label de ${told.title.fr} n’a pas été renouvelé avant le ${fr} : il a expiré.\n\n${told.link}\n\n---\n\nThe label of ${told.title.en} was not renewed by ${en}: it has expired.\n`,
+    body: `Le label ${de(told.title.fr)} n’a pas été renouvelé avant le ${fr} : il a expiré.\n\n${told.link}\n\n---\n\nThe label of ${told.title.en} was not renewed by ${en}: it has expired.\n`,
   };
 }
 
 /** Why the calendar took the step, as the history says it. */
 export const expiryBasis = {
   fr: (due: string) =>
-    `Aucun acte de renouvellement jusqu’au ${formatPartialDate(due, 'fr')} : le label expire.`,
-  en: (due: string) => `No act of renewal up to ${formatPartialDate(due, 'en')}: the label expires.`,
+    `Aucune décision de renouvellement au ${formatPartialDate(due, 'fr')} : le label expire.`,
+  en: (due: string) => `No renewal decision by ${formatPartialDate(due, 'en')}: the label expires.`,
 };
 
 function lowered(text: string): string {

@@ -74,7 +74,7 @@ story('a candidature is sent back with a recommendation at least', async (world)
   assert.match(seen, /Recommandations Nommer un directeur Ouvrir le totem/);
   const lead = await world.enter('mandate/territory-lead');
   const asked = await lead.get(`${publicPage}/dossier/echanges`);
-  assert.match(asked.text, /Recommandation Attend l’équipe .*Nommer un directeur.*Ouvrir le totem/);
+  assert.match(asked.text, /Recommandation En attente de l’équipe .*Nommer un directeur.*Ouvrir le totem/);
 });
 
 story('a modification returns the draft to its writer, who writes another text', async (world) => {

@@ -29,8 +29,9 @@ story(
       'Qui s’engage': 'Organisation 1 (fictive)',
       Nature: 'cash',
       'Montant, en euros': '80 000',
-      Année: '2027',
+      Échéance: '12/2027',
     });
+    assert.match(page.text, /décembre 2027/);
     assert.equal(page.status, 200);
     assert.match(page.text, /Financer deux postes/);
     assert.match(page.text, /En argent non connu 80 000 € connus \(1 engagement\), 1 montant non connu/);
@@ -42,14 +43,14 @@ story(
   async ({ enter }) => {
     const team = await enter('mandate/territory-lead');
     const refused = await team.submit(await team.get(animation), 'Ajouter', {
-      Quoi: 'amount_set',
-      'En quelques mots': '',
+      'Type de mise à jour': 'amount_set',
+      Description: '',
     });
     assert.equal(refused.status, 422);
     for (const sentence of [
-      'Dites-le en quelques mots',
-      'Dites depuis quand',
-      'Écrivez le montant maintenant connu',
+      'Saisissez une description',
+      'Saisissez une date, ou au moins l’année',
+      'Saisissez le montant.',
     ]) {
       assert.ok(refused.text.includes(sentence), sentence);
     }
@@ -75,21 +76,21 @@ story('every fault at once, everything typed kept', async ({ enter }) => {
   const page = await team.submit(await team.get(commitments), 'Ajouter l’engagement', {
     'Ce qui est promis': 'Quelque chose',
     'Montant, en euros': 'beaucoup',
-    Jour: '3',
+    Échéance: '3',
   });
   assert.equal(page.status, 422);
   for (const sentence of [
-    'Dites qui s’engage',
+    'Saisissez l’organisation qui s’engage',
     'Choisissez la nature',
-    'Le montant doit être',
-    'une année à quatre chiffres',
+    'Saisissez un montant en euros',
+    'une date, un mois ou une année, par exemple 31/12/2026, 12/2026 ou 2026',
   ]) {
     assert.ok(page.text.includes(sentence), sentence);
   }
   const { fields } = page.form('Ajouter l’engagement');
   assert.equal(fields['wording'], 'Quelque chose');
   assert.equal(fields['amount'], 'beaucoup');
-  assert.equal(fields['due_day'], '3');
+  assert.equal(fields['due'], '3');
 });
 
 story(
@@ -98,7 +99,7 @@ story(
     const team = await enter('mandate/territory-lead');
     const past = '/candidatures/digital-grenoble-2014/dossier/engagements';
     const page = await team.get(past);
-    assert.match(page.text, /aucun engagement ne s’ajoute/);
+    assert.match(page.text, /ne pouvez pas ajouter d’engagement/);
     const refused = await team.post(past, { wording: 'x', owner: 'y', kind: 'cash' });
     assert.equal(refused.status, 422);
     const noted = await team.post(`${past}/${exampleId('commitment/E1')}`, {

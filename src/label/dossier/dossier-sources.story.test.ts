@@ -12,7 +12,7 @@ story('an event on a commitment cites a source of its own territory', async (wor
   const id = exampleId('commitment/repetition/E1');
   const lead = await world.enter('mandate/territory-lead');
   const form = await lead.get(`/candidatures/digital-grenoble-repetition/dossier/engagements/${id}`);
-  const typed = { Quoi: 'note', 'En quelques mots': 'Annoncé', Source: source.id, Fiabilité: 'P' };
+  const typed = { 'Type de mise à jour': 'note', Description: 'Annoncé', Source: source.id, Fiabilité: 'P' };
   const saved = await lead.submit(form, 'Ajouter', typed);
   assert.ok(saved.root.querySelector('[aria-labelledby=history-title]')?.text.includes(source.publisher));
   const event = (await findCommitment(world.ctx, id))?.events.at(-1);

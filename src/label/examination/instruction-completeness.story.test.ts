@@ -15,7 +15,7 @@ story(
     const office = await world.enter('mandate/programme-office');
     assert.match(
       (await office.get('/instruction')).text,
-      /Aucun dossier ici/,
+      /Aucun dossier Un dossier apparaît/,
       'a draft is nobody’s but its team’s',
     );
     assert.equal((await office.get(rehearsalDesk)).status, 404);
@@ -45,10 +45,10 @@ story(
     const page = await office.get(`${rehearsalDesk}/completude`);
     const nobody = await office.submit(page, 'Accepter la complétude');
     assert.equal(nobody.status, 422);
-    assert.match(nobody.text, /Nommez un interlocuteur/);
+    assert.match(nobody.text, /Choisissez un interlocuteur/);
     const { action, fields } = nobody.form('Accepter la complétude');
     const stranger = await office.post(action, { ...fields, contact: exampleId('person/expert') });
-    assert.match(stranger.text, /ne tient pas aujourd’hui de mandat de la Mission/);
+    assert.match(stranger.text, /n’a pas de rôle à la Mission/);
     await acceptRehearsal(world);
     assert.match((await office.get('/instruction?interlocuteur=moi')).text, /Chargé de mission 1/);
     assert.match((await office.get('/instruction?interlocuteur=personne')).text, /Aucun résultat/);
@@ -57,7 +57,7 @@ story(
     assert.match((await world.visitor().get('/boite-locale')).text, /Votre dossier est complet/);
     const again = await office.post(action, { ...fields, once: 'another-time', contact: '' });
     assert.equal(again.status, 422);
-    assert.match(again.text, /ne prévoit pas cet acte/);
+    assert.match(again.text, /action n’est pas possible dans l’état actuel/);
   },
 );
 
@@ -67,9 +67,9 @@ story('the contact changes by an act; the same one, a stranger or nobody is refu
   const desk = await office.get(rehearsalDesk);
   const same = exampleId('person/programme-office');
   const refused = [
-    ['', /Nommez un interlocuteur/],
+    ['', /Choisissez un interlocuteur/],
     [same, /suit déjà ce dossier/],
-    [exampleId('person/territory-lead'), /ne tient pas aujourd’hui/],
+    [exampleId('person/territory-lead'), /n’a pas de rôle/],
   ] as const;
   for (const [contact, sentence] of refused) {
     const page = await office.submit(desk, 'Confier le dossier', { Interlocuteur: contact });
@@ -99,13 +99,13 @@ story(
     const lead = await fileRehearsal(world);
     const office = await world.enter('mandate/programme-office');
     const page = await office.get(`${rehearsalDesk}/completude`);
-    const nothing = await office.submit(page, 'Demander à compléter', { 'À compléter': '2026-11-22' });
+    const nothing = await office.submit(page, 'Demander à compléter', { 'Date limite': '2026-11-22' });
     assert.equal(nothing.status, 422);
-    assert.match(nothing.text, /Dites au moins une chose qui manque/);
-    assert.match(nothing.text, /Ce jour est déjà passé/);
+    assert.match(nothing.text, /Indiquez au moins un élément manquant/);
+    assert.match(nothing.text, /Cette date est déjà passée/);
     const { action, fields } = page.form('Demander à compléter');
     const strange = await office.post(action, { ...fields, item: 'jamais-vu', once: 'strange-item' });
-    assert.match(strange.text, /L’appel ne connaît pas ce point/);
+    assert.match(strange.text, /Ce point ne figure pas dans l’appel/);
     await office.post(action, {
       ...fields,
       item: 'projet',
@@ -128,7 +128,7 @@ story(
 
     assert.match((await fileAgain(lead)).path, /depots\/2$/);
     const answered = await office.get(`${rehearsalDesk}/demandes`);
-    assert.equal(answered.text.match(/Attend la Mission/g)?.length, 3);
+    assert.equal(answered.text.match(/En attente de la Mission/g)?.length, 3);
     await acceptRehearsal(world);
     const over = await office.get(`${rehearsalDesk}/demandes`);
     assert.equal(

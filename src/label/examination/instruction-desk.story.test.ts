@@ -26,12 +26,12 @@ story(
     const office = await acceptRehearsal(world);
     const page = await office.get(`${rehearsalDesk}/dispenses`);
     const empty = await office.submit(page, 'Dispenser de ce point');
-    for (const sentence of [/Choisissez un point/, /Dites pourquoi/, /Dites sur quel acte/])
+    for (const sentence of [/Choisissez un point/, /Saisissez le motif/, /Saisissez l’acte/])
       assert.match(empty.text, sentence);
     const filled = {
       'Point du dossier': 'totem',
-      Pourquoi: 'Le lieu est en travaux',
-      'Sur quel acte': 'Courrier du 2 juin',
+      Motif: 'Le lieu est en travaux',
+      'Acte de référence': 'Courrier du 2 juin',
     };
     const done = await office.submit(page, 'Dispenser de ce point', filled);
     assert.match(
@@ -40,7 +40,7 @@ story(
     );
     const { action, fields } = page.form('Dispenser de ce point');
     const twice = { ...fields, item: 'totem', reason: 'encore', basis: 'encore', once: 'a-second-waiver' };
-    assert.match((await office.post(action, twice)).text, /Ce point est déjà dispensé/);
+    assert.match((await office.post(action, twice)).text, /Ce point fait déjà l’objet d’une dispense/);
     assert.match((await world.visitor().get(rehearsalFile)).text, /Le lieu est en travaux/);
     assert.match((await office.get(`${rehearsalFile}/depots/1`)).text, /Version 1/);
   },
@@ -72,8 +72,8 @@ story('notes are the office’s: dated, signed, and nobody else’s in any way',
   const lead = await fileRehearsal(world);
   const office = await world.enter('mandate/programme-office');
   const desk = await office.get(rehearsalDesk);
-  assert.match((await office.submit(desk, 'Garder la note')).text, /La note est vide/);
-  const kept = await office.submit(desk, 'Garder la note', { 'Nouvelle note': 'Budget à surveiller' });
+  assert.match((await office.submit(desk, 'Ajouter la note')).text, /La note est vide/);
+  const kept = await office.submit(desk, 'Ajouter la note', { 'Nouvelle note': 'Budget à surveiller' });
   assert.match(kept.text, /Chargé de mission 1 \(fictif\), 23 novembre 2026 à 10:00 Budget à surveiller/);
   const state = await world.enter('mandate/deciding-authority');
   const readers: [Visitor, string][] = [
@@ -96,10 +96,10 @@ story(
     await ask(office);
     const editor = await world.enter('mandate/territory-editor');
     const path = `${rehearsalFile}/dossier/retrait`;
-    assert.match((await editor.get(path)).text, /Seul le responsable de la candidature la retire/);
+    assert.match((await editor.get(path)).text, /Seul le responsable de la candidature peut la retirer/);
     assert.equal((await editor.post(path, { once: 'forced-by-hand' })).status, 403);
     const page = await lead.get(path);
-    assert.match(page.text, /La candidature s’arrête et ne reprend pas/);
+    assert.match(page.text, /Le retrait est définitif/);
     assert.match((await lead.submit(page, 'Retirer la candidature')).text, /Abandonnée/);
     const desk = await office.get(rehearsalDesk);
     assert.match(desk.text, /Aucune action n’est attendue/);
@@ -157,7 +157,7 @@ story('another territory’s team finds no exchange, and can neither answer nor 
   const editor = await world.enter('mandate/territory-editor');
   const page = await editor.get(`${rehearsalFile}/dossier/echanges`);
   assert.match(page.text, /Une question de la Mission.*/);
-  assert.match(page.text, /Seul le responsable de la candidature répond/);
+  assert.match(page.text, /Seul le responsable de la candidature peut répondre/);
 });
 
 /** An expert, the team itself, and the lead of another territory. */

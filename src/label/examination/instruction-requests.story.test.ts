@@ -20,18 +20,20 @@ story(
     const lead = await fileRehearsal(world);
     const office = await acceptRehearsal(world);
     const list = await office.get(`${rehearsalDesk}/demandes`);
-    const refused = await office.submit(list, 'Envoyer la demande', { 'Répondre avant': '2026-11-01' });
+    const refused = await office.submit(list, 'Envoyer la demande', {
+      'Date limite de réponse': '2026-11-01',
+    });
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /Écrivez un message à l’équipe/);
+    assert.match(refused.text, /Saisissez un message pour l’équipe/);
     const request = await office.submit(refused, 'Envoyer la demande', {
       'À propos de': 'projet',
-      'Ce que vous demandez': 'outdated',
+      'Type de demande': 'outdated',
       'Message à l’équipe': 'Les axes ont changé depuis le vote.',
-      'Répondre avant': '2026-11-30',
+      'Date limite de réponse': '2026-11-30',
     });
     assert.match(
       request.text,
-      /Attend l’équipe Réponse attendue d’ici le 30 novembre 2026 \(reste 7 jours\)/,
+      /En attente de l’équipe Réponse attendue d’ici le 30 novembre 2026 \(reste 7 jours\)/,
     );
 
     const twice = await office.submit(refused, 'Envoyer la demande', { 'Message à l’équipe': 'Encore ?' });
@@ -40,10 +42,10 @@ story(
     const asked = await lead.get(exchanges);
     assert.match(asked.text, /L’équipe répond aux demandes de la Mission, d’ici le 30 novembre 2026/);
     assert.match(asked.text, /Les axes ont changé depuis le vote/);
-    const empty = await lead.submit(asked, 'Répondre (Demande 1)');
+    const empty = await lead.submit(asked, 'Répondre, Demande 1');
     assert.equal(empty.status, 422);
-    assert.match(empty.text, /Écrivez votre explication/);
-    await lead.submit(asked, 'Répondre (Demande 1)', { 'Votre réponse': 'Le conseil les a confirmés.' });
+    assert.match(empty.text, /Saisissez votre explication/);
+    await lead.submit(asked, 'Répondre, Demande 1', { 'Votre réponse': 'Le conseil les a confirmés.' });
     assert.match((await world.visitor().get('/boite-locale')).text, /L’équipe a répondu à une demande/);
 
     const read = await office.get(request.path);
@@ -53,26 +55,29 @@ story(
       'Message à l’équipe': 'Alors citez la délibération.',
     });
     assert.match(again.text, /Alors citez la délibération/);
-    assert.match(again.text, /Attend l’équipe/);
+    assert.match(again.text, /En attente de l’équipe/);
 
-    const promised = await lead.submit(await lead.get(exchanges), 'Répondre (Demande 1)', {
-      'Vous répondez par': 'promised',
+    const promised = await lead.submit(await lead.get(exchanges), 'Répondre, Demande 1', {
+      'Type de réponse': 'promised',
     });
-    assert.match(promised.text, /Attend la prochaine version/);
+    assert.match(promised.text, /En attente de la prochaine version/);
     await fileAgain(lead);
     assert.match((await world.visitor().get('/boite-locale')).text, /L’équipe a déposé une nouvelle version/);
     const filed = await office.get(request.path);
     assert.match(filed.text, /L’équipe a déposé une nouvelle version \(version 2\)/);
     const closed = await office.submit(filed, 'Clore', { Comment: 'modification' });
-    assert.match(closed.text, /Close Le dossier a été corrigé/);
-    assert.match((await lead.get(exchanges)).text, /n’attend aucune réponse de vous.*Closes/);
-    const unheard = await lead.submit(promised, 'Répondre (Demande 1)', {
+    assert.match(closed.text, /Clôturée Le dossier a été corrigé/);
+    assert.match(
+      (await lead.get(exchanges)).text,
+      /Aucune demande n’attend votre réponse.*Demandes clôturées/,
+    );
+    const unheard = await lead.submit(promised, 'Répondre, Demande 1', {
       'Votre réponse': 'Un mot encore.',
     });
-    assert.match(unheard.text, /Cette demande est déjà close.*pas été envoyé : Un mot encore/);
+    assert.match(unheard.text, /Cette demande est déjà clôturée.*pas été enregistré.*Un mot encore/);
     const { action } = filed.form('Clore');
     const over = await office.post(action, { resolution: 'withdrawn', once: 'a-second-end' });
-    assert.match(over.text, /Cette demande est déjà close/);
+    assert.match(over.text, /Cette demande est déjà clôturée/);
   },
 );
 
@@ -84,18 +89,18 @@ story(
     world.at('2026-11-23T10:00:00Z');
     const ask = async (reason: string) =>
       office.submit(await office.get(`${rehearsalDesk}/demandes`), 'Envoyer la demande', {
-        'Ce que vous demandez': reason,
+        'Type de demande': reason,
         'Message à l’équipe': 'Combien de salariés ?',
       });
     const question = await ask('question');
     await ask('incorrect');
     const page = await lead.get(exchanges);
     const forced = async (number: number, how: string) => {
-      const { action, fields } = page.form(`Répondre (Demande ${number})`);
+      const { action, fields } = page.form(`Répondre, Demande ${number}`);
       return lead.post(action, { ...fields, [`how-${number}`]: how, once: `forced-${number}-${how}` });
     };
-    assert.match((await forced(1, 'promised')).text, /C’est une question : répondez en mots/);
-    assert.match((await forced(2, 'version-1')).text, /n’a pas été déposée depuis la demande/);
+    assert.match((await forced(1, 'promised')).text, /est une question : répondez par une explication/);
+    assert.match((await forced(2, 'version-1')).text, /Choisissez une version déposée après la demande/);
     const early = await office.submit(question, 'Clore');
     assert.match(early.text, /La demande est retirée/, 'unanswered, it can only be withdrawn');
     const { action } = (await office.get(`${rehearsalDesk}/demandes`)).root
@@ -125,8 +130,8 @@ story(
     const lead = await world.enter('mandate/territory-lead');
     office = await world.enter('mandate/programme-office');
     const page = await lead.get(exchanges);
-    assert.match(page.text, /Le délai de vérification s’arrête et repart de votre réponse/);
-    const answered = await lead.submit(page, 'Répondre (Demande 2)', { 'Votre réponse': 'La voici.' });
+    assert.match(page.text, /Le délai de vérification est arrêté\. Il repartira à la date de votre réponse/);
+    const answered = await lead.submit(page, 'Répondre, Demande 2', { 'Votre réponse': 'La voici.' });
     assert.equal(check.exec(answered.text)?.[1], '27 décembre');
     // Withdrawn without an answer, a request gives the office no more time, and takes none.
     const other = await ask('reset');
@@ -148,10 +153,10 @@ story(
     const early = await fileAgain(lead);
     assert.equal(early.status, 422);
     assert.match(early.text, /Répondez à chaque recommandation/);
-    await lead.submit(await lead.get(exchanges), 'Répondre (Demande 1)', {
+    await lead.submit(await lead.get(exchanges), 'Répondre, Demande 1', {
       'Votre réponse': 'Nommé en mai.',
     });
-    await lead.submit(await lead.get(exchanges), 'Répondre (Demande 2)', { 'Vous répondez par': 'promised' });
+    await lead.submit(await lead.get(exchanges), 'Répondre, Demande 2', { 'Type de réponse': 'promised' });
     const filed = await fileAgain(lead);
     assert.match(filed.text, /Nommer un directeur Nommé en mai\./);
     assert.match(filed.text, /Ouvrir un lieu Corrigé dans cette version\./);

@@ -91,7 +91,7 @@ story(
   async (world) => {
     const { outsider, link, lead } = await fileIt(world);
     const page = await outsider.get(`${link}?corriger=1`);
-    assert.match(page.text, /Le dossier a été déposé avec cette lettre : elle ne change plus/);
+    assert.match(page.text, /Le dossier a été déposé avec cette lettre : elle ne peut plus être modifiée/);
     assert.doesNotMatch(page.text, /Corriger/);
     const form = {
       structure: 'a',
@@ -104,7 +104,7 @@ story(
     };
     const refused = await outsider.post(link, form);
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /aucune lettre ne peut plus changer/);
+    assert.match(refused.text, /les lettres ne peuvent plus être modifiées/);
     // A letter that was not in the deposit can still be signed, for the next one.
     const next = await inviteLetter(world, 'Structure 2 (fictive)');
     assert.equal((await signLetter(world.visitor(), next.link)).status, 200);

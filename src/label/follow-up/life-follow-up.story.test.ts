@@ -15,12 +15,12 @@ story(
     const publish = async () => lead.post(`${page}/engagements`, { once: once() });
     const empty = await publish();
     assert.equal(empty.status, 422);
-    assert.match(empty.text, /Aucun engagement n’est écrit/);
+    assert.match(empty.text, /Ajoutez au moins un engagement/);
     await addPromise(world, subject, { key: 'Ouvrir un lieu', owner: '', due: '2027-03' });
     await addPromise(world, subject, { key: 'Payer deux postes', owner: ' ', cents: 8_000_000 });
     const refused = await publish();
-    assert.match(refused.text, /« Ouvrir un lieu » : dites qui s’engage/);
-    assert.match(refused.text, /« Payer deux postes » : dites qui s’engage/);
+    assert.match(refused.text, /« Ouvrir un lieu » : indiquez qui s’engage/);
+    assert.match(refused.text, /« Payer deux postes » : indiquez qui s’engage/);
     const anybody = world.visitor();
     assert.doesNotMatch((await anybody.get(`${page}/engagements`)).text, /Ouvrir un lieu/);
 
@@ -51,18 +51,22 @@ story(
     const read = async () => (await world.visitor().get(`${page}/suivi`)).text;
     assert.match(await read(), /Annoncé/);
     world.at('2027-03-10T09:00:00Z');
-    assert.match(await read(), /En retard environ 2 mois à ce jour/);
+    assert.match(await read(), /En retard environ 2 mois de retard à ce jour/);
 
     const office = await world.enter('mandate/programme-office');
     const form = `${page}/suivi/${id}`;
     const refused = await postWithFile(office, form, { what: 'kept' });
     assert.equal(refused.status, 422);
-    for (const sentence of ['Dites ce qui s’est passé', 'Dites depuis quand', 'Montrez-le'])
+    for (const sentence of [
+      'Décrivez ce qui s’est passé',
+      'Saisissez une date, ou au moins l’année',
+      'Ajoutez un justificatif',
+    ])
       assert.ok(refused.text.includes(sentence), sentence);
     const later = { what: 'due_changed', said: 'Les travaux durent', due_month: '9', due_year: '2027' };
     const putOff = await postWithFile(office, form, later);
-    assert.match(putOff.text, /environ 8 mois de plus que la première promesse/);
-    assert.match(putOff.text, /Promis d’abord pour janvier 2027 Attendu maintenant septembre 2027/);
+    assert.match(putOff.text, /environ 8 mois après l’échéance initiale/);
+    assert.match(putOff.text, /Échéance initiale janvier 2027 Échéance actuelle septembre 2027/);
 
     world.at('2027-09-01T09:00:00Z');
     const kept = {
@@ -75,7 +79,7 @@ story(
     const photo = new File(['%PDF-1.4\n%%EOF\n'], 'ouverture.pdf', { type: 'application/pdf' });
     const opened = await postWithFile(await world.enter('mandate/essai-lead'), form, kept, photo);
     assert.equal(opened.status, 200, opened.text);
-    assert.match(opened.text, /Tenu environ 7 mois après la première promesse/);
+    assert.match(opened.text, /Tenu environ 7 mois après l’échéance initiale/);
     assert.equal(opened.text.match(/Le totem ouvre/g)?.length, 1, 'told once');
     const [, address = ''] = /href="([^"]*\/suivi\/preuves\/[^"]*)"/.exec(opened.body) ?? [];
     const proof = await world.visitor().raw(address);
@@ -92,14 +96,14 @@ story(
     await addTerritory(world, 'voisin');
     const lead = await world.enter('mandate/essai-lead');
     const wrong = await lead.submit(await lead.get(`${page}/suivi`), 'Ajouter la réunion', {
-      'Jour de la réunion': '2026-12-16',
+      'Date de la réunion': '2026-12-16',
     });
     assert.match(wrong.text, /Cette réunion n’a pas encore eu lieu/);
-    assert.match(wrong.text, /Dites qui était là, par fonction/);
+    assert.match(wrong.text, /Saisissez les fonctions des participants/);
     const noted = await lead.submit(wrong, 'Ajouter la réunion', {
-      'Jour de la réunion': '2026-12-14',
-      'Qui était là': 'La Mission, l’équipe',
-      'Ce qui a été dit': 'Le lieu est choisi.',
+      'Date de la réunion': '2026-12-14',
+      Participants: 'La Mission, l’équipe',
+      'Compte rendu': 'Le lieu est choisi.',
     });
     assert.equal(noted.status, 200);
     assert.match(
@@ -118,8 +122,8 @@ story(
   'Grenoble: the totem promised for January 2015 opened on 26 August, 7 months later, each fact with its source',
   async (world) => {
     const { text } = await world.visitor().get('/candidatures/digital-grenoble-2014/suivi');
-    assert.match(text, /Mettre à disposition un totem Tenu environ 7 mois après la première promesse/);
-    assert.match(text, /Promis d’abord pour janvier \(2015\) I/);
+    assert.match(text, /Mettre à disposition un totem Tenu environ 7 mois après l’échéance initiale/);
+    assert.match(text, /Échéance initiale janvier \(2015\) I/);
     assert.match(text, /26 août 2015 Tenu\. Le totem ouvre, 16 boulevard Maréchal-Lyautey/);
     assert.match(text, /Place Gre’net/);
     assert.doesNotMatch(text, /Ajouter la réunion/);

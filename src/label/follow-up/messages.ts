@@ -4,12 +4,12 @@ import type { CommitmentStanding } from '../model/commitment-standing.rules.ts';
 /** Where a commitment stands, as people read it (J12.3). */
 export const standingNames: Readonly<Record<CommitmentStanding, Said>> = {
   announced: { fr: 'annoncé', en: 'announced' },
-  valued: { fr: 'chiffré', en: 'valued' },
+  valued: { fr: 'chiffré', en: 'costed' },
   kept: { fr: 'tenu', en: 'kept' },
   partly_kept: { fr: 'tenu en partie', en: 'partly kept' },
   late: { fr: 'en retard', en: 'late' },
   not_kept: { fr: 'non tenu', en: 'not kept' },
-  void: { fr: 'caduc', en: 'void' },
+  void: { fr: 'caduc', en: 'no longer applies' },
 };
 
 /** The tone of a badge; the word always comes first. */
@@ -30,134 +30,142 @@ const months = {
 
 /** What the follow-up of a label says (F1.14, F1.16, F1.17). */
 export const followUpWords = {
-  title: { fr: 'Suivi des engagements', en: 'Follow-up of the commitments' },
+  title: { fr: 'Suivi des engagements', en: 'Commitment follow-up' },
   lead: {
-    fr: 'Ce que chaque engagement est devenu, avec ce qui le montre. Le retard se compte depuis la première promesse : déplacer la date ne l’efface pas.',
-    en: 'What became of each commitment, with what shows it. Delay is counted from the first promise: moving the date does not erase it.',
+    fr: 'L’état de chaque engagement, avec ses justificatifs. Le retard est calculé à partir de l’échéance initiale, même si elle a été reportée.',
+    en: 'The status of each commitment, with its evidence. Delays are counted from the original due date, even if it was moved.',
   },
-  commitments: { fr: 'Les engagements', en: 'The commitments' },
-  none: { fr: 'Aucun engagement public à suivre', en: 'No public commitment to follow' },
+  commitments: { fr: 'Engagements', en: 'Commitments' },
+  none: { fr: 'Aucun engagement public à suivre', en: 'No public commitments yet' },
   noneHint: {
     fr: 'Le suivi commence quand le territoire labellisé publie son document d’engagement.',
     en: 'The follow-up begins when the labelled territory publishes its commitment document.',
   },
   document: { fr: 'Lire le document d’engagement', en: 'Read the commitment document' },
-  by: { fr: 'Qui s’engage', en: 'Who commits' },
-  firstDue: { fr: 'Promis d’abord pour', en: 'First promised for' },
-  nowDue: { fr: 'Attendu maintenant', en: 'Expected now' },
+  by: { fr: 'Qui s’engage', en: 'Committed by' },
+  firstDue: { fr: 'Échéance initiale', en: 'Original due date' },
+  nowDue: { fr: 'Échéance actuelle', en: 'Current due date' },
   slipKept: {
     fr: (count: number) =>
       count === 0
         ? 'tenu le mois promis'
         : count > 0
-          ? `environ ${months.fr(count)} après la première promesse`
+          ? `environ ${months.fr(count)} après l’échéance initiale`
           : `environ ${months.fr(-count)} avant la date promise`,
     en: (count: number) =>
       count === 0
         ? 'kept in the month promised'
         : count > 0
-          ? `about ${months.en(count)} after the first promise`
-          : `about ${months.en(-count)} before the date promised`,
+          ? `about ${months.en(count)} after the original due date`
+          : `about ${months.en(-count)} before the due date`,
   },
   slipPlanned: {
-    fr: (count: number) => `environ ${months.fr(count)} de plus que la première promesse`,
-    en: (count: number) => `about ${months.en(count)} more than first promised`,
+    fr: (count: number) => `environ ${months.fr(count)} après l’échéance initiale`,
+    en: (count: number) => `about ${months.en(count)} after the original due date`,
   },
   slipToday: {
     fr: (count: number) =>
-      count === 0 ? 'moins d’un mois à ce jour' : `environ ${months.fr(count)} à ce jour`,
-    en: (count: number) => (count === 0 ? 'less than a month so far' : `about ${months.en(count)} so far`),
+      count === 0 ? 'moins d’un mois de retard à ce jour' : `environ ${months.fr(count)} de retard à ce jour`,
+    en: (count: number) =>
+      count === 0 ? 'less than a month late so far' : `about ${months.en(count)} late so far`,
   },
-  nothing: { fr: 'Rien n’a été ajouté.', en: 'Nothing was added.' },
-  amount_set: { fr: 'Le montant est connu', en: 'The amount is known' },
-  due_changed: { fr: 'La date change', en: 'The date changes' },
+  nothing: { fr: 'Aucune mise à jour.', en: 'No updates.' },
+  amount_set: { fr: 'Montant précisé', en: 'Amount set' },
+  due_changed: { fr: 'Échéance modifiée', en: 'Due date changed' },
   fulfilled: { fr: 'Tenu', en: 'Kept' },
   kept: { fr: 'Tenu', en: 'Kept' },
   partly_kept: { fr: 'Tenu en partie', en: 'Partly kept' },
   not_kept: { fr: 'Non tenu', en: 'Not kept' },
-  void: { fr: 'Caduc', en: 'Void' },
+  void: { fr: 'Caduc', en: 'No longer applies' },
   seenOn: { fr: (day: string) => `vu le ${day}`, en: (day: string) => `seen on ${day}` },
-  note: { fr: 'Noter la suite', en: 'Note what followed' },
+  note: { fr: 'Mettre à jour le suivi', en: 'Update the follow-up' },
   noteOf: { fr: (wording: string) => ` de « ${wording} »`, en: (wording: string) => ` for “${wording}”` },
-  meetings: { fr: 'Les réunions', en: 'The meetings' },
+  meetings: { fr: 'Réunions', en: 'Meetings' },
   meetingsHint: {
-    fr: 'Le territoire et la Mission se voient chaque mois pendant le label.',
-    en: 'The territory and the Mission meet each month during the label.',
+    fr: 'Le territoire et la Mission se réunissent chaque mois pendant la durée du label.',
+    en: 'The territory and the programme office meet every month while the label is held.',
   },
   meetingOverdue: {
-    fr: (day: string) =>
-      `La réunion mensuelle est en retard : attendue au plus tard le ${day}, elle n’est pas notée.`,
-    en: (day: string) => `The monthly meeting is overdue: expected by ${day}, it is not noted.`,
+    fr: (day: string) => `La réunion mensuelle est en retard : elle était attendue au plus tard le ${day}.`,
+    en: (day: string) => `The monthly meeting is overdue: it was due by ${day}.`,
   },
-  meetingsNone: { fr: 'Aucune réunion n’est notée.', en: 'No meeting is noted.' },
+  meetingsNone: { fr: 'Aucune réunion enregistrée.', en: 'No meetings recorded.' },
   meetingsPast: {
     fr: 'Des réunions mensuelles ont eu lieu ; leurs comptes rendus ne sont pas connus.',
-    en: 'Monthly meetings took place; what was said there is not known.',
+    en: 'Monthly meetings took place, but their minutes are not available.',
   },
   presentAt: { fr: 'Présents :', en: 'Present:' },
-  addMeeting: { fr: 'Noter une réunion', en: 'Note a meeting' },
-  heldOn: { fr: 'Jour de la réunion', en: 'Day of the meeting' },
-  present: { fr: 'Qui était là', en: 'Who was there' },
+  addMeeting: { fr: 'Nouvelle réunion', en: 'New meeting' },
+  heldOn: { fr: 'Date de la réunion', en: 'Meeting date' },
+  present: { fr: 'Participants', en: 'Participants' },
   presentHint: {
-    fr: 'Des fonctions, pas des noms : « la Mission, l’équipe, la collectivité ».',
-    en: 'Roles, not names: “the Mission, the team, the local authority”.',
+    fr: 'Indiquez des fonctions, sans nom : « la Mission, l’équipe, la collectivité ».',
+    en: 'Enter roles, not names: “the programme office, the team, the local authority”.',
   },
-  saidThen: { fr: 'Ce qui a été dit', en: 'What was said' },
+  saidThen: { fr: 'Compte rendu', en: 'Meeting notes' },
   saveMeeting: { fr: 'Ajouter la réunion', en: 'Add the meeting' },
   closed: {
     fr: 'Le suivi ne peut pas être complété dans l’état actuel du label.',
     en: 'The follow-up cannot be updated while the label has this status.',
   },
   // One commitment.
-  what: { fr: 'Quoi', en: 'What' },
-  choose: { fr: 'Choisissez', en: 'Choose' },
+  what: { fr: 'Type de mise à jour', en: 'Type of update' },
   isKept: { fr: 'l’engagement est tenu', en: 'the commitment is kept' },
   isPartlyKept: { fr: 'il est tenu en partie', en: 'it is partly kept' },
   isNotKept: { fr: 'il ne sera pas tenu', en: 'it will not be kept' },
-  isVoid: { fr: 'il n’a plus d’objet', en: 'it no longer has an object' },
+  isVoid: { fr: 'il n’a plus d’objet', en: 'it no longer applies' },
   isPutOff: { fr: 'la date change', en: 'the date changes' },
-  why: { fr: 'Ce qui s’est passé, et pourquoi', en: 'What happened, and why' },
-  since: { fr: 'Depuis quand (sauf si la date change)', en: 'Since when (unless the date changes)' },
-  evidence: { fr: 'Ce qui le montre', en: 'What shows it' },
+  why: { fr: 'Explication', en: 'Explanation' },
+  since: { fr: 'Depuis quand', en: 'Since when' },
+  evidence: { fr: 'Justificatif', en: 'Evidence' },
   evidenceHint: {
-    fr: 'Pour un engagement tenu, même en partie : une adresse publique et le jour où vous l’avez lue, ou un fichier.',
-    en: 'For a commitment kept, even in part: a public address and the day you read it, or a file.',
+    fr: 'Pour un engagement tenu, même en partie, indiquez une page web publique et sa date de consultation, ou joignez un fichier.',
+    en: 'If the commitment is kept, even in part, give a public web page and the date you viewed it, or attach a file.',
   },
-  url: { fr: 'Adresse', en: 'Address' },
-  seen: { fr: 'Lue le', en: 'Read on' },
+  url: { fr: 'Adresse', en: 'Web address' },
+  seen: { fr: 'Consultée le', en: 'Viewed on' },
   file: { fr: 'Ou un fichier', en: 'Or a file' },
-  newDue: { fr: 'Nouvelle date (si elle change)', en: 'New date (if it changes)' },
+  newDue: { fr: 'Nouvelle date', en: 'New date' },
   add: { fr: 'Ajouter au suivi', en: 'Add to the follow-up' },
 } as const;
 
 export const followUpRefusals: Readonly<Record<string, Said>> = {
-  TOO_LONG: { fr: 'C’est trop long pour ce champ.', en: 'This is too long for this field.' },
-  PRESENT_REQUIRED: { fr: 'Dites qui était là, par fonction.', en: 'Say who was there, by role.' },
-  SAID_REQUIRED: { fr: 'Dites ce qui s’est passé, ou pourquoi.', en: 'Say what happened, or why.' },
-  HELD_ON_REQUIRED: { fr: 'Donnez le jour de la réunion.', en: 'Give the day of the meeting.' },
+  TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
+  PRESENT_REQUIRED: { fr: 'Saisissez les fonctions des participants.', en: 'Enter the participants’ roles.' },
+  SAID_REQUIRED: { fr: 'Décrivez ce qui s’est passé.', en: 'Describe what happened.' },
+  HELD_ON_REQUIRED: {
+    fr: 'Saisissez la date de la réunion, par exemple 31/12/2026.',
+    en: 'Enter the meeting date, for example 31/12/2026.',
+  },
   HELD_ON_FUTURE: {
     fr: 'Cette réunion n’a pas encore eu lieu.',
     en: 'This meeting has not taken place yet.',
   },
-  WHAT_REQUIRED: { fr: 'Choisissez ce qui s’est passé.', en: 'Choose what happened.' },
+  WHAT_REQUIRED: { fr: 'Choisissez le type de mise à jour.', en: 'Choose the type of update.' },
   HAPPENED_REQUIRED: {
-    fr: 'Dites depuis quand, au moins l’année.',
-    en: 'Say since when, at least the year.',
+    fr: 'Saisissez une date, ou au moins l’année.',
+    en: 'Enter a date, or at least the year.',
   },
-  HAPPENED_FUTURE: { fr: 'Ce jour n’est pas encore venu.', en: 'This day has not come yet.' },
-  DUE_REQUIRED: { fr: 'Écrivez la nouvelle date.', en: 'Write the new date.' },
-  DUE_PAST: { fr: 'La nouvelle date est déjà passée.', en: 'The new date has passed already.' },
+  HAPPENED_FUTURE: { fr: 'Cette date est dans le futur.', en: 'This date is in the future.' },
+  DUE_REQUIRED: { fr: 'Saisissez la nouvelle date.', en: 'Enter the new date.' },
+  DUE_PAST: { fr: 'La nouvelle date est déjà passée.', en: 'The new date is in the past.' },
   EVIDENCE_REQUIRED: {
-    fr: 'Montrez-le : une adresse publique, ou un fichier.',
-    en: 'Show it: a public address, or a file.',
+    fr: 'Ajoutez un justificatif : une page web publique ou un fichier.',
+    en: 'Add evidence: a public web page or a file.',
   },
-  EVIDENCE_TWICE: { fr: 'Une adresse ou un fichier, pas les deux.', en: 'An address or a file, not both.' },
+  EVIDENCE_TWICE: {
+    fr: 'Indiquez une adresse ou joignez un fichier, mais pas les deux.',
+    en: 'Enter an address or attach a file, but not both.',
+  },
   URL_INVALID: {
     fr: 'L’adresse doit commencer par http:// ou https://.',
     en: 'The address must begin with http:// or https://.',
   },
-  SEEN_REQUIRED: { fr: 'Dites quel jour vous avez lu cette adresse.', en: 'Say on which day you read it.' },
-  SEEN_FUTURE: { fr: 'Ce jour n’est pas encore venu.', en: 'This day has not come yet.' },
+  SEEN_REQUIRED: {
+    fr: 'Saisissez la date de consultation de cette page.',
+    en: 'Enter the date you viewed this page.',
+  },
+  SEEN_FUTURE: { fr: 'Cette date est dans le futur.', en: 'This date is in the future.' },
   NOT_FOLLOWED: followUpWords.closed,
 };
 
@@ -165,40 +173,40 @@ export const followUpRefusals: Readonly<Record<string, Said>> = {
 export const engagementWords = {
   title: { fr: 'Document d’engagement', en: 'Commitment document' },
   lead: {
-    fr: 'Ce que le territoire promet pour la durée de son label, qui promet, et pour quand. Il vaut engagement moral ; chacun peut le lire, l’imprimer et suivre ce qu’il devient.',
-    en: 'What the territory promises for the duration of its label, who promises, and by when. It is a moral commitment; anybody may read it, print it and follow what becomes of it.',
+    fr: 'Les engagements du territoire pour la durée de son label, avec leurs responsables et leurs échéances. Ce document public vaut engagement moral.',
+    en: 'The territory’s commitments for the duration of its label, with who is responsible and the due dates. This public document is a moral commitment.',
   },
   publishedOn: {
     fr: (days: readonly string[]) => `Publié le ${days.join(', complété le ')}.`,
-    en: (days: readonly string[]) => `Published on ${days.join(', completed on ')}.`,
+    en: (days: readonly string[]) => `Published on ${days.join(', updated on ')}.`,
   },
   past: {
-    fr: 'Le document publié à l’époque n’a pas été retrouvé. Voici les engagements que les sources rapportent, chacun avec la sienne.',
-    en: 'The document published at the time was not found. Here are the commitments that sources report, each with its own.',
+    fr: 'Le document publié à l’époque n’a pas été retrouvé. Voici les engagements connus, chacun avec sa source.',
+    en: 'The document published at the time was not found. These are the known commitments, each with its source.',
   },
   none: { fr: 'Pas encore de document d’engagement', en: 'No commitment document yet' },
   noneHint: {
     fr: 'Il est publié par l’équipe du territoire, une fois le label accordé.',
     en: 'The territory’s team publishes it, once the label is granted.',
   },
-  list: { fr: 'Les engagements', en: 'The commitments' },
+  list: { fr: 'Engagements', en: 'Commitments' },
   what: { fr: 'Engagement', en: 'Commitment' },
-  who: { fr: 'Qui s’engage', en: 'Who commits' },
-  noOwner: { fr: 'personne n’est nommé', en: 'nobody is named' },
-  amount: { fr: 'Combien', en: 'How much' },
-  noAmount: { fr: 'sans montant', en: 'without an amount' },
-  due: { fr: 'Pour quand', en: 'By when' },
+  who: { fr: 'Qui s’engage', en: 'Committed by' },
+  noOwner: { fr: 'non renseigné', en: 'not provided' },
+  amount: { fr: 'Montant', en: 'Amount' },
+  noAmount: { fr: 'sans montant', en: 'no amount' },
+  due: { fr: 'Échéance', en: 'Due date' },
   follow: { fr: 'Suivre ces engagements', en: 'Follow these commitments' },
   preview: { fr: 'Ce qui sera publié', en: 'What will be published' },
   previewHint: {
-    fr: 'Vous seuls voyez ce qui suit. Une fois publiés, les premiers mots d’un engagement ne changent plus ; ce qui arrive ensuite s’ajoute.',
-    en: 'Only you see what follows. Once published, the first words of a commitment no longer change; what happens next is added.',
+    fr: 'Cet aperçu n’est visible que par votre équipe. Après publication, le texte d’un engagement ne peut plus être modifié, mais vous pouvez ajouter des mises à jour.',
+    en: 'Only your team can see this preview. Once published, a commitment’s text cannot be edited, but you can add updates.',
   },
-  write: { fr: 'Écrire ou compléter les engagements', en: 'Write or complete the commitments' },
+  write: { fr: 'Ajouter ou compléter des engagements', en: 'Add or update commitments' },
   publish: { fr: 'Publier le document d’engagement', en: 'Publish the commitment document' },
   leadOnly: {
-    fr: 'La personne qui dirige l’équipe le publie.',
-    en: 'Whoever leads the team publishes it.',
+    fr: 'Seul le responsable de la candidature peut le publier.',
+    en: 'Only the team lead can publish it.',
   },
   basis: {
     fr: (count: number) => (count > 1 ? `${count} engagements sont publiés.` : 'Un engagement est publié.'),
@@ -209,19 +217,19 @@ export const engagementWords = {
 
 export const engagementRefusals: Readonly<Record<string, Said>> = {
   NOT_FROM_THIS_STATE: {
-    fr: 'Le document se publie pendant la première période du label, pas dans l’état actuel.',
-    en: 'The document is published during the label’s first period, not in the present state.',
+    fr: 'Le document ne peut être publié que pendant la première période du label.',
+    en: 'The document can only be published during the label’s first period.',
   },
   NO_COMMITMENT: {
-    fr: 'Aucun engagement n’est écrit : écrivez-en au moins un.',
-    en: 'No commitment is written: write at least one.',
+    fr: 'Ajoutez au moins un engagement.',
+    en: 'Add at least one commitment.',
   },
   NOTHING_NEW: {
     fr: 'Tous les engagements sont déjà publics.',
-    en: 'Every commitment is public already.',
+    en: 'All commitments are already public.',
   },
   NO_OWNER: {
-    fr: '« {text} » : dites qui s’engage.',
-    en: '“{text}”: say who commits.',
+    fr: '« {text} » : indiquez qui s’engage.',
+    en: '“{text}”: enter who makes this commitment.',
   },
 };

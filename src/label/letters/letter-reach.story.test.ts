@@ -22,7 +22,7 @@ story(
       assert.match(outcome.text, /Une lettre est déjà signée au nom de cette structure/);
       assert.equal(outcome.root.querySelector('#f-structure')?.getAttribute('aria-invalid'), 'true');
       // Setting the first aside frees the place.
-      await first.team.submit(await first.team.get(path), 'Écarter pour de bon, Minalogic');
+      await first.team.submit(await first.team.get(path), 'Retirer définitivement, Minalogic');
       const now = await signLetter(world.visitor(), second.link, { Structure: 'Association MINALOGIC' });
       assert.equal(now.status, 200);
     }
@@ -155,13 +155,13 @@ story('somebody invited in English reads, is refused and signs in English', asyn
   const link = /http:\/\/localhost:3000(\/en\/lettres\/[\w-]{43})/.exec(mail?.body ?? '')?.[1] ?? '';
   const outsider = world.visitor();
   const page = await outsider.get(link);
-  assert.match(page.text, /What is done with your data/);
-  const refused = await outsider.submit(page, 'Read again before signing', {
+  assert.match(page.text, /How your data is used/);
+  const refused = await outsider.submit(page, 'Preview before signing', {
     'Your name': 'Signatory 1 (fictitious)',
   });
-  assert.match(refused.text, /Say your capacity in the structure\..*Write the text of the letter\./);
-  const preview = await outsider.submit(refused, 'Read again before signing', {
-    'Your capacity': 'Director',
+  assert.match(refused.text, /Enter your job title\..*Enter the text of the letter\./);
+  const preview = await outsider.submit(refused, 'Preview before signing', {
+    'Your job title': 'Director',
     'Text of the letter': 'We support this candidature.',
   });
   const signed = await outsider.submit(preview, 'Sign the letter');

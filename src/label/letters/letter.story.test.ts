@@ -15,15 +15,15 @@ story('an outsider reads who asks and what becomes of the data, writes, previews
   const page = await outsider.get(link);
   assert.match(page.text, /L’équipe de la candidature « Digital Grenoble, répétition » invite Structure 1/);
   assert.match(page.text, /portée par Grenoble-Alpes Métropole/);
-  assert.match(page.text, /Ce qui est fait de vos données/);
+  assert.match(page.text, /Utilisation de vos données/);
   assert.match(page.text, /Votre nom n’est jamais publié/);
   assert.equal(page.headers.get('cache-control'), 'private, no-store');
   assert.equal(page.headers.get('referrer-policy'), 'same-origin');
   const preview = await outsider.submit(page, 'Relire avant de signer', {
     ...writtenLetter,
     'Ce que la structure promet': 'in_kind',
-    'En vos mots': 'Un bureau dans nos locaux',
-    Année: '2027',
+    'Description de la promesse': 'Un bureau dans nos locaux',
+    Échéance: '2027',
   });
   assert.match(preview.text, /Rien n’est encore signé/);
   assert.match(preview.text, /Nos équipes y prendront part/);
@@ -80,9 +80,9 @@ story('a refused form loses nothing, and tells every fault at its field', async 
   });
   assert.equal(refused.status, 422);
   for (const sentence of [
-    'Écrivez votre nom.',
-    'Le montant doit être un nombre d’euros',
-    'dites si c’est de l’argent',
+    'Saisissez votre nom.',
+    'Saisissez un montant en euros',
+    'Choisissez la nature de la promesse',
   ]) {
     assert.ok(refused.text.includes(sentence), sentence);
   }
@@ -144,7 +144,7 @@ story(
     assert.match(unknown.text, /Lien inconnu/);
     assert.equal((await outsider.get('/lettres/..%2f')).status, 404);
     const { team, link } = await inviteLetter(world);
-    await team.submit(await team.get(letters), 'Écarter pour de bon, Structure 1 (fictive)');
+    await team.submit(await team.get(letters), 'Retirer définitivement, Structure 1 (fictive)');
     const revoked = await outsider.get(link);
     assert.equal(revoked.status, 410);
     assert.match(revoked.text, /Invitation retirée/);

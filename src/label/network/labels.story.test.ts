@@ -45,14 +45,14 @@ story(
   async ({ visitor }) => {
     const { text } = await visitor().get('/labels?au=2014-12-25');
     assert.match(text, /Le 25 décembre 2014/);
-    assert.match(text, /9 labels portés, 1 dont la date n’est pas assez connue pour le dire/);
+    assert.match(text, /9 labels portés, 1 à confirmer faute de date précise/);
     assert.match(text, /Paris \(hors de l’appel\)/);
     assert.match(text, /12 novembre 2014.*12 novembre 2015/s);
     const english = await visitor().get('/en/labels?au=2016-03-01');
     assert.match(english.text, /On 1 March 2016/);
     const wrong = await visitor().get('/labels?au=2015-02-30');
     assert.equal(wrong.status, 200);
-    assert.match(wrong.text, /Ce jour n’existe pas/);
+    assert.match(wrong.text, /Cette date n’existe pas/);
   },
 );
 

@@ -11,12 +11,12 @@ story(
   async ({ visitor }) => {
     const first = await visitor().get('/labels/reseau?au=2014-11-12');
     const map = first.root.querySelector('svg[role=img]');
-    assert.match(map?.getAttribute('aria-label') ?? '', /9 ont un territoire labellisé/);
+    assert.match(map?.getAttribute('aria-label') ?? '', /9 départements avec un territoire labellisé/);
     assert.match(first.text, /Digital Grenoble, 2014.*Isère \(38\) porte le label/s);
     const later = await visitor().get('/en/labels/reseau?au=2015-06-25');
-    assert.match(later.text, /Not on the map, their department not being known: Lor’nTech, 2015\./);
+    assert.match(later.text, /Not on the map because their department is not known: Lor’nTech, 2015\./);
     const opened = await visitor().get('/labels/reseau');
-    assert.match(opened.text, /Ce site ne connaît aucun label en cours\. Voici le réseau le .* 201\d/);
+    assert.match(opened.text, /Aucun label en cours n’est enregistré\. Voici le réseau le .* 201\d/);
     assert.ok(opened.root.querySelectorAll('[data-map=wide] .m-member').length > 12);
     assert.ok(opened.root.querySelectorAll('[data-name]').some((one) => one.text === 'Digital Grenoble'));
     const before = await visitor().get('/labels/reseau?au=2013-01-01');
@@ -40,12 +40,12 @@ story(
     const { text } = await anybody.get(compared('a', 'b', 'c'));
     assert.match(text, /Habitants de l’intercommunalité [\d ]+ [\d ]+ non connu oui/);
     assert.match(text, /Engagements tenus non connu non connu non connu non moins de deux nombres/);
-    assert.doesNotMatch(text, /au dossier/, 'which figures a territory chose is not for all');
+    assert.doesNotMatch(text, /selon le dossier/, 'which figures a territory chose is not for all');
     const office = await (await world.enter('mandate/programme-office')).get(compared('a', 'b'));
     // Each of these territories answers a call of its own.
     assert.match(
       office.text,
-      /au dossier 100 emplois Métropole, 2026 100 emplois Métropole, 2026 non les appels diffèrent/,
+      /selon le dossier 100 emplois Métropole, 2026 100 emplois Métropole, 2026 non les appels diffèrent/,
     );
   },
 );
@@ -63,7 +63,7 @@ story(
     const { text } = await (await world.enter('mandate/programme-office')).get('/labels/echeances');
     assert.match(
       text,
-      /En retard.*Candidature essai Fin de la première période 23 novembre 2027 passé de 2 jours/s,
+      /En retard.*Candidature essai Fin de la première période 23 novembre 2027 2 jours de retard/s,
     );
     assert.match(
       text,

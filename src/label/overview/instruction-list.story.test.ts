@@ -105,7 +105,7 @@ story(
     assert.match((await office.get('/instruction.csv?tri=-depuis')).body, /\r\n'=1\+1,,Déposée,2027-03-01,/);
     const found = await exported(office, await office.get('/en/instruction?q=isere+12&tri=etat'));
     assert.deepEqual(
-      found.map((row) => row['File']),
+      found.map((row) => row['Application']),
       ['Trial 12'],
     );
     assert.equal(rowNames(await office.get('/instruction?page=99999999999')).length, 9);

@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { mailSaying } from '../core/mail.messages.ts';
@@ -5,14 +6,14 @@ import type { SiteVisitState, VisitSide } from '../model/site-visit.rules.ts';
 
 export const visitStates: Readonly<Record<SiteVisitState, Said>> = {
   planned: { fr: 'Prévue', en: 'Planned' },
-  sent: { fr: 'Compte rendu soumis à l’équipe', en: 'Report with the team' },
+  sent: { fr: 'Compte rendu soumis à l’équipe', en: 'Report sent to the team' },
   closed: { fr: 'Compte rendu définitif', en: 'Final report' },
   cancelled: { fr: 'Annulée', en: 'Cancelled' },
 };
 
 export const sideNames: Readonly<Record<VisitSide, Said>> = {
-  mission: { fr: 'Pour la Mission', en: 'For the Mission' },
-  team: { fr: 'Pour la candidature', en: 'For the candidature' },
+  mission: { fr: 'Pour la Mission', en: 'For the programme office' },
+  team: { fr: 'Pour la candidature', en: 'For the applicant' },
   others: { fr: 'Autres participants', en: 'Other participants' },
 };
 
@@ -20,83 +21,83 @@ export const sideNames: Readonly<Record<VisitSide, Said>> = {
 export const visitWords = {
   title: { fr: 'Visites sur place', en: 'Site visits' },
   lead: {
-    fr: 'La Mission va voir ce que le dossier décrit. L’équipe est prévenue, lit le compte rendu, et y répond avant qu’il soit définitif.',
-    en: 'The Mission goes and sees what the file describes. The team is told, reads the report, and answers it before it becomes final.',
+    fr: 'La Mission vérifie sur place le contenu du dossier. L’équipe est prévenue et peut répondre au compte rendu avant qu’il soit définitif.',
+    en: 'The programme office checks the application on site. The team is notified and can reply to the report before it is final.',
   },
   none: { fr: 'Aucune visite n’est prévue.', en: 'No visit is planned.' },
-  of: { fr: (day: string) => `Visite du ${day}`, en: (day: string) => `Visit of ${day}` },
+  of: { fr: (day: string) => `Visite du ${day}`, en: (day: string) => `Visit on ${day}` },
   // The plan.
   planOne: { fr: 'Préparer une visite', en: 'Plan a visit' },
-  plan: { fr: 'Le plan de la visite', en: 'The plan of the visit' },
-  when: { fr: 'Quand', en: 'When' },
-  day: { fr: 'Jour', en: 'Day' },
-  hour: { fr: 'Heure', en: 'Hour' },
-  hourHint: { fr: 'Heure locale, par exemple 09:30.', en: 'Local time, for instance 09:30.' },
+  plan: { fr: 'Programme de la visite', en: 'Visit plan' },
+  when: { fr: 'Date', en: 'Date' },
+  day: { fr: 'Date', en: 'Date' },
+  hour: { fr: 'Heure', en: 'Time' },
+  hourHint: { fr: 'Heure locale, par exemple 9h30.', en: 'Local time, for example 9:30.' },
   places: { fr: 'Lieux, dans l’ordre', en: 'Places, in order' },
-  placesHint: { fr: 'Un lieu par ligne.', en: 'One place a line.' },
-  criteria: { fr: 'Ce qui sera regardé', en: 'What will be looked at' },
-  lookedAt: { fr: 'Ce qui est regardé', en: 'What is looked at' },
+  placesHint: { fr: 'Un lieu par ligne.', en: 'One place per line.' },
+  criteria: { fr: 'Critères à examiner', en: 'Criteria to check' },
+  lookedAt: { fr: 'Critères examinés', en: 'Criteria checked' },
   rolesHint: {
-    fr: 'Un rôle par ligne, sans nom : le public lira ces rôles. Pour l’anglais, ajoutez-le après une barre : « directeur | director ».',
-    en: 'One role a line, without a name: the public will read these roles. For English, add it after a bar: “directeur | director”.',
+    fr: 'Une fonction par ligne, sans nom : ces fonctions seront publiques. Ajoutez la traduction anglaise après une barre : « directeur | director ».',
+    en: 'One job title per line, without names: these titles will be public. Add the English after a bar: “directeur | director”.',
   },
-  names: { fr: 'Noms des participants', en: 'Names of the participants' },
+  names: { fr: 'Noms des participants', en: 'Participants’ names' },
   namesHint: {
-    fr: 'Seulement pour préparer l’accueil. La Mission et l’équipe les lisent ; ils sont effacés à la fin de la visite.',
-    en: 'Only to prepare the welcome. The Mission and the team read them; they are erased once the visit is over.',
+    fr: 'Pour préparer l’accueil. Visibles par la Mission et l’équipe, ils sont effacés à la fin de la visite.',
+    en: 'Used to prepare the visit. Only the programme office and the team see them. They are deleted after the visit.',
   },
   planNow: { fr: 'Prévoir la visite', en: 'Plan the visit' },
-  change: { fr: 'Changer le plan', en: 'Change the plan' },
-  changeNow: { fr: 'Enregistrer le nouveau plan', en: 'Save the new plan' },
+  change: { fr: 'Modifier le programme', en: 'Edit the plan' },
+  changeNow: { fr: 'Enregistrer le programme', en: 'Save the plan' },
   changeUntil: {
-    fr: 'Le plan peut changer jusqu’à la veille de la visite. L’équipe est prévenue de chaque changement.',
-    en: 'The plan may change until the eve of the visit. The team is told of each change.',
+    fr: 'Vous pouvez modifier le programme jusqu’à la veille de la visite. L’équipe est prévenue de chaque modification.',
+    en: 'You can edit the plan until the day before the visit. The team is notified of each change.',
   },
   cancel: { fr: 'Annuler la visite', en: 'Cancel the visit' },
   cancelHint: {
-    fr: 'L’équipe est prévenue. Une visite annulée ne reprend pas : vous pouvez en prévoir une autre.',
-    en: 'The team is told. A cancelled visit does not resume: you can plan another.',
+    fr: 'L’équipe sera prévenue. L’annulation est définitive, mais vous pourrez prévoir une autre visite.',
+    en: 'The team will be notified. This cannot be undone, but you can plan another visit.',
   },
   // The report.
-  write: { fr: 'Le compte rendu', en: 'The report' },
+  write: { fr: 'Compte rendu', en: 'Report' },
   writeHint: {
-    fr: 'Enregistrez aussi souvent que vous voulez, à plusieurs si besoin : chaque version est gardée. L’équipe ne lit rien avant l’envoi.',
-    en: 'Save as often as you like, several of you if need be: every version is kept. The team reads nothing before it is sent.',
+    fr: 'Vous pouvez rédiger à plusieurs : chaque version est conservée. L’équipe ne voit rien avant l’envoi.',
+    en: 'Several people can work on the report, and every version is kept. The team sees nothing until you send it.',
   },
-  present: { fr: 'Qui était là', en: 'Who was there' },
-  observations: { fr: 'Ce qui a été observé', en: 'What was observed' },
+  present: { fr: 'Participants', en: 'Participants' },
+  observations: { fr: 'Observations', en: 'Observations' },
   other: { fr: 'Autres observations', en: 'Other observations' },
-  gaps: { fr: 'Ce qui diffère du dossier', en: 'What differs from the file' },
+  gaps: { fr: 'Écarts avec le dossier', en: 'Differences from the application' },
   gapsHint: {
-    fr: 'Pour chaque fait : ce que dit le dossier, ce que vous avez vu. Une nouvelle ligne vide apparaît à chaque enregistrement.',
-    en: 'For each fact: what the file says, what you saw. A new empty line appears at each saving.',
+    fr: 'Pour chaque écart, indiquez ce que dit le dossier et ce que vous avez vu. Enregistrez pour ajouter des lignes.',
+    en: 'For each difference, enter what the application says and what you saw. Save to get more rows.',
   },
-  gap: { fr: (number: number) => `Fait ${number}`, en: (number: number) => `Fact ${number}` },
-  says: { fr: 'Ce que dit le dossier', en: 'What the file says' },
+  gap: { fr: (number: number) => `Écart ${number}`, en: (number: number) => `Difference ${number}` },
+  says: { fr: 'Ce que dit le dossier', en: 'What the application says' },
   seen: { fr: 'Ce qui a été vu', en: 'What was seen' },
   save: { fr: 'Enregistrer le compte rendu', en: 'Save the report' },
   saved: {
     fr: (version: number) => `Version ${version} enregistrée.`,
     en: (version: number) => `Version ${version} saved.`,
   },
-  clashTitle: { fr: 'Quelqu’un a changé les mêmes mots', en: 'Somebody changed the same words' },
+  clashTitle: { fr: 'Quelqu’un a modifié le même texte', en: 'Someone else edited the same text' },
   clashLead: {
-    fr: 'Rien n’est perdu. Voici son texte ; le vôtre est dans le formulaire. Reprenez ce qui doit l’être, puis enregistrez.',
-    en: 'Nothing is lost. Here is their text; yours is in the form. Take what should be kept, then save.',
+    fr: 'Voici son texte. Le vôtre est dans le formulaire : complétez-le si besoin, puis enregistrez.',
+    en: 'Their text is below and yours is in the form. Add what you want to keep, then save.',
   },
   emptied: { fr: '(vide)', en: '(empty)' },
   // Photographs.
   photos: { fr: 'Photographies', en: 'Photographs' },
-  noPhoto: { fr: 'Aucune photographie.', en: 'No photograph.' },
+  noPhoto: { fr: 'Aucune photographie.', en: 'No photographs.' },
   photo: { fr: 'Photographie', en: 'Photograph' },
   photoHint: {
     fr: 'PNG ou JPEG, 10 Mo au plus. Évitez les visages : la photographie est gardée avec le dossier.',
-    en: 'PNG or JPEG, 10 MB at most. Avoid faces: the photograph is kept with the file.',
+    en: 'PNG or JPEG, up to 10 MB. Avoid showing faces: the photograph is kept with the application.',
   },
   taken: { fr: 'Prise le', en: 'Taken on' },
   caption: { fr: 'Légende', en: 'Caption' },
   captionEnglish: { fr: 'Légende en anglais', en: 'Caption in English' },
-  captionHint: { fr: 'Dans une langue au moins.', en: 'In one language at least.' },
+  captionHint: { fr: 'Dans une langue au moins.', en: 'In at least one language.' },
   addPhoto: { fr: 'Ajouter la photographie', en: 'Add the photograph' },
   removePhoto: { fr: 'Retirer', en: 'Remove' },
   takenOn: { fr: (day: string) => `Prise le ${day}.`, en: (day: string) => `Taken on ${day}.` },
@@ -104,85 +105,85 @@ export const visitWords = {
   send: { fr: 'Soumettre le compte rendu à l’équipe', en: 'Send the report to the team' },
   sendHint: {
     fr: (days: number) =>
-      `L’équipe aura ${days} jours pour répondre. Le texte envoyé ne change plus ; vous pourrez conclure après sa réponse.`,
+      `L’équipe aura ${counted(days, 'fr', 'jour')} pour répondre. Une fois envoyé, le texte ne peut plus être modifié. Vous pourrez conclure après sa réponse.`,
     en: (days: number) =>
-      `The team will have ${days} days to answer. The text sent no longer changes; you can conclude after its reply.`,
+      `The team will have ${counted(days, 'en', 'day')} to reply. Once sent, the text cannot be edited. You can add a conclusion after the reply.`,
   },
   sendNow: { fr: 'Envoyer à l’équipe', en: 'Send to the team' },
   report: { fr: 'Compte rendu', en: 'Report' },
   awaited: {
     fr: (day: string) => `L’équipe peut répondre jusqu’au ${day} inclus.`,
-    en: (day: string) => `The team may answer until the end of ${day}.`,
+    en: (day: string) => `The team can reply until the end of ${day}.`,
   },
-  replied: { fr: 'L’équipe a répondu.', en: 'The team answered.' },
+  replied: { fr: 'L’équipe a répondu.', en: 'The team has replied.' },
   silent: {
     fr: (day: string) => `Le délai a pris fin le ${day}, sans réponse de l’équipe.`,
-    en: (day: string) => `The period ended on ${day}, without a reply of the team.`,
+    en: (day: string) => `The deadline passed on ${day} with no reply from the team.`,
   },
   close: { fr: 'Clore le compte rendu', en: 'Close the report' },
   closeHint: {
-    fr: 'Définitif, il est lu par l’équipe, l’autorité qui décide et les experts du dossier. Le public apprend seulement que la visite a eu lieu, quand, et les rôles présents.',
-    en: 'Once final, it is read by the team, the deciding authority and the experts of the file. The public only learns that the visit took place, when, and which roles were present.',
+    fr: 'Le compte rendu définitif est visible par l’équipe, l’autorité de décision et les experts du dossier. Le public voit seulement la date de la visite et les fonctions des participants.',
+    en: 'The team, the deciding authority and the application’s experts can read the final report. The public sees only the date of the visit and the participants’ job titles.',
   },
-  conclusion: { fr: 'Conclusion de la Mission', en: 'Conclusion of the Mission' },
+  conclusion: { fr: 'Conclusion de la Mission', en: 'Programme office conclusion' },
   conclusionHint: {
-    fr: 'Ce que la réponse de l’équipe change, ou ne change pas.',
-    en: 'What the reply of the team changes, or does not.',
+    fr: 'Indiquez si la réponse de l’équipe modifie vos observations.',
+    en: 'State whether the team’s reply changes your observations.',
   },
   closeNow: { fr: 'Rendre le compte rendu définitif', en: 'Make the report final' },
   closedOn: {
     fr: (day: string) => `Définitif depuis le ${day}.`,
     en: (day: string) => `Final since ${day}.`,
   },
-  hash: { fr: 'Empreinte du compte rendu', en: 'Fingerprint of the report' },
+  hash: { fr: 'Empreinte du compte rendu', en: 'Report checksum' },
   // The team's side.
-  yours: { fr: 'La Mission vient sur place', en: 'The Mission comes on site' },
+  yours: { fr: 'Visites de la Mission', en: 'Programme office visits' },
   reply: { fr: 'Votre réponse', en: 'Your reply' },
   replyLead: {
-    fr: 'Vous répondez une seule fois. Votre réponse est jointe au compte rendu, mot pour mot.',
-    en: 'You answer once. Your reply joins the report, word for word.',
+    fr: 'Vous ne pouvez répondre qu’une fois. Votre réponse est jointe telle quelle au compte rendu.',
+    en: 'You can reply only once. Your reply is attached to the report unchanged.',
   },
   replyUntil: {
     fr: (day: string) => `Vous pouvez répondre jusqu’au ${day} inclus.`,
-    en: (day: string) => `You may answer until the end of ${day}.`,
+    en: (day: string) => `You can reply until the end of ${day}.`,
   },
-  replyAll: { fr: 'Sur l’ensemble', en: 'On the whole' },
+  replyAll: { fr: 'Réponse générale', en: 'General reply' },
   replyTo: { fr: (name: string) => `À propos de « ${name} »`, en: (name: string) => `About “${name}”` },
   replyNow: { fr: 'Envoyer la réponse', en: 'Send the reply' },
   leadReplies: {
-    fr: 'Seul le responsable de la candidature envoie la réponse.',
-    en: 'Only the lead of the candidature sends the reply.',
+    fr: 'Seul le responsable de la candidature peut envoyer la réponse.',
+    en: 'Only the team lead can send the reply.',
   },
-  teamSaid: { fr: 'Réponse de l’équipe', en: 'Reply of the team' },
+  teamSaid: { fr: 'Réponse de l’équipe', en: 'Team’s reply' },
 } as const;
 
 /** What happened to a visit, for whoever is told by mail; what was seen stays on the page. */
 const mails = {
   planned: {
     fr: (when: string) => `La Mission vient vous voir le ${when}.`,
-    en: (when: string) => `The Mission comes to see you on ${when}.`,
+    en: (when: string) => `The programme office will visit you on ${when}.`,
   },
   changed: {
-    fr: (when: string) => `Le plan de la visite a changé. Elle a lieu le ${when}.`,
-    en: (when: string) => `The plan of the visit changed. It takes place on ${when}.`,
+    fr: (when: string) => `Le programme de la visite a changé. Elle a lieu le ${when}.`,
+    en: (when: string) => `The visit plan has changed. The visit is on ${when}.`,
   },
   cancelled: {
     fr: (when: string) => `La visite du ${when} est annulée.`,
-    en: (when: string) => `The visit of ${when} is cancelled.`,
+    en: (when: string) => `The visit on ${when} is cancelled.`,
   },
   sent: {
     fr: (when: string) =>
-      `Le compte rendu de la visite du ${when} vous attend. Vous pouvez y répondre avant qu’il soit définitif.`,
+      `Le compte rendu de la visite du ${when} est disponible. Vous pouvez y répondre avant qu’il soit définitif.`,
     en: (when: string) =>
-      `The report of the visit of ${when} awaits you. You can answer it before it becomes final.`,
+      `The report of the visit on ${when} is available. You can reply before it becomes final.`,
   },
   answered: {
     fr: (when: string) => `L’équipe a répondu au compte rendu de la visite du ${when}.`,
-    en: (when: string) => `The team answered the report of the visit of ${when}.`,
+    en: (when: string) => `The team has replied to the report of the visit on ${when}.`,
   },
   closed: {
     fr: (when: string) => `Le compte rendu de la visite du ${when} est définitif.`,
-    en: (when: string) => `The report of the visit of ${when} is final.`,
+    en: (when: string) => `The report of the visit on ${when} is final.`,
   },
 } as const;
 
@@ -201,7 +202,7 @@ export function visitMail(
 export function visitStepBasis(startsAt: Date): Said {
   return {
     fr: `La Mission est venue sur place le ${formatDay(startsAt, 'fr')}.`,
-    en: `The Mission came on site on ${formatDay(startsAt, 'en')}.`,
+    en: `The programme office made a site visit on ${formatDay(startsAt, 'en')}.`,
   };
 }
 
@@ -209,62 +210,74 @@ export function visitStepBasis(startsAt: Date): Said {
 export const visitRefusals = {
   NOT_NOW: {
     fr: 'Le règlement ne prévoit de visite que pendant la co-construction.',
-    en: 'The process provides for a visit during co-construction only.',
+    en: 'Visits can only take place during co-construction.',
   },
-  DAY_REQUIRED: { fr: 'Donnez le jour de la visite.', en: 'Give the day of the visit.' },
-  HOUR_REQUIRED: { fr: 'Donnez l’heure, par exemple 09:30.', en: 'Give the hour, for instance 09:30.' },
-  DAY_PAST: { fr: 'Ce jour est passé.', en: 'This day is past.' },
-  PLACES_REQUIRED: { fr: 'Donnez un lieu au moins.', en: 'Give one place at least.' },
-  MISSION_REQUIRED: { fr: 'Dites qui vient pour la Mission.', en: 'Say who comes for the Mission.' },
-  TEAM_REQUIRED: { fr: 'Dites qui reçoit pour la candidature.', en: 'Say who receives for the candidature.' },
+  DAY_REQUIRED: {
+    fr: 'Saisissez la date de la visite, par exemple 31/12/2026.',
+    en: 'Enter the date of the visit, for example 31/12/2026.',
+  },
+  HOUR_REQUIRED: { fr: 'Saisissez l’heure, par exemple 9h30.', en: 'Enter the time, for example 9:30.' },
+  DAY_PAST: { fr: 'Cette date est déjà passée.', en: 'This date is in the past.' },
+  PLACES_REQUIRED: { fr: 'Saisissez au moins un lieu.', en: 'Enter at least one place.' },
+  MISSION_REQUIRED: {
+    fr: 'Saisissez les participants de la Mission.',
+    en: 'Enter the programme office’s participants.',
+  },
+  TEAM_REQUIRED: {
+    fr: 'Saisissez les participants de l’équipe candidate.',
+    en: 'Enter the applicant’s participants.',
+  },
   CRITERIA_REQUIRED: {
-    fr: 'Choisissez un critère au moins : l’équipe saura quoi préparer.',
-    en: 'Choose one criterion at least: the team will know what to prepare.',
+    fr: 'Choisissez au moins un critère.',
+    en: 'Choose at least one criterion.',
   },
   CRITERION_UNKNOWN: { fr: 'Ce critère n’est pas dans l’appel.', en: 'This criterion is not in the call.' },
   PLAN_FIXED: {
-    fr: 'Le jour est venu : le plan ne change plus. Dites dans le compte rendu qui était là.',
-    en: 'The day has come: the plan no longer changes. Say in the report who was there.',
+    fr: 'Le programme ne peut plus être modifié à partir du jour de la visite. Indiquez les participants dans le compte rendu.',
+    en: 'The plan cannot be edited from the day of the visit. List the participants in the report.',
   },
   PLAN_STALE: {
-    fr: 'Quelqu’un a changé le plan entre-temps. Il est affiché au-dessus ; le vôtre est gardé ici. Enregistrez à nouveau pour le remplacer.',
-    en: 'Somebody changed the plan meanwhile. It is shown above; yours is kept here. Save again to replace it.',
+    fr: 'Quelqu’un a modifié le programme entre-temps. Sa version est affichée au-dessus du formulaire. Enregistrez à nouveau pour la remplacer par la vôtre.',
+    en: 'Someone changed the plan in the meantime. Their version is shown above the form. Save again to replace it with yours.',
   },
   VISIT_OVER: { fr: 'Cette visite est terminée.', en: 'This visit is over.' },
   VISIT_AHEAD: {
-    fr: 'La visite n’a pas encore eu lieu : son compte rendu s’ouvre le jour venu.',
-    en: 'The visit has not taken place yet: its report opens on the day.',
+    fr: 'La visite n’a pas encore eu lieu. Vous pourrez rédiger le compte rendu le jour même.',
+    en: 'The visit has not taken place yet. You can write the report from that day.',
   },
   REPORT_SENT: {
-    fr: 'Le compte rendu est déjà chez l’équipe : son texte ne change plus.',
-    en: 'The report is already with the team: its text no longer changes.',
+    fr: 'Le compte rendu a déjà été envoyé à l’équipe et ne peut plus être modifié.',
+    en: 'The report has already been sent to the team and cannot be edited.',
   },
   REPORT_CHANGED: {
     fr: 'Le compte rendu a changé entre-temps et n’a pas été envoyé. Relisez-le, puis envoyez-le.',
-    en: 'The report changed meanwhile and was not sent. Read it again, then send it.',
+    en: 'The report changed in the meantime and was not sent. Check it, then send it.',
   },
   CLASH: {
     fr: 'Quelqu’un a changé ce texte entre-temps. Le sien est affiché plus haut.',
-    en: 'Somebody changed this text meanwhile. Theirs is shown above.',
+    en: 'Someone changed this text in the meantime. Their version is shown above.',
   },
-  NOTHING_OBSERVED: { fr: 'Écrivez une observation au moins.', en: 'Write one observation at least.' },
-  NOBODY_PRESENT: { fr: 'Dites qui était là.', en: 'Say who was there.' },
+  NOTHING_OBSERVED: { fr: 'Saisissez au moins une observation.', en: 'Enter at least one observation.' },
+  NOBODY_PRESENT: { fr: 'Saisissez les participants.', en: 'Enter the participants.' },
   GAP_HALF_SAID: {
-    fr: 'Pour chaque fait différent, dites ce que dit le dossier et ce qui a été vu.',
-    en: 'For each different fact, say what the file says and what was seen.',
+    fr: 'Pour chaque écart, indiquez ce que dit le dossier et ce qui a été vu.',
+    en: 'For each difference, enter what the application says and what was seen.',
   },
-  TAKEN_REQUIRED: { fr: 'Donnez le jour de la photographie.', en: 'Give the day of the photograph.' },
+  TAKEN_REQUIRED: {
+    fr: 'Saisissez la date de la photographie, par exemple 31/12/2026.',
+    en: 'Enter the date of the photograph, for example 31/12/2026.',
+  },
   TAKEN_LATER: {
-    fr: 'Une photographie ne peut pas dater de demain.',
-    en: 'A photograph cannot be of tomorrow.',
+    fr: 'La date de la photographie ne peut pas être dans le futur.',
+    en: 'The date of the photograph cannot be in the future.',
   },
   CAPTION_REQUIRED: {
-    fr: 'Dites ce que montre la photographie, dans une langue au moins.',
-    en: 'Say what the photograph shows, in one language at least.',
+    fr: 'Saisissez une légende, dans au moins une langue.',
+    en: 'Enter a caption in at least one language.',
   },
   FILE_TOO_LARGE: {
-    fr: 'Cette photographie dépasse 10 Mo. Rien n’a été gardé : réduisez-la.',
-    en: 'This photograph is over 10 MB. Nothing was kept: make it smaller.',
+    fr: 'Cette photographie dépasse 10 Mo. Réduisez-la, puis réessayez.',
+    en: 'This photograph is over 10 MB. Make it smaller and try again.',
   },
   FILE_TYPE_NOT_ALLOWED: {
     fr: 'Ce type de fichier n’est pas accepté. Acceptés : PNG, JPEG.',
@@ -272,23 +285,23 @@ export const visitRefusals = {
   },
   NOT_SENT: {
     fr: 'Soumettez d’abord le compte rendu à l’équipe : elle a le droit d’y répondre.',
-    en: 'Send the report to the team first: it has the right to answer.',
+    en: 'Send the report to the team first. It has the right to reply.',
   },
   REPLY_AWAITED: {
     fr: 'L’équipe n’a pas répondu et son délai court encore.',
-    en: 'The team has not answered and its period is still running.',
+    en: 'The team has not replied and its deadline has not passed.',
   },
   REPLY_EMPTY: {
-    fr: 'Écrivez votre réponse. Si vous n’avez rien à ajouter, dites-le en un mot.',
-    en: 'Write your reply. If you have nothing to add, say so in a word.',
+    fr: 'Saisissez votre réponse, même pour indiquer que vous n’avez rien à ajouter.',
+    en: 'Enter your reply, even if only to say that you have nothing to add.',
   },
-  REPLY_GIVEN: { fr: 'L’équipe a déjà répondu.', en: 'The team already answered.' },
-  REPLY_LATE: { fr: 'Le délai de réponse est passé.', en: 'The period to answer is over.' },
-  TOO_LONG: { fr: 'C’est trop long pour ce champ.', en: 'This is too long for this field.' },
+  REPLY_GIVEN: { fr: 'L’équipe a déjà répondu.', en: 'The team has already replied.' },
+  REPLY_LATE: { fr: 'Le délai de réponse est passé.', en: 'The reply deadline has passed.' },
+  TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
 } as const;
 
 /** The same, for forms, whose rules give their codes as plain texts. */
 export const visitFormRefusals: Readonly<Record<string, Said>> = {
   ...visitRefusals,
-  FILE_MISSING: { fr: 'Choisissez une photo.', en: 'Choose a photo.' },
+  FILE_MISSING: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
 };

@@ -17,7 +17,7 @@ story(
       version: '1',
       'observed-C1': 'Autre chose',
     });
-    assert.match(rewritten.text, /son texte ne change plus.*pas été envoyé : Autre chose/);
+    assert.match(rewritten.text, /ne peut plus être modifié.*pas été enregistré.*Autre chose/);
     assert.match(
       (await office.get(`${rehearsalDesk}/presentation`)).text,
       /Une visite sur place n’est pas terminée/,
@@ -28,8 +28,8 @@ story(
     lead = await world.enter('mandate/territory-lead');
     assert.match((await close('a-minute-early')).text, /son délai court encore/);
     world.at('2026-12-18T23:00:00Z');
-    const late = await lead.submit(form, 'Envoyer la réponse', { 'Sur l’ensemble': 'Trop tard' });
-    assert.match(late.text, /Le délai de réponse est passé.*pas été envoyé : Trop tard/);
+    const late = await lead.submit(form, 'Envoyer la réponse', { 'Réponse générale': 'Trop tard' });
+    assert.match(late.text, /Le délai de réponse est passé.*pas été enregistré.*Trop tard/);
     assert.match((await office.get(page.path)).text, /Le délai a pris fin le 18 décembre 2026, sans réponse/);
     assert.match((await close('on-the-hour')).text, /Compte rendu définitif/);
     assert.match((await close('closed-twice')).text, /Cette visite est terminée/);
@@ -45,11 +45,14 @@ story(
 story('the team replies once, by its lead, with words', async (world) => {
   const { lead, team } = await withDraft(world);
   const editor = await world.enter('mandate/territory-editor');
-  assert.match((await editor.get(team)).text, /Seul le responsable de la candidature envoie la réponse/);
+  assert.match(
+    (await editor.get(team)).text,
+    /Seul le responsable de la candidature peut envoyer la réponse/,
+  );
   assert.equal((await editor.post(team, { said: 'Oui', once: 'editor-reply' })).status, 403);
   const form = await lead.get(team);
-  assert.match((await lead.submit(form, 'Envoyer la réponse')).text, /Écrivez votre réponse/);
-  await lead.submit(form, 'Envoyer la réponse', { 'Sur l’ensemble': 'Rien à ajouter.' });
+  assert.match((await lead.submit(form, 'Envoyer la réponse')).text, /Saisissez votre réponse/);
+  await lead.submit(form, 'Envoyer la réponse', { 'Réponse générale': 'Rien à ajouter.' });
   const twice = await lead.post(team, { said: 'Encore', once: 'a-second-reply' });
   assert.match(twice.text, /L’équipe a déjà répondu/);
 });
@@ -64,7 +67,7 @@ story(
     assert.equal((await expert.get(team)).status, 404, 'a draft is between the office and the team');
     assert.equal((await state.get(team)).status, 404);
     assert.ok(!(await state.get(page.path)).text.includes('Douze entreprises'));
-    await lead.submit(await lead.get(team), 'Envoyer la réponse', { 'Sur l’ensemble': 'Merci.' });
+    await lead.submit(await lead.get(team), 'Envoyer la réponse', { 'Réponse générale': 'Merci.' });
     await office.submit(await office.get(page.path), 'Rendre le compte rendu définitif');
     for (const reader of [expert, state, lead, office])
       assert.match((await reader.get(team)).text, /Douze entreprises visitées/);
@@ -155,7 +158,7 @@ story('a report that changed since it was read is shown again before it is sent'
 
 story('a conclusion that is too long is given back whole, never cut', async (world) => {
   const { lead, office, page, team } = await withDraft(world);
-  await lead.submit(await lead.get(team), 'Envoyer la réponse', { 'Sur l’ensemble': 'Rien à ajouter.' });
+  await lead.submit(await lead.get(team), 'Envoyer la réponse', { 'Réponse générale': 'Rien à ajouter.' });
   const close = (conclusion: string) => office.post(`${page.path}/cloture`, { conclusion });
   const long = await close(`${'a'.repeat(5000)}z`);
   assert.equal(long.status, 422);

@@ -17,7 +17,7 @@ story(
     );
     assert.match(
       (await lead.get(`${rehearsalFile}/dossier`)).text,
-      /La Mission vient sur place Visite du 3 décembre/,
+      /Visites de la Mission Visite du 3 décembre/,
     );
     assert.match((await lead.get(team)).text, /le directeur de la Mission.*Ada Exemple/);
     const moved = await planVisit(office, page, { Heure: '10:15' });
@@ -57,7 +57,7 @@ story(
       'image/png',
     );
     const replied = await author.submit(draft, 'Envoyer la réponse', {
-      'Sur l’ensemble': 'Merci de la visite.',
+      'Réponse générale': 'Merci de la visite.',
       'À propos de « C1': 'Il y en avait treize.',
     });
     assert.match(replied.text, /Réponse de l’équipe Il y en avait treize/);
@@ -86,24 +86,24 @@ story(
     const empty = await office.submit(form, 'Prévoir la visite');
     assert.equal(empty.status, 422);
     for (const sentence of [
-      /le jour de la visite/,
-      /Donnez l’heure/,
-      /un lieu au moins/,
-      /qui vient pour/,
-      /qui reçoit/,
-      /un critère au moins/,
+      /Saisissez la date de la visite/,
+      /Saisissez l’heure/,
+      /au moins un lieu/,
+      /participants de la Mission/,
+      /participants de l’équipe/,
+      /au moins un critère/,
     ])
       assert.match(empty.text, sentence);
-    assert.match((await planVisit(office, form, { Jour: '2026-11-22' })).text, /Ce jour est passé/);
+    assert.match((await planVisit(office, form, { Date: '2026-11-22' })).text, /Cette date est déjà passée/);
     assert.match(
-      (await planVisit(office, form, { Jour: '2027-03-28', Heure: '02:30' })).text,
-      /Donnez l’heure/,
+      (await planVisit(office, form, { Date: '2027-03-28', Heure: '02:30' })).text,
+      /Saisissez l’heure/,
     );
 
     await planVisit(office, page, { Heure: '11:00' });
     const stale = await planVisit(office, page, { Heure: '12:00' });
     assert.equal(stale.status, 422);
-    assert.match(stale.text, /Quelqu’un a changé le plan entre-temps/);
+    assert.match(stale.text, /Quelqu’un a modifié le programme entre-temps/);
     assert.match(stale.text, /à 11:00/);
     assert.match((await planVisit(office, stale, { Heure: '12:00' })).text, /à 12:00/);
 
@@ -116,7 +116,7 @@ story(
     const again = await eve.get(page.path);
     world.at('2026-12-02T23:00:00Z');
     const late = await planVisit(eve, again, { Heure: '14:00' });
-    assert.match(late.text, /Le jour est venu : le plan ne change plus/);
+    assert.match(late.text, /Le programme ne peut plus être modifié/);
 
     const cancelled = await eve.submit(await eve.get(page.path), 'Annuler la visite');
     assert.match(cancelled.text, /Annulée/);
@@ -145,7 +145,7 @@ story(
     assert.match(merged.body, /Vu par la première[\s\S]*Vu par le second/);
     const clash = await save(both, { 'C1.': 'Vu autrement' });
     assert.equal(clash.status, 409);
-    assert.match(clash.text, /Quelqu’un a changé les mêmes mots.*Vu par la première/);
+    assert.match(clash.text, /Quelqu’un a modifié le même texte.*Vu par la première/);
     const kept = await save(clash, {});
     assert.equal(kept.status, 200);
     assert.match(kept.body, /Vu autrement/);
@@ -164,19 +164,19 @@ story(
     const office = await world.enter('mandate/programme-office');
     const blank = await office.submit(await office.get(page.path), 'Envoyer à l’équipe');
     assert.equal(blank.status, 422);
-    assert.match(blank.text, /Dites qui était là.*Écrivez une observation/);
+    assert.match(blank.text, /Saisissez les participants.*Saisissez au moins une observation/);
     const half = await office.submit(blank, 'Enregistrer le compte rendu', {
       'Ce que dit le dossier': 'Dix',
     });
     assert.match(
       (await office.submit(half, 'Envoyer à l’équipe')).text,
-      /dites ce que dit le dossier et ce qui a été vu/,
+      /indiquez ce que dit le dossier et ce qui a été vu/,
     );
     const png = new File([sampleFiles.png], 'vue.png');
     const cases: [File, Record<string, string>, RegExp][] = [
-      [png, { taken: '2026-12-03' }, /Dites ce que montre la photographie/],
-      [png, { caption: 'Vue' }, /Donnez le jour de la photographie/],
-      [png, { taken: '2026-12-04', caption: 'Vue' }, /ne peut pas dater de demain/],
+      [png, { taken: '2026-12-03' }, /Saisissez une légende/],
+      [png, { caption: 'Vue' }, /Saisissez la date de la photographie/],
+      [png, { taken: '2026-12-04', caption: 'Vue' }, /ne peut pas être dans le futur/],
       [new File([], ''), { taken: '2026-12-03', caption: 'Vue' }, /Choisissez un fichier/],
       [new File([sampleFiles.pdf], 'vue.pdf'), {}, /Acceptés : PNG, JPEG/],
       [new File([sampleFiles.pdf], 'vue.png'), {}, /ne correspond pas à son extension/],
