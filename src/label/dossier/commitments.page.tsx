@@ -14,7 +14,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { DossierNav, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { findCandidature, pastSources } from '../candidatures/queries.ts';
 import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
 import { commitmentWords } from '../commitments/messages.ts';
@@ -120,10 +120,10 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
     title: w.title,
     crumbs: fileCrumbs(lang, slug, candidature.title),
     headers: { 'cache-control': 'private, no-store' },
+    tabs: dossierTabs(lang, slug),
     heading: { kicker: candidature.title[lang], lead: w.lead },
     body: (
       <>
-        <DossierNav visit={visit} slug={slug} />
         {commitments.length === 0 ? (
           <div class="empty">
             <h2>{w.none}</h2>

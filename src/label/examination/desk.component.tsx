@@ -1,15 +1,12 @@
 import type { VNode } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { SelectField } from '#kit/forms/fields.tsx';
-import type { FormState } from '#kit/http/form.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb, PageOptions } from '#kit/ui/page.tsx';
 import { PageHead, type Tab, Tabs } from '#kit/ui/page-head.tsx';
-import type { TeamMember } from '#people/public.ts';
 import type { FileNow } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { labelWords, stateNames, stateTones } from '../core/messages.ts';
-import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
+import { instructionWords } from '../core/office.messages.ts';
 import { type DeskRoom, roomsOf } from './desk-tabs.rules.ts';
 
 /** Where a file stands in one word, and whether it is a rehearsal. */
@@ -106,30 +103,4 @@ export function deskCrumbs(lang: Lang, file: FileNow): Crumb[] {
     { path: '/instruction', label: instructionWords.title[lang] },
     { path: `/instruction/${file.slug}`, label: file.title[lang] },
   ];
-}
-
-type ContactFieldProps = {
-  readonly visit: Visit;
-  readonly state: FormState;
-  readonly people: readonly TeamMember[];
-  readonly hint?: string;
-};
-
-/** Who follows a file: somebody of the office today, and nobody until somebody is chosen (LBL-08). */
-export function ContactField({ visit, state, people, hint }: ContactFieldProps) {
-  const w = inLang(instructionWords, visit.lang);
-  return (
-    <SelectField
-      name="contact"
-      label={w.contact}
-      {...(hint !== undefined && { hint })}
-      state={state}
-      sentences={inLang(instructionRefusals, visit.lang)}
-      width="medium"
-      choices={[
-        { value: '', label: w.chooseContact },
-        ...people.map((one) => ({ value: one.personId, label: one.name ?? w.erased })),
-      ]}
-    />
-  );
 }

@@ -13,7 +13,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { mayInvite } from '#people/public.ts';
-import { DossierNav, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
@@ -270,11 +270,11 @@ export async function showLetters(visit: Visit): Promise<Response> {
     title: w.title,
     crumbs: fileCrumbs(visit.lang, slug, candidature.title),
     headers: { 'cache-control': 'private, no-store', ...link?.headers },
+    tabs: dossierTabs(visit.lang, slug),
     heading: { kicker: candidature.title[visit.lang], lead: w.lead },
     body: (
       <>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}
-        <DossierNav visit={visit} slug={slug} />
         {link && (
           <Notice kind="success" title={w.linkOnce}>
             <p>

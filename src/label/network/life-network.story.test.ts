@@ -67,7 +67,7 @@ story(
     );
     assert.match(
       text,
-      /À venir.*Candidature autre Dernier jour pour renouveler le label.*dans 6 jours.*expire le lendemain/s,
+      /À venir.*Candidature autre Dernier jour pour renouveler le label.*dans 6 jours.*expire automatiquement le lendemain/s,
     );
     assert.equal((await (await world.enter('mandate/essai-lead')).get('/labels/echeances')).status, 403);
   },

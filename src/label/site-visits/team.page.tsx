@@ -11,7 +11,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
-import { DossierNav, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierTabs, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { labelPermissions } from '../core/permissions.ts';
@@ -118,6 +118,7 @@ export async function showTeamVisit(visit: Visit): Promise<Response> {
   const lead = may(viewer, labelPermissions, 'candidature.file', candidature.organisationId);
   return page(visit, {
     title,
+    tabs: reader === 'team' ? dossierTabs(lang, slug) : [],
     heading: {
       kicker: project[lang],
       details: (
@@ -130,7 +131,6 @@ export async function showTeamVisit(visit: Visit): Promise<Response> {
     headers: { 'cache-control': 'private, no-store' },
     body: (
       <>
-        {reader === 'team' && <DossierNav visit={visit} slug={slug} />}
         {site.state === 'sent' && draft && (
           <Notice
             kind={open.length === 0 ? 'warning' : 'info'}
