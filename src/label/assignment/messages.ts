@@ -82,6 +82,9 @@ export const assignmentWords = {
     en: 'Opinions already written are kept and no longer count.',
   },
   act: { fr: 'Action', en: 'Action' },
+} as const;
+
+export const assignmentRefusals = {
   PROPOSAL_CHANGED: {
     fr: 'Un conflit, un expert ou un choix a changé depuis : voici la nouvelle proposition, relisez-la.',
     en: 'A conflict, an expert or a choice changed since: here is the new proposal, read it again.',
@@ -100,5 +103,4 @@ export const assignmentWords = {
     fr: 'Ce dossier est déjà confié à cet expert : retirez-le-lui d’abord si vous voulez l’écarter.',
     en: 'This dossier is already entrusted to this expert: withdraw it first if you want to bar them.',
   },
-  PAIR_REQUIRED: { fr: 'Choisissez un expert et un dossier.', en: 'Choose an expert and a dossier.' },
 } as const;

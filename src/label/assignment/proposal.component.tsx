@@ -3,12 +3,14 @@ import { SelectField, TextField } from '#kit/forms/fields.tsx';
 import { untouched } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { proposalApproval } from './forms.page.ts';
 import { assignmentWords } from './messages.ts';
 import type { JuryToAssign, Proposal, ProposedPair, Terms } from './propose.rules.ts';
 
 interface Props {
   readonly visit: Visit;
-  readonly path: string;
+
   readonly jury: JuryToAssign;
   readonly terms: Terms;
   readonly proposal: Proposal;
@@ -17,16 +19,11 @@ interface Props {
 }
 
 /** Who would examine what, why each, and what is missing; then the one button that writes it. */
-export function ProposalSection({ visit, path, jury, terms, proposal, print }: Props) {
+export function ProposalSection({ visit, jury, terms, proposal, print }: Props) {
   const { lang } = visit;
   const w = inLang(assignmentWords, lang);
   if (!proposal.feasible)
-    return (
-      <div class="notice" data-kind="error" role="status">
-        <p class="notice-title">{w.impossible}</p>
-        <p>{proposal.why[lang]}</p>
-      </div>
-    );
+    return <Notice kind="error" role="status" title={w.impossible} text={proposal.why[lang]} />;
   const titles = new Map(jury.dossiers.map((one) => [one.id, one.title[lang]]));
   const isNew = proposal.pairs.some((one) => one.standing !== 'kept');
   return (
@@ -37,28 +34,17 @@ export function ProposalSection({ visit, path, jury, terms, proposal, print }: P
       </p>
       <p class="muted">{w.costs}</p>
       {proposal.groups.length > 1 && (
-        <div class="notice" data-kind="warning">
-          <p>{w.apart}</p>
+        <Notice kind="warning" text={w.apart}>
           <ul>
             {proposal.groups.map((group) => (
               <li key={group.dossiers[0]}>{group.dossiers.map((one) => titles.get(one)).join(', ')}</li>
             ))}
           </ul>
-        </div>
+        </Notice>
       )}
       <PairTable visit={visit} jury={jury} pairs={proposal.pairs} />
       {isNew ? (
-        <form class="stack" data-gap="small" method="post" action={visit.href(path)}>
-          {Object.entries({ ...termFields(terms), seen: print }).map(([name, value]) => (
-            <input key={name} type="hidden" name={name} value={value} />
-          ))}
-          <p>{w.applyMeans}</p>
-          <div>
-            <button class="button" type="submit">
-              {w.apply}
-            </button>
-          </div>
-        </form>
+        <proposalApproval.Form visit={visit} thing={{ ...termFields(terms), seen: print }} />
       ) : (
         <p>{w.allKept}</p>
       )}

@@ -1,5 +1,5 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -9,12 +9,13 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { holdCandidature, holdJury } from '../candidatures/locks.queries.ts';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
-import { mayKeepJury } from '../core/office.permissions.ts';
+import { mayKeepJury, officePermissions } from '../core/office.permissions.ts';
 import { type outsideAdviceRefusals, outsideAdviceWords } from '../core/outside-advice.messages.ts';
 import { signature } from '../core/permissions.ts';
 import { type CommitteeDossier, committeeDossiers } from '../jury/committee.queries.ts';
@@ -72,11 +73,11 @@ export async function writeAdvice(
     typed.act === 'give' ? contentOf(at, { session, dossier, candidature, text: typed.text }) : null;
   // Everybody reads the journal: that an advice is being written on this very candidature is not theirs to know.
   const subject = `label/advice/${dossier.placeId}`;
-  return record<JournalEvent, AdviceFault>(
-    ctx,
-    (event) => event,
-    async (tx) => {
-      await claimOnce(tx, typed.once, at);
+  return runAction<JournalEvent, AdviceFault>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: typed.once,
+    events: (event) => event,
+    work: async (tx) => {
       const version = typed.basedOn + 1;
       await storeVersion(tx, at, viewer, dossier, typed.text, version);
       if (content === null) return ok({ event: 'advice.written', subject, data: { version } });
@@ -85,8 +86,12 @@ export async function writeAdvice(
       await db
         .insertInto('label.advice')
         .values({
-          ...{ id: newId(at), session_candidature_id: dossier.placeId, version, sha256 },
-          ...{ content: JSON.stringify(content), ...signature(viewer, at) },
+          id: newId(at),
+          session_candidature_id: dossier.placeId,
+          version,
+          sha256,
+          content: JSON.stringify(content),
+          ...signature(viewer, at),
         })
         .execute();
       await db
@@ -100,13 +105,12 @@ export async function writeAdvice(
       if (!step.ok) return refuse<AdviceFault>({ field: null, code: 'LEFT_COMMITTEE' });
       return ok({ event: 'advice.given', subject, data: { sha256 } });
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       advice_version_once: { field: null, code: 'CHANGED_MEANWHILE' },
       ADVICE_FINAL: { field: null, code: 'ALREADY_FINAL' },
       advice_once: { field: null, code: 'ALREADY_FINAL' },
     },
-  );
+  });
 }
 
 async function storeVersion(
@@ -121,8 +125,12 @@ async function storeVersion(
     .withTables<CommitteeTables>()
     .insertInto('label.advice_version')
     .values({
-      ...{ session_candidature_id: placeId, version, outcome: text.outcome, synthesis: text.synthesis },
-      ...{ points: JSON.stringify(text.points), ...signature(viewer, at) },
+      session_candidature_id: placeId,
+      version,
+      outcome: text.outcome,
+      synthesis: text.synthesis,
+      points: JSON.stringify(text.points),
+      ...signature(viewer, at),
     })
     .execute();
 }
@@ -157,7 +165,10 @@ function decisionOf({ deliberation }: CommitteeDossier): AdviceDecision {
   const { quorum, counts, wording, slug, date: on } = made;
   const vote = made.outcome !== 'noted';
   return {
-    ...{ manner: vote ? 'vote' : 'consensus', on, deliberation: slug, wording },
+    manner: vote ? 'vote' : 'consensus',
+    on,
+    deliberation: slug,
+    wording,
     counts: vote
       ? { for: counts.for.value, against: counts.against.value, abstain: counts.abstain.value }
       : null,
@@ -197,11 +208,11 @@ export async function recordOutsideAdvice(
     read.object('heldOn', 'BEFORE_FILING', { day: civilDay(filed.at) });
   const checked = read.result(null);
   if (!checked.ok) return checked;
-  return record<null, Refusal>(
-    ctx,
-    { event: 'advice.given', subject: `label/candidature/${candidatureId}` },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<null, Refusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once,
+    events: { event: 'advice.given', subject: `label/candidature/${candidatureId}` },
+    work: async (tx) => {
       await holdJury(tx);
       await holdCandidature(tx, candidatureId);
       if (!(await takesOutsideAdvice({ db: readOnly(tx) }, slug)))
@@ -229,6 +240,5 @@ export async function recordOutsideAdvice(
         .execute();
       return ok(null);
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
-  );
+  });
 }

@@ -56,7 +56,6 @@ export const adviceWords = {
   unknown: { fr: 'non connu', en: 'not known' },
   // The text.
   outcome: { fr: 'Avis', en: 'Advice' },
-  choose: { fr: 'Choisir', en: 'Choose' },
   synthesis: { fr: 'Synthèse des débats', en: 'Synthesis of the debate' },
   synthesisHint: {
     fr: 'Ce que l’équipe candidate lira avec la décision. Aucun nom d’expert.',
@@ -81,7 +80,6 @@ export const adviceWords = {
   score: { fr: 'Note retenue, sur 100', en: 'Score kept, out of 100' },
   scoreKept: { fr: 'Note retenue', en: 'Score kept' },
   scoreOf: { fr: (n: number) => `${n} sur 100`, en: (n: number) => `${n} out of 100` },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   save: { fr: 'Enregistrer le projet', en: 'Save the draft' },
   give: { fr: 'Rendre l’avis, définitivement', en: 'Give the advice, for good' },
   giveHint: {
@@ -103,7 +101,9 @@ export const adviceWords = {
   call: { fr: 'Appel', en: 'Call' },
   carrier: { fr: 'Porteur', en: 'Carrier' },
   session: { fr: 'Session', en: 'Session' },
-  // Refusals.
+} as const;
+
+export const adviceRefusals = {
   OUTCOME_REQUIRED: { fr: 'Dites ce que le comité conseille.', en: 'Say what the committee advises.' },
   SYNTHESIS_REQUIRED: { fr: 'Écrivez la synthèse des débats.', en: 'Write the synthesis of the debate.' },
   REASON_REQUIRED: { fr: 'Donnez les motifs de ce critère.', en: 'Give the reasons for this criterion.' },

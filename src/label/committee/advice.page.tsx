@@ -1,16 +1,18 @@
 import { followedSubjects, insideReader } from '#council/public.ts';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { ErrorSummary, SelectField, TextArea, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { download, redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { hasRefusedForm, wasRefusedWith } from '#kit/forms/page-forms.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
+import { download } from '#kit/http/answers.ts';
+import type { FormState } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { eyesOf } from '../candidatures/access.page.ts';
 import { findCandidature } from '../candidatures/queries.ts';
@@ -25,7 +27,7 @@ import { reasonsFor } from '../scoring/results.queries.ts';
 import { expertScores } from '../scoring/reviews.queries.ts';
 import { writeAdvice } from './advice.actions.ts';
 import { AdviceDecided, AdviceRead, adviceDocument } from './advice.component.tsx';
-import { adviceWords, outcomeNames } from './advice.messages.ts';
+import { adviceRefusals, adviceWords, outcomeNames } from './advice.messages.ts';
 import {
   type AdviceDraft,
   type AdviceEyes,
@@ -36,92 +38,82 @@ import {
 import { adviceValues, firstValues, pointMax, readAdvice, synthesisMax } from './advice-form.rules.ts';
 import { hearingSaid, hearingTones } from './messages.ts';
 
-interface Props {
-  readonly visit: Visit;
-  readonly action: string;
+interface Writing {
+  readonly session: JurySession;
+  readonly dossier: CommitteeDossier;
+  readonly draft: AdviceDraft | null;
   readonly criteria: readonly CallCriterion[];
   readonly scores: ReadonlyMap<string, readonly number[]>;
-  /** The version that this form is based on. */
-  readonly version: number;
-  readonly state: FormState;
 }
 
-/** The advice being written: outcome, synthesis, then reasons and kept score for each criterion. */
-export function AdviceForm(props: Props) {
-  const { visit, state } = props;
-  const { lang } = visit;
-  const w = inLang(adviceWords, lang);
-  const shared = { state, sentences: w };
-  const outcomes = adviceOutcomes.map((value) => ({ value, label: outcomeNames[value][lang] }));
-  return (
-    <form class="form" method="post" action={visit.href(props.action)}>
-      <ErrorSummary lang={lang} state={state} sentences={w} />
-      <IdempotencyKey visit={visit} state={state} />
-      <input type="hidden" name="version" value={props.version} />
-      <SelectField
-        {...shared}
-        name="outcome"
-        label={w.outcome}
-        width="medium"
-        choices={[{ value: '', label: w.choose }, ...outcomes]}
-      />
-      <TextArea
-        {...shared}
-        name="synthesis"
-        label={w.synthesis}
-        hint={w.synthesisHint}
-        rows={10}
-        maxlength={synthesisMax}
-      />
-      {props.criteria.map((criterion) => (
-        <CriterionFields key={criterion.key} {...props} criterion={criterion} />
-      ))}
-      <div class="form-actions">
-        <button class="button" data-kind="secondary" type="submit" name="act" value="save">
-          {w.save}
-        </button>
-        <button class="button" type="submit" name="act" value="give">
-          {w.give}
-        </button>
-      </div>
-      <p class="field-hint">{w.giveHint}</p>
-    </form>
-  );
+async function writingOf({ ctx }: Visit, session: JurySession, dossier: CommitteeDossier): Promise<Writing> {
+  return {
+    session,
+    dossier,
+    draft: await adviceDraft(ctx, dossier.placeId),
+    criteria: found(await findCandidature(ctx, dossier.slug)).call.content.criteria,
+    scores: await expertScores(ctx, { sessionId: session.id, candidatureId: dossier.candidatureId }),
+  };
 }
 
-function CriterionFields({ visit, state, scores, criterion }: Props & { readonly criterion: CallCriterion }) {
-  const { lang } = visit;
+/** Saves a version of the draft, or makes it final. `first`: what a first draft starts from. */
+export const adviceForm = declareForm<Writing & { readonly first?: FormState['values'] }, string, unknown>({
+  load: async (visit) => {
+    const { session, dossier } = await adviceOfVisit(visit);
+    return writingOf(visit, session, dossier);
+  },
+  reloads: true,
+  form: ({ lang, path }, { draft, criteria, scores, first }) => {
+    const w = inLang(adviceWords, lang);
+    const choices = adviceOutcomes.map((value) => ({ value, label: outcomeNames[value][lang] }));
+    return {
+      path,
+      hidden: { version: String(draft?.version ?? 0) },
+      values: draft ? adviceValues(draft.text) : first,
+      questions: [
+        { kind: 'choice', name: 'outcome', label: w.outcome, width: 'medium', choices },
+        {
+          kind: 'long',
+          name: 'synthesis',
+          label: w.synthesis,
+          hint: w.synthesisHint,
+          lines: 10,
+          maxlength: synthesisMax,
+        },
+        ...criteria.map((one) => criterionQuestion(lang, one, scores.get(one.key) ?? [])),
+        { kind: 'note', name: 'final', label: w.giveHint },
+      ],
+      button: [
+        { label: w.save, name: 'act', value: 'save', kind: 'secondary' },
+        { label: w.give, name: 'act', value: 'give' },
+      ],
+    };
+  },
+  act: async ({ ctx, viewer }, { session, dossier, criteria }, { form, once }) => {
+    const keys = criteria.map((one) => one.key);
+    const read = readAdvice(form.text, keys);
+    if (!read.ok) return read;
+    const act = form.text('act') === 'give' ? 'give' : 'save';
+    return writeAdvice(ctx, viewer, { ...read.value, session: session.slug, slug: dossier.slug, act, once });
+  },
+  refusals: adviceRefusals,
+  back: ({ path }) => path,
+});
+
+function criterionQuestion(lang: Lang, { key, name }: CallCriterion, scores: readonly number[]): Question {
   const w = inLang(adviceWords, lang);
-  const { key, name } = criterion;
-  const given = scores.get(key) ?? [];
-  const gap = (given.at(-1) ?? 0) - (given[0] ?? 0);
-  const box = `arbitrate-${key}`;
-  return (
-    <fieldset class="stack" data-gap="small">
-      <legend class="panel-title">
-        <strong>
-          {key} {name[lang]}
-        </strong>
-      </legend>
-      <p class="muted">
-        {w.scores(given)} {gap > 0 && w.gap(gap)}
-      </p>
-      <TextArea
-        {...{ state, sentences: w, name: `reason-${key}`, label: w.reasonFor(key) }}
-        rows={4}
-        maxlength={pointMax}
-      />
-      <div class="choice">
-        <input type="checkbox" id={`f-${box}`} name={box} value="yes" checked={state.values[box] === 'yes'} />
-        <label for={`f-${box}`}>{w.arbitrate}</label>
-      </div>
-      <TextField
-        {...{ state, sentences: w, name: `score-${key}`, label: w.score, optional: w.optional }}
-        width="short"
-        inputmode="numeric"
-      />
-    </fieldset>
-  );
+  const gap = (scores.at(-1) ?? 0) - (scores[0] ?? 0);
+  return {
+    kind: 'group',
+    name: key,
+    label: `${key} ${name[lang]}`,
+    hint: gap > 0 ? `${w.scores(scores)} ${w.gap(gap)}` : w.scores(scores),
+    questions: [
+      { kind: 'long', name: `reason-${key}`, label: w.reasonFor(key), lines: 4, maxlength: pointMax },
+      { kind: 'tick', name: `arbitrate-${key}`, label: w.arbitrate },
+      { kind: 'number', name: `score-${key}`, label: w.score, optional: true },
+    ],
+  };
 }
 
 export type AdviceReader = 'office' | 'authority' | 'member' | 'team';
@@ -164,29 +156,6 @@ async function adviceEyes(ctx: Pick<Ctx, 'db'>, viewer: Viewer): Promise<AdviceE
   };
 }
 
-/** GET /jury/:session/avis/:slug: the advice on one dossier, written by the office, then read by those who may. */
-export const showAdvice: Screen = (visit) => draw(visit, null, 200);
-
-/** POST /jury/:session/avis/:slug: keeps a version of the draft, or gives the advice (T13). */
-export const postAdvice: Screen = async (visit) => {
-  const { session, dossier } = await adviceOfVisit(visit);
-  const form = await visit.form();
-  const refused = (faults: FormState['faults']) => draw(visit, { values: form.values, faults }, 422);
-  const criteria = await criteriaOf(visit, dossier);
-  const read = readAdvice(
-    form.text,
-    criteria.map((one) => one.key),
-  );
-  if (!read.ok) return refused(read.refusals);
-  const done = await writeAdvice(visit.ctx, visit.viewer, {
-    ...{ session: session.slug, slug: dossier.slug, ...read.value },
-    ...{ act: form.text('act') === 'give' ? 'give' : 'save', once: idempotencyKey(visit, form.text('once')) },
-  });
-  if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, visit.path);
-  return refused(done.refusals);
-};
-
 /** GET /jury/:session/avis/:slug/avis.pdf: the advice to hand to the applicant with the decision; « introuvable » before it is final. */
 export const downloadAdvice: Screen = async (visit) => {
   const { dossier } = await adviceOfVisit(visit);
@@ -195,11 +164,8 @@ export const downloadAdvice: Screen = async (visit) => {
   return download(bytes, `avis-${dossier.slug}.pdf`, 'application/pdf');
 };
 
-async function criteriaOf(visit: Visit, { slug }: CommitteeDossier): Promise<readonly CallCriterion[]> {
-  return found(await findCandidature(visit.ctx, slug)).call.content.criteria;
-}
-
-async function draw(visit: Visit, refused: FormState | null, status: number): Promise<Response> {
+/** GET /jury/:session/avis/:slug: the advice on one dossier, written by the office, then read by those who may. */
+export async function showAdvice(visit: Visit): Promise<Response> {
   const { lang, ctx } = visit;
   const w = inLang(adviceWords, lang);
   const { session, dossier, reader } = await adviceOfVisit(visit);
@@ -209,31 +175,30 @@ async function draw(visit: Visit, refused: FormState | null, status: number): Pr
   const before: Readonly<Record<AdviceReader, readonly Crumb[]>> = {
     office: [{ path: `/jury/${session.slug}/seance`, label: w.sitting }],
     authority: [{ path: `/decisions/${dossier.slug}`, label: decisionWords.title[lang] }],
-    ...{ member: [], team: [decision] },
+    member: [],
+    team: [decision],
   };
   return page(visit, {
     title: w.title,
-    status,
     headers: { 'cache-control': 'private, no-store' },
     crumbs: before[reader],
+    heading: {
+      kicker: dossier.title[lang],
+      lead: w.lead,
+      details: (
+        <p class="row">
+          <span class="badge" data-tone={given ? 'success' : 'todo'}>
+            {given ? w.final : w.inDraft}
+          </span>
+        </p>
+      ),
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{dossier.title[lang]}</p>
-          <h1>{w.title}</h1>
-          <p class="row">
-            <span class="badge" data-tone={given ? 'success' : 'todo'}>
-              {given ? w.final : w.inDraft}
-            </span>
-          </p>
-          <p class="lead">{w.lead}</p>
-        </header>
         {given ? (
           <>
-            {refused && (
-              <div class="notice" data-kind="error" role="alert">
-                <p>{w.ALREADY_FINAL}</p>
-              </div>
+            {hasRefusedForm(visit) && !wasRefusedWith(visit, 'ALREADY_FINAL') && (
+              <Notice kind="error" text={adviceRefusals.ALREADY_FINAL[lang]} />
             )}
             <AdviceRead visit={visit} text={given.content} />
             <AdviceDecided visit={visit} decision={given.content.decision} />
@@ -250,10 +215,9 @@ async function draw(visit: Visit, refused: FormState | null, status: number): Pr
           </>
         ) : (
           <Draft
-            {...{ visit, path, dossier, reader, refused }}
-            draft={reader === 'authority' ? null : await adviceDraft(ctx, dossier.placeId)}
-            criteria={await criteriaOf(visit, dossier)}
-            scores={await expertScores(ctx, { sessionId: session.id, candidatureId: dossier.candidatureId })}
+            visit={visit}
+            reader={reader}
+            writing={await writingOf(visit, session, dossier)}
             first={
               reader === 'office' ? firstValues(await reasonsFor(ctx.db, dossier.candidatureId), lang) : {}
             }
@@ -266,19 +230,15 @@ async function draw(visit: Visit, refused: FormState | null, status: number): Pr
 
 interface DraftProps {
   readonly visit: Visit;
-  readonly path: string;
-  readonly dossier: CommitteeDossier;
   readonly reader: AdviceReader;
-  readonly refused: FormState | null;
-  readonly draft: AdviceDraft | null;
-  readonly criteria: readonly CallCriterion[];
-  readonly scores: ReadonlyMap<string, readonly number[]>;
+  readonly writing: Writing;
   /** What a first draft starts from: the reasons of the experts, criterion by criterion. */
   readonly first: FormState['values'];
 }
 
 /** Before it is final: the office writes, the members who may take part read what is written, the authority waits. */
-function Draft({ visit, path, dossier, reader, refused, draft, criteria, scores, first }: DraftProps) {
+function Draft({ visit, reader, writing, first }: DraftProps) {
+  const { dossier, draft, criteria } = writing;
   const { lang } = visit;
   const w = inLang(adviceWords, lang);
   const named = draft && {
@@ -288,7 +248,7 @@ function Draft({ visit, path, dossier, reader, refused, draft, criteria, scores,
       name: criteria.find((one) => one.key === point.criterion)?.name ?? { fr: '', en: '' },
     })),
   };
-  const clash = refused?.faults.some((one) => one.code === 'CHANGED_MEANWHILE');
+  const clash = wasRefusedWith(visit, 'CHANGED_MEANWHILE');
   if (reader === 'authority' || (reader !== 'office' && named === null))
     return (
       <div class="empty">
@@ -296,7 +256,6 @@ function Draft({ visit, path, dossier, reader, refused, draft, criteria, scores,
         <p>{w.notGivenHint}</p>
       </div>
     );
-  const state = refused ?? { ...untouched, values: draft ? adviceValues(draft.text) : first };
   return (
     <>
       <dl class="facts">
@@ -317,9 +276,7 @@ function Draft({ visit, path, dossier, reader, refused, draft, criteria, scores,
           <AdviceRead visit={visit} text={named} />
         </details>
       )}
-      {reader === 'office' && (
-        <AdviceForm {...{ visit, criteria, scores, state, action: path, version: draft?.version ?? 0 }} />
-      )}
+      {reader === 'office' && <adviceForm.Form visit={visit} thing={{ ...writing, first }} />}
     </>
   );
 }

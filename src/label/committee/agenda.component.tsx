@@ -1,15 +1,13 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { ErrorSummary, SelectField, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import type { FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { stateNames } from '../core/messages.ts';
 import type { CommitteeDossier } from '../jury/committee.queries.ts';
 import type { JurySession } from '../jury/sessions.queries.ts';
-import { committeeWords, hearingSaid, hearingTones } from './messages.ts';
+import { committeeRefusals, committeeWords, hearingSaid, hearingTones } from './messages.ts';
 import type { PlannedSession } from './session.queries.ts';
 import type { PlannedItem } from './session-order.rules.ts';
 
@@ -99,58 +97,32 @@ export function SittingPanel({ visit, dossiers }: Omit<SessionHearingsProps, 'se
   );
 }
 
-interface SessionOrderProps {
+interface OrderProps {
   readonly visit: Visit;
-  readonly session: JurySession;
-  /** The committee that would hear them, by its address. */
-  readonly committee: string;
   readonly planned: PlannedSession;
   /** The names of those who sit, by person. */
   readonly nameOf: (personId: string) => string;
-  /** A sitting is being prepared already: its day and its place are changed there. */
-  readonly drafted: 'yes' | 'no';
-  readonly state: FormState;
 }
 
-/** The dossiers in the order that moves members the least, why, and the form that puts them on a sitting. */
-export function SessionOrder(props: SessionOrderProps) {
-  const { visit, session, planned, state, drafted } = props;
-  const { lang } = visit;
-  const w = inLang(committeeWords, lang);
-  const { order, items } = planned.plan;
-  const path = visit.href(`/jury/${session.slug}/seance`);
-  if (items.length === 0)
-    return (
-      <div class="empty">
-        <h2>{w.orderNone}</h2>
-        <p>{w.orderNoneHint}</p>
-      </div>
-    );
+/** The dossiers in the order that moves members the least, and why. */
+export function SessionOrder(props: OrderProps): VNode {
+  const w = inLang(committeeWords, props.visit.lang);
+  const { order, items } = props.planned.plan;
   return (
-    <section class="stack" aria-labelledby="order">
+    <>
       <h2 id="order">{w.order}</h2>
       {items.length > 1 && (
         <p>
           {w.why(order.changes, order.alphabetical)} {order.method === 'exact' ? w.exact : w.searched}
         </p>
       )}
-      {isOtherOrder(planned) && <p>{w.otherOrder}</p>}
-      <form class="stack" method="post" action={path}>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
-        <IdempotencyKey visit={visit} state={state} />
-        <input type="hidden" name="comite" value={props.committee} />
-        <ol class="agenda">
-          {items.map((item) => (
-            <OrderLine key={item.slug} {...props} item={item} />
-          ))}
-        </ol>
-        {items.length > 1 && <Pins {...props} />}
-        {drafted === 'no' && <PlanFields {...props} />}
-        <button class="button" type="submit">
-          {drafted === 'no' ? w.put : w.putAgain}
-        </button>
-      </form>
-    </section>
+      {isOtherOrder(props.planned) && <p>{w.otherOrder}</p>}
+      <ol class="agenda">
+        {items.map((item) => (
+          <OrderLine key={item.slug} {...props} item={item} />
+        ))}
+      </ol>
+    </>
   );
 }
 
@@ -164,7 +136,7 @@ function isOtherOrder({ plan, toPlace }: PlannedSession): boolean {
   return known.some((rank, index) => index > 0 && rank < (known[index - 1] ?? 0));
 }
 
-function OrderLine({ visit, planned, nameOf, item }: SessionOrderProps & { readonly item: PlannedItem }) {
+function OrderLine({ visit, planned, nameOf, item }: OrderProps & { readonly item: PlannedItem }) {
   const { lang } = visit;
   const w = inLang(committeeWords, lang);
   const dossier = planned.toPlace.find((one) => one.slug === item.slug);
@@ -191,63 +163,9 @@ function OrderLine({ visit, planned, nameOf, item }: SessionOrderProps & { reado
       </p>
       {short && (
         <span class="badge" data-tone="error">
-          {w.QUORUM_OUT_OF_REACH}
+          {committeeRefusals.QUORUM_OUT_OF_REACH[lang]}
         </span>
       )}
     </li>
-  );
-}
-
-function Pins({ visit, planned, state }: SessionOrderProps) {
-  const { lang } = visit;
-  const w = inLang(committeeWords, lang);
-  const typed = Object.entries(state.values).some(([name, text]) => name.startsWith('pin-') && text !== '');
-  return (
-    <details open={typed}>
-      <summary>{w.pins}</summary>
-      <div class="stack">
-        <p class="field-hint">{w.pinsHint}</p>
-        {planned.toPlace.map((one) => (
-          <TextField
-            key={one.slug}
-            {...{ state, sentences: w, name: `pin-${one.slug}`, label: one.title[lang] }}
-            width="short"
-            inputmode="numeric"
-          />
-        ))}
-        {/* The same form, asked instead of sent: nothing is written. */}
-        <button class="button" data-kind="secondary" type="submit" formmethod="get">
-          {w.reorder}
-        </button>
-      </div>
-    </details>
-  );
-}
-
-function PlanFields({ visit, session, planned, state }: SessionOrderProps) {
-  const w = inLang(committeeWords, visit.lang);
-  const shared = { state, sentences: w };
-  // The day of the session is that of its first sitting.
-  const day = planned.toPlace.some((one) => one.agenda !== null) ? null : session.sitsOn;
-  return (
-    <fieldset class="stack">
-      <legend>
-        <h3>{w.whenWhere}</h3>
-      </legend>
-      <TextField {...shared} name="day" label={w.day} type="date" width="medium" value={day ?? ''} />
-      <TextField {...shared} name="hour" label={w.hour} hint={w.hourHint} width="short" />
-      <SelectField
-        {...shared}
-        name="venue"
-        label={w.venue}
-        width="medium"
-        value="hall"
-        choices={[
-          { value: 'hall', label: w.hall },
-          { value: 'video', label: w.video },
-        ]}
-      />
-      <TextField {...shared} name="place" label={w.place} maxlength={300} />
-    </fieldset>
   );
 }

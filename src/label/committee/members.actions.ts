@@ -1,16 +1,17 @@
 import { readNewAssembly } from '#council/public.ts';
 import { seatMembers, storeAssembly } from '#council/writes.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { endMandates, openMandate } from '#people/writes.ts';
-import { mayKeepJury } from '../core/office.permissions.ts';
+import { mayKeepJury, officePermissions } from '../core/office.permissions.ts';
 import { findSessionCommittee } from '../jury/committee.queries.ts';
 import { findSession } from '../jury/sessions.queries.ts';
 import { committeeWords } from './messages.ts';
@@ -48,11 +49,11 @@ export async function constituteCommittee(
   const at = ctx.now();
   const id = newId(at);
   const startsOn = civilDay(at);
-  return record<readonly JournalEvent[], Fault>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      await claimOnce(tx, typed.once, at);
+  return runAction<readonly JournalEvent[], Fault>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: typed.once,
+    events: (events) => events,
+    work: async (tx) => {
       await storeAssembly(tx, { ...read.value, id, organisation, openTo: 'members' });
       const standing = session.standing === 'rehearsal' ? 'fictitious' : 'real';
       const personIds = [...new Set(experts.map((one) => one.personId))];
@@ -73,12 +74,11 @@ export async function constituteCommittee(
       const data = { organisation: organisation.id, seats, profile, source: { ...source } };
       return ok([{ event: 'assembly.created', subject: `council/assembly/${id}`, data }, ...seated]);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       assembly_of_organisation_once: { field: null, code: 'COMMITTEE_EXISTS' },
       assembly_slug_key: { field: null, code: 'COMMITTEE_EXISTS' },
     },
-  );
+  });
 }
 
 /** What the form does not ask: the committee has the name of its organisation, one college, and everybody's majority. */
@@ -113,11 +113,11 @@ export async function keepCommittee(
   const today = civilDay(at);
   const grantedBy = present(viewer.acting, 'the office acts under a mandate').id;
   const held = { organisationId: organisation.id, startsOn: today, grantedBy };
-  return record<readonly JournalEvent[], Fault>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<readonly JournalEvent[], Fault>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: given.once,
+    events: (events) => events,
+    work: async (tx) => {
       const standing = session.standing === 'rehearsal' ? 'fictitious' : 'real';
       const group = { name: committeeWords.group.fr, standing } as const;
       const seating = { assemblyId: assembly.assemblyId, group, personIds: newcomers, startsOn: today };
@@ -138,10 +138,9 @@ export async function keepCommittee(
       const kept = { event: 'committee.kept', subject: `council/assembly/${assembly.assemblyId}` };
       return ok([kept, ...seated]);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       seat_person_once: { field: null, code: 'ALREADY_DONE' },
       SEAT_OVER_COUNT: { field: null, code: 'SEATS_TOO_FEW' },
     },
-  );
+  });
 }

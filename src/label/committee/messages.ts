@@ -46,7 +46,6 @@ export const committeeWords = {
     fr: 'Un expert qu’aucun dossier de la session n’écarte : il tient la séance et proclame chaque résultat.',
     en: 'An expert whom no dossier of the session keeps out: they conduct the sitting and proclaim each result.',
   },
-  choose: { fr: 'Choisir', en: 'Choose' },
   seats: { fr: 'Nombre de sièges', en: 'Number of seats' },
   quorum: { fr: 'Quorum', en: 'Quorum' },
   castingVote: { fr: 'À égalité des voix', en: 'At a tie' },
@@ -173,7 +172,9 @@ export const committeeWords = {
   noAdvice: { fr: 'pas encore', en: 'not yet' },
   readAdvice: { fr: 'Lire l’avis', en: 'Read the advice' },
   on: { fr: (title: string) => ` sur ${title}`, en: (title: string) => ` on ${title}` },
-  // Refusals.
+} as const;
+
+export const committeeRefusals = {
   NO_EXPERT: {
     fr: 'Aucun expert n’a encore accepté : le comité n’a personne à faire siéger.',
     en: 'No expert accepted yet: the committee has nobody to seat.',

@@ -1,9 +1,10 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { assert, ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly } from '#kit/db/database.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { lastDeposit } from '../candidatures/deposits.queries.ts';
 import { holdFile } from '../candidatures/locks.queries.ts';
@@ -12,11 +13,11 @@ import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
 import { instructionMail } from '../core/mail.messages.ts';
 import { instructionWords } from '../core/office.messages.ts';
-import { mayInstruct } from '../core/office.permissions.ts';
+import { mayInstruct, officePermissions } from '../core/office.permissions.ts';
 import { type ProposalRefusal, proposalRefusals } from '../model/request-life.rules.ts';
 import { openVisits } from '../site-visits/queries.ts';
 
-type Refusal = ProposalRefusal | 'NEWER_VERSION' | 'ALREADY_DONE';
+type Refusal = ProposalRefusal | 'NEWER_VERSION';
 
 /**
  * T11: puts the project before the jury. What the jury reads is frozen: the last version filed, whose number the step keeps, and
@@ -26,15 +27,19 @@ export async function proposeCandidature(
   ctx: Ctx,
   viewer: Viewer,
   input: { slug: string; seen: string; once: string; linkTo: (path: string) => string },
-): Promise<Result<{ deposit: number }, Refusal>> {
+): Promise<Result<{ deposit: number }, Refusal | Repeated>> {
   if (!mayInstruct(viewer)) throw new Stop('NOT_FOUND');
   const { id, slug } = found(await fileOnDesk(ctx, input.slug));
   const at = ctx.now();
-  return record<{ deposit: number }, Refusal>(
-    ctx,
-    (data) => ({ event: 'candidature.proposed', subject: `label/candidature/${id}`, data: { ...data } }),
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<{ deposit: number }, Refusal>(ctx, {
+    allowed: hidden(officePermissions, 'instruction.keep'),
+    once: input.once,
+    events: (data) => ({
+      event: 'candidature.proposed',
+      subject: `label/candidature/${id}`,
+      data: { ...data },
+    }),
+    work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const deposit = await lastDeposit({ db: readOnly(tx) }, id);
       const visits = await openVisits({ db: readOnly(tx) }, id);
@@ -44,7 +49,9 @@ export async function proposeCandidature(
       if (String(deposit) !== input.seen) return refuse('NEWER_VERSION');
       const { fr, en } = instructionWords.proposedBasis;
       const step = await takeStep(tx, at, viewer, {
-        ...{ candidatureId: id, event: 'proposed', details: { deposit } },
+        candidatureId: id,
+        event: 'proposed',
+        details: { deposit },
         basis: { fr: fr(deposit), en: en(deposit) },
       });
       assert(step.ok, 'a file held since it was decided is still in co-construction');
@@ -52,6 +59,5 @@ export async function proposeCandidature(
       await tellTeam(tx, at, file, instructionMail('proposed', file.title, link));
       return ok({ deposit });
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }

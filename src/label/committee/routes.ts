@@ -1,15 +1,11 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, hidden, signedIn, those } from '#kit/http/route-line.ts';
 import { officePermissions } from '../core/office.permissions.ts';
-import { downloadAdvice, postAdvice, showAdvice } from './advice.page.tsx';
+import { adviceForm, downloadAdvice, showAdvice } from './advice.page.tsx';
 import { outsideAdviceForm } from './outside-advice.page.ts';
-import { postProposal, showProposal } from './proposal.page.tsx';
-import {
-  postCommittee,
-  postKnownConflicts,
-  postSittingAgenda,
-  showCommitteeSitting,
-} from './sitting.page.tsx';
+import { proposal, showProposal } from './proposal.page.tsx';
+import { showCommitteeSitting } from './sitting.page.tsx';
+import { agendaForm, committeeForm, conflictNoting } from './sitting-forms.page.tsx';
 
 const instructionKeep = hidden(officePermissions, 'instruction.keep');
 const juryKeep = those(officePermissions, 'jury.keep');
@@ -17,12 +13,12 @@ const juryKeep = those(officePermissions, 'jury.keep');
 export const committeeRoutes: readonly Route[] = [
   ...form('/instruction/:slug/avis', instructionKeep, outsideAdviceForm),
   at('GET', '/instruction/:slug/presentation', hidden(officePermissions, 'instruction.read'), showProposal),
-  at('POST', '/instruction/:slug/presentation', instructionKeep, postProposal),
+  at('POST', '/instruction/:slug/presentation', instructionKeep, proposal.postOn(showProposal)),
   at('GET', '/jury/:session/seance', juryKeep, showCommitteeSitting),
-  at('POST', '/jury/:session/seance', juryKeep, postSittingAgenda),
-  at('POST', '/jury/:session/seance/comite', juryKeep, postCommittee),
-  at('POST', '/jury/:session/seance/deports', juryKeep, postKnownConflicts),
+  at('POST', '/jury/:session/seance', juryKeep, agendaForm.postOn(showCommitteeSitting)),
+  at('POST', '/jury/:session/seance/comite', juryKeep, committeeForm.postOn(showCommitteeSitting)),
+  at('POST', '/jury/:session/seance/deports', juryKeep, conflictNoting.postOn(showCommitteeSitting)),
   at('GET', '/jury/:session/avis/:slug', signedIn(), showAdvice),
-  at('POST', '/jury/:session/avis/:slug', juryKeep, postAdvice),
+  at('POST', '/jury/:session/avis/:slug', juryKeep, adviceForm.postOn(showAdvice)),
   at('GET', '/jury/:session/avis/:slug/avis.pdf', signedIn(), downloadAdvice),
 ];

@@ -1,7 +1,7 @@
 import { planFaults } from '#council/public.ts';
 import { type AgendaItem, draftAgenda, noteKnownInterests } from '#council/writes.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -9,12 +9,13 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { hidden } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { teamOf } from '#people/public.ts';
 import { holdJury } from '../candidatures/locks.queries.ts';
 import { teamMemberIds } from '../candidatures/membership.queries.ts';
 import { takeStep } from '../candidatures/steps.actions.ts';
-import { mayKeepJury } from '../core/office.permissions.ts';
+import { mayKeepJury, officePermissions } from '../core/office.permissions.ts';
 import {
   type CommitteeDossier,
   committeeDossiers,
@@ -72,19 +73,26 @@ export async function putOnSitting(
   }
   if (!assembly || faults.length > 0) return refuse(...faults);
   const ordered = plan.items.flatMap((item) => toPlace.find((one) => one.slug === item.slug) ?? []);
-  return record<readonly JournalEvent[], Fault>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      await claimOnce(tx, typed.once, at);
+  return runAction<readonly JournalEvent[], Fault>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: typed.once,
+    events: (events) => events,
+    work: async (tx) => {
       await holdJury(tx);
       const sitting = await draftAgenda(
         tx,
         {
-          ...{ assemblyId: assembly.assemblyId, draft, items: ordered.map(itemOf) },
+          assemblyId: assembly.assemblyId,
+          draft,
+          items: ordered.map(itemOf),
           plan: {
-            ...{ titleFr: session.title.fr, titleEn: session.title.en, plannedAt, venue, place },
-            ...{ notice: 'first', urgencyReason: null },
+            titleFr: session.title.fr,
+            titleEn: session.title.en,
+            plannedAt,
+            venue,
+            place,
+            notice: 'first',
+            urgencyReason: null,
           },
         },
         at,
@@ -106,19 +114,19 @@ export async function putOnSitting(
         })),
       ]);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       AGENDA_FROZEN: { field: null, code: 'AGENDA_FROZEN' },
       sitting_slug_key: { field: null, code: 'AGENDA_FROZEN' },
     },
-  );
+  });
 }
 
 /** The note says where to read, never what: it goes to every member, those kept out included. */
 function itemOf({ candidatureId, title }: CommitteeDossier): AgendaItem {
   return {
     subject: subjectOf(candidatureId),
-    ...{ titleFr: title.fr, titleEn: title.en },
+    titleFr: title.fr,
+    titleEn: title.en,
     object: agendaWords.question.fr(title.fr),
     note: agendaWords.note.fr,
   };
@@ -161,11 +169,11 @@ export async function noteConflicts(
   const unnoted = unnotedConflicts(dossiers, await findSessionCommittee(ctx, session.id, dossiers));
   const bySitting = Map.groupBy(unnoted, (one) => one.dossier.agenda?.sitting.id ?? '');
   const at = ctx.now();
-  return record<readonly JournalEvent[], Fault>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<readonly JournalEvent[], Fault>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once: given.once,
+    events: (events) => events,
+    work: async (tx) => {
       for (const [sittingId, known] of bySitting) {
         const interests = known.map(({ dossier, personId }) => ({
           subject: subjectOf(dossier.candidatureId),
@@ -177,6 +185,5 @@ export async function noteConflicts(
         [...bySitting.keys()].map((id) => ({ event: 'interest.declared', subject: `council/sitting/${id}` })),
       );
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
-  );
+  });
 }

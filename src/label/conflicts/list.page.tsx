@@ -1,25 +1,24 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { ErrorSummary, TextArea } from '#kit/forms/fields.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { ReasonAct } from '../core/forms.component.tsx';
 import { idIn } from '../core/id-param.page.ts';
 import { recomputeConflicts } from '../jury/conflict-refresh.actions.ts';
-import { reasonFaults } from '../jury/declaration-form.rules.ts';
 import { groundNames, originNames } from '../jury/find-conflicts.rules.ts';
 import { candidatureIdentities } from '../jury/identities.queries.ts';
 import type { ActiveConflict } from '../jury/jury.queries.ts';
 import { juryRefusals, juryWords } from '../jury/messages.ts';
+import { reasonForm } from '../jury/reason-form.page.ts';
 import { type SessionDesk, sessionDesk } from '../jury/session-detail.queries.ts';
 import { findSession } from '../jury/sessions.queries.ts';
 import { imposeConflict, liftConflict } from './actions.ts';
-import { conflictWords } from './messages.ts';
-import { PairChoice } from './pair-choice.component.tsx';
+import { conflictRefusals, conflictWords } from './messages.ts';
+import { type PairChoices, pairFaults, pairQuestions } from './pair-form.page.ts';
 import { unmetDeclarations } from './queries.ts';
 
 /** The conflicts in force on a session's dossiers, each with its proof. `path`: `/jury/:session/conflits`. */
@@ -44,12 +43,10 @@ export function ConflictTable({ visit, path, desk }: { visit: Visit; path: strin
           head: w.act,
           text: true,
           cell: (one) => (
-            <ReasonAct
+            <conflictLifting.Form
               visit={visit}
-              id={one.id}
-              action={`${path}/${one.id}/fin`}
-              words={{ open: w.lift, means: w.liftMeans, reason: w.reason, act: w.liftNow }}
-              of={`${names.get(one.expertId) ?? '–'}, ${titles.get(one.candidatureId) ?? ''}`}
+              thing={{ path: `${path}/${one.id}/fin` }}
+              about={`${names.get(one.expertId) ?? '–'}, ${titles.get(one.candidatureId) ?? ''}`}
             />
           ),
         },
@@ -65,74 +62,75 @@ function saidReason({ origin, ground, reason }: ActiveConflict, lang: 'fr' | 'en
 
 const pathOf = (visit: Visit) => `/jury/${visit.params['session']}/conflits`;
 
+/** Adds a conflict that neither the expert nor the applicant can remove. */
+export const conflictEntry = declareForm<PairChoices, string, unknown>({
+  load: async ({ ctx, params }) => {
+    const session = found(await findSession(ctx, params['session'] ?? ''));
+    return choicesOf(await sessionDesk(ctx, session.id));
+  },
+  form: (visit, choices) => {
+    const w = inLang(conflictWords, visit.lang);
+    return {
+      path: pathOf(visit),
+      intro: w.imposeLead,
+      questions: [...pairQuestions(visit.lang, choices), { kind: 'long', name: 'reason', label: w.reason }],
+      button: { label: w.imposeNow, kind: 'danger' },
+    };
+  },
+  act: async ({ ctx, viewer, params }, _choices, { form }) => {
+    const faults = pairFaults(form);
+    if (faults.length > 0) return refuse(...faults);
+    await imposeConflict(ctx, viewer, {
+      session: params['session'] ?? '',
+      expertId: idIn(form.text('expert')),
+      candidatureId: idIn(form.text('dossier')),
+      reason: form.text('reason'),
+    });
+    return ok(null);
+  },
+  refusals: { ...juryRefusals, ...conflictRefusals },
+  back: pathOf,
+});
+
+export const conflictSearch = declareForm({
+  load: () => null,
+  form: (visit) => ({
+    path: `${pathOf(visit)}/recherche`,
+    intro: conflictWords.recomputeMeans[visit.lang],
+    button: { label: conflictWords.recompute[visit.lang], kind: 'secondary' },
+  }),
+  act: async ({ ctx, viewer }) => ok(await recomputeConflicts(ctx, viewer)),
+  refusals: {},
+  back: pathOf,
+});
+
+export const conflictLifting = reasonForm({
+  words: { folded: conflictWords.lift, intro: conflictWords.liftMeans, button: conflictWords.liftNow },
+  act: ({ ctx, viewer, params }, reason) =>
+    liftConflict(ctx, viewer, { session: params['session'] ?? '', conflictId: idIn(params['id']), reason }),
+  refusals: conflictRefusals,
+  back: pathOf,
+});
+
 /** GET /jury/:session/conflits: who may not examine what, and why. */
-export const showConflicts: Screen = (visit) => draw(visit, untouched);
-
-/** POST /jury/:session/conflits: imposes one, which neither side can remove (JRY-08). */
-export const postConflict: Screen = async (visit) => {
-  const form = await visit.form();
-  const [expert, dossier, reason] = [form.text('expert'), form.text('dossier'), form.text('reason')];
-  const faults = reasonFaults(reason);
-  if (expert === '' || dossier === '') faults.unshift({ field: 'expert', code: 'PAIR_REQUIRED' });
-  if (faults.length > 0) return draw(visit, { values: form.values, faults });
-  await imposeConflict(visit.ctx, visit.viewer, {
-    session: visit.params['session'] ?? '',
-    expertId: idIn(expert),
-    candidatureId: idIn(dossier),
-    reason,
-  });
-  return redirect(visit, pathOf(visit));
-};
-
-/** POST /jury/:session/conflits/recherche: looks again, everywhere. */
-export const postConflictSearch: Screen = async (visit) => {
-  await recomputeConflicts(visit.ctx, visit.viewer);
-  return redirect(visit, pathOf(visit));
-};
-
-/** POST /jury/:session/conflits/:id/fin: lifts one, with a reason. */
-export const postConflictEnd: Screen = async (visit) => {
-  const reason = (await visit.form()).text('reason');
-  const whole = (codes: readonly string[]) =>
-    draw(visit, { values: {}, faults: codes.map((code) => ({ field: null, code })) });
-  const faults = reasonFaults(reason);
-  if (faults.length > 0) return whole(faults.map((one) => one.code));
-  const done = await liftConflict(visit.ctx, visit.viewer, {
-    session: visit.params['session'] ?? '',
-    conflictId: idIn(visit.params['id']),
-    reason,
-  });
-  return done.ok ? redirect(visit, pathOf(visit)) : whole(done.refusals);
-};
-
-async function draw(visit: Visit, state: FormState): Promise<Response> {
+export async function showConflicts(visit: Visit): Promise<Response> {
   const { lang } = visit;
   const w = inLang(conflictWords, lang);
   const session = found(await findSession(visit.ctx, visit.params['session'] ?? ''));
   const desk = await sessionDesk(visit.ctx, session.id);
   const path = pathOf(visit);
   const unknown = await unknownDossiers(visit, desk);
-  const sentences = { ...inLang(juryRefusals, lang), ...w };
   return page(visit, {
     title: w.title,
-    status: state.faults.length > 0 ? 422 : 200,
     crumbs: [
       { path: '/jury', label: juryWords.sessions[lang] },
       { path: `/jury/${session.slug}`, label: session.title[lang] },
     ],
     headers: { 'cache-control': 'private, no-store' },
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
-        <ErrorSummary lang={lang} state={state} sentences={sentences} />
-        {unknown !== '' && (
-          <div class="notice" data-kind="warning">
-            <p>{w.unknownPlace(unknown)}</p>
-          </div>
-        )}
+        {unknown !== '' && <Notice kind="warning" text={w.unknownPlace(unknown)} />}
         {desk.conflicts.length === 0 ? (
           <div class="empty">
             <h2>{w.none}</h2>
@@ -141,27 +139,11 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
         ) : (
           <ConflictTable visit={visit} path={path} desk={desk} />
         )}
-        <section>
-          <p>{w.recomputeMeans}</p>
-          <form method="post" action={visit.href(`${path}/recherche`)}>
-            <button class="button" data-kind="secondary" type="submit">
-              {w.recompute}
-            </button>
-          </form>
-        </section>
+        <conflictSearch.Form visit={visit} thing={null} />
         {desk.dossiers.length > 0 && (
           <section aria-labelledby="impose">
             <h2 id="impose">{w.impose}</h2>
-            <p>{w.imposeLead}</p>
-            <form class="form" method="post" action={visit.href(path)} novalidate>
-              <PairChoice lang={lang} state={state} sentences={sentences} choices={choicesOf(desk)} />
-              <TextArea state={state} sentences={sentences} name="reason" label={w.reason} rows={3} />
-              <div class="form-actions">
-                <button class="button" data-kind="danger" type="submit">
-                  {w.imposeNow}
-                </button>
-              </div>
-            </form>
+            <conflictEntry.Form visit={visit} thing={choicesOf(desk)} />
           </section>
         )}
         <Unmet visit={visit} desk={desk} declared={await unmetOf(visit, desk)} />

@@ -48,6 +48,9 @@ export const conflictWords = {
     en: 'If you recognise an expert or a dossier, impose the conflict above.',
   },
   reason: { fr: 'Motif', en: 'Reason' },
+} as const;
+
+export const conflictRefusals = {
   STILL_FOUND: {
     fr: 'Le calcul trouve encore ce conflit : corrigez d’abord le profil ou le dossier qui le cause.',
     en: 'Computing still finds this conflict: first correct the profile or the dossier that causes it.',
@@ -71,7 +74,6 @@ export const declarationWords = {
   },
   tieNamed: { fr: 'Organisation ou candidature', en: 'Organisation or candidature' },
   siren: { fr: 'SIREN', en: 'SIREN' },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   reason: { fr: 'Motif', en: 'Reason' },
   reasonWhy: {
     fr: 'Lu par la Mission seule, pour juger du conflit.',
@@ -88,6 +90,9 @@ export const declarationWords = {
     fr: 'Ce que la Mission ou le calcul a trouvé de son côté reste.',
     en: 'What the programme office or the computing found by itself stays.',
   },
+} as const;
+
+export const declarationRefusals = {
   NAMED_REQUIRED: { fr: 'Dites de qui il s’agit.', en: 'Say who it is.' },
   ALREADY_DECLARED: { fr: 'C’est déjà déclaré.', en: 'It is already declared.' },
   ALREADY_ENDED: { fr: 'Cette déclaration est déjà reprise.', en: 'This declaration is already taken back.' },

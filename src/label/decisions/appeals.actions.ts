@@ -1,10 +1,13 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { Fault } from '#kit/http/form.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { tellAuthority, tellTeam } from '../candidatures/notifications.queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -23,7 +26,7 @@ export interface AppealInput {
   readonly once: string;
   readonly place: MailPlace;
 }
-export type FileAppealRefusal = WrittenFault | 'ALREADY_APPEALED' | 'ALREADY_DONE';
+export type FileAppealRefusal = Fault<WrittenFault> | 'ALREADY_APPEALED';
 
 /**
  * The candidate's « recours gracieux » (L411-2 CRPA), once for a decision. One that comes after the last day is kept as a letter
@@ -33,33 +36,36 @@ export async function fileAppeal(
   ctx: Ctx,
   viewer: Viewer,
   input: AppealInput,
-): Promise<Result<'in_time' | 'out_of_time', FileAppealRefusal>> {
+): Promise<Result<'in_time' | 'out_of_time', FileAppealRefusal | Repeated>> {
   const own = await ownCandidature(ctx, viewer, input.slug);
   if (!may(viewer, labelPermissions, 'candidature.file', own.organisationId)) throw new Stop('FORBIDDEN');
   const decision = (await readDecisions(ctx, [own.id])).find((one) => one.number === input.number);
   const act = found(decision?.act);
   const faults = letterFaults(input.text);
-  if (faults.length > 0) return refuse(...faults);
+  if (faults.length > 0) return refuse(...faults.map((code) => ({ field: 'appeal', code })));
   const at = ctx.now();
   const standing = civilDay(at) <= act.appealUntil ? 'in_time' : 'out_of_time';
-  return record<'in_time' | 'out_of_time', FileAppealRefusal>(
-    ctx,
-    { event: 'exchange.written', subject: `label/draft/${own.id}` },
-    async (tx) => {
-      await claimOnce(tx, input.once, at);
+  return runAction<'in_time' | 'out_of_time', FileAppealRefusal>(ctx, {
+    allowed: those(labelPermissions, 'candidature.file'),
+    once: input.once,
+    events: { event: 'exchange.written', subject: `label/draft/${own.id}` },
+    work: async (tx) => {
       await tx
         .withTables<DecisionTables>()
         .insertInto('label.appeal')
         .values({
-          ...{ id: newId(at), decision_id: found(decision).id, standing, text: input.text },
+          id: newId(at),
+          decision_id: found(decision).id,
+          standing,
+          text: input.text,
           ...signature(viewer, at),
         })
         .execute();
       await tellAuthority(ctx, tx, receivedMail(input.place, standing));
       return ok(standing);
     },
-    { appeal_once: 'ALREADY_APPEALED', [onceConstraint]: 'ALREADY_DONE' },
-  );
+    constraints: { appeal_once: 'ALREADY_APPEALED' },
+  });
 }
 
 export interface AppealAnswerInput {

@@ -2,9 +2,10 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny, roleNames } from '#kit/context/viewer.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { sentenceOf, TextArea } from '#kit/forms/fields.tsx';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { sentenceOf } from '#kit/forms/fields.tsx';
+import type { Button } from '#kit/forms/form-spec.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -13,6 +14,7 @@ import { replyPeriod, usualReplyDays } from '../model/reply-period.rules.ts';
 import { DecisionSaid } from './decision.component.tsx';
 import { isAdverse, outcomesFrom } from './decision.rules.ts';
 import { type DraftStanding, isLast, isProposed, signFaults } from './decision-signing.rules.ts';
+import { draftAnswer, intention, withdrawalDrop } from './forms.page.ts';
 import { decisionRefusals, decisionWords, withdrawalWords } from './messages.ts';
 import {
   type Decision,
@@ -104,13 +106,12 @@ function Answer({ visit, signed, name }: AnswerProps) {
 
 interface DecisionReplyProps {
   readonly visit: Visit;
-  readonly path: string;
   readonly candidature: Candidature;
   readonly draft: Decision;
 }
 
 /** The right of reply on an intended unfavourable decision: told or not, until when, what was answered. */
-export function DecisionReply({ visit, path, candidature, draft }: DecisionReplyProps) {
+export function DecisionReply({ visit, candidature, draft }: DecisionReplyProps) {
   const { lang } = visit;
   const w = inLang(decisionWords, lang);
   const { outcome, version } = presentText(draft);
@@ -129,16 +130,11 @@ export function DecisionReply({ visit, path, candidature, draft }: DecisionReply
         <Told key={notice.id} visit={visit} notice={notice} />
       ))}
       {mayTell && (
-        <form class="form" method="post" action={visit.href(`${path}/intention`)}>
-          <input type="hidden" name="version" value={version} />
-          <p>{w.tellHint(days ?? usualReplyDays)}</p>
-          {days === null && <p class="muted">{w.daysInferred}</p>}
-          <div class="form-actions">
-            <button class="button" type="submit">
-              {w.tell}
-            </button>
-          </div>
-        </form>
+        <intention.Form
+          visit={visit}
+          thing={version}
+          intro={`${w.tellHint(days ?? usualReplyDays)} ${days === null ? w.daysInferred : ''}`}
+        />
       )}
     </section>
   );
@@ -150,8 +146,7 @@ function Told({ visit, notice }: { readonly visit: Visit; readonly notice: Reply
   const { reply, lastDay } = notice;
   const period = replyPeriod({ lastDay, repliedAt: reply?.at ?? null }, visit.ctx.now());
   return (
-    <div class="notice" data-kind="info">
-      <p>{w.toldOn(formatDay(notice.at, lang), formatPartialDate(lastDay, lang))}</p>
+    <Notice kind="info" text={w.toldOn(formatDay(notice.at, lang), formatPartialDate(lastDay, lang))}>
       {reply ? (
         <>
           <p>
@@ -162,25 +157,23 @@ function Told({ visit, notice }: { readonly visit: Visit; readonly notice: Reply
       ) : (
         <p>{period.kind === 'over' ? w.repliedNever : w.repliedNot}</p>
       )}
-    </div>
+    </Notice>
   );
 }
 
 interface DecisionSignFormProps {
   readonly visit: Visit;
-  readonly path: string;
   readonly standing: DraftStanding;
   readonly version: number;
   /** The earlier signatures of this text by the reader. */
   readonly own: readonly { readonly mandateId: string }[];
-  readonly state: FormState;
 }
 
 /**
  * The answer of whoever is waited for. What keeps them from approving is said beside the button by the same rule that refuses
  * the act (JRY-01). Nothing for anybody else, nor for the writer, who approves by handing the draft on.
  */
-export function DecisionSignForm({ visit, path, standing, version, state, own }: DecisionSignFormProps) {
+export function DecisionSignForm({ visit, standing, version, own }: DecisionSignFormProps) {
   const { lang, viewer, ctx } = visit;
   const w = inLang(decisionWords, lang);
   const sentences = inLang(decisionRefusals, lang);
@@ -188,48 +181,23 @@ export function DecisionSignForm({ visit, path, standing, version, state, own }:
   const mandate = mandateFor(step, viewer);
   if (!isProposed(standing) || step === null || mandate === null) return null;
   if (own.some((one) => one.mandateId === mandate.id))
-    return (
-      <p class="notice" data-kind="info">
-        {sentences.SIGNED_ALREADY}
-      </p>
-    );
+    return <Notice kind="info" text={sentences.SIGNED_ALREADY} />;
   const approval = { answer: 'approved', comment: '' } as const;
   const blocked = own.length > 0 ? ['SIGNED_ALREADY'] : signFaults(standing, mandate, approval, ctx.now());
   const last = isLast(standing);
   const label = last ? w.decide : w.approve;
+  const buttons: Button[] = blocked.length === 0 ? [{ label, name: 'answer', value: 'approved' }] : [];
+  if (step.answers.includes('requires_modification'))
+    buttons.push({ label: w.sendBack, name: 'answer', value: 'requires_modification', kind: 'secondary' });
   return (
     <section class="stack" aria-labelledby="sign">
       <h3 id="sign">{w.sign}</h3>
-      <form class="form" method="post" action={visit.href(`${path}/reponse`)}>
-        <input type="hidden" name="version" value={version} />
-        <TextArea
-          {...{ state, sentences }}
-          name="comment"
-          label={w.comment}
-          hint={w.commentHint}
-          rows={3}
-          maxlength={5000}
-        />
-        {last && blocked.length === 0 && <p>{w.decideHint}</p>}
-        <div class="form-actions">
-          {blocked.length === 0 && (
-            <button class="button" type="submit" name="answer" value="approved">
-              {label}
-            </button>
-          )}
-          {step.answers.includes('requires_modification') && (
-            <button
-              class="button"
-              data-kind="secondary"
-              type="submit"
-              name="answer"
-              value="requires_modification"
-            >
-              {w.sendBack}
-            </button>
-          )}
-        </div>
-      </form>
+      <draftAnswer.Form
+        visit={visit}
+        thing={version}
+        button={buttons}
+        intro={last && blocked.length === 0 && w.decideHint}
+      />
       {blocked.length > 0 && (
         <div class="blocked">
           <button type="button" class="button" aria-disabled="true" aria-describedby="why-blocked">
@@ -255,12 +223,10 @@ export interface DraftProps {
   /** The chain that a draft would follow, where there is none. */
   readonly steps: readonly ChainStep[];
   readonly names: ReadonlyMap<string, string | null>;
-  /** The act that was refused on this page, with what was typed. */
-  readonly refused: { readonly act: string; readonly state: FormState } | null;
 }
 
 /** The draft decision: what it says, who approves it, what the candidate was told; and the act of whoever is waited for. */
-export function DecisionDraft({ visit, path, file, steps, names, refused }: DraftProps) {
+export function DecisionDraft({ visit, path, file, steps, names }: DraftProps) {
   const { lang, viewer } = visit;
   const w = inLang(decisionWords, lang);
   const { draft, candidature, reports } = file;
@@ -273,11 +239,13 @@ export function DecisionDraft({ visit, path, file, steps, names, refused }: Draf
       <h2 id="draft">{idle ? withdrawalWords.title[lang] : w.draft}</h2>
       <p class="muted">{text ? w.draftSecret : idle ? withdrawalWords.how[lang] : w.draftNone}</p>
       {candidature.renews !== null && (
-        <p class="notice" data-kind="info">
-          <a href={visit.href(`/instruction/${candidature.renews}/label`)}>
-            {decisionWords.noSecondLabel[lang]}
-          </a>
-        </p>
+        <Notice kind="info">
+          <p>
+            <a href={visit.href(`/instruction/${candidature.renews}/label`)}>
+              {decisionWords.noSecondLabel[lang]}
+            </a>
+          </p>
+        </Notice>
       )}
       {text && (
         <p>
@@ -289,9 +257,11 @@ export function DecisionDraft({ visit, path, file, steps, names, refused }: Draf
       {text?.until && <p>{noticeWords.until[lang](formatPartialDate(text.until, lang))}</p>}
       {text && <DecisionSaid visit={visit} call={candidature.call.content} text={text} />}
       {mandateFor(first, viewer) && steps.slice(1).some((step) => mandateFor(step, viewer)) && (
-        <p class="notice" data-kind="info">
-          {w.onePersonPerStep} <a href={visit.href('/decisions/circuit')}>{w.chainLink}</a>
-        </p>
+        <Notice kind="info">
+          <p>
+            {w.onePersonPerStep} <a href={visit.href('/decisions/circuit')}>{w.chainLink}</a>
+          </p>
+        </Notice>
       )}
       {mayWrite && (
         <p>
@@ -303,19 +273,15 @@ export function DecisionDraft({ visit, path, file, steps, names, refused }: Draf
       {draft && text && (
         <>
           <DecisionApprovals visit={visit} decision={draft} names={names} />
-          <DecisionReply {...{ visit, path, candidature, draft }} />
+          <DecisionReply visit={visit} candidature={candidature} draft={draft} />
           <DecisionSignForm
-            {...{ visit, path, version: text.version }}
+            visit={visit}
+            version={text.version}
             own={signaturesBy(draft, viewer.personId)}
             standing={standingOf(draft, candidature, reports)}
-            state={refused?.act === 'sign' ? refused.state : untouched}
           />
           {text.outcome === 'revoked' && mayWithAny(viewer, officePermissions, 'decision.take') && (
-            <form method="post" action={visit.href(`${path}/abandon`)}>
-              <button class="button" data-kind="secondary" type="submit">
-                {withdrawalWords.drop[lang]}
-              </button>
-            </form>
+            <withdrawalDrop.Form visit={visit} thing={null} />
           )}
         </>
       )}

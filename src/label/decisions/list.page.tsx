@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
 import { OfficeLink } from '../candidatures/navigation.component.tsx';
@@ -22,26 +23,21 @@ export const showDecisions: Screen = async (visit) => {
   const labels = lines.filter((one) => one.waits === null && one.appeals.length === 0);
   return page(visit, {
     title: w.title,
+    heading: { lead: w.lead },
+    actions: [{ path: '/decisions/circuit', label: w.chainLink }],
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-          <p>
-            <a href={visit.href('/decisions/circuit')}>{w.chainLink}</a>
-          </p>
-        </header>
         {all
           .filter((one) => conflicts.has(one.candidature.slug))
           .map(({ candidature: { slug, title } }) => (
-            <p key={slug} class="notice" data-kind="info">
+            <Notice key={slug} kind="info">
               <OfficeLink
                 visit={visit}
                 path={`/decisions/${slug}`}
                 title={title}
                 conflict={conflicts.get(slug)}
               />
-            </p>
+            </Notice>
           ))}
         <section aria-labelledby="to-decide">
           <h2 id="to-decide">{w.toDecide}</h2>

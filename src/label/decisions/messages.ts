@@ -260,7 +260,6 @@ export const withdrawalWords = {
 
 /** The page where a draft decision is written. */
 export const writeDecisionWords = {
-  ...decisionRefusals,
   title: { fr: 'Projet de décision', en: 'Draft decision' },
   lead: {
     fr: 'L’équipe lira ces motifs tels quels, et le public aussi une fois la décision prise.',
@@ -272,7 +271,6 @@ export const writeDecisionWords = {
     fr: 'Pour un label accordé ou confirmé. Vide : la durée que l’appel prévoit, s’il en prévoit une.',
     en: 'For a label given or confirmed. Empty: the duration that the call provides for, if it does.',
   },
-  UNTIL_INVALID: { fr: 'Donnez un jour entier, ou aucun.', en: 'Give a whole day, or none.' },
   criteria: { fr: 'Motifs, critère par critère', en: 'Reasons, criterion by criterion' },
   criteriaHint: {
     fr: 'Laissez vide un critère sur lequel la décision ne se fonde pas.',
@@ -293,7 +291,6 @@ export const writeDecisionWords = {
     fr: 'Par exemple ce que la réponse du candidat a changé.',
     en: 'For example what the candidate’s answer changed.',
   },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   save: { fr: 'Enregistrer', en: 'Save' },
   handOn: { fr: 'Enregistrer et transmettre', en: 'Save and hand on' },
   handOnAlone: { fr: 'Enregistrer et signer la décision', en: 'Save and sign the decision' },
@@ -302,6 +299,11 @@ export const writeDecisionWords = {
     en: 'The draft is saved, but not handed on.',
   },
   theirs: { fr: 'La version enregistrée entre-temps', en: 'The version saved meanwhile' },
+} as const;
+
+export const writeDecisionRefusals = {
+  ...decisionRefusals,
+  UNTIL_INVALID: { fr: 'Donnez un jour entier, ou aucun.', en: 'Give a whole day, or none.' },
   SIDE_REQUIRED: {
     fr: 'Dites si ce critère pèse pour ou contre.',
     en: 'Say whether this criterion weighs for or against.',
@@ -337,11 +339,13 @@ export const chainWords = {
     fr: 'Telle que l’acte la nomme. Sinon, le nom du mandat.',
     en: 'As the act names it. Otherwise, the name of the mandate.',
   },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   modify: { fr: 'Peut demander une modification', en: 'May ask for a modification' },
   more: { fr: 'Ajouter des étapes', en: 'Add steps' },
   save: { fr: 'Enregistrer le circuit', en: 'Save the chain' },
   officeOnly: { fr: 'Seule la Mission change le circuit.', en: 'Only the office changes the chain.' },
+} as const;
+
+export const chainRefusals = {
   CHAIN_EMPTY: { fr: 'Donnez au moins une étape.', en: 'Give one step at least.' },
   AUTHORITY_LAST: {
     fr: 'La dernière étape revient à l’autorité qui décide.',

@@ -1,19 +1,13 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, hidden, signedIn } from '#kit/http/route-line.ts';
+import { at, form, hidden, signedIn } from '#kit/http/route-line.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { postChain, showChain } from './chain.page.tsx';
-import {
-  postAppealAnswer,
-  postDecisionAnswer,
-  postIntention,
-  postSuspension,
-  postWithdrawalDrop,
-  showDecision,
-} from './detail.page.tsx';
+import { showDecision } from './detail.page.tsx';
 import { downloadDecision } from './document.page.ts';
-import { postDecisionForm, showDecisionForm } from './edit.page.tsx';
+import { decisionDraft } from './edit.page.tsx';
+import { appealAnswer, draftAnswer, intention, suspension, withdrawalDrop } from './forms.page.ts';
 import { showDecisions } from './list.page.tsx';
-import { postAppeal, postReply, showTeamDecision } from './team.page.tsx';
+import { appealForm, replyForm, showTeamDecision } from './team.page.tsx';
 
 const instructionRead = hidden(officePermissions, 'instruction.read');
 
@@ -22,15 +16,14 @@ export const decisionsRoutes: readonly Route[] = [
   at('GET', '/decisions/circuit', instructionRead, showChain),
   at('POST', '/decisions/circuit', instructionRead, postChain),
   at('GET', '/decisions/:slug', instructionRead, showDecision),
-  at('GET', '/decisions/:slug/projet', instructionRead, showDecisionForm),
-  at('POST', '/decisions/:slug/projet', instructionRead, postDecisionForm),
-  at('POST', '/decisions/:slug/reponse', instructionRead, postDecisionAnswer),
-  at('POST', '/decisions/:slug/intention', instructionRead, postIntention),
-  at('POST', '/decisions/:slug/recours/:id', instructionRead, postAppealAnswer),
-  at('POST', '/decisions/:slug/suspension', instructionRead, postSuspension),
-  at('POST', '/decisions/:slug/abandon', instructionRead, postWithdrawalDrop),
+  ...form('/decisions/:slug/projet', instructionRead, decisionDraft),
+  at('POST', '/decisions/:slug/reponse', instructionRead, draftAnswer.postOn(showDecision)),
+  at('POST', '/decisions/:slug/intention', instructionRead, intention.postOn(showDecision)),
+  at('POST', '/decisions/:slug/recours/:id', instructionRead, appealAnswer.postOn(showDecision)),
+  at('POST', '/decisions/:slug/suspension', instructionRead, suspension.postOn(showDecision)),
+  at('POST', '/decisions/:slug/abandon', instructionRead, withdrawalDrop.postOn(showDecision)),
   at('GET', '/candidatures/:slug/decision', signedIn(), showTeamDecision),
-  at('POST', '/candidatures/:slug/decision/reponse', signedIn(), postReply),
-  at('POST', '/candidatures/:slug/decision/recours', signedIn(), postAppeal),
+  at('POST', '/candidatures/:slug/decision/reponse', signedIn(), replyForm.postOn(showTeamDecision)),
+  at('POST', '/candidatures/:slug/decision/recours', signedIn(), appealForm.postOn(showTeamDecision)),
   at('GET', '/candidatures/:slug/decisions/:number/acte.pdf', signedIn(), downloadDecision),
 ];

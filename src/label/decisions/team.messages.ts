@@ -99,6 +99,9 @@ export const teamDecisionWords = {
   credential: { fr: 'Vérifier l’attestation du label', en: 'Check the label’s credential' },
   publicTitle: { fr: 'La décision', en: 'The decision' },
   more: { fr: 'Recours, réponse et acte', en: 'Appeal, answer and act' },
+} as const;
+
+export const teamDecisionRefusals = {
   ALREADY_REPLIED: { fr: 'Votre réponse est déjà envoyée.', en: 'Your answer is already sent.' },
   NOTHING_INTENDED: { fr: 'Aucune décision n’attend votre réponse.', en: 'No decision awaits your answer.' },
   DECIDED_MEANWHILE: {

@@ -1,13 +1,11 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { present, type Result } from '#kit/base/result.ts';
+import { present } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary, TextArea } from '#kit/forms/fields.tsx';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type Fault, type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
@@ -16,8 +14,8 @@ import type { Candidature } from '../candidatures/queries.ts';
 import { OutsideAdviceText } from '../committee/advice.component.tsx';
 import { givenAdvices, type OutsideAdvice, outsideAdvices } from '../committee/advice.queries.ts';
 import { eventNames } from '../core/messages.ts';
-import { instructionWords } from '../core/office.messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { atField } from '../jury/reason-form.page.ts';
 import type { AdviceContent } from '../model/advice.rules.ts';
 import { replyPeriod, writtenMax } from '../model/reply-period.rules.ts';
 import { fileAppeal } from './appeals.actions.ts';
@@ -27,7 +25,7 @@ import { answerIntention } from './intention.actions.ts';
 import { appealLines } from './mail.messages.ts';
 import { decisionPlace } from './mail-link.page.ts';
 import { type Decision, type DecisionAct, readDecisions } from './queries.ts';
-import { noticeWords, outcomeNames, teamDecisionWords } from './team.messages.ts';
+import { noticeWords, outcomeNames, teamDecisionRefusals, teamDecisionWords } from './team.messages.ts';
 
 interface TeamDecisionProps {
   readonly visit: Visit;
@@ -36,17 +34,20 @@ interface TeamDecisionProps {
   /** The committee's last advice before it; null where none was written here. */
   readonly advice: AdviceContent | null;
   readonly outside?: OutsideAdvice | undefined;
-  /** The form of an appeal; null where another decision came after. */
-  readonly state: FormState | null;
+  /** Only the last decision can be appealed against. */
+  readonly isLast: boolean;
 }
 
 /** A decision as the team receives it: why, how to contest it and until when, the act, the appeals and their clocks. */
-export function TeamDecision({ visit, candidature, decision, advice, outside, state }: TeamDecisionProps) {
+export function TeamDecision({ visit, candidature, decision, advice, outside, isLast }: TeamDecisionProps) {
   const { lang } = visit;
   const w = inLang(teamDecisionWords, lang);
   const { act, appeals, number } = decision;
   const isOutside = outside !== undefined && outside.at.toISOString() >= (advice?.at ?? '');
   const appealed = appeals.some((one) => one.standing === 'in_time');
+  const late = civilDay(visit.ctx.now()) > act.appealUntil && (
+    <Notice kind="warning" text={w.late(formatPartialDate(act.appealUntil, lang))} />
+  );
   return (
     <section aria-labelledby={`decision-${number}`}>
       <h2 id={`decision-${number}`}>{w.decision(number)}</h2>
@@ -70,47 +71,19 @@ export function TeamDecision({ visit, candidature, decision, advice, outside, st
         ))}
       </ul>
       <AppealList {...{ visit, act, appeals, state: candidature.state }} />
-      {state && !appealed && <AppealForm {...{ visit, candidature, decision, state }} />}
+      {isLast &&
+        !appealed &&
+        (isLead(visit, candidature) ? (
+          <appealForm.Form visit={visit} thing={{ candidature, number }} intro={late} />
+        ) : (
+          <p>{w.leadOnly}</p>
+        ))}
     </section>
   );
 }
 
-function AppealForm({
-  visit,
-  candidature,
-  decision,
-  state,
-}: Omit<TeamDecisionProps, 'advice'> & { readonly state: FormState }) {
-  const { lang, ctx } = visit;
-  const w = inLang(teamDecisionWords, lang);
-  if (!may(visit.viewer, labelPermissions, 'candidature.file', candidature.organisationId))
-    return <p>{w.leadOnly}</p>;
-  const { appealUntil } = decision.act;
-  return (
-    <form
-      class="form"
-      method="post"
-      action={visit.href(`/candidatures/${candidature.slug}/decision/recours`)}
-    >
-      {civilDay(ctx.now()) > appealUntil && (
-        <div class="notice" data-kind="warning">
-          <p>{w.late(formatPartialDate(appealUntil, lang))}</p>
-        </div>
-      )}
-      <IdempotencyKey visit={visit} state={state} />
-      <input type="hidden" name="number" value={decision.number} />
-      <TextArea
-        {...{ state, sentences: w, name: 'appeal', label: w.yourAppeal, hint: w.yourAppealHint }}
-        rows={8}
-        maxlength={writtenMax}
-      />
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.sendAppeal}
-        </button>
-      </div>
-    </form>
-  );
+function isLead({ viewer }: Visit, { organisationId }: Candidature): boolean {
+  return may(viewer, labelPermissions, 'candidature.file', organisationId);
 }
 
 interface TeamIntentionProps {
@@ -118,11 +91,10 @@ interface TeamIntentionProps {
   readonly candidature: Candidature;
   /** A draft of which the team was told: only the text it was told of is shown. */
   readonly decision: Decision;
-  readonly state: FormState;
 }
 
 /** An unfavourable decision is intended: why, until when to answer, and the answer (JRY-25). */
-export function TeamIntention({ visit, candidature, decision, state }: TeamIntentionProps) {
+export function TeamIntention({ visit, candidature, decision }: TeamIntentionProps) {
   const { lang, ctx } = visit;
   const w = inLang(teamDecisionWords, lang);
   const notice = present(decision.notices.at(-1), 'the team was told');
@@ -136,10 +108,12 @@ export function TeamIntention({ visit, candidature, decision, state }: TeamInten
   return (
     <section aria-labelledby="intended">
       <h2 id="intended">{w.intended}</h2>
-      <div class="notice" data-kind="warning">
-        <p>{w.intendedHint(outcomeNames[outcome][lang], formatPartialDate(lastDay, lang))}</p>
+      <Notice
+        kind="warning"
+        text={w.intendedHint(outcomeNames[outcome][lang], formatPartialDate(lastDay, lang))}
+      >
         {period.kind === 'over' && <p>{w.stillOpen}</p>}
-      </div>
+      </Notice>
       <DecisionSaid visit={visit} call={candidature.call.content} text={told} />
       {reply ? (
         <>
@@ -147,87 +121,88 @@ export function TeamIntention({ visit, candidature, decision, state }: TeamInten
           <p class="muted">{w.repliedOn(formatInstant(reply.at, lang))}</p>
           <TypedText text={reply.text} />
         </>
+      ) : isLead(visit, candidature) ? (
+        <replyForm.Form visit={visit} thing={candidature} />
       ) : (
-        <ReplyForm {...{ visit, candidature, state }} />
+        <p>{w.leadOnly}</p>
       )}
     </section>
   );
 }
 
-function ReplyForm({ visit, candidature, state }: Omit<TeamIntentionProps, 'decision'>) {
-  const w = inLang(teamDecisionWords, visit.lang);
-  if (!may(visit.viewer, labelPermissions, 'candidature.file', candidature.organisationId))
-    return <p>{w.leadOnly}</p>;
-  return (
-    <form
-      class="form"
-      method="post"
-      action={visit.href(`/candidatures/${candidature.slug}/decision/reponse`)}
-    >
-      <TextArea
-        {...{ state, sentences: w, name: 'reply', label: w.yourReply, hint: w.yourReplyHint }}
-        rows={8}
-        maxlength={writtenMax}
-      />
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.sendReply}
-        </button>
-      </div>
-    </form>
-  );
+function pathOf({ params }: Visit): string {
+  return `/candidatures/${params['slug']}/decision`;
 }
+
+/** The answer to an intended unfavourable decision. */
+export const replyForm = declareForm<Candidature, string, unknown>({
+  load: ownDossier,
+  form: (visit) => {
+    const w = inLang(teamDecisionWords, visit.lang);
+    return {
+      path: `${pathOf(visit)}/reponse`,
+      questions: [
+        {
+          kind: 'long',
+          name: 'reply',
+          label: w.yourReply,
+          hint: w.yourReplyHint,
+          lines: 8,
+          maxlength: writtenMax,
+        },
+      ],
+      button: w.sendReply,
+    };
+  },
+  act: async (visit, candidature, { form }) => {
+    const { slug } = candidature;
+    const place = decisionPlace(visit, candidature, `/decisions/${slug}`);
+    const done = await answerIntention(visit.ctx, visit.viewer, { slug, text: form.text('reply'), place });
+    return atField('reply', done, /^TEXT_/);
+  },
+  refusals: teamDecisionRefusals,
+  back: pathOf,
+});
+
+/** An informal appeal. One that comes too late is kept, and answered with status 422 and the last day. */
+export const appealForm = declareForm<{ candidature: Candidature; number: number }, string, string>({
+  load: async (visit) => ({
+    candidature: await ownDossier(visit),
+    number: Number((await visit.form()).text('number')),
+  }),
+  form: (visit, { number }) => {
+    const w = inLang(teamDecisionWords, visit.lang);
+    return {
+      path: `${pathOf(visit)}/recours`,
+      hidden: { number: String(number) },
+      questions: [
+        {
+          kind: 'long',
+          name: 'appeal',
+          label: w.yourAppeal,
+          hint: w.yourAppealHint,
+          lines: 8,
+          maxlength: writtenMax,
+        },
+      ],
+      button: w.sendAppeal,
+    };
+  },
+  act: (visit, { candidature, number }, { form, once }) => {
+    const { slug } = candidature;
+    const place = decisionPlace(visit, candidature, `/decisions/${slug}`);
+    return fileAppeal(visit.ctx, visit.viewer, { slug, number, text: form.text('appeal'), place, once });
+  },
+  refusals: teamDecisionRefusals,
+  next: (standing, visit) => (standing === 'out_of_time' ? draw(visit, 422) : pathOf(visit)),
+  back: pathOf,
+});
 
 /** GET /candidatures/:slug/decision: what was decided or is intended, for the team, and what it may answer. Drafts are not here. */
-export const showTeamDecision: Screen = async (visit) => draw(visit, await ownDossier(visit), null, 200);
+export const showTeamDecision: Screen = (visit) => draw(visit, 200);
 
-/** POST …/decision/reponse: the answer to an intended unfavourable decision. */
-export const postReply: Screen = async (visit) => {
+async function draw(visit: Visit, status: number): Promise<Response> {
   const candidature = await ownDossier(visit);
-  const text = (await visit.form()).text('reply');
-  const done = await answerIntention(visit.ctx, visit.viewer, {
-    slug: candidature.slug,
-    text,
-    place: decisionPlace(visit, candidature, `/decisions/${candidature.slug}`),
-  });
-  return answer(visit, candidature, 'reply', done);
-};
-
-/** POST …/decision/recours: an informal appeal. One that comes too late is refused with the last day, and kept. */
-export const postAppeal: Screen = async (visit) => {
-  const candidature = await ownDossier(visit);
-  const form = await visit.form();
-  const done = await fileAppeal(visit.ctx, visit.viewer, {
-    ...{ slug: candidature.slug, number: Number(form.text('number')), text: form.text('appeal') },
-    place: decisionPlace(visit, candidature, `/decisions/${candidature.slug}`),
-    once: idempotencyKey(visit, form.text('once')),
-  });
-  if (!done.ok && done.refusals.includes('ALREADY_DONE')) return redirect(visit, path(candidature));
-  if (done.ok && done.value === 'out_of_time') return draw(visit, candidature, null, 422);
-  return answer(visit, candidature, 'appeal', done);
-};
-
-const path = ({ slug }: Candidature) => `/candidatures/${slug}/decision`;
-
-async function answer(
-  visit: Visit,
-  candidature: Candidature,
-  field: 'reply' | 'appeal',
-  done: Result<unknown, string>,
-): Promise<Response> {
-  if (done.ok) return redirect(visit, path(candidature));
-  const about = (code: string) => (code.startsWith('TEXT_') ? field : null);
-  const faults = done.refusals.map((code): Fault => ({ field: about(code), code }));
-  const { values } = await visit.form();
-  return draw(visit, candidature, { field, state: { values, faults } }, 422);
-}
-
-async function draw(
-  visit: Visit,
-  candidature: Candidature,
-  refused: { readonly field: 'reply' | 'appeal'; readonly state: FormState } | null,
-  status: number,
-): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(teamDecisionWords, lang);
   const { slug, title } = candidature;
@@ -237,44 +212,28 @@ async function draw(
   const outside = taken.length === 0 ? [] : await outsideAdvices(ctx, candidature.id);
   const open = outcomesFrom(candidature.state).length > 0;
   const intended = open && decisions.find((one) => one.state !== 'taken' && one.notices.length > 0);
-  // Where its form is gone, what was typed is given back all the same.
-  const gone = refused?.state.faults.some((one) => one.field === null) === true;
-  const unsent = gone ? (refused?.state.values[refused.field] ?? '') : '';
-  const stateOf = (field: string) => (refused?.field === field ? refused.state : untouched);
   return page(visit, {
     title: w.title,
     status,
     crumbs: publicCrumbs(lang, slug, title),
+    heading: {},
     body: (
       <>
         <DossierNav visit={visit} slug={slug} />
-        <header class="page-head">
-          <h1>{w.title}</h1>
-        </header>
-        {refused && <ErrorSummary lang={lang} state={refused.state} sentences={w} />}
-        {unsent !== '' && (
-          <div class="notice" data-kind="warning">
-            <p>{instructionWords.unsent[visit.lang]}</p>
-            <TypedText text={unsent} />
-          </div>
-        )}
         {taken.length === 0 && !intended && (
           <div class="empty">
             <h2>{w.none}</h2>
             <p>{w.noneHint}</p>
           </div>
         )}
-        {intended && (
-          <TeamIntention {...{ visit, candidature, decision: intended }} state={stateOf('reply')} />
-        )}
+        {intended && <TeamIntention visit={visit} candidature={candidature} decision={intended} />}
         {taken.map((decision, rank) => (
           <TeamDecision
             {...{ visit, candidature, decision }}
             key={decision.id}
             outside={outside.find((one) => one.at <= decision.act.at)}
             advice={advices.find((one) => one.at <= decision.act.at)?.content ?? null}
-            // Only the last decision still binds: an appeal against it is the one that counts.
-            state={rank === 0 ? stateOf('appeal') : null}
+            isLast={rank === 0}
           />
         ))}
       </>

@@ -42,6 +42,9 @@ export const expertiseWords = {
     fr: 'Le dossier quitte cette page aussitôt. La Mission lit votre motif.',
     en: 'The dossier leaves this page at once. The programme office reads your reason.',
   },
+} as const;
+
+export const invitationRefusals = {
   PROMISE_REQUIRED: {
     fr: 'Prenez l’engagement de confidentialité pour dire oui.',
     en: 'Make the promise of confidentiality to say yes.',
@@ -100,9 +103,11 @@ export const profileWords = {
     fr: 'Parts, famille, association : ce qui pourrait faire douter de votre avis. Même écriture.',
     en: 'Shares, family, associations: what could cast doubt on your opinion. Written the same way.',
   },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   save: { fr: 'Enregistrer le profil', en: 'Save the profile' },
   saved: { fr: 'Profil enregistré.', en: 'Profile saved.' },
+} as const;
+
+export const profileRefusals = {
   ORGANISATION_REQUIRED: {
     fr: 'Écrivez le nom de l’organisation ; « indépendant » si vous n’en avez pas.',
     en: 'Write the name of the organisation; « independent » if you have none.',

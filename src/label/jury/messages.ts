@@ -39,7 +39,6 @@ export const juryWords = {
     fr: 'Le titre français est repris si vous n’écrivez rien.',
     en: 'The French title is used if you write nothing.',
   },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   standing: { fr: 'Nature', en: 'Nature' },
   rehearsal: { fr: 'Répétition', en: 'Rehearsal' },
   real: { fr: 'Séance réelle', en: 'Real session' },

@@ -1,119 +1,89 @@
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { ErrorSummary, TextArea, TextField } from '#kit/forms/fields.tsx';
-import type { FormState } from '#kit/http/form.ts';
+import type { ActPage, ActScreens } from '#kit/forms/act-screens.tsx';
+import { actScreens } from '#kit/forms/act-screens.tsx';
+import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { expertiseKeys, expertiseNames, expertises } from '../model/expertises.rules.ts';
-import { typedProfile } from './expert-profile.rules.ts';
-import { profileWords } from './experts.messages.ts';
+import { readProfile, typedProfile } from './expert-profile.rules.ts';
+import { saveProfile } from './experts.actions.ts';
+import { profileRefusals, profileWords } from './experts.messages.ts';
 import type { KnownExpert } from './identities.queries.ts';
 import { juryRefusals } from './messages.ts';
 
 /** What somebody knows, or what a dossier asks for: as many as one likes. */
-export function ExpertiseChoices({
-  lang,
-  state,
-  legend,
-  hint,
-}: {
-  lang: Lang;
-  state: FormState;
-  legend: string;
-  hint: string;
-}) {
-  return (
-    <fieldset class="field" aria-describedby="expertises-hint">
-      <legend>{legend}</legend>
-      <p class="field-hint" id="expertises-hint">
-        {hint}
-      </p>
-      {expertiseKeys.map((key) => (
-        <div key={key} class="choice">
-          <input
-            type="checkbox"
-            id={`f-expertise-${key}`}
-            name={`expertise-${key}`}
-            value="yes"
-            checked={state.values[`expertise-${key}`] === 'yes'}
-          />
-          <label for={`f-expertise-${key}`}>{expertises[key][lang]}</label>
-        </div>
-      ))}
-    </fieldset>
+export function expertiseQuestion(lang: Lang, label: string, hint: string): Question {
+  const questions = expertiseKeys.map(
+    (key): Question => ({ kind: 'tick', name: `expertise-${key}`, label: expertises[key][lang] }),
   );
+  return { kind: 'group', name: 'expertises', label, hint, questions };
 }
 
-/** An expert's profile as a form: each answer says what it is for (LBL-25). After a clash, what the other one saved stands above. */
-export function ProfileForm({
-  visit,
-  action,
-  state,
-  expert,
-}: {
-  visit: Visit;
-  action: string;
-  state: FormState;
-  expert: KnownExpert;
-}) {
-  const { lang } = visit;
+/** The page that edits an expert's profile. Saving adds a version, and conflicts are looked for again. */
+export function profileScreens(
+  load: (visit: Visit) => Promise<KnownExpert>,
+  frame: (visit: Visit, expert: KnownExpert) => ActPage,
+): ActScreens {
+  return actScreens<KnownExpert, string, unknown>({
+    load,
+    reloads: true,
+    page: (visit, expert) => {
+      const w = inLang(profileWords, visit.lang);
+      const ties = (['mandates', 'funders', 'others'] as const).map(
+        (name): Question => ({ kind: 'long', name, label: w[name], hint: w[`${name}Why`], optional: true }),
+      );
+      return {
+        ...frame(visit, expert),
+        headers: { 'cache-control': 'private, no-store' },
+        before: (
+          <>
+            <p>{w.version(expert.version)}</p>
+            {wasRefusedWith(visit, 'PROFILE_CHANGED') && <SavedProfile lang={visit.lang} expert={expert} />}
+          </>
+        ),
+        hidden: { read: String(expert.version) },
+        values: expert.version === 0 ? {} : typedProfile(expert),
+        questions: [
+          {
+            kind: 'text',
+            name: 'organisation',
+            label: w.organisation,
+            hint: w.organisationWhy,
+            maxlength: 200,
+            autocomplete: 'organization',
+          },
+          { kind: 'number', name: 'siren', label: w.siren, hint: w.sirenWhy, optional: true },
+          { kind: 'text', name: 'territories', label: w.territories, hint: w.territoriesWhy },
+          expertiseQuestion(visit.lang, w.expertises, w.expertisesWhy),
+          ...ties,
+        ],
+        button: w.save,
+      };
+    },
+    act: async ({ ctx, viewer }, expert, { form }) => {
+      const profile = readProfile(form.values);
+      if (!profile.ok) return profile;
+      const read = Math.max(0, Math.trunc(Number(form.text('read')) || 0));
+      return saveProfile(ctx, viewer, { expertId: expert.id, read, profile: profile.value });
+    },
+    refusals: { ...juryRefusals, ...profileRefusals },
+  });
+}
+
+function SavedProfile({ lang, expert }: { lang: Lang; expert: KnownExpert }): VNode {
   const w = inLang(profileWords, lang);
-  const shared = { state, sentences: { ...inLang(juryRefusals, lang), ...w } };
-  const ties = [
-    ['mandates', w.mandates, w.mandatesWhy],
-    ['funders', w.funders, w.fundersWhy],
-    ['others', w.others, w.othersWhy],
-  ] as const;
   return (
-    <form class="form" method="post" action={visit.href(action)} novalidate>
-      <ErrorSummary lang={lang} {...shared} />
-      {state.faults.some((one) => one.code === 'PROFILE_CHANGED') && (
-        <dl class="facts">
-          {Object.entries(typedProfile(expert))
-            .filter(([name, value]) => value !== '' && !name.startsWith('expertise-'))
-            .map(([name, value]) => (
-              <Fact key={name} term={w[name as 'organisation']}>
-                {value}
-              </Fact>
-            ))}
-          <Fact term={w.expertises}>{expertiseNames(expert.expertises, lang)}</Fact>
-        </dl>
-      )}
-      <input type="hidden" name="read" value={String(expert.version)} />
-      <TextField
-        {...shared}
-        name="organisation"
-        label={w.organisation}
-        hint={w.organisationWhy}
-        maxlength={200}
-        autocomplete="organization"
-      />
-      <TextField
-        {...shared}
-        name="siren"
-        label={w.siren}
-        hint={w.sirenWhy}
-        optional={w.optional}
-        inputmode="numeric"
-        width="short"
-      />
-      <TextField {...shared} name="territories" label={w.territories} hint={w.territoriesWhy} />
-      <ExpertiseChoices lang={lang} state={state} legend={w.expertises} hint={w.expertisesWhy} />
-      {ties.map(([name, label, hint]) => (
-        <TextArea
-          {...shared}
-          key={name}
-          name={name}
-          label={label}
-          hint={hint}
-          optional={w.optional}
-          rows={3}
-        />
-      ))}
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.save}
-        </button>
-      </div>
-    </form>
+    <dl class="facts">
+      {Object.entries(typedProfile(expert))
+        .filter(([name, value]) => value !== '' && !name.startsWith('expertise-'))
+        .map(([name, value]) => (
+          <Fact key={name} term={w[name as 'organisation']}>
+            {value}
+          </Fact>
+        ))}
+      <Fact term={w.expertises}>{expertiseNames(expert.expertises, lang)}</Fact>
+    </dl>
   );
 }

@@ -1,26 +1,23 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, those } from '#kit/http/route-line.ts';
+import { at, form, those } from '#kit/http/route-line.ts';
 import { officePermissions } from '../core/office.permissions.ts';
-import { postDossierPlace, showDossierPlace } from './dossier.page.tsx';
-import { postExpert, postOwnProfile, showExpert, showExperts, showOwnProfile } from './experts.page.tsx';
-import { postDossierRemoval, postExpertRemoval, postInvitation, showSession } from './session.page.tsx';
-import { postSession, showSessions } from './sessions.page.tsx';
+import { dossierPlace } from './dossier.page.tsx';
+import { expertProfile, ownProfile, showExperts } from './experts.page.tsx';
+import { dossierRemoval, expertRemoval, invitation, showSession } from './session.page.tsx';
+import { sessionEntry, showSessions } from './sessions.page.tsx';
 
 const juryKeep = those(officePermissions, 'jury.keep');
 const reviewWrite = those(officePermissions, 'review.write');
 
 export const juryRoutes: readonly Route[] = [
   at('GET', '/jury', juryKeep, showSessions),
-  at('POST', '/jury', juryKeep, postSession),
+  at('POST', '/jury', juryKeep, sessionEntry.postOn(showSessions)),
   at('GET', '/jury/experts', juryKeep, showExperts),
-  at('GET', '/jury/experts/:id', juryKeep, showExpert),
-  at('POST', '/jury/experts/:id', juryKeep, postExpert),
+  ...form('/jury/experts/:id', juryKeep, expertProfile),
   at('GET', '/jury/:session', juryKeep, showSession),
-  at('GET', '/jury/:session/dossiers/:slug', juryKeep, showDossierPlace),
-  at('POST', '/jury/:session/dossiers/:slug', juryKeep, postDossierPlace),
-  at('POST', '/jury/:session/dossiers/:slug/retrait', juryKeep, postDossierRemoval),
-  at('POST', '/jury/:session/experts', juryKeep, postInvitation),
-  at('POST', '/jury/:session/experts/:id/retrait', juryKeep, postExpertRemoval),
-  at('GET', '/expertise/profil', reviewWrite, showOwnProfile),
-  at('POST', '/expertise/profil', reviewWrite, postOwnProfile),
+  ...form('/jury/:session/dossiers/:slug', juryKeep, dossierPlace),
+  at('POST', '/jury/:session/dossiers/:slug/retrait', juryKeep, dossierRemoval.postOn(showSession)),
+  at('POST', '/jury/:session/experts', juryKeep, invitation.postOn(showSession)),
+  at('POST', '/jury/:session/experts/:id/retrait', juryKeep, expertRemoval.postOn(showSession)),
+  ...form('/expertise/profil', reviewWrite, ownProfile),
 ];

@@ -1,25 +1,23 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import type { Fault } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
-import { ReasonAct } from '../core/forms.component.tsx';
 import { idIn } from '../core/id-param.page.ts';
 import { stateNames, stateTones } from '../core/messages.ts';
 import { expertiseNames } from '../model/expertises.rules.ts';
 import { juryResultsWords } from '../scoring/results.messages.ts';
 import { recomputeConflicts } from './conflict-refresh.actions.ts';
-import { reasonFaults } from './declaration-form.rules.ts';
 import { inviteExpert, removeExpert } from './experts.actions.ts';
 import { juryRefusals, juryWords } from './messages.ts';
+import { reasonForm } from './reason-form.page.ts';
 import {
   awaitingSession,
   type SeatedExpert,
@@ -118,17 +116,10 @@ function DossierTable({
                 {w.correct}
                 <span class="visually-hidden">{w.forOne(one.title[lang])}</span>
               </a>
-              <ReasonAct
+              <dossierRemoval.Form
                 visit={visit}
-                id={one.slug}
-                action={`${path}/dossiers/${one.slug}/retrait`}
-                words={{
-                  open: w.remove,
-                  means: w.removeDossierMeans,
-                  reason: w.reason,
-                  act: w.removeNow,
-                }}
-                of={one.title[lang]}
+                thing={{ path: `${path}/dossiers/${one.slug}/retrait` }}
+                about={one.title[lang]}
               />
             </div>
           ),
@@ -216,22 +207,17 @@ function ExpertLine({ visit, path, one }: { visit: Visit; path: string; one: Sea
       </td>
       <td data-label={w.act} data-flow="text">
         {state === 'invited' || state === 'accepted' ? (
-          <ReasonAct
+          <expertRemoval.Form
             visit={visit}
-            id={expert.id}
-            action={`${path}/experts/${expert.id}/retrait`}
-            words={{ open: w.remove, means: w.removeExpertMeans, reason: w.reason, act: w.removeNow }}
-            of={name}
+            thing={{ path: `${path}/experts/${expert.id}/retrait` }}
+            about={name}
           />
         ) : (
-          <form method="post" action={visit.href(`${path}/experts`)}>
-            <input type="hidden" name="expert" value={expert.id} />
-            <input type="hidden" name="seen" value={apart.length} />
-            <button class="button" data-kind="secondary" type="submit">
-              {w.invite}
-              <span class="visually-hidden">{w.forOne(name)}</span>
-            </button>
-          </form>
+          <invitation.Form
+            visit={visit}
+            thing={{ expert: expert.id, seen: String(apart.length) }}
+            about={name}
+          />
         )}
       </td>
     </tr>
@@ -241,10 +227,7 @@ function ExpertLine({ visit, path, one }: { visit: Visit; path: string; one: Sea
 export const sessionPath = (visit: Visit) => `/jury/${visit.params['session'] ?? ''}`;
 
 /** GET /jury/:session: its dossiers, its experts, where conflicts and assignments stand. */
-export const showSession: Screen = (visit) => sessionPage(visit, []);
-
-/** The page of a session, after a visit or a refusal. */
-export async function sessionPage(visit: Visit, faults: readonly Fault[]): Promise<Response> {
+export async function showSession(visit: Visit): Promise<Response> {
   const { lang } = visit;
   const w = inLang(juryWords, lang);
   const session = found(await findSession(visit.ctx, visit.params['session'] ?? ''));
@@ -256,34 +239,21 @@ export async function sessionPage(visit: Visit, faults: readonly Fault[]): Promi
   const path = `/jury/${session.slug}`;
   return page(visit, {
     title: session.title[lang],
-    status: faults.length > 0 ? 422 : 200,
     crumbs: [{ path: '/jury', label: w.sessions }],
     headers: { 'cache-control': 'private, no-store' },
+    heading: {
+      kicker: session.call.name[lang],
+      lead: w.sitsOn(session.sitsOn === null ? w.noDay : formatPartialDate(session.sitsOn, lang)),
+    },
+    actions: [
+      { path: `${path}/affectation`, label: w.toAssignment, main: true },
+      { path: `${path}/conflits`, label: w.toConflicts },
+      { path: `${path}/resultats`, label: juryResultsWords.title[lang] },
+      { path: `${path}/seance`, label: w.toSitting },
+    ],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{session.call.name[lang]}</p>
-          <h1>{session.title[lang]}</h1>
-          <p class="lead">
-            {w.sitsOn(session.sitsOn === null ? w.noDay : formatPartialDate(session.sitsOn, lang))}
-          </p>
-          <div class="page-actions">
-            <a class="button" href={visit.href(`${path}/affectation`)}>
-              {w.toAssignment}
-            </a>{' '}
-            <a class="button" data-kind="secondary" href={visit.href(`${path}/conflits`)}>
-              {w.toConflicts}
-            </a>{' '}
-            <a class="button" data-kind="secondary" href={visit.href(`${path}/resultats`)}>
-              {juryResultsWords.title[lang]}
-            </a>
-            <a class="button" data-kind="secondary" href={visit.href(`${path}/seance`)}>
-              {w.toSitting}
-            </a>
-          </div>
-        </header>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}
-        <ErrorSummary lang={lang} state={{ values: {}, faults }} sentences={inLang(juryRefusals, lang)} />
         <Progress visit={visit} desk={desk} />
         <SessionDossiers visit={visit} path={path} dossiers={desk.dossiers} awaiting={awaiting} />
         <SessionExperts visit={visit} path={path} experts={desk.experts} />
@@ -310,55 +280,52 @@ function Progress({ visit, desk }: { visit: Visit; desk: SessionDesk }) {
   );
 }
 
-const whole = (code: string) => ({ field: null, code });
+/** Looks for conflicts again, then invites if they are still those that were shown. */
+export const invitation = declareForm<{ expert: string; seen: string }, string, unknown>({
+  load: async (visit) => {
+    const { text } = await visit.form();
+    return { expert: text('expert'), seen: text('seen') };
+  },
+  form: (visit, hidden) => ({
+    path: `${sessionPath(visit)}/experts`,
+    hidden,
+    button: { label: juryWords.invite[visit.lang], kind: 'secondary' },
+  }),
+  act: async ({ ctx, viewer, params, site }, { expert, seen }) => {
+    await recomputeConflicts(ctx, viewer);
+    const done = await inviteExpert(ctx, viewer, {
+      session: params['session'] ?? '',
+      expertId: expert,
+      seen: Number(seen),
+      publicUrl: site.publicUrl,
+    });
+    // A second click changes nothing.
+    return !done.ok && done.refusals.includes('ALREADY_INVITED') ? ok(null) : done;
+  },
+  refusals: juryRefusals,
+  back: (visit) => `${sessionPath(visit)}#experts`,
+});
 
-/** POST /jury/:session/experts: looks for conflicts again, then invites if they are still those that were read. */
-export const postInvitation: Screen = async (visit) => {
-  const form = await visit.form();
-  await recomputeConflicts(visit.ctx, visit.viewer);
-  const done = await inviteExpert(visit.ctx, visit.viewer, {
-    session: visit.params['session'] ?? '',
-    expertId: form.text('expert'),
-    seen: Number(form.text('seen')),
-    publicUrl: visit.site.publicUrl,
-  });
-  // Invited already is what was asked for: a second click changes nothing.
-  if (done.ok || done.refusals.includes('ALREADY_INVITED'))
-    return redirect(visit, `${sessionPath(visit)}#experts`);
-  return sessionPage(visit, done.refusals.map(whole));
-};
+export const expertRemoval = reasonForm({
+  words: { folded: juryWords.remove, intro: juryWords.removeExpertMeans, button: juryWords.removeNow },
+  act: async ({ ctx, viewer, params }, reason) => {
+    await removeExpert(ctx, viewer, {
+      session: params['session'] ?? '',
+      expertId: idIn(params['id']),
+      reason,
+    });
+    return ok(null);
+  },
+  back: (visit) => `${sessionPath(visit)}#experts`,
+});
 
-/** POST /jury/:session/experts/:id/retrait: takes an expert off, with a reason. */
-export const postExpertRemoval: Screen = async (visit) => {
-  const reason = (await visit.form()).text('reason');
-  const faults = reasonFaults(reason);
-  if (faults.length > 0)
-    return sessionPage(
-      visit,
-      faults.map((one) => whole(one.code)),
-    );
-  await removeExpert(visit.ctx, visit.viewer, {
-    session: visit.params['session'] ?? '',
-    expertId: idIn(visit.params['id']),
-    reason,
-  });
-  return redirect(visit, `${sessionPath(visit)}#experts`);
-};
-
-/** POST /jury/:session/dossiers/:slug/retrait: takes a dossier off, with a reason. */
-export const postDossierRemoval: Screen = async (visit) => {
-  const reason = (await visit.form()).text('reason');
-  const faults = reasonFaults(reason);
-  if (faults.length > 0)
-    return sessionPage(
-      visit,
-      faults.map((one) => whole(one.code)),
-    );
-  const done = await removeDossier(visit.ctx, visit.viewer, {
-    session: visit.params['session'] ?? '',
-    candidature: visit.params['slug'] ?? '',
-    reason,
-  });
-  if (done.ok) return redirect(visit, `${sessionPath(visit)}#dossiers`);
-  return sessionPage(visit, done.refusals.map(whole));
-};
+export const dossierRemoval = reasonForm({
+  words: { folded: juryWords.remove, intro: juryWords.removeDossierMeans, button: juryWords.removeNow },
+  act: ({ ctx, viewer, params }, reason) =>
+    removeDossier(ctx, viewer, {
+      session: params['session'] ?? '',
+      candidature: params['slug'] ?? '',
+      reason,
+    }),
+  back: (visit) => `${sessionPath(visit)}#dossiers`,
+});

@@ -1,5 +1,5 @@
 import { allFigures, findFigures } from '#evidence/public.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { addressIn, inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -7,6 +7,7 @@ import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addressesOf, findScope, personCards, teamOf } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
@@ -94,15 +95,15 @@ function store(ctx: Ctx, viewer: Viewer, kept: Kept): Promise<Result<Opened, Ope
   const { at, slug, summary, once } = kept;
   const id = newId(at);
   const { slug: call, version } = kept.call;
-  return record<Opened, OpenRefusal>(
-    ctx,
-    {
+  return runAction<Opened, OpenRefusal>(ctx, {
+    allowed: those(labelPermissions, 'candidature.open'),
+    once,
+    events: {
       event: summary === null ? 'candidature.opened' : 'summary.filed',
       subject: `label/draft/${id}`,
       data: { call, version },
     },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+    work: async (tx) => {
       await addCandidature(tx, viewer, { ...kept, id });
       if (summary !== null) {
         await addSummary(tx, viewer, { ...kept, id, summary });
@@ -111,8 +112,8 @@ function store(ctx: Ctx, viewer: Viewer, kept: Kept): Promise<Result<Opened, Ope
       }
       return ok({ id, slug });
     },
-    { [onceConstraint]: { code: 'ALREADY_DONE' }, candidature_slug: { code: 'TITLE_TAKEN', slug } },
-  );
+    constraints: { candidature_slug: { code: 'TITLE_TAKEN', slug } },
+  });
 }
 
 async function addCandidature(tx: Tx, viewer: Viewer, kept: Kept & { id: string }): Promise<void> {
@@ -130,13 +131,22 @@ async function addCandidature(tx: Tx, viewer: Viewer, kept: Kept & { id: string 
     }>()
     .insertInto('label.candidature')
     .values({
-      ...{ id, slug: kept.slug, edition_id: call.id, organisation_id: organisationId },
-      ...{ carrier: opening.carrier, title_fr: opening.title.fr, title_en: opening.title.en },
+      id,
+      slug: kept.slug,
+      edition_id: call.id,
+      organisation_id: organisationId,
+      carrier: opening.carrier,
+      title_fr: opening.title.fr,
+      title_en: opening.title.en,
       about_fr: opening.about?.fr ?? '',
       about_en: opening.about?.en ?? '',
-      ...{ standing: kept.standing, state: to, version: 0, added_at: at },
+      standing: kept.standing,
+      state: to,
+      version: 0,
+      added_at: at,
       known_from: 'deposit',
-      ...{ variant: opening.variant, ...opening.abroad },
+      variant: opening.variant,
+      ...opening.abroad,
     })
     .execute();
   if (opening.territories.length > 0)
@@ -156,10 +166,15 @@ async function addCandidature(tx: Tx, viewer: Viewer, kept: Kept & { id: string 
         to_state: to,
         actor: 'carrier',
       },
-      ...{ known_date: null, date_fr: null, date_en: null, mark: null },
+      known_date: null,
+      date_fr: null,
+      date_en: null,
+      mark: null,
       basis_fr: `${basis.fr} ${openingWords.template.fr(call.name.fr, call.version)}`,
       basis_en: `${basis.en} ${openingWords.template.en(call.name.en, call.version)}`,
-      ...{ sources: JSON.stringify([]), details: JSON.stringify({}), ...signed },
+      sources: JSON.stringify([]),
+      details: JSON.stringify({}),
+      ...signed,
     })
     .execute();
 }
@@ -183,8 +198,13 @@ async function addSummary(
     .insertInto('label.figure_choice')
     .values(
       figures.map(({ indicator, figureId, blankReason }) => ({
-        ...{ candidature_id: id, indicator, figure_id: figureId, blank_reason: blankReason },
-        ...{ version: 1, edited_by: signed.person_id, edited_at: at },
+        candidature_id: id,
+        indicator,
+        figure_id: figureId,
+        blank_reason: blankReason,
+        version: 1,
+        edited_by: signed.person_id,
+        edited_at: at,
       })),
     )
     .execute();
@@ -206,7 +226,9 @@ async function summaryOf(
   return ok({
     format: 'totem-summary-1',
     call: { slug: call.slug, version: call.version },
-    ...{ carrier: opening.carrier, title: opening.title, text },
+    carrier: opening.carrier,
+    title: opening.title,
+    text,
     territories: opening.abroad
       ? [`${opening.abroad.city}, ${opening.abroad.country}`]
       : opening.territories.map((one) => one.code),
@@ -241,7 +263,9 @@ export async function inviteFullFile(
   return record<null, 'NOT_FROM_THIS_STATE'>(ctx, event, async (tx) => {
     const at = ctx.now();
     const step = await takeStep(tx, at, viewer, {
-      ...{ candidatureId: id, event: 'invited', basis: openingWords.invitedBasis },
+      candidatureId: id,
+      event: 'invited',
+      basis: openingWords.invitedBasis,
     });
     if (!step.ok) return refuse('NOT_FROM_THIS_STATE');
     const words = { subject: w.inviteSubject(title[lang]), body: w.inviteBody(title[lang], href) };
@@ -262,7 +286,9 @@ export async function openInvitedDraft(
   const event = { event: 'candidature.opened', subject: `label/draft/${id}` };
   return record<null, 'NOT_FROM_THIS_STATE'>(ctx, event, async (tx) => {
     const step = await takeStep(tx, ctx.now(), viewer, {
-      ...{ candidatureId: id, event: 'draft_opened', basis: openingWords.draftBasis },
+      candidatureId: id,
+      event: 'draft_opened',
+      basis: openingWords.draftBasis,
     });
     return step.ok ? ok(null) : refuse('NOT_FROM_THIS_STATE');
   });

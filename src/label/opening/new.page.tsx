@@ -1,12 +1,11 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { present } from '#kit/base/result.ts';
+import { ok, present, refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary, SelectField, TextArea, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { formWords } from '#kit/forms/messages.ts';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import { sentenceOf } from '#kit/forms/fields.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
@@ -16,7 +15,6 @@ import { callDoor } from '../calls/opening-period.rules.ts';
 import { type Call, findCall, lastEdition, listCalls } from '../calls/queries.ts';
 import { openingWords } from '../candidatures/messages.ts';
 import { doorSaid } from '../candidatures/status.component.tsx';
-import { Unsent } from '../core/forms.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { figureText, saidFigure } from '../dossier/figures/figure.component.tsx';
@@ -24,122 +22,126 @@ import { type OfferedFigure, rivalFigures } from '../dossier/figures/queries.ts'
 import { openCandidature } from './actions.ts';
 import { type OpeningFault, readOpening, summaryMax } from './form.rules.ts';
 
-type Props = {
-  readonly visit: Visit;
+interface Opening {
+  /** The visit under the role of the territory that applies. */
+  readonly acting: Visit;
   readonly call: Call;
-  readonly state: FormState;
-  readonly carrier: string;
+  readonly territory: string;
   /** For each indicator of the summary, the figures of evidence. */
   readonly offered: ReadonlyMap<string, readonly OfferedFigure[]>;
-};
-
-/** What opens a candidature: its names, where it applies, and its summary where the call wants one first. */
-export function OpeningForm({ visit, call, state: typed, carrier, offered }: Props) {
-  const { lang } = visit;
-  const w = inLang(openingWords, lang);
-  const { state, sentences } = withTerritories(typed, lang);
-  const shared = { state, sentences };
-  const wantsSummary = call.content.parameters.summaryFirst === true;
-  return (
-    <form class="form" method="post" action={visit.href('/candidatures/nouvelle')} novalidate>
-      <ErrorSummary lang={lang} state={state} sentences={sentences} />
-      <IdempotencyKey visit={visit} state={state} />
-      <input type="hidden" name="organisation" value={visit.viewer.acting?.organisationSlug} />
-      <input type="hidden" name="call" value={call.slug} />
-      <input type="hidden" name="version" value={String(call.version)} />
-      <TextField {...shared} name="titleFr" label={w.titleFr} hint={w.titleFrHint} maxlength={150} />
-      <TextField
-        {...shared}
-        name="titleEn"
-        label={w.titleEn}
-        optional={formWords.optional[lang]}
-        maxlength={150}
-      />
-      <TextField
-        {...shared}
-        name="carrier"
-        label={w.carrier}
-        hint={w.carrierHint}
-        value={carrier}
-        maxlength={150}
-      />
-      <AimFields {...shared} lang={lang} call={call} />
-      {(['aboutFr', 'aboutEn'] as const).map((name) => (
-        <TextArea
-          {...shared}
-          key={name}
-          name={name}
-          label={w[name]}
-          optional={formWords.optional[lang]}
-          rows={3}
-          maxlength={2000}
-        />
-      ))}
-      {wantsSummary && (
-        <>
-          <h2>{w.indicators}</h2>
-          <p>{w.indicatorsLead}</p>
-          {call.content.indicators.map(({ key, name }) => (
-            <fieldset key={key} class="field">
-              <legend>{name[lang]}</legend>
-              {(offered.get(key) ?? []).length > 0 && (
-                <SelectField
-                  {...shared}
-                  name={`figure-${key}`}
-                  label={w.figure}
-                  choices={[{ value: '', label: w.noFigure }, ...choicesOf(offered.get(key) ?? [], lang)]}
-                />
-              )}
-              <TextField
-                {...shared}
-                name={`reason-${key}`}
-                label={(offered.get(key) ?? []).length > 0 ? w.reason : w.reasonAlone}
-                maxlength={2_000}
-              />
-            </fieldset>
-          ))}
-          <TextArea
-            {...{ ...shared, name: 'summary', label: w.summary, hint: w.summaryHint }}
-            {...{ rows: 14, maxlength: summaryMax }}
-          />
-        </>
-      )}
-      <div class="form-actions">
-        <button type="submit" class="button">
-          {wantsSummary ? w.fileSummary : w.openDraft}
-        </button>
-      </div>
-    </form>
-  );
 }
 
-type AimProps = ReturnType<typeof withTerritories> & { readonly lang: Lang; readonly call: Call };
+async function openingOf(acting: Visit, call: Call): Promise<Opening> {
+  const { organisationId } = present(acting.viewer.acting, 'the gate asks for a mandate');
+  const offered = new Map<string, readonly OfferedFigure[]>();
+  for (const one of call.content.parameters.summaryFirst ? call.content.indicators : [])
+    offered.set(one.key, await rivalFigures(acting.ctx, organisationId, one));
+  const territory = perimeterText(await territoryPerimeter(acting.ctx, organisationId));
+  return { acting, call, territory, offered };
+}
+
+/** Opens the draft, or submits the summary where the call wants one first. */
+const openingForm = declareForm<Opening, string, string>({
+  load: async (visit) => {
+    const { text } = await visit.form();
+    const version = /^\d{1,6}$/.test(text('version')) ? Number(text('version')) : undefined;
+    const { call } = found(await findCall(visit.ctx, text('call'), version));
+    return openingOf(forTerritory(visit, text('organisation')), call);
+  },
+  form: ({ lang }, opening) => {
+    const w = inLang(openingWords, lang);
+    const { acting, call, territory } = opening;
+    const { organisationSlug = '', organisationName } = acting.viewer.acting ?? {};
+    const { summaryFirst } = call.content.parameters;
+    return {
+      path: '/candidatures/nouvelle',
+      hidden: { organisation: organisationSlug, call: call.slug, version: String(call.version) },
+      values: { carrier: organisationName, territory },
+      questions: [
+        { kind: 'text', name: 'titleFr', label: w.titleFr, hint: w.titleFrHint, maxlength: 150 },
+        { kind: 'text', name: 'titleEn', label: w.titleEn, optional: true, maxlength: 150 },
+        { kind: 'text', name: 'carrier', label: w.carrier, hint: w.carrierHint, maxlength: 150 },
+        ...aimQuestions(lang, call),
+        { kind: 'long', name: 'aboutFr', label: w.aboutFr, optional: true, maxlength: 2000 },
+        { kind: 'long', name: 'aboutEn', label: w.aboutEn, optional: true, maxlength: 2000 },
+        ...(summaryFirst ? summaryQuestions(lang, opening) : []),
+      ],
+      button: summaryFirst ? w.fileSummary : w.openDraft,
+    };
+  },
+  act: async ({ lang, site }, { acting, call }, { form, once }) => {
+    const read = readOpening(form, call.content);
+    if (!read.ok) return refuse(...read.refusals.map((fault) => wordedFault(fault, lang)));
+    const linkTo = (path: string): string => `${site.publicUrl}${path}`;
+    const done = await openCandidature(acting.ctx, acting.viewer, {
+      call,
+      opening: read.value,
+      once,
+      linkTo,
+    });
+    if (done.ok)
+      return ok(`/candidatures/${done.value.slug}/${read.value.summary === null ? 'dossier' : 'synthese'}`);
+    return refuse(
+      ...done.refusals.map(({ code }) =>
+        wordedFault({ field: code === 'TITLE_TAKEN' ? 'titleFr' : null, code }, lang),
+      ),
+    );
+  },
+  refusals: {},
+  next: (path) => path,
+  back: () => '/candidatures',
+});
 
 /** What is asked for, where the call gives several things, and where. */
-function AimFields({ lang, call, ...shared }: AimProps) {
+function aimQuestions(lang: Lang, { content: { variants } }: Call): Question[] {
   const w = inLang(openingWords, lang);
-  const { variants } = call.content;
   const choices = variants.map((one) => ({ value: one.key, label: one.name[lang] }));
-  const hints = new Set(variants.map((one) => (one.abroad ? w.abroadHint : w.territoryHint)));
-  return (
-    <>
-      {variants.length > 1 && (
-        <SelectField
-          {...shared}
-          name="variant"
-          label={w.variant}
-          choices={[{ value: '', label: w.noVariant }, ...choices]}
-        />
-      )}
-      <TextArea
-        {...shared}
-        name="territory"
-        label={w.territory}
-        hint={[...hints].join(' ') || w.territoryHint}
-        rows={2}
-      />
-    </>
-  );
+  const hint = [...new Set(variants.map((one) => (one.abroad ? w.abroadHint : w.territoryHint)))].join(' ');
+  const variant: Question = {
+    kind: 'choice',
+    name: 'variant',
+    label: w.variant,
+    prompt: w.noVariant,
+    choices,
+  };
+  return [
+    ...(variants.length > 1 ? [variant] : []),
+    { kind: 'long', name: 'territory', label: w.territory, hint: hint || w.territoryHint, lines: 2 },
+  ];
+}
+
+function summaryQuestions(lang: Lang, { call, offered }: Opening): Question[] {
+  const w = inLang(openingWords, lang);
+  const indicators = call.content.indicators.map(({ key, name }): Question => {
+    const choices = choicesOf(offered.get(key) ?? [], lang);
+    const figure: Question = {
+      kind: 'choice',
+      name: `figure-${key}`,
+      label: w.figure,
+      prompt: w.noFigure,
+      choices,
+    };
+    const reason: Question = { kind: 'text', name: `reason-${key}`, label: w.reason, maxlength: 2000 };
+    const questions = choices.length > 0 ? [figure, reason] : [{ ...reason, label: w.reasonAlone }];
+    return { kind: 'group', name: key, label: name[lang], questions };
+  });
+  return [
+    {
+      kind: 'section',
+      name: 'indicators',
+      label: w.indicators,
+      hint: w.indicatorsLead,
+      questions: indicators,
+    },
+    {
+      kind: 'long',
+      name: 'summary',
+      label: w.summary,
+      hint: w.summaryHint,
+      lines: 14,
+      maxlength: summaryMax,
+    },
+  ];
 }
 
 /** A value is never offered without who said it and when. */
@@ -151,19 +153,14 @@ function choicesOf(figures: readonly OfferedFigure[], lang: Lang) {
 }
 
 /** A territory that is not understood is named in its own sentence. */
-function withTerritories(state: FormState, lang: Lang) {
+function wordedFault({ field, code, territory }: OpeningFault, lang: Lang): FormRefusal<string> {
   const w = inLang(openingWords, lang);
-  const sentences: Record<string, unknown> = { ...w };
-  const faults = state.faults.map((fault: OpeningFault, rank) => {
-    if (fault.territory === undefined) return fault;
-    const { typed, choices } = fault.territory;
-    const code = `territory-${rank}`;
-    const codes = choices.slice(0, 6).map((one) => `${one.code} (${one.name})`);
-    sentences[code] =
-      choices.length === 0 ? w.territoryUnknown(typed) : w.territorySeveral(typed, codes.join(', '));
-    return { field: fault.field, code };
-  });
-  return { state: { ...state, faults }, sentences };
+  if (territory === undefined) return { field, code, sentence: sentenceOf({ field, code }, w) };
+  const { typed, choices } = territory;
+  const codes = choices.slice(0, 6).map((one) => `${one.code} (${one.name})`);
+  const sentence =
+    choices.length === 0 ? w.territoryUnknown(typed) : w.territorySeveral(typed, codes.join(', '));
+  return { field, code, sentence };
 }
 
 /** GET /candidatures/nouvelle?appel=french-tech-2014: the calls to choose from, then the form of the chosen one. */
@@ -171,32 +168,10 @@ export const showOpening: Screen = async (visit) => {
   const asked = visit.url.searchParams.get('appel');
   if (asked === null) return drawCalls(visit);
   const { call } = found(await findCall(visit.ctx, asked));
-  return drawForm(forTerritory(visit, visit.url.searchParams.get('pour')), call, untouched, 200);
+  return drawForm(visit, await openingOf(forTerritory(visit, visit.url.searchParams.get('pour')), call));
 };
 
-/** POST /candidatures/nouvelle: opens the draft, or files the summary; every fault at once. */
-export const postOpening: Screen = async (asked) => {
-  const form = await asked.form();
-  const visit = forTerritory(asked, form.text('organisation'));
-  const version = /^\d{1,6}$/.test(form.text('version')) ? Number(form.text('version')) : undefined;
-  const { call } = found(await findCall(visit.ctx, form.text('call'), version));
-  const refused = (faults: FormState['faults']) =>
-    drawForm(visit, call, { values: form.values, faults }, 422);
-  const read = readOpening(form, call.content);
-  if (!read.ok) return refused(read.refusals);
-  const once = idempotencyKey(visit, form.text('once'));
-  const linkTo = (path: string) => `${visit.site.publicUrl}${path}`;
-  const done = await openCandidature(visit.ctx, visit.viewer, { call, opening: read.value, once, linkTo });
-  if (done.ok) {
-    const room = read.value.summary === null ? 'dossier' : 'synthese';
-    return redirect(visit, `/candidatures/${done.value.slug}/${room}`);
-  }
-  // Sent twice: the first one opened it, and the list shows it.
-  if (done.refusals.some((one) => one.code === 'ALREADY_DONE')) return redirect(visit, '/candidatures');
-  return refused(
-    done.refusals.map(({ code }) => ({ field: code === 'TITLE_TAKEN' ? 'titleFr' : null, code })),
-  );
-};
+export const postOpening = openingForm.postOn(drawForm);
 
 /** A person who leads several territories says which one applies. */
 function forTerritory(visit: Visit, slug: string | null): Visit {
@@ -215,12 +190,9 @@ async function drawCalls(visit: Visit): Promise<Response> {
   return page(visit, {
     title: w.title,
     crumbs: [{ path: '/candidatures', label: labelWords.candidatures[lang] }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <section aria-labelledby="open-calls">
           <h2 id="open-calls">{w.openCalls}</h2>
           {open.length === 0 && <p>{w.noOpenCall}</p>}
@@ -255,33 +227,29 @@ async function drawCalls(visit: Visit): Promise<Response> {
   });
 }
 
-async function drawForm(visit: Visit, call: Call, state: FormState, status: number): Promise<Response> {
+async function drawForm(_visit: Visit, opening: Opening): Promise<Response> {
+  const { acting: visit, call } = opening;
   const { lang, ctx, viewer } = visit;
   const w = inLang(openingWords, lang);
   const door = callDoor((await lastEdition(ctx, call.slug)) ?? call, ctx.now());
-  const wanted = call.content.parameters.summaryFirst ? call.content.indicators : [];
-  const offered = new Map<string, readonly OfferedFigure[]>();
-  const { organisationId } = present(viewer.acting, 'the gate asks for a mandate');
-  const territory = perimeterText(await territoryPerimeter(ctx, organisationId));
-  for (const one of wanted) offered.set(one.key, await rivalFigures(ctx, organisationId, one));
+  const isOpen = door.kind === 'open';
+  const organisationId = viewer.acting?.organisationId;
   return page(visit, {
     title: w.answer(call.name[lang]),
-    status,
     crumbs: [
       { path: '/candidatures', label: labelWords.candidatures[lang] },
       { path: '/candidatures/nouvelle', label: w.title },
     ],
+    heading: { lead: isOpen && w.formLead(call.version) },
+    notice: {
+      kind: isOpen ? 'info' : 'warning',
+      role: 'status',
+      title: isOpen ? undefined : w.CALL_NOT_OPEN,
+      text: doorSaid(door, lang),
+      children: isOpen && call.content.parameters.summaryFirst && <p>{w.summaryFirst}</p>,
+    },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.answer(call.name[lang])}</h1>
-          {door.kind === 'open' && <p class="lead">{w.formLead(call.version)}</p>}
-        </header>
-        <div class="notice" data-kind={door.kind === 'open' ? 'info' : 'warning'} role="status">
-          {door.kind !== 'open' && <p class="notice-title">{w.CALL_NOT_OPEN}</p>}
-          <p>{doorSaid(door, lang)}</p>
-          {door.kind === 'open' && wanted.length > 0 && <p>{w.summaryFirst}</p>}
-        </div>
         {viewer.mandates
           .filter((one) => one.role === 'territory_lead' && one.organisationId !== organisationId)
           .map((one) => (
@@ -291,16 +259,7 @@ async function drawForm(visit: Visit, call: Call, state: FormState, status: numb
               </a>
             </p>
           ))}
-        {door.kind !== 'open' && <Unsent lang={lang} state={state} fields={/^summary$/} />}
-        {door.kind === 'open' && (
-          <OpeningForm
-            visit={visit}
-            call={call}
-            state={{ ...state, values: { territory, ...state.values } }}
-            carrier={viewer.acting?.organisationName ?? ''}
-            offered={offered}
-          />
-        )}
+        {isOpen && <openingForm.Form visit={visit} thing={opening} />}
         <p>
           <a href={visit.href('/candidatures/nouvelle')}>{w.backToCalls}</a>
         </p>

@@ -2,7 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { may, mayWithAny } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { redirect } from '#kit/http/answers.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -22,28 +22,31 @@ import { inviteFullFile, openInvitedDraft } from './actions.ts';
 import { findSummary, type Summary } from './summary.queries.ts';
 
 /** GET /candidatures/:slug/synthese: the summary as it was sent, for its team and for those who examine; what comes next. */
-export const showSummary: Screen = async (visit) => draw(visit, await readable(visit), 200);
+export const showSummary: Screen = async (visit) => draw(visit, await readable(visit));
 
-/** POST of the same: the Mission invites (T2), or the invited team opens its draft (T3). */
-export const postSummary: Screen = async (visit) => {
-  const { candidature, summary } = await readable(visit);
-  const { slug } = candidature;
-  const { lang, site, ctx, viewer } = visit;
-  if ((await visit.form()).text('act') === 'invite') {
+/** The office invites the team, or the invited team opens its draft. */
+const nextStep = declareForm<Shown, 'NOT_FROM_THIS_STATE', null>({
+  load: readable,
+  form: ({ lang, path }, { candidature }) => {
+    const w = inLang(openingWords, lang);
+    if (candidature.state === 'invited')
+      return { path, button: { label: w.openDraft, name: 'act', value: 'open' } };
+    return { path, intro: w.inviteHint, button: { label: w.invite, name: 'act', value: 'invite' } };
+  },
+  act: async ({ lang, site, ctx, viewer }, { candidature }, { form }) => {
+    if (form.text('act') !== 'invite') return openInvitedDraft(ctx, viewer, candidature.slug);
     const conflict =
       mayWithAny(viewer, officePermissions, 'instruction.keep') &&
-      (await candidatureConflicts(ctx, viewer)).get(slug);
+      (await candidatureConflicts(ctx, viewer)).get(candidature.slug);
     if (conflict) throw new Stop('FORBIDDEN', conflictOfInterest(conflict));
-    const done = await inviteFullFile(ctx, viewer, candidature, { lang, publicUrl: site.publicUrl });
-    return done.ok
-      ? redirect(visit, `/candidatures/${slug}/synthese`)
-      : draw(visit, { candidature, summary }, 422);
-  }
-  const done = await openInvitedDraft(ctx, viewer, slug);
-  return done.ok
-    ? redirect(visit, `/candidatures/${slug}/dossier`)
-    : draw(visit, { candidature, summary }, 422);
-};
+    return inviteFullFile(ctx, viewer, candidature, { lang, publicUrl: site.publicUrl });
+  },
+  refusals: { NOT_FROM_THIS_STATE: openingWords.NOT_FROM_THIS_STATE },
+  back: (_visit, { candidature: { slug, state } }) =>
+    `/candidatures/${slug}/${state === 'invited' ? 'dossier' : 'synthese'}`,
+});
+
+export const postSummary = nextStep.postOn(draw);
 
 type Shown = { readonly candidature: Candidature; readonly summary: Summary };
 
@@ -55,35 +58,31 @@ async function readable(visit: Visit): Promise<Shown> {
   return { candidature, summary: found(await findSummary(visit.ctx, candidature.id)) };
 }
 
-async function draw(visit: Visit, { candidature, summary }: Shown, status: number): Promise<Response> {
+async function draw(visit: Visit, { candidature, summary }: Shown): Promise<Response> {
   const { lang, ctx, viewer } = visit;
   const w = inLang(openingWords, lang);
   const { slug, title, call, state, organisationId } = candidature;
   const map = await onTheMap(ctx, candidature, eyesOf(viewer));
   const ours = may(viewer, labelPermissions, 'candidature.edit', organisationId);
+  const invites = state === 'summary_received' && mayInstruct(viewer);
+  const opens = state === 'invited' && may(viewer, labelPermissions, 'candidature.open', organisationId);
   return page(visit, {
     title: w.summaryTitle,
-    status,
     crumbs: publicCrumbs(lang, slug, title),
+    heading: {
+      kicker: title[lang],
+      details: (
+        <p>
+          <StateBadge visit={visit} candidature={candidature} /> {w.filedOn(formatInstant(summary.at, lang))}
+        </p>
+      ),
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{title[lang]}</p>
-          <h1>{w.summaryTitle}</h1>
-          <p>
-            <StateBadge visit={visit} candidature={candidature} />
-          </p>
-          <p class="muted">{w.filedOn(formatInstant(summary.at, lang))}</p>
-        </header>
         <StandingNotice visit={visit} candidature={candidature} />
-        {status === 422 && (
-          <div class="notice" data-kind="warning" role="alert">
-            <p>{w.NOT_FROM_THIS_STATE}</p>
-          </div>
-        )}
         {ours && state === 'summary_received' && <p>{w.waiting}</p>}
         {ours && state === 'invited' && <p>{w.invited}</p>}
-        <Act visit={visit} candidature={candidature} />
+        {(invites || opens) && <nextStep.Form visit={visit} thing={{ candidature, summary }} />}
         <WhereItApplies visit={visit} map={map} />
         <section aria-labelledby="summary-figures">
           <h2 id="summary-figures">{w.indicators}</h2>
@@ -105,22 +104,4 @@ async function draw(visit: Visit, { candidature, summary }: Shown, status: numbe
       </>
     ),
   });
-}
-
-/** The one thing that this viewer may do now, if any. */
-function Act({ visit, candidature }: { readonly visit: Visit; readonly candidature: Candidature }) {
-  const w = inLang(openingWords, visit.lang);
-  const { state, organisationId, slug } = candidature;
-  const invites = state === 'summary_received' && mayInstruct(visit.viewer);
-  const opens =
-    state === 'invited' && may(visit.viewer, labelPermissions, 'candidature.open', organisationId);
-  if (!invites && !opens) return null;
-  return (
-    <form method="post" action={visit.href(`/candidatures/${slug}/synthese`)}>
-      {invites && <p class="field-hint">{w.inviteHint}</p>}
-      <button type="submit" class="button" name="act" value={invites ? 'invite' : 'open'}>
-        {invites ? w.invite : w.openDraft}
-      </button>
-    </form>
-  );
 }

@@ -26,7 +26,6 @@ export const juryResultsWords = {
   entrusted: { fr: 'Dossiers confiés', en: 'Dossiers entrusted' },
   reminder: { fr: 'Rappel', en: 'Reminder' },
   remind: { fr: 'Rappeler par courriel', en: 'Remind by e-mail' },
-  remindWho: { fr: (name: string) => `à ${name}`, en: (name: string) => `to ${name}` },
   reminded: { fr: (when: string) => `Rappelé le ${when}`, en: (when: string) => `Reminded on ${when}` },
   to_write: { fr: 'à écrire', en: 'to write' },
   writing: { fr: 'en cours', en: 'in progress' },
@@ -104,7 +103,9 @@ export const juryResultsWords = {
   conflict: { fr: 'conflit d’intérêts', en: 'conflict of interest' },
   removed: { fr: 'retiré par l’équipe', en: 'removed by the team' },
   declined: { fr: 'l’expert a décliné', en: 'the expert declined' },
-  refused: { fr: 'Rien n’a changé', en: 'Nothing changed' },
+} as const;
+
+export const resultsRefusals = {
   NOTHING_AWAITED: {
     fr: 'Aucun avis n’est attendu de cette personne.',
     en: 'No opinion is awaited from this person.',

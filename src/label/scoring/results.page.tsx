@@ -1,20 +1,20 @@
 import { addressIn, inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
-import { TextArea } from '#kit/forms/fields.tsx';
-import { csvDownload, download, jsonText, redirect } from '#kit/http/answers.ts';
-import { untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { csvDownload, download, jsonText } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { officeJury } from '../jury/access.page.ts';
+import { atField } from '../jury/reason-form.page.ts';
 import type { JuryDossier, ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
 import { resultsJson, resultsTable } from './jury-results.rules.ts';
 import type { CriterionReasons } from './reasons-per-criterion.rules.ts';
 import { remindExpert } from './reminder.actions.ts';
-import { juryResultsWords, reminderMail, reopeningMail } from './results.messages.ts';
+import { juryResultsWords, reminderMail, reopeningMail, resultsRefusals } from './results.messages.ts';
 import { type ReadResults, readResults, reasonsAmong, remindersOf } from './results.queries.ts';
 import { reopenReview } from './review.actions.ts';
 import { SaidLine } from './review.component.tsx';
@@ -91,28 +91,14 @@ type OpinionProps = Omit<JuryOpinionsProps, 'reasons'> & {
   readonly dossier: JuryDossier;
 };
 
-function Opinion({ visit, jury, results, review, dossier }: OpinionProps) {
+function Opinion({ visit, results, review, dossier }: OpinionProps) {
   const w = inLang(juryResultsWords, visit.lang);
   const name = results.names.get(review.expertId) ?? w.erased;
   return (
     <article class="stack">
       <h3>{w.by(name, review.step ? formatInstant(review.step.at, visit.lang) : '')}</h3>
       <Lines visit={visit} results={results} review={review} />
-      {takesReviews(dossier.state) && (
-        <details>
-          <summary>{w.reopen}</summary>
-          <form class="form" method="post" action={visit.href(`/jury/${jury.slug}/resultats/reouvertures`)}>
-            <input type="hidden" name="assignment" value={review.assignmentId} />
-            <TextArea
-              {...{ name: `why-${review.assignmentId}`, label: w.reopenWhy, hint: w.reopenHint, rows: 3 }}
-              {...{ state: untouched, sentences: w, maxlength: 2000 }}
-            />
-            <button type="submit" class="button" data-kind="secondary">
-              {w.reopen}
-            </button>
-          </form>
-        </details>
-      )}
+      {takesReviews(dossier.state) && <reopening.Form visit={visit} thing={review.assignmentId} />}
     </article>
   );
 }
@@ -213,13 +199,7 @@ export function JuryProgress({ visit, jury, results, reminders }: JuryProgressPr
                   <p class="muted">{w.reminded(formatInstant(reminders.get(id) as Date, visit.lang))}</p>
                 )}
                 {own.some((one) => one.state !== 'given') && (
-                  <form method="post" action={visit.href(`/jury/${jury.slug}/resultats/rappels`)}>
-                    <input type="hidden" name="expert" value={id} />
-                    <button type="submit" class="button" data-kind="secondary">
-                      {w.remind}{' '}
-                      <span class="visually-hidden">{w.remindWho(results.names.get(id) ?? '')}</span>
-                    </button>
-                  </form>
+                  <reminder.Form visit={visit} thing={id} about={results.names.get(id)} />
                 )}
               </>
             ),
@@ -239,28 +219,9 @@ function State({ visit, review }: { readonly visit: Visit; readonly review: Revi
   );
 }
 
-/** Why an act of this page changed nothing, and what had been typed for it. */
-export interface RefusedHere {
-  readonly codes: readonly Refusal[];
-  readonly typed?: string;
-}
-type Refusal =
-  | 'NOTHING_AWAITED'
-  | 'NO_ADDRESS'
-  | 'REMINDED_TODAY'
-  | 'REASON_WANTED'
-  | 'REASON_TOO_LONG'
-  | 'NOT_GIVEN'
-  | 'COMMITTEE_OVER';
-
 /** GET /jury/:session/resultats: who has given what, raw scores beside calibrated ones, what to look at. For the office. */
-export const showJuryResults: Screen = async (visit) => drawResults(visit, await officeJury(visit), null);
-
-export async function drawResults(
-  visit: Visit,
-  jury: ReviewedJurySession,
-  refused: RefusedHere | null,
-): Promise<Response> {
+export async function showJuryResults(visit: Visit): Promise<Response> {
+  const jury = await officeJury(visit);
   const { ctx, lang } = visit;
   const w = inLang(juryResultsWords, lang);
   const results = await readResults(ctx, jury);
@@ -271,47 +232,27 @@ export async function drawResults(
   const shown = { visit, jury, results };
   return page(visit, {
     title: w.title,
-    status: refused ? 422 : 200,
+
     crumbs: [{ path: `/jury/${jury.slug}`, label: jury.title[lang] }],
     headers: { 'cache-control': 'private, no-store' },
+    heading: { kicker: jury.title[lang], lead: w.lead },
+    actions: [
+      { path: `${base}/hypotheses`, label: w.whatIf, main: true },
+      ...(['csv', 'json'] as const).map((format) => (
+        <a
+          key={format}
+          class="button"
+          data-kind="secondary"
+          href={visit.href(`${base}/resultats.${format}`)}
+          data-turbo="false"
+        >
+          {w[format]}
+        </a>
+      )),
+    ],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{jury.title[lang]}</p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-          <div class="page-actions">
-            <a class="button" href={visit.href(`${base}/hypotheses`)}>
-              {w.whatIf}
-            </a>
-            <a
-              class="button"
-              data-kind="secondary"
-              href={visit.href(`${base}/resultats.csv`)}
-              data-turbo="false"
-            >
-              {w.csv}
-            </a>
-            <a
-              class="button"
-              data-kind="secondary"
-              href={visit.href(`${base}/resultats.json`)}
-              data-turbo="false"
-            >
-              {w.json}
-            </a>
-          </div>
-        </header>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}
-        {refused && (
-          <div class="notice" data-kind="error" role="alert">
-            <p class="notice-title">{w.refused}</p>
-            {refused.codes.map((code) => (
-              <p key={code}>{w[code]}</p>
-            ))}
-            {refused.typed && <blockquote>{refused.typed}</blockquote>}
-          </div>
-        )}
         <JuryProgress {...shown} reminders={reminders} />
         <JuryWatch {...shown} />
         <JuryFigures {...shown} />
@@ -323,41 +264,65 @@ export async function drawResults(
   });
 }
 
-/** POST /jury/:session/resultats/rappels: writes to one expert about what is awaited from them. */
-export const postExpertReminder: Screen = async (visit) => {
-  const jury = await officeJury(visit);
-  const posted = await visit.form();
-  const { publicUrl } = visit.site;
-  const lineOf = (review: Review) => {
-    const dossier = jury.dossiers.find((one) => one.id === review.candidatureId);
-    const line = (lang: Lang) =>
-      `${dossier?.title[lang]} : ${publicUrl}${addressIn(lang, `/expertise/${review.assignmentId}`)}`;
-    return { fr: line('fr'), en: line('en') };
-  };
-  const done = await remindExpert(visit.ctx, visit.viewer, jury, {
-    expertId: posted.text('expert'),
-    mail: (awaited) => reminderMail(jury.title, awaited.map(lineOf)),
-  });
-  if (!done.ok) return drawResults(visit, jury, { codes: done.refusals });
-  return redirect(visit, `/jury/${jury.slug}/resultats`);
-};
+function resultsPath({ params }: Visit): string {
+  return `/jury/${params['session']}/resultats`;
+}
 
-/** POST /jury/:session/resultats/reouvertures: a given opinion is open again, with why. */
-export const postReviewReopening: Screen = async (visit) => {
-  const jury = await officeJury(visit);
-  const posted = await visit.form();
-  const assignmentId = posted.text('assignment');
-  const reason = posted.text(`why-${assignmentId}`);
-  const address = (lang: Lang) => `${visit.site.publicUrl}${addressIn(lang, `/expertise/${assignmentId}`)}`;
-  const done = await reopenReview(visit.ctx, visit.viewer, jury, {
-    assignmentId,
-    reason,
-    mail: ({ title }) =>
-      reopeningMail({ fr: `${title.fr} : ${address('fr')}`, en: `${title.en}: ${address('en')}` }, reason),
-  });
-  if (!done.ok) return drawResults(visit, jury, { codes: done.refusals, typed: reason });
-  return redirect(visit, `/jury/${jury.slug}/resultats`);
-};
+/** Writes to one expert about the reviews that they still owe. */
+export const reminder = declareForm({
+  load: async (visit) => (await visit.form()).text('expert'),
+  form: (visit, expert) => ({
+    path: `${resultsPath(visit)}/rappels`,
+    hidden: { expert },
+    button: { label: juryResultsWords.remind[visit.lang], kind: 'secondary' },
+  }),
+  act: async (visit, expertId) => {
+    const jury = await officeJury(visit);
+    const { publicUrl } = visit.site;
+    const lineOf = (review: Review) => {
+      const dossier = jury.dossiers.find((one) => one.id === review.candidatureId);
+      const line = (lang: Lang) =>
+        `${dossier?.title[lang]} : ${publicUrl}${addressIn(lang, `/expertise/${review.assignmentId}`)}`;
+      return { fr: line('fr'), en: line('en') };
+    };
+    return remindExpert(visit.ctx, visit.viewer, jury, {
+      expertId,
+      mail: (awaited) => reminderMail(jury.title, awaited.map(lineOf)),
+    });
+  },
+  refusals: resultsRefusals,
+  back: resultsPath,
+});
+
+export const reopening = declareForm<string, string, unknown>({
+  load: async (visit) => (await visit.form()).text('assignment'),
+  form: (visit, assignment) => {
+    const w = inLang(juryResultsWords, visit.lang);
+    return {
+      path: `${resultsPath(visit)}/reouvertures`,
+      hidden: { assignment },
+      folded: w.reopen,
+      questions: [
+        { kind: 'long', name: `why-${assignment}`, label: w.reopenWhy, hint: w.reopenHint, maxlength: 2000 },
+      ],
+      button: { label: w.reopen, kind: 'secondary' },
+    };
+  },
+  act: async (visit, assignmentId, { form }) => {
+    const jury = await officeJury(visit);
+    const reason = form.text(`why-${assignmentId}`);
+    const address = (lang: Lang) => `${visit.site.publicUrl}${addressIn(lang, `/expertise/${assignmentId}`)}`;
+    const done = await reopenReview(visit.ctx, visit.viewer, jury, {
+      assignmentId,
+      reason,
+      mail: ({ title }) =>
+        reopeningMail({ fr: `${title.fr} : ${address('fr')}`, en: `${title.en}: ${address('en')}` }, reason),
+    });
+    return atField(`why-${assignmentId}`, done, /^REASON_/);
+  },
+  refusals: resultsRefusals,
+  back: resultsPath,
+});
 
 /** GET /jury/:session/resultats.csv: what the page of results says, one row a dossier. */
 export const downloadResultsCsv: Screen = async (visit) => {

@@ -2,8 +2,11 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { ErrorSummary, SelectField, type Sentences, TextArea } from '#kit/forms/fields.tsx';
+import { formWords } from '#kit/forms/messages.ts';
 import type { Fault, FormState } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import type { Heading } from '#kit/ui/page-head.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -59,7 +62,7 @@ export function ReviewLineFields(props: LineProps) {
         {...{ state, sentences, name: reason, rows: 6, maxlength: reasonMost }}
         label={whole ? w.wholeLabel : w.reason}
         value={saved?.reason ?? ''}
-        {...(whole ? { optional: w.optional } : {})}
+        {...(whole ? { optional: formWords.optional[lang] } : {})}
       />
       <p
         class="saved"
@@ -71,14 +74,13 @@ export function ReviewLineFields(props: LineProps) {
         {theirs ? w.unsaved : saved ? w.savedOn(formatInstant(saved.editedAt, lang)) : w.notSaved}
       </p>
       {theirs && (
-        <div class="notice" data-kind="warning">
-          <p class="notice-title">{w.conflict(formatInstant(theirs.editedAt, lang))}</p>
+        <Notice kind="warning" title={w.conflict(formatInstant(theirs.editedAt, lang))}>
           <SaidLine visit={visit} line={theirs} scale={scale} />
           <p>{w.conflictChoice}</p>
           <button type="submit" class="button" data-kind="secondary" name="take" value={criterion}>
             {w.takeTheirs}
           </button>
-        </div>
+        </Notice>
       )}
     </fieldset>
   );
@@ -116,32 +118,35 @@ export interface ReviewedFile {
   readonly review: Review;
 }
 
-/** Whose dossier, which version, and where this opinion stands. */
+/** Which session, and which version of the application. */
+export function reviewHeading(lang: Lang, { jury, deposit }: ReviewedFile): Heading {
+  const w = inLang(reviewWords, lang);
+  const version = deposit ? w.reads(deposit.number, formatInstant(deposit.at, lang)) : w.noDeposit;
+  return {
+    kicker: w.kicker(jury.title[lang]),
+    lead: w.lead,
+    details: (
+      <p>
+        {version} {w.whoReads}
+      </p>
+    ),
+  };
+}
+
+/** Where this opinion stands. */
 export function ReviewHead({ visit, file }: { readonly visit: Visit; readonly file: ReviewedFile }) {
   const { lang } = visit;
   const w = inLang(reviewWords, lang);
-  const { jury, candidature, deposit, review } = file;
+  const { jury, candidature, review } = file;
   const keys = jury.content.criteria.map((one) => one.key);
   const left = new Set(missingInReview(keys, review.lines).map((one) => one.criterion)).size;
   const stepAt = review.step ? formatInstant(review.step.at, lang) : '';
   return (
     <>
-      <header class="page-head">
-        <p class="page-kicker">{w.kicker(jury.title[lang])}</p>
-        <h1>{candidature.title[lang]}</h1>
-        <p class="lead">{w.lead}</p>
-        <p>{w.whoReads}</p>
-        <p>{deposit ? w.reads(deposit.number, formatInstant(deposit.at, lang)) : w.noDeposit}</p>
-      </header>
       {review.state === 'given' ? (
-        <div class="notice" data-kind="success" role="status">
-          <p class="notice-title">{w.given}</p>
-          <p>{w.givenOn(stepAt)}</p>
-        </div>
+        <Notice kind="success" role="status" title={w.given} text={w.givenOn(stepAt)} />
       ) : !takesReviews(candidature.state) ? (
-        <div class="notice" data-kind="info">
-          <p>{w.closed}</p>
-        </div>
+        <Notice kind="info" text={w.closed} />
       ) : (
         <div class="progress">
           <p class="progress-text" id="review-progress">
@@ -151,10 +156,7 @@ export function ReviewHead({ visit, file }: { readonly visit: Visit; readonly fi
         </div>
       )}
       {review.state === 'reopened' && (
-        <div class="notice" data-kind="warning">
-          <p class="notice-title">{w.reopened}</p>
-          <p>{w.reopenedWhy(stepAt, review.step?.said ?? '')}</p>
-        </div>
+        <Notice kind="warning" title={w.reopened} text={w.reopenedWhy(stepAt, review.step?.said ?? '')} />
       )}
     </>
   );

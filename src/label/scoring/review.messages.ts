@@ -41,7 +41,6 @@ export const reviewWords = {
   },
   whole: { fr: 'Votre avis d’ensemble', en: 'Your opinion on the whole' },
   wholeLabel: { fr: 'Ce que vous diriez au comité', en: 'What you would tell the committee' },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   give: { fr: 'Rendre l’avis', en: 'Give the opinion' },
   giveMeans: {
     fr: 'Rendu, l’avis est définitif : seule l’équipe du programme peut le rouvrir, avec une raison.',

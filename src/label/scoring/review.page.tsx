@@ -21,7 +21,7 @@ import {
   type SaveReviewRefusal,
   saveReview,
 } from './review.actions.ts';
-import { ReviewPage } from './review.component.tsx';
+import { ReviewPage, reviewHeading } from './review.component.tsx';
 import { reviewWords } from './review.messages.ts';
 import { readReview, type SentLine } from './review-form.rules.ts';
 import { entrustedDeposit, findReview, type Review, type SavedLine } from './reviews.queries.ts';
@@ -134,6 +134,7 @@ function draw(visit: Visit, file: EntrustedFile, shown: Shown, status: number): 
     status,
     crumbs: [{ path: '/expertise', label: expertiseWords.title[visit.lang] }],
     headers: { 'cache-control': 'private, no-store' },
+    heading: reviewHeading(visit.lang, file),
     body: <ReviewPage visit={visit} file={file} {...shown} />,
   });
 }
@@ -148,15 +149,8 @@ export const showEntrustedLetter: Screen = async (visit) => {
     title: letter.structureName,
     crumbs: [{ path: `/expertise/${review.assignmentId}`, label: candidature.title[visit.lang] }],
     headers: { 'cache-control': 'private, no-store' },
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">{reviewWords.letter[visit.lang]}</p>
-          <h1>{letter.structureName}</h1>
-        </header>
-        <LetterSheet visit={visit} letter={letter} />
-      </>
-    ),
+    heading: { kicker: reviewWords.letter[visit.lang] },
+    body: <LetterSheet visit={visit} letter={letter} />,
   });
 };
 

@@ -1,12 +1,13 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, hidden, those } from '#kit/http/route-line.ts';
+import { declaration, declarationEnd } from '../conflicts/declarations.component.tsx';
 import { officePermissions } from '../core/office.permissions.ts';
-import { postInvitationAnswer, postTie, postTieEnd, showExpertise } from './expertise.page.tsx';
+import { invitationAnswer, showExpertise } from './expertise.page.tsx';
 import {
   downloadResultsCsv,
   downloadResultsJson,
-  postExpertReminder,
-  postReviewReopening,
+  reminder,
+  reopening,
   showJuryResults,
 } from './results.page.tsx';
 import { downloadEntrustedPiece, postReview, showEntrustedLetter, showReview } from './review.page.tsx';
@@ -18,9 +19,9 @@ const juryKeep = hidden(officePermissions, 'jury.keep');
 
 export const scoringRoutes: readonly Route[] = [
   at('GET', '/expertise', reviewWrite, showExpertise),
-  at('POST', '/expertise/invitations/:id', reviewWrite, postInvitationAnswer),
-  at('POST', '/expertise/conflits', reviewWrite, postTie),
-  at('POST', '/expertise/conflits/:id/fin', reviewWrite, postTieEnd),
+  at('POST', '/expertise/invitations/:id', reviewWrite, invitationAnswer.postOn(showExpertise)),
+  at('POST', '/expertise/conflits', reviewWrite, declaration.postOn(showExpertise)),
+  at('POST', '/expertise/conflits/:id/fin', reviewWrite, declarationEnd.postOn(showExpertise)),
   at('GET', '/expertise/:assignment', reviewWriteHidden, showReview),
   at('POST', '/expertise/:assignment', reviewWriteHidden, postReview),
   at('GET', '/expertise/:assignment/pieces/:id', reviewWriteHidden, downloadEntrustedPiece),
@@ -28,8 +29,8 @@ export const scoringRoutes: readonly Route[] = [
   at('GET', '/jury/:session/resultats', juryKeep, showJuryResults),
   at('GET', '/jury/:session/resultats.csv', juryKeep, downloadResultsCsv),
   at('GET', '/jury/:session/resultats.json', juryKeep, downloadResultsJson),
-  at('POST', '/jury/:session/resultats/rappels', juryKeep, postExpertReminder),
-  at('POST', '/jury/:session/resultats/reouvertures', juryKeep, postReviewReopening),
+  at('POST', '/jury/:session/resultats/rappels', juryKeep, reminder.postOn(showJuryResults)),
+  at('POST', '/jury/:session/resultats/reouvertures', juryKeep, reopening.postOn(showJuryResults)),
   at('GET', '/jury/:session/hypotheses', juryKeep, showWhatIf),
   at('POST', '/jury/:session/hypotheses', juryKeep, postWhatIf),
 ];

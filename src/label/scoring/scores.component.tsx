@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import { pointsOf, type ScoreScale } from '../model/score-scale.rules.ts';
 import type { DossierFigures, DossierResult } from './jury-results.rules.ts';
@@ -38,12 +39,7 @@ export function JuryFigures({ visit, jury, results }: Props) {
   return (
     <section aria-labelledby="figures">
       <h2 id="figures">{w.figures}</h2>
-      {!calibration.identifiable && (
-        <div class="notice" data-kind="warning">
-          <p class="notice-title">{w.apart}</p>
-          <p>{w.apartHint}</p>
-        </div>
-      )}
+      {!calibration.identifiable && <Notice kind="warning" title={w.apart} text={w.apartHint} />}
       {calibration.groups.map((group, rank) => (
         <GroupTable
           key={group.dossiers[0]}

@@ -1,16 +1,18 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import type { Repeated } from '#journal/action.ts';
+import { runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { keepsJury } from '../core/office.permissions.ts';
+import type { Fault } from '#kit/http/form.ts';
+import { hidden } from '#kit/http/route-line.ts';
+import { keepsJury, officePermissions } from '../core/office.permissions.ts';
 import { signature } from '../core/permissions.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
 import type { ReviewTables } from '../model/jury.tables.ts';
 import type { WhatIf } from '../model/score-scale.rules.ts';
 
-export type KeepWhatIfRefusal = 'NAME_WANTED' | 'NAME_TOO_LONG' | 'ALREADY_DONE';
+export type KeepWhatIfRefusal = Fault<'NAME_WANTED' | 'NAME_TOO_LONG'>;
 
 /** Keeps what was asked, under a name, with its author and date: never what came out, and no score changes. */
 export async function keepWhatIf(
@@ -18,19 +20,19 @@ export async function keepWhatIf(
   viewer: Viewer,
   jury: ReviewedJurySession,
   input: { readonly name: string; readonly asked: WhatIf; readonly once: string },
-): Promise<Result<{ readonly id: string }, KeepWhatIfRefusal>> {
+): Promise<Result<{ readonly id: string }, KeepWhatIfRefusal | Repeated>> {
   keepsJury(viewer);
   const { name, asked, once } = input;
-  if (name === '') return refuse('NAME_WANTED');
-  if (name.length > 200) return refuse('NAME_TOO_LONG');
+  if (name === '') return refuse({ field: 'nom', code: 'NAME_WANTED' });
+  if (name.length > 200) return refuse({ field: 'nom', code: 'NAME_TOO_LONG' });
   const at = ctx.now();
   const id = newId(at);
   const event = { event: 'what_if.kept', subject: `label/session/${jury.id}`, data: { whatIf: id } };
-  return record<{ id: string }, KeepWhatIfRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<{ id: string }, KeepWhatIfRefusal>(ctx, {
+    allowed: hidden(officePermissions, 'jury.keep'),
+    once,
+    events: event,
+    work: async (tx) => {
       await tx
         .withTables<ReviewTables>()
         .insertInto('label.what_if')
@@ -38,6 +40,5 @@ export async function keepWhatIf(
         .execute();
       return ok({ id });
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }

@@ -1,12 +1,12 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey, idempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
 import { type FormState, untouched } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { officeJury } from '../jury/access.page.ts';
 import type { ReviewedJurySession } from '../jury/sessions.queries.ts';
@@ -83,28 +83,31 @@ export function WhatIfForm({ visit, jury, state, asked }: WhatIfFormProps) {
   );
 }
 
-/** Keeps what is asked, under a name. */
-export function KeepWhatIf({ visit, jury, state, asked }: WhatIfFormProps) {
-  const w = inLang(whatIfWords, visit.lang);
-  if (!asked) return null;
-  return (
-    <form class="form" method="post" action={visit.href(`/jury/${jury.slug}/hypotheses`)}>
-      <IdempotencyKey visit={visit} />
-      {Object.entries(whatIfValues(asked)).map(([name, value]) => (
-        <input key={name} type="hidden" name={name} value={value === null ? '' : String(value)} />
-      ))}
-      <TextField
-        {...{ state, sentences: w, name: 'nom', label: w.name, hint: w.keepHint, maxlength: 200 }}
-        width="medium"
-      />
-      <div class="form-actions">
-        <button type="submit" class="button" data-kind="secondary">
-          {w.keep}
-        </button>
-      </div>
-    </form>
-  );
-}
+/** Saves the settings on display under a name. They travel as hidden fields. */
+const saving = declareForm<{ jury: ReviewedJurySession; asked: WhatIf }, string, { id: string }>({
+  load: async (visit) => {
+    const jury = await officeJury(visit);
+    return { jury, asked: found(readAsked(jury, (await visit.form()).values).asked) };
+  },
+  form: ({ lang }, { jury, asked }) => {
+    const w = inLang(whatIfWords, lang);
+    return {
+      path: `/jury/${jury.slug}/hypotheses`,
+      hidden: Object.fromEntries(
+        Object.entries(whatIfValues(asked)).map(([name, value]) => [name, String(value ?? '')]),
+      ),
+      questions: [
+        { kind: 'text', name: 'nom', label: w.name, hint: w.keepHint, maxlength: 200, width: 'medium' },
+      ],
+      button: { label: w.keep, kind: 'secondary' },
+    };
+  },
+  act: ({ ctx, viewer }, { jury, asked }, { form, once }) =>
+    keepWhatIf(ctx, viewer, jury, { name: form.text('nom'), asked, once }),
+  refusals: { NAME_WANTED: whatIfWords.NAME_WANTED, NAME_TOO_LONG: whatIfWords.NAME_TOO_LONG },
+  next: ({ id }, { path }) => `${path}?hypothese=${id}`,
+  back: ({ path }) => path,
+});
 
 type WhatIfRankingProps = {
   readonly visit: Visit;
@@ -133,11 +136,7 @@ export function WhatIfRanking({ visit, jury, results, asked }: WhatIfRankingProp
       <p class="muted">
         {w.onPaper} {room !== null && w.room(formatNumber(room, lang))}
       </p>
-      {!results.calibration.identifiable && (
-        <div class="notice" data-kind="warning">
-          <p>{w.apart}</p>
-        </div>
-      )}
+      {!results.calibration.identifiable && <Notice kind="warning" text={w.apart} />}
       <div class="table-scroll">
         <table class="table" data-narrow="cards">
           <thead>
@@ -190,9 +189,8 @@ function Outcome({ visit, outcome }: { readonly visit: Visit; readonly outcome: 
 
 interface Shown {
   readonly asked: WhatIf | null;
-  /** What is wrong with the hypothesis, then with its name. */
+  /** What is wrong with the hypothesis. */
   readonly state: FormState;
-  readonly naming: FormState;
   readonly status: number;
 }
 
@@ -206,7 +204,7 @@ export const showWhatIf: Screen = async (visit) => {
   const id = visit.url.searchParams.get('hypothese');
   if (id !== null) {
     const { asked } = found(past.find((one) => one.id === id));
-    return draw(visit, jury, past, { asked, state: untouched, naming: untouched, status: 200 });
+    return draw(visit, jury, past, { asked, state: untouched, status: 200 });
   }
   const values = Object.fromEntries(visit.url.searchParams);
   return draw(visit, jury, past, readAsked(jury, values));
@@ -215,33 +213,22 @@ export const showWhatIf: Screen = async (visit) => {
 /** POST of the same: keeps what is asked, under a name. */
 export const postWhatIf: Screen = async (visit) => {
   const jury = await officeJury(visit);
-  const posted = await visit.form();
-  const shown = readAsked(jury, posted.values);
-  const past = await keptWhatIfs(visit.ctx, jury.id);
-  if (!shown.asked) return draw(visit, jury, past, shown);
-  const done = await keepWhatIf(visit.ctx, visit.viewer, jury, {
-    name: posted.text('nom'),
-    asked: shown.asked,
-    once: idempotencyKey(visit, posted.text('once')),
-  });
-  const path = `/jury/${jury.slug}/hypotheses`;
-  if (done.ok) return redirect(visit, `${path}?hypothese=${done.value.id}`);
-  if (done.refusals.includes('ALREADY_DONE')) return redirect(visit, path);
-  const faults = done.refusals.map((code) => ({ field: 'nom', code }));
-  return draw(visit, jury, past, { ...shown, naming: { values: posted.values, faults }, status: 422 });
+  const shown = readAsked(jury, (await visit.form()).values);
+  const again: Screen = async () => draw(visit, jury, await keptWhatIfs(visit.ctx, jury.id), shown);
+  return shown.asked ? saving.postOn(again)(visit) : again(visit);
 };
 
 function readAsked(jury: ReviewedJurySession, values: Readonly<Record<string, string>>): Shown {
   const read = readWhatIf(values, weightsOf(jury.content), scaleOf(jury.content));
-  if (read.ok) return { asked: read.value, state: untouched, naming: untouched, status: 200 };
-  return { asked: null, state: { values, faults: read.refusals }, naming: untouched, status: 422 };
+  if (read.ok) return { asked: read.value, state: untouched, status: 200 };
+  return { asked: null, state: { values, faults: read.refusals }, status: 422 };
 }
 
 async function draw(
   visit: Visit,
   jury: ReviewedJurySession,
   past: readonly KeptWhatIf[],
-  { asked, state, naming, status }: Shown,
+  { asked, state, status }: Shown,
 ): Promise<Response> {
   const { lang } = visit;
   const w = inLang(whatIfWords, lang);
@@ -254,13 +241,9 @@ async function draw(
       { path: `/jury/${jury.slug}/resultats`, label: w.results },
     ],
     headers: { 'cache-control': 'private, no-store' },
+    heading: { kicker: jury.title[lang], lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{jury.title[lang]}</p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <section aria-labelledby="ask">
           <h2 id="ask">{w.ask}</h2>
           <WhatIfForm {...{ visit, jury, state, asked }} />
@@ -269,7 +252,7 @@ async function draw(
           <section aria-labelledby="ranking">
             <h2 id="ranking">{w.ranking}</h2>
             <WhatIfRanking {...{ visit, jury, results, asked }} />
-            <KeepWhatIf {...{ visit, jury, state: naming, asked }} />
+            <saving.Form visit={visit} thing={{ jury, asked }} />
           </section>
         )}
         <section aria-labelledby="past">
