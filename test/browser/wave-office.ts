@@ -65,14 +65,14 @@ export async function callCommittee(world: World): Promise<void> {
       Présidence: exampleId('person/expert-4'),
       'Règlement du comité': 'Règlement du comité d’experts (fictif)',
       'Adresse de ce règlement': 'https://exemple.invalid/reglement',
-      'Articles qui le disent': 'articles 4 et 6',
+      'Articles du règlement': 'articles 4 et 6',
     }),
   );
   done(
     await clerk.submit(await clerk.get(page), 'Inscrire à la séance', {
       'Jour de la séance': '2014-10-30',
       Heure: '09:30',
-      'Lieu, ou comment rejoindre': 'Salle 1 (fictive)',
+      'Lieu ou lien de connexion': 'Salle 1 (fictive)',
     }),
   );
 }
@@ -95,7 +95,7 @@ export async function adviseFiles(
   const clerk = await office(world);
   for (const key of keys) {
     const page = await clerk.get(`${session}/avis/${waveSlug(key)}`);
-    const given = await clerk.submit(page, 'Rendre l’avis, définitivement', {
+    const given = await clerk.submit(page, 'Rendre l’avis définitif', {
       Avis: outcome,
       'Synthèse des débats': `Le comité a entendu ${titles.get(key)} (répétition).`,
       ...Object.fromEntries(reasons.map((one) => [`Motifs, ${one}`, 'Motif de répétition.'])),

@@ -61,14 +61,14 @@ export async function constitute(office: Visitor, president: number): Promise<Se
     Présidence: exampleId(`person/${personKey(president)}`),
     'Règlement du comité': 'Règlement du comité d’experts (fictif)',
     'Adresse de ce règlement': 'https://exemple.invalid/reglement',
-    'Articles qui le disent': 'articles 4 et 6',
+    'Articles du règlement': 'articles 4 et 6',
   });
 }
 
 export const plan = {
   'Jour de la séance': '2026-12-10',
   Heure: '14:30',
-  'Lieu, ou comment rejoindre': 'Salle 1 (fictive)',
+  'Lieu ou lien de connexion': 'Salle 1 (fictive)',
 };
 
 /** Somebody of the committee, acting under the role that its assembly gave them. */

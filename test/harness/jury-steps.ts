@@ -28,7 +28,7 @@ export async function place(
 ): Promise<SeenPage> {
   const form = await office.get(`${session}/dossiers/${slug}`);
   return office.submit(form, 'Enregistrer', {
-    'SIREN de ceux qui portent la candidature': '732829320',
+    'SIREN des porteurs de la candidature': '732829320',
     'Territoire, en codes INSEE': '80021',
     ...fields,
   });
@@ -41,9 +41,9 @@ export async function seat(world: World, office: Visitor, ...numbers: readonly n
     assert.equal(asked.status, 200, asked.text.slice(0, 600));
     const expert = await enterExpert(world, number);
     const page = await expert.get('/expertise');
-    const { action } = page.form('Oui, je viens');
+    const { action } = page.form('Accepter l’invitation');
     const yes = await expert.post(action, { answer: 'accepted', promise: 'yes' });
-    assert.match(yes.text, /Vous avez dit oui/);
+    assert.match(yes.text, /Vous avez accepté/);
   }
 }
 

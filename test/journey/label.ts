@@ -66,14 +66,14 @@ export async function examine(bruno: User): Promise<void> {
 
 export const grant = {
   'Label accordé': true,
-  'C1 > Ce critère': 'pèse pour',
+  'C1 > Appréciation': 'Favorable',
   'C1 > Motif': 'Des acteurs nombreux.',
 };
 
 /** Nobody approves twice, and Bruno is the only one without a conflict: in this programme the authority decides alone. */
 export async function signAlone(bruno: User): Promise<void> {
   await bruno.follow('Mon espace', 'Réglages', 'Circuit d’approbation');
-  await bruno.submit('Enregistrer le circuit', { 'Étape 1 > Mandat': 'pas d’étape' });
+  await bruno.submit('Enregistrer le circuit', { 'Étape 1 > Rôle': 'pas d’étape' });
   await bruno.follow('Mon espace', 'Rédiger la décision', /^(Rédiger|Reprendre|Modifier) le projet/);
   await bruno.submit('Enregistrer et signer la décision', grant);
 }

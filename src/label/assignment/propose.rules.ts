@@ -33,8 +33,8 @@ export function affinityOf(
   return {
     cost,
     why: {
-      fr: `${known.length === 0 ? 'Aucune des compétences demandées.' : `Apporte : ${fr}.`} ${places[place].fr}`,
-      en: `${known.length === 0 ? 'None of the expertises asked for.' : `Brings: ${en}.`} ${places[place].en}`,
+      fr: `${known.length === 0 ? 'Aucune des compétences demandées.' : `Compétences : ${fr}.`} ${places[place].fr}`,
+      en: `${known.length === 0 ? 'None of the required skills.' : `Skills: ${en}.`} ${places[place].en}`,
     },
   };
 }
@@ -141,8 +141,8 @@ export function propose(jury: JuryToAssign, terms: Terms): Proposal {
       ...pair,
       standing,
       why: {
-        fr: [affinity?.fr, standing === 'by_hand' ? 'Fixé par la Mission.' : place.fr].join(' '),
-        en: [affinity?.en, standing === 'by_hand' ? 'Fixed by the programme office.' : place.en].join(' '),
+        fr: [affinity?.fr, standing === 'by_hand' ? 'Choisi par la Mission.' : place.fr].join(' '),
+        en: [affinity?.en, standing === 'by_hand' ? 'Chosen by the programme office.' : place.en].join(' '),
       },
     };
   });
@@ -180,7 +180,7 @@ function saidMissing(missing: readonly Coverage[], isCertain: boolean): Said {
     missing.map((one) => `${one.dossier} (${expertiseNames([one.need], lang)})`).join(', ');
   return {
     fr: `${isCertain ? 'Aucune répartition ne donne' : 'Aucune répartition trouvée ne donne'} à chaque dossier les compétences qu’il demande. Il manque : ${list('fr')}. Invitez un expert qui les apporte, relevez le maximum par expert ou demandez moins.`,
-    en: `${isCertain ? 'No assignment gives' : 'No assignment was found that gives'} each dossier the expertises it asks for. Missing: ${list('en')}. Invite an expert who brings them, raise the maximum per expert or ask for less.`,
+    en: `${isCertain ? 'No assignment gives' : 'No assignment was found that gives'} every application the skills it requires. Missing: ${list('en')}. Invite an expert with these skills, raise the maximum per expert or require fewer skills.`,
   };
 }
 

@@ -145,7 +145,7 @@ story(
     await handOn(world, 'confirmed', {}, decision);
     const authority = await world.enter('mandate/deciding-authority');
     const signed = await authority.submit(await authority.get(decision), 'Signer la décision');
-    assert.match(signed.text, /Label confirmé\. .*Le label vaut jusqu’au 10 décembre 2030/);
+    assert.match(signed.text, /Label confirmé\. .*Le label est valable jusqu’au 10 décembre 2030/);
     const suspend = async (day: string, event: string, reasons: string) => {
       world.at(`${day}T10:00:00Z`);
       const by = await world.enter('mandate/deciding-authority');

@@ -64,7 +64,7 @@ story('the authority gives up a withdrawal, and another one is told anew', async
   const authority = await world.enter('mandate/deciding-authority');
   const told = await authority.submit(await authority.get(decision), 'Prévenir le candidat');
   assert.equal((await office.post(`${decision}/abandon`, {})).status, 422);
-  assert.match((await authority.submit(told, 'Renoncer au retrait')).text, /Aucun retrait n’est envisagé/);
+  assert.match((await authority.submit(told, 'Maintenir le label')).text, /Aucun retrait n’est envisagé/);
   assert.match(await mailed(world), /renonce au retrait/);
   const late = await (await world.enter('mandate/essai-lead')).post(`${own}/reponse`, {
     reply: 'Elle renaît.',
@@ -103,7 +103,7 @@ story('a suspension says that it is appealed by letter', async (world) => {
   await labelAfter(world, []);
   const authority = await world.enter('mandate/deciding-authority');
   await authority.post(`${decision}/suspension`, { event: 'suspended', reasons: 'Enquête.' });
-  assert.match(await mailed(world), /ne se dépose pas sur ce site/);
+  assert.match(await mailed(world), /ne pouvez pas déposer de recours sur ce site/);
 });
 
 story('migration 0134 keeps the decisions it finds, and lets the labels that run expire', async (world) => {

@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { AdviceOutcome } from '../model/advice.rules.ts';
 
@@ -12,10 +13,10 @@ export const outcomeNames: Readonly<Record<AdviceOutcome, Said>> = {
 export const adviceWords = {
   title: { fr: 'Avis du comité', en: 'Advice of the committee' },
   lead: {
-    fr: 'Ce que le comité conseille à l’autorité qui décide, et pourquoi, critère par critère.',
-    en: 'What the committee advises the authority that decides, and why, criterion by criterion.',
+    fr: 'L’avis du comité destiné à l’autorité qui décide, avec ses motifs pour chaque critère.',
+    en: 'The committee’s advice to the deciding authority, with reasons for each criterion.',
   },
-  sitting: { fr: 'Séance du comité', en: 'Sitting of the committee' },
+  sitting: { fr: 'Séance du comité', en: 'Committee meeting' },
   inDraft: { fr: 'En projet', en: 'Draft' },
   final: { fr: 'Définitif', en: 'Final' },
   notGiven: {
@@ -23,19 +24,19 @@ export const adviceWords = {
     en: 'The committee has not given its advice yet',
   },
   notGivenHint: {
-    fr: 'Il se lira ici dès qu’il sera définitif.',
-    en: 'It will be read here as soon as it is final.',
+    fr: 'Il sera affiché ici dès qu’il sera définitif.',
+    en: 'It will be shown here once it is final.',
   },
   // How the committee decided.
-  decided: { fr: 'Ce que le comité a décidé', en: 'What the committee decided' },
-  hearing: { fr: 'Devant le comité', en: 'Before the committee' },
+  decided: { fr: 'Délibération du comité', en: 'Committee decision' },
+  hearing: { fr: 'Passage en comité', en: 'Committee status' },
   quorumShort: {
     fr: 'Trop peu de membres pouvaient siéger : le dossier est reporté. Inscrivez-le à une autre séance.',
-    en: 'Too few members could take part: the dossier is postponed. Put it on another sitting.',
+    en: 'The application was postponed because too few members could take part. Add it to another meeting.',
   },
   waiting: {
-    fr: 'La question posée au vote est celle de l’ordre du jour : le comité est-il favorable à la labellisation ? Sans demande de vote, la présidence constate le consensus en prenant acte.',
-    en: 'The question put to the vote is that of the agenda: is the committee in favour of labelling? Where nobody asks for a vote, the chair records the consensus by taking note.',
+    fr: 'Le comité vote sur la question de l’ordre du jour : est-il favorable à la labellisation ? Si personne ne demande de vote, la présidence prend acte du consensus.',
+    en: 'The committee votes on the agenda question: is it in favour of granting the label? If nobody asks for a vote, the chair records a consensus.',
   },
   byVote: { fr: 'Par un vote', en: 'By a vote' },
   byConsensus: { fr: 'Par consensus, sans vote', en: 'By consensus, without a vote' },
@@ -49,17 +50,18 @@ export const adviceWords = {
   votes: { fr: 'Voix', en: 'Votes' },
   quorum: { fr: 'Quorum', en: 'Quorum' },
   quorumFound: {
-    fr: (present: number, required: number) => `${present} présents pour ${required} exigés, déports déduits`,
+    fr: (present: number, required: number) =>
+      `${counted(present, 'fr', 'présent')} pour ${required} requis, déports déduits`,
     en: (present: number, required: number) =>
-      `${present} present for ${required} required, members kept out left aside`,
+      `${present} present, ${required} required (recused members are not counted)`,
   },
   unknown: { fr: 'non connu', en: 'not known' },
   // The text.
   outcome: { fr: 'Avis', en: 'Advice' },
   synthesis: { fr: 'Synthèse des débats', en: 'Synthesis of the debate' },
   synthesisHint: {
-    fr: 'Ce que l’équipe candidate lira avec la décision. Aucun nom d’expert.',
-    en: 'What the applicant will read with the decision. No name of an expert.',
+    fr: 'L’équipe candidate lira ce texte avec la décision. N’y nommez aucun expert.',
+    en: 'The applicant will read this with the decision. Do not name any expert.',
   },
   reason: { fr: 'Motifs', en: 'Reasons' },
   reasonFor: { fr: (name: string) => `Motifs, ${name}`, en: (name: string) => `Reasons, ${name}` },
@@ -67,33 +69,31 @@ export const adviceWords = {
     fr: (scores: readonly number[]) =>
       scores.length === 0 ? 'Aucune note d’expert.' : `Notes des experts, sur 100 : ${scores.join(', ')}.`,
     en: (scores: readonly number[]) =>
-      scores.length === 0
-        ? 'No score from an expert.'
-        : `Scores of the experts, out of 100: ${scores.join(', ')}.`,
+      scores.length === 0 ? 'No expert scores.' : `Expert scores, out of 100: ${scores.join(', ')}.`,
   },
   gap: { fr: (n: number) => `Écart de ${n} points.`, en: (n: number) => `${n} points apart.` },
   arbitrate: {
-    fr: 'Point à arbitrer : les experts diffèrent, le comité tranche',
-    en: 'Point to settle: the experts differ, the committee decides',
+    fr: 'Point à arbitrer par le comité (les experts sont en désaccord)',
+    en: 'The committee must settle this point (the experts disagree)',
   },
   settled: { fr: 'Point arbitré par le comité', en: 'Point settled by the committee' },
-  score: { fr: 'Note retenue, sur 100', en: 'Score kept, out of 100' },
+  score: { fr: 'Note retenue, sur 100', en: 'Final score, out of 100' },
   scoreKept: { fr: 'Note retenue', en: 'Score kept' },
   scoreOf: { fr: (n: number) => `${n} sur 100`, en: (n: number) => `${n} out of 100` },
   save: { fr: 'Enregistrer le projet', en: 'Save the draft' },
-  give: { fr: 'Rendre l’avis, définitivement', en: 'Give the advice, for good' },
+  give: { fr: 'Rendre l’avis définitif', en: 'Submit the final advice' },
   giveHint: {
-    fr: 'L’avis part à l’autorité qui décide et ne change plus. Ni le public ni l’équipe candidate ne le lisent avant la décision.',
-    en: 'The advice goes to the authority that decides and does not change any more. Neither the public nor the applicant read it before the decision.',
+    fr: 'L’avis définitif est transmis à l’autorité qui décide et ne peut plus être modifié. Le public et l’équipe candidate n’y ont pas accès avant la décision.',
+    en: 'The final advice is sent to the deciding authority and cannot be edited. The public and the applicant cannot see it before the decision.',
   },
   saved: {
     fr: (at: string) => `Version enregistrée le ${at}.`,
     en: (at: string) => `Version saved on ${at}.`,
   },
-  theirs: { fr: 'Ce qui est enregistré maintenant', en: 'What is saved now' },
+  theirs: { fr: 'Version actuellement enregistrée', en: 'Current saved version' },
   given: { fr: (at: string) => `Rendu le ${at}.`, en: (at: string) => `Given on ${at}.` },
   print: { fr: 'Empreinte', en: 'Fingerprint' },
-  pdf: { fr: 'L’avis (PDF)', en: 'The advice (PDF)' },
+  pdf: { fr: 'Télécharger l’avis (PDF)', en: 'Download the advice (PDF)' },
   pdfFooter: {
     fr: 'Avis consultatif : la décision appartient à l’autorité.',
     en: 'An advice: the decision is the authority’s.',
@@ -104,37 +104,40 @@ export const adviceWords = {
 } as const;
 
 export const adviceRefusals = {
-  OUTCOME_REQUIRED: { fr: 'Dites ce que le comité conseille.', en: 'Say what the committee advises.' },
-  SYNTHESIS_REQUIRED: { fr: 'Écrivez la synthèse des débats.', en: 'Write the synthesis of the debate.' },
-  REASON_REQUIRED: { fr: 'Donnez les motifs de ce critère.', en: 'Give the reasons for this criterion.' },
+  OUTCOME_REQUIRED: { fr: 'Choisissez l’avis du comité.', en: 'Choose the committee’s advice.' },
+  SYNTHESIS_REQUIRED: { fr: 'Saisissez la synthèse des débats.', en: 'Enter a summary of the discussion.' },
+  REASON_REQUIRED: {
+    fr: 'Saisissez les motifs pour ce critère.',
+    en: 'Enter the reasons for this criterion.',
+  },
   SCORE_INVALID: {
-    fr: 'Une note va de 0 à 100, sans virgule.',
-    en: 'A score goes from 0 to 100, in whole numbers.',
+    fr: 'Saisissez un nombre entier de 0 à 100.',
+    en: 'Enter a whole number from 0 to 100.',
   },
   SCORE_TO_SETTLE: {
-    fr: 'Le comité devait trancher ce point : écrivez la note retenue.',
-    en: 'The committee had to settle this point: write the score it keeps.',
+    fr: 'Saisissez la note retenue par le comité pour ce point à arbitrer.',
+    en: 'Enter the score that the committee agreed for this point.',
   },
   TEXT_TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
   EXPERT_NAMED: {
     fr: 'Ce texte nomme un expert. L’équipe candidate le lira : retirez ce nom.',
-    en: 'This text names an expert. The applicant will read it: take the name out.',
+    en: 'This text names an expert. Remove the name, because the applicant will read it.',
   },
   NOT_HEARD: {
     fr: 'Le comité n’a pas encore délibéré sur ce dossier.',
-    en: 'The committee has not deliberated on this dossier yet.',
+    en: 'The committee has not discussed this application yet.',
   },
   LEFT_COMMITTEE: {
     fr: 'Ce dossier n’est plus devant le comité.',
-    en: 'This dossier is no longer before the committee.',
+    en: 'This application is no longer before the committee.',
   },
   PUT_OFF: {
-    fr: 'La séance n’a pas statué sur ce dossier : inscrivez-le à une autre.',
-    en: 'The sitting did not decide on this dossier: put it on another.',
+    fr: 'Le comité n’a pas statué sur ce dossier. Inscrivez-le à une autre séance.',
+    en: 'The committee did not decide on this application. Add it to another meeting.',
   },
   NO_QUORUM: {
     fr: 'Le quorum n’était pas atteint pour ce dossier : il est reporté, il n’y a pas d’avis.',
-    en: 'The quorum was not reached for this dossier: it is postponed, there is no advice.',
+    en: 'The quorum was not reached for this application. It is postponed and no advice can be given.',
   },
   AGAINST_THE_VOTE: {
     fr: 'Cet avis contredit le vote du comité.',
@@ -142,10 +145,10 @@ export const adviceRefusals = {
   },
   CHANGED_MEANWHILE: {
     fr: 'Quelqu’un d’autre a enregistré l’avis entre-temps : les deux textes sont sur cette page.',
-    en: 'Somebody else saved the advice meanwhile: both texts are on this page.',
+    en: 'Someone else saved the advice while you were editing. Both versions are shown on this page.',
   },
   ALREADY_FINAL: {
-    fr: 'Cet avis est définitif : il ne change plus.',
-    en: 'This advice is final: it does not change any more.',
+    fr: 'Cet avis est définitif et ne peut plus être modifié.',
+    en: 'This advice is final and cannot be edited.',
   },
 } as const;

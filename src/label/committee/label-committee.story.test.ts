@@ -54,15 +54,12 @@ story('five dossiers with two members in conflict, from the order to a final adv
   await openSession(world);
   const office = await onSitting(world);
   const ordered = await office.get(sittingPath);
+  assert.match(ordered.text, /2 sorties ou retours de membres, contre 5 dans l’ordre alphabétique/);
   assert.match(
     ordered.text,
-    /2 mouvements de membres entre deux dossiers, au lieu de 5 dans l’ordre alphabétique/,
+    /Déports : Expert 2 \(fictif\), Expert 3 \(fictif\)\. Sortie avant ce dossier : Expert 3/,
   );
-  assert.match(
-    ordered.text,
-    /Se retirent : Expert 2 \(fictif\), Expert 3 \(fictif\)\. Sortent avant : Expert 3/,
-  );
-  assert.match(ordered.text, /Peuvent siéger : 5, pour un quorum de 4/);
+  assert.match(ordered.text, /Membres pouvant siéger : 5, pour un quorum de 4/);
   assert.deepEqual(titles(ordered), ['Brest', 'Dijon', 'Evry', 'Angers', 'Caen']);
 
   const hall = await openCommittee(world, 4);
@@ -97,21 +94,20 @@ story('five dossiers with two members in conflict, from the order to a final adv
   const authority = await world.enter('mandate/deciding-authority');
   assert.doesNotMatch((await authority.get(adviceOf('brest'))).text, /À compléter/);
 
-  const given = await keeper.submit(draft, 'Rendre l’avis, définitivement', whole);
+  const given = await keeper.submit(draft, 'Rendre l’avis définitif', whole);
   assert.equal(given.status, 200, given.text.slice(0, 3000));
   assert.match(
     given.text,
     /Définitif.*Favorable.*Un projet porté par ses entrepreneurs\..*Vu, C1\..*pour : 2, contre : 1/,
   );
   assert.match((await authority.get(adviceOf('brest'))).text, /Un projet porté par ses entrepreneurs/);
-  const consensus = await keeper.submit(
-    await keeper.get(adviceOf('angers')),
-    'Rendre l’avis, définitivement',
-    { ...whole, Avis: 'back_to_co_construction' },
-  );
+  const consensus = await keeper.submit(await keeper.get(adviceOf('angers')), 'Rendre l’avis définitif', {
+    ...whole,
+    Avis: 'back_to_co_construction',
+  });
   assert.match(
     consensus.text,
-    /Retour en co-construction.*Par consensus, sans vote.*6 présents pour 4 exigés/,
+    /Retour en co-construction.*Par consensus, sans vote.*6 présents pour 4 requis/,
   );
   const team = await world.enter('mandate/territory-lead');
   assert.equal((await team.get(adviceOf('brest'))).status, 404, 'not before the decision');
@@ -265,11 +261,11 @@ story(
 story('an advice is refused with every reason, and never changes once given', async (world) => {
   await openSession(world);
   const office = await onSitting(world);
-  const early = await office.submit(await office.get(adviceOf('brest')), 'Rendre l’avis, définitivement');
+  const early = await office.submit(await office.get(adviceOf('brest')), 'Rendre l’avis définitif');
   assert.equal(early.status, 422);
   assert.match(
     early.text,
-    /Dites ce que le comité conseille.*Écrivez la synthèse.*Donnez les motifs de ce critère/,
+    /Choisissez l’avis du comité.*Saisissez la synthèse.*Saisissez les motifs pour ce critère/,
   );
   assert.match(early.text, /Le comité n’a pas encore délibéré sur ce dossier/);
   const hall = await openCommittee(world, 4);
@@ -277,14 +273,14 @@ story('an advice is refused with every reason, and never changes once given', as
   await hall.press('Prendre acte du point 1');
   const keeper = await world.enter('mandate/programme-office');
   const page = await keeper.get(adviceOf('brest'));
-  const unsettled = await keeper.submit(page, 'Rendre l’avis, définitivement', {
+  const unsettled = await keeper.submit(page, 'Rendre l’avis définitif', {
     ...whole,
     'Motifs, C2': '',
     'Note retenue': '130',
   });
-  assert.match(unsettled.text, /Une note va de 0 à 100/);
-  const noReason = await keeper.submit(unsettled, 'Rendre l’avis, définitivement', { 'Note retenue': '' });
-  assert.match(noReason.text, /Donnez les motifs de ce critère/);
+  assert.match(unsettled.text, /Saisissez un nombre entier de 0 à 100/);
+  const noReason = await keeper.submit(unsettled, 'Rendre l’avis définitif', { 'Note retenue': '' });
+  assert.match(noReason.text, /Saisissez les motifs pour ce critère/);
   assert.match(
     noReason.body,
     />Un projet porté par ses entrepreneurs\.<\/textarea>/,
@@ -295,12 +291,12 @@ story('an advice is refused with every reason, and never changes once given', as
     'Synthèse des débats': 'La leur.',
   });
   assert.equal(colleague.status, 200);
-  const form = noReason.form('Rendre l’avis, définitivement');
+  const form = noReason.form('Rendre l’avis définitif');
   const clash = await keeper.post(form.action, { ...form.fields, 'reason-C2': 'Vu.', version: '0' });
   assert.equal(clash.status, 422);
-  assert.match(clash.text, /La leur\..*Quelqu’un d’autre a enregistré l’avis entre-temps/);
+  assert.match(clash.text, /Quelqu’un d’autre a enregistré l’avis entre-temps.*La leur\./);
 
-  const given = await keeper.submit(clash, 'Rendre l’avis, définitivement');
+  const given = await keeper.submit(clash, 'Rendre l’avis définitif');
   assert.match(given.text, /Définitif/);
   const again = await keeper.post(form.action, {
     ...form.fields,
@@ -309,7 +305,7 @@ story('an advice is refused with every reason, and never changes once given', as
     once: 'again-',
   });
   assert.equal(again.status, 422);
-  assert.match(again.text, /Cet avis est définitif : il ne change plus.*Vu\./);
+  assert.match(again.text, /Cet avis est définitif et ne peut plus être modifié.*Vu\./);
   const decision = await keeper.get('/decisions/brest');
   assert.match(decision.text, /Favorable Un projet porté par ses entrepreneurs\..*C2, .* Vu\./);
   const draft = (await keeper.get('/decisions/brest/projet')).form('Enregistrer').fields;
@@ -347,12 +343,8 @@ story(
     assert.match(short.text, /Quorum de 4 non atteint \(3 présents\)/);
     await hall.press('Reporter le point 5');
     const keeper = await world.enter('mandate/programme-office');
-    const refused = await keeper.submit(
-      await keeper.get(adviceOf('caen')),
-      'Rendre l’avis, définitivement',
-      whole,
-    );
-    assert.match(refused.text, /reporté, quorum non atteint \(3 membres pour 4 exigés\)/);
+    const refused = await keeper.submit(await keeper.get(adviceOf('caen')), 'Rendre l’avis définitif', whole);
+    assert.match(refused.text, /reporté, quorum non atteint \(3 membres pour 4 requis\)/);
     assert.match(
       refused.text,
       /Le quorum n’était pas atteint pour ce dossier : il est reporté, il n’y a pas d’avis/,
@@ -376,7 +368,10 @@ story(
     await openSession(world, { 2: ['angers'], 3: ['angers'], 4: ['angers'], 5: ['angers'] });
     const office = await world.enter('mandate/programme-office');
     const lost = await office.submit(await office.get(sittingPath), 'Constituer le comité');
-    assert.match(lost.text, /Dites quel expert préside.*Nommez le règlement.*Citez les articles/);
+    assert.match(
+      lost.text,
+      /Choisissez l’expert qui préside.*Saisissez le titre du règlement.*Citez les articles/,
+    );
     await constitute(office, 2);
     const refused = await office.submit(await office.get(sittingPath), 'Inscrire à la séance', {
       ...plan,
@@ -385,7 +380,7 @@ story(
     assert.equal(refused.status, 422);
     assert.match(
       refused.text,
-      /le quorum ne peut pas être atteint.*un autre expert doit présider.*Ce jour est passé/,
+      /le quorum ne peut pas être atteint.*un autre expert doit présider.*Cette date est passée/,
     );
     await sql`insert into label.conflict_end (conflict_id, reason, at)
     select id, 'Levé.', now() from label.conflict`.execute(world.parts.database);
@@ -407,13 +402,13 @@ story(
       late.text,
       /2 conflits d’intérêts connus ne sont pas encore notés.*Expert 6 \(fictif\), pour « Candidature de Evry/,
     );
-    assert.match(late.text, /La présidence est écartée de « Candidature de Dijon/);
-    const noted = await office.submit(late, 'Écarter ces membres');
+    assert.match(late.text, /La personne qui préside doit se déporter sur « Candidature de Dijon/);
+    const noted = await office.submit(late, 'Enregistrer ces déports');
     assert.doesNotMatch(noted.text, /pas encore notés/);
     const chaired = await office.submit(noted, 'Mettre à jour le comité', {
       Présidence: exampleId('person/expert-5'),
     });
-    assert.doesNotMatch(chaired.text, /La présidence est écartée/);
+    assert.doesNotMatch(chaired.text, /La personne qui préside doit se déporter/);
     const hall = await openCommittee(world, 5);
     assert.match(
       (await hall.press('Ouvrir le point 1')).text,
@@ -427,6 +422,6 @@ story(
 story('a session that invited nobody says so, and never that experts accepted', async (world) => {
   const office = await world.enter('mandate/programme-office');
   const { text } = await office.get('/jury/repetition/seance');
-  assert.match(text, /personne n’est invité à cette session/);
+  assert.match(text, /aucune invitation pour cette session/);
   assert.doesNotMatch(text, /accepté/);
 });

@@ -50,12 +50,12 @@ story(
     const before = await office.get(session);
     await place(office, 'grenoble', { 'Territoire, en codes INSEE': '200040715' });
     const refused = await office.submit(before, 'Inviter, Expert 3 (fictif)');
-    assert.match(refused.text, /Ses conflits ont changé depuis que vous avez lu la page/);
+    assert.match(refused.text, /Les conflits de cet expert ont changé/);
     assert.match(refused.text, /Expert 3 \(fictif\) Entreprise 3 \(fictive\) .* Candidature grenoble/);
     assert.deepEqual(await sqlOn(world, `select 1 from people.outbox_message`), []);
     assert.match(
       (await office.get(conflicts)).text,
-      /Même territoire : Grenoble \(38185\) Trouvé par le calcul/,
+      /Même territoire : Grenoble \(38185\) Détecté automatiquement/,
     );
     await office.submit(refused, 'Inviter, Expert 3 (fictif)');
     assert.equal((await sqlOn(world, `select 1 from people.outbox_message`)).length, 1);
@@ -76,8 +76,10 @@ story(
       `insert into label.review select id, 'C1', 1, 40, 'Écrit avant.', now() from label.assignment`,
     );
     const form = await expert.get('/expertise/profil');
-    const after = await expert.submit(form, 'Enregistrer le profil', { 'Son SIREN': '732829320' });
-    assert.match(after.text, /Rien ne vous est confié/);
+    const after = await expert.submit(form, 'Enregistrer le profil', {
+      'SIREN de l’organisation': '732829320',
+    });
+    assert.match(after.text, /Aucun dossier ne vous est confié/);
     assert.deepEqual(await standing(world), [{ slug: 'lille', why: 'conflict' }]);
     assert.equal((await sqlOn(world, `select 1 from label.review`)).length, 1);
     const events = await lastEvents(world);
@@ -89,8 +91,10 @@ story(
       office.submit(await office.get(conflicts), 'Lever le conflit, Expert 7 (fictif), Candidature lille', {
         Motif: 'Il a quitté cette entreprise.',
       });
-    assert.match((await lift()).text, /Le calcul trouve encore ce conflit/);
-    await expert.submit(await expert.get('/expertise/profil'), 'Enregistrer le profil', { 'Son SIREN': '' });
+    assert.match((await lift()).text, /Ce conflit est toujours détecté/);
+    await expert.submit(await expert.get('/expertise/profil'), 'Enregistrer le profil', {
+      'SIREN de l’organisation': '',
+    });
     assert.match((await office.get(conflicts)).text, /Même organisation/);
     assert.match((await lift()).text, /Aucun conflit en vigueur/);
     assert.equal((await entrust(office, '?avis=1')).status, 200);
@@ -123,11 +127,12 @@ story('an expert steps aside, and may take it back; what the office imposed stay
   const aside = await expert.submit(page, 'Me déporter de ce dossier, Candidature lille', {
     Motif: 'Un ami y travaille.',
   });
-  assert.match(aside.text, /Rien ne vous est confié/);
+  assert.match(aside.text, /Aucun dossier ne vous est confié/);
   assert.match((await office.get(conflicts)).text, /Un ami y travaille\. Déclaré par l’expert/);
   const impose = async () => {
     const form = await office.get(conflicts);
-    const dossier = form.root.querySelector('#f-dossier option[value*="-"]')?.getAttribute('value') ?? '';
+    const dossier =
+      form.root.querySelector('[name="dossier"] option[value*="-"]')?.getAttribute('value') ?? '';
     return office.submit(form, 'Écarter cet expert de ce dossier', {
       Expert: expertId(7),
       Dossier: dossier,
@@ -135,20 +140,20 @@ story('an expert steps aside, and may take it back; what the office imposed stay
     });
   };
   await impose();
-  const back = await expert.submit(aside, 'Reprendre la déclaration, Candidature lille', {
+  const back = await expert.submit(aside, 'Retirer la déclaration, Candidature lille', {
     Motif: 'Une erreur.',
   });
-  assert.match(back.text, /reprise le 23 novembre 2026/);
+  assert.match(back.text, /retirée le 23 novembre 2026/);
   const left = await office.get(conflicts);
   assert.doesNotMatch(left.text, /Un ami y travaille/);
-  assert.match(left.text, /Parts\. Imposé par la Mission/);
+  assert.match(left.text, /Parts\. Ajouté par la Mission/);
   // The addresses of the office are not theirs, nor is a conflict a declaration they could take back.
   const [imposed] = (await sqlOn(world, `select id from label.conflict where origin = 'imposed'`)) as {
     id: string;
   }[];
   for (const path of [`${conflicts}/${imposed?.id}/fin`, `/expertise/conflits/${imposed?.id}/fin`])
     await expert.post(path, { reason: 'Je le veux.' });
-  assert.match((await office.get(conflicts)).text, /Parts\. Imposé par la Mission/);
+  assert.match((await office.get(conflicts)).text, /Parts\. Ajouté par la Mission/);
   assert.match((await office.get(`${session}/affectation?avis=1`)).text, /Les experts sans conflit/);
 });
 
@@ -165,11 +170,11 @@ story('a candidate challenges somebody, and reads the same whether they sit ther
   await sqlOn(world, `delete from label.conflict_declaration`);
   const met = await named('Expert 7 (fictif)');
   assert.equal(shape(met), shape(nobody));
-  assert.match((await expert.get('/expertise')).text, /Rien ne vous est confié/);
+  assert.match((await expert.get('/expertise')).text, /Aucun dossier ne vous est confié/);
   await settleConflicts(world.ctx);
   assert.match((await office.get(conflicts)).text, /Un concurrent\. Déclaré par le candidat/);
   await named('Quelqu’un d’autre');
-  assert.match((await office.get(conflicts)).text, /personne n’a été reconnu.*Quelqu’un d’autre/);
+  assert.match((await office.get(conflicts)).text, /Déclarations sans correspondance.*Quelqu’un d’autre/);
   assert.equal((await expert.get(path)).status, 403);
   const other = await world.enter('mandate/territory-lead');
   assert.equal((await other.get(path)).status, 404);

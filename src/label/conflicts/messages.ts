@@ -2,98 +2,103 @@
 export const conflictWords = {
   title: { fr: 'Conflits d’intérêts', en: 'Conflicts of interest' },
   lead: {
-    fr: 'Un expert en conflit ne voit ni le dossier, ni ses avis, ni son absence. Un conflit trouvé reste jusqu’à ce que la Mission le lève.',
-    en: 'An expert in conflict sees neither the dossier, nor its opinions, nor its absence. A conflict once found stays until the programme office lifts it.',
+    fr: 'Un expert en conflit d’intérêts ne voit ni le dossier ni les avis qui le concernent. Le conflit s’applique jusqu’à ce que la Mission le lève.',
+    en: 'An expert with a conflict of interest cannot see the application or its reviews. The conflict applies until the programme office removes it.',
   },
-  recompute: { fr: 'Chercher à nouveau', en: 'Look again' },
+  recompute: { fr: 'Relancer la recherche', en: 'Search again' },
   recomputeMeans: {
-    fr: 'La recherche se fait seule à chaque profil, dossier ou invitation. Relancez-la après une correction faite ailleurs.',
-    en: 'The search runs by itself at each profile, dossier or invitation. Run it again after a correction made elsewhere.',
+    fr: 'Les conflits sont recherchés automatiquement à chaque modification d’un profil, d’un dossier ou d’une invitation. Relancez la recherche après toute autre correction.',
+    en: 'Conflicts are checked automatically when a profile, an application or an invitation changes. Search again after any other correction.',
   },
-  none: { fr: 'Aucun conflit en vigueur', en: 'No conflict in force' },
+  none: { fr: 'Aucun conflit en vigueur', en: 'No current conflicts' },
   noneHint: {
-    fr: 'Rien de ce qui est connu des experts et des dossiers ne les lie.',
-    en: 'Nothing known of the experts and the dossiers ties them.',
+    fr: 'Aucun lien n’a été trouvé entre les experts et les dossiers.',
+    en: 'No link was found between the experts and the applications.',
   },
   unknownPlace: {
-    fr: (titles: string) => `Territoire ou SIREN non connu, conflits incomplets : ${titles}.`,
-    en: (titles: string) => `Territory or SIREN not known, conflicts incomplete: ${titles}.`,
+    fr: (titles: string) =>
+      `La recherche des conflits est incomplète pour ces dossiers (territoire ou SIREN non connu) : ${titles}.`,
+    en: (titles: string) =>
+      `The conflict check is incomplete for these applications (territory or SIREN not known): ${titles}.`,
   },
   proved: {
     fr: (ground: string, proof: string) => `${ground} : ${proof}`,
     en: (ground: string, proof: string) => `${ground}: ${proof}`,
   },
-  names: { fr: 'nomme', en: 'names' },
+  names: { fr: 'a indiqué', en: 'named' },
   expert: { fr: 'Expert', en: 'Expert' },
-  dossier: { fr: 'Dossier', en: 'Dossier' },
+  dossier: { fr: 'Dossier', en: 'Application' },
   origin: { fr: 'Origine', en: 'Origin' },
-  why: { fr: 'Pourquoi', en: 'Why' },
+  why: { fr: 'Motif', en: 'Reason' },
   since: { fr: 'Depuis', en: 'Since' },
   act: { fr: 'Action', en: 'Action' },
-  lift: { fr: 'Lever', en: 'Lift' },
-  liftNow: { fr: 'Lever le conflit', en: 'Lift the conflict' },
+  lift: { fr: 'Lever', en: 'Remove' },
+  liftNow: { fr: 'Lever le conflit', en: 'Remove the conflict' },
   liftMeans: {
-    fr: 'Ce dossier pourra de nouveau être confié à cet expert. Ce qui lui a été retiré ne revient pas seul.',
-    en: 'This dossier may be entrusted to this expert again. What was withdrawn does not come back by itself.',
+    fr: 'Ce dossier pourra de nouveau être confié à cet expert. Les affectations retirées ne sont pas rétablies automatiquement.',
+    en: 'This application can be assigned to this expert again. Earlier assignments are not restored automatically.',
   },
-  impose: { fr: 'Imposer un conflit', en: 'Impose a conflict' },
+  impose: { fr: 'Ajouter un conflit', en: 'Add a conflict' },
   imposeLead: {
     fr: 'Ni l’expert ni le candidat ne pourront l’enlever.',
-    en: 'Neither the expert nor the candidate will be able to remove it.',
+    en: 'Neither the expert nor the applicant can remove it.',
   },
-  imposeNow: { fr: 'Écarter cet expert de ce dossier', en: 'Keep this expert from this dossier' },
-  unmet: { fr: 'Déclarations où personne n’a été reconnu', en: 'Declarations where nobody was recognised' },
+  imposeNow: { fr: 'Écarter cet expert de ce dossier', en: 'Exclude this expert from this application' },
+  unmet: { fr: 'Déclarations sans correspondance', en: 'Declarations with no match' },
   unmetLead: {
-    fr: 'Si vous reconnaissez un expert ou un dossier, imposez le conflit ci-dessus.',
-    en: 'If you recognise an expert or a dossier, impose the conflict above.',
+    fr: 'Si vous reconnaissez un expert ou un dossier, ajoutez le conflit ci-dessus.',
+    en: 'If you recognise an expert or an application, add the conflict above.',
   },
   reason: { fr: 'Motif', en: 'Reason' },
 } as const;
 
 export const conflictRefusals = {
   STILL_FOUND: {
-    fr: 'Le calcul trouve encore ce conflit : corrigez d’abord le profil ou le dossier qui le cause.',
-    en: 'Computing still finds this conflict: first correct the profile or the dossier that causes it.',
+    fr: 'Ce conflit est toujours détecté. Corrigez d’abord le profil ou le dossier concerné.',
+    en: 'This conflict is still detected. First correct the profile or the application concerned.',
   },
-  ALREADY_ENDED: { fr: 'C’est déjà fini.', en: 'It has already ended.' },
-  PAIR_REQUIRED: { fr: 'Choisissez un expert et un dossier.', en: 'Choose an expert and a dossier.' },
+  ALREADY_ENDED: { fr: 'Ce conflit est déjà levé.', en: 'This conflict has already been removed.' },
+  PAIR_REQUIRED: { fr: 'Choisissez un expert et un dossier.', en: 'Choose an expert and an application.' },
 } as const;
 
 /** A declaration, by either side: neither knows whom it meets. */
 export const declarationWords = {
-  challenge: { fr: 'Récuser un expert', en: 'Challenge an expert' },
+  challenge: { fr: 'Récuser un expert', en: 'Object to an expert' },
   challengeLead: {
-    fr: 'Une personne ou une organisation ne devrait pas juger votre candidature ? Nommez-la et dites pourquoi. La composition du comité n’est pas publiée : vous ne saurez pas si elle y siège, et elle ne saura pas que vous l’avez nommée.',
-    en: 'Should a person or an organisation not judge your candidature? Name them and say why. Who sits on the committee is not published: you will not know whether they do, and they will not know that you named them.',
+    fr: 'Indiquez la personne ou l’organisation qui ne devrait pas évaluer votre candidature, et pourquoi. La composition du comité n’est pas publiée : vous ne saurez pas si elle y siège, et elle ne saura pas que vous l’avez nommée.',
+    en: 'Name any person or organisation that should not assess your application, and give the reason. The list of committee members is not published. You will not be told whether they are a member, and they will not be told that you named them.',
   },
   challengeNamed: { fr: 'Personne ou organisation', en: 'Person or organisation' },
   tie: { fr: 'Déclarer un conflit d’intérêts', en: 'Declare a conflict of interest' },
   tieLead: {
-    fr: 'Quelque chose vous lie à un territoire ou à une organisation candidate ? Nommez-la, même si rien ne vous est confié.',
-    en: 'Does something tie you to a territory or to a candidate organisation? Name it, even if nothing is entrusted to you.',
+    fr: 'Déclarez tout lien avec un territoire ou une organisation candidate, même si aucun dossier ne vous est confié.',
+    en: 'Declare any link with a territory or an organisation that is applying, even if no application is assigned to you.',
   },
-  tieNamed: { fr: 'Organisation ou candidature', en: 'Organisation or candidature' },
+  tieNamed: { fr: 'Organisation ou candidature', en: 'Organisation or application' },
   siren: { fr: 'SIREN', en: 'SIREN' },
   reason: { fr: 'Motif', en: 'Reason' },
   reasonWhy: {
-    fr: 'Lu par la Mission seule, pour juger du conflit.',
-    en: 'Read by the programme office alone, to judge the conflict.',
+    fr: 'Seule la Mission lit ce motif, pour évaluer le conflit.',
+    en: 'Only the programme office reads this, to assess the conflict.',
   },
   declare: { fr: 'Déclarer', en: 'Declare' },
-  declared: { fr: 'Ce qui est déclaré', en: 'What is declared' },
-  noneDeclared: { fr: 'Rien n’est déclaré.', en: 'Nothing is declared.' },
+  declared: { fr: 'Vos déclarations', en: 'Your declarations' },
+  noneDeclared: { fr: 'Aucune déclaration.', en: 'No declarations.' },
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
-  endedOn: { fr: (day: string) => `reprise le ${day}`, en: (day: string) => `taken back on ${day}` },
-  takeBack: { fr: 'Reprendre', en: 'Take back' },
-  takeBackNow: { fr: 'Reprendre la déclaration', en: 'Take the declaration back' },
+  endedOn: { fr: (day: string) => `retirée le ${day}`, en: (day: string) => `withdrawn on ${day}` },
+  takeBack: { fr: 'Retirer', en: 'Withdraw' },
+  takeBackNow: { fr: 'Retirer la déclaration', en: 'Withdraw the declaration' },
   takeBackMeans: {
-    fr: 'Ce que la Mission ou le calcul a trouvé de son côté reste.',
-    en: 'What the programme office or the computing found by itself stays.',
+    fr: 'Les conflits ajoutés par la Mission ou détectés automatiquement sont maintenus.',
+    en: 'Conflicts added by the programme office or detected automatically still apply.',
   },
 } as const;
 
 export const declarationRefusals = {
-  NAMED_REQUIRED: { fr: 'Dites de qui il s’agit.', en: 'Say who it is.' },
-  ALREADY_DECLARED: { fr: 'C’est déjà déclaré.', en: 'It is already declared.' },
-  ALREADY_ENDED: { fr: 'Cette déclaration est déjà reprise.', en: 'This declaration is already taken back.' },
+  NAMED_REQUIRED: { fr: 'Saisissez un nom.', en: 'Enter a name.' },
+  ALREADY_DECLARED: { fr: 'Ce conflit est déjà déclaré.', en: 'This conflict has already been declared.' },
+  ALREADY_ENDED: {
+    fr: 'Cette déclaration est déjà retirée.',
+    en: 'This declaration has already been withdrawn.',
+  },
 } as const;

@@ -18,7 +18,7 @@ async function intend(world: World) {
   const authority = await world.enter('mandate/deciding-authority');
   const before = await authority.get(decided);
   assert.match(before.text, /Le candidat n’a pas été prévenu/);
-  assert.match(before.text, /L’appel ne fixe pas ce délai : 15 jours est notre déduction/);
+  assert.match(before.text, /L’appel ne fixe pas ce délai : Totem applique 15 jours par défaut/);
   const early = await authority.post(`${decided}/reponse`, { answer: 'approved', version: '1' });
   assert.equal(early.status, 422, 'the act refuses what the button said');
   const told = await authority.submit(before, 'Prévenir le candidat');
@@ -40,7 +40,7 @@ story('a refusal waits for the last day to be over in Paris, to the second (JRY-
   assert.match(running.text, /Le candidat a encore le temps de répondre/);
   assert.match(
     (await authority.get('/decisions')).text,
-    /Attend : Le candidat, qui peut répondre jusqu’au 8/,
+    /Action attendue : Le candidat, qui peut répondre jusqu’au 8/,
   );
   world.at('2026-12-08T23:00:00Z');
   const back = await world.enter('mandate/territory-lead');
@@ -50,7 +50,7 @@ story('a refusal waits for the last day to be over in Paris, to the second (JRY-
   );
   assert.equal((await authority.post(`${decided}/reponse`, sign)).status, 200);
   const seen = (await world.visitor().get(publicPage)).text;
-  assert.match(seen, /Label refusé\. .*Pourquoi non C3, .* Trop peu d’entrepreneurs/);
+  assert.match(seen, /Label refusé\. .*Points défavorables C3, .* Trop peu d’entrepreneurs/);
   const late = await back.post(`${teamDecision}/reponse`, { reply: 'Trop tard ?' });
   assert.match(late.text, /La décision a été prise entre-temps/);
 });
@@ -58,10 +58,10 @@ story('a refusal waits for the last day to be over in Paris, to the second (JRY-
 story('an answer ends the wait; another ground must be told again', async (world) => {
   const { authority, lead } = await intend(world);
   const editor = await world.enter('mandate/territory-editor');
-  assert.match((await editor.get(teamDecision)).text, /Seul le responsable de la candidature répond/);
+  assert.match((await editor.get(teamDecision)).text, /Seul le responsable de la candidature peut répondre/);
   assert.equal((await editor.post(`${teamDecision}/reponse`, { reply: 'Non.' })).status, 403);
   const page = await lead.get(teamDecision);
-  assert.match((await lead.submit(page, 'Envoyer la réponse')).text, /Écrivez votre texte/);
+  assert.match((await lead.submit(page, 'Envoyer la réponse')).text, /Saisissez votre texte/);
   await lead.submit(page, 'Envoyer la réponse', { 'Votre réponse': 'Trois entrepreneurs arrivent.' });
   const twice = await lead.submit(page, 'Envoyer la réponse', { 'Votre réponse': 'Et un de plus.' });
   assert.match(twice.text, /Votre réponse est déjà envoyée/);
@@ -95,12 +95,18 @@ story(
     const office = await world.enter('mandate/programme-office');
     assert.doesNotMatch((await office.get(decided)).text, /Accueillir le recours/);
     const record = await authority.get(decided);
-    assert.match((await authority.submit(record, 'Accueillir le recours')).text, /Écrivez votre texte/);
+    assert.match((await authority.submit(record, 'Accueillir le recours')).text, /Saisissez votre texte/);
     const reasons = { 'Motifs de la réponse': 'Le comité compte trois entrepreneurs de plus.' };
     const upheld = await authority.submit(record, 'Accueillir le recours', reasons);
     assert.match(upheld.text, /Accueilli\. .*La candidature reste « refusée »/);
-    assert.match((await authority.submit(record, 'Rejeter le recours', reasons)).text, /a déjà sa réponse/);
-    assert.match((await lead.get(teamDecision)).text, /Accueilli\. .*Il faut une nouvelle candidature/);
+    assert.match(
+      (await authority.submit(record, 'Rejeter le recours', reasons)).text,
+      /a déjà reçu une réponse/,
+    );
+    assert.match(
+      (await lead.get(teamDecision)).text,
+      /Accueilli\. .*Il faut déposer une nouvelle candidature/,
+    );
     assert.match((await world.visitor().get(publicPage)).text, /Refusée/);
   },
 );

@@ -41,7 +41,7 @@ story('no label is given until a term of its call that has passed', async (world
     `update label.candidature set edition_id = (select id from label.edition where content #>> '{parameters,validUntil}' = '2025')
      where slug = 'digital-grenoble-repetition'`,
   );
-  const past = /Le terme que l’appel fixe à ses labels est passé/;
+  const past = /La date de fin des labels prévue par l’appel est passée/;
   assert.match((await handOn(world, 'labelled')).page.text, past);
   assert.doesNotMatch((await handOn(world, 'labelled', { until: '2028-06-30' })).page.text, past);
 });

@@ -21,20 +21,20 @@ story(
     const authority = await world.enter('mandate/deciding-authority');
     assert.match(
       (await authority.get('/decisions')).text,
-      /Attend : Mission du programme, pour rédiger le projet/,
+      /Action attendue : Mission du programme, pour rédiger le projet/,
     );
     const { page } = await handOn(world, 'labelled');
     assert.equal(page.path, decided);
     assert.match(
       (await authority.get('/decisions')).text,
-      /Attend : Autorité qui décide, pour répondre au projet/,
+      /Action attendue : Autorité qui décide, pour examiner le projet/,
     );
     const record = await authority.get(decided);
     assert.match(record.text, /Version 1, 23 novembre 2026/);
     assert.match(record.text, /Avis favorable, à la majorité/);
     assert.match(record.text, /Un écosystème dense/);
     const signed = await authority.submit(record, 'Signer la décision');
-    assert.match(signed.text, /Label accordé\. .*Le label vaut jusqu’au 23 novembre 2027/);
+    assert.match(signed.text, /Label accordé\. .*Le label est valable jusqu’au 23 novembre 2027/);
 
     const seen = (await world.visitor().get(publicPage)).text;
     assert.match(seen, /Label accordé\. Prise le 23 novembre 2026\. Auteur : autorité qui décide, /);
@@ -87,7 +87,7 @@ story('a modification returns the draft to its writer, who writes another text',
   const record = await authority.get(decided);
   assert.match(
     (await authority.submit(record, 'Demander une modification')).text,
-    /Dites ce qui doit changer/,
+    /Indiquez ce qui doit changer/,
   );
   await authority.submit(record, 'Demander une modification', { Commentaire: 'Citez les emplois.' });
   assert.match((await office.get(decided)).text, /Modification demandée, .* Citez les emplois/);
@@ -125,13 +125,16 @@ story('who is not waited for is refused with the reason; a draft exists for nobo
   const answer = { answer: 'approved', version: '1', comment: '' };
   const refused = await office.post(`${decided}/reponse`, answer);
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /Votre mandat n’est pas celui que cette étape attend/);
+  assert.match(refused.text, /Votre rôle ne permet pas de répondre à cette étape/);
   assert.match(
     (await office.post(`${decided}/intention`, { version: '1' })).text,
-    /seule l’autorité qui décide/,
+    /réservée à l’autorité qui décide/,
   );
   const suspension = { event: 'suspended', reasons: 'Urgence' };
-  assert.match((await office.post(`${decided}/suspension`, suspension)).text, /seule l’autorité qui décide/);
+  assert.match(
+    (await office.post(`${decided}/suspension`, suspension)).text,
+    /réservée à l’autorité qui décide/,
+  );
   const authority = await world.enter('mandate/deciding-authority');
   assert.equal((await authority.get(`${decided}/projet`)).status, 403);
   await addTerritory(world, 'ailleurs');
@@ -170,17 +173,20 @@ story(
     const office = await world.enter('mandate/programme-office');
     await office.submit(await office.get(`${decided}/projet`), 'Enregistrer');
     const chain = await office.get('/decisions/circuit?pour=french-tech-2014');
-    assert.match(chain.text, /Cet appel suit le circuit de tous les appels/);
+    assert.match(chain.text, /Cet appel utilise le circuit commun/);
     const { fields, action } = chain.form('Enregistrer le circuit');
     const last = await office.post(action, { ...fields, 'role-2': 'programme_office' });
     assert.match(last.text, /La dernière étape revient à l’autorité qui décide/);
     const written = await office.post(action, { ...fields, ...three });
     assert.match(written.text, /Directrice de la Mission Ministre déléguée/);
-    assert.match((await office.post(action, { ...fields, ...three })).text, /changé ce circuit entre-temps/);
+    assert.match((await office.post(action, { ...fields, ...three })).text, /modifié ce circuit entre-temps/);
     await handOn(world, 'labelled');
     const authority = await world.enter('mandate/deciding-authority');
-    assert.match((await authority.get('/decisions')).text, /Attend : Autorité qui décide/);
-    assert.match((await authority.get('/decisions/circuit')).text, /Seule la Mission change le circuit/);
+    assert.match((await authority.get('/decisions')).text, /Action attendue : Autorité qui décide/);
+    assert.match(
+      (await authority.get('/decisions/circuit')).text,
+      /Seule la Mission peut modifier le circuit/,
+    );
     assert.equal((await authority.post('/decisions/circuit', fields)).status, 403);
   },
 );
@@ -212,9 +218,9 @@ story('three steps take three mandates: nobody approves twice under the same one
   assert.equal(twice.status, 422);
   assert.match(twice.text, /déjà approuvé ce texte à une autre étape/);
   const authority = await world.enter('mandate/deciding-authority');
-  assert.match((await authority.get('/decisions')).text, /Attend : Directrice de la Mission/);
+  assert.match((await authority.get('/decisions')).text, /Action attendue : Directrice de la Mission/);
   const early = await authority.post(`${decided}/reponse`, { answer: 'approved', version: '1' });
-  assert.match(early.text, /Votre mandat n’est pas celui que cette étape attend/);
+  assert.match(early.text, /Votre rôle ne permet pas de répondre à cette étape/);
   await addColleague(world);
   const second = await world.enter('mandate/second');
   await second.submit(await second.get(decided), 'Approuver', { Commentaire: 'Lu.' });
@@ -239,7 +245,7 @@ story(
     assert.match(past.page.text, /Le dernier jour du label doit être à venir/);
     await handOn(world, 'confirmed', { until: '2028-06-30' });
     const signed = await authority.submit(await authority.get(decided), 'Signer la décision');
-    assert.match(signed.text, /Label confirmé\. .*Le label vaut jusqu’au 30 juin 2028/);
+    assert.match(signed.text, /Label confirmé\. .*Le label est valable jusqu’au 30 juin 2028/);
   },
 );
 
@@ -249,7 +255,7 @@ story('the authority suspends a label with reasons, then lifts it back to where 
   const authority = await world.enter('mandate/deciding-authority');
   const page = await authority.get(decided);
   const silent = await authority.submit(page, 'Suspendre le label');
-  assert.match(silent.text, /Écrivez votre texte/);
+  assert.match(silent.text, /Saisissez votre texte/);
   await authority.submit(page, 'Suspendre le label', { Motifs: 'Le totem a brûlé.' });
   const seen = (await world.visitor().get(publicPage)).text;
   assert.match(seen, /Suspendue/);

@@ -21,10 +21,10 @@ export const actWords = {
   },
   date: { fr: 'Date', en: 'Date' },
   author: { fr: 'Auteur', en: 'Author' },
-  carrier: { fr: 'Candidature portée par', en: 'Candidature carried by' },
+  carrier: { fr: 'Candidature portée par', en: 'Application submitted by' },
   rehearsal: {
     fr: 'Répétition fictive : cet acte n’a aucune valeur.',
-    en: 'Fictitious rehearsal: this act has no value.',
+    en: 'Fictitious rehearsal: this document has no legal effect.',
   },
   seen: { fr: 'Vu', en: 'Having regard to' },
   call: {
@@ -45,24 +45,25 @@ export const actWords = {
     fr: (version: number, day: string) =>
       `le rapport du bilan du label, version ${version}, donné au candidat le ${day} ;`,
     en: (version: number, day: string) =>
-      `the report of the label’s audit, version ${version}, given to the candidate on ${day};`,
+      `the report of the label’s audit, version ${version}, given to the applicant on ${day};`,
   },
   replied: {
     fr: (told: string, day: string) => `la réponse que le candidat, prévenu le ${told}, a donnée le ${day} ;`,
-    en: (told: string, day: string) => `the answer that the candidate, told on ${told}, gave on ${day};`,
+    en: (told: string, day: string) =>
+      `the reply given on ${day} by the applicant, who was notified on ${told};`,
   },
   unreplied: {
     fr: (told: string, last: string) =>
       `l’absence de réponse du candidat, prévenu le ${told} et qui pouvait répondre jusqu’au ${last} ;`,
     en: (told: string, last: string) =>
-      `the absence of an answer from the candidate, told on ${told} and who could answer until ${last};`,
+      `the absence of an answer from the applicant, told on ${told} and who could answer until ${last};`,
   },
   reasons: { fr: 'Motifs', en: 'Reasons' },
   byCriterion: { fr: 'Critère par critère', en: 'Criterion by criterion' },
   criterion: { fr: 'Critère', en: 'Criterion' },
-  weighs: { fr: 'Pèse', en: 'Weighs' },
-  for: { fr: 'pour', en: 'for' },
-  against: { fr: 'contre', en: 'against' },
+  weighs: { fr: 'Appréciation', en: 'Assessment' },
+  for: { fr: 'favorable', en: 'favourable' },
+  against: { fr: 'défavorable', en: 'unfavourable' },
   reason: { fr: 'Motif', en: 'Reason' },
   decides: { fr: 'Décide', en: 'Decides' },
   article: {
@@ -72,11 +73,11 @@ export const actWords = {
   recommended: { fr: 'Il est recommandé de :', en: 'It is recommended to:' },
   recommendedBefore: {
     fr: 'Avant une nouvelle présentation au comité, il est recommandé de :',
-    en: 'Before it comes to the committee again, it is recommended to:',
+    en: 'Before the application returns to the committee, it is recommended to:',
   },
   notified: {
     fr: 'La présente décision est notifiée à l’équipe qui porte la candidature et publiée sur la page de celle-ci.',
-    en: 'This decision is notified to the team that carries the candidature and published on its page.',
+    en: 'This decision is notified to the applicant’s team and published on the application’s page.',
   },
   credential: {
     fr: 'L’état de ce label et son attestation signée se vérifient à cette adresse :',
@@ -84,7 +85,7 @@ export const actWords = {
   },
   footer: {
     fr: 'Acte conservé par le programme tel qu’il a été signé ; son empreinte SHA-256 est au journal.',
-    en: 'Act kept by the program as it was signed; its SHA-256 fingerprint is in the journal.',
+    en: 'This document is stored as signed. Its SHA-256 checksum is in the audit log.',
   },
 } as const;
 
@@ -92,27 +93,27 @@ export const actWords = {
 export const firstArticles: Readonly<Record<DecisionOutcome, Said<(title: string) => string>>> = {
   labelled: {
     fr: (title) => `Le label est accordé à la candidature « ${title} ».`,
-    en: (title) => `The label is granted to the candidature “${title}”.`,
+    en: (title) => `The label is granted to the application “${title}”.`,
   },
   sent_back: {
     fr: (title) => `La candidature « ${title} » est renvoyée en co-construction.`,
-    en: (title) => `The candidature “${title}” is sent back to co-construction.`,
+    en: (title) => `The application “${title}” is sent back for further work.`,
   },
   refused: {
     fr: (title) => `Le label est refusé à la candidature « ${title} ».`,
-    en: (title) => `The label is refused to the candidature “${title}”.`,
+    en: (title) => `The label is refused for the application “${title}”.`,
   },
   confirmed: {
     fr: (title) => `Le label de la candidature « ${title} » est confirmé.`,
-    en: (title) => `The label of the candidature “${title}” is confirmed.`,
+    en: (title) => `The label of the application “${title}” is confirmed.`,
   },
   revoked: {
     fr: (title) => `Le label de la candidature « ${title} » est retiré à compter de ce jour.`,
-    en: (title) => `The label of the candidature “${title}” is withdrawn as of this day.`,
+    en: (title) => `The label of the application “${title}” is withdrawn as of today.`,
   },
   not_confirmed: {
     fr: (title) => `Le label de la candidature « ${title} » est retiré.`,
-    en: (title) => `The label of the candidature “${title}” is withdrawn.`,
+    en: (title) => `The label of the application “${title}” is withdrawn.`,
   },
 };
 

@@ -22,14 +22,14 @@ export function mailInBoth(
 const mails = {
   intended: {
     subject: {
-      fr: (title: string) => `Avant de décider sur ${title} : votre réponse est attendue`,
-      en: (title: string) => `Before deciding on ${title}: your answer is awaited`,
+      fr: (title: string) => `Décision envisagée sur ${title} : votre réponse est attendue`,
+      en: (title: string) => `Proposed decision on ${title}: your reply is requested`,
     },
     body: {
       fr: (outcome: string, day: string) =>
         `L’autorité envisage cette décision : ${outcome}. Rien n’est décidé. Vous pouvez répondre jusqu’au ${day} inclus ; aucune décision défavorable n’est prise avant votre réponse ou la fin de ce délai.`,
       en: (outcome: string, day: string) =>
-        `The authority intends this decision: ${outcome}. Nothing is decided. You may answer up to and including ${day}; no unfavourable decision is taken before your answer or the end of that time.`,
+        `The authority is considering this decision: ${outcome}. Nothing has been decided yet. You can reply up to and including ${day}. No unfavourable decision will be taken before you reply or that deadline passes.`,
     },
   },
   taken: {
@@ -45,7 +45,7 @@ const mails = {
   appeal: {
     subject: {
       fr: (title: string) => `Réponse à votre recours sur ${title}`,
-      en: (title: string) => `Answer to your appeal on ${title}`,
+      en: (title: string) => `Reply to your appeal about ${title}`,
     },
     upheld: { fr: 'Votre recours gracieux est accueilli.', en: 'Your informal appeal is upheld.' },
     dismissed: { fr: 'Votre recours gracieux est rejeté.', en: 'Your informal appeal is dismissed.' },
@@ -53,7 +53,7 @@ const mails = {
   suspension: {
     subject: {
       fr: (title: string) => `Le label de ${title}`,
-      en: (title: string) => `The label of ${title}`,
+      en: (title: string) => `Label status: ${title}`,
     },
     suspended: { fr: 'Le label est suspendu.', en: 'The label is suspended.' },
     suspension_lifted: {
@@ -62,12 +62,12 @@ const mails = {
     },
   },
   byLetter: {
-    fr: 'Ce message vous notifie la décision : conservez-le. Le recours contre elle ne se dépose pas sur ce site. Écrivez à l’autorité qui a décidé, de préférence par lettre recommandée avec avis de réception, ou au tribunal, en joignant ce message.',
-    en: 'This message notifies you of the decision: keep it. An appeal against it is not filed on this site. Write to the authority that decided, preferably by registered letter with proof of delivery, or to the court, enclosing this message.',
+    fr: 'Ce message vous notifie la décision : conservez-le. Vous ne pouvez pas déposer de recours sur ce site. Écrivez à l’autorité qui a décidé, de préférence par lettre recommandée avec avis de réception, ou au tribunal, en joignant ce message.',
+    en: 'This message is your official notice of the decision. Please keep it. You cannot appeal on this site. Write to the deciding authority, preferably by registered letter with proof of delivery, or to the court, and enclose this message.',
   },
   dropped: {
     fr: 'L’autorité renonce au retrait qu’elle envisageait.',
-    en: 'The authority gives up the withdrawal that it intended.',
+    en: 'The authority is no longer considering withdrawing the label.',
   },
   received: {
     subject: {
@@ -75,16 +75,16 @@ const mails = {
       en: (title: string) => `The team of ${title} wrote to you`,
     },
     reply: {
-      fr: 'L’équipe a donné sa réponse avant votre décision.',
-      en: 'The team gave its answer before your decision.',
+      fr: 'L’équipe a répondu au projet de décision.',
+      en: 'The team has replied to the proposed decision.',
     },
     in_time: {
       fr: 'L’équipe a formé un recours gracieux. Deux mois de silence valent rejet.',
-      en: 'The team made an informal appeal. Two months of silence reject it.',
+      en: 'The team has made an informal appeal. It is deemed dismissed if there is no reply within two months.',
     },
     out_of_time: {
-      fr: 'L’équipe a envoyé un recours hors délai. Il est gardé comme un courrier reçu.',
-      en: 'The team sent an appeal out of time. It is kept as a letter received.',
+      fr: 'L’équipe a envoyé un recours hors délai. Il est conservé comme un simple courrier.',
+      en: 'The team sent an appeal after the deadline. It is kept as ordinary correspondence.',
     },
   },
   read: { fr: 'À lire ici :', en: 'Read it here:' },

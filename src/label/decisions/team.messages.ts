@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { DecisionOutcome } from '../model/advice.rules.ts';
 
@@ -6,8 +7,8 @@ export const teamDecisionWords = {
   title: { fr: 'La décision', en: 'The decision' },
   none: { fr: 'Pas encore de décision', en: 'No decision yet' },
   noneHint: {
-    fr: 'Vous êtes prévenus ici dès qu’une décision est prise, ou avant si elle risque de vous être défavorable.',
-    en: 'You are told here as soon as a decision is taken, or before if it may go against you.',
+    fr: 'La décision s’affichera ici. Si une décision défavorable est envisagée, vous serez prévenus avant.',
+    en: 'The decision will appear here. If an unfavourable decision is being considered, you will be notified first.',
   },
   decision: {
     fr: (number: number) => `Décision n° ${number}`,
@@ -15,65 +16,68 @@ export const teamDecisionWords = {
   },
   takenOn: {
     fr: (day: string, capacity: string) => `Prise le ${day}. Auteur : ${capacity}.`,
-    en: (day: string, capacity: string) => `Taken on ${day}. Author: ${capacity}.`,
+    en: (day: string, capacity: string) => `Taken on ${day}. Signed by: ${capacity}.`,
   },
-  advice: { fr: 'L’avis du comité d’experts', en: 'The advice of the committee of experts' },
-  intended: { fr: 'Une décision défavorable est envisagée', en: 'An unfavourable decision is intended' },
+  advice: { fr: 'L’avis du comité d’experts', en: 'The expert committee’s advice' },
+  intended: {
+    fr: 'Une décision défavorable est envisagée',
+    en: 'An unfavourable decision is being considered',
+  },
   intendedHint: {
     fr: (outcome: string, day: string) =>
       `Décision envisagée : ${outcome}. Rien n’est décidé. Vous pouvez répondre jusqu’au ${day} inclus.`,
     en: (outcome: string, day: string) =>
-      `Intended decision: ${outcome}. Nothing is decided. You may answer up to and including ${day}.`,
+      `Proposed decision: ${outcome}. Nothing has been decided yet. You can reply up to and including ${day}.`,
   },
   stillOpen: {
     fr: 'Le délai est passé, mais rien n’est encore décidé : vous pouvez toujours répondre.',
-    en: 'The time has passed, but nothing is decided yet: you may still answer.',
+    en: 'The deadline has passed, but nothing has been decided yet. You can still reply.',
   },
-  yourReply: { fr: 'Votre réponse', en: 'Your answer' },
+  yourReply: { fr: 'Votre réponse', en: 'Your reply' },
   yourReplyHint: {
-    fr: 'Une seule réponse, définitive : la décision peut être prise dès que vous l’avez envoyée.',
-    en: 'One answer, final: the decision may be taken as soon as you have sent it.',
+    fr: 'Vous ne pouvez répondre qu’une fois. La décision peut être prise dès l’envoi de votre réponse.',
+    en: 'You can reply only once. The decision may be taken as soon as you send your reply.',
   },
-  sendReply: { fr: 'Envoyer la réponse', en: 'Send the answer' },
+  sendReply: { fr: 'Envoyer la réponse', en: 'Send the reply' },
   repliedOn: {
     fr: (moment: string) => `Envoyée le ${moment}.`,
     en: (moment: string) => `Sent on ${moment}.`,
   },
   leadOnly: {
-    fr: 'Seul le responsable de la candidature répond et fait un recours.',
-    en: 'Only the lead of the candidature answers and appeals.',
+    fr: 'Seul le responsable de la candidature peut répondre ou faire un recours.',
+    en: 'Only the application’s lead can reply or appeal.',
   },
   appeals: { fr: 'Recours gracieux', en: 'Informal appeal' },
   appealOn: { fr: (moment: string) => `Reçu le ${moment}`, en: (moment: string) => `Received on ${moment}` },
   yourAppeal: { fr: 'Votre recours', en: 'Your appeal' },
   yourAppealHint: {
-    fr: 'Ce que vous contestez, et pourquoi. L’autorité qui a décidé vous répond.',
-    en: 'What you contest, and why. The authority that decided answers you.',
+    fr: 'Indiquez ce que vous contestez, et pourquoi. L’autorité qui a décidé vous répondra.',
+    en: 'Explain what you are challenging and why. The deciding authority will reply.',
   },
   sendAppeal: { fr: 'Envoyer le recours', en: 'Send the appeal' },
   late: {
     fr: (day: string) =>
       `Le délai est passé : le dernier jour était le ${day} (article R421-1 du code de justice administrative). Une lettre envoyée maintenant est conservée, mais n’ouvre pas de recours.`,
     en: (day: string) =>
-      `The time has passed: the last day was ${day} (article R421-1 of the code of administrative justice). A letter sent now is kept, but opens no appeal.`,
+      `The deadline has passed: the last day was ${day} (article R421-1 of the code of administrative justice). A letter sent now is kept, but does not count as an appeal.`,
   },
   keptLate: {
     fr: (day: string) =>
       `Hors délai : le dernier jour était le ${day} (article R421-1 du code de justice administrative). La lettre est conservée.`,
     en: (day: string) =>
-      `Out of time: the last day was ${day} (article R421-1 of the code of administrative justice). The letter is kept.`,
+      `Received late: the last day was ${day} (article R421-1 of the code of administrative justice). The letter is kept.`,
   },
   pending: {
     fr: (day: string, left: number) =>
-      `En attente de réponse. Sans réponse le ${day}, il est rejeté (article L411-7 du code des relations entre le public et l’administration) ; ${left === 1 ? 'reste 1 jour' : `restent ${left} jours`}.`,
+      `En attente de réponse. Sans réponse le ${day}, il est rejeté (article L411-7 du code des relations entre le public et l’administration) ; il reste ${counted(left, 'fr', 'jour')}.`,
     en: (day: string, left: number) =>
-      `Waiting for an answer. Without one on ${day}, it is dismissed (article L411-7 of the code of relations between the public and the administration); ${left === 1 ? '1 day' : `${left} days`} left.`,
+      `Awaiting a reply. Without one by ${day}, the appeal is deemed dismissed (article L411-7 of the code of relations between the public and the administration); ${counted(left, 'en', 'day')} left.`,
   },
   silent: {
     fr: (since: string, court: string) =>
       `Sans réponse, rejeté depuis le ${since}. Tribunal administratif : jusqu’au ${court} inclus.`,
     en: (since: string, court: string) =>
-      `Unanswered, dismissed since ${since}. Administrative court: up to and including ${court}.`,
+      `No reply: deemed dismissed since ${since}. You can go to the administrative court up to and including ${court}.`,
   },
   dismissed: {
     fr: (court: string) => `Rejeté. Tribunal administratif : jusqu’au ${court} inclus.`,
@@ -82,37 +86,40 @@ export const teamDecisionWords = {
   upheld: { fr: 'Accueilli.', en: 'Upheld.' },
   decideAnew: {
     fr: (state: string) => `La candidature est « ${state} » : une nouvelle décision peut être prise.`,
-    en: (state: string) => `The candidature is “${state}”: a new decision may be taken.`,
+    en: (state: string) => `The application is “${state}”: a new decision may be taken.`,
   },
   goesOn: {
     fr: (state: string) =>
-      `La candidature est « ${state} » : elle suit son cours, et une nouvelle décision viendra au bout.`,
+      `La candidature est « ${state} » : elle suit son cours jusqu’à une nouvelle décision.`,
     en: (state: string) =>
-      `The candidature is “${state}”: it goes on its way, and a new decision comes at the end of it.`,
+      `The application is “${state}”. It continues through the process until a new decision is taken.`,
   },
   noWay: {
     fr: (state: string) =>
-      `La candidature reste « ${state} » : le processus de l’appel ne prévoit pas d’en sortir par une nouvelle décision. Il faut une nouvelle candidature, ou une étape de plus dans le processus.`,
+      `La candidature reste « ${state} » : l’appel ne prévoit pas de nouvelle décision dans cet état. Il faut déposer une nouvelle candidature ou ajouter une étape au processus.`,
     en: (state: string) =>
-      `The candidature stays “${state}”: the process of the call has no way out of it by a new decision. It takes a new candidature, or one more step in the process.`,
+      `The application remains “${state}”. The call does not allow a new decision with this status. A new application or an extra step in the process is needed.`,
   },
   credential: { fr: 'Vérifier l’attestation du label', en: 'Check the label’s credential' },
   publicTitle: { fr: 'La décision', en: 'The decision' },
-  more: { fr: 'Recours, réponse et acte', en: 'Appeal, answer and act' },
+  more: { fr: 'Voir la décision et les recours', en: 'View the decision and appeals' },
 } as const;
 
 export const teamDecisionRefusals = {
-  ALREADY_REPLIED: { fr: 'Votre réponse est déjà envoyée.', en: 'Your answer is already sent.' },
-  NOTHING_INTENDED: { fr: 'Aucune décision n’attend votre réponse.', en: 'No decision awaits your answer.' },
+  ALREADY_REPLIED: { fr: 'Votre réponse est déjà envoyée.', en: 'Your reply has already been sent.' },
+  NOTHING_INTENDED: {
+    fr: 'Aucune décision n’attend votre réponse.',
+    en: 'No decision is awaiting your reply.',
+  },
   DECIDED_MEANWHILE: {
     fr: 'La décision a été prise entre-temps. Vous pouvez faire un recours.',
-    en: 'The decision was taken meanwhile. You may appeal.',
+    en: 'The decision was taken in the meantime. You may appeal.',
   },
   ALREADY_APPEALED: {
     fr: 'Un recours gracieux est déjà déposé contre cette décision.',
     en: 'An informal appeal was already made against this decision.',
   },
-  TEXT_REQUIRED: { fr: 'Écrivez votre texte.', en: 'Write your text.' },
+  TEXT_REQUIRED: { fr: 'Saisissez votre texte.', en: 'Enter your text.' },
   TEXT_TOO_LONG: { fr: 'Votre texte dépasse 20 000 signes.', en: 'Your text is over 20,000 characters.' },
 } as const;
 
@@ -128,8 +135,8 @@ export const outcomeNames: Readonly<Record<DecisionOutcome, Said>> = {
 
 /** What a decision tells the candidate, on the page, in the message and on paper. */
 export const noticeWords = {
-  reasonsFor: { fr: 'Pourquoi', en: 'Why' },
-  reasonsAgainst: { fr: 'Pourquoi non', en: 'Why not' },
+  reasonsFor: { fr: 'Points favorables', en: 'Points in favour' },
+  reasonsAgainst: { fr: 'Points défavorables', en: 'Points against' },
   criterion: {
     fr: (key: string, name: string) => `${key}, ${name}`,
     en: (key: string, name: string) => `${key}, ${name}`,
@@ -137,30 +144,30 @@ export const noticeWords = {
   recommendations: { fr: 'Recommandations', en: 'Recommendations' },
   considerations: { fr: 'Autres motifs', en: 'Other reasons' },
   until: {
-    fr: (day: string) => `Le label vaut jusqu’au ${day}.`,
-    en: (day: string) => `The label holds until ${day}.`,
+    fr: (day: string) => `Le label est valable jusqu’au ${day}.`,
+    en: (day: string) => `The label is valid until ${day}.`,
   },
   untilUnknown: {
     fr: 'La durée du label n’est pas fixée par l’appel.',
-    en: 'The call does not say how long the label holds.',
+    en: 'The call does not set how long the label is valid.',
   },
-  appeals: { fr: 'Voies et délais de recours', en: 'How to appeal, and until when' },
+  appeals: { fr: 'Voies et délais de recours', en: 'How and when to appeal' },
   informal: {
     fr: (day: string) =>
       `Recours gracieux, auprès de l’autorité qui a décidé : jusqu’au ${day} inclus (article L411-2 du code des relations entre le public et l’administration). Il interrompt le délai du recours contentieux.`,
     en: (day: string) =>
-      `Informal appeal (“recours gracieux”) to the authority that decided: up to and including ${day} (article L411-2 of the code of relations between the public and the administration). It interrupts the time to go to court.`,
+      `Informal appeal (“recours gracieux”) to the authority that decided: up to and including ${day} (article L411-2 of the code of relations between the public and the administration). It interrupts the time limit for going to court.`,
   },
   court: {
     fr: (day: string) =>
       `Recours contentieux, devant le tribunal administratif : jusqu’au ${day} inclus (article R421-1 du code de justice administrative).`,
     en: (day: string) =>
-      `Before the administrative court: up to and including ${day} (article R421-1 of the code of administrative justice).`,
+      `Appeal to the administrative court: up to and including ${day} (article R421-1 of the code of administrative justice).`,
   },
   basis: {
     fr: (number: number, outcome: string) =>
       `Décision n° ${number} : ${outcome}. Ses motifs sont sur cette page.`,
     en: (number: number, outcome: string) =>
-      `Decision no. ${number}: ${outcome}. Its reasons are on this page.`,
+      `Decision no. ${number}: ${outcome}. The reasons are on this page.`,
   },
 } as const;

@@ -2,56 +2,59 @@
 export const expertiseWords = {
   title: { fr: 'Mes expertises', en: 'My reviews' },
   lead: {
-    fr: 'Ce que la Mission vous demande et vous confie. Personne d’autre ne lit cette page.',
-    en: 'What the programme office asks of you and entrusts to you. Nobody else reads this page.',
+    fr: 'Vos invitations et les dossiers que la Mission vous a confiés. Cette page est personnelle.',
+    en: 'Your invitations and the applications assigned to you. Only you can see this page.',
   },
   profile: { fr: 'Mon profil', en: 'My profile' },
   profileFirst: {
     fr: 'Commencez par votre profil : il sert à chercher vos conflits d’intérêts.',
-    en: 'Begin with your profile: it serves to look for your conflicts of interest.',
+    en: 'Complete your profile first. It is used to check for conflicts of interest.',
   },
   invitations: { fr: 'Invitations', en: 'Invitations' },
-  noInvitation: { fr: 'Aucune invitation en cours.', en: 'No invitation at present.' },
-  noDay: { fr: 'Jour non choisi.', en: 'Day not chosen.' },
+  noInvitation: { fr: 'Aucune invitation en cours.', en: 'No current invitations.' },
+  noDay: { fr: 'Date à fixer.', en: 'Date not set.' },
   on: { fr: (day: string) => `Le ${day}.`, en: (day: string) => `On ${day}.` },
   youSaidYes: {
-    fr: (day: string) => `Vous avez dit oui le ${day}.`,
-    en: (day: string) => `You said yes on ${day}.`,
+    fr: (day: string) => `Vous avez accepté le ${day}.`,
+    en: (day: string) => `You accepted on ${day}.`,
   },
-  promiseTitle: { fr: 'Engagement de confidentialité', en: 'Promise of confidentiality' },
+  promiseTitle: { fr: 'Engagement de confidentialité', en: 'Confidentiality agreement' },
   promise: {
-    fr: 'Je garde pour moi ce que je lis des candidatures, des avis et des débats. Je ne contacte pas les candidats. Je dis tout lien qui pourrait faire douter de mon avis.',
-    en: 'I keep to myself what I read of candidatures, opinions and debates. I do not contact candidates. I tell of any tie that could cast doubt on my opinion.',
+    fr: 'Je m’engage à ne pas divulguer les candidatures, les avis et les débats, à ne pas contacter les candidats, et à déclarer tout lien qui pourrait faire douter de mon impartialité.',
+    en: 'I will keep the applications, reviews and discussions confidential. I will not contact applicants. I will declare any link that could cast doubt on my impartiality.',
   },
-  promiseTick: { fr: 'Je m’y engage', en: 'I promise this' },
+  promiseTick: { fr: 'Je m’y engage', en: 'I agree' },
   promised: {
     fr: (day: string) => `Engagement de confidentialité pris le ${day}.`,
-    en: (day: string) => `Promise of confidentiality made on ${day}.`,
+    en: (day: string) => `Confidentiality agreement accepted on ${day}.`,
   },
-  yes: { fr: 'Oui, je viens', en: 'Yes, I will come' },
-  no: { fr: 'Non, je ne peux pas', en: 'No, I cannot' },
-  entrusted: { fr: 'Ce qui vous est confié', en: 'What is entrusted to you' },
-  nothing: { fr: 'Rien ne vous est confié pour l’instant.', en: 'Nothing is entrusted to you for now.' },
+  yes: { fr: 'Accepter l’invitation', en: 'Accept the invitation' },
+  no: { fr: 'Décliner l’invitation', en: 'Decline the invitation' },
+  entrusted: { fr: 'Vos dossiers à évaluer', en: 'Applications to review' },
+  nothing: {
+    fr: 'Aucun dossier ne vous est confié pour l’instant.',
+    en: 'No applications are assigned to you yet.',
+  },
   since: {
     fr: (session: string, day: string) => `${session}. Confié le ${day}.`,
-    en: (session: string, day: string) => `${session}. Entrusted on ${day}.`,
+    en: (session: string, day: string) => `${session}. Assigned on ${day}.`,
   },
-  aside: { fr: 'Me déporter', en: 'Step aside' },
-  asideNow: { fr: 'Me déporter de ce dossier', en: 'Step aside from this dossier' },
+  aside: { fr: 'Me déporter', en: 'Recuse myself' },
+  asideNow: { fr: 'Me déporter de ce dossier', en: 'Recuse myself from this application' },
   asideMeans: {
-    fr: 'Le dossier quitte cette page aussitôt. La Mission lit votre motif.',
-    en: 'The dossier leaves this page at once. The programme office reads your reason.',
+    fr: 'Vous n’aurez plus accès à ce dossier. Votre motif est transmis à la Mission.',
+    en: 'You will lose access to this application. Your reason is sent to the programme office.',
   },
 } as const;
 
 export const invitationRefusals = {
   PROMISE_REQUIRED: {
-    fr: 'Prenez l’engagement de confidentialité pour dire oui.',
-    en: 'Make the promise of confidentiality to say yes.',
+    fr: 'Cochez l’engagement de confidentialité pour accepter l’invitation.',
+    en: 'Tick the confidentiality agreement to accept the invitation.',
   },
   ALREADY_ANSWERED: {
     fr: 'Cette invitation n’attend plus de réponse.',
-    en: 'This invitation no longer waits for an answer.',
+    en: 'This invitation can no longer be answered.',
   },
 } as const;
 
@@ -60,8 +63,8 @@ export const profileWords = {
   title: { fr: 'Mon profil d’expert', en: 'My expert profile' },
   titleOf: { fr: (name: string) => `Profil : ${name}`, en: (name: string) => `Profile: ${name}` },
   lead: {
-    fr: 'La Mission s’en sert pour chercher vos conflits d’intérêts avant de vous inviter, et pour vous confier des dossiers que vous connaissez. Rien n’est publié ; les candidats ne le lisent pas.',
-    en: 'The programme office uses it to look for your conflicts of interest before inviting you, and to entrust you with dossiers you know about. Nothing is published; candidates do not read it.',
+    fr: 'La Mission utilise ce profil pour rechercher vos conflits d’intérêts et vous confier des dossiers dans vos domaines. Il n’est pas publié et les candidats n’y ont pas accès.',
+    en: 'The programme office uses this profile to check for conflicts of interest and to assign you applications in your field. It is not published and applicants cannot see it.',
   },
   version: {
     fr: (n: number) =>
@@ -70,38 +73,38 @@ export const profileWords = {
   },
   organisation: { fr: 'Organisation où vous travaillez', en: 'Organisation you work for' },
   organisationWhy: {
-    fr: 'Pour ne pas vous confier sa candidature, ni une qu’elle soutient par lettre.',
-    en: 'So as not to entrust you with its candidature, nor one it supports by letter.',
+    fr: 'Vous n’évaluerez ni sa candidature ni celles qu’elle soutient par lettre.',
+    en: 'You will not review its application, or any for which it wrote a letter of support.',
   },
-  siren: { fr: 'Son SIREN', en: 'Its SIREN' },
+  siren: { fr: 'SIREN de l’organisation', en: 'Organisation’s SIREN' },
   sirenWhy: {
-    fr: 'Neuf chiffres. Il reconnaît l’organisation sous ses autres noms.',
-    en: 'Nine digits. It recognises the organisation under its other names.',
+    fr: 'Neuf chiffres. Il permet d’identifier l’organisation même sous un autre nom.',
+    en: 'Nine digits. Used to identify the organisation even under another name.',
   },
   territories: { fr: 'Territoires où vous vivez ou travaillez', en: 'Territories where you live or work' },
   territoriesWhy: {
-    fr: 'Pour ne pas vous confier votre propre territoire. Codes INSEE séparés par des virgules : département (38), commune (38185) ou intercommunalité (200040715).',
-    en: 'So as not to entrust you with your own territory. INSEE codes separated by commas: department (38), commune (38185) or group of communes (200040715).',
+    fr: 'Vous n’évaluerez pas votre propre territoire. Codes INSEE séparés par des virgules : département (38), commune (38185) ou intercommunalité (200040715).',
+    en: 'You will not review your own territory. Enter INSEE codes separated by commas: department (38), commune (38185) or group of communes (200040715).',
   },
-  expertises: { fr: 'Ce que vous connaissez', en: 'What you know' },
+  expertises: { fr: 'Vos compétences', en: 'Your skills' },
   expertisesWhy: {
-    fr: 'Chaque dossier demande certaines compétences à ses experts.',
-    en: 'Each dossier asks its experts for some expertises.',
+    fr: 'Elles servent à choisir les dossiers qui vous sont confiés.',
+    en: 'Used to choose which applications are assigned to you.',
   },
-  mandates: { fr: 'Anciens mandats', en: 'Past mandates' },
+  mandates: { fr: 'Anciens mandats', en: 'Past positions' },
   mandatesWhy: {
-    fr: 'Où vous avez siégé, pour vous écarter de leur candidature. Un par ligne : nom ; SIREN ; fin. Le nom suffit.',
-    en: 'Where you sat, to keep you from their candidature. One a line: name ; SIREN ; end. The name is enough.',
+    fr: 'Les organisations où vous avez siégé. Une par ligne : nom ; SIREN ; date de fin. Seul le nom est obligatoire.',
+    en: 'Organisations where you held a position. One per line: name ; SIREN ; end date. Only the name is required.',
   },
   funders: { fr: 'Financeurs', en: 'Funders' },
   fundersWhy: {
-    fr: 'Qui finance vos travaux, pour vous écarter de ce qu’il porte ou soutient. Même écriture.',
-    en: 'Who funds your work, to keep you from what they carry or support. Written the same way.',
+    fr: 'Les organisations qui financent vos travaux. Vous n’évaluerez pas les candidatures qu’elles portent ou soutiennent. Même format.',
+    en: 'Organisations that fund your work. You will not review applications that they submit or support. Same format.',
   },
-  others: { fr: 'Autres liens', en: 'Other ties' },
+  others: { fr: 'Autres liens', en: 'Other links' },
   othersWhy: {
-    fr: 'Parts, famille, association : ce qui pourrait faire douter de votre avis. Même écriture.',
-    en: 'Shares, family, associations: what could cast doubt on your opinion. Written the same way.',
+    fr: 'Parts, famille, association : tout lien qui pourrait faire douter de votre impartialité. Même format.',
+    en: 'Shares, family, associations: any link that could cast doubt on your impartiality. Same format.',
   },
   save: { fr: 'Enregistrer le profil', en: 'Save the profile' },
   saved: { fr: 'Profil enregistré.', en: 'Profile saved.' },
@@ -109,15 +112,15 @@ export const profileWords = {
 
 export const profileRefusals = {
   ORGANISATION_REQUIRED: {
-    fr: 'Écrivez le nom de l’organisation ; « indépendant » si vous n’en avez pas.',
-    en: 'Write the name of the organisation; « independent » if you have none.',
+    fr: 'Saisissez le nom de l’organisation, ou « indépendant ».',
+    en: 'Enter the name of the organisation, or “independent”.',
   },
   TIE_INVALID: {
-    fr: 'Une ligne s’écrit « nom ; SIREN ; fin » : un SIREN juste, une année ou un jour (2019, 2019-06-30).',
-    en: 'A line reads « name ; SIREN ; end »: a right SIREN, a year or a day (2019, 2019-06-30).',
+    fr: 'Saisissez « nom ; SIREN ; date de fin » sur chaque ligne, avec un SIREN valide et une année ou une date (2019 ou 2019-06-30).',
+    en: 'Enter “name ; SIREN ; end date” on each line, with a valid SIREN and a year or a date (2019 or 2019-06-30).',
   },
   PROFILE_CHANGED: {
     fr: 'Quelqu’un a enregistré une autre version entre-temps. Ce que vous avez écrit est gardé ici : comparez-le, puis enregistrez.',
-    en: 'Somebody saved another version meanwhile. What you wrote is kept here: compare, then save.',
+    en: 'Someone saved another version while you were editing. Your entries are still in the form. Compare them, then save.',
   },
 } as const;

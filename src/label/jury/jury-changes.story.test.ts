@@ -138,7 +138,7 @@ story('an advice that names an expert is not made final', async (world) => {
   await hall.press('Ouvrir le point 1');
   await hall.press('Prendre acte du point 1');
   const office = await world.enter('mandate/programme-office');
-  const refused = await office.submit(await office.get(adviceOf('brest')), 'Rendre l’avis, définitivement', {
+  const refused = await office.submit(await office.get(adviceOf('brest')), 'Rendre l’avis définitif', {
     ...Object.fromEntries([1, 2, 3, 4, 5].map((rank) => [`Motifs, C${rank}`, 'Vu.'])),
     ...{ Avis: 'favourable', 'Synthèse des débats': 'Seul EXPERT 5 (fictif) en doute.' },
   });
@@ -183,7 +183,7 @@ for (const how of ['removed', 'declined'])
       const path = sittingPath.replace('/seance', '');
       await office.submit(await office.get(path), 'Inviter, Expert 6 (fictif)');
       const expert = await enterExpert(world, 6);
-      const { action } = (await expert.get('/expertise')).form('Oui, je viens');
+      const { action } = (await expert.get('/expertise')).form('Accepter l’invitation');
       const leave = async () =>
         how === 'declined'
           ? (await enterExpert(world, 6)).post(action, { answer: 'declined' })

@@ -24,10 +24,10 @@ story(
     const form = await office.get('/jury');
     const refused = await office.submit(form, 'Ouvrir une séance', { 'Jour de la séance': '2027-02-30' });
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /Écrivez le titre de la séance. Ce jour n’existe pas./);
+    assert.match(refused.text, /Saisissez le titre de la séance. Jour de la séance — Saisissez une date/);
     const made = await office.submit(form, 'Ouvrir une séance', { 'Titre en français': 'Experts' });
     assert.equal(made.path, '/jury/seance-experts');
-    assert.match(made.text, /jour non choisi/);
+    assert.match(made.text, /date à fixer/);
     const again = await office.submit(form, 'Ouvrir une séance', { 'Titre en français': 'Experts' });
     assert.match(again.text, /Une séance porte déjà ce titre/);
     assert.equal(again.form('Ouvrir une séance').fields['title'], 'Experts');
@@ -46,8 +46,8 @@ story(
     assert.match(sitting.body, /href="\/jury\/repetition"/);
     assert.match((await office.get(session)).body, /href="\/jury\/repetition\/seance"/);
     const proposed = await office.get(`${session}/affectation`);
-    assert.match(proposed.text, /Aucune autre répartition ne fait mieux/);
-    assert.match(proposed.text, /Apporte : Finance, Territoire\. Autre région\./);
+    assert.match(proposed.text, /C’est la meilleure répartition/);
+    assert.match(proposed.text, /Compétences : Finance, Territoire\. Autre région\./);
     assert.deepEqual(await sqlOn(world, `select id from label.assignment`), [], 'nothing before it is read');
     const done = await entrust(office, '?avis=2&graine=7');
     assert.equal(done.status, 200);
@@ -62,22 +62,18 @@ story(
       assert.ok(known.includes('finance') && known.includes('territoire'), slug);
     }
     assert.deepEqual([...new Set(rows.map((one) => one.seed))], [7]);
-    const told = (await mails(world)).filter((one) => one.subject.startsWith('Ce qui vous est confié'));
+    const told = (await mails(world)).filter((one) => one.subject.startsWith('Vos dossiers à évaluer'));
     assert.ok(told.length >= 2);
     for (const mail of told) assert.doesNotMatch(mail.body, /lille|douai|\b[24] dossier/i);
     const all = await office.submit(
       await office.get(`${session}/affectation`),
-      'Retirer toute la répartition, Répartition',
+      'Retirer toute la répartition',
     );
-    assert.match(all.text, /Écrivez le motif/);
-    await office.submit(
-      await office.get(`${session}/affectation`),
-      'Retirer toute la répartition, Répartition',
-      {
-        Motif: 'La séance change de jour.',
-      },
-    );
-    assert.match((await office.get(`${session}/affectation`)).text, /Rien n’est encore confié/);
+    assert.match(all.text, /Saisissez le motif/);
+    await office.submit(await office.get(`${session}/affectation`), 'Retirer toute la répartition', {
+      Motif: 'La séance change de jour.',
+    });
+    assert.match((await office.get(`${session}/affectation`)).text, /Aucun dossier n’est encore confié/);
     const reasons = await sqlOn(world, `select distinct reason from label.assignment_end`);
     assert.deepEqual(reasons, [{ reason: 'La séance change de jour.' }]);
   },
@@ -90,9 +86,9 @@ story('only what the office proposed goes on a session, on one at a time', async
   assert.match(draft.text, /La Mission n’a pas proposé cette candidature/);
   const wrong = await place(office, 'lille', {
     'Territoire, en codes INSEE': '99999',
-    'SIREN de ceux': '123456789',
+    'SIREN des porteurs': '123456789',
   });
-  assert.match(wrong.text, /n’a pas la bonne clé.*ne désigne aucun territoire/);
+  assert.match(wrong.text, /SIREN n’est pas valide.*ne correspond à aucun territoire/);
   assert.equal((await place(office, 'lille')).status, 200);
   await office.submit(await office.get('/jury'), 'Ouvrir une séance', { 'Titre en français': 'Autre' });
   const other = await office.submit(await office.get('/jury/autre/dossiers/lille'), 'Enregistrer');
@@ -112,9 +108,9 @@ story('an expert says yes with a promise made once, or no; then may be asked aga
   await office.submit(await office.get(session), 'Inviter, Expert 2 (fictif)');
   const expert = await enterExpert(world, 2);
   const page = await expert.get('/expertise');
-  const { action } = page.form('Oui, je viens');
+  const { action } = page.form('Accepter l’invitation');
   const bare = await expert.post(action, { answer: 'accepted' });
-  assert.match(bare.text, /Prenez l’engagement de confidentialité/);
+  assert.match(bare.text, /Cochez l’engagement de confidentialité/);
   const stranger = await enterExpert(world, 4);
   assert.equal((await stranger.post(action, { answer: 'declined' })).status, 404);
   assert.match((await expert.post(action, { answer: 'declined' })).text, /Aucune invitation en cours/);
@@ -122,7 +118,7 @@ story('an expert says yes with a promise made once, or no; then may be asked aga
     (await expert.post(action, { answer: 'accepted', promise: 'yes' })).text,
     /n’attend plus de réponse/,
   );
-  assert.match((await office.get(session)).text, /A dit non/);
+  assert.match((await office.get(session)).text, /A décliné/);
   await seat(world, office, 2);
   await office.submit(await office.get(session), 'Retirer de la séance, Expert 2 (fictif)', {
     Motif: 'Absent.',
@@ -141,7 +137,10 @@ story('what cannot be entrusted is said with names; what is fixed by hand is kep
   const office = await world.enter('mandate/programme-office');
   for (const slug of ['lille', 'douai']) await place(office, slug);
   const path = `${session}/affectation`;
-  assert.match((await office.get(path)).text, /Il faut au moins un dossier en séance et un expert/);
+  assert.match(
+    (await office.get(path)).text,
+    /Ajoutez au moins un dossier à la séance et attendez qu’un expert/,
+  );
   await seat(world, office, 2, 5);
   const lacking = await office.get(path);
   assert.match(lacking.text, /Il manque : Candidature (lille|douai) \(Finance\)/);
@@ -156,12 +155,18 @@ story('what cannot be entrusted is said with names; what is fixed by hand is kep
     Expert: expertId(4),
     Dossier: form.root.querySelector('#f-dossier option[value*="-"]')?.getAttribute('value') ?? '',
   };
-  assert.match((await office.submit(form, 'Fixer', fix)).text, /Écrivez le motif/);
-  const fixed = await office.submit(form, 'Fixer', { ...fix, Motif: 'Il connaît le sujet.' });
-  assert.match(fixed.text, /Expert 4 \(fictif\) Apporte : Finance\. Autre région\. Fixé par la Mission\./);
-  assert.match((await office.submit(form, 'Fixer', { ...fix, Motif: 'Encore.' })).text, /déjà fixé/);
-  const left = await office.submit(fixed, `Laisser au calcul, Candidature douai, Expert 4 (fictif)`);
-  assert.doesNotMatch(left.text, /Fixé par la Mission/);
+  assert.match((await office.submit(form, 'Enregistrer ce choix', fix)).text, /Saisissez le motif/);
+  const fixed = await office.submit(form, 'Enregistrer ce choix', { ...fix, Motif: 'Il connaît le sujet.' });
+  assert.match(
+    fixed.text,
+    /Expert 4 \(fictif\) Compétences : Finance\. Autre région\. Choisi par la Mission\./,
+  );
+  assert.match(
+    (await office.submit(form, 'Enregistrer ce choix', { ...fix, Motif: 'Encore.' })).text,
+    /Un choix existe déjà/,
+  );
+  const left = await office.submit(fixed, `Annuler ce choix, Candidature douai, Expert 4 (fictif)`);
+  assert.doesNotMatch(left.text, /Choisi par la Mission/);
 });
 
 story('nobody but the office finds the jury, and nobody but experts their page', async (world) => {

@@ -33,7 +33,7 @@ story('an invitation is an expert’s task until it is answered', async (world) 
   assert.deepEqual(await tasksOf(world, 'expert', label), [['/expertise', null]]);
   assert.deepEqual(await tasksOf(world, 'expert-2', label), []);
   const expert = await world.enter('mandate/expert');
-  await expert.post((await expert.get('/expertise')).form('Oui, je viens').action, {
+  await expert.post((await expert.get('/expertise')).form('Accepter l’invitation').action, {
     answer: 'accepted',
     promise: 'yes',
   });

@@ -38,7 +38,7 @@ story(
     await give(world, jury, [2, 1], ['3']);
     const page = await mission.get(results);
     assert.match(page.text, /3 avis rendus sur 5 attendus/);
-    assert.match(page.text, /Sans avis qui compte : Dossier 3/);
+    assert.match(page.text, /Aucun avis pris en compte : Dossier 3/);
     const cells = page.root
       .querySelectorAll('[aria-labelledby=figures] tbody tr')
       .map((row) => row.querySelectorAll('th,td').map((cell) => cell.text.trim()));
@@ -96,7 +96,7 @@ story(
     assert.match(text, /Ces groupes ne se comparent pas/);
     assert.equal(root.querySelectorAll('[aria-labelledby=figures] table').length, 2);
     const whatIf = await (await office(world)).get(`/jury/${jurySlug}/hypotheses`);
-    assert.match(whatIf.text, /Leurs notes ne se comparent pas/);
+    assert.match(whatIf.text, /leurs notes ne sont pas comparables/);
   },
 );
 
@@ -125,12 +125,12 @@ story('a reminder leaves by mail once a day, with the address of what is awaited
   const jury = await addJury(world, [[1, 2]]);
   const mission = await office(world);
   const page = await mission.get(results);
-  const { action, fields } = page.form('Rappeler par courriel à Expert 2 (fictif)');
+  const { action, fields } = page.form('Envoyer un rappel, Expert 2 (fictif)');
   const sent = await mission.post(action, fields);
-  assert.match(sent.text, /Rappelé le 23 novembre 2026/);
+  assert.match(sent.text, /Rappel envoyé le 23 novembre 2026/);
   const twice = await mission.post(action, fields);
   assert.equal(twice.status, 422);
-  assert.match(twice.text, /un par jour au plus/);
+  assert.match(twice.text, /La limite est d’un par jour/);
   const mails = await world.ctx.db
     .withTables<{ 'people.outbox_message': { recipient: string; body: string } }>()
     .selectFrom('people.outbox_message')
@@ -157,10 +157,10 @@ story('the office opens an opinion again with a reason; it counts again once giv
   const form = (await mission.get(results)).form('Rouvrir cet avis');
   const silent = await mission.post(form.action, form.fields);
   assert.equal(silent.status, 422);
-  assert.match(silent.text, /Dites pourquoi vous rouvrez cet avis/);
-  const why = { [form.named('Pourquoi le rouvrir')]: 'La pièce 3 est arrivée depuis.' };
+  assert.match(silent.text, /Saisissez le motif de la réouverture/);
+  const why = { [form.named('Motif de la réouverture')]: 'La pièce 3 est arrivée depuis.' };
   const open = await mission.post(form.action, { ...form.fields, ...why });
-  assert.match(open.text, /0 avis rendu sur 1 attendus/);
+  assert.match(open.text, /0 avis rendu sur 1 attendu /);
   const again = await mission.post(form.action, { ...form.fields, ...why });
   assert.match(again.text, /Cet avis n’est pas rendu/);
   const expert = await world.enter(expertMandate(1));
@@ -188,7 +188,7 @@ story('reasons per criterion come from the opinions that count, without any expe
   const reasons = await reasonsFor(readOnly(world.parts.database), candidature);
   assert.equal(reasons.length, 5);
   assert.deepEqual([reasons[0]?.verdict, reasons[0]?.remarks], ['strong', ['Solide. […], C1']]);
-  assert.match(reasons[0]?.said.en ?? '', /a strength, 4 out of 5 on average \(1 opinion\)/);
+  assert.match(reasons[0]?.said.en ?? '', /a strength, 4 out of 5 on average \(1 review\)/);
   assert.deepEqual(await reasonsFor(readOnly(world.parts.database), exampleId('nowhere')), []);
   const advice = await (await office(world)).get(`/jury/${jurySlug}/avis/${dossierSlug(1)}`);
   const begun = advice.form('Enregistrer le projet').fields[`reason-${reasons[0]?.criterion}`] ?? '';
@@ -214,22 +214,22 @@ story(
       ['Dossier 2', '2', '2,3', '1', '2,8', 'sous le seuil'],
       ['Dossier 3', '–', '–', '–', '–', 'sans avis'],
     ]);
-    const unnamed = await mission.submit(asked, 'Garder cette hypothèse');
+    const unnamed = await mission.submit(asked, 'Enregistrer cette simulation');
     assert.equal(unnamed.status, 422);
-    assert.match(unnamed.text, /Donnez un nom à cette hypothèse/);
-    const kept = await mission.submit(unnamed, 'Garder cette hypothèse', {
-      'Nom de l’hypothèse': 'L’écosystème d’abord',
+    assert.match(unnamed.text, /Saisissez un nom pour cette simulation/);
+    const kept = await mission.submit(unnamed, 'Enregistrer cette simulation', {
+      'Nom de la simulation': 'L’écosystème d’abord',
     });
     assert.match(kept.path, /\?hypothese=/);
     assert.match(
       kept.text,
-      /L’écosystème d’abord, gardée par Chargé de mission 1 \(fictif\), le 23 novembre/,
+      /L’écosystème d’abord, enregistrée par Chargé de mission 1 \(fictif\), le 23 novembre/,
     );
     assert.deepEqual(rows(kept), rows(asked));
     const wrong = await mission.get(`${address}?poids-C1=x&budget=10`);
     assert.equal(wrong.status, 422);
-    assert.match(wrong.text, /Un poids va de 0 à 100/);
-    assert.match(wrong.text, /vont ensemble/);
+    assert.match(wrong.text, /Saisissez un poids de 0 à 100/);
+    assert.match(wrong.text, /à la fois le budget et le coût/);
     assert.equal((await mission.get(`${address}?hypothese=${exampleId('nowhere')}`)).status, 404);
     assert.match((await mission.get(results)).text, /2,8/);
   },

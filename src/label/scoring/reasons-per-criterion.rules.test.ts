@@ -31,7 +31,7 @@ for (const [scores, verdict, mean] of cases) {
 test('the sentence is said in both languages, with how many opinions it rests on', () => {
   assert.deepEqual(reasons(3, 2.5).said, {
     fr: 'C1. Écosystème\u00a0: point à consolider, 2,8 sur 5 en moyenne (2 avis).',
-    en: 'C1. Ecosystem: to be consolidated, 2.8 out of 5 on average (2 opinions).',
+    en: 'C1. Ecosystem: needs strengthening, 2.8 out of 5 on average (2 reviews).',
   });
   assert.match(reasons(null).said.fr, /aucun expert ne s’est prononcé/);
 });

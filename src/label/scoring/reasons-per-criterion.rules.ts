@@ -27,7 +27,7 @@ const [strongFrom, weakUnder, dividedFrom] = [0.7, 0.5, 0.4];
 
 const verdicts = {
   strong: { fr: 'point fort', en: 'a strength' },
-  fair: { fr: 'point à consolider', en: 'to be consolidated' },
+  fair: { fr: 'point à consolider', en: 'needs strengthening' },
   weak: { fr: 'point insuffisant', en: 'insufficient' },
   divided: { fr: 'avis partagés', en: 'opinions are divided' },
 } as const;
@@ -81,13 +81,13 @@ function sentence(of: {
   if (verdict === 'unknown' || mean === null)
     return {
       fr: `${key}. ${name.fr}\u00a0: aucun expert ne s’est prononcé.`,
-      en: `${key}. ${name.en}: no expert pronounced on it.`,
+      en: `${key}. ${name.en}: no expert scored this criterion.`,
     };
   const { fr, en } = verdicts[verdict];
   const given = { fr: String(mean).replace('.', ','), en: String(mean) };
   return {
     fr: `${key}. ${name.fr}\u00a0: ${fr}, ${given.fr} sur ${max} en moyenne (${count} avis).`,
-    en: `${key}. ${name.en}: ${en}, ${given.en} out of ${max} on average (${count} ${count === 1 ? 'opinion' : 'opinions'}).`,
+    en: `${key}. ${name.en}: ${en}, ${given.en} out of ${max} on average (${count} ${count === 1 ? 'review' : 'reviews'}).`,
   };
 }
 

@@ -1,50 +1,51 @@
+import { counted } from '#kit/base/grammar.ts';
 /** What an expert reads and writes beside a dossier. */
 export const reviewWords = {
   kicker: { fr: (session: string) => `Expertise, ${session}`, en: (session: string) => `Review, ${session}` },
   lead: {
-    fr: 'Le dossier tel qu’il a été déposé, et la grille à côté. Chaque ligne s’enregistre toute seule ; rien ne compte avant que vous rendiez l’avis.',
-    en: 'The file as it was deposited, and the grid beside it. Each line saves itself; nothing counts before you give the opinion.',
+    fr: 'Lisez le dossier et notez chaque critère. Votre saisie est enregistrée automatiquement. Elle n’est prise en compte qu’une fois l’avis rendu.',
+    en: 'Read the application and score each criterion. Your entries are saved automatically. They count only once you submit the review.',
   },
   reads: {
-    fr: (number: number, when: string) => `Vous lisez la version ${number}, déposée le ${when} et figée.`,
-    en: (number: number, when: string) => `You are reading version ${number}, filed on ${when} and frozen.`,
+    fr: (number: number, when: string) => `Vous lisez la version ${number}, déposée le ${when}.`,
+    en: (number: number, when: string) => `You are reading version ${number}, submitted on ${when}.`,
   },
   noDeposit: {
-    fr: 'Aucune version déposée de ce dossier n’est connue : dites à l’équipe du programme ce qui vous manque.',
-    en: 'No filed version of this dossier is known: tell the programme’s team what you miss.',
+    fr: 'Aucune version déposée de ce dossier n’est disponible. Contactez l’équipe du programme.',
+    en: 'No submitted version of this application is available. Contact the programme office.',
   },
   complete: {
     fr: (done: number, all: number) =>
-      `${done} ${done > 1 ? 'critères complets' : 'critère complet'} sur ${all}`,
+      `${counted(done, 'fr', 'critère complet', 'critères complets')} sur ${all}`,
     en: (done: number, all: number) => `${done} of ${all} criteria complete`,
   },
-  looksAt: { fr: 'Ce qui est regardé', en: 'What is looked at' },
+  looksAt: { fr: 'Points à évaluer', en: 'What to assess' },
   onCriterion: {
     fr: (key: string) => `Votre avis sur ${key}`,
-    en: (key: string) => `Your opinion on ${key}`,
+    en: (key: string) => `Your review of ${key}`,
   },
   score: {
     fr: (min: string, max: string) => `Note, de ${min} à ${max}`,
     en: (min: string, max: string) => `Score, from ${min} to ${max}`,
   },
   noScoreYet: { fr: 'Pas encore notée', en: 'Not scored yet' },
-  noOpinion: { fr: 'Je ne me prononce pas', en: 'I do not pronounce' },
-  noOpinionShort: { fr: 'ne se prononce pas', en: 'does not pronounce' },
+  noOpinion: { fr: 'Je ne me prononce pas', en: 'No opinion' },
+  noOpinionShort: { fr: 'ne se prononce pas', en: 'no opinion' },
   outOf: {
     fr: (score: string, max: string) => `${score} sur ${max}`,
     en: (score: string, max: string) => `${score} out of ${max}`,
   },
-  reason: { fr: 'Pourquoi', en: 'Why' },
+  reason: { fr: 'Justification', en: 'Reasons' },
   whoReads: {
-    fr: 'Si le candidat demande pourquoi, il lira vos raisons sur chaque critère, sans savoir qui les a écrites.',
-    en: 'Should the candidate ask why, they will read your reasons on each criterion, without knowing who wrote them.',
+    fr: 'Le candidat pourra lire vos justifications sur chaque critère, sans votre nom.',
+    en: 'The applicant may read your reasons for each criterion, without your name.',
   },
-  whole: { fr: 'Votre avis d’ensemble', en: 'Your opinion on the whole' },
-  wholeLabel: { fr: 'Ce que vous diriez au comité', en: 'What you would tell the committee' },
-  give: { fr: 'Rendre l’avis', en: 'Give the opinion' },
+  whole: { fr: 'Votre avis d’ensemble', en: 'Your overall review' },
+  wholeLabel: { fr: 'Commentaire pour le comité', en: 'Comment for the committee' },
+  give: { fr: 'Rendre l’avis', en: 'Submit the review' },
   giveMeans: {
-    fr: 'Rendu, l’avis est définitif : seule l’équipe du programme peut le rouvrir, avec une raison.',
-    en: 'Once given, the opinion is final: only the programme’s team can open it again, with a reason.',
+    fr: 'Une fois rendu, l’avis est définitif. Seule l’équipe du programme peut le rouvrir, en indiquant un motif.',
+    en: 'Once submitted, the review is final. Only the programme office can reopen it, and must give a reason.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   savingNow: { fr: 'Enregistrement…', en: 'Saving…' },
@@ -53,8 +54,8 @@ export const reviewWords = {
   notSaved: { fr: 'Rien d’enregistré pour l’instant', en: 'Nothing saved yet' },
   unsaved: { fr: 'Pas encore enregistré', en: 'Not saved yet' },
   saveFailed: {
-    fr: 'Non enregistré : connexion perdue. Gardez cette page ouverte, un nouvel essai suit.',
-    en: 'Not saved: connection lost. Keep this page open, another try follows.',
+    fr: 'Non enregistré : connexion perdue. Gardez cette page ouverte, l’enregistrement sera relancé automatiquement.',
+    en: 'Not saved: connection lost. Keep this page open and saving will be retried automatically.',
   },
   conflictNow: {
     fr: 'Une autre fenêtre a enregistré cette ligne. Cliquez sur « Enregistrer » pour voir les deux textes : rien n’est perdu.',
@@ -66,65 +67,69 @@ export const reviewWords = {
   },
   conflict: {
     fr: (when: string) => `Une autre de vos fenêtres a enregistré cette ligne le ${when} :`,
-    en: (when: string) => `Another of your windows saved this line on ${when}:`,
+    en: (when: string) => `You saved this line in another window on ${when}:`,
   },
   conflictChoice: {
-    fr: 'Votre texte est ci-dessus, pas encore enregistré. Reprenez-en ce qu’il faut, puis enregistrez : il remplacera l’autre, qui reste dans l’historique.',
-    en: 'Your text is above, not saved yet. Take what is needed from both, then save: it replaces the other, which stays in the history.',
+    fr: 'Votre texte ci-dessus n’est pas encore enregistré. Modifiez-le si besoin, puis enregistrez. Il remplacera l’autre version, qui restera dans l’historique.',
+    en: 'Your text above is not saved yet. Edit it if needed, then save. It will replace the other version, which stays in the history.',
   },
-  takeTheirs: { fr: 'Garder l’autre', en: 'Keep the other one' },
-  given: { fr: 'Avis rendu', en: 'Opinion given' },
+  takeTheirs: { fr: 'Garder l’autre version', en: 'Keep the other version' },
+  given: { fr: 'Avis rendu', en: 'Review submitted' },
   givenOn: {
-    fr: (when: string) => `Rendu le ${when}. Il compte, et ne change plus.`,
-    en: (when: string) => `Given on ${when}. It counts, and no longer changes.`,
+    fr: (when: string) => `Rendu le ${when}. Il est pris en compte et ne peut plus être modifié.`,
+    en: (when: string) => `Submitted on ${when}. It is counted and can no longer be edited.`,
   },
-  reopened: { fr: 'Votre avis est rouvert', en: 'Your opinion is open again' },
+  reopened: { fr: 'Votre avis est rouvert', en: 'Your review has been reopened' },
   reopenedWhy: {
     fr: (when: string, why: string) =>
       `Le ${when}, l’équipe du programme l’a rouvert : « ${why} » Complétez-le, puis rendez-le de nouveau.`,
     en: (when: string, why: string) =>
-      `On ${when}, the programme’s team opened it again: “${why}” Complete it, then give it again.`,
+      `The programme office reopened it on ${when}: “${why}” Update it, then submit it again.`,
   },
   closed: {
     fr: 'Le comité n’attend plus d’avis sur ce dossier',
-    en: 'The committee no longer awaits opinions on this dossier',
+    en: 'The committee no longer accepts reviews of this application',
   },
   lost: {
-    fr: 'Ce que vous veniez d’écrire n’est pas enregistré',
-    en: 'What you had just written is not saved',
+    fr: 'Votre dernière saisie n’est pas enregistrée',
+    en: 'Your latest changes were not saved',
   },
   lostHint: {
-    fr: 'Gardez-le si vous y tenez, et demandez à l’équipe du programme de rouvrir l’avis.',
-    en: 'Keep it if it matters, and ask the programme’s team to open the opinion again.',
+    fr: 'Copiez ce texte si vous en avez besoin, et demandez à l’équipe du programme de rouvrir l’avis.',
+    en: 'Copy this text if you need it, and ask the programme office to reopen the review.',
   },
   letter: { fr: 'Lettre de soutien', en: 'Letter of support' },
   OUT_OF_SCALE: {
-    fr: (key: string) => `${key} : choisissez une note de l’échelle`,
-    en: (key: string) => `${key}: choose a score of the scale`,
+    fr: (key: string) => `${key} : choisissez une note dans la liste`,
+    en: (key: string) => `${key}: choose a score from the list`,
   },
   REASON_TOO_LONG: {
     fr: (key: string) => `${key} : 4 000 caractères au plus`,
     en: (key: string) => `${key}: 4,000 characters at most`,
   },
   SCORE_MISSING: {
-    fr: (key: string) => `${key} : donnez une note, ou dites que vous ne vous prononcez pas`,
-    en: (key: string) => `${key}: give a score, or say that you do not pronounce`,
+    fr: (key: string) => `${key} : choisissez une note, ou « Je ne me prononce pas »`,
+    en: (key: string) => `${key}: choose a score or “No opinion”`,
   },
-  REASON_MISSING: { fr: (key: string) => `${key} : dites pourquoi`, en: (key: string) => `${key}: say why` },
+  REASON_MISSING: {
+    fr: (key: string) => `${key} : saisissez une justification`,
+    en: (key: string) => `${key}: enter your reasons`,
+  },
   ALREADY_GIVEN: {
-    fr: 'Cet avis est déjà rendu : il ne change plus.',
-    en: 'This opinion is already given: it no longer changes.',
+    fr: 'Cet avis est déjà rendu et ne peut plus être modifié.',
+    en: 'This review has already been submitted and cannot be edited.',
   },
   COMMITTEE_OVER: {
     fr: 'Le comité n’attend plus d’avis sur ce dossier.',
-    en: 'The committee no longer awaits opinions on this dossier.',
+    en: 'The committee no longer accepts reviews of this application.',
   },
   CHANGED_SINCE: {
-    fr: 'Une autre de vos fenêtres vient de changer cet avis. Le voici à jour : relisez-le, puis rendez-le.',
-    en: 'Another of your windows has just changed this opinion. Here it is up to date: read it again, then give it.',
+    fr: 'Vous avez modifié cet avis dans une autre fenêtre. Relisez la version à jour, puis rendez l’avis.',
+    en: 'You changed this review in another window. Check the latest version, then submit it.',
   },
   STALE: {
-    fr: (key: string) => `${key} : une autre de vos fenêtres a changé cette ligne, les deux textes sont là`,
-    en: (key: string) => `${key}: another of your windows changed this line, both texts are here`,
+    fr: (key: string) =>
+      `${key} : cette ligne a été modifiée dans une autre fenêtre, comparez les deux textes`,
+    en: (key: string) => `${key}: this line was changed in another window. Compare the two versions`,
   },
 } as const;

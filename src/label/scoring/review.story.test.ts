@@ -29,9 +29,9 @@ story('an expert reads the deposited version beside the grid, with what is looke
   const { expert, address } = await one(world);
   const { text, status, headers } = await expert.get(address);
   assert.equal(status, 200);
-  assert.match(text, /Vous lisez la version 1, déposée le .* et figée/);
+  assert.match(text, /Vous lisez la version 1, déposée le 23 novembre 2026/);
   assert.match(text, /0 critère complet sur 5/);
-  assert.match(text, /Ce qui est regardé/);
+  assert.match(text, /Points à évaluer/);
   assert.match(text, /40 000|Laissé vide/);
   assert.equal(headers.get('cache-control'), 'private, no-store');
 });
@@ -48,12 +48,12 @@ story(
     assert.deepEqual(
       faults.map((fault) => fault.replaceAll('\u00a0', ' ')),
       [
-        'C1 : dites pourquoi',
-        'C2 : dites pourquoi',
-        'C3 : donnez une note, ou dites que vous ne vous prononcez pas',
+        'C1 : saisissez une justification',
+        'C2 : saisissez une justification',
+        'C3 : choisissez une note, ou « Je ne me prononce pas »',
         ...['C4', 'C5'].flatMap((key) => [
-          `${key} : donnez une note, ou dites que vous ne vous prononcez pas`,
-          `${key} : dites pourquoi`,
+          `${key} : choisissez une note, ou « Je ne me prononce pas »`,
+          `${key} : saisissez une justification`,
         ]),
       ],
     );
@@ -91,7 +91,7 @@ story('a score off the scale is refused at its field, and nothing is saved of it
   const grid = gridOf(await expert.get(address), ['4']);
   const refused = await expert.post(address, { ...grid, 'score-C2': '7', act: 'save' });
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /C2 : choisissez une note de l’échelle/);
+  assert.match(refused.text, /C2 : choisissez une note dans la liste/);
   assert.equal(refused.form('Enregistrer').fields['reason-C1'], 'Vu au dossier, C1');
   assert.deepEqual(await rowsOf(world, 'select 1 from label.review'), []);
 });
