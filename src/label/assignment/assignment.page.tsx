@@ -10,7 +10,7 @@ import { juryWords } from '../jury/messages.ts';
 import { findSession } from '../jury/sessions.queries.ts';
 import { assignmentPath, pairChoice, pairChoiceEnd, proposalApproval, withdrawal } from './forms.page.ts';
 import { assignmentWords } from './messages.ts';
-import { AssignmentTerms, ProposalSection } from './proposal.component.tsx';
+import { AssignmentTerms, ProposalSection } from './proposal.page.tsx';
 import { type JuryToAssign, proposalPrint, propose, readTerms, type Terms } from './propose.rules.ts';
 import { readJury } from './queries.ts';
 

@@ -5,7 +5,7 @@ import { page } from '#kit/ui/page.tsx';
 import { DossierNav, fileCrumbs } from '../candidatures/navigation.component.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
-import { Declarations } from './declarations.component.tsx';
+import { Declarations } from './declarations.page.tsx';
 import { declarationWords } from './messages.ts';
 import { declarationsOf } from './queries.ts';
 

@@ -3,7 +3,7 @@ import { at, those } from '#kit/http/route-line.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { supportPermissions } from '../core/permissions.ts';
 import { showChallenges } from './challenges.page.tsx';
-import { declaration, declarationEnd } from './declarations.component.tsx';
+import { declaration, declarationEnd } from './declarations.page.tsx';
 import { conflictEntry, conflictLifting, conflictSearch, showConflicts } from './list.page.tsx';
 
 const juryKeep = those(officePermissions, 'jury.keep');

@@ -9,7 +9,7 @@ import { type Call, listCalls } from '../calls/queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { type ChainStep, chainMost, chainRoles, readChainForm } from '../model/approval-chain.rules.ts';
 import { changeChain } from './chain.actions.ts';
-import { chainStepName } from './draft.component.tsx';
+import { chainStepName } from './draft.page.tsx';
 import { chainRefusals, chainWords, decisionWords } from './messages.ts';
 import { chainFor, writtenChains } from './queries.ts';
 

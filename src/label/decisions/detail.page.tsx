@@ -17,7 +17,7 @@ import type { CandidatureState } from '../model/candidature-states.rules.ts';
 import { programmeEvents } from '../model/candidature-steps.rules.ts';
 import { ActLink, AppealList, DecisionNotified, notified } from './decision.component.tsx';
 import { outcomesFrom } from './decision.rules.ts';
-import { DecisionDraft } from './draft.component.tsx';
+import { DecisionDraft } from './draft.page.tsx';
 import { appealAnswer, decisionPath, fileOfVisit, suspension } from './forms.page.ts';
 import { decisionWords } from './messages.ts';
 import { chainFor, type Decision, writtenChains } from './queries.ts';

@@ -8,7 +8,7 @@ import { OfficeLink } from '../candidatures/navigation.component.tsx';
 import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
 import { silenceDay } from './appeal-clock.rules.ts';
 import type { DecisionWaits } from './decision-signing.rules.ts';
-import { chainStepName } from './draft.component.tsx';
+import { chainStepName } from './draft.page.tsx';
 import { decisionWords } from './messages.ts';
 import { type DecisionLine, listDecisionFiles } from './record.queries.ts';
 

@@ -9,7 +9,7 @@ import { tickedExpertises, usualNeeds } from '../model/expertises.rules.ts';
 import { readPlaces, readSirens } from './expert-profile.rules.ts';
 import { candidatureIdentities } from './identities.queries.ts';
 import { juryRefusals, juryWords } from './messages.ts';
-import { expertiseQuestion } from './profile.component.tsx';
+import { expertiseQuestion } from './profile.page.tsx';
 import { placeDossier } from './sessions.actions.ts';
 import { findSession, sessionDossiers } from './sessions.queries.ts';
 

@@ -9,7 +9,7 @@ import { expertiseNames } from '../model/expertises.rules.ts';
 import { expertiseWords, profileWords } from './experts.messages.ts';
 import { type KnownExpert, knownExperts } from './identities.queries.ts';
 import { juryWords } from './messages.ts';
-import { profileScreens } from './profile.component.tsx';
+import { profileScreens } from './profile.page.tsx';
 
 /** GET /jury/experts: who may judge, and what is known of them. */
 export const showExperts: Screen = async (visit) => {

@@ -5,7 +5,7 @@ import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { Declarations, declaration } from '../conflicts/declarations.component.tsx';
+import { Declarations, declaration } from '../conflicts/declarations.page.tsx';
 import { declarationWords } from '../conflicts/messages.ts';
 import { declarationsOf } from '../conflicts/queries.ts';
 import { idIn } from '../core/id-param.page.ts';

@@ -1,6 +1,6 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, hidden, those } from '#kit/http/route-line.ts';
-import { declaration, declarationEnd } from '../conflicts/declarations.component.tsx';
+import { declaration, declarationEnd } from '../conflicts/declarations.page.tsx';
 import { officePermissions } from '../core/office.permissions.ts';
 import { invitationAnswer, showExpertise } from './expertise.page.tsx';
 import {
