@@ -35,7 +35,7 @@ export const actWords = {
     fr: (number: number, day: string, hash: string) =>
       `le dossier déposé le ${day}, version ${number}, d’empreinte SHA-256 ${hash} ;`,
     en: (number: number, day: string, hash: string) =>
-      `the file filed on ${day}, version ${number}, with SHA-256 fingerprint ${hash};`,
+      `the application submitted on ${day}, version ${number}, with SHA-256 checksum ${hash};`,
   },
   advice: {
     fr: (day: string, text: string) => `l’avis du comité du ${day} : ${text}`,
