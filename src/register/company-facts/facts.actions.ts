@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -7,6 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
 import type { Mark } from '../core/actor.rules.ts';
@@ -115,15 +116,15 @@ export async function enterFact(
   if (!read.ok || faults.length > 0) return refuse(...faults);
   const content = await withListedParties(ctx, read.value);
   const id = newId(at);
-  return record<string, EnterRefusal>(
-    ctx,
-    {
+  return runAction<string, EnterRefusal>(ctx, {
+    allowed: those(figurePermissions, 'figure.enter'),
+    once: draft.once,
+    events: {
       event: replaces === null ? 'company_fact.entered' : 'company_fact.corrected',
       subject: `register/company-fact/${id}`,
       data: { replaces },
     },
-    async (tx) => {
-      await claimOnce(tx, draft.once, at);
+    work: async (tx) => {
       if (replaces !== null) await storeWithdrawals(tx, [replaces], mandateId, at);
       const { mark, readOn } = sourceOf(source);
       const stored = known.find((one) => one.slug === draft.source.known);
@@ -132,11 +133,10 @@ export async function enterFact(
       await storeFacts(tx, [fact], { importId: null, mandateId, at });
       return ok(id);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       company_fact_withdrawn_once: { field: null, code: 'CHANGED_SINCE' },
     },
-  );
+  });
 }
 
 /** What the fact had replaced does not come back: it may have been replaced to make it confidential. */

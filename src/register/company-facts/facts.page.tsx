@@ -4,14 +4,15 @@ import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { csvDownload, json, redirect } from '#kit/http/answers.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { csvDownload, json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { listedActor, type NamedActor } from '../actors/lookup.queries.ts';
-import { livingPage } from '../core/layout.page.tsx';
-import { listWords } from '../core/messages.ts';
+import { registerCrumbs } from '../core/layout.page.tsx';
 import { figurePermissions } from '../core/permissions.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { sourceGiven, sourceQuestions } from '../figures/source-form.page.ts';
@@ -40,10 +41,7 @@ async function actorOf(visit: Visit): Promise<NamedActor> {
 }
 
 function crumbsOf(visit: Visit, actor: NamedActor): Crumb[] {
-  return [
-    { path: '/acteurs', label: listWords.title[visit.lang] },
-    { path: `/acteurs/${actor.slug}`, label: actor.name },
-  ];
+  return registerCrumbs(visit, { path: `/acteurs/${actor.slug}`, label: actor.name });
 }
 
 function Summary({ visit, facts }: { visit: Visit; facts: FactsByType }): VNode {
@@ -52,9 +50,7 @@ function Summary({ visit, facts }: { visit: Visit; facts: FactsByType }): VNode 
   return (
     <>
       {Object.values(facts).some((ofType) => ofType.some((one) => one.repeats.length > 0)) && (
-        <div class="notice" data-kind="warning">
-          <p>{w.repeatedAlert}</p>
-        </div>
+        <Notice kind="warning" text={w.repeatedAlert} />
       )}
       <KeyFacts visit={visit} facts={facts} />
     </>
@@ -71,24 +67,22 @@ export const showFacts: Screen = async (visit) => {
   return page(visit, {
     title: `${w.title} · ${actor.name}`,
     crumbs: crumbsOf(visit, actor),
+    heading: { kicker: <bdi>{actor.name}</bdi>, text: w.title, lead: w.lead },
+    actions: [
+      may(visit.viewer, figurePermissions, 'figure.enter') && {
+        path: `/acteurs/${actor.slug}/faits/gestion`,
+        label: w.manage,
+        main: true,
+      },
+      <a key="claim" href={visit.href(`/acteurs/${actor.slug}/revendication`)}>
+        {w.claim}
+      </a>,
+      <a key="csv" href={visit.href('/acteurs/faits-entreprises.csv')}>
+        {w.download}
+      </a>,
+    ],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">
-            <bdi>{actor.name}</bdi>
-          </p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-          <div class="page-actions">
-            {may(visit.viewer, figurePermissions, 'figure.enter') && (
-              <a class="button" href={visit.href(`/acteurs/${actor.slug}/faits/gestion`)}>
-                {w.manage}
-              </a>
-            )}
-            <a href={visit.href(`/acteurs/${actor.slug}/revendication`)}>{w.claim}</a>
-            <a href={visit.href('/acteurs/faits-entreprises.csv')}>{w.download}</a>
-          </div>
-        </header>
         {moved}
         {(hasFacts(facts) || backed.length === 0) && <Summary visit={visit} facts={facts} />}
         <FactTables visit={visit} facts={facts} />
@@ -119,34 +113,26 @@ export const showManagedFacts: Screen = async (visit) => {
   const facts = await teamFacts(visit.ctx, actor.slug);
   const actions = (fact: FactReport): VNode => {
     if (fact.fromFigures) return <a href={visit.href(`${base}/chiffres`)}>{w.inFigures}</a>;
-    const which = <span class="visually-hidden"> ({factText(fact, visit.lang)})</span>;
+    const which = factText(fact, visit.lang);
     return (
-      <form class="row" method="post" action={visit.href(`${base}/faits/${fact.id}/retrait`)}>
+      <div class="row">
         <a href={visit.href(`${base}/faits/nouveau?remplace=${fact.id}`)}>
           {w.correct}
-          {which}
+          <span class="visually-hidden"> ({which})</span>
         </a>
-        <button class="button" data-kind="quiet" type="submit">
-          {w.withdraw}
-          {which}
-        </button>
-      </form>
+        <withdrawalForm.Form visit={visit} thing={{ slug: actor.slug, id: fact.id }} about={which} />
+      </div>
     );
   };
-  return livingPage(visit, {
+  return page(visit, {
     title: w.manage,
-    kicker: actor.name,
-    lead: w.manageLead,
-    below: [{ path: base, label: actor.name }],
-    actions: (
-      <>
-        <a class="button" href={visit.href(`${base}/faits/nouveau`)}>
-          {w.add}
-        </a>
-        <a href={visit.href(`${base}/faits`)}>{w.publicPage}</a>
-        <a href={visit.href('/acteurs/faits-entreprises')}>{overviewWords.title[visit.lang]}</a>
-      </>
-    ),
+    heading: { kicker: <bdi>{actor.name}</bdi>, lead: w.manageLead },
+    crumbs: crumbsOf(visit, actor),
+    actions: [
+      { path: `${base}/faits/nouveau`, label: w.add, main: true },
+      { path: `${base}/faits`, label: w.publicPage },
+      { path: '/acteurs/faits-entreprises', label: overviewWords.title[visit.lang] },
+    ],
     body: (
       <>
         {await movedNotice(visit, actor.slug)}
@@ -203,12 +189,18 @@ export const factForm: ActScreens = actScreens({
   refusals: { ...sourceFaultWords, ...factFaultWords },
 });
 
-/** POST /acteurs/:slug/faits/:id/retrait. Sent twice, it is done once. */
-export const postFactWithdrawal: Screen = async (visit) => {
-  const { slug = '', id = '' } = visit.params;
-  await withdrawFact(visit.ctx, visit.viewer, { slug, id });
-  return redirect(visit, `/acteurs/${slug}/faits/gestion`);
-};
+const withdrawalForm = declareForm({
+  load: ({ params: { slug = '', id = '' } }) => ({ slug, id }),
+  form: ({ lang }, { slug, id }) => ({
+    path: `/acteurs/${slug}/faits/${id}/retrait`,
+    button: { label: factWords.withdraw[lang], kind: 'quiet' },
+  }),
+  act: ({ ctx, viewer }, fact) => withdrawFact(ctx, viewer, fact),
+  refusals: {},
+  back: (_, { slug }) => `/acteurs/${slug}/faits/gestion`,
+});
+
+export const postFactWithdrawal: Screen = withdrawalForm.postOn(showManagedFacts);
 
 export const showFactsCsv: Screen = async (visit) =>
   csvDownload(factsCsv(await companiesWithPublicFacts(visit.ctx)), 'faits-entreprises.csv');

@@ -65,7 +65,7 @@ function valueQuestions(type: FactType, lang: Lang): Question[] {
     return [
       { kind: 'text', name: 'country', label: w.country },
       { kind: 'text', name: 'city', label: w.city, optional: true, maxlength: 120 },
-      { kind: 'text', name: 'until', label: w.until, optional: true },
+      { kind: 'date', name: 'until', label: w.until, optional: true },
     ];
   const optional = measure === 'deal';
   return [
@@ -94,7 +94,7 @@ export function factQuestions(type: FactType, lang: Lang): Question[] {
   const choices = Object.entries(kindsOf(type)).map(([value, name]) => ({ value, label: name[lang] }));
   const parties = partyLabels[type]?.[lang];
   const questions: (Question | false)[] = [
-    { kind: 'text', name: 'date', ...date },
+    { kind: 'date', name: 'date', ...date },
     ...valueQuestions(type, lang),
     choices.length > 0 && {
       kind: 'choice',

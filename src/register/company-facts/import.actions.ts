@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -7,30 +7,31 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
+import { figurePermissions } from '../core/permissions.ts';
 import { territoryOf } from '../core/territory.queries.ts';
 import { storeSource } from '../sources/actions.ts';
 import { factsMandate, type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
 import { type FactsImport, plannedImport } from './import.queries.ts';
 import type { FactsDraft, PlannedFact } from './import-plan.rules.ts';
 
-type Done = { readonly field: null; readonly code: 'ALREADY_DONE' };
-const alreadyDone: Done = { field: null, code: 'ALREADY_DONE' };
+const alreadyDone: Repeated = { field: null, code: 'ALREADY_DONE' };
 
 /** Keeps a file for its preview. Answers the import's id. */
 export function startFactsImport(
   ctx: Ctx,
   viewer: Viewer,
   draft: FactsDraft & { readonly fileName: string; readonly once: string },
-): Promise<Result<string, Done>> {
+): Promise<Result<string, Repeated>> {
   const mandateId = factsMandate(viewer);
   const at = ctx.now();
   const id = newId(at);
-  return record<string, Done>(
-    ctx,
-    { event: 'company_facts.uploaded', subject: `register/company-fact-import/${id}` },
-    async (tx) => {
-      await claimOnce(tx, draft.once, at);
+  return runAction<string, Repeated>(ctx, {
+    allowed: those(figurePermissions, 'figure.enter'),
+    once: draft.once,
+    events: { event: 'company_facts.uploaded', subject: `register/company-fact-import/${id}` },
+    work: async (tx) => {
       await sql`insert into register.company_fact_import (id, territory_id, file_name, content, source, confidential, state, at, mandate_id)
         values (${id}::uuid, ${territoryOf(ctx)}, ${draft.fileName}, ${JSON.stringify(draft.table)}::jsonb,
           ${JSON.stringify(draft.source)}::jsonb, ${draft.confidential}, 'draft', ${at}::timestamptz, ${mandateId}::uuid)`.execute(
@@ -38,8 +39,7 @@ export function startFactsImport(
       );
       return ok(id);
     },
-    { [onceConstraint]: alreadyDone },
-  );
+  });
 }
 
 async function changeState(
@@ -74,7 +74,7 @@ async function newFacts(tx: Tx, planned: readonly PlannedFact[], at: Date): Prom
   return facts;
 }
 
-type ApplyRefusal = Done | { readonly field: null; readonly code: 'CHANGED_SINCE' };
+type ApplyRefusal = Repeated | { readonly field: null; readonly code: 'CHANGED_SINCE' };
 
 /** Stores the readable facts of a draft. */
 export async function applyFactsImport(
@@ -108,11 +108,11 @@ export async function applyFactsImport(
 }
 
 /** Withdraws what an import added. Corrections made since then stay. */
-export async function undoFactsImport(ctx: Ctx, viewer: Viewer, id: string): Promise<Result<null, Done>> {
+export async function undoFactsImport(ctx: Ctx, viewer: Viewer, id: string): Promise<Result<null, Repeated>> {
   const mandateId = factsMandate(viewer);
   const at = ctx.now();
   found(await plannedImport(ctx, id, civilDay(at)));
-  return record<null, Done>(
+  return record<null, Repeated>(
     ctx,
     { event: 'company_facts.undone', subject: `register/company-fact-import/${id}` },
     async (tx) => {

@@ -3,8 +3,9 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { livingPage } from '../core/layout.page.tsx';
+import { registerCrumbs } from '../core/layout.page.tsx';
 import { factText } from './display.rules.ts';
 import { type Company, factTypes } from './fact.rules.ts';
 import { Latest, Total } from './facts.component.tsx';
@@ -61,18 +62,15 @@ export const showOverview: Screen = async (visit) => {
   const f = inLang(factWords, lang);
   const { companies, duplicates, years } = await factsOverview(visit.ctx);
   const totals = { round: f.raised, grant: f.grants, debt: factTypes.debt[lang] };
-  return livingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
-    actions: (
-      <>
-        <a class="button" href={visit.href('/acteurs/faits-entreprises/import')}>
-          {factImportWords.title[lang]}
-        </a>
-        {companies.length === 0 && <a href={visit.href('/acteurs/imports/nouveau')}>{w.importActors}</a>}
-        <a href={visit.href('/acteurs/faits-entreprises.csv')}>{f.download}</a>
-      </>
-    ),
+    heading: { lead: w.lead },
+    crumbs: registerCrumbs(visit),
+    actions: [
+      { path: '/acteurs/faits-entreprises/import', label: factImportWords.title[lang], main: true },
+      companies.length === 0 && { path: '/acteurs/imports/nouveau', label: w.importActors },
+      { path: '/acteurs/faits-entreprises.csv', label: f.download },
+    ],
     body: (
       <>
         <Requests visit={visit} requests={await waitingRequests(visit.ctx)} />

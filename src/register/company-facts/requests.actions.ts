@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -10,6 +10,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { everybody } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { addMessage } from '#people/writes.ts';
 import { storeSource } from '../sources/actions.ts';
@@ -67,23 +68,25 @@ export async function sendFactRequest(ctx: Ctx, sent: GivenRequest): Promise<Res
   if (disputed && proposed && factsJson(factAsGiven(disputed)) === factsJson(factAsGiven(proposed)))
     return refuse({ field: null, code: 'NOTHING_CHANGED' });
   const id = newId(at);
-  return record<null, SendRefusal>(
+  return runAction<null, SendRefusal>(
     { ...ctx, author: { kind: 'link', id: claim.id, mandateId: null } },
-    { event: 'company_fact.requested', subject: `register/company-fact-request/${id}` },
-    async (tx) => {
-      await claimOnce(tx, sent.once, at);
-      // The lock makes simultaneous requests count each other.
-      await sql`select 1 from register.claim where id = ${claim.id}::uuid for update`.execute(tx);
-      const { numAffectedRows } = await sql`
+    {
+      allowed: everybody(),
+      once: sent.once,
+      events: { event: 'company_fact.requested', subject: `register/company-fact-request/${id}` },
+      work: async (tx) => {
+        // The lock makes simultaneous requests count each other.
+        await sql`select 1 from register.claim where id = ${claim.id}::uuid for update`.execute(tx);
+        const { numAffectedRows } = await sql`
         insert into register.company_fact_request (id, claim_id, actor_id, disputes, proposed, reason, at)
         select ${id}::uuid, ${claim.id}::uuid, ${claim.actorId}::uuid, ${disputed?.id ?? null}::uuid,
           ${proposed && factsJson(proposed)}::jsonb, ${sent.reason}, ${at}::timestamptz
         where (select count(*) from register.company_fact_request where claim_id = ${claim.id}::uuid) < ${requestsPerLink}`.execute(
-        tx,
-      );
-      return numAffectedRows ? ok(null) : refuse({ field: null, code: 'TOO_MANY_REQUESTS' });
+          tx,
+        );
+        return numAffectedRows ? ok(null) : refuse({ field: null, code: 'TOO_MANY_REQUESTS' });
+      },
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
   );
 }
 

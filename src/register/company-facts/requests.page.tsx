@@ -10,6 +10,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { listedActor } from '../actors/lookup.queries.ts';
 import { type ClaimFound, findClaim } from '../updates/corrections.queries.ts';
 import { reasonMax } from '../updates/corrections.rules.ts';
@@ -172,11 +173,7 @@ function RequestDetails(props: {
   const { proposed } = request;
   return (
     <>
-      {request.proof === 'none' && (
-        <div class="notice" data-kind="warning">
-          <p>{w.unproven}</p>
-        </div>
-      )}
+      {request.proof === 'none' && <Notice kind="warning" text={w.unproven} />}
       <dl class="facts">
         {request.disputes && (
           <Fact term={w.disputedFact}>{disputed ? factText(disputed, lang) : w.gone}</Fact>
@@ -220,7 +217,14 @@ export const answerForm: ActScreens = actScreens({
           label: w.answer,
           choices: choicesOf({ accepted: w.accept, refused: w.refuse }),
         },
-        { kind: 'long', name: 'reason', label: w.why, hint: w.whyHint, maxlength: reasonMax },
+        {
+          kind: 'long',
+          name: 'reason',
+          label: w.why,
+          hint: w.whyHint,
+          maxlength: reasonMax,
+          when: { name: 'answer', is: ['refused'] },
+        },
       ],
     };
   },

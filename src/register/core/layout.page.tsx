@@ -41,6 +41,11 @@ export function livingPage(visit: Visit, said: LivingPage): Response {
   });
 }
 
+/** The breadcrumb of a page below the directory. */
+export function registerCrumbs({ lang }: Visit, ...below: Crumb[]): Crumb[] {
+  return [{ path: '/acteurs', label: listWords.title[lang] }, ...below];
+}
+
 /** The number of a page as an address asks for it; the first one for anything else. */
 export function pageAsked(visit: Visit): number {
   const asked = visit.url.searchParams.get('page') ?? '';

@@ -1,11 +1,11 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { type ProfileNow, profilesNow, profilesPrint } from '../actors/lookup.queries.ts';
 import { showValues } from '../actors/values.actions.ts';
@@ -16,7 +16,7 @@ import type { MergeTables } from '../model/tables.ts';
 import { mergeBlockers } from './merges.queries.ts';
 import { duplicateActors, pairPrint } from './pairs.queries.ts';
 
-export type PairRefusal = 'ALREADY_DONE' | 'SAME_PROFILE' | 'NOT_LISTED' | 'PROFILES_MOVED';
+export type PairRefusal = Repeated | 'SAME_PROFILE' | 'NOT_LISTED' | 'PROFILES_MOVED';
 
 export interface GivenVerdict {
   readonly a: string;
@@ -39,15 +39,15 @@ export async function decidePair(
   if (acting === null || !may(viewer, mergePermissions, 'actors.merge')) throw new Stop('NOT_FOUND');
   if (given.a === given.b) return refuse('SAME_PROFILE');
   const at = ctx.now();
-  const done = await record<readonly [string, string], PairRefusal>(
-    ctx,
-    ([low, high]) => ({
+  const done = await runAction<readonly [string, string], PairRefusal>(ctx, {
+    allowed: those(mergePermissions, 'actors.merge'),
+    once: given.once,
+    events: ([low, high]) => ({
       event: events[given.verdict],
       subject: `register/actor/${low}`,
       data: { with: high },
     }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+    work: async (tx) => {
       await holdValues(tx);
       const known = await profilesNow({ ...ctx, db: tx }, [given.a, given.b]);
       if (known.size < 2) throw new Stop('NOT_FOUND');
@@ -64,13 +64,12 @@ export async function decidePair(
         .execute();
       return ok(ids);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
   return done.ok ? ok(null) : done;
 }
 
 export type MergeRefusal =
-  | 'ALREADY_DONE'
+  | Repeated
   | 'SAME_PROFILE'
   | 'SURVIVOR_MERGED'
   | 'ABSORBED_MERGED'
@@ -102,11 +101,11 @@ export async function mergeActors(
   if (acting === null || !may(viewer, mergePermissions, 'actors.merge')) throw new Stop('NOT_FOUND');
   if (given.survivor === given.absorbed) return refuse('SAME_PROFILE');
   const at = ctx.now();
-  const done = await record<{ survivor: string; absorbed: string }, MergeRefusal>(
-    ctx,
-    (ids) => ({ event: 'actors.merged', subject: `register/actor/${ids.survivor}`, data: ids }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  const done = await runAction<{ survivor: string; absorbed: string }, MergeRefusal>(ctx, {
+    allowed: those(mergePermissions, 'actors.merge'),
+    once: given.once,
+    events: (ids) => ({ event: 'actors.merged', subject: `register/actor/${ids.survivor}`, data: ids }),
+    work: async (tx) => {
       await holdValues(tx);
       const known = await profilesNow({ ...ctx, db: tx }, [given.survivor, given.absorbed]);
       const [survivor, absorbed] = [known.get(given.survivor), known.get(given.absorbed)];
@@ -124,8 +123,8 @@ export async function mergeActors(
       await showValues(tx, [survivor.id]);
       return ok({ survivor: survivor.id, absorbed: absorbed.id });
     },
-    { [onceConstraint]: 'ALREADY_DONE', MERGE_OF_LISTED: 'MERGED_MEANWHILE' },
-  );
+    constraints: { MERGE_OF_LISTED: 'MERGED_MEANWHILE' },
+  });
   return done.ok ? ok(null) : done;
 }
 
@@ -139,7 +138,7 @@ function standingRefusals(survivor: ProfileNow, absorbed: ProfileNow): MergeRefu
   return refusals;
 }
 
-export type UnmergeRefusal = 'ALREADY_DONE' | 'NOT_MERGED' | 'DECISIONS_REST_ON_IT';
+export type UnmergeRefusal = Repeated | 'NOT_MERGED' | 'DECISIONS_REST_ON_IT';
 
 /**
  * Takes a merge back: both profiles are what they were, with their addresses, values, links and choices, since none of them moved. What
@@ -154,11 +153,11 @@ export async function unmergeActors(
   const { acting } = viewer;
   if (acting === null || !may(viewer, mergePermissions, 'actors.merge')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  const done = await record<{ survivor: string; absorbed: string }, UnmergeRefusal>(
-    ctx,
-    (ids) => ({ event: 'actors.unmerged', subject: `register/actor/${ids.survivor}`, data: ids }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  const done = await runAction<{ survivor: string; absorbed: string }, UnmergeRefusal>(ctx, {
+    allowed: those(mergePermissions, 'actors.merge'),
+    once: given.once,
+    events: (ids) => ({ event: 'actors.unmerged', subject: `register/actor/${ids.survivor}`, data: ids }),
+    work: async (tx) => {
       await holdValues(tx);
       const absorbed = (await profilesNow({ ...ctx, db: tx }, [given.slug])).get(given.slug);
       if (absorbed === undefined) throw new Stop('NOT_FOUND');
@@ -173,12 +172,11 @@ export async function unmergeActors(
       await showValues(tx, [absorbed.id, standing.shown]);
       return ok({ survivor: standing.survivor, absorbed: absorbed.id });
     },
-    {
-      [onceConstraint]: 'ALREADY_DONE',
+    constraints: {
       merge_undone_once: 'NOT_MERGED',
       MERGE_NOT_STANDING: 'NOT_MERGED',
     },
-  );
+  });
   return done.ok ? ok(null) : done;
 }
 

@@ -2,6 +2,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { roleNames } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { mergeActWords } from './merge.messages.ts';
 import type { MergeAuthor, MergeTold } from './merges.queries.ts';
 
@@ -23,12 +24,12 @@ export function MergeNotice({ visit, merges }: { visit: Visit; merges: readonly 
   const one = merges.findLast(({ absorbed, undone }) => absorbed.slug === from && undone === null);
   if (one === undefined) return null;
   return (
-    <div class="notice" data-kind="info" role="status">
+    <Notice kind="info" role="status">
       <p>
-        <span class="notice-kind">{w.aside}</span> <bdi>{mergeText(one, lang)}</bdi>.
+        <bdi>{mergeText(one, lang)}</bdi>.
       </p>
       <p>{w.asideWhy}</p>
-    </div>
+    </Notice>
   );
 }
 

@@ -4,16 +4,18 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { findActor } from '../actors/actor.queries.ts';
 import { actorNames } from '../actors/lookup.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
+import { registerCrumbs } from '../core/layout.page.tsx';
 import { kinds } from '../core/vocabulary.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { type PairVerdict, pairVerdicts } from '../model/pair.rules.ts';
 import { listActors } from '../search/list.queries.ts';
 import { keyBearersMax } from './find-duplicates.rules.ts';
-import { doublesPath, mergePage } from './layout.page.tsx';
 import { mergeActWords } from './merge.messages.ts';
 import { mergeWords } from './messages.ts';
 import {
@@ -26,6 +28,7 @@ import {
 } from './pairs.queries.ts';
 import { CertaintyBadge, DuplicateReasons } from './reasons.component.tsx';
 
+export const doublesPath = '/acteurs/doublons';
 const pageSize = 25;
 /** The parts of the list, as the address names them. */
 const parts = { open: 'a-regarder', later: 'plus-tard', apart: 'distinctes' } as const;
@@ -42,27 +45,18 @@ export const showDuplicates: Screen = async (visit) => {
   const pages = Math.max(1, Math.ceil(pairs.length / pageSize));
   const number = Math.min(Math.max(1, Number(visit.url.searchParams.get('page')) || 1), pages);
   const shown = pairs.slice((number - 1) * pageSize, number * pageSize);
-  return mergePage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
-    below: [],
+    heading: { lead: w.lead },
+    crumbs: registerCrumbs(visit),
+    tabs: shownParts.map((one) => ({
+      path: one === 'open' ? doublesPath : `${doublesPath}?voir=${parts[one]}`,
+      label: w[one](list.byVerdict[one].length),
+      current: one === part,
+    })),
     body: (
       <>
         {await saidNotice(visit)}
-        <nav aria-label={w.show}>
-          <ul class="view-tabs">
-            {shownParts.map((one) => (
-              <li key={one}>
-                <a
-                  href={visit.href(one === 'open' ? doublesPath : `${doublesPath}?voir=${parts[one]}`)}
-                  aria-current={one === part ? 'page' : undefined}
-                >
-                  {w[one](list.byVerdict[one].length)}
-                </a>
-              </li>
-            ))}
-          </ul>
-        </nav>
         {shown.length === 0 ? (
           <NoPair visit={visit} list={list} part={part} />
         ) : (
@@ -105,14 +99,13 @@ async function saidNotice(visit: Visit) {
   if (names.size < 2) return null;
   const did = { apart: acts.didApart, later: acts.didLater, open: acts.didOpen }[verdict];
   return (
-    <div class="notice" data-kind="success" role="status">
+    <Notice kind="success">
       <p>
-        <span class="notice-kind">{acts.done}</span>{' '}
         <bdi>{w.pairNamed(names.get(a) ?? a, names.get(b) ?? b)}</bdi>
         {visit.lang === 'fr' ? ' : ' : ': '}
         {did} <a href={visit.href(`${doublesPath}/${a}/${b}`)}>{acts.seePair}</a>
       </p>
-    </div>
+    </Notice>
   );
 }
 
@@ -121,11 +114,7 @@ function NoPair({ visit, list, part }: { visit: Visit; list: DuplicateList; part
   const count = (value: number) => formatNumber(value, visit.lang);
   if (part !== 'open') return <p>{w.emptyOther}</p>;
   if (list.actors > actorsMax)
-    return (
-      <div class="notice" data-kind="warning">
-        <p>{w.tooMany(count(list.actors), count(actorsMax))}</p>
-      </div>
-    );
+    return <Notice kind="warning" text={w.tooMany(count(list.actors), count(actorsMax))} />;
   return (
     <div class="empty">
       <h2>{w.emptyTitle}</h2>
@@ -196,10 +185,10 @@ export const showMergeWith: Screen = async (visit) => {
   const proposed = pairs
     .filter(({ a, b }) => a.slug === slug || b.slug === slug)
     .map(({ a, b }) => (a.slug === slug ? b : a));
-  return mergePage(visit, {
+  return page(visit, {
     title: w.searchTitle,
-    lead: actor.name,
-    below: [{ path: `/acteurs/${slug}`, label: actor.name }],
+    heading: { lead: <bdi>{actor.name}</bdi> },
+    crumbs: registerCrumbs(visit, { path: `/acteurs/${slug}`, label: actor.name }),
     body: (
       <>
         <p>{w.searchLead}</p>

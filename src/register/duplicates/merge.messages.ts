@@ -25,7 +25,6 @@ export const mergeActWords = {
     fr: (day: string) => `Remise à plus tard le ${day}.`,
     en: (day: string) => `Left for later on ${day}.`,
   },
-  done: { fr: 'Fait :', en: 'Done:' },
   didApart: { fr: 'dites distinctes.', en: 'said to be two.' },
   didLater: { fr: 'remises à plus tard.', en: 'left for later.' },
   didOpen: { fr: 'de nouveau à regarder.', en: 'to be looked at again.' },
@@ -56,7 +55,6 @@ export const mergeActWords = {
     en: 'This happened while you were looking at it: nothing was written. Go back to copy what you typed, then start again on the profile that replaces it.',
   },
   openInstead: { fr: (name: string) => `Ouvrir : ${name}`, en: (name: string) => `Open: ${name}` },
-  aside: { fr: 'À savoir :', en: 'Note:' },
   asideWhy: {
     fr: 'Cette page est celle de la fiche réunie ; l’adresse que vous avez suivie y conduit désormais.',
     en: 'This page is that of the merged profile; the address that you followed now leads here.',
@@ -88,7 +86,6 @@ export const mergeActWords = {
       `${absorbed} becomes a profile of its own again, at its address, with its values, links and choices as they were. ${survivor} keeps its own, and what came to it since.`,
   },
   undoButton: { fr: 'Séparer les deux fiches', en: 'Separate the two profiles' },
-  blocked: { fr: 'Pas maintenant :', en: 'Not now:' },
   restsOnIt: {
     fr: 'des décisions prises depuis reposent sur cette réunion. Défaites-les d’abord.',
     en: 'decisions made since rest on this merge. Undo them first.',
@@ -101,8 +98,9 @@ export const mergeActWords = {
     fr: 'un import fait depuis parle de la fiche réunie sous son ancien nom ; annulez-le d’abord',
     en: 'an import made since speaks of the merged profile under its old name; undo it first',
   },
+} as const;
 
-  ALREADY_DONE: { fr: 'C’est déjà fait.', en: 'This is done already.' },
+export const mergeRefusals = {
   SAME_PROFILE: { fr: 'Une fiche ne se réunit pas à elle-même.', en: 'A profile is not merged with itself.' },
   SURVIVOR_MERGED: {
     fr: 'La fiche à garder a déjà été réunie à une autre.',

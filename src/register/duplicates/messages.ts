@@ -24,7 +24,6 @@ export const mergeWords = {
     fr: (count: number) => `Dites distinctes (${count})`,
     en: (count: number) => `Said to be two (${count})`,
   },
-  show: { fr: 'Montrer', en: 'Show' },
   caption: { fr: 'Paires de fiches', en: 'Pairs of profiles' },
   pair: { fr: 'Fiches', en: 'Profiles' },
   certainty: { fr: 'Certitude', en: 'Certainty' },

@@ -1,26 +1,29 @@
+import type { VNode } from 'preact';
 import { Mark, MarksKey } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { hasRefusedForm } from '#kit/forms/page-forms.tsx';
 import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { survivorOf } from '../actors/lookup.queries.ts';
 import { becauseText, contentText } from '../actors/values.component.tsx';
 import { type FieldTold, shownOf } from '../actors/values.queries.ts';
-import { onceOf } from '../core/layout.page.tsx';
+import { registerCrumbs } from '../core/layout.page.tsx';
 import { profileWords } from '../core/profile.messages.ts';
 import { RelationGroups } from '../links/lists.component.tsx';
 import { type ActorField, actorFields } from '../model/actor-fields.rules.ts';
 import { type PairVerdict, pairVerdicts } from '../model/pair.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
 import { decidePair, mergeActors } from './actions.ts';
-import { doublesPath, mergePage } from './layout.page.tsx';
-import { mergeActWords } from './merge.messages.ts';
+import { doublesPath } from './list.page.tsx';
+import { mergeActWords, mergeRefusals } from './merge.messages.ts';
 import { mergeWords } from './messages.ts';
 import { type PairTold, tellPair } from './pairs.queries.ts';
 import { CertaintyBadge, DuplicateReasons } from './reasons.component.tsx';
@@ -153,73 +156,71 @@ function MergedCell({ visit, pair, field }: PairTableProps & { field: ActorField
   );
 }
 
-type PairFormsProps = { visit: Visit; pair: PairTold; path: string };
+/** `read` is the hash of both profiles as the page showed them. */
+async function postedDecision(visit: Visit): Promise<{ read: string; verdict?: PairVerdict | undefined }> {
+  const form = await visit.form();
+  return { read: form.text('read'), verdict: pairVerdicts.find((one) => one === form.text('verdict')) };
+}
 
-/** Merging one way or the other, saying that they are two, leaving it for later, or taking back what was said. */
-export function PairForms({ visit, pair, path }: PairFormsProps) {
+/** Each button names the profile to keep. */
+const mergeForm = declareForm({
+  load: postedDecision,
+  form: (visit, { read }) => ({
+    path: `${pathOf(visit)}/fusion`,
+    hidden: { read },
+    intro: mergeActWords.mergeHint[visit.lang],
+    button: [],
+  }),
+  act: async (visit, { read }, { form, once }) => {
+    const [a, b] = slugsOf(visit);
+    const survivor = form.text('keep');
+    if (survivor !== a && survivor !== b) return refuse('KEEP_MISSING' as const);
+    const absorbed = survivor === a ? b : a;
+    const done = await mergeActors(visit.ctx, visit.viewer, { survivor, absorbed, read, once });
+    return done.ok ? ok(`/acteurs/${survivor}?de=${absorbed}`) : done;
+  },
+  refusals: mergeRefusals,
+  next: (path: string) => path,
+  back: pathOf,
+});
+
+/** Marks the pair as two organisations, postpones it, or undoes either. */
+const verdictForm = declareForm({
+  load: postedDecision,
+  form: (visit, { read, verdict = 'open' }) => {
+    const w = inLang(mergeActWords, visit.lang);
+    const label = { apart: w.sayApart, later: w.sayLater, open: w.sayOpen }[verdict];
+    return {
+      path: `${pathOf(visit)}/decision`,
+      hidden: { read, verdict },
+      intro: verdict === 'apart' && w.sayApartHint,
+      button: { label, kind: verdict === 'apart' ? 'secondary' : 'quiet' },
+    };
+  },
+  act: async (visit, { read, verdict }, { once }) => {
+    if (verdict === undefined) return refuse('VERDICT_UNKNOWN' as const);
+    const [a, b] = slugsOf(visit);
+    return decidePair(visit.ctx, visit.viewer, { a, b, verdict, read, once });
+  },
+  refusals: mergeRefusals,
+  back: (visit, { verdict }) => `${doublesPath}?dit=${verdict}&paire=${slugsOf(visit).join('+')}`,
+});
+
+function PairForms({ visit, pair: { read, sides, verdict } }: PairTableProps): VNode {
   const w = inLang(mergeActWords, visit.lang);
+  const keep = sides.map(({ profile: { actor } }) => ({
+    label: w.mergeKeeping(actor.name),
+    kind: 'secondary' as const,
+    name: 'keep',
+    value: actor.slug,
+  }));
   return (
     <section class="stack" aria-labelledby="decide">
       <h2 id="decide">{w.decideTitle}</h2>
-      <form class="form" method="post" action={visit.href(`${path}/fusion`)}>
-        <Keys visit={visit} pair={pair} />
-        <p class="field-hint">{w.mergeHint}</p>
-        <div class="form-actions">
-          {pair.sides.map(({ profile: { actor } }) => (
-            <button
-              key={actor.slug}
-              class="button"
-              data-kind="secondary"
-              type="submit"
-              name="keep"
-              value={actor.slug}
-            >
-              {w.mergeKeeping(actor.name)}
-            </button>
-          ))}
-        </div>
-      </form>
-      {pair.verdict !== 'apart' && (
-        <VerdictForm
-          visit={visit}
-          pair={pair}
-          path={path}
-          verdict="apart"
-          label={w.sayApart}
-          hint={w.sayApartHint}
-        />
-      )}
-      {pair.verdict === 'open' ? (
-        <VerdictForm visit={visit} pair={pair} path={path} verdict="later" label={w.sayLater} />
-      ) : (
-        <VerdictForm visit={visit} pair={pair} path={path} verdict="open" label={w.sayOpen} />
-      )}
+      <mergeForm.Form visit={visit} thing={{ read }} button={keep} />
+      {verdict !== 'apart' && <verdictForm.Form visit={visit} thing={{ read, verdict: 'apart' }} />}
+      <verdictForm.Form visit={visit} thing={{ read, verdict: verdict === 'open' ? 'later' : 'open' }} />
     </section>
-  );
-}
-
-function VerdictForm(props: PairFormsProps & { verdict: PairVerdict; label: string; hint?: string }) {
-  const { visit, pair, path, verdict, label, hint } = props;
-  return (
-    <form class="form" method="post" action={visit.href(`${path}/decision`)}>
-      <Keys visit={visit} pair={pair} />
-      <input type="hidden" name="verdict" value={verdict} />
-      {hint && <p class="field-hint">{hint}</p>}
-      <div class="form-actions">
-        <button class="button" data-kind={verdict === 'apart' ? 'secondary' : 'quiet'} type="submit">
-          {label}
-        </button>
-      </div>
-    </form>
-  );
-}
-
-function Keys({ visit, pair }: { visit: Visit; pair: PairTold }) {
-  return (
-    <>
-      <IdempotencyKey visit={visit} />
-      <input type="hidden" name="read" value={pair.read} />
-    </>
   );
 }
 
@@ -234,35 +235,11 @@ export const showPair: Screen = async (visit) => {
   // Merged since: the page of the one that stands says it.
   if (left === right && left !== '') return redirect(visit, `/acteurs/${left}?de=${into === null ? b : a}`);
   if (into !== null || intoB !== null) return redirect(visit, `${doublesPath}/${left}/${right}`);
-  return draw(visit, untouched);
+  return draw(visit);
 };
 
-/** POST …/fusion: merges them, keeping the one that is named. */
-export const postMerge: Screen = async (visit) => {
-  const form = await visit.form();
-  const [a, b] = slugsOf(visit);
-  const keep = form.text('keep');
-  if (keep !== a && keep !== b) return draw(visit, faults(['KEEP_MISSING']));
-  const absorbed = keep === a ? b : a;
-  const given = { survivor: keep, absorbed, read: form.text('read'), once: onceOf(visit, form) };
-  const done = await mergeActors(visit.ctx, visit.viewer, given);
-  if (done.ok) return redirect(visit, `/acteurs/${keep}?de=${absorbed}`);
-  if (done.refusals.includes('ALREADY_DONE')) return redirect(visit, pathOf(visit));
-  return draw(visit, faults(done.refusals));
-};
-
-/** POST …/decision: says that they are two, leaves them for later, or takes that back. */
-export const postVerdict: Screen = async (visit) => {
-  const form = await visit.form();
-  const [a, b] = slugsOf(visit);
-  const verdict = pairVerdicts.find((one) => one === form.text('verdict'));
-  if (verdict === undefined) return draw(visit, faults(['VERDICT_UNKNOWN']));
-  const given = { a, b, verdict, read: form.text('read'), once: onceOf(visit, form) };
-  const done = await decidePair(visit.ctx, visit.viewer, given);
-  if (done.ok || done.refusals.includes('ALREADY_DONE'))
-    return redirect(visit, `${doublesPath}?dit=${verdict}&paire=${a}+${b}`);
-  return draw(visit, faults(done.refusals));
-};
+export const postMerge: Screen = mergeForm.postOn(draw);
+export const postVerdict: Screen = verdictForm.postOn(draw);
 
 function slugsOf({ params }: Visit): readonly [string, string] {
   return [params['a'] ?? '', params['b'] ?? ''];
@@ -272,33 +249,27 @@ function pathOf(visit: Visit): string {
   return `${doublesPath}/${slugsOf(visit).join('/')}`;
 }
 
-function faults(codes: readonly string[]): FormState {
-  return { values: {}, faults: codes.map((code) => ({ field: null, code })) };
-}
-
-async function draw(visit: Visit, state: FormState): Promise<Response> {
+async function draw(visit: Visit): Promise<Response> {
   const { lang } = visit;
   const w = inLang(mergeWords, lang);
-  const acts = inLang(mergeActWords, lang);
   const pair = await tellPair(visit.ctx, slugsOf(visit));
-  const sorry = <ErrorSummary lang={lang} state={state} sentences={acts} />;
+  const crumbs = registerCrumbs(visit, { path: doublesPath, label: w.title });
   // Refused because one of them has gone: there is nothing to compare any more, and the reason is still told.
-  if (pair === null && state.faults.length > 0)
-    return mergePage(visit, { title: w.pairTitle, status: 422, body: sorry });
+  if (pair === null && hasRefusedForm(visit))
+    return page(visit, { title: w.pairTitle, heading: {}, crumbs, body: null });
   const told = found(pair);
   const [a, b] = told.sides.map((side) => side.profile.actor.name);
-  return mergePage(visit, {
+  return page(visit, {
     title: w.pairTitle,
-    lead: w.pairNamed(a ?? '', b ?? ''),
-    status: state.faults.length > 0 ? 422 : 200,
+    heading: { lead: <bdi>{w.pairNamed(a ?? '', b ?? '')}</bdi> },
+    crumbs,
     body: (
       <>
-        {sorry}
         <PairStanding visit={visit} pair={told} />
         <p>{w.pairLead}</p>
         <PairTable visit={visit} pair={told} />
         <PairLinks visit={visit} pair={told} />
-        <PairForms visit={visit} pair={told} path={pathOf(visit)} />
+        <PairForms visit={visit} pair={told} />
         <section class="stack" aria-labelledby="marks">
           <h2 id="marks">{inLang(profileWords, lang).marks}</h2>
           <MarksKey visit={visit} />
@@ -317,9 +288,7 @@ function PairStanding({ visit, pair }: { visit: Visit; pair: PairTold }) {
   return (
     <>
       {pair.verdict !== 'open' && (
-        <div class="notice" data-kind="info">
-          <p>{pair.verdict === 'apart' ? acts.isApart(day) : acts.isLater(day)}</p>
-        </div>
+        <Notice kind="info" text={pair.verdict === 'apart' ? acts.isApart(day) : acts.isLater(day)} />
       )}
       <section class="stack" aria-labelledby="why">
         <h2 id="why">{w.why}</h2>

@@ -1,8 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { actorNames, survivorOf } from '../actors/lookup.queries.ts';
-import { listWords } from '../core/messages.ts';
+import { registerCrumbs } from '../core/layout.page.tsx';
 import { MergeNotice } from './history.component.tsx';
 import { mergeActWords } from './merge.messages.ts';
 import { mergeHistory } from './merges.queries.ts';
@@ -51,18 +52,16 @@ async function refused(visit: Visit, survivor: string, from: string, rest: strin
   return page(visit, {
     title: w.mergedMeanwhile,
     status: 409,
-    crumbs: [{ path: '/acteurs', label: listWords.title[visit.lang] }],
-    headers: { 'cache-control': 'private, no-store' },
+    heading: {},
+    crumbs: registerCrumbs(visit),
     body: (
-      <div class="notice" data-kind="warning" role="alert">
-        <h1>{w.mergedMeanwhile}</h1>
-        <p>{w.nothingWritten}</p>
+      <Notice kind="warning" role="alert" text={w.nothingWritten}>
         <p>
           <a href={addressOn(visit, survivor, from, rest)}>
             <bdi>{w.openInstead(name)}</bdi>
           </a>
         </p>
-      </div>
+      </Notice>
     ),
   });
 }

@@ -1,11 +1,11 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { listAgain, showValues, storeActors, storeValues } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
@@ -52,12 +52,7 @@ function wordsOf({ title, publisher, url, published, licence }: ImportSource): s
   return JSON.stringify([title, publisher, url, published, licence]);
 }
 
-export type ApplyRefusal =
-  | 'ALREADY_DONE'
-  | 'NOT_A_DRAFT'
-  | 'NOT_JUDGED'
-  | 'REGISTER_MOVED'
-  | 'NOTHING_TO_IMPORT';
+export type ApplyRefusal = Repeated | 'NOT_A_DRAFT' | 'NOT_JUDGED' | 'REGISTER_MOVED' | 'NOTHING_TO_IMPORT';
 
 // The embedded database never gathers statistics by itself. Without them it expects one actor per territory, and picks
 // quadratic joins. They are refreshed after each import once the instance has this many actors.
@@ -85,11 +80,15 @@ export async function applyImport(
   if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   return withProgress(ctx, given.id, (tell) =>
-    record<OutcomeCounts, ApplyRefusal>(
-      ctx,
-      (counts) => ({ event: 'import.applied', subject: `register/import/${given.id}`, data: { ...counts } }),
-      async (tx) => {
-        await claimOnce(tx, given.once, at);
+    runAction<OutcomeCounts, ApplyRefusal>(ctx, {
+      allowed: those(importPermissions, 'import.keep'),
+      once: given.once,
+      events: (counts) => ({
+        event: 'import.applied',
+        subject: `register/import/${given.id}`,
+        data: { ...counts },
+      }),
+      work: async (tx) => {
         const held = await holdImport(tx, acting.organisationId, given.id);
         if (held === null) throw new Stop('NOT_FOUND');
         if (!mayImport(held.state, 'apply')) return refuse('NOT_A_DRAFT');
@@ -104,8 +103,7 @@ export async function applyImport(
           await sql`analyze register.actor (territory_id, state, survivor_id)`.execute(tx);
         return ok(plan.counts);
       },
-      { [onceConstraint]: 'ALREADY_DONE' },
-    ),
+    }),
   );
 }
 

@@ -10,6 +10,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
 import { columnLetters } from '#kit/tables/sheet.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { inclusionWords } from '../core/profile.messages.ts';
 import { inAMoment } from '../core/progress.page.ts';
@@ -23,7 +24,7 @@ import { importWords } from '../sources/messages.ts';
 import { ColumnChoices } from './column-choices.component.tsx';
 import { aroundHeading, figureChosen, headerLine, likeliestSheet, proposedColumns } from './columns.rules.ts';
 import { FileNotes } from './file-notes.component.tsx';
-import { importPage, importsPath, ownImport } from './layout.page.tsx';
+import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import { type JudgeRefusal, judgeImport } from './preview.actions.ts';
 import { type ImportNow, type Remembered, rememberedColumns } from './queries.ts';
 import { importStepsWords } from './steps.messages.ts';
@@ -381,12 +382,11 @@ function draw(
   const { lang } = visit;
   const w = inLang(importStepsWords, lang);
   const i = inLang(importWords, lang);
-  return importPage(visit, {
+  return page(visit, {
     title: w.columnsTitle,
-    kicker: `${i.number(draft.number)}, ${draft.source.title}`,
-    lead: w.columnsLead,
+    heading: { kicker: `${i.number(draft.number)}, ${draft.source.title}`, lead: w.columnsLead },
     status: state.faults.length > 0 ? 422 : 200,
-    below: [{ path: `${importsPath}/${draft.id}`, label: i.number(draft.number) }],
+    crumbs: importCrumbs(visit, { path: `${importsPath}/${draft.id}`, label: i.number(draft.number) }),
     body: (
       <>
         <section class="stack" aria-labelledby="reading">

@@ -1,28 +1,22 @@
+import type { VNode } from 'preact';
 import { Mark } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatBytes, formatNumber } from '#kit/base/numbers.ts';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { formatSiret } from '#sirene/public.ts';
 import { datePhrase } from '../core/date-phrase.rules.ts';
 import { relationTypes } from '../core/vocabulary.rules.ts';
 import { siteWords } from '../links/messages.ts';
 import type { MappedColumn } from '../model/import-fields.rules.ts';
 import { type DifferenceKind, type Outcome, outcomes } from '../model/import-plan.rules.ts';
-import { isAcceptable, isAlert } from '../model/import-row.rules.ts';
 import { SourceLine } from '../sources/citation.component.tsx';
 import { importWords } from '../sources/messages.ts';
-import type { ImportNow, ImportRow, Judged, UndoBlocker } from './queries.ts';
+import type { ImportNow, ImportRow, UndoBlocker } from './queries.ts';
 import { ChangeList, RemarkList } from './remarks.component.tsx';
-import {
-  differenceCounts,
-  linkKindNames,
-  outcomeNames,
-  remarkWords,
-  rowSourceWords,
-} from './rows.messages.ts';
-import { importStepsWords } from './steps.messages.ts';
+import { differenceCounts, linkKindNames, outcomeNames, rowSourceWords } from './rows.messages.ts';
+import { importRefusals, importStepsWords } from './steps.messages.ts';
 
 /** Where the list comes from, and which file it was. */
 export function ImportSource({ visit, one }: { visit: Visit; one: ImportNow }) {
@@ -233,125 +227,28 @@ function RowName({
   );
 }
 
-type ImportConfirmProps = { visit: Visit; draft: ImportNow; judged: Judged; alerts: readonly ImportRow[] };
-
-/** Writes the import, with the rows set aside that the team ticks; what was read is what is confirmed. */
-export function ImportConfirm({ visit, draft, judged, alerts }: ImportConfirmProps) {
-  const w = inLang(importStepsWords, visit.lang);
-  const { created, updated, unchanged } = judged.counts;
-  const acceptable = alerts.filter((row) => isAcceptable(row.remarks));
-  const nothing = created + updated === 0;
-  return (
-    <>
-      {nothing && (
-        <div class="notice" data-kind="info" role="status">
-          <p>{unchanged > 0 ? w.nothing : w.nothingGood}</p>
-        </div>
-      )}
-      {(!nothing || acceptable.length > 0) && (
-        <ConfirmForm visit={visit} draft={draft} judged={judged} alerts={alerts} />
-      )}
-    </>
-  );
-}
-
-function ConfirmForm({ visit, draft, judged, alerts }: ImportConfirmProps) {
-  const { lang } = visit;
-  const w = inLang(importStepsWords, lang);
-  const { created, updated } = judged.counts;
-  const acceptable = alerts.filter((row) => isAcceptable(row.remarks));
-  return (
-    <form class="form" method="post" action={visit.href(`/acteurs/imports/${draft.id}/application`)}>
-      <IdempotencyKey visit={visit} />
-      <input type="hidden" name="difference" value={judged.difference} />
-      {acceptable.length > 0 && (
-        <fieldset>
-          <legend>{w.acceptTitle}</legend>
-          <p class="field-hint">{w.acceptHint}</p>
-          {acceptable.map((row) => (
-            <div key={row.line} class="choice">
-              <input type="checkbox" id={`accept-${row.line}`} name="accept" value={row.line} />
-              <label for={`accept-${row.line}`}>
-                <bdi>
-                  {w.accept(formatNumber(row.line, lang), nameInRow(row.cells, judged.columns).slice(0, 120))}
-                </bdi>
-              </label>
-              <div class="field-hint">
-                {row.remarks.filter(isAlert).map((alert) => (
-                  <p key={alert.code}>{remarkWords[alert.code][lang]}</p>
-                ))}
-              </div>
-            </div>
-          ))}
-          {judged.counts.alert > alerts.length && (
-            <p>{w.moreAlerts(formatNumber(judged.counts.alert - alerts.length, lang))}</p>
-          )}
-        </fieldset>
-      )}
-      <p class="field-hint">{w.confirmHint}</p>
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {created + updated === 0
-            ? w.confirmTicked
-            : w.confirm(created, updated, [formatNumber(created, lang), formatNumber(updated, lang)])}
-        </button>
-      </div>
-    </form>
-  );
-}
-
-/** Gives the draft up: its rows go, the list of imports no longer shows it. */
-export function AbandonForm({ visit, draft }: { visit: Visit; draft: ImportNow }) {
-  const w = inLang(importStepsWords, visit.lang);
-  return (
-    <form method="post" action={visit.href(`/acteurs/imports/${draft.id}/abandon`)}>
-      <button class="button" data-kind="quiet" type="submit">
-        {w.abandon}
-      </button>
-    </form>
-  );
-}
-
-type ImportUndoProps = { visit: Visit; applied: ImportNow; blockers: readonly UndoBlocker[] };
-
 const shownMax = 30;
 
-/** Undoes a whole import, or says which later decisions keep it from being undone. */
-export function ImportUndo({ visit, applied, blockers }: ImportUndoProps) {
+/** The later decisions that keep an import from being undone. */
+export function UndoBlockers({ visit, blockers }: { visit: Visit; blockers: readonly UndoBlocker[] }): VNode {
   const w = inLang(importStepsWords, visit.lang);
   const i = inLang(importWords, visit.lang);
   return (
-    <section class="stack" aria-labelledby="undo">
-      <h2 id="undo">{w.undoTitle}</h2>
-      <p>{w.undoLead}</p>
-      {blockers.length > 0 ? (
-        <div class="notice" data-kind="warning">
-          <p>
-            <span class="notice-kind">{w.blocked}</span> {w.DECISIONS_REST_ON_IT}
-          </p>
-          <ul>
-            {blockers.slice(0, shownMax).map(({ code, slug, name, number }) => (
-              <li key={`${code} ${slug} ${number}`}>
-                <a href={visit.href(`/acteurs/${slug}`)}>
-                  <bdi>{name}</bdi>
-                </a>
-                {visit.lang === 'fr' ? ' : ' : ': '}
-                {w[code]}
-                {code === 'LATER_IMPORT' && number === null && ` (${w.archiveFirst})`}
-                {number !== null && ` (${i.number(number)})`}
-              </li>
-            ))}
-            {blockers.length > shownMax && <li>… {blockers.length - shownMax}</li>}
-          </ul>
-        </div>
-      ) : (
-        <form method="post" action={visit.href(`/acteurs/imports/${applied.id}/annulation`)}>
-          <IdempotencyKey visit={visit} />
-          <button class="button" data-kind="danger" type="submit">
-            {w.undo}
-          </button>
-        </form>
-      )}
-    </section>
+    <Notice kind="warning" text={importRefusals.DECISIONS_REST_ON_IT[visit.lang]}>
+      <ul>
+        {blockers.slice(0, shownMax).map(({ code, slug, name, number }) => (
+          <li key={`${code} ${slug} ${number}`}>
+            <a href={visit.href(`/acteurs/${slug}`)}>
+              <bdi>{name}</bdi>
+            </a>
+            {visit.lang === 'fr' ? ' : ' : ': '}
+            {w[code]}
+            {code === 'LATER_IMPORT' && number === null && ` (${w.archiveFirst})`}
+            {number !== null && ` (${i.number(number)})`}
+          </li>
+        ))}
+        {blockers.length > shownMax && <li>… {blockers.length - shownMax}</li>}
+      </ul>
+    </Notice>
   );
 }

@@ -1,31 +1,22 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
 import { csvDownload, redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
-import { onceOf } from '../core/layout.page.tsx';
 import { type ImportProgress, importProgress } from '../core/progress.actions.ts';
-import { inAMoment } from '../core/progress.page.ts';
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isAlert, isFault } from '../model/import-row.rules.ts';
 import { importWords } from '../sources/messages.ts';
-import { applyImport } from './apply.actions.ts';
-import {
-  AbandonForm,
-  ChangeCounts,
-  ImportConfirm,
-  ImportRows,
-  ImportSource,
-  ImportUndo,
-  OutcomeLinks,
-} from './detail.component.tsx';
-import { importPage, importsPath, ownImport } from './layout.page.tsx';
-import { judgeImport } from './preview.actions.ts';
+import { ChangeCounts, ImportRows, ImportSource, OutcomeLinks, UndoBlockers } from './detail.component.tsx';
+import { abandonForm, confirmForm, type Preview, previewOf, undoForm } from './detail-forms.page.ts';
+import { SameFile } from './file-notes.component.tsx';
+import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import {
   countChanges,
   type ImportNow,
@@ -35,11 +26,9 @@ import {
   undoBlockers,
 } from './queries.ts';
 import { remarkText } from './remarks.component.tsx';
-import { importStepsWords } from './steps.messages.ts';
-import { abandonImport, undoImport } from './undo.actions.ts';
+import { importRefusals, importStepsWords } from './steps.messages.ts';
 
 const pageSize = 50;
-const alertsMax = 200;
 
 /** GET /acteurs/imports/:id?voir=&page=: what each row would become, or became; then writing it, or undoing it. */
 export const showImport: Screen = async (visit) => {
@@ -47,34 +36,64 @@ export const showImport: Screen = async (visit) => {
   const progress = importProgress(visit.ctx, one.id);
   if (one.judged === null && (progress === null || progress.phase === 'failed') && one.state === 'draft')
     return redirect(visit, `${importsPath}/${one.id}/colonnes`);
-  return drawImport(visit, one, untouched);
+  return drawImport(visit, one);
 };
 
-/** The page, after a visit or a refusal. */
-export async function drawImport(visit: Visit, one: ImportNow, state: FormState): Promise<Response> {
-  const { lang } = visit;
+export const postApplication: Screen = confirmForm.postOn((visit, { draft }) => drawImport(visit, draft));
+export const postUndo: Screen = undoForm.postOn(drawImport);
+export const postAbandon: Screen = abandonForm.postOn(drawImport);
+
+async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
+  const { ctx, lang, viewer } = visit;
   const w = inLang(importStepsWords, lang);
-  const i = inLang(importWords, lang);
-  const progress = importProgress(visit.ctx, one.id);
+  const progress = importProgress(ctx, one.id);
   const { judged } = one;
-  return importPage(visit, {
-    title: i.number(one.number),
-    kicker: one.source.title,
-    lead: one.state === 'draft' ? w.dryRun : w.whatHappened,
-    status: state.faults.length > 0 ? 422 : 200,
+  const isDraft = one.state === 'draft';
+  const before = isDraft
+    ? await importOfFile(ctx, viewer.acting?.organisationId ?? '', one.fileSha256)
+    : null;
+  return page(visit, {
+    title: importWords.number[lang](one.number),
+    heading: { kicker: one.source.title, lead: isDraft && w.dryRun },
+    crumbs: importCrumbs(visit),
+    notice: stateNotice(visit, one, progress),
     body: (
       <>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
-        <StateNotice visit={visit} one={one} progress={progress} />
-        {await sameFileNotice(visit, one)}
+        <SameFile visit={visit} before={before} />
         <ImportSource visit={visit} one={one} />
         {judged !== null && (await drawJudged(visit, one, judged, isUnderWay(progress)))}
-        {one.state === 'applied' && (
-          <ImportUndo visit={visit} applied={one} blockers={await undoBlockers(visit.ctx.db, one.id)} />
-        )}
+        {one.state === 'applied' && (await undoSection(visit, one))}
       </>
     ),
   });
+}
+
+async function undoSection(visit: Visit, one: ImportNow): Promise<VNode> {
+  const w = inLang(importStepsWords, visit.lang);
+  const blockers = await undoBlockers(visit.ctx.db, one.id);
+  return (
+    <section class="stack" aria-labelledby="undo">
+      <h2 id="undo">{w.undoTitle}</h2>
+      <p>{w.undoLead}</p>
+      {blockers.length > 0 ? (
+        <UndoBlockers visit={visit} blockers={blockers} />
+      ) : (
+        <undoForm.Form visit={visit} thing={one} />
+      )}
+    </section>
+  );
+}
+
+function Confirmation({ visit, judged, preview }: { visit: Visit; judged: Judged; preview: Preview }): VNode {
+  const w = inLang(importStepsWords, visit.lang);
+  const { created, updated, unchanged } = judged.counts;
+  const nothing = created + updated === 0;
+  return (
+    <>
+      {nothing && <Notice kind="info" role="status" text={unchanged > 0 ? w.nothing : w.nothingGood} />}
+      {(!nothing || preview.acceptable.length > 0) && <confirmForm.Form visit={visit} thing={preview} />}
+    </>
+  );
 }
 
 /** While it is read or written there is nothing to press: a second writing would only be refused. */
@@ -92,9 +111,6 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay
   const part = { limit: pageSize, offset: (number - 1) * pageSize };
   const rows = await listImportRows(visit.ctx, one.id, [chosen], part);
   const draft = one.state === 'draft';
-  const alerts = draft
-    ? await listImportRows(visit.ctx, one.id, ['alert'], { limit: alertsMax, offset: 0 })
-    : [];
   const outside = judged.counts.refused + judged.counts.alert;
   return (
     <>
@@ -112,12 +128,12 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay
       </section>
       {draft && !underWay && (
         <>
-          <ImportConfirm visit={visit} draft={one} judged={judged} alerts={alerts} />
+          <Confirmation visit={visit} judged={judged} preview={await previewOf(visit, one)} />
           <div class="row">
             <a class="button" data-kind="secondary" href={visit.href(`${path}/colonnes`)}>
               {w.changeColumns}
             </a>
-            <AbandonForm visit={visit} draft={one} />
+            <abandonForm.Form visit={visit} thing={one} />
           </div>
         </>
       )}
@@ -143,108 +159,29 @@ function chosenOutcome(visit: Visit, judged: Judged): Outcome {
   );
 }
 
-/** Said before anything is written twice; what the register holds already is not written again. */
-async function sameFileNotice(visit: Visit, one: ImportNow) {
-  if (one.state !== 'draft') return null;
-  const i = inLang(importWords, visit.lang);
-  const before = await importOfFile(visit.ctx, visit.viewer.acting?.organisationId ?? '', one.fileSha256);
-  if (before === null) return null;
-  return (
-    <div class="notice" data-kind="info">
-      <p>
-        <span class="notice-kind">{i.noticeTitle}</span>{' '}
-        <a href={visit.href(`${importsPath}/${before.id}`)}>
-          {i.sameFile(before.number, formatDay(before.at, visit.lang))}
-        </a>
-      </p>
-    </div>
-  );
-}
-
-type NoticeProps = { visit: Visit; one: ImportNow; progress: ImportProgress | null };
-
-/** Where the import stands: being worked on, written on a day, undone on a day; or drawn again because the register moved. */
-function StateNotice({ visit, one, progress }: NoticeProps) {
+/** Whether the import is running, done or undone, or was previewed again because the register changed. */
+function stateNotice(visit: Visit, one: ImportNow, progress: ImportProgress | null): NoticeProps | null {
   const { lang } = visit;
   const w = inLang(importStepsWords, lang);
+  if (progress?.phase === 'failed') return { kind: 'error', role: 'status', text: w.failed() };
   if (progress !== null) {
-    const failed = !isUnderWay(progress);
-    return (
-      <div class="notice" data-kind={failed ? 'error' : 'info'} role="status">
-        <p>
-          {!failed && <span class="notice-kind">{w.working}</span>}{' '}
-          {w[progress.phase](formatNumber(progress.done, lang))}
-        </p>
-        {!failed && (
-          <p>
-            <a href={visit.href(`${importsPath}/${one.id}`)}>{w.refresh}</a>
-          </p>
-        )}
-      </div>
+    const text = `${w.working} ${w[progress.phase](formatNumber(progress.done, lang))}`;
+    const children = (
+      <p>
+        <a href={visit.href(`${importsPath}/${one.id}`)}>{w.refresh}</a>
+      </p>
     );
+    return { kind: 'info', role: 'status', text, children };
   }
   if (one.undoneAt !== null)
-    return (
-      <div class="notice" data-kind="warning" role="status">
-        <p>{w.undoneNotice(formatDay(one.undoneAt, lang))}</p>
-      </div>
-    );
-  if (one.appliedAt !== null)
-    return (
-      <div class="notice" data-kind="success" role="status">
-        <p>
-          {w.appliedNotice(formatDay(one.appliedAt, lang))} <a href={visit.href('/acteurs')}>{w.seeActors}</a>
-        </p>
-      </div>
-    );
-  if (visit.url.searchParams.get('registre') !== 'change') return null;
-  return (
-    <div class="notice" data-kind="warning" role="status">
-      <p>{w.REGISTER_MOVED}</p>
-    </div>
-  );
-}
-
-/** POST /acteurs/imports/:id/application: writes it all, or nothing; when the register moved since, shows the difference again. */
-export const postApplication: Screen = async (visit) => {
-  const draft = await ownImport(visit);
-  const form = await visit.form();
-  const lines = form.all('accept').map(Number).filter(Number.isSafeInteger);
-  const given = {
-    id: draft.id,
-    difference: form.text('difference'),
-    accepted: new Set(lines),
-    once: onceOf(visit, form),
-  };
-  const done = await inAMoment(applyImport(visit.ctx, visit.viewer, given));
-  const path = `${importsPath}/${draft.id}`;
-  if (done === 'later' || done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, path);
-  if (done.refusals.includes('REGISTER_MOVED') && draft.judged !== null) {
-    await inAMoment(judgeImport(visit.ctx, visit.viewer, { id: draft.id, ...draft.judged }));
-    return redirect(visit, `${path}?registre=change`);
+    return { kind: 'warning', role: 'status', text: w.undoneNotice(formatDay(one.undoneAt, lang)) };
+  if (one.appliedAt !== null) {
+    const link = <a href={visit.href('/acteurs')}>{w.seeActors}</a>;
+    return { kind: 'success', text: [w.appliedNotice(formatDay(one.appliedAt, lang)), ' ', link] };
   }
-  return drawImport(visit, draft, {
-    values: {},
-    faults: done.refusals.map((code) => ({ field: null, code })),
-  });
-};
-
-/** POST …/annulation: undoes the whole import, or says which decisions rest on it. */
-export const postUndo: Screen = async (visit) => {
-  const one = await ownImport(visit);
-  const form = await visit.form();
-  const done = await undoImport(visit.ctx, visit.viewer, { id: one.id, once: onceOf(visit, form) });
-  if (done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, `${importsPath}/${one.id}`);
-  return drawImport(visit, one, { values: {}, faults: done.refusals.map((code) => ({ field: null, code })) });
-};
-
-/** POST …/abandon: gives a draft up. */
-export const postAbandon: Screen = async (visit) => {
-  const one = await ownImport(visit);
-  const done = await abandonImport(visit.ctx, visit.viewer, one.id);
-  if (done.ok) return redirect(visit, importsPath);
-  return drawImport(visit, one, { values: {}, faults: done.refusals.map((code) => ({ field: null, code })) });
-};
+  if (visit.url.searchParams.get('registre') !== 'change') return null;
+  return { kind: 'warning', role: 'status', text: importRefusals.REGISTER_MOVED[lang] };
+}
 
 /**
  * GET /acteurs/imports/:id/refus.csv: the rows that stayed outside, with every cell as it was, their line in the file and the reason

@@ -1,7 +1,10 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { formatDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { importWords } from '../sources/messages.ts';
 import { importStepsWords } from './steps.messages.ts';
 
@@ -27,13 +30,21 @@ export function FileNotes({ visit, seen }: { visit: Visit; seen: SheetsSeen }) {
         {w.readAs} {how.join(', ')}.
       </p>
       {oddLineCount > 0 && (
-        <div class="notice" data-kind="warning">
-          <p>
-            <span class="notice-kind">{w.noticeTitle}</span>{' '}
-            {w.oddLines(formatNumber(oddLineCount, lang), oddLines.join(', '))}
-          </p>
-        </div>
+        <Notice kind="warning" text={w.oddLines(formatNumber(oddLineCount, lang), oddLines.join(', '))} />
       )}
     </>
   );
+}
+
+interface EarlierImport {
+  readonly id: string;
+  readonly number: string;
+  readonly at: Date;
+}
+
+/** Warns that the same file was imported before. */
+export function SameFile({ visit, before }: { visit: Visit; before: EarlierImport | null }): VNode | null {
+  if (before === null) return null;
+  const text = importWords.sameFile[visit.lang](before.number, formatDay(before.at, visit.lang));
+  return <Notice kind="info" text={<a href={visit.href(`/acteurs/imports/${before.id}`)}>{text}</a>} />;
 }

@@ -1,3 +1,4 @@
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import {
@@ -244,3 +245,17 @@ story(
     assert.match(twice.text, /Deux colonnes ont le même contenu : Commune\./);
   },
 );
+
+story('the dates of a source are read as people type them', async (world) => {
+  const lead = await team(world);
+  const typed = { published: '31/12/2026', readOn: '20 nov. 2026' };
+  const columns = await beginImport(lead, list, { source: typed });
+  assert.match(columns.path, /\/colonnes$/);
+  assert.deepEqual(await sqlOn(world, 'select source_published, read_on::text from register.import'), [
+    { source_published: '2026-12-31', read_on: '2026-11-20' },
+  ]);
+  const unread = await beginImport(lead, list, { source: { published: '31/02/2026' } });
+  assert.equal(unread.status, 422);
+  assert.equal(unread.root.querySelector('#f-published')?.getAttribute('value'), '31/02/2026');
+  assert.ok(unread.root.querySelector('#f-published-error'));
+});

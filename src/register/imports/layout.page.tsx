@@ -1,6 +1,7 @@
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { type LivingPage, livingPage } from '../core/layout.page.tsx';
+import type { Crumb } from '#kit/ui/page.tsx';
+import { registerCrumbs } from '../core/layout.page.tsx';
 import { importWords } from '../sources/messages.ts';
 import { findImport, type ImportNow } from './queries.ts';
 
@@ -13,9 +14,6 @@ export async function ownImport(visit: Visit): Promise<ImportNow> {
   return found(one?.state === 'abandoned' ? null : one);
 }
 
-/** A page of the imports: nobody else's, so never kept by a browser or a proxy. */
-export function importPage(visit: Visit, said: LivingPage): Response {
-  const section =
-    visit.path === importsPath ? [] : [{ path: importsPath, label: importWords.title[visit.lang] }];
-  return livingPage(visit, { ...said, below: [...section, ...(said.below ?? [])] });
+export function importCrumbs(visit: Visit, ...below: Crumb[]): Crumb[] {
+  return registerCrumbs(visit, { path: importsPath, label: importWords.title[visit.lang] }, ...below);
 }

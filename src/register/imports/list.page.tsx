@@ -3,23 +3,22 @@ import { formatBytes, formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { registerCrumbs } from '../core/layout.page.tsx';
 import { outcomes } from '../model/import-plan.rules.ts';
 import { importWords } from '../sources/messages.ts';
-import { importPage, importsPath } from './layout.page.tsx';
+import { importsPath } from './layout.page.tsx';
 import { type ImportNow, listImports } from './queries.ts';
 
 /** GET /acteurs/imports: the lists that the team brought in, and what an import is where there is none. */
 export const showImports: Screen = async (visit) => {
   const w = inLang(importWords, visit.lang);
   const imports = await listImports(visit.ctx.db, visit.viewer.acting?.organisationId ?? '');
-  return importPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
-    actions: (
-      <a class="button" href={visit.href(`${importsPath}/nouveau`)}>
-        {w.new}
-      </a>
-    ),
+    heading: { lead: w.lead },
+    crumbs: registerCrumbs(visit),
+    actions: [{ path: `${importsPath}/nouveau`, label: w.new, main: true }],
     body: imports.length === 0 ? <NoImport visit={visit} /> : <ImportTable visit={visit} imports={imports} />,
   });
 };

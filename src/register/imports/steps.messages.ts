@@ -163,22 +163,6 @@ export const importStepsWords = {
   },
   unknown: { fr: 'non connu', en: 'not known' },
 
-  ALREADY_DONE: { fr: 'C’est déjà fait.', en: 'This is done already.' },
-  NOT_A_DRAFT: { fr: 'Cet import n’est plus un brouillon.', en: 'This import is no longer a draft.' },
-  NOT_JUDGED: { fr: 'Choisissez d’abord les colonnes.', en: 'Choose the columns first.' },
-  REGISTER_MOVED: {
-    fr: 'Le registre a changé depuis la vérification. Rien n’a été écrit : voici la différence d’aujourd’hui.',
-    en: 'The register has changed since the check. Nothing was written: here is the difference of today.',
-  },
-  NOTHING_TO_IMPORT: { fr: 'Il n’y a rien à écrire.', en: 'There is nothing to write.' },
-  NOT_APPLIED: {
-    fr: 'Cet import n’est pas écrit, ou plus.',
-    en: 'This import is not applied, or no longer.',
-  },
-  DECISIONS_REST_ON_IT: {
-    fr: 'Des décisions prises depuis reposent sur cet import : défaites-les d’abord. Rien n’a été annulé.',
-    en: 'Decisions made since rest on this import: undo them first. Nothing was undone.',
-  },
   VALUE_CHOSEN: {
     fr: 'l’équipe a choisi d’afficher une de ses valeurs',
     en: 'the team chose to show one of its values',
@@ -207,7 +191,6 @@ export const importStepsWords = {
     en: 'The values it brought are withdrawn, the profiles it created leave the list; their addresses still answer "withdrawn". Nothing is erased.',
   },
   undo: { fr: 'Annuler tout l’import', en: 'Undo the whole import' },
-  blocked: { fr: 'Pas maintenant :', en: 'Not now:' },
   appliedNotice: { fr: (day: string) => `Écrit le ${day}.`, en: (day: string) => `Applied on ${day}.` },
   undoneNotice: {
     fr: (day: string) => `Annulé le ${day}. Ce qui suit dit ce qu’il avait apporté.`,
@@ -226,4 +209,22 @@ export const importStepsWords = {
     en: () => 'The last attempt did not end well: nothing was written. You can try again.',
   },
   refresh: { fr: 'Actualiser', en: 'Refresh' },
+} as const;
+
+export const importRefusals = {
+  NOT_A_DRAFT: { fr: 'Cet import n’est plus un brouillon.', en: 'This import is no longer a draft.' },
+  NOT_JUDGED: { fr: 'Choisissez d’abord les colonnes.', en: 'Choose the columns first.' },
+  REGISTER_MOVED: {
+    fr: 'Le registre a changé depuis la vérification. Rien n’a été écrit : voici la différence d’aujourd’hui.',
+    en: 'The register has changed since the check. Nothing was written: here is the difference of today.',
+  },
+  NOTHING_TO_IMPORT: { fr: 'Il n’y a rien à écrire.', en: 'There is nothing to write.' },
+  NOT_APPLIED: {
+    fr: 'Cet import n’est pas écrit, ou plus.',
+    en: 'This import is not applied, or no longer.',
+  },
+  DECISIONS_REST_ON_IT: {
+    fr: 'Des décisions prises depuis reposent sur cet import : défaites-les d’abord. Rien n’a été annulé.',
+    en: 'Decisions made since rest on this import: undo them first. Nothing was undone.',
+  },
 } as const;

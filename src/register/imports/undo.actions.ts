@@ -1,10 +1,11 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { showValues, withdrawActors } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
@@ -13,7 +14,7 @@ import { endDecisions } from '../matching/decisions.actions.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import { holdImport, linksOfImport, undoBlockers } from './queries.ts';
 
-export type UndoRefusal = 'ALREADY_DONE' | 'NOT_APPLIED' | 'DECISIONS_REST_ON_IT';
+export type UndoRefusal = Repeated | 'NOT_APPLIED' | 'DECISIONS_REST_ON_IT';
 
 export interface Undone {
   readonly values: number;
@@ -34,11 +35,15 @@ export async function undoImport(
   const { acting } = viewer;
   if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<Undone, UndoRefusal>(
-    ctx,
-    (undone) => ({ event: 'import.undone', subject: `register/import/${given.id}`, data: { ...undone } }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<Undone, UndoRefusal>(ctx, {
+    allowed: those(importPermissions, 'import.keep'),
+    once: given.once,
+    events: (undone) => ({
+      event: 'import.undone',
+      subject: `register/import/${given.id}`,
+      data: { ...undone },
+    }),
+    work: async (tx) => {
       const held = await holdImport(tx, acting.organisationId, given.id);
       if (held === null) throw new Stop('NOT_FOUND');
       if (!mayImport(held.state, 'undo')) return refuse('NOT_APPLIED');
@@ -59,8 +64,7 @@ export async function undoImport(
         where id = ${held.id}::uuid`.execute(tx);
       return ok({ values: touched.length, links, actors: created.length });
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 /** Answers the actor that showed each value withdrawn. */

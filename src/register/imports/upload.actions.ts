@@ -1,5 +1,5 @@
 import { buffer } from 'node:stream/consumers';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { assert, ok, present, type Result } from '#kit/base/result.ts';
@@ -8,14 +8,15 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { lookAtSheets, type SheetsSeen } from '#kit/tables/read-sheets.ts';
-import { SheetFault, type SheetFaultCode } from '#kit/tables/sheet.ts';
+import { SheetFault } from '#kit/tables/sheet.ts';
 import type { SheetKind } from '#kit/tables/upload.ts';
 import { importPermissions } from '../core/permissions.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { ImportTables } from '../model/tables.ts';
-import { type GivenSource, type SourceFaultCode, sourceFaults, sourceOf } from '../sources/rules.ts';
+import { type GivenSource, type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
 import { findKeptFile, type KeptFile } from './queries.ts';
 
 /**
@@ -59,11 +60,11 @@ export async function keepFile(
   return kept;
 }
 
-export interface StartRefusal {
-  readonly field: keyof GivenSource | 'file' | null;
-  readonly code: SourceFaultCode | SheetFaultCode | 'FILE_MISSING' | 'ALREADY_DONE';
-  readonly place?: SheetFault['place'];
-}
+type StartRefusal =
+  | SourceFault
+  | SheetFault
+  | Repeated
+  | { readonly field: 'file'; readonly code: 'FILE_MISSING' };
 
 /**
  * Begins an import: the file is read once from end to end, so that what cannot be read is said now, and its first rows are kept to
@@ -87,11 +88,11 @@ export async function startImport(
     subject: `register/import/${id}`,
     data: { sha256: file.sha256, bytes: file.size },
   };
-  return record<string, StartRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<string, StartRefusal>(ctx, {
+    allowed: those(importPermissions, 'import.keep'),
+    once: given.once,
+    events: event,
+    work: async (tx) => {
       await tx
         .withTables<ImportTables>()
         .insertInto('register.import')
@@ -99,8 +100,7 @@ export async function startImport(
         .execute();
       return ok(id);
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
-  );
+  });
 }
 
 async function lookAt(ctx: Ctx, file: KeptFile | null): Promise<Result<SheetsSeen, StartRefusal>> {
@@ -111,7 +111,7 @@ async function lookAt(ctx: Ctx, file: KeptFile | null): Promise<Result<SheetsSee
     return ok(await lookAtSheets(await buffer(bytes)));
   } catch (error) {
     if (!(error instanceof SheetFault)) throw error;
-    return { ok: false, refusals: [{ field: 'file', code: error.code, place: error.place }] };
+    return { ok: false, refusals: [error] };
   }
 }
 

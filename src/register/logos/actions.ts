@@ -1,6 +1,6 @@
 import { readFile } from 'node:fs/promises';
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -10,6 +10,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { type ImageRefusal, resizeImage } from '#kit/files/images.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import type { ClaimFound } from '../updates/corrections.queries.ts';
@@ -18,8 +19,6 @@ import { logoSides, type StoredLogo } from './rules.ts';
 
 export type LogoRefusal = ImageRefusal | 'LOGO_BLANK' | 'LOGO_MISSING' | 'ANSWERED' | 'PROPOSED';
 type Refusal = Objection<LogoRefusal | 'ALREADY_DONE'>;
-
-const alreadyDone = { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } } as const;
 
 /** Resizes an upload and stores the result. The original is not kept. */
 export async function storeLogo(
@@ -56,18 +55,22 @@ export function setLogo(ctx: Ctx, viewer: Viewer, change: LogoChange): Promise<R
   return recordLogo(ctx, change);
 }
 
-/** Checks no permission: for the example. */
+/** Takes no viewer: the example calls it too. */
 export function recordLogo(ctx: Ctx, { actorId, logo, once }: LogoChange): Promise<Result<null, Refusal>> {
   const subject = `register/actor/${actorId}`;
   const event = logo
     ? { event: 'logo.set', subject, data: { sha256: logo.sha256 } }
     : { event: 'logo.removed', subject };
   const work = async (tx: Tx) => {
-    await claimOnce(tx, once, ctx.now());
     await insertLogo(tx, actorId, logo, ctx.now());
     return ok(null);
   };
-  return record<null, Refusal>(ctx, event, work, alreadyDone);
+  return runAction<null, Refusal>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once,
+    events: event,
+    work,
+  });
 }
 
 /** Keeps a logo sent through a personal link, for the team to answer. The link stays open for corrections. */
@@ -84,14 +87,16 @@ export function proposeLogo(
     data: { sha256: logo.sha256 },
   };
   const work = async (tx: Tx) => {
-    await claimOnce(tx, once, ctx.now());
     await sql`insert into register.logo_proposal (claim_id, sha256, icon, at)
       values (${claim.id}::uuid, ${logo.sha256}, ${logo.icon}, ${ctx.now()})`.execute(tx);
     return ok(null);
   };
-  return record<null, Refusal>(signed, event, work, {
-    ...alreadyDone,
-    logo_proposed_once: { field: null, code: 'PROPOSED' },
+  return runAction<null, Refusal>(signed, {
+    allowed: everybody(),
+    once,
+    events: event,
+    work,
+    constraints: { logo_proposed_once: { field: null, code: 'PROPOSED' } },
   });
 }
 

@@ -7,9 +7,10 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { shownActor } from '../actors/values.queries.ts';
-import { livingPage } from '../core/layout.page.tsx';
+import { registerCrumbs } from '../core/layout.page.tsx';
 import { listWords } from '../core/messages.ts';
 import { type ClaimFound, findClaim } from '../updates/corrections.queries.ts';
 import { answerLogo, proposeLogo, requireLogoEditor, setLogo, storeLogo } from './actions.ts';
@@ -126,9 +127,10 @@ export const showWaitingLogos: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(logoWords, lang);
   requireLogoEditor(ctx, visit.viewer);
-  return livingPage(visit, {
+  return page(visit, {
     title: w.queue,
-    lead: w.queueLead,
+    heading: { lead: w.queueLead },
+    crumbs: registerCrumbs(visit),
     body: (
       <PagedTable
         visit={visit}

@@ -1,11 +1,11 @@
 import { setImmediate as breathe } from 'node:timers/promises';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import {
   findKnownUnits,
@@ -26,7 +26,7 @@ import { type DecidedBy, type NewLink, storeLinks, storeQuestions } from './deci
 import { type Asked, askMatcher, doubtShared } from './matcher.rules.ts';
 import { linkedSirens, type MatchedActor, matchingNow } from './queue.queries.ts';
 
-export type MatchRefusal = 'ALREADY_DONE' | 'NO_REFERENCE' | 'REFERENCE_TOO_LARGE' | 'UNDER_WAY';
+export type MatchRefusal = Repeated | 'NO_REFERENCE' | 'REFERENCE_TOO_LARGE' | 'UNDER_WAY';
 
 /** How many actors were asked about, and what came of it. */
 export interface MatchCounts {
@@ -68,18 +68,18 @@ export async function matchActors(
     const units = await firstUnits(ctx, answered);
     if (answered.length === 0) return ok(countsOf([]));
     tell('writing', 0, answered.length);
-    return record<MatchCounts, MatchRefusal>(
-      ctx,
-      (counts) => ({ event: 'actors.matched', subject: 'register/matching', data: { ...counts } }),
-      async (tx) => {
-        await claimOnce(tx, once, by.at);
+    return runAction<MatchCounts, MatchRefusal>(ctx, {
+      allowed: those(matchPermissions, 'match.decide'),
+      once,
+      events: (counts) => ({ event: 'actors.matched', subject: 'register/matching', data: { ...counts } }),
+      work: async (tx) => {
         await holdValues(tx);
         const fresh = await unmoved({ ...ctx, db: tx }, answered);
         await write(tx, fresh, units, reference, by);
         return ok(countsOf(fresh));
       },
-      { [onceConstraint]: 'ALREADY_DONE', match_question_nth: 'UNDER_WAY' },
-    );
+      constraints: { match_question_nth: 'UNDER_WAY' },
+    });
   });
 }
 

@@ -1,12 +1,12 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { earliestDay, isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Edition } from '#sirene/public.ts';
 import { showValues, storeValues } from '../actors/values.actions.ts';
@@ -199,7 +199,7 @@ export async function endDecisions(
   );
 }
 
-export type UndoDecisionRefusal = 'ALREADY_DONE' | 'ALREADY_UNDONE';
+export type UndoDecisionRefusal = Repeated | 'ALREADY_UNDONE';
 
 /**
  * Takes a decision about a legal unit back, whoever took it, the rule included: the SIREN it had entered is withdrawn, and its question
@@ -214,15 +214,15 @@ export async function undoDecision(
   if (acting === null || !may(viewer, matchPermissions, 'match.decide')) throw new Stop('NOT_FOUND');
   if (!isId(given.id)) throw new Stop('NOT_FOUND');
   const by = { mandateId: acting.id, at: ctx.now() };
-  return record<string, UndoDecisionRefusal>(
-    ctx,
-    (actorId) => ({
+  return runAction<string, UndoDecisionRefusal>(ctx, {
+    allowed: those(matchPermissions, 'match.decide'),
+    once: given.once,
+    events: (actorId) => ({
       event: 'decision.undone',
       subject: `register/actor/${actorId}`,
       data: { decision: given.id },
     }),
-    async (tx) => {
-      await claimOnce(tx, given.once, by.at);
+    work: async (tx) => {
       await holdValues(tx);
       const decision = await tx
         .withTables<MatchTables>()
@@ -235,14 +235,13 @@ export async function undoDecision(
       await endDecisions(tx, [given.id], null, by);
       return ok(decision.actor_id);
     },
-    { [onceConstraint]: 'ALREADY_DONE', unit_decision_ended_once: 'ALREADY_UNDONE' },
-  );
+    constraints: { unit_decision_ended_once: 'ALREADY_UNDONE' },
+  });
 }
 
 export type AddUnitRefusal =
   | SirenRefusal
   | 'TWO_UNITS'
-  | 'ALREADY_DONE'
   | 'ALREADY_LINKED'
   | 'NOT_A_UNIT_STANDS'
   | 'FROM_UNREAD'
@@ -265,7 +264,7 @@ export async function addUnit(
   ctx: Ctx,
   viewer: Viewer,
   given: GivenUnit,
-): Promise<Result<string, AddUnitRefusal>> {
+): Promise<Result<string, AddUnitRefusal | Repeated>> {
   const { acting } = viewer;
   if (acting === null || !may(viewer, matchPermissions, 'match.decide')) throw new Stop('NOT_FOUND');
   if ((await findQuestion(ctx.db, given.slug)) === null) throw new Stop('NOT_FOUND');
@@ -274,15 +273,15 @@ export async function addUnit(
   const faults = [...(unit.ok ? twoUnits(unit.value.siren, chosen) : unit.refusals), ...dateFaults(given)];
   if (!unit.ok || faults.length > 0) return refuse(...faults);
   const by = { mandateId: acting.id, at: ctx.now() };
-  return record<string, AddUnitRefusal>(
-    ctx,
-    (actorId) => ({
+  return runAction<string, AddUnitRefusal>(ctx, {
+    allowed: those(matchPermissions, 'match.decide'),
+    once: given.once,
+    events: (actorId) => ({
       event: 'unit.linked',
       subject: `register/actor/${actorId}`,
       data: { siren: unit.value.siren },
     }),
-    async (tx) => {
-      await claimOnce(tx, given.once, by.at);
+    work: async (tx) => {
       await holdValues(tx);
       const question = await findQuestion(tx, given.slug);
       if (question === null) throw new Stop('NOT_FOUND');
@@ -302,8 +301,8 @@ export async function addUnit(
       await storeLinks(tx, [link], by);
       return ok(question.actorId);
     },
-    { [onceConstraint]: 'ALREADY_DONE', linked_once: 'ALREADY_LINKED' },
-  );
+    constraints: { linked_once: 'ALREADY_LINKED' },
+  });
 }
 
 /** Which one was meant is not ours to guess. */

@@ -1,21 +1,22 @@
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { toCsv } from '#kit/formats/csv.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
-import { csvDownload, redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { csvDownload } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { whoText } from '../core/author.component.ts';
 import { type WhoDecided, whoDecided } from '../core/author.queries.ts';
-import { onceOf } from '../core/layout.page.tsx';
 import { LinkReasons, reasonText, scoreText } from './candidates.component.tsx';
 import { undoDecision } from './decisions.actions.ts';
 import { countDecisions, type Decision, listDecisions } from './decisions.queries.ts';
-import { matchingPage, matchingPath } from './layout.page.tsx';
-import { matchingWords, methodWords } from './messages.ts';
-import { DecisionUndo, decisionText } from './notices.component.tsx';
+import { matchingCrumbs, matchingPath } from './layout.page.tsx';
+import { matchingRefusals, matchingWords, methodWords } from './messages.ts';
+import { decisionText } from './notices.component.tsx';
 
 /** The columns of the file of decisions: codes as they are kept, moments in UTC. */
 export const decisionColumns = [
@@ -74,13 +75,12 @@ export function decisionRow(
 
 type Props = {
   visit: Visit;
-  path: string;
   decisions: readonly Decision[];
   who: ReadonlyMap<string, WhoDecided>;
 };
 
 /** Decisions, the last first: what, how, by whom, and the way back. */
-export function DecisionTable({ visit, path, decisions, who }: Props) {
+export function DecisionTable({ visit, decisions, who }: Props) {
   const { lang } = visit;
   const w = inLang(matchingWords, lang);
   return (
@@ -142,7 +142,7 @@ export function DecisionTable({ visit, path, decisions, who }: Props) {
           head: w.colUndo,
           cell: (one) =>
             one.undoneAt === null ? (
-              <DecisionUndo visit={visit} path={`${path}/${one.id}/annulation`} name={one.name} />
+              <undoForm.Form visit={visit} thing={one} about={one.name} />
             ) : (
               <>
                 {w.undone(formatDay(one.undoneAt, lang))}
@@ -158,17 +158,40 @@ export function DecisionTable({ visit, path, decisions, who }: Props) {
 const path = `${matchingPath}/decisions`;
 const pageSize = 50;
 
-/** GET /acteurs/rapprochements/decisions?par=&page=: the last decisions, each with what it rests on and the way back. */
-export const showDecisions: Screen = (visit) => draw(visit, untouched);
+/** Undoes a decision, which opens its question again. */
+const undoForm = declareForm({
+  load: ({ params }) => ({ id: params['id'] ?? '' }),
+  form: ({ lang }, { id }) => ({
+    path: `${path}/${id}/annulation`,
+    button: { label: matchingWords.undo[lang], kind: 'quiet' },
+  }),
+  act: ({ ctx, viewer }, { id }, { once }) => undoDecision(ctx, viewer, { id, once }),
+  refusals: matchingRefusals,
+  statuses: { ALREADY_UNDONE: 409 },
+  back: () => `${path}?annulee=oui`,
+});
 
-/** POST …/decisions/:id/annulation: takes it back, and goes to the question, open again. */
-export const postDecisionUndo: Screen = async (visit) => {
-  const form = await visit.form();
-  const id = visit.params['id'] ?? '';
-  const done = await undoDecision(visit.ctx, visit.viewer, { id, once: onceOf(visit, form) });
-  if (done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, `${path}?annulee=oui`);
-  return draw(visit, { values: {}, faults: done.refusals.map((code) => ({ field: null, code })) });
-};
+export const postDecisionUndo: Screen = undoForm.postOn(showDecisions);
+
+/** What the answer before this page decided, with the button that undoes it. */
+export async function afterAnswer(visit: Visit): Promise<VNode | null> {
+  const slug = visit.url.searchParams.get('apres');
+  if (slug === null) return null;
+  const [last] = await listDecisions(visit.ctx, { by: 'all', slug, limit: 1, offset: 0 });
+  if (last === undefined || last.undoneAt !== null) return null;
+  return (
+    <Notice kind="success">
+      <p>
+        <a href={visit.href(`/acteurs/${last.slug}`)}>
+          <bdi>{last.name}</bdi>
+        </a>
+        {visit.lang === 'fr' ? ' : ' : ': '}
+        {decisionText(last, visit.lang)}.
+      </p>
+      <undoForm.Form visit={visit} thing={last} about={last.name} />
+    </Notice>
+  );
+}
 
 /** GET …/decisions.csv: every decision ever taken, undone or not, for whoever audits the register. */
 export const downloadDecisions: Screen = async (visit) => {
@@ -185,7 +208,8 @@ function mandatesOf(
   return all.flatMap((one) => [one.mandateId, ...(one.undoneBy === null ? [] : [one.undoneBy])]);
 }
 
-async function draw(visit: Visit, state: FormState): Promise<Response> {
+/** GET /acteurs/rapprochements/decisions?par=&page=: the last decisions, each with its reasons. */
+export async function showDecisions(visit: Visit): Promise<Response> {
   const { lang, ctx, url } = visit;
   const w = inLang(matchingWords, lang);
   const by = url.searchParams.get('par') === 'equipe' ? 'team' : 'all';
@@ -200,18 +224,13 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
   });
   const who = await whoDecided(ctx, mandatesOf(shown), visit.viewer.acting?.organisationId ?? '');
   const list = by === 'team' ? 'equipe' : 'toutes';
-  return matchingPage(visit, {
+  return page(visit, {
     title: w.decisions,
-    lead: w.decisionsLead,
-    status: state.faults.length > 0 ? 409 : 200,
+    heading: { lead: w.decisionsLead },
+    crumbs: matchingCrumbs(visit),
+    notice: url.searchParams.get('annulee') === 'oui' && { kind: 'success', text: w.undoneNotice },
     body: (
       <>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
-        {url.searchParams.get('annulee') === 'oui' && (
-          <div class="notice" data-kind="success" role="status">
-            <p>{w.undoneNotice}</p>
-          </div>
-        )}
         <p class="row">
           {by === 'all' ? (
             <a href={visit.href(`${path}?par=equipe`)}>{w.onlyTeam}</a>
@@ -229,7 +248,7 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
               <p>{w.noDecisionWhy}</p>
             </div>
           ) : (
-            <DecisionTable visit={visit} path={path} decisions={shown} who={who} />
+            <DecisionTable visit={visit} decisions={shown} who={who} />
           )}
           <PageLinks
             visit={visit}

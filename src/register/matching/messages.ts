@@ -110,10 +110,6 @@ export const matchingWords = {
   colWhen: { fr: 'Quand, par qui', en: 'When, by whom' },
   colUndo: { fr: 'Annuler', en: 'Undo' },
   undo: { fr: 'Annuler', en: 'Undo' },
-  undoNamed: {
-    fr: (name: string) => ` la décision sur ${name}`,
-    en: (name: string) => ` the decision about ${name}`,
-  },
   undone: {
     fr: (day: string) => `annulée le ${day}`,
     en: (day: string) => `undone on ${day}`,
@@ -134,24 +130,6 @@ export const matchingWords = {
   none_of_these: { fr: 'aucun des candidats', en: 'none of the candidates' },
   not_a_unit: { fr: 'n’est pas une unité légale', en: 'not a legal unit' },
   score: { fr: (score: string) => `score ${score}`, en: (score: string) => `score ${score}` },
-
-  ALREADY_DONE: { fr: 'C’est déjà fait.', en: 'This is done already.' },
-  NO_REFERENCE: {
-    fr: 'Aucune unité légale n’est importée ici : il n’y a rien à rapprocher.',
-    en: 'No legal unit is imported here: there is nothing to match with.',
-  },
-  REFERENCE_TOO_LARGE: {
-    fr: 'Le répertoire importé dépasse ce que cette instance peut parcourir (1,5 million d’unités). Remplacez-le par celui de votre territoire, sans perdre aucun lien : totem register import --replace --department 38 --legal-units FICHIER --establishments FICHIER.',
-    en: 'The reference imported is larger than this instance can look through (1.5 million units). Replace it with that of your territory; no link is lost: totem register import --replace --department 38 --legal-units FILE --establishments FILE.',
-  },
-  UNDER_WAY: {
-    fr: 'Un rapprochement est déjà en cours : attendez qu’il finisse.',
-    en: 'A matching is under way already: wait until it ends.',
-  },
-  ALREADY_UNDONE: {
-    fr: 'Cette décision était déjà annulée.',
-    en: 'This decision was undone already.',
-  },
 } as const;
 
 export const rankWords: Readonly<Record<RankReason, Said<(count: number) => string>>> = {
@@ -183,3 +161,22 @@ export const methodWords: Readonly<Record<LinkMethod | 'answer', Said>> = {
   },
   answer: { fr: 'par une personne', en: 'by a person' },
 };
+
+export const matchingRefusals = {
+  NO_REFERENCE: {
+    fr: 'Aucune unité légale n’est importée ici : il n’y a rien à rapprocher.',
+    en: 'No legal unit is imported here: there is nothing to match with.',
+  },
+  REFERENCE_TOO_LARGE: {
+    fr: 'Le répertoire importé dépasse ce que cette instance peut parcourir (1,5 million d’unités). Remplacez-le par celui de votre territoire, sans perdre aucun lien : totem register import --replace --department 38 --legal-units FICHIER --establishments FICHIER.',
+    en: 'The reference imported is larger than this instance can look through (1.5 million units). Replace it with that of your territory; no link is lost: totem register import --replace --department 38 --legal-units FILE --establishments FILE.',
+  },
+  UNDER_WAY: {
+    fr: 'Un rapprochement est déjà en cours : attendez qu’il finisse.',
+    en: 'A matching is under way already: wait until it ends.',
+  },
+  ALREADY_UNDONE: {
+    fr: 'Cette décision était déjà annulée.',
+    en: 'This decision was undone already.',
+  },
+} as const;

@@ -1,8 +1,10 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
+import type { DeclaredForm } from '#kit/forms/declare-form.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
-import type { OnlineRefusal } from '#sirene/public.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import type { MatchState } from '../model/match-state.rules.ts';
 import { onlineWords } from './online.messages.ts';
 import type { OnlineAnswered } from './online.queries.ts';
 import { type OnlineFacts, type SentOnline, sentOnline } from './online.rules.ts';
@@ -11,12 +13,13 @@ import { rankKey } from './rank.rules.ts';
 
 type Props = {
   visit: Visit;
-  path: string;
+  /** The form that asks, from `onlineForm`. */
+  Form: DeclaredForm<MatchState>['Form'];
   /** Whom it would ask; null where the instance asks nobody. */
   host: string | null;
   actor: OnlineFacts;
-  /** What the form carries along. */
-  hidden: Readonly<Record<string, string>>;
+  /** The list that the person is going through. */
+  list: MatchState;
   candidates: readonly Pick<ShownCandidate, 'online'>[];
   online: OnlineAnswered | null;
 };
@@ -25,7 +28,7 @@ type AnsweredProps = Pick<Props, 'visit' | 'candidates'> & { online: OnlineAnswe
 
 /** The way to ask the online register about an actor: what would go out and to whom, then what came back. */
 export function OnlineAsking(props: Props) {
-  const { visit, path, host, hidden, online } = props;
+  const { visit, Form, host, list, online } = props;
   const w = inLang(onlineWords, visit.lang);
   return (
     <section class="stack" aria-labelledby="en-ligne">
@@ -37,21 +40,17 @@ export function OnlineAsking(props: Props) {
         </p>
       )}
       {host !== null && (online === null || online.stopped !== null) && (
-        <form class="stack" method="post" action={visit.href(path)}>
-          {Object.entries(hidden).map(([name, value]) => (
-            <input key={name} type="hidden" name={name} value={value} />
-          ))}
-          <p>{w.why(host)}</p>
-          <Sent sent={sentOnline(props.actor)} lang={visit.lang} />
-          <p class="field-hint" id="en-ligne-attente">
-            {w.wait}
-          </p>
-          <div class="form-actions">
-            <button class="button" data-kind="secondary" type="submit" aria-describedby="en-ligne-attente">
-              {w.ask}
-            </button>
-          </div>
-        </form>
+        <Form
+          visit={visit}
+          thing={list}
+          intro={
+            <>
+              <p>{w.why(host)}</p>
+              <Sent sent={sentOnline(props.actor)} lang={visit.lang} />
+              <p class="field-hint">{w.wait}</p>
+            </>
+          }
+        />
       )}
     </section>
   );
@@ -99,20 +98,16 @@ export function OnlineHeard({ visit, candidates, online }: AnsweredProps) {
   const { lang } = visit;
   const w = inLang(onlineWords, lang);
   return (
-    <div class="notice" data-kind="success" role="status">
-      <p class="notice-title">
-        <span class="notice-kind">
-          {w.heard}
-          {lang === 'fr' ? ' : ' : ': '}
-        </span>
-        {proposedText(candidates, online, lang)}
-      </p>
+    <Notice
+      kind="success"
+      title={`${w.heard}${lang === 'fr' ? ' : ' : ': '}${proposedText(candidates, online, lang)}`}
+    >
       {online.units.length > 0 && (
         <p>
           <a href="#candidats">{w.seeThem}</a>
         </p>
       )}
-    </div>
+    </Notice>
   );
 }
 
@@ -131,39 +126,4 @@ function proposedText(
     ...(both > 0 ? [w.alsoHere(both)] : []),
     ...(masked > 0 ? [w.masked(masked)] : []),
   ].join(' ');
-}
-
-/** Why the online register was not heard, or not to the end. */
-export interface NotHeard {
-  readonly code: OnlineRefusal | 'DECIDED_MEANWHILE';
-  /** For how many milliseconds it wants to be left alone; 0 when it did not say. */
-  readonly pause: number;
-  /** Whether something was heard before. */
-  readonly before: 'something' | 'nothing';
-}
-
-/** Said above the page, where somebody who pressed a button far below looks first. */
-export function OnlineNotice({ notHeard, lang }: { notHeard: NotHeard; lang: Lang }) {
-  const w = inLang(onlineWords, lang);
-  const { code, pause, before } = notHeard;
-  return (
-    <div class="notice" data-kind="warning" role="alert">
-      <p class="notice-title">
-        <span class="notice-kind">
-          {w.refused}
-          {lang === 'fr' ? ' : ' : ': '}
-        </span>
-        {code === 'BUSY' ? w.BUSY(pauseText(pause, lang)) : w[code]}
-      </p>
-      {before === 'something' && <p>{w.partly}</p>}
-    </div>
-  );
-}
-
-/** « 45 secondes », « 3 minutes »: never shorter than it is. */
-function pauseText(milliseconds: number, lang: Lang): string {
-  const w = inLang(onlineWords, lang);
-  const seconds = Math.max(1, Math.ceil(milliseconds / 1_000));
-  if (seconds < 120) return w.seconds(seconds);
-  return w.minutes(Math.ceil(seconds / 60));
 }

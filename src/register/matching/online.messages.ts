@@ -88,7 +88,6 @@ export const onlineWords = {
     fr: 'Ces réponses sont gardées un jour : d’ici là, il n’y a rien à redemander.',
     en: 'These answers are kept for a day: until then there is nothing to ask again.',
   },
-  refused: { fr: 'Répertoire en ligne', en: 'Online register' },
   heard: { fr: 'Répertoire en ligne interrogé', en: 'Online register asked' },
   seeThem: { fr: 'Voir les candidats', en: 'See the candidates' },
   partly: {

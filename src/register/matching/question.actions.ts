@@ -1,11 +1,12 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { type JournalEvent, record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { matchPermissions } from '../core/permissions.ts';
@@ -43,7 +44,7 @@ export async function takeQuestion(
 }
 
 export type AnswerRefusal =
-  | 'ALREADY_DONE'
+  | Repeated
   /** Somebody else answered while this person was reading: who and when is told by the question itself. */
   | 'DECIDED_MEANWHILE'
   /** The matcher was asked again since: the candidates are others. */
@@ -73,11 +74,11 @@ export async function answerQuestion(
   const unit = given.as === 'unit' ? await givenUnit(ctx, given) : null;
   if (unit !== null && !unit.ok) return unit;
   const by = { mandateId: acting.id, at: ctx.now() };
-  return record<string, AnswerRefusal>(
-    ctx,
-    (actorId) => eventOf(given, actorId),
-    async (tx) => {
-      await claimOnce(tx, given.once, by.at);
+  return runAction<string, AnswerRefusal>(ctx, {
+    allowed: those(matchPermissions, 'match.decide'),
+    once: given.once,
+    events: (actorId) => eventOf(given, actorId),
+    work: async (tx) => {
       await holdValues(tx);
       const question = await findQuestion(tx, given.slug);
       if (question?.asking == null) throw new Stop('NOT_FOUND');
@@ -93,12 +94,11 @@ export async function answerQuestion(
       await leaveLease(tx, actorId, acting.id);
       return ok(actorId);
     },
-    {
-      [onceConstraint]: 'ALREADY_DONE',
+    constraints: {
       answered_once: 'DECIDED_MEANWHILE',
       linked_once: 'DECIDED_MEANWHILE',
     },
-  );
+  });
 }
 
 /** Whoever chooses a unit that the matcher did not propose chose one that the online register told: that is its evidence. */
@@ -132,7 +132,7 @@ function eventOf(given: GivenAnswer, actorId: string): JournalEvent {
   };
 }
 
-export type DeferRefusal = 'ALREADY_DONE' | 'DECIDED_MEANWHILE';
+export type DeferRefusal = Repeated | 'DECIDED_MEANWHILE';
 
 /** Puts a question off: it goes after all the others, for everybody, and is nobody's until it is opened again. */
 export async function deferQuestion(
@@ -143,11 +143,11 @@ export async function deferQuestion(
   const { acting } = viewer;
   if (acting === null || !may(viewer, matchPermissions, 'match.decide')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<string, DeferRefusal>(
-    ctx,
-    (actorId) => ({ event: 'question.deferred', subject: `register/actor/${actorId}`, data: {} }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<string, DeferRefusal>(ctx, {
+    allowed: those(matchPermissions, 'match.decide'),
+    once: given.once,
+    events: (actorId) => ({ event: 'question.deferred', subject: `register/actor/${actorId}`, data: {} }),
+    work: async (tx) => {
       const question = await findQuestion(tx, given.slug);
       if (question?.asking == null) throw new Stop('NOT_FOUND');
       if (!isOpen(question.state)) return refuse('DECIDED_MEANWHILE');
@@ -159,8 +159,7 @@ export async function deferQuestion(
       await leaveLease(tx, question.actorId, acting.id);
       return ok(question.actorId);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 /** Takes the question, or keeps it longer: « no » while it is somebody else's. One statement, so that two never have it. */

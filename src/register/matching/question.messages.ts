@@ -75,7 +75,6 @@ export const questionWords = {
     fr: 'Cet acteur n’a pas encore été rapproché : lancez « Rapprocher » depuis la file.',
     en: 'This actor has not been matched yet: run "Match" from the queue.',
   },
-  heldTitle: { fr: 'Quelqu’un y est', en: 'Somebody is on it' },
   held: {
     fr: (who: string, hour: string) => `${who} regarde cette question depuis ${hour}.`,
     en: (who: string, hour: string) => `${who} has been looking at this question since ${hour}.`,
@@ -128,8 +127,9 @@ export const questionWords = {
   },
   stateUnknown: { fr: 'état non connu', en: 'state not known' },
   noReason: { fr: 'raisons qui ne peuvent plus être dites', en: 'reasons that may no longer be told' },
+} as const;
 
-  ALREADY_DONE: { fr: 'C’est déjà fait.', en: 'This is done already.' },
+export const answerRefusals = {
   DECIDED_MEANWHILE: {
     fr: 'Une réponse a été donnée pendant que vous regardiez. La vôtre n’a pas été enregistrée ; pour la donner, annulez d’abord celle-ci.',
     en: 'An answer was given while you were looking. Yours was not recorded; to give it, undo that one first.',

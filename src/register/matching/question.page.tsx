@@ -1,115 +1,51 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type Fault, type FormState, untouched } from '#kit/http/form.ts';
+import { byField, type DeclaredForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { whoDecided } from '../core/author.queries.ts';
-import { onceOf } from '../core/layout.page.tsx';
-import { isOpen } from '../model/match-state.rules.ts';
-import { afterAnswer, isHeard, listAsked, matchingPage, matchingPath, notHeardOf } from './layout.page.tsx';
-import { NextForm, QuestionNotices } from './notices.component.tsx';
-import { askOnline } from './online.actions.ts';
-import { type NotHeard, OnlineAsking, OnlineHeard, OnlineNotice } from './online.component.tsx';
-import {
-  type AnswerRefusal,
-  answerQuestion,
-  deferQuestion,
-  type GivenAnswer,
-  takeQuestion,
-} from './question.actions.ts';
-import { MatchActor, MatchAnswers } from './question.component.tsx';
+import { isOpen, type MatchState } from '../model/match-state.rules.ts';
+import { choiceForm, MatchAnswers, typedForm } from './answers.page.tsx';
+import { afterAnswer } from './decisions.page.tsx';
+import { isHeard, listAsked, matchingCrumbs, matchingPath, postedText } from './layout.page.tsx';
+import { QuestionNotices } from './notices.component.tsx';
+import { OnlineAsking, OnlineHeard } from './online.component.tsx';
+import { onlineForm } from './online.page.ts';
+import { takeQuestion } from './question.actions.ts';
+import { MatchActor } from './question.component.tsx';
 import { questionWords } from './question.messages.ts';
 import { matchQuestion, type QuestionShown } from './question.queries.ts';
-import { nextQuestion } from './queue.queries.ts';
+import { nextForm } from './queue.page.tsx';
 
-/** GET /acteurs/rapprochements/:slug?liste=: one question; whoever opens it holds it for ten minutes. Nothing is asked outside. */
-export const showQuestion =
-  (register: OnlineRegister | null): Screen =>
-  async (visit) => {
-    const slug = visit.params['slug'] ?? '';
-    found(await matchQuestion(visit.ctx, slug));
-    // A page fetched because a link was hovered is not looked at.
-    const hovered = visit.request.headers.get('x-sec-purpose') ?? visit.request.headers.get('sec-purpose');
-    if (!hovered?.includes('prefetch')) await takeQuestion(visit.ctx, visit.viewer, slug);
-    return draw(visit, { register, state: untouched, list: listAsked(visit.url.searchParams.get('liste')) });
+/** /acteurs/rapprochements/:slug?liste=: one question, held for ten minutes by whoever opens it. Only `ask` calls the online register. */
+export function questionScreens(register: OnlineRegister | null): Record<'show' | 'post' | 'ask', Screen> {
+  const asking = onlineForm(register, 'question');
+  const online = { host: register?.host ?? null, Form: asking.Form };
+  const again = (visit: Visit, { list }: { list: MatchState }): Promise<Response> =>
+    draw(visit, list, online);
+  return {
+    show: async (visit) => {
+      const slug = visit.params['slug'] ?? '';
+      found(await matchQuestion(visit.ctx, slug));
+      // A page fetched because a link was hovered is not looked at.
+      const hovered = visit.request.headers.get('x-sec-purpose') ?? visit.request.headers.get('sec-purpose');
+      if (!hovered?.includes('prefetch')) await takeQuestion(visit.ctx, visit.viewer, slug);
+      return draw(visit, listAsked(visit.url.searchParams.get('liste')), online);
+    },
+    post: byField('act', { typed: typedForm.postOn(again), '': choiceForm.postOn(again) }),
+    ask: asking.postOn((visit, list) => draw(visit, list, online)),
   };
-
-/** POST: the answer, then the next question; a refusal is told here, with what was chosen. */
-export const postAnswer =
-  (register: OnlineRegister | null): Screen =>
-  async (visit) => {
-    const form = await visit.form();
-    const slug = visit.params['slug'] ?? '';
-    const list = listAsked(form.text('liste'));
-    const once = onceOf(visit, form);
-    const act = form.text('act');
-    const given = { slug, questionId: form.text('question'), once };
-    const done =
-      act === 'later'
-        ? await deferQuestion(visit.ctx, visit.viewer, given)
-        : await answerQuestion(
-            visit.ctx,
-            visit.viewer,
-            answerOf(given, act, form.text('siren'), form.text('typed')),
-          );
-    if (done.ok || done.refusals.includes('ALREADY_DONE')) {
-      const next = await nextQuestion(visit.ctx, list, visit.viewer.acting?.id ?? '', slug);
-      const after = act === 'later' ? '' : `&apres=${slug}`;
-      return redirect(
-        visit,
-        next === null
-          ? `${matchingPath}?etat=${list}${after}`
-          : `${matchingPath}/${next}?liste=${list}${after}`,
-      );
-    }
-    const field = act === 'typed' ? 'typed' : 'siren';
-    const faults: Fault[] = done.refusals.map((code) => ({ field: fieldOf(code, field), code }));
-    return draw(visit, { register, state: { values: form.values, faults }, list });
-  };
-
-/** POST …/repertoire-en-ligne: asks the online register about this actor, then shows the question with what it told. */
-export const postOnlineAsking =
-  (register: OnlineRegister | null): Screen =>
-  async (visit) => {
-    const form = await visit.form();
-    const { slug = '' } = visit.params;
-    const list = listAsked(form.text('liste'));
-    const done = await askOnline(visit.ctx, visit.viewer, register, { slug, about: 'question' });
-    const notHeard = notHeardOf(done, register);
-    if (notHeard === null) return redirect(visit, `${matchingPath}/${slug}?liste=${list}&entendu=oui`);
-    return draw(visit, { register, state: untouched, list, notHeard });
-  };
-
-function answerOf(
-  given: Pick<GivenAnswer, 'slug' | 'questionId' | 'once'>,
-  act: string,
-  chosen: string,
-  typed: string,
-): GivenAnswer {
-  if (act === 'none_of_these' || act === 'not_a_unit') return { ...given, as: act };
-  return act === 'typed'
-    ? { ...given, as: 'unit', by: 'hand', siren: typed }
-    : { ...given, as: 'unit', by: 'choice', siren: chosen };
 }
 
-const ofTheNumber: readonly AnswerRefusal[] = ['NOTHING_CHOSEN', 'SIREN_KEY_WRONG', 'NOT_IN_REFERENCE'];
-
-function fieldOf(code: AnswerRefusal, field: string): string | null {
-  return ofTheNumber.includes(code) ? field : null;
+interface Online {
+  readonly host: string | null;
+  readonly Form: DeclaredForm<MatchState>['Form'];
 }
 
-interface Drawn {
-  readonly register: OnlineRegister | null;
-  readonly state: FormState;
-  readonly list: ReturnType<typeof listAsked>;
-  readonly notHeard?: NotHeard;
-}
-
-async function draw(visit: Visit, { register, state, list, notHeard }: Drawn): Promise<Response> {
+async function draw(visit: Visit, list: MatchState, { host, Form }: Online): Promise<Response> {
   const { lang, ctx, viewer } = visit;
   const w = inLang(questionWords, lang);
   const shown = found(await matchQuestion(ctx, visit.params['slug'] ?? ''));
@@ -118,58 +54,45 @@ async function draw(visit: Visit, { register, state, list, notHeard }: Drawn): P
   const open = isOpen(shown.question.state);
   const mandates = [shown.lease?.mandateId, shown.decided?.mandateId].filter((id) => id !== undefined);
   const who = await whoDecided(ctx, mandates, viewer.acting?.organisationId ?? '');
-  return matchingPage(visit, {
+  return page(visit, {
     title: w.title(actor.name),
-    kicker: w.kicker,
-    status: statusOf(state, notHeard),
+    heading: { kicker: w.kicker },
+    crumbs: matchingCrumbs(visit),
     body: (
       <>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
         {shown.online !== null && isHeard(visit) && (
           <OnlineHeard visit={visit} candidates={shown.candidates} online={shown.online} />
         )}
-        {notHeard !== undefined && <OnlineNotice notHeard={notHeard} lang={lang} />}
         {await afterAnswer(visit)}
-        <QuestionNotices visit={visit} shown={shown} who={who} path={matchingPath} list={list} />
+        <QuestionNotices visit={visit} shown={shown} who={who} />
         <MatchActor visit={visit} actor={actor} />
         {open && asking !== null && (
           <MatchAnswers
             visit={visit}
-            path={`${matchingPath}/${actor.slug}`}
-            questionId={asking.id}
-            name={actor.name}
-            list={list}
-            candidates={shown.candidates}
-            online={shown.online}
-            state={state}
-            asking={
-              <OnlineAsking
-                visit={visit}
-                path={`${matchingPath}/${actor.slug}/repertoire-en-ligne`}
-                host={register?.host ?? null}
-                actor={actor}
-                hidden={{ liste: list }}
-                candidates={shown.candidates}
-                online={shown.online}
-              />
-            }
-          />
+            asked={{ slug: actor.slug, questionId: asking.id, list }}
+            shown={shown}
+            chosen={await postedText(visit, 'siren')}
+          >
+            <OnlineAsking
+              visit={visit}
+              Form={Form}
+              host={host}
+              actor={actor}
+              list={list}
+              candidates={shown.candidates}
+              online={shown.online}
+            />
+          </MatchAnswers>
         )}
         {asking !== null && <AskedOn visit={visit} asking={asking} />}
-        <NextForm visit={visit} path={matchingPath} list={list} except={actor.slug} />
+        <nextForm.Form
+          visit={visit}
+          thing={{ list, except: actor.slug }}
+          beside={<a href={visit.href(`${matchingPath}?etat=${list}`)}>{w.back}</a>}
+        />
       </>
     ),
   });
-}
-
-function statusOf(state: FormState, notHeard: NotHeard | undefined): number {
-  if (notHeard?.code === 'DECIDED_MEANWHILE' || isLate(state)) return 409;
-  return state.faults.length > 0 || notHeard !== undefined ? 422 : 200;
-}
-
-/** Somebody was faster, or the page is of an older asking: not a fault of what was typed. */
-function isLate(state: FormState): boolean {
-  return state.faults.some((one) => one.code === 'DECIDED_MEANWHILE' || one.code === 'ASKED_AGAIN');
 }
 
 type AskedOnProps = { visit: Visit; asking: NonNullable<QuestionShown['question']['asking']> };

@@ -1,26 +1,28 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { ok } from '#kit/base/result.ts';
 import { formatDay, formatHour, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { type ReferenceStanding, referenceStanding } from '#sirene/public.ts';
 import { whoText } from '../core/author.component.ts';
 import { type WhoDecided, whoDecided } from '../core/author.queries.ts';
-import { onceOf } from '../core/layout.page.tsx';
+import { registerCrumbs } from '../core/layout.page.tsx';
 import { type ImportProgress, importProgress } from '../core/progress.actions.ts';
 import { inAMoment } from '../core/progress.page.ts';
 import { codesOf, kinds } from '../core/vocabulary.rules.ts';
 import { type MatchState, matchStates } from '../model/match-state.rules.ts';
 import { matchActors, matchingWork } from './automatic.actions.ts';
 import { scoreText } from './candidates.component.tsx';
-import { afterAnswer, listAsked, matchingPage, matchingPath, stateAsked } from './layout.page.tsx';
-import { matchingWords, rankWords } from './messages.ts';
+import { afterAnswer } from './decisions.page.tsx';
+import { listAsked, matchingPath, stateAsked } from './layout.page.tsx';
+import { matchingRefusals, matchingWords, rankWords } from './messages.ts';
+import { questionWords } from './question.messages.ts';
 import {
   type LastMatching,
   lastMatching,
@@ -139,28 +141,43 @@ function HeldBy({ one, visit, who }: Pick<QueueProps, 'visit' | 'who'> & { one: 
 
 const pageSize = 50;
 
-/** GET /acteurs/rapprochements?etat=&page=: where the actors stand, and the questions, worst consequence first. */
-export const showMatching: Screen = (visit) => draw(visit, untouched);
+/** Runs the matcher on every actor that waits for it. */
+const runForm = declareForm({
+  load: () => null,
+  form: ({ lang }) => ({ path: matchingPath, button: matchingWords.run[lang] }),
+  act: async ({ ctx, viewer }, _, { once }) => {
+    const done = await inAMoment(matchActors(ctx, viewer, once));
+    if (done === 'later') return ok(matchingPath);
+    return done.ok ? ok(done.value.asked === 0 ? `${matchingPath}?fait=rien` : matchingPath) : done;
+  },
+  refusals: matchingRefusals,
+  next: (path: string) => path,
+  back: () => matchingPath,
+});
 
-/** POST: asks the matcher about every actor that waits for it. */
-export const postMatching: Screen = async (visit) => {
-  const form = await visit.form();
-  const done = await inAMoment(matchActors(visit.ctx, visit.viewer, onceOf(visit, form)));
-  if (done === 'later') return redirect(visit, matchingPath);
-  if (done.ok) return redirect(visit, done.value.asked === 0 ? `${matchingPath}?fait=rien` : matchingPath);
-  if (done.refusals.includes('ALREADY_DONE')) return redirect(visit, matchingPath);
-  return draw(visit, { values: {}, faults: done.refusals.map((code) => ({ field: null, code })) });
-};
+/** Opens the first question that nobody else is looking at. */
+export const nextForm = declareForm({
+  load: async (visit) => {
+    const form = await visit.form();
+    return { list: listAsked(form.text('liste')), except: form.text('sauf') };
+  },
+  form: ({ lang }, { list, except }) => ({
+    path: `${matchingPath}/suivante`,
+    hidden: { liste: list, sauf: except },
+    button: { label: questionWords.next[lang], kind: 'secondary' },
+  }),
+  act: async ({ ctx, viewer }, { list, except }) =>
+    ok(await nextQuestion(ctx, list, viewer.acting?.id ?? '', except || null)),
+  refusals: {},
+  next: (slug, _, { list }) => (slug === null ? matchingPath : `${matchingPath}/${slug}?liste=${list}`),
+  back: () => matchingPath,
+});
 
-/** POST …/suivante: to the first question that nobody else looks at. */
-export const postNextQuestion: Screen = async (visit) => {
-  const form = await visit.form();
-  const list = listAsked(form.text('liste'));
-  const slug = await nextQuestion(visit.ctx, list, visit.viewer.acting?.id ?? '', form.text('sauf') || null);
-  return redirect(visit, slug === null ? matchingPath : `${matchingPath}/${slug}?liste=${list}`);
-};
+export const postMatching: Screen = runForm.postOn(showMatching);
+export const postNextQuestion: Screen = nextForm.postOn(showMatching);
 
-async function draw(visit: Visit, state: FormState): Promise<Response> {
+/** GET /acteurs/rapprochements?etat=&page=: the actors by state, and the questions by priority. */
+export async function showMatching(visit: Visit): Promise<Response> {
   const { lang, ctx, url } = visit;
   const w = inLang(matchingWords, lang);
   const asked = stateAsked(url.searchParams.get('etat'));
@@ -172,14 +189,13 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
   const shown = queue.slice((number - 1) * pageSize, number * pageSize);
   const holders = shown.flatMap((one) => (one.heldBy === null ? [] : [one.heldBy.mandateId]));
   const who = await whoDecided(ctx, holders, visit.viewer.acting?.organisationId ?? '');
-  return matchingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
-    status: state.faults.length > 0 ? 422 : 200,
-    actions: reference !== null && <Actions visit={visit} totals={totals} />,
+    heading: { lead: w.lead, details: reference !== null && <p class="muted">{w.runHint}</p> },
+    crumbs: registerCrumbs(visit),
+    actions: [reference !== null && <Actions key="actions" visit={visit} totals={totals} />],
     body: (
       <>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
         <Progress visit={visit} progress={importProgress(ctx, matchingWork(ctx))} />
         <Done visit={visit} last={await lastMatching(ctx)} />
         {await afterAnswer(visit)}
@@ -225,26 +241,17 @@ function Actions({ visit, totals }: { visit: Visit; totals: MatchTotals }) {
   return (
     <>
       {waiting > 0 && (
-        <form method="post" action={visit.href(`${matchingPath}/suivante`)}>
-          <button class="button" type="submit">
-            {w.start(formatNumber(waiting, visit.lang))}
-          </button>
-        </form>
+        <nextForm.Form
+          visit={visit}
+          thing={{ list: 'to_review', except: '' }}
+          button={w.start(formatNumber(waiting, visit.lang))}
+        />
       )}
-      <form method="post" action={visit.href(matchingPath)}>
-        <IdempotencyKey visit={visit} />
-        <button
-          class="button"
-          data-kind={waiting > 0 ? 'secondary' : undefined}
-          type="submit"
-          aria-describedby="run-hint"
-        >
-          {w.run}
-        </button>
-      </form>
-      <p class="muted" id="run-hint">
-        {w.runHint}
-      </p>
+      <runForm.Form
+        visit={visit}
+        thing={null}
+        button={{ label: w.run, kind: waiting > 0 ? 'secondary' : undefined }}
+      />
     </>
   );
 }
@@ -253,25 +260,16 @@ function Progress({ visit, progress }: { visit: Visit; progress: ImportProgress 
   const { lang } = visit;
   const w = inLang(matchingWords, lang);
   if (progress === null) return null;
-  if (progress.phase === 'failed')
-    return (
-      <div class="notice" data-kind="error" role="status">
-        <p>{w.failed}</p>
-      </div>
-    );
+  if (progress.phase === 'failed') return <Notice kind="error" role="status" text={w.failed} />;
   const total = formatNumber(progress.total ?? 0, lang);
+  const step =
+    progress.phase === 'writing' ? w.writing(total) : w.judging(formatNumber(progress.done, lang), total);
   return (
-    <div class="notice" data-kind="info" role="status">
-      <p>
-        <span class="notice-kind">{w.working}</span>{' '}
-        {progress.phase === 'writing'
-          ? w.writing(total)
-          : w.judging(formatNumber(progress.done, lang), total)}
-      </p>
+    <Notice kind="info" role="status" text={`${w.working} ${step}`}>
       <p>
         <a href={visit.href(matchingPath)}>{w.refresh}</a>
       </p>
-    </div>
+    </Notice>
   );
 }
 
@@ -280,11 +278,7 @@ function Done({ visit, last }: { visit: Visit; last: LastMatching | null }) {
   const { lang } = visit;
   const w = inLang(matchingWords, lang);
   if (visit.url.searchParams.get('fait') === 'rien')
-    return (
-      <div class="notice" data-kind="info" role="status">
-        <p>{w.nothingToAsk}</p>
-      </div>
-    );
+    return <Notice kind="info" role="status" text={w.nothingToAsk} />;
   if (last === null) return null;
   const [asked = '', match = '', review = '', none = ''] = [
     last.asked,

@@ -4,6 +4,7 @@ import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { formatSiren } from '#sirene/public.ts';
 import type { Actor, ActorName } from '../core/actor.rules.ts';
 import { matchPermissions } from '../core/permissions.ts';
@@ -143,8 +144,7 @@ function Names({ visit, actors }: { visit: Visit; actors: readonly ActorName[] }
 function Closed({ visit, units }: { visit: Visit; units: ActorUnits }) {
   const w = inLang(unitLinkWords, visit.lang);
   return (
-    <div class="notice" data-kind="warning">
-      <p>{w.closed}</p>
+    <Notice kind="warning" text={w.closed}>
       {units.successors.length === 0 ? (
         <p>{w.noSuccessor}</p>
       ) : (
@@ -152,7 +152,7 @@ function Closed({ visit, units }: { visit: Visit; units: ActorUnits }) {
           {w.successors} <Names visit={visit} actors={units.successors} />
         </p>
       )}
-    </div>
+    </Notice>
   );
 }
 

@@ -74,11 +74,32 @@ export const unitLinkWords = {
     fr: 'Jour, mois ou année : 2024-05-12, 2024-05 ou 2024.',
     en: 'Day, month or year: 2024-05-12, 2024-05 or 2024.',
   },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   save: { fr: 'Lier cette unité', en: 'Link this unit' },
   undoWhere: { fr: 'Annuler un lien : dernières décisions', en: 'Undo a link: last decisions' },
+} as const;
 
-  ALREADY_DONE: { fr: 'C’est déjà fait.', en: 'This is done already.' },
+/** What is answered to whoever asks for the legal unit of an actor that is linked to none. */
+export const noUnitWords: Readonly<Record<Exclude<MatchState, 'linked_by_rule' | 'linked_by_team'>, Said>> = {
+  not_a_unit: {
+    fr: 'N’est pas une unité légale : cet acteur n’a pas de SIREN à lui, et c’est une réponse.',
+    en: 'Not a legal unit: this actor has no SIREN of its own, and that is an answer.',
+  },
+  none_of_these: {
+    fr: 'Aucune des unités légales proposées n’est la sienne, a répondu l’équipe.',
+    en: 'None of the legal units proposed is its own, the team answered.',
+  },
+  no_unit: {
+    fr: 'Aucune unité légale trouvée dans le répertoire importé ici.',
+    en: 'No legal unit found in the reference imported here.',
+  },
+  to_review: {
+    fr: 'Des unités légales sont proposées ; l’équipe n’a pas encore répondu.',
+    en: 'Legal units are proposed; the team has not answered yet.',
+  },
+  not_asked: { fr: 'Pas encore rapproché du répertoire.', en: 'Not matched with the reference yet.' },
+};
+
+export const unitRefusals = {
   ALREADY_LINKED: {
     fr: 'Cet acteur est déjà lié à cette unité légale.',
     en: 'This actor is linked to this legal unit already.',
@@ -110,24 +131,3 @@ export const unitLinkWords = {
   },
   DATES_REVERSED: { fr: 'Le lien finirait avant de commencer.', en: 'The link would end before it begins.' },
 } as const;
-
-/** What is answered to whoever asks for the legal unit of an actor that is linked to none. */
-export const noUnitWords: Readonly<Record<Exclude<MatchState, 'linked_by_rule' | 'linked_by_team'>, Said>> = {
-  not_a_unit: {
-    fr: 'N’est pas une unité légale : cet acteur n’a pas de SIREN à lui, et c’est une réponse.',
-    en: 'Not a legal unit: this actor has no SIREN of its own, and that is an answer.',
-  },
-  none_of_these: {
-    fr: 'Aucune des unités légales proposées n’est la sienne, a répondu l’équipe.',
-    en: 'None of the legal units proposed is its own, the team answered.',
-  },
-  no_unit: {
-    fr: 'Aucune unité légale trouvée dans le répertoire importé ici.',
-    en: 'No legal unit found in the reference imported here.',
-  },
-  to_review: {
-    fr: 'Des unités légales sont proposées ; l’équipe n’a pas encore répondu.',
-    en: 'Legal units are proposed; the team has not answered yet.',
-  },
-  not_asked: { fr: 'Pas encore rapproché du répertoire.', en: 'Not matched with the reference yet.' },
-};

@@ -110,7 +110,6 @@ export const importWords = {
     en: (number: string, day: string) =>
       `This file was imported before: import no. ${number}, ${day}. Importing it again will change only what you read otherwise.`,
   },
-  noticeTitle: { fr: 'À savoir :', en: 'Note:' },
 } as const;
 
 export const sourceFaultWords = {

@@ -1,0 +1,99 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { ok } from '#kit/base/result.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import { inAMoment } from '../core/progress.page.ts';
+import { isAcceptable, isAlert } from '../model/import-row.rules.ts';
+import { applyImport } from './apply.actions.ts';
+import { nameInRow } from './detail.component.tsx';
+import { importsPath, ownImport } from './layout.page.tsx';
+import { judgeImport } from './preview.actions.ts';
+import { type ImportNow, type ImportRow, listImportRows } from './queries.ts';
+import { remarkWords } from './rows.messages.ts';
+import { importRefusals, importStepsWords } from './steps.messages.ts';
+import { abandonImport, undoImport } from './undo.actions.ts';
+
+const alertsMax = 200;
+
+export interface Preview {
+  readonly draft: ImportNow;
+  /** The rows set aside that the team may tick to import them anyway. */
+  readonly acceptable: readonly ImportRow[];
+}
+
+export async function previewOf({ ctx }: Visit, draft: ImportNow): Promise<Preview> {
+  const alerts = await listImportRows(ctx, draft.id, ['alert'], { limit: alertsMax, offset: 0 });
+  return { draft, acceptable: alerts.filter((row) => isAcceptable(row.remarks)) };
+}
+
+function confirmQuestions({ lang }: Visit, { draft: { judged }, acceptable }: Preview): Question[] {
+  if (judged === null || acceptable.length === 0) return [];
+  const w = inLang(importStepsWords, lang);
+  const choices = acceptable.map(({ line, cells, remarks }) => ({
+    value: String(line),
+    label: w.accept(formatNumber(line, lang), nameInRow(cells, judged.columns).slice(0, 120)),
+    hint: remarks
+      .filter(isAlert)
+      .map(({ code }) => remarkWords[code][lang])
+      .join(', '),
+  }));
+  const more = judged.counts.alert - alertsMax;
+  const hint = more > 0 ? `${w.acceptHint} ${w.moreAlerts(formatNumber(more, lang))}` : w.acceptHint;
+  return [{ kind: 'ticks', name: 'accept', label: w.acceptTitle, hint, choices }];
+}
+
+/** Imports everything or nothing. If the register changed since the preview, the preview is made again. */
+export const confirmForm = declareForm({
+  load: async (visit) => previewOf(visit, await ownImport(visit)),
+  form: (visit, preview) => {
+    const { lang } = visit;
+    const w = inLang(importStepsWords, lang);
+    const { id, judged } = preview.draft;
+    const { created = 0, updated = 0 } = judged?.counts ?? {};
+    return {
+      path: `${importsPath}/${id}/application`,
+      hidden: { difference: judged?.difference ?? '' },
+      questions: [...confirmQuestions(visit, preview), { kind: 'note', name: 'hint', label: w.confirmHint }],
+      button:
+        created + updated === 0
+          ? w.confirmTicked
+          : w.confirm(created, updated, [formatNumber(created, lang), formatNumber(updated, lang)]),
+    };
+  },
+  act: async ({ ctx, viewer }, { draft: { id, judged } }, { form, once }) => {
+    const accepted = new Set(form.all('accept').map(Number).filter(Number.isSafeInteger));
+    const difference = form.text('difference');
+    const done = await inAMoment(applyImport(ctx, viewer, { id, difference, accepted, once }));
+    if (done === 'later' || done.ok) return ok(`${importsPath}/${id}`);
+    if (!done.refusals.includes('REGISTER_MOVED') || judged === null) return done;
+    await inAMoment(judgeImport(ctx, viewer, { id, ...judged }));
+    return ok(`${importsPath}/${id}?registre=change`);
+  },
+  refusals: importRefusals,
+  next: (path: string) => path,
+  back: (_, { draft }) => `${importsPath}/${draft.id}`,
+});
+
+export const undoForm = declareForm({
+  load: ownImport,
+  form: ({ lang }, { id }) => ({
+    path: `${importsPath}/${id}/annulation`,
+    button: { label: importStepsWords.undo[lang], kind: 'danger' },
+  }),
+  act: ({ ctx, viewer }, { id }, { once }) => undoImport(ctx, viewer, { id, once }),
+  refusals: importRefusals,
+  back: (_, { id }) => `${importsPath}/${id}`,
+});
+
+export const abandonForm = declareForm({
+  load: ownImport,
+  form: ({ lang }, { id }) => ({
+    path: `${importsPath}/${id}/abandon`,
+    button: { label: importStepsWords.abandon[lang], kind: 'quiet' },
+  }),
+  act: ({ ctx, viewer }, { id }) => abandonImport(ctx, viewer, id),
+  refusals: importRefusals,
+  back: () => importsPath,
+});
