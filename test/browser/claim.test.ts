@@ -165,14 +165,14 @@ test('the old address of a merged profile leads on, and a form that was open wri
   const late = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   await late.opens('/acteurs/minatec/confirmation');
   await lead.opens('/acteurs/doublons/linksium/minatec');
-  await lead.sends('Réunir en gardant « Linksium »');
+  await lead.sends('Fusionner en gardant « Linksium »');
   await late.writes('Ce que vous avez regardé', 'Le site');
   await late.presses('Tout est toujours exact');
-  await late.heading('Cette fiche a été réunie à une autre');
+  await late.heading('Cette fiche a été fusionnée avec une autre');
   assert.deepEqual(await axeViolations(late.page), []);
   await late.follows('Ouvrir : Linksium');
   await late.heading('Toujours exact ? Linksium');
-  await late.reads('l’adresse que vous avez suivie y conduit désormais');
+  await late.reads('redirigé vers la fiche fusionnée');
   await look(late.page);
   const visitor = await street.passerBy({ reducedMotion: 'reduce' });
   await visitor.opens('/acteurs/minatec/revendication');

@@ -31,8 +31,8 @@ const listOf = (name: string) => ({
 });
 const source = {
   'Titre de la liste': 'Annuaire des membres 2025 (fictif)',
-  'Qui la publie': 'Pôle d’exemple (fictif)',
-  'Adresse où elle a été publiée': 'https://exemple.invalid/annuaire',
+  Éditeur: 'Pôle d’exemple (fictif)',
+  'Adresse web': 'https://exemple.invalid/annuaire',
 };
 
 /** The page as it is, in both languages, both schemes, on a small phone and on a desk: whole, and open to everybody. */
@@ -61,12 +61,12 @@ async function imports(name: string): Promise<void> {
   const walker = await street.as(lead);
   await walker.opens('/acteurs/imports/nouveau');
   await walker.page.getByLabel('Fichier').setInputFiles(listOf(name));
-  await walker.presses('Lire ce fichier');
+  await walker.presses('Envoyer le fichier');
   for (const [label, text] of Object.entries(source)) await walker.writes(label, text);
   await walker.presses('Continuer vers les colonnes');
-  await walker.presses('Vérifier, sans rien écrire');
-  await walker.presses(/^Écrire : 2 fiches créées/);
-  await walker.reads(/^Écrit le/);
+  await walker.presses('Aperçu');
+  await walker.presses(/^Importer : 2 fiches créées/);
+  await walker.reads(/^Importé le/);
   await walker.page.close();
 }
 
@@ -78,15 +78,15 @@ test('without scripts, a double is merged, its old address leads on, and it is s
   await walker.follows('Doublons');
   await walker.follows(/^Orphelys/);
   await walker.heading('Une ou deux organisations ?');
-  await walker.presses(/^Réunir en gardant « Orphelys \(fictif\)/);
-  await walker.reads(/^Orphelys Développement \(fictif\) a été réuni à Orphelys \(fictif\) le/);
+  await walker.presses(/^Fusionner en gardant « Orphelys \(fictif\)/);
+  await walker.reads(/^Orphelys Développement \(fictif\) a été fusionné avec Orphelys \(fictif\) le/);
   await page.goto(`${app.url}/acteurs/orphelys-developpement-fictif`);
   assert.equal(new URL(page.url()).pathname, '/acteurs/orphelys-fictif');
-  await walker.reads(/l’adresse que vous avez suivie y conduit désormais/);
-  await walker.follows(/^Défaire cette réunion/);
+  await walker.reads(/redirigé vers la fiche fusionnée/);
+  await walker.follows(/^Annuler cette fusion/);
   await walker.presses('Séparer les deux fiches');
   await walker.heading('Orphelys Développement (fictif)');
-  await walker.reads(/a été séparé de Orphelys \(fictif\) le/);
+  await walker.reads(/a été séparé d’Orphelys \(fictif\) le/);
 });
 
 test('with the keyboard alone, a pair is found, said to be two, taken back, merged the other way, and undone', async () => {
@@ -102,27 +102,27 @@ test('with the keyboard alone, a pair is found, said to be two, taken back, merg
   await walker.heading('Une ou deux organisations ?');
   await look(page);
   await keys.enters('button', 'Ce sont deux organisations');
-  await walker.reads(/dites distinctes/);
+  await walker.reads(/marquées comme distinctes/);
   await look(page);
   await keys.enters('link', 'Revoir cette paire');
   await walker.reads(/que ce sont deux organisations\./);
   await look(page);
-  await keys.enters('button', 'Revenir sur cette décision');
-  await walker.reads(/de nouveau à regarder/);
+  await keys.enters('button', 'Annuler cette décision');
+  await walker.reads(/de nouveau à vérifier/);
   await walker.opens('/acteurs/zenvia-fictif');
-  await keys.enters('link', 'Réunir avec une autre fiche');
+  await keys.enters('link', 'Fusionner avec une autre fiche');
   await keys.tabTo(page.getByRole('searchbox', { name: 'Nom de l’autre fiche' }));
   await page.keyboard.type('zenvia dev');
   await page.keyboard.press('Enter');
-  await walker.heading('Trouvées');
+  await walker.heading('Résultats');
   await look(page);
   await keys.enters('link', /^Comparer avec Zenvia Développement/);
   await walker.heading('Une ou deux organisations ?');
-  await keys.enters('button', /^Réunir en gardant « Zenvia Développement/);
-  await walker.reads(/^Zenvia \(fictif\) a été réuni à Zenvia Développement/);
+  await keys.enters('button', /^Fusionner en gardant « Zenvia Développement/);
+  await walker.reads(/^Zenvia \(fictif\) a été fusionné avec Zenvia Développement/);
   await look(page);
-  await keys.enters('link', /^Défaire cette réunion/);
-  await walker.heading('Défaire une réunion');
+  await keys.enters('link', /^Annuler cette fusion/);
+  await walker.heading('Annuler une fusion');
   await look(page);
   await keys.enters('button', 'Séparer les deux fiches');
   await walker.heading('Zenvia (fictif)');

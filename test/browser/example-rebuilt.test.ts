@@ -34,24 +34,24 @@ interface Source {
 async function sends(walker: Walker, file: string, source: Source): Promise<void> {
   await walker.opens('/acteurs/imports/nouveau');
   await walker.page.getByLabel('Fichier').setInputFiles(file);
-  await walker.presses('Lire ce fichier');
+  await walker.presses('Envoyer le fichier');
   await walker.heading('Nouvel import : la source');
   await walker.writes('Titre de la liste', source.title);
-  await walker.writes('Qui la publie', source.publisher);
-  await walker.writes('Adresse où elle a été publiée', source.url);
+  await walker.writes('Éditeur', source.publisher);
+  await walker.writes('Adresse web', source.url);
   await walker.page.getByLabel('Date de la liste').fill(source.published);
   await walker.presses('Continuer vers les colonnes');
   await walker.heading('Les colonnes');
 }
 
 async function checks(walker: Walker): Promise<void> {
-  await walker.presses('Vérifier, sans rien écrire');
-  await settles(walker, 'Vérification : rien n’est encore écrit');
+  await walker.presses('Aperçu');
+  await settles(walker, 'Aperçu : rien n’est encore importé');
 }
 
 async function writes(walker: Walker): Promise<void> {
-  await walker.presses(/^Écrire : /);
-  await settles(walker, /^Écrit le/);
+  await walker.presses(/^Importer : /);
+  await settles(walker, /^Importé le/);
 }
 
 /** A busy machine takes more than the moment that a page waits: then it says how far it has come, until it is read again. */
@@ -101,7 +101,7 @@ async function importsAll(walker: Walker): Promise<string[]> {
     url: 'https://www.data.gouv.fr/datasets/laureats-i-lab-concours-national-daide-a-la-creation-dentreprises-de-technologies-innovantes-1',
     published: '2026-01-19',
   });
-  await page.getByLabel('Type des acteurs quand la liste ne le dit pas').selectOption('startup');
+  await page.getByLabel('Type d’acteur par défaut').selectOption('startup');
   await checks(walker);
   await walker.reads('Fiches créées (2)', 'Lignes mises de côté (1)');
   await writes(walker);
@@ -117,7 +117,7 @@ async function correctsOutside(walker: Walker, text: string): Promise<void> {
   await walker.opens('/acteurs/imports/nouveau');
   const buffer = Buffer.from(corrected);
   await walker.page.getByLabel('Fichier').setInputFiles({ name: 'refus.csv', mimeType: 'text/csv', buffer });
-  await walker.presses('Lire ce fichier');
+  await walker.presses('Envoyer le fichier');
   await walker.heading('Nouvel import : la source');
   await walker.page.getByLabel('Source déjà importée').selectOption({ index: 1 });
   await walker.presses('Continuer vers les colonnes');
@@ -165,16 +165,16 @@ async function matchesAndReviews(walker: Walker): Promise<void> {
   const author = { kind: 'system', id: 'command-line', mandateId: null } as const;
   await importStockText({ ...contextOf(app.parts, nobody), author }, await rawList('sirene-extract.csv'));
   await walker.opens('/acteurs/rapprochements');
-  await walker.presses('Rapprocher');
-  const working = walker.page.getByText(/Rapprochement en cours/);
+  await walker.presses('Chercher les SIREN');
+  const working = walker.page.getByText(/Recherche en cours/);
   await walker.page
-    .getByText(/^Dernier rapprochement/)
+    .getByText(/^Dernière recherche/)
     .or(working)
     .first()
     .waitFor();
   while ((await working.count()) > 0) await walker.opens('/acteurs/rapprochements');
-  await walker.reads(/liés par la règle,\s41\s; à examiner,\s6/);
-  await walker.presses('Commencer la revue (6)');
+  await walker.reads(/liés automatiquement\s:\s41\s; à examiner\s:\s6/);
+  await walker.presses('Commencer la vérification (6)');
   for (const [name, unit] of [
     ['4DViews', /^1\. 4D VIEW SOLUTIONS/],
     ['Apix Technology', /^1\. ANALYTICAL PIXELS TECHNOLOGY/],
@@ -187,7 +187,7 @@ async function matchesAndReviews(walker: Walker): Promise<void> {
     await walker.heading(`Quelle unité légale est ${name} ?`);
     await walker.presses(/^Aucun/);
   }
-  await walker.reads(/aucun des candidats/, 'Personne ici');
+  await walker.reads(/aucun des candidats/, 'Aucun acteur');
 }
 
 /** Three bodies that two lists name otherwise, each pair proposed with its reasons. */
@@ -200,8 +200,8 @@ async function mergesDoubles(walker: Walker): Promise<void> {
     await walker.opens('/acteurs/doublons');
     await walker.follows(pair);
     await walker.heading('Une ou deux organisations ?');
-    await walker.presses(`Réunir en gardant « ${kept} »`);
-    await walker.reads(/a été réuni à/);
+    await walker.presses(`Fusionner en gardant « ${kept} »`);
+    await walker.reads(/a été fusionné avec/);
   }
 }
 
@@ -210,14 +210,14 @@ async function correctsYear(walker: Walker): Promise<void> {
   await walker.opens('/acteurs/imports/nouveau');
   const buffer = Buffer.from('Adhérent;Date de création\r\nXenocs;2000\r\n');
   await walker.page.getByLabel('Fichier').setInputFiles({ name: 'xenocs.csv', mimeType: 'text/csv', buffer });
-  await walker.presses('Lire ce fichier');
+  await walker.presses('Envoyer le fichier');
   await walker.heading('Nouvel import : la source');
   await walker.writes(
     'Titre de la liste',
     'Annuaire des adhérents du pôle Minalogic (copie de février 2025)',
   );
-  await walker.writes('Qui la publie', 'Minalogic');
-  await walker.writes('Adresse où elle a été publiée', 'https://www.minalogic.com/annuaire/');
+  await walker.writes('Éditeur', 'Minalogic');
+  await walker.writes('Adresse web', 'https://www.minalogic.com/annuaire/');
   await walker.page.getByLabel('Date de la liste').fill('2025-02');
   await walker.presses('Continuer vers les colonnes');
   await checks(walker);
@@ -236,9 +236,9 @@ async function addsMistypedLink(walker: Walker): Promise<void> {
   await walker.writes('Autre acteur', 'Digital Grenoble');
   await walker.page.getByLabel('Depuis').fill('10/12/2014');
   await walker.writes('Titre de la source', 'French Tech : Digital Grenoble se dote d’une gouvernance');
-  await walker.writes('Qui la publie', 'La Tribune');
+  await walker.writes('Éditeur', 'La Tribune');
   await walker.writes(
-    'Adresse où elle a été publiée',
+    'Adresse web',
     'https://region-aura.latribune.fr/territoire/attractivite/2014-12-11/grenoble-digital-grenoble-se-dote-d-une-gouvernance.html',
   );
   await walker.page.getByLabel('Date de la source').fill('2014-12-11');

@@ -34,8 +34,8 @@ const listOf = (name: string) => ({
 });
 const source = {
   'Titre de la liste': 'Annuaire des membres 2025 (fictif)',
-  'Qui la publie': 'Pôle d’exemple (fictif)',
-  'Adresse où elle a été publiée (facultatif)': 'https://exemple.invalid/annuaire',
+  Éditeur: 'Pôle d’exemple (fictif)',
+  'Adresse web (facultatif)': 'https://exemple.invalid/annuaire',
 };
 
 /** The page as it is, in both languages, at the width of a small phone and of a desk: whole, and open to everybody. */
@@ -64,20 +64,20 @@ test('without scripts, a list is sent, checked, written, and undone', async () =
   await walker.reads('Aucune liste importée');
   await walker.follows('Nouvel import');
   await page.getByLabel('Fichier').setInputFiles(listOf('Corolle'));
-  await walker.presses('Lire ce fichier');
+  await walker.presses('Envoyer le fichier');
   await walker.reads(/membres\.csv.+est lisible/, /WINDOWS-1252/);
   for (const [label, text] of Object.entries(source)) await walker.writes(label, text);
   await walker.presses('Continuer vers les colonnes');
   await walker.heading('Les colonnes');
-  await walker.presses('Vérifier, sans rien écrire');
-  await walker.reads('Vérification : rien n’est encore écrit', 'Fiches créées (1)');
+  await walker.presses('Aperçu');
+  await walker.reads('Aperçu : rien n’est encore importé', 'Fiches créées (1)');
   await walker.follows('Lignes refusées (1)');
   await walker.reads('pas de nom');
   const refused = await walker.fetches(/^Télécharger les lignes refusées/);
   assert.match(refused.text, /Ligne,Motif/);
   await walker.ticks(/^Ligne 6/);
-  await walker.presses('Écrire : 1 fiche créée, 1 complétée');
-  await walker.reads(/^Écrit le/, 'Fiches créées (2)');
+  await walker.presses('Importer : 1 fiche créée, 1 complétée');
+  await walker.reads(/^Importé le/, 'Fiches créées (2)');
   const address = page.url();
   await walker.opens('/acteurs/corolle-fictif');
   await walker.heading('Corolle (fictif)');
@@ -103,7 +103,7 @@ test('with the keyboard alone, a list is sent, its columns chosen, and written; 
   const chooser = page.waitForEvent('filechooser');
   await page.keyboard.press('Enter');
   await (await chooser).setFiles(listOf('Dahlia'));
-  await keys.enters('button', 'Lire ce fichier');
+  await keys.enters('button', 'Envoyer le fichier');
   await walker.heading('Nouvel import : la source');
   for (const [label, text] of Object.entries(source)) await keys.types(label, text);
   await keys.enters('button', 'Continuer vers les colonnes');
@@ -113,12 +113,12 @@ test('with the keyboard alone, a list is sent, its columns chosen, and written; 
   assert.equal(await page.getByLabel('Contenu de F Site').inputValue(), '');
   await page.keyboard.type('Site');
   await look(page);
-  await keys.enters('button', 'Vérifier, sans rien écrire');
-  await walker.reads('Vérification : rien n’est encore écrit');
+  await keys.enters('button', 'Aperçu');
+  await walker.reads('Aperçu : rien n’est encore importé');
   await look(page);
   await keys.ticks('checkbox', /Ligne 6/);
-  await keys.enters('button', 'Écrire : 1 fiche créée, 1 complétée');
-  await walker.reads(/^Écrit le/);
+  await keys.enters('button', 'Importer : 1 fiche créée, 1 complétée');
+  await walker.reads(/^Importé le/);
   await look(page);
   await keys.enters('link', 'Fiches complétées (1)');
   await keys.enters('link', 'Minalogic');

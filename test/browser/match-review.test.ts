@@ -82,15 +82,15 @@ test('by single keys: choose, accept, refuse, put off; never while typing, and n
   const keys = keyboardOf(page);
   const title = (name: string) => walker.heading(`Quelle unité légale est ${name} ?`);
   await walker.opens(queue);
-  await keys.enters('button', 'Rapprocher');
+  await keys.enters('button', 'Chercher les SIREN');
   await page
-    .getByText(/Dernier rapprochement|Rapprochement en cours/)
+    .getByText(/Dernière recherche|Recherche en cours/)
     .first()
     .waitFor();
   // A busy machine takes longer than a page waits: it then says how far it has come.
-  while ((await page.getByText(/Rapprochement en cours/).count()) > 0) await walker.opens(queue);
+  while ((await page.getByText(/Recherche en cours/).count()) > 0) await walker.opens(queue);
   await look(page, queue);
-  await keys.enters('button', 'Commencer la revue (3)');
+  await keys.enters('button', 'Commencer la vérification (3)');
   await title('Soitec');
   await look(page, `${queue}/soitec`);
   await walker.reads('Au clavier', /choisir le candidat/);
@@ -125,8 +125,8 @@ test('by single keys: choose, accept, refuse, put off; never while typing, and n
   await title('Kalray');
   await walker.reads(/aucun des candidats/);
   await page.keyboard.press('n');
-  await walker.heading('Rapprochements');
-  await walker.reads(/n’est pas une unité légale/, 'Personne ici');
+  await walker.heading('Recherche des SIREN');
+  await walker.reads(/n’est pas une unité légale/, 'Aucun acteur');
   await keys.enters('button', /^Annuler/);
   await walker.heading('Dernières décisions');
   await walker.reads(/la question est de nouveau ouverte/);
@@ -146,7 +146,7 @@ test('without scripts, the same by plain forms, and no legend of keys that would
   await walker.opens(`${queue}/kalray`);
   assert.equal(await page.getByText('Au clavier').isVisible(), false);
   await walker.presses('Accepter le candidat choisi');
-  await walker.reads('Choisissez un candidat, ou écrivez un SIREN.');
+  await walker.reads('Choisissez un candidat ou saisissez un SIREN.');
   await page.getByLabel(/^2\. KALRAY/).check();
   await walker.presses('Accepter le candidat choisi');
   await walker.reads(/lié au SIREN 500.000.088/);

@@ -73,7 +73,7 @@ async function killWhileImporting(start: () => Promise<RunningApp>): Promise<voi
 async function written(lead: Visitor, path: string): Promise<SeenPage> {
   for (let asked = 0; asked < 120; asked += 1) {
     const page = await lead.get(path);
-    if (/Écrit le/.test(page.text)) return page;
+    if (/Importé le/.test(page.text)) return page;
     assert.match(page.text, /En cours/, 'neither written nor being written');
     assert.equal(page.root.querySelector('form[action$="/application"]'), null, 'nothing to press meanwhile');
     await new Promise((resolve) => setTimeout(resolve, 500));

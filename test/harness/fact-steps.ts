@@ -25,7 +25,7 @@ export async function sendFacts(lead: Visitor, text: string, fields: Fields = {}
 }
 
 export async function importFacts(lead: Visitor, text: string, fields: Fields = {}): Promise<SeenPage> {
-  const stored = await lead.submit(await sendFacts(lead, text, fields), 'Enregistrer ces faits');
+  const stored = await lead.submit(await sendFacts(lead, text, fields), 'Importer ces données');
   assert.match(stored.text, /Import enregistré/);
   return stored;
 }

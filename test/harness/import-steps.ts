@@ -40,7 +40,7 @@ export async function checkColumns(
   columns: SeenPage,
   fields: Readonly<Record<string, string>> = {},
 ): Promise<SeenPage> {
-  const form = columns.form('Vérifier, sans rien écrire');
+  const form = columns.form('Aperçu');
   return settled(visitor, await visitor.post(form.action, { ...form.fields, ...fields }));
 }
 

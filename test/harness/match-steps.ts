@@ -115,9 +115,9 @@ export async function readReference(
   await importStockText(world.ctx, texts.establishments, options);
 }
 
-/** Presses « Rapprocher », and waits for the end: a page drawn at the very end may hold some of what was before. */
+/** Presses « Chercher les SIREN », and waits for the end: a page drawn at the very end may hold some of what was before. */
 export async function runMatching(team: Visitor): Promise<SeenPage> {
-  const pressed = await team.submit(await team.get('/acteurs/rapprochements'), 'Rapprocher');
+  const pressed = await team.submit(await team.get('/acteurs/rapprochements'), 'Chercher les SIREN');
   const end = await settled(team, pressed);
   return end === pressed ? pressed : team.get(end.path);
 }
@@ -143,7 +143,7 @@ export async function bringIn(team: Visitor, list: string): Promise<SeenPage> {
 
 async function settled(team: Visitor, page: SeenPage): Promise<SeenPage> {
   let now = page;
-  while (/En cours|Rapprochement en cours/.test(now.text)) {
+  while (/En cours|Recherche en cours/.test(now.text)) {
     await pause(100);
     now = await team.get(now.path);
   }

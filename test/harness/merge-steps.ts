@@ -7,7 +7,7 @@ export async function mergeProfiles(
   keptName: string,
 ): Promise<SeenPage> {
   const page = await visitor.get(`/acteurs/doublons/${slugs.join('/')}`);
-  return visitor.submit(page, `Réunir en gardant « ${keptName} »`);
+  return visitor.submit(page, `Fusionner en gardant « ${keptName} »`);
 }
 
 /** Undoes the merge of this profile, which was merged into another. */

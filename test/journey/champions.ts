@@ -14,7 +14,7 @@ const csv = (name: string, rows: readonly string[]): Upload => ({
 export async function publishCohort(journey: Cast): Promise<void> {
   const anna = await journey.user('Anna');
   await anna.follow('Mon espace', 'Importer un tableur');
-  await anna.submit('Lire ce fichier', {
+  await anna.submit('Envoyer le fichier', {
     Fichier: csv('adherents.csv', [
       'Nom;Type;Commune',
       'Aberia (fictive);Start-up;Brest',
@@ -24,16 +24,16 @@ export async function publishCohort(journey: Cast): Promise<void> {
   });
   await anna.submit('Continuer vers les colonnes', {
     'Titre de la liste': 'Adhérents fictifs',
-    'Qui la publie': 'Armor Numérique',
+    Éditeur: 'Armor Numérique',
     Licence: 'Licence Ouverte 2.0',
   });
-  await anna.submit('Vérifier, sans rien écrire');
+  await anna.submit('Aperçu');
   await untilDone(anna);
-  await anna.submit('Écrire');
+  await anna.submit('Importer');
   await untilDone(anna);
 
   await anna.goTo('Annuaire', 'Levées et comptes');
-  await anna.follow('Importer des faits');
+  await anna.follow('Importer des levées de fonds et chiffres');
   await anna.submit('Voir l’aperçu', {
     Fichier: csv('levees.csv', [
       'Entreprise;Date;Montant levé',
@@ -45,7 +45,7 @@ export async function publishCohort(journey: Cast): Promise<void> {
     'Qui la publie': 'Armor Numérique',
   });
   anna.sees('6 000 000 €');
-  await anna.submit('Enregistrer ces faits');
+  await anna.submit('Importer ces données');
 
   await anna.goTo('Champions', 'Sélection des champions');
   await anna.follow('Écrire des règles');

@@ -22,22 +22,22 @@ export async function importActors(journey: Journey): Promise<void> {
   const bytes = isReal ? readFileSync(laureates) : Buffer.from(fixture);
   const anna = await journey.user('Anna');
   await anna.follow('Mon espace', 'Importer un tableur');
-  await anna.submit('Lire ce fichier', { Fichier: { name: 'laureats.csv', type: 'text/csv', bytes } });
+  await anna.submit('Envoyer le fichier', { Fichier: { name: 'laureats.csv', type: 'text/csv', bytes } });
   await anna.submit('Continuer vers les colonnes', {
     'Titre de la liste': isReal ? 'Lauréats du concours i-LAB' : 'Lauréats fictifs',
-    'Qui la publie': isReal ? 'Ministère de l’Enseignement supérieur et de la Recherche' : 'Armor Numérique',
+    Éditeur: isReal ? 'Ministère de l’Enseignement supérieur et de la Recherche' : 'Armor Numérique',
     Licence: 'Licence Ouverte 2.0',
   });
-  await anna.submit('Vérifier, sans rien écrire', {
+  await anna.submit('Aperçu', {
     [`Contenu de ${isReal ? 'B' : 'A'} Moto`]: 'Résumé en français',
     // This free text may name researchers: it must not be published.
     [`Contenu de ${isReal ? 'C' : 'B'} Résumé`]: 'non importée',
-    'Type des acteurs': /^Start/,
+    'Type d’acteur par défaut': /^Start/,
     'Colonne à filtrer': 'Région',
     'Valeurs à garder': 'Bretagne',
   });
   await untilDone(anna);
-  await anna.submit('Écrire');
+  await anna.submit('Importer');
   await untilDone(anna);
   await anna.follow('Voir les acteurs');
 

@@ -252,5 +252,8 @@ story('a replacement keeps the units that actors are linked to', async (world) =
   assert.deepEqual(await findUnit(world.ctx, sirenOf.minalogic), before);
   // Its open question names two units that are gone.
   assert.equal((await lead.get(questionOf('soitec'))).status, 200);
-  assert.match((await runMatching(lead)).text, /159 acteurs ; 3 liés à 3 unités légales différentes/);
+  assert.match(
+    (await runMatching(lead)).text,
+    /Acteurs : 159\. Acteurs liés : 3\. Unités légales différentes : 3/,
+  );
 });

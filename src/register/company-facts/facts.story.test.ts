@@ -51,7 +51,7 @@ onPeople('the team enters a round, corrects it, makes it confidential and withdr
   const [form, rival] = [await lead.get(href(added, 'remplace=')), await lead.get(href(added, 'remplace='))];
   const corrected = await lead.submit(form, 'Enregistrer', { Montant: '3 M€', Confidentiel: 'yes' });
   assert.match(corrected.text, /3 000 000 € Confidentiel/);
-  assert.match((await lead.submit(rival, 'Enregistrer')).text, /corrigé ou retiré entre-temps/);
+  assert.match((await lead.submit(rival, 'Enregistrer')).text, /corrigée ou retirée entre-temps/);
   for (const slug of ['alpha', 'fonds-un'])
     assert.doesNotMatch(await publicText(world, slug), /000 €|rachetées/);
   const [alpha] = await companiesWithConfidentialFacts(world.ctx);
@@ -65,7 +65,7 @@ onPeople('the team enters a round, corrects it, makes it confidential and withdr
   assert.equal((await other.get('/acteurs/alpha/faits/gestion')).status, 404);
   assert.doesNotMatch((await other.get(overview)).text, /Alpha/);
   assert.equal((await lead.post(action.replace('alpha', 'gouttelette'), {})).status, 404);
-  assert.match((await lead.post(action, {})).text, /Aucun fait n’est enregistré/);
+  assert.match((await lead.post(action, {})).text, /Aucune donnée n’est enregistrée/);
 });
 
 onPeople(
@@ -86,11 +86,11 @@ Inconnue;2023;1;;;
     const preview = await sendFacts(lead, file);
     assert.match(preview.text, /Nouveau 5 Erreurs 1 Colonnes non lues Couleur.*6 Inconnue Aucune fiche/);
     assert.match(preview.text, /2 Alpha Levée de fonds \(Série B\) 14 mars 2023 60 000 000 €/);
-    assert.match(await publicText(world), /Aucun fait/);
-    const stored = await lead.submit(preview, 'Enregistrer ces faits');
-    await lead.submit(preview, 'Enregistrer ces faits');
-    assert.match((await lead.get(stored.path)).text, /toujours en vigueur : 5\./);
-    assert.match((await sendFacts(lead, file)).text, /aucun fait nouveau/);
+    assert.match(await publicText(world), /Aucune donnée/);
+    const stored = await lead.submit(preview, 'Importer ces données');
+    await lead.submit(preview, 'Importer ces données');
+    assert.match((await lead.get(stored.path)).text, /non retirées depuis : 5\./);
+    assert.match((await sendFacts(lead, file)).text, /aucune donnée nouvelle/);
     assert.match(
       await publicText(world),
       /Fonds levés au moins 60 000 000 € \(1 sans montant communiqué\) Subventions 1 000 000 € Effectif 40 Ancien \(2023\)/,
@@ -99,10 +99,7 @@ Inconnue;2023;1;;;
 
     await mergeProfiles(lead, ['alpha', 'gouttelette'], 'Alpha');
     assert.match((await lead.get(overview)).text, /Doublons à vérifier.*2023 60 000 000 € 1 000 000 €/);
-    assert.match(
-      await publicText(world),
-      /rapportés plusieurs fois.*au moins 60 000 000 €.*Doublon, non compté/,
-    );
+    assert.match(await publicText(world), /sont en double.*au moins 60 000 000 €.*Doublon, non compté/);
     const rows = parse((await world.visitor().get(`${overview}.csv`)).body, { bom: true }) as string[][];
     const schema = JSON.parse((await world.visitor().get(`${overview}.schema.json`)).body);
     assert.deepEqual([rows.length, tableFaults(schema, rows)], [6, []]);
@@ -111,7 +108,7 @@ Inconnue;2023;1;;;
 
     await importFacts(lead, 'Nom;Effectif 2023\nAlpha;40\n', { confidential: 'yes' });
     assert.match((await lead.submit(stored, 'Annuler cet import')).text, /Import annulé/);
-    assert.match(await publicText(world), /Aucun fait/);
+    assert.match(await publicText(world), /Aucune donnée/);
     assert.match((await lead.get('/acteurs/alpha/faits/gestion')).text, /Effectif 40 Ancien Confidentiel/);
   },
 );
@@ -132,7 +129,7 @@ onPeople('a company proposes and disputes facts; the dispute shows until the tea
   const waiting = await publicText(world);
   assert.match(waiting, /1 500 Contesté par l’entreprise/);
   assert.doesNotMatch(waiting, /quinze|4 000 000/);
-  assert.match((await lead.get('/mon-espace')).text, /faits proposés ou contestés \(2\)/);
+  assert.match((await lead.get('/mon-espace')).text, /données proposées ou contestées \(2\)/);
 
   world.at('2026-12-01T09:00:00Z');
   await eraseClaimContacts(world.ctx);

@@ -3,48 +3,48 @@ import type { Outcome, RowFaultCode } from './import-plan.rules.ts';
 import { factFaultWords } from './messages.ts';
 
 export const factImportWords = {
-  title: { fr: 'Importer des faits', en: 'Import facts' },
+  title: { fr: 'Importer des levées de fonds et chiffres', en: 'Import funding and figures' },
   lead: {
     fr: 'Un tableur de levées de fonds, de comptes ou de bureaux, pour des entreprises déjà au registre. Un aperçu précède tout enregistrement.',
-    en: 'A spreadsheet of rounds, accounts or offices, for companies already in the register. You see a preview before anything is stored.',
+    en: 'A spreadsheet of funding rounds, accounts or offices, for companies already in the register. You see a preview before anything is saved.',
   },
   layouts: {
-    fr: 'Écrivez un fait par ligne, comme dans le modèle, ou une entreprise par ligne avec des colonnes comme « CA 2024 (k€) » et « Effectif 2024 ».',
-    en: 'Write one fact a row, as in the template, or one company a row with columns such as “Turnover 2024 (k€)” and “Headcount 2024”.',
+    fr: 'Mettez une donnée par ligne, comme dans le modèle, ou une entreprise par ligne avec des colonnes comme « CA 2024 (k€) » et « Effectif 2024 ».',
+    en: 'Use one row per entry, as in the template, or one row per company with columns such as “Turnover 2024 (k€)” and “Headcount 2024”.',
   },
   template: { fr: 'Télécharger le modèle (CSV)', en: 'Download the template (CSV)' },
   file: { fr: 'Fichier', en: 'File' },
   fileHint: { fr: 'CSV, XLSX ou ODS, 50 000 lignes au plus.', en: 'CSV, XLSX or ODS, up to 50,000 rows.' },
   allConfidential: {
-    fr: 'Tous les faits de ce fichier sont confidentiels',
-    en: 'All the facts in this file are confidential',
+    fr: 'Toutes les données de ce fichier sont confidentielles',
+    en: 'All the data in this file is confidential',
   },
   preview: { fr: 'Voir l’aperçu', en: 'Show the preview' },
-  previewTitle: { fr: 'Aperçu de l’import', en: 'Preview of the import' },
+  previewTitle: { fr: 'Aperçu de l’import', en: 'Import preview' },
   previewLead: {
-    fr: 'Les valeurs sont affichées comme elles seront enregistrées. Rien ne l’est encore.',
-    en: 'Values are shown as they will be stored. Nothing is stored yet.',
+    fr: 'Voici les valeurs qui seront importées. Rien n’est encore enregistré.',
+    en: 'These are the values that will be imported. Nothing has been saved yet.',
   },
-  applied: { fr: 'Import enregistré', en: 'Import stored' },
+  applied: { fr: 'Import enregistré', en: 'Import saved' },
   appliedLead: {
-    fr: (n: number) => `Faits ajoutés par cet import et toujours en vigueur : ${n}.`,
-    en: (n: number) => `Facts added by this import and still in force: ${n}.`,
+    fr: (n: number) => `Données ajoutées par cet import et non retirées depuis : ${n}.`,
+    en: (n: number) => `Entries added by this import and not withdrawn since: ${n}.`,
   },
   undone: { fr: 'Import annulé', en: 'Import undone' },
   undoneLead: {
-    fr: 'Les faits de cet import ont été retirés.',
-    en: 'The facts of this import were withdrawn.',
+    fr: 'Les données de cet import ont été retirées.',
+    en: 'The entries from this import were withdrawn.',
   },
   draft: { fr: 'À confirmer', en: 'To confirm' },
-  apply: { fr: 'Enregistrer ces faits', en: 'Store these facts' },
+  apply: { fr: 'Importer ces données', en: 'Import these entries' },
   undo: { fr: 'Annuler cet import', en: 'Undo this import' },
-  nothing: { fr: 'Ce fichier n’apporte aucun fait nouveau.', en: 'This file brings no new fact.' },
+  nothing: { fr: 'Ce fichier ne contient aucune donnée nouvelle.', en: 'This file contains nothing new.' },
   imports: { fr: 'Imports précédents', en: 'Earlier imports' },
-  facts: { fr: 'Faits lus', en: 'Facts read' },
+  facts: { fr: 'Données lues', en: 'Entries read' },
   faults: { fr: 'Erreurs', en: 'Errors' },
   faultsNote: {
-    fr: 'Ces faits sont laissés de côté. Corrigez le fichier et importez-le à nouveau : ce qui est déjà enregistré sera ignoré.',
-    en: 'These facts are left out. Correct the file and import it again: what is already stored will be skipped.',
+    fr: 'Ces données ne seront pas importées. Corrigez le fichier et importez-le à nouveau : ce qui est déjà enregistré sera ignoré.',
+    en: 'These entries will not be imported. Correct the file and import it again: anything already saved will be skipped.',
   },
   line: { fr: 'Ligne', en: 'Line' },
   cell: { fr: 'Cellule', en: 'Cell' },
@@ -58,7 +58,7 @@ export const factImportWords = {
 export const outcomeWords: Readonly<Record<Outcome, Said>> = {
   new: { fr: 'Nouveau', en: 'New' },
   repeat: { fr: 'Doublon, compté une fois', en: 'Duplicate, counted once' },
-  known: { fr: 'Déjà enregistré', en: 'Already stored' },
+  known: { fr: 'Déjà enregistré', en: 'Already saved' },
   hidden: { fr: 'Devient confidentiel', en: 'Becomes confidential' },
 };
 
@@ -74,7 +74,7 @@ export const fileFaultWords = {
     en: 'A column such as “Fact”, “Amount” or “Turnover 2024” is missing. Headings read: {text}.',
   },
   COLUMN_TWICE: {
-    fr: 'Deux colonnes disent la même chose : {text}. Renommez ou supprimez l’une d’elles.',
+    fr: 'Deux colonnes ont le même contenu : {text}. Renommez ou supprimez l’une d’elles.',
     en: 'Two columns mean the same thing: {text}. Rename or delete one of them.',
   },
   UNIT_UNKNOWN: {
@@ -90,27 +90,27 @@ export const fileFaultWords = {
 export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
   ...factFaultWords,
   COMPANY_MISSING: {
-    fr: 'Donnez le nom de l’entreprise ou un SIREN valide.',
-    en: 'Give the company’s name or a valid SIREN.',
+    fr: 'Saisissez le nom de l’entreprise ou un SIREN valide.',
+    en: 'Enter the company’s name or a valid SIREN.',
   },
   COMPANY_UNKNOWN: {
     fr: 'Aucune fiche ne porte ce nom ou ce SIREN. Ajoutez d’abord l’entreprise au registre.',
     en: 'No profile has this name or SIREN. Add the company to the register first.',
   },
   COMPANY_AMBIGUOUS: {
-    fr: 'Plusieurs fiches conviennent. Donnez le SIREN, ou la fin de l’adresse de la fiche dans une colonne « Identifiant ».',
-    en: 'Several profiles fit. Give the SIREN, or the end of the profile’s address in a “Slug” column.',
+    fr: 'Plusieurs fiches correspondent. Indiquez le SIREN, ou la fin de l’adresse de la fiche dans une colonne « Identifiant ».',
+    en: 'Several profiles match. Enter the SIREN, or the end of the profile’s address in a “Slug” column.',
   },
   SIREN_DIFFERS: {
     fr: 'La fiche de ce nom a un autre SIREN.',
-    en: 'The profile of this name has another SIREN.',
+    en: 'The profile with this name has a different SIREN.',
   },
   TYPE_UNKNOWN: {
-    fr: 'Indiquez le type de fait comme dans le modèle : levée de fonds, subvention, chiffre d’affaires, effectif…',
-    en: 'Give the type of fact as in the template: funding round, grant, turnover, headcount…',
+    fr: 'Indiquez le type de donnée comme dans le modèle : levée de fonds, subvention, chiffre d’affaires, effectif…',
+    en: 'Enter the type as in the template: funding round, grant, turnover, headcount…',
   },
   SOURCE_UNREAD: {
-    fr: 'La source de la ligne ne se lit pas : vérifiez son adresse (https://…), sa date et sa marque (S, P, I ou ?).',
+    fr: 'La source de la ligne est illisible : vérifiez son adresse (https://…), sa date et sa marque (S, P, I ou ?).',
     en: 'The row’s source cannot be read: check its address (https://…), its date and its mark (S, P, I or ?).',
   },
 };

@@ -1,3 +1,4 @@
+import { que } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { FactType } from './fact.rules.ts';
 import type { FactFaultCode } from './read-fact.rules.ts';
@@ -5,15 +6,15 @@ import type { FactFaultCode } from './read-fact.rules.ts';
 export const factWords = {
   title: { fr: 'Financement et croissance', en: 'Funding and growth' },
   lead: {
-    fr: 'Levées de fonds, comptes et bureaux à l’étranger, chacun avec sa date et sa source. Ce qui manque est inconnu, pas nul.',
-    en: 'Rounds, accounts and offices abroad, each with its date and source. What is missing is unknown, not zero.',
+    fr: 'Levées de fonds, comptes et bureaux à l’étranger, avec leur date et leur source. Ces données peuvent être incomplètes.',
+    en: 'Funding rounds, accounts and offices abroad, with their dates and sources. This data may be incomplete.',
   },
-  none: { fr: 'Aucun fait n’est enregistré.', en: 'No fact is recorded.' },
+  none: { fr: 'Aucune donnée n’est enregistrée.', en: 'No data has been recorded.' },
   unknown: { fr: 'non connu', en: 'not known' },
   deals: { fr: 'Financements et sorties', en: 'Funding and exits' },
   accounts: { fr: 'Comptes par année', en: 'Accounts by year' },
   standing: { fr: 'Situation et bureaux', en: 'Status and offices' },
-  fact: { fr: 'Fait', en: 'Fact' },
+  fact: { fr: 'Donnée', en: 'Entry' },
   date: { fr: 'Date', en: 'Date' },
   value: { fr: 'Valeur', en: 'Value' },
   source: { fr: 'Source', en: 'Source' },
@@ -34,78 +35,79 @@ export const factWords = {
     en: (from: string, until: string) => `from ${from} to ${until}`,
   },
   readOn: { fr: (day: string) => `lu le ${day}`, en: (day: string) => `read on ${day}` },
-  stale: { fr: 'Ancien', en: 'Stale' },
+  stale: { fr: 'Ancien', en: 'Outdated' },
   disputed: { fr: 'Contesté par l’entreprise', en: 'Disputed by the company' },
   confidential: { fr: 'Confidentiel', en: 'Confidential' },
   repeated: { fr: 'Doublon, non compté', en: 'Duplicate, not counted' },
   repeatedAlert: {
-    fr: 'Certains faits sont rapportés plusieurs fois. Chacun ne compte qu’une fois dans les totaux.',
-    en: 'Some facts are reported more than once. Each counts once in the totals.',
+    fr: 'Certaines données sont en double. Chacune ne compte qu’une fois dans les totaux.',
+    en: 'Some entries are reported more than once. Each counts once in the totals.',
   },
   staleRule: {
     fr: (months: number) =>
       `Une valeur de plus de ${months} mois, sans valeur plus récente, est marquée « Ancien ».`,
-    en: (months: number) => `A value over ${months} months old, with no later one, is marked “Stale”.`,
+    en: (months: number) => `A value over ${months} months old, with no later one, is marked “Outdated”.`,
   },
   details: { fr: 'Détail et sources', en: 'Details and sources' },
-  manage: { fr: 'Gérer les faits', en: 'Manage facts' },
+  manage: { fr: 'Gérer les levées de fonds et chiffres', en: 'Manage funding and figures' },
   manageLead: {
-    fr: 'Cette page est réservée à l’équipe : elle montre aussi les faits confidentiels.',
-    en: 'This page is for the team only: it also shows confidential facts.',
+    fr: 'Cette page est réservée à l’équipe : elle montre aussi les données confidentielles.',
+    en: 'This page is for the team only: it also shows confidential entries.',
   },
   publicPage: { fr: 'Voir la page publique', en: 'See the public page' },
-  add: { fr: 'Ajouter un fait', en: 'Add a fact' },
+  add: { fr: 'Ajouter une donnée', en: 'Add an entry' },
   correct: { fr: 'Corriger', en: 'Correct' },
-  correctTitle: { fr: 'Corriger un fait', en: 'Correct a fact' },
+  correctTitle: { fr: 'Corriger une donnée', en: 'Correct an entry' },
   withdraw: { fr: 'Retirer', en: 'Withdraw' },
   inFigures: { fr: 'Modifier dans les chiffres', en: 'Edit in the figures' },
   claim: {
-    fr: 'C’est votre entreprise ? Proposez ou contestez un fait',
-    en: 'Is this your company? Propose or dispute a fact',
+    fr: 'C’est votre entreprise ? Proposez ou contestez une donnée',
+    en: 'Is this your company? Suggest or dispute an entry',
   },
-  download: { fr: 'Télécharger les faits publics (CSV)', en: 'Download the public facts (CSV)' },
+  download: { fr: 'Télécharger les données publiques (CSV)', en: 'Download the public data (CSV)' },
 } as const;
 
 export const overviewWords = {
-  title: { fr: 'Faits des entreprises', en: 'Company facts' },
+  title: { fr: 'Levées de fonds et chiffres', en: 'Funding and figures' },
   lead: {
-    fr: 'Levées de fonds, comptes et bureaux des entreprises du registre. Cette page est réservée à l’équipe et compte aussi les faits confidentiels.',
-    en: 'Rounds, accounts and offices of the register’s companies. This page is for the team only, and also counts confidential facts.',
+    fr: 'Levées de fonds, comptes et bureaux des entreprises du registre. Cette page est réservée à l’équipe et inclut les données confidentielles.',
+    en: 'Funding rounds, accounts and offices of the companies in the register. This page is for the team only, and includes confidential entries.',
   },
   requests: { fr: 'Demandes des entreprises', en: 'Requests from companies' },
-  task: { fr: 'Répondre aux faits proposés ou contestés', en: 'Answer proposed or disputed facts' },
+  task: { fr: 'Répondre aux données proposées ou contestées', en: 'Answer suggested or disputed entries' },
   duplicates: { fr: 'Doublons à vérifier', en: 'Duplicates to check' },
   duplicatesNote: {
-    fr: 'Un fait rapporté deux fois compte une fois. Retirez la ligne fausse, ou corrigez-la pour la déclarer distincte.',
-    en: 'A fact reported twice counts once. Withdraw the wrong line, or correct it to declare it separate.',
+    fr: 'Une donnée en double ne compte qu’une fois. Retirez la ligne fausse, ou corrigez-la pour la déclarer distincte.',
+    en: 'A duplicate entry counts once. Withdraw the wrong one, or correct it to mark it as separate.',
   },
   sameSiren: {
     fr: (names: string) =>
-      `Même SIREN que ${names} : leurs faits s’additionnent tant que les fiches ne sont pas réunies.`,
-    en: (names: string) => `Same SIREN as ${names}: their facts add up until the profiles are merged.`,
+      `Même SIREN ${que(names)} : leurs données s’additionnent tant que les fiches ne sont pas fusionnées.`,
+    en: (names: string) =>
+      `Same SIREN as ${names}: their figures are added together until the profiles are merged.`,
   },
   totals: { fr: 'Totaux par année', en: 'Totals by year' },
   totalsNote: {
     fr: 'Opérations enregistrées à ce jour pour les acteurs du registre. Aucune devise n’est convertie.',
-    en: 'Deals recorded so far for the register’s actors. No currency is converted.',
+    en: 'Deals recorded so far for the organisations in the register. Currencies are not converted.',
   },
   year: { fr: 'Année', en: 'Year' },
   companies: { fr: 'Entreprises', en: 'Companies' },
   noCompany: {
     fr: 'Le registre ne compte aucune entreprise : importez-les d’abord.',
-    en: 'The register has no company: import them first.',
+    en: 'The register has no companies. Import them first.',
   },
-  importActors: { fr: 'Importer des acteurs', en: 'Import actors' },
+  importActors: { fr: 'Importer des acteurs', en: 'Import organisations' },
 } as const;
 
 export const factFormWords = {
-  otherType: { fr: 'Type de fait', en: 'Type of fact' },
+  otherType: { fr: 'Type de donnée', en: 'Type of entry' },
   year: { fr: 'Année', en: 'Year' },
   yearHint: { fr: 'Celle de la clôture de l’exercice.', en: 'The year in which the financial year ends.' },
   since: { fr: 'Depuis', en: 'Since' },
   dateHint: {
     fr: 'Un jour, un mois ou une année : 14/03/2025, 03/2025 ou 2025.',
-    en: 'A day, a month or a year: 2025-03-14, 2025-03 or 2025.',
+    en: 'A day, a month or a year: 14/03/2025, 03/2025 or 2025.',
   },
   amount: { fr: 'Montant', en: 'Amount' },
   amountHint: { fr: 'Par exemple 2 500 000 ou 2,5 M€.', en: 'For example 2,500,000 or €2.5M.' },
@@ -125,7 +127,7 @@ export const factFormWords = {
   share: { fr: 'Part du capital, en %', en: 'Share of the capital, in %' },
   yes: { fr: 'Oui', en: 'Yes' },
   no: { fr: 'Non', en: 'No' },
-  kind: { fr: 'Type d’opération', en: 'Kind of deal' },
+  kind: { fr: 'Type d’opération', en: 'Type of deal' },
   otherKind: { fr: 'Autre ou non connu', en: 'Other or not known' },
   partiesHint: {
     fr: 'Des organisations, séparées par des points-virgules. Celles du registre sont liées à leur fiche.',
@@ -133,7 +135,7 @@ export const factFormWords = {
   },
   country: { fr: 'Pays', en: 'Country' },
   city: { fr: 'Ville', en: 'City' },
-  until: { fr: 'Fermeture', en: 'Closed' },
+  until: { fr: 'Fermeture', en: 'Closing date' },
   separate: {
     fr: 'Opération distincte d’une autre de même date',
     en: 'Separate from another deal of the same date',
@@ -143,8 +145,8 @@ export const factFormWords = {
     en: 'Otherwise, two deals that look alike count once.',
   },
   confidentialHint: {
-    fr: 'Le fait compte dans une sélection, mais n’apparaît dans aucune page ni aucun fichier public.',
-    en: 'The fact counts in a selection, but appears on no public page and in no public file.',
+    fr: 'Cette donnée compte pour les sélections, mais n’apparaît dans aucune page ni aucun fichier public.',
+    en: 'This entry counts for selections, but does not appear on any public page or in any public file.',
   },
   note: { fr: 'Remarque', en: 'Note' },
   save: { fr: 'Enregistrer', en: 'Save' },
@@ -161,7 +163,7 @@ export const partyLabels: Readonly<Partial<Record<FactType, Said>>> = {
 export const factDefinitions: Readonly<Record<FactType, Said>> = {
   round: {
     fr: 'Fonds apportés en capital ou en titres convertibles. Les subventions et les prêts sont comptés à part.',
-    en: 'Money brought as equity or convertible securities. Grants and loans are counted apart.',
+    en: 'Money raised as equity or convertible securities. Grants and loans are counted separately.',
   },
   grant: {
     fr: 'Aide non remboursable. Elle ne compte pas comme une levée.',
@@ -188,8 +190,8 @@ export const factDefinitions: Readonly<Record<FactType, Said>> = {
     en: 'Employees at the end of the financial year, in all countries.',
   },
   valuation: {
-    fr: 'Valeur de l’entreprise à une date. Le statut de licorne se lit sur une valorisation en dollars.',
-    en: 'The company’s value on a date. Unicorn status is read from a valuation in dollars.',
+    fr: 'Valeur de l’entreprise à une date. Le statut de licorne dépend d’une valorisation en dollars.',
+    en: 'The company’s value on a date. Unicorn status is based on a valuation in dollars.',
   },
   held_share: {
     fr: 'La plus grande part du capital détenue par une autre entreprise ; 0 si aucune n’en détient.',
@@ -207,36 +209,39 @@ export const factDefinitions: Readonly<Record<FactType, Said>> = {
 };
 
 export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Said>> = {
-  DATE_MISSING: { fr: 'Donnez la date, ou au moins l’année.', en: 'Give the date, or at least the year.' },
+  DATE_MISSING: {
+    fr: 'Saisissez la date, ou au moins l’année.',
+    en: 'Enter the date, or at least the year.',
+  },
   DATE_UNREAD: {
-    fr: 'Écrivez une date comme 14/03/2025, 03/2025 ou 2025.',
-    en: 'Write a date such as 2025-03-14, 2025-03 or 2025.',
+    fr: 'Saisissez une date, par exemple 14/03/2025, 03/2025 ou 2025.',
+    en: 'Enter a date, for example 14/03/2025, 03/2025 or 2025.',
   },
   DATE_AMBIGUOUS: {
     fr: 'La colonne mêle jour/mois et mois/jour : écrivez cette date comme 2025-03-04.',
     en: 'The column mixes day/month and month/day: write this date as 2025-03-04.',
   },
-  DATE_SHORT_YEAR: { fr: 'Écrivez l’année avec quatre chiffres.', en: 'Write the year with four digits.' },
+  DATE_SHORT_YEAR: { fr: 'Saisissez l’année avec quatre chiffres.', en: 'Enter the year with four digits.' },
   DATE_TO_COME: {
-    fr: 'Cette date est dans le futur : une prévision n’est pas un fait.',
-    en: 'This date is in the future: a forecast is not a fact.',
+    fr: 'Cette date est dans le futur. Les prévisions ne sont pas acceptées.',
+    en: 'This date is in the future. Forecasts are not accepted.',
   },
   CLOSED_BEFORE_OPENING: {
     fr: 'La fermeture précède l’ouverture.',
-    en: 'The closing comes before the opening.',
+    en: 'The closing date is before the opening date.',
   },
   VALUE_MISSING: {
-    fr: 'Donnez la valeur. Si elle est inconnue, n’enregistrez pas ce fait.',
-    en: 'Give the value. If it is unknown, do not record this fact.',
+    fr: 'Saisissez la valeur. Si elle est inconnue, n’ajoutez pas cette donnée.',
+    en: 'Enter the value. If it is unknown, do not add this entry.',
   },
   VALUE_NOT_EXACT: {
-    fr: 'Donnez un seul nombre. Une fourchette ou une approximation peut aller dans la remarque.',
-    en: 'Give a single number. A range or an estimate can go in the note.',
+    fr: 'Saisissez un seul nombre. Une fourchette ou une approximation peut aller dans la remarque.',
+    en: 'Enter a single number. A range or an estimate can go in the note.',
   },
   VALUE_NEGATIVE: { fr: 'Ce montant ne peut pas être négatif.', en: 'This amount cannot be negative.' },
   NUMBER_UNREAD: {
-    fr: 'Écrivez un montant comme 2 500 000 ou 2,5 M€.',
-    en: 'Write an amount such as 2,500,000 or €2.5M.',
+    fr: 'Saisissez un montant, par exemple 2 500 000 ou 2,5 M€.',
+    en: 'Enter an amount, for example 2,500,000 or €2.5M.',
   },
   NUMBER_AMBIGUOUS: {
     fr: 'Ce séparateur peut marquer des milliers ou des décimales : écrivez 1234 ou 1,2340.',
@@ -246,31 +251,37 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     fr: 'Un tableur a peut-être arrondi ce montant en notation scientifique : écrivez tous ses chiffres.',
     en: 'A spreadsheet may have rounded this amount to scientific notation: write all its digits.',
   },
-  NUMBER_TOO_FINE: { fr: 'Un montant s’arrête aux centimes.', en: 'An amount stops at cents.' },
+  NUMBER_TOO_FINE: {
+    fr: 'Saisissez un montant avec deux décimales au plus.',
+    en: 'Enter an amount with at most two decimals.',
+  },
   NUMBER_TOO_LARGE: {
     fr: 'Ce montant est trop grand : vérifiez son unité.',
     en: 'This amount is too large: check its unit.',
   },
   AMOUNT_TOO_SMALL: {
-    fr: 'Ce montant est inférieur à 1 000 : précisez l’unité (2,5 M€). Un montant inconnu se laisse vide.',
+    fr: 'Ce montant est inférieur à 1 000 : précisez l’unité (2,5 M€). S’il est inconnu, laissez le champ vide.',
     en: 'This amount is under 1,000: give its unit (€2.5M). Leave an unknown amount empty.',
   },
   CURRENCY_UNKNOWN: {
-    fr: 'Désignez la devise par son code : EUR, USD, GBP…',
-    en: 'Name the currency by its code: EUR, USD, GBP…',
+    fr: 'Saisissez le code de la devise : EUR, USD, GBP…',
+    en: 'Enter the currency code: EUR, USD, GBP…',
   },
   CURRENCY_CONFLICT: {
     fr: 'Le montant est écrit dans une autre devise que celle-ci.',
-    en: 'The amount is written in another currency than this one.',
+    en: 'The amount is in a different currency from this one.',
   },
   EUROS_UNEXPECTED: {
     fr: 'L’équivalent s’écrit en euros, et seulement pour un montant dans une autre devise.',
     en: 'The equivalent is written in euros, and only for an amount in another currency.',
   },
-  HEADCOUNT_INVALID: { fr: 'Écrivez un nombre entier de personnes.', en: 'Write a whole number of people.' },
+  HEADCOUNT_INVALID: {
+    fr: 'Saisissez un nombre entier de personnes.',
+    en: 'Enter a whole number of people.',
+  },
   PERCENT_INVALID: {
-    fr: 'Écrivez un pourcentage de 0 à 100, avec deux décimales au plus.',
-    en: 'Write a percentage from 0 to 100, with two decimals at most.',
+    fr: 'Saisissez un pourcentage de 0 à 100, avec deux décimales au plus.',
+    en: 'Enter a percentage from 0 to 100, with at most two decimals.',
   },
   YES_OR_NO: { fr: 'Répondez par oui ou non.', en: 'Answer yes or no.' },
   KIND_UNKNOWN: {
@@ -278,17 +289,17 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     en: 'For a round: seed, series A to D, convertible notes, crowdfunding or other. For an exit: acquisition, IPO, buyout or secondary sale.',
   },
   COUNTRY_UNKNOWN: {
-    fr: 'Donnez le nom du pays ou son code : Allemagne, DE.',
-    en: 'Give the country’s name or code: Germany, DE.',
+    fr: 'Saisissez le nom du pays ou son code : Allemagne, DE.',
+    en: 'Enter the country’s name or code: Germany, DE.',
   },
   COUNTRY_IS_FRANCE: {
-    fr: 'Un site en France s’ajoute aux implantations de la fiche.',
-    en: 'A site in France is added to the profile’s sites.',
+    fr: 'Pour un site en France, utilisez les implantations de la fiche.',
+    en: 'For a site in France, use the profile’s list of sites.',
   },
   TOO_MANY_PARTIES: { fr: '40 noms au plus.', en: '40 names at most.' },
   FACT_TEXT_TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
   CHANGED_SINCE: {
-    fr: 'Un fait a été corrigé ou retiré entre-temps. Rien n’a été enregistré : revenez à la liste.',
-    en: 'A fact was corrected or withdrawn meanwhile. Nothing was saved: go back to the list.',
+    fr: 'Une donnée a été corrigée ou retirée entre-temps. Rien n’a été enregistré : revenez à la liste.',
+    en: 'An entry was corrected or withdrawn in the meantime. Nothing was saved: go back to the list.',
   },
 };

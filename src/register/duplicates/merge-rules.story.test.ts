@@ -31,21 +31,21 @@ story(
     const said = await lead.submit(await lead.get(path), 'Ce sont deux organisations');
     assert.match(
       said.text,
-      /Fait : Minalogic et Minalogic Partenaires : dites distinctes\. Revoir cette paire/,
+      /Minalogic et Minalogic Partenaires : marquées comme distinctes\. Revoir cette paire/,
     );
-    const [, count] = /À regarder \((\d+)\)/.exec(before.text) ?? [];
-    assert.match(said.text, new RegExp(`À regarder \\(${Number(count) - 1}\\).*Dites distinctes \\(1\\)`));
+    const [, count] = /À vérifier \((\d+)\)/.exec(before.text) ?? [];
+    assert.match(said.text, new RegExp(`À vérifier \\(${Number(count) - 1}\\).*Fiches distinctes \\(1\\)`));
     assert.match(
       (await lead.get('/acteurs/doublons?voir=distinctes')).text,
-      /Minalogic et Minalogic Partenaires dit le 24 novembre 2026/,
+      /Minalogic et Minalogic Partenaires décidé le 24 novembre 2026/,
     );
     const pair = await lead.get(path);
-    assert.match(pair.text, /L’équipe a dit le 24 novembre 2026 que ce sont deux organisations/);
+    assert.match(pair.text, /L’équipe a indiqué le 24 novembre 2026 que ce sont deux organisations/);
 
-    await lead.submit(pair, 'Revenir sur cette décision');
+    await lead.submit(pair, 'Annuler cette décision');
     const later = await lead.submit(await lead.get(path), 'Plus tard');
     assert.match(later.text, /remises à plus tard\./);
-    assert.match(later.text, /Remises à plus tard \(1\) Dites distinctes \(0\)/);
+    assert.match(later.text, /Remises à plus tard \(1\) Fiches distinctes \(0\)/);
     await lead.submit(await lead.get(path), 'Ce sont deux organisations');
     const other = 'Nom;Autres noms\nMinalogic Partenaires;Minalogic\n';
     await confirmImport(lead, await judgeList(lead, other, { source: { title: 'Autre liste' } }));
@@ -67,24 +67,24 @@ story('no double, and the page teaches what it is for', async (world) => {
   )
     await lead.submit(await lead.get(pair.exec(page.body)?.[1] ?? ''), 'Ce sont deux organisations');
   const empty = await lead.get('/acteurs/doublons');
-  assert.match(empty.text, /Aucun doublon à regarder Les 159 fiches ont été comparées/);
-  assert.match(empty.text, /dès qu’un import apporte une fiche proche d’une autre/);
+  assert.match(empty.text, /Aucun doublon à vérifier Fiches comparées \(.*\) : 159/);
+  assert.match(empty.text, /s’affichent ici après un import/);
   assert.match(
     (await lead.get('/en/acteurs/doublons')).text,
-    /No double to look at The 159 profiles were compared/,
+    /No duplicates to review Profiles compared \(.*\): 159/,
   );
 });
 
 story('what cannot be merged is refused by name, and nothing is done', async (world) => {
   const { lead } = await withDouble(world);
   const page = await lead.get(path);
-  const form = page.form('Réunir en gardant « Minalogic »');
+  const form = page.form('Fusionner en gardant « Minalogic »');
   const send = (to: string, fields: Record<string, string>) =>
     lead.post(`/acteurs/doublons/${to}/fusion`, { ...form.fields, once: `cle-${Math.random()}`, ...fields });
-  assert.match((await send('minalogic/minalogic', {})).text, /Une fiche ne se réunit pas à elle-même/);
+  assert.match((await send('minalogic/minalogic', {})).text, /Choisissez deux fiches différentes/);
   assert.match(
     (await send('minalogic/minalogic-partenaires', { keep: 'kalray' })).text,
-    /Dites laquelle des deux fiches est gardée/,
+    /Choisissez la fiche à garder/,
   );
   assert.equal((await send('minalogic/personne', {})).status, 404);
   assert.equal((await lead.get('/acteurs/doublons/minalogic/personne')).status, 404);
@@ -93,25 +93,28 @@ story('what cannot be merged is refused by name, and nothing is done', async (wo
   await confirmImport(lead, await judgeList(lead, other, { source: { title: 'Autre liste' } }));
   const stale = await lead.post(form.action, form.fields);
   assert.equal(stale.status, 422);
-  assert.match(stale.text, /a changé depuis que vous l’avez lue\. Rien n’a été fait/);
+  assert.match(stale.text, /a changé entre-temps\. Rien n’a été enregistré/);
   assert.match(stale.text, /autre\.invalid/, 'what they say now is there, with its form');
   const unsaid = await lead.post(`${path}/decision`, {
     ...form.fields,
     verdict: 'apart',
     once: 'une-cle-encore',
   });
-  assert.match(unsaid.text, /a changé depuis que vous l’avez lue/);
+  assert.match(unsaid.text, /a changé entre-temps/);
   assert.equal(await merges(world), 0);
 
-  await lead.submit(stale, 'Réunir en gardant « Minalogic »');
+  await lead.submit(stale, 'Fusionner en gardant « Minalogic »');
   const again = await send('minalogic/minalogic-partenaires', {});
   assert.equal(again.status, 422);
-  assert.match(again.text, /L’autre fiche a déjà été réunie à une autre/);
+  assert.match(again.text, /L’autre fiche a déjà été fusionnée avec une autre/);
   const reverse = await send('minalogic/minalogic-partenaires', { keep: 'minalogic-partenaires' });
-  assert.match(reverse.text, /La fiche à garder a déjà été réunie à une autre/);
+  assert.match(reverse.text, /La fiche à garder a déjà été fusionnée avec une autre/);
   assert.equal((await lead.get(path)).path, '/acteurs/minalogic?de=minalogic-partenaires');
   assert.equal(await merges(world), 1);
-  await lead.submit(await lead.get('/acteurs/doublons/minalogic/corolle'), 'Réunir en gardant « Corolle »');
+  await lead.submit(
+    await lead.get('/acteurs/doublons/minalogic/corolle'),
+    'Fusionner en gardant « Corolle »',
+  );
   await assert.rejects(
     sql`update register.actor set state = 'withdrawn', withdrawn_at = now() where slug = 'corolle'`.execute(
       world.parts.database,
@@ -122,11 +125,11 @@ story('what cannot be merged is refused by name, and nothing is done', async (wo
 
 story('a withdrawn profile is not merged', async (world) => {
   const { lead, first } = await withDouble(world);
-  const form = (await lead.get(path)).form('Réunir en gardant « Minalogic »');
+  const form = (await lead.get(path)).form('Fusionner en gardant « Minalogic »');
   await lead.submit(await lead.get(first.path), 'Annuler tout l’import');
   const gone = await lead.post(form.action, form.fields);
   assert.equal(gone.status, 422);
-  assert.match(gone.text, /L’autre fiche a quitté le registre/);
+  assert.match(gone.text, /L’autre fiche a été retirée du registre/);
   assert.equal(await merges(world), 0);
 });
 
@@ -159,11 +162,11 @@ story(
     const blocked = await lead.get('/acteurs/minalogic-partenaires/separation');
     assert.match(
       blocked.text,
-      /Pas maintenant :.*Import n° \d+ : un import fait depuis parle de la fiche réunie sous son ancien nom/,
+      /Annulez-les d’abord\..*Import n° \d+ : un import plus récent utilise l’ancien nom de la fiche/,
     );
     const forced = await lead.post('/acteurs/minalogic-partenaires/separation', { once: 'une-cle-de-force' });
     assert.equal(forced.status, 422);
-    assert.match(forced.text, /défaites-les d’abord\. Rien n’a été séparé/);
+    assert.match(forced.text, /Les fiches n’ont pas été séparées/);
     await lead.submit(await lead.get(page.path), 'Annuler tout l’import');
     await separateProfile(lead, 'minalogic-partenaires');
     assert.equal((await world.visitor().raw('/acteurs/minalogic-partenaires')).status, 200);
@@ -196,7 +199,7 @@ story(
     const blocked = await lead.get('/acteurs/minalogic-partenaires/separation');
     assert.match(
       blocked.text,
-      /Minalogic : l’équipe a choisi d’afficher sur la fiche réunie une valeur de l’autre \(Site\)/,
+      /Minalogic : l’équipe a choisi d’afficher une valeur venue de l’autre fiche \(Site\)/,
     );
     assert.throws(() => blocked.form('Séparer les deux fiches'));
     await choose('minalogic', 'website', 'rule');
@@ -215,10 +218,10 @@ story('the import that a merge rests on is not undone before the merge', async (
   const page = await lead.get(first.path);
   assert.match(
     page.text,
-    /Pas maintenant :.*Minalogic Partenaires : cette fiche a été réunie à une autre depuis/,
+    /Annulez-les d’abord\..*Minalogic Partenaires : cette fiche a été fusionnée avec une autre depuis/,
   );
   const forced = await lead.post(`${first.path}/annulation`, { once: 'une-cle-de-force' });
-  assert.match(forced.text, /Rien n’a été annulé/);
+  assert.match(forced.text, /Cet import ne peut pas être annulé/);
   await separateProfile(lead, 'minalogic-partenaires');
   assert.match((await lead.submit(await lead.get(first.path), 'Annuler tout l’import')).text, /Annulé le/);
 });
@@ -255,17 +258,17 @@ story('somebody looks for the other profile from one of them; nobody else decide
   const profile = await lead.get('/acteurs/corolle');
   const link = profile.root
     .querySelectorAll('main a')
-    .find((one) => one.text === 'Réunir avec une autre fiche');
+    .find((one) => one.text === 'Fusionner avec une autre fiche');
   const page = await lead.get(link?.getAttribute('href') ?? '');
-  assert.match(page.text, /Proposées par le programme Comparer avec Corolles/);
+  assert.match(page.text, /Suggestions Comparer avec Corolles/);
   const found = await lead.get('/acteurs/corolle/fusion?q=kalray');
   assert.ok(found.root.querySelector('a[href="/acteurs/doublons/corolle/kalray"]'));
-  assert.match((await lead.get('/acteurs/corolle/fusion?q=zzzzzz')).text, /Aucune autre fiche ne répond/);
+  assert.match((await lead.get('/acteurs/corolle/fusion?q=zzzzzz')).text, /Aucune autre fiche trouvée/);
   const chosen = await lead.get('/acteurs/doublons/corolle/kalray');
-  assert.match(chosen.text, /Le programme ne propose pas cette paire/);
+  assert.match(chosen.text, /Aucune ressemblance n’a été détectée/);
 
   const stranger = await world.enter('mandate/programme-office');
-  const form = chosen.form('Réunir en gardant « Kalray »');
+  const form = chosen.form('Fusionner en gardant « Kalray »');
   for (const address of [
     '/acteurs/doublons',
     path,
@@ -276,14 +279,14 @@ story('somebody looks for the other profile from one of them; nobody else decide
     assert.equal((await world.visitor().raw(address)).status, 303, address);
   }
   assert.equal((await stranger.post(form.action, form.fields)).status, 403);
-  assert.doesNotMatch((await stranger.get('/acteurs/corolle')).text, /Réunir avec/);
+  assert.doesNotMatch((await stranger.get('/acteurs/corolle')).text, /Fusionner avec/);
   assert.doesNotMatch((await stranger.get('/acteurs')).text, /Doublons/);
   assert.equal(await merges(world), 0);
 });
 
 story('the button pressed twice merges once', async (world) => {
   const { lead } = await withDouble(world);
-  const form = (await lead.get(path)).form('Réunir en gardant « Minalogic »');
+  const form = (await lead.get(path)).form('Fusionner en gardant « Minalogic »');
   for (let press = 0; press < 2; press += 1)
     assert.equal(
       (await lead.post(form.action, form.fields)).path,

@@ -1,44 +1,46 @@
+import { de } from '#kit/base/grammar.ts';
+
 /** What is said where profiles are merged, kept apart, found again under an old address, and separated. */
 export const mergeActWords = {
   keeping: { fr: (name: string) => `en gardant ${name}`, en: (name: string) => `keeping ${name}` },
-  decideTitle: { fr: 'Décider', en: 'Decide' },
+  decideTitle: { fr: 'Décision', en: 'Decision' },
   mergeKeeping: {
-    fr: (name: string) => `Réunir en gardant « ${name} »`,
+    fr: (name: string) => `Fusionner en gardant « ${name} »`,
     en: (name: string) => `Merge, keeping "${name}"`,
   },
   mergeHint: {
-    fr: 'La fiche gardée garde son adresse, son nom et les choix de l’équipe. L’adresse de l’autre y conduit, son nom devient un autre nom, ses choix dorment. Rien n’est effacé : une réunion se défait.',
-    en: 'The profile kept keeps its address, its name and the team’s choices. The address of the other leads to it, its name becomes another name, its choices sleep. Nothing is erased: a merge can be undone.',
+    fr: 'La fiche gardée conserve son adresse, son nom et les choix de l’équipe. L’autre fiche redirige vers elle, et son nom est ajouté aux autres noms. Vous pourrez annuler la fusion.',
+    en: 'The profile you keep retains its address, its name and the team’s choices. The other profile redirects to it, and its name is added to the other names. You can undo the merge later.',
   },
-  sayApart: { fr: 'Ce sont deux organisations', en: 'They are two organisations' },
+  sayApart: { fr: 'Ce sont deux organisations', en: 'They are different organisations' },
   sayApartHint: {
-    fr: 'Ne sera plus proposé tant qu’aucune des deux ne change de nom, de SIREN, de site, de commune ou de type.',
-    en: 'Will not be proposed again while neither changes its name, SIREN, website, town or kind.',
+    fr: 'Cette paire ne sera plus proposée, sauf si une fiche change de nom, de SIREN, de site, de commune ou de type.',
+    en: 'This pair will not be suggested again, unless a profile’s name, SIREN, website, town or type changes.',
   },
   sayLater: { fr: 'Plus tard', en: 'Later' },
-  sayOpen: { fr: 'Revenir sur cette décision', en: 'Take this decision back' },
+  sayOpen: { fr: 'Annuler cette décision', en: 'Undo this decision' },
   isApart: {
-    fr: (day: string) => `L’équipe a dit le ${day} que ce sont deux organisations.`,
-    en: (day: string) => `The team said on ${day} that they are two organisations.`,
+    fr: (day: string) => `L’équipe a indiqué le ${day} que ce sont deux organisations.`,
+    en: (day: string) => `The team marked them as different organisations on ${day}.`,
   },
   isLater: {
     fr: (day: string) => `Remise à plus tard le ${day}.`,
-    en: (day: string) => `Left for later on ${day}.`,
+    en: (day: string) => `Postponed on ${day}.`,
   },
-  didApart: { fr: 'dites distinctes.', en: 'said to be two.' },
-  didLater: { fr: 'remises à plus tard.', en: 'left for later.' },
-  didOpen: { fr: 'de nouveau à regarder.', en: 'to be looked at again.' },
+  didApart: { fr: 'marquées comme distinctes.', en: 'marked as different.' },
+  didLater: { fr: 'remises à plus tard.', en: 'postponed.' },
+  didOpen: { fr: 'de nouveau à vérifier.', en: 'to be reviewed again.' },
   seePair: { fr: 'Revoir cette paire', en: 'See this pair again' },
 
   mergedNotice: {
     fr: (absorbed: string, survivor: string, day: string) =>
-      `${absorbed} a été réuni à ${survivor} le ${day}`,
+      `${absorbed} a été fusionné avec ${survivor} le ${day}`,
     en: (absorbed: string, survivor: string, day: string) =>
       `${absorbed} was merged into ${survivor} on ${day}`,
   },
   unmergedNotice: {
     fr: (absorbed: string, survivor: string, day: string) =>
-      `${absorbed} a été séparé de ${survivor} le ${day}`,
+      `${absorbed} a été séparé ${de(survivor)} le ${day}`,
     en: (absorbed: string, survivor: string, day: string) =>
       `${absorbed} was separated from ${survivor} on ${day}`,
   },
@@ -47,100 +49,103 @@ export const mergeActWords = {
     en: (role: string, organisation: string) => `by ${role}, ${organisation}`,
   },
   mergedMeanwhile: {
-    fr: 'Cette fiche a été réunie à une autre',
+    fr: 'Cette fiche a été fusionnée avec une autre',
     en: 'This profile was merged into another',
   },
   nothingWritten: {
-    fr: 'C’est arrivé pendant que vous la regardiez : rien n’a été enregistré. Revenez en arrière pour copier ce que vous avez écrit, puis reprenez sur la fiche qui la remplace.',
-    en: 'This happened while you were looking at it: nothing was written. Go back to copy what you typed, then start again on the profile that replaces it.',
+    fr: 'La fusion a eu lieu pendant votre saisie : rien n’a été enregistré. Revenez en arrière pour copier votre texte, puis recommencez sur la nouvelle fiche.',
+    en: 'It was merged while you were editing, so nothing was saved. Go back to copy your text, then start again on the new profile.',
   },
   openInstead: { fr: (name: string) => `Ouvrir : ${name}`, en: (name: string) => `Open: ${name}` },
   asideWhy: {
-    fr: 'Cette page est celle de la fiche réunie ; l’adresse que vous avez suivie y conduit désormais.',
-    en: 'This page is that of the merged profile; the address that you followed now leads here.',
+    fr: 'Vous avez été redirigé vers la fiche fusionnée.',
+    en: 'You have been redirected to the merged profile.',
   },
-  historyTitle: { fr: 'Fiches réunies', en: 'Merged profiles' },
-  mergeWith: { fr: 'Réunir avec une autre fiche', en: 'Merge with another profile' },
-  undo: { fr: 'Défaire cette réunion', en: 'Undo this merge' },
+  historyTitle: { fr: 'Fiches fusionnées', en: 'Merged profiles' },
+  mergeWith: { fr: 'Fusionner avec une autre fiche', en: 'Merge with another profile' },
+  undo: { fr: 'Annuler cette fusion', en: 'Undo this merge' },
 
-  searchTitle: { fr: 'Réunir avec…', en: 'Merge with…' },
+  searchTitle: { fr: 'Fusionner avec…', en: 'Merge with…' },
   searchLead: {
     fr: 'Cherchez l’autre fiche par un de ses noms, son SIREN ou sa commune, puis comparez.',
     en: 'Look for the other profile by one of its names, its SIREN or its town, then compare.',
   },
   searchLabel: { fr: 'Nom de l’autre fiche', en: 'Name of the other profile' },
   search: { fr: 'Chercher', en: 'Search' },
-  searchNone: { fr: 'Aucune autre fiche ne répond.', en: 'No other profile answers.' },
+  searchNone: { fr: 'Aucune autre fiche trouvée.', en: 'No other profile was found.' },
   compareWith: {
     fr: (name: string) => `Comparer avec ${name}`,
     en: (name: string) => `Compare with ${name}`,
   },
-  proposed: { fr: 'Proposées par le programme', en: 'Proposed by the program' },
-  found: { fr: 'Trouvées', en: 'Found' },
+  proposed: { fr: 'Suggestions', en: 'Suggestions' },
+  found: { fr: 'Résultats', en: 'Results' },
 
-  undoTitle: { fr: 'Défaire une réunion', en: 'Undo a merge' },
+  undoTitle: { fr: 'Annuler une fusion', en: 'Undo a merge' },
   undoLead: {
     fr: (absorbed: string, survivor: string) =>
-      `${absorbed} redevient une fiche à part, à son adresse, avec ses valeurs, ses liens et ses choix, tels qu’ils étaient. ${survivor} garde les siens, et ce qui lui est venu depuis.`,
+      `${absorbed} redevient une fiche à part, avec son adresse, ses valeurs et ses liens d’avant la fusion. ${survivor} garde ses données, y compris celles ajoutées depuis.`,
     en: (absorbed: string, survivor: string) =>
-      `${absorbed} becomes a profile of its own again, at its address, with its values, links and choices as they were. ${survivor} keeps its own, and what came to it since.`,
+      `${absorbed} becomes a separate profile again, with the address, values and links it had before the merge. ${survivor} keeps its data, including anything added since.`,
   },
   undoButton: { fr: 'Séparer les deux fiches', en: 'Separate the two profiles' },
   restsOnIt: {
-    fr: 'des décisions prises depuis reposent sur cette réunion. Défaites-les d’abord.',
-    en: 'decisions made since rest on this merge. Undo them first.',
+    fr: 'Des modifications plus récentes dépendent de cette fusion. Annulez-les d’abord.',
+    en: 'Later changes depend on this merge. Undo them first.',
   },
   CHOSEN_SINCE: {
-    fr: 'l’équipe a choisi d’afficher sur la fiche réunie une valeur de l’autre',
-    en: 'the team chose to show on the merged profile a value of the other',
+    fr: 'l’équipe a choisi d’afficher une valeur venue de l’autre fiche',
+    en: 'the team chose to show a value from the other profile',
   },
   IMPORTED_SINCE: {
-    fr: 'un import fait depuis parle de la fiche réunie sous son ancien nom ; annulez-le d’abord',
-    en: 'an import made since speaks of the merged profile under its old name; undo it first',
+    fr: 'un import plus récent utilise l’ancien nom de la fiche ; annulez-le d’abord',
+    en: 'a later import uses the profile’s old name; undo it first',
   },
 } as const;
 
 export const mergeRefusals = {
-  SAME_PROFILE: { fr: 'Une fiche ne se réunit pas à elle-même.', en: 'A profile is not merged with itself.' },
+  SAME_PROFILE: { fr: 'Choisissez deux fiches différentes.', en: 'Choose two different profiles.' },
   SURVIVOR_MERGED: {
-    fr: 'La fiche à garder a déjà été réunie à une autre.',
+    fr: 'La fiche à garder a déjà été fusionnée avec une autre.',
     en: 'The profile to keep was already merged into another.',
   },
   ABSORBED_MERGED: {
-    fr: 'L’autre fiche a déjà été réunie à une autre.',
+    fr: 'L’autre fiche a déjà été fusionnée avec une autre.',
     en: 'The other profile was already merged into another.',
   },
   SURVIVOR_WITHDRAWN: {
-    fr: 'La fiche à garder a quitté le registre.',
-    en: 'The profile to keep has left the register.',
+    fr: 'La fiche à garder a été retirée du registre.',
+    en: 'The profile to keep has been removed from the register.',
   },
   ABSORBED_WITHDRAWN: {
-    fr: 'L’autre fiche a quitté le registre.',
-    en: 'The other profile has left the register.',
+    fr: 'L’autre fiche a été retirée du registre.',
+    en: 'The other profile has been removed from the register.',
   },
   MERGED_MEANWHILE: {
-    fr: 'Quelqu’un vient de réunir une de ces fiches. Rien n’a été fait.',
-    en: 'Somebody has just merged one of these profiles. Nothing was done.',
+    fr: 'Quelqu’un vient de fusionner une de ces fiches. Rien n’a été enregistré.',
+    en: 'Someone has just merged one of these profiles. Nothing was saved.',
   },
   NOT_LISTED: {
     fr: 'Une de ces fiches n’est plus dans le registre.',
     en: 'One of these profiles is no longer in the register.',
   },
   PROFILES_MOVED: {
-    fr: 'Une de ces fiches a changé depuis que vous l’avez lue. Rien n’a été fait : voici ce qu’elles disent maintenant.',
-    en: 'One of these profiles has changed since you read it. Nothing was done: here is what they say now.',
+    fr: 'Une de ces fiches a changé entre-temps. Rien n’a été enregistré : vérifiez-les à nouveau.',
+    en: 'One of these profiles changed in the meantime. Nothing was saved: check them again.',
   },
   NOT_MERGED: {
-    fr: 'Cette fiche n’est pas réunie à une autre, ou ne l’est plus.',
-    en: 'This profile is not merged into another, or no longer.',
+    fr: 'Cette fiche n’est pas fusionnée avec une autre.',
+    en: 'This profile is not merged with another.',
   },
   KEEP_MISSING: {
-    fr: 'Dites laquelle des deux fiches est gardée.',
-    en: 'Say which of the two profiles is kept.',
+    fr: 'Choisissez la fiche à garder.',
+    en: 'Choose which profile to keep.',
   },
-  VERDICT_UNKNOWN: { fr: 'Cette décision n’est pas connue.', en: 'This decision is not known.' },
+  VERDICT_UNKNOWN: {
+    fr: 'Choisissez une des décisions proposées.',
+    en: 'Choose one of the decisions offered.',
+  },
   DECISIONS_REST_ON_IT: {
-    fr: 'Des décisions prises depuis reposent sur cette réunion : défaites-les d’abord. Rien n’a été séparé.',
-    en: 'Decisions made since rest on this merge: undo them first. Nothing was separated.',
+    fr: 'Les fiches n’ont pas été séparées : des modifications plus récentes dépendent de cette fusion.',
+    en: 'The profiles were not separated because later changes depend on this merge.',
   },
 } as const;

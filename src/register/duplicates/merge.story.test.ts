@@ -37,8 +37,8 @@ story(
   async (world) => {
     const lead = await withDouble(world);
     const doubles = await lead.get('/acteurs/doublons');
-    assert.match(doubles.text, /À regarder \(\d+\)/);
-    assert.match(doubles.text, /Jusqu’à 20 000 fiches, les noms voisins sont aussi comparés/);
+    assert.match(doubles.text, /À vérifier \(\d+\)/);
+    assert.match(doubles.text, /Jusqu’à 20 000 fiches, les noms proches sont aussi comparés/);
     assert.match(doubles.text, /Minalogic et Minalogic Partenaires très probable/);
     assert.match(
       doubles.text,
@@ -48,11 +48,11 @@ story(
     const compared = await lead.get(`/acteurs/doublons/${pair.join('/')}`);
     assert.match(compared.text, /Nom diffère Minalogic S .* Minalogic Partenaires S/);
     assert.match(compared.text, /Autres noms .* Minalogic Partenaires en gardant Minalogic/);
-    const page = await lead.submit(compared, 'Réunir en gardant « Minalogic »');
+    const page = await lead.submit(compared, 'Fusionner en gardant « Minalogic »');
     assert.equal(page.path, '/acteurs/minalogic?de=minalogic-partenaires');
     assert.match(
       page.text,
-      /Minalogic Partenaires a été réuni à Minalogic le 24 novembre 2026 par responsable de la candidature, Digital Grenoble/,
+      /Minalogic Partenaires a été fusionné avec Minalogic le 24 novembre 2026 par responsable de la candidature, Digital Grenoble/,
     );
 
     const moved = await world.visitor().raw('/acteurs/minalogic-partenaires');
@@ -60,11 +60,11 @@ story(
     assert.equal(moved.headers.get('location'), '/acteurs/minalogic?de=minalogic-partenaires');
     const followed = await world.visitor().get('/en/acteurs/minalogic-partenaires');
     assert.match(followed.text, /Minalogic Partenaires was merged into Minalogic on 24 November 2026/);
-    assert.match(followed.text, /the address that you followed now leads here/);
+    assert.match(followed.text, /redirected to the merged profile/);
     assert.doesNotMatch(followed.text, /Undo this merge/, 'nobody but the team undoes');
     assert.doesNotMatch(
       (await world.visitor().get('/acteurs/minalogic')).text,
-      /l’adresse que vous avez suivie/,
+      /redirigé vers la fiche fusionnée/,
     );
     const json = await world.visitor().raw('/acteurs/minalogic-partenaires.json');
     assert.equal(json.headers.get('location'), '/acteurs/minalogic.json');
@@ -148,7 +148,7 @@ story(
     assert.deepEqual(await rows(), beforeRows);
     assert.match(
       page.text,
-      /Minalogic a été réuni à Minalogic Partenaires le 24 novembre 2026 par .*Minalogic a été séparé de Minalogic Partenaires le 24 novembre 2026 par responsable de la candidature/,
+      /Minalogic a été fusionné avec Minalogic Partenaires le 24 novembre 2026 par .*Minalogic a été séparé de Minalogic Partenaires le 24 novembre 2026 par responsable de la candidature/,
     );
     const journal = await world
       .visitor()
@@ -170,9 +170,9 @@ story(
     const before = await lead.get('/acteurs/doublons/minatec/minatec-entreprises');
     assert.match(
       before.text,
-      /1 lien dit deux fois n’en ferait qu’un, avec ses deux sources\. 1 lien entre elles/,
+      /regroupés avec leurs sources : 1\. Liens entre les deux fiches, qui seraient masqués : 1/,
     );
-    const foretold = /Réunies, elles auraient (\d+) liens/.exec(before.text)?.[1];
+    const foretold = /La fiche fusionnée aurait (\d+) liens/.exec(before.text)?.[1];
     await mergeProfiles(lead, ['minatec', 'minatec-entreprises'], 'Minatec');
     const answer = (await (await world.visitor().raw('/acteurs/minatec.json')).json()) as {
       actor: { relationCount: number };

@@ -1,133 +1,124 @@
+import { counted, de } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Certainty, DuplicateReason } from '../model/pair.rules.ts';
 
-const number = (count: number, one: string, many: string) => `${count} ${count < 2 ? one : many}`;
-const english = (count: number, one: string, many: string) => `${count} ${count === 1 ? one : many}`;
-
 /** What is said where doubles are listed and compared. */
 export const mergeWords = {
-  title: { fr: 'Doublons possibles', en: 'Possible doubles' },
+  title: { fr: 'Doublons possibles', en: 'Possible duplicates' },
   lead: {
-    fr: 'Des fiches qui parlent peut-être de la même organisation, venues de listes différentes. Le programme propose, et dit pourquoi ; vous seuls décidez. Rien n’est réuni tout seul, et toute réunion se défait.',
-    en: 'Profiles that may speak of the same organisation, from different lists. The program proposes, and says why; you alone decide. Nothing is merged by itself, and every merge can be undone.',
+    fr: 'Ces fiches décrivent peut-être la même organisation. Comparez-les, puis décidez de les fusionner ou non. Aucune fusion n’est automatique, et chacune peut être annulée.',
+    en: 'These profiles may describe the same organisation. Compare them and decide whether to merge them. Nothing is merged automatically, and every merge can be undone.',
   },
   order: {
-    fr: 'Les plus certaines d’abord ; à certitude égale, celles dont le plus de liens et de sources dépendent.',
-    en: 'The most certain first; among those, the ones on which the most links and sources depend.',
+    fr: 'Classement par probabilité, puis par nombre de liens et de sources.',
+    en: 'Sorted by likelihood, then by number of links and sources.',
   },
-  open: { fr: (count: number) => `À regarder (${count})`, en: (count: number) => `To look at (${count})` },
+  open: { fr: (count: number) => `À vérifier (${count})`, en: (count: number) => `To review (${count})` },
   later: {
     fr: (count: number) => `Remises à plus tard (${count})`,
-    en: (count: number) => `Left for later (${count})`,
+    en: (count: number) => `Postponed (${count})`,
   },
   apart: {
-    fr: (count: number) => `Dites distinctes (${count})`,
-    en: (count: number) => `Said to be two (${count})`,
+    fr: (count: number) => `Fiches distinctes (${count})`,
+    en: (count: number) => `Not duplicates (${count})`,
   },
   caption: { fr: 'Paires de fiches', en: 'Pairs of profiles' },
   pair: { fr: 'Fiches', en: 'Profiles' },
-  certainty: { fr: 'Certitude', en: 'Certainty' },
+  certainty: { fr: 'Probabilité', en: 'Likelihood' },
   why: { fr: 'Pourquoi', en: 'Why' },
   whyNot: { fr: 'Contre', en: 'Against' },
-  consequence: { fr: 'Ce qui en dépend', en: 'What depends on it' },
+  consequence: { fr: 'Données concernées', en: 'Data affected' },
   consequenceOf: {
     fr: (links: number, sources: number) =>
-      `${number(links, 'lien', 'liens')}, ${number(sources, 'source', 'sources')}`,
+      `${counted(links, 'fr', 'lien')}, ${counted(sources, 'fr', 'source')}`,
     en: (links: number, sources: number) =>
-      `${english(links, 'link', 'links')}, ${english(sources, 'source', 'sources')}`,
+      `${counted(links, 'en', 'link')}, ${counted(sources, 'en', 'source')}`,
   },
-  score: { fr: (text: string) => `note ${text} sur 1`, en: (text: string) => `score ${text} of 1` },
+  score: { fr: (text: string) => `score ${text} sur 1`, en: (text: string) => `score ${text} out of 1` },
   look: { fr: 'Comparer', en: 'Compare' },
   and: { fr: 'et', en: 'and' },
-  saidOn: { fr: (day: string) => `dit le ${day}`, en: (day: string) => `said on ${day}` },
-  emptyTitle: { fr: 'Aucun doublon à regarder', en: 'No double to look at' },
+  saidOn: { fr: (day: string) => `décidé le ${day}`, en: (day: string) => `decided on ${day}` },
+  emptyTitle: { fr: 'Aucun doublon à vérifier', en: 'No duplicates to review' },
   emptyWhy: {
     fr: (count: string) =>
-      `Les ${count} fiches ont été comparées : noms, sigles, sites, SIREN, communes. Aucune paire non encore décidée ne se ressemble assez.`,
+      `Fiches comparées (noms, sigles, sites, SIREN, communes) : ${count}. Aucun nouveau doublon n’a été trouvé.`,
     en: (count: string) =>
-      `The ${count} profiles were compared: names, acronyms, websites, SIREN, towns. No pair that is still undecided is alike enough.`,
+      `Profiles compared (names, acronyms, websites, SIREN, towns): ${count}. No new duplicate was found.`,
   },
   emptyWhen: {
-    fr: 'Une paire apparaît ici dès qu’un import apporte une fiche proche d’une autre. Vous pouvez aussi ouvrir une fiche et choisir « Réunir avec une autre fiche ».',
-    en: 'A pair appears here as soon as an import brings a profile close to another. You can also open a profile and choose "Merge with another profile".',
+    fr: 'Les doublons possibles s’affichent ici après un import. Vous pouvez aussi ouvrir une fiche et choisir « Fusionner avec une autre fiche ».',
+    en: 'Possible duplicates appear here after an import. You can also open a profile and choose "Merge with another profile".',
   },
-  emptyOther: { fr: 'Aucune paire ici.', en: 'No pair here.' },
+  emptyOther: { fr: 'Aucune paire.', en: 'No pairs.' },
   tooMany: {
     fr: (count: string, most: string) =>
       `Le registre compte ${count} fiches : au-delà de ${most}, les doublons ne sont pas cherchés ici.`,
     en: (count: string, most: string) =>
-      `The register holds ${count} profiles: beyond ${most}, doubles are not looked for here.`,
+      `The register has ${count} profiles. Duplicates are not searched for above ${most}.`,
   },
-  limitsTitle: { fr: 'Ce que cette recherche ne voit pas', en: 'What this search does not see' },
+  limitsTitle: { fr: 'Limites de la recherche', en: 'Limits of the search' },
   nearUpTo: {
     fr: (near: string, most: string) =>
-      `Jusqu’à ${near} fiches, les noms voisins sont aussi comparés ; au-delà, et jusqu’à ${most}, seules le sont les fiches qui ont en commun un nom à l’écriture près, un sigle, un site, un SIREN ou un mot rare.`,
+      `Jusqu’à ${near} fiches, les noms proches sont aussi comparés. Au-delà, et jusqu’à ${most}, la recherche se limite aux fiches qui ont en commun un nom, un sigle, un site, un SIREN ou un mot rare.`,
     en: (near: string, most: string) =>
-      `Up to ${near} profiles, names near each other are compared too; beyond, and up to ${most}, only profiles that share a name but for its spelling, initials, a website, a SIREN or a rare word.`,
+      `Up to ${near} profiles, similar names are also compared. Above that, and up to ${most}, the search only covers profiles that share a name, an acronym, a website, a SIREN or a rare word.`,
   },
   sameKeysOnly: {
     fr: (actors: string, near: string, bearers: string) =>
-      `Le registre compte ${actors} fiches. Au-delà de ${near}, les noms voisins (une lettre de différence) ne sont pas comparés : seules le sont les fiches qui ont en commun un nom à l’écriture près, un sigle, un site, un SIREN ou un mot, que ${bearers} fiches au plus portent.`,
+      `Le registre compte ${actors} fiches. Au-delà de ${near}, les noms proches (une lettre de différence) ne sont pas comparés. La recherche se limite aux noms, sigles, sites, SIREN et mots communs à ${bearers} fiches au plus.`,
     en: (actors: string, near: string, bearers: string) =>
-      `The register holds ${actors} profiles. Beyond ${near}, names near each other (one letter apart) are not compared: only profiles that share a name but for its spelling, initials, a website, a SIREN or a word, which ${bearers} profiles at most bear.`,
+      `The register has ${actors} profiles. Above ${near}, similar names (one letter different) are not compared. The search only covers names, acronyms, websites, SIREN numbers and words shared by at most ${bearers} profiles.`,
   },
   limits: {
-    fr: 'Une marque et une raison sociale qui n’ont aucun mot commun, sans site ni SIREN connus, ne sont pas rapprochées. Un SIREN porté par plus de six fiches et un site porté par plus de trois ne disent rien. Des noms qui se ressemblent seuls ne sont jamais « très probables ».',
-    en: 'A brand and a legal name without a word in common, with no website nor SIREN known, are not brought together. A SIREN borne by more than six profiles and a website borne by more than three say nothing. Names alike alone are never "very likely".',
+    fr: 'Une marque et une raison sociale sans mot commun ne sont pas détectées, sauf par leur site ou leur SIREN. Un SIREN commun à plus de six fiches, ou un site commun à plus de trois, est ignoré. Des noms proches ne suffisent pas pour un doublon « très probable ».',
+    en: 'A brand and a legal name with no word in common are only detected by their website or SIREN. A SIREN shared by more than six profiles, or a website shared by more than three, is ignored. Similar names are not enough for a "very likely" duplicate.',
   },
 
   pairTitle: { fr: 'Une ou deux organisations ?', en: 'One organisation or two?' },
   pairNamed: { fr: (a: string, b: string) => `${a} et ${b}`, en: (a: string, b: string) => `${a} and ${b}` },
   pairLead: {
-    fr: 'Les deux fiches côte à côte, puis ce que montrerait la fiche réunie, par la règle des valeurs.',
-    en: 'Both profiles side by side, then what the merged profile would show, by the rule of values.',
+    fr: 'Les deux fiches côte à côte, et le résultat de leur fusion.',
+    en: 'The two profiles side by side, and the result of merging them.',
   },
   notProposed: {
-    fr: 'Le programme ne propose pas cette paire : rien de ce qu’il compare ne les rapproche. Vous pouvez savoir ce qu’il ne voit pas.',
-    en: 'The program does not propose this pair: nothing that it compares brings them together. You may know what it does not see.',
+    fr: 'Aucune ressemblance n’a été détectée entre ces fiches. Vous pouvez quand même les fusionner.',
+    en: 'No similarity was detected between these profiles. You can still merge them.',
   },
-  fact: { fr: 'Fait', en: 'Fact' },
-  merged: { fr: 'Fiche réunie', en: 'Merged profile' },
+  fact: { fr: 'Champ', en: 'Field' },
+  merged: { fr: 'Fiche fusionnée', en: 'Merged profile' },
   differs: { fr: 'diffère', en: 'differs' },
-  same: { fr: 'identique', en: 'the same' },
-  neither: { fr: 'aucune ne le dit', en: 'neither says it' },
-  oneSide: { fr: 'une seule le dit', en: 'one says it' },
+  same: { fr: 'identique', en: 'same' },
+  neither: { fr: 'non renseigné', en: 'not provided' },
+  oneSide: { fr: 'sur une seule fiche', en: 'on one profile only' },
   unknown: { fr: 'non connu', en: 'not known' },
   factsCaption: {
-    fr: 'Chaque fait, avec sa source et sa marque',
-    en: 'Each fact, with its source and its mark',
+    fr: 'Valeurs, avec leur source et leur fiabilité',
+    en: 'Values, with their source and reliability',
   },
   linksTitle: { fr: 'Liens', en: 'Links' },
-  linksOf: { fr: (name: string) => `Liens de ${name}`, en: (name: string) => `Links of ${name}` },
+  linksOf: { fr: (name: string) => `Liens ${de(name)}`, en: (name: string) => `Links of ${name}` },
   linksMerged: {
     fr: (count: number, same: number, between: number) =>
       [
-        `Réunies, elles auraient ${number(count, 'lien', 'liens')}.`,
-        same > 0
-          ? ` ${number(same, 'lien dit', 'liens dits')} deux fois n’en ferait qu’un, avec ses deux sources.`
-          : '',
-        between > 0 ? ` ${number(between, 'lien', 'liens')} entre elles ne se montrerait plus.` : '',
+        `La fiche fusionnée aurait ${counted(count, 'fr', 'lien')}.`,
+        same > 0 ? ` Liens en double, regroupés avec leurs sources : ${same}.` : '',
+        between > 0 ? ` Liens entre les deux fiches, qui seraient masqués : ${between}.` : '',
       ].join(''),
     en: (count: number, same: number, between: number) =>
       [
-        `Merged, they would have ${english(count, 'link', 'links')}.`,
-        same > 0 ? ` ${english(same, 'link', 'links')} told twice would be one, with both sources.` : '',
-        between > 0 ? ` ${english(between, 'link', 'links')} between them would not show any more.` : '',
+        `The merged profile would have ${counted(count, 'en', 'link')}.`,
+        same > 0 ? ` Duplicate links, combined with their sources: ${same}.` : '',
+        between > 0 ? ` Links between the two profiles, which would be hidden: ${between}.` : '',
       ].join(''),
   },
   allLinks: {
     fr: (count: number) => `Les ${count} liens, avec leurs sources`,
     en: (count: number) => `All ${count} links, with their sources`,
   },
-  importsTitle: { fr: 'D’où elle vient', en: 'Where it comes from' },
+  importsTitle: { fr: 'Origine', en: 'Origin' },
   noImport: { fr: 'reprise du registre initial', en: 'taken from the initial register' },
   importNumber: { fr: (text: string) => `import n° ${text}`, en: (text: string) => `import no. ${text}` },
 } as const;
-
-const letters = {
-  fr: (count: number) => `${count} ${count < 2 ? 'lettre' : 'lettres'}`,
-  en: (count: number) => `${count} ${count === 1 ? 'letter' : 'letters'}`,
-};
 
 export const certaintyNames: Readonly<Record<Certainty, Said>> = {
   high: { fr: 'très probable', en: 'very likely' },
@@ -143,13 +134,15 @@ export const reasonWords: {
 } = {
   SAME_NAME: {
     fr: ({ names: [a, b] }) =>
-      a === b ? `même nom : « ${a} »` : `même nom à l’écriture près : « ${a} », « ${b} »`,
+      a === b ? `même nom : « ${a} »` : `même nom, écrit autrement : « ${a} », « ${b} »`,
     en: ({ names: [a, b] }) =>
-      a === b ? `same name: "${a}"` : `same name but for its spelling: "${a}", "${b}"`,
+      a === b ? `same name: "${a}"` : `same name, spelled differently: "${a}", "${b}"`,
   },
   NEAR_NAME: {
-    fr: ({ names: [a, b], letters: count }) => `noms à ${letters.fr(count)} près : « ${a} », « ${b} »`,
-    en: ({ names: [a, b], letters: count }) => `names ${letters.en(count)} apart: "${a}", "${b}"`,
+    fr: ({ names: [a, b], letters: count }) =>
+      `noms à ${counted(count, 'fr', 'lettre')} près : « ${a} », « ${b} »`,
+    en: ({ names: [a, b], letters: count }) =>
+      `names differ by ${counted(count, 'en', 'letter')}: "${a}", "${b}"`,
   },
   SHARED_WORDS: {
     fr: ({ names: [a, b], words }) => `mots communs (${words}) : « ${a} », « ${b} »`,
@@ -157,14 +150,14 @@ export const reasonWords: {
   },
   INITIALS: {
     fr: ({ names: [a, b] }) => `« ${a} » est le sigle de « ${b} »`,
-    en: ({ names: [a, b] }) => `"${a}" is made of the initials of "${b}"`,
+    en: ({ names: [a, b] }) => `"${a}" is the acronym of "${b}"`,
   },
   SAME_HOST: { fr: ({ host }) => `même site : ${host}`, en: ({ host }) => `same website: ${host}` },
   SAME_SIREN: {
     fr: ({ siren, bearers }) =>
-      `même SIREN ${siren}, porté par ${bearers} fiches : un indice, car un SIREN sert parfois plusieurs institutions`,
+      `même SIREN ${siren}, commun à ${bearers} fiches (plusieurs organismes peuvent partager un SIREN)`,
     en: ({ siren, bearers }) =>
-      `same SIREN ${siren}, borne by ${bearers} profiles: a hint, since one SIREN may serve several institutions`,
+      `same SIREN ${siren}, shared by ${bearers} profiles (several institutions can share a SIREN)`,
   },
   SAME_COMMUNE: {
     fr: ({ commune }) => `même commune : ${commune}`,
@@ -186,9 +179,9 @@ export const reasonWords: {
     fr: ({ communes: [a, b] }) => `communes différentes : ${a}, ${b}`,
     en: ({ communes: [a, b] }) => `different towns: ${a}, ${b}`,
   },
-  OTHER_KIND: { fr: () => 'types d’acteur différents', en: () => 'different kinds of actor' },
+  OTHER_KIND: { fr: () => 'types d’acteur différents', en: () => 'different organisation types' },
   LINKED: {
-    fr: () => 'une source dit un lien entre elles : elle les nomme à part',
-    en: () => 'a source tells a link between them: it names them apart',
+    fr: () => 'une source les cite comme deux organisations liées',
+    en: () => 'a source lists them as two linked organisations',
   },
 };

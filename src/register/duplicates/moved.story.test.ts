@@ -41,7 +41,7 @@ story(
     const visitor = world.visitor();
     const claim = await visitor.get(`${old}/revendication`);
     assert.equal(claim.path, '/acteurs/minatec/revendication?de=minalogic');
-    assert.match(claim.text, /Minalogic a été réuni à Minatec .* l’adresse que vous avez suivie y conduit/);
+    assert.match(claim.text, /Minalogic a été fusionné avec Minatec .* redirigé vers la fiche fusionnée/);
     assert.match(
       (await visitor.get(`${old}/confirmation`)).path,
       /^\/connexion/,
@@ -61,7 +61,10 @@ story('what is posted to a merged profile writes nothing, and says where to go o
     'Ce que vous avez regardé': 'Le site',
   });
   assert.equal(late.status, 409);
-  assert.match(late.text, /Cette fiche a été réunie à une autre .*rien n’a été enregistré.*Ouvrir : Minatec/);
+  assert.match(
+    late.text,
+    /Cette fiche a été fusionnée avec une autre .*rien n’a été enregistré.*Ouvrir : Minatec/,
+  );
   assert.match(late.body, /href="\/acteurs\/minatec\/confirmation\?de=minalogic"/);
   for (const { rest } of ofProfile.filter(({ method }) => method === 'POST')) {
     const answer = await lead.post(`${old}${rest}`, { once: `moved${rest}` });
@@ -81,7 +84,7 @@ story('a personal link asked for before a merge goes on serving, once, for who a
   assert.equal(late.status, 409, 'the form was that of the other profile');
   const opened = await visitor.get(link);
   assert.equal(opened.path, `${link.replace('minalogic', 'minatec')}?de=minalogic`);
-  assert.match(opened.text, /Votre demande sur la fiche : Minatec .*Minalogic a été réuni à Minatec/);
+  assert.match(opened.text, /Votre demande sur la fiche : Minatec .*Minalogic a été fusionné avec Minatec/);
   assert.equal(opened.headers.get('referrer-policy'), 'same-origin');
   assert.equal((await visitor.raw(link)).headers.get('referrer-policy'), 'same-origin');
   const sent = await visitor.submit(opened, 'Envoyer ces corrections', { 'Autres noms': 'MNL' });

@@ -136,7 +136,7 @@ onPeople(
     assert.match((await lead.get('/mon-espace')).text, /Terminer l’import/);
     const filter = (filterValues: string) =>
       checkColumns(lead, columns, { kind: 'sme', filterColumn: '1', filterValues });
-    assert.match((await filter('')).text, /donnez à la fois la colonne et les valeurs/);
+    assert.match((await filter('')).text, /indiquez la colonne et les valeurs/);
     assert.match((await filter('Corse')).text, /Aucune ligne n’a l’une de ces valeurs/);
     await confirmImport(lead, await filter('Bretagne; la reunion'));
     assert.deepEqual(await listedNames(lead), ['Algolab', 'Vanillo']);

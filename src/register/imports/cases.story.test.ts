@@ -17,7 +17,7 @@ const leadOf = (world: World): Promise<Visitor> => world.enter('mandate/territor
 /** Each file is its own source: the columns chosen for a source are proposed again for its next file. */
 const preview = (lead: Visitor, name: string): Promise<SeenPage> =>
   judgeList(lead, caseBytes(`actors/${name}`), { name, source: { title: name } });
-const proposals = (page: SeenPage) => page.form('Vérifier, sans rien écrire').fields;
+const proposals = (page: SeenPage) => page.form('Aperçu').fields;
 
 /** What each match of a pattern captures in the preview. */
 const shown = (page: SeenPage, pattern: RegExp) => [...page.text.matchAll(pattern)].map((match) => match[1]);

@@ -23,7 +23,7 @@ storyWithData(
     assert.deepEqual([created + updated + unchanged, refused], [232, 18]);
     const lines = await lead.get(`${page.path}?voir=refused`);
     assert.match(lines.text, /Ligne 32 vide pas de nom Ligne 42 vide pas de nom/);
-    assert.match((await confirmImport(lead, page)).text, /Écrit le/);
+    assert.match((await confirmImport(lead, page)).text, /Importé le/);
   },
 );
 

@@ -27,7 +27,7 @@ story(
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     const columns = await beginImport(lead, list);
-    const form = columns.form('Vérifier, sans rien écrire');
+    const form = columns.form('Aperçu');
     assert.deepEqual(
       [form.fields['c1'], form.fields['c2'], form.fields['c3']],
       ['figure:emplois-salaries', 'figure:emplois-salaries', ''],
@@ -45,8 +45,8 @@ story(
       updated.text,
       /chiffre ajouté « ?Effectif 2013 : 1 040|chiffre ajouté.+Effectif 2013 : 1 040/,
     );
-    assert.match(updated.text, /gardé dans les mots de la source, hors des totaux/);
-    assert.match(updated.text, /pas un nombre sûr : laissé de côté : « Effectif 2013 : beaucoup »/);
+    assert.match(updated.text, /conservé comme texte, hors des totaux/);
+    assert.match(updated.text, /nombre illisible, laissé de côté : « Effectif 2013 : beaucoup »/);
     assert.equal((await world.visitor().get('/acteurs/kalray/chiffres')).text.includes('1 040'), false);
 
     const applied = await settled(lead, await confirmImport(lead, judged));

@@ -54,7 +54,7 @@ story(
     assert.ok((rows[0]?.count ?? 0) > 3, 'withdrawn by rows, not erased');
 
     const again = await judgeList(lead, list, { source });
-    assert.match(again.text, /fiche retirée qui revient/);
+    assert.match(again.text, /fiche retirée, de nouveau publiée/);
     await confirmImport(lead, again);
     assert.equal(
       (await world.visitor().get('/acteurs/corolle')).status,
@@ -82,12 +82,12 @@ story('an import that later decisions rest on is not undone, and each is named',
   const page = await lead.get(first.path);
   assert.match(
     page.text,
-    /Pas maintenant :.*Corolle : une autre source l’a complétée depuis \(Import n° \d+\)/,
+    /Annulez-les d’abord\..*Corolle : une autre source l’a complétée depuis \(Import n° \d+\)/,
   );
   assert.match(page.text, /Minalogic : l’équipe a choisi d’afficher une de ses valeurs/);
   const forced = await lead.post(`${first.path}/annulation`, { once: 'une-cle-de-forcage' });
   assert.equal(forced.status, 422);
-  assert.match(forced.text, /défaites-les d’abord\. Rien n’a été annulé/);
+  assert.match(forced.text, /Cet import ne peut pas être annulé/);
   assert.equal((await world.visitor().get('/acteurs/corolle')).status, 200);
 
   await undo(lead, second);
@@ -95,7 +95,7 @@ story('an import that later decisions rest on is not undone, and each is named',
   await lead.post(form.action, { ...freed.form('Afficher ce choix').fields, value: '' });
   assert.match((await undo(lead, first)).text, /Annulé le/);
   const twice = await lead.post(`${first.path}/annulation`, { once: 'une-autre-cle-encore' });
-  assert.match(twice.text, /n’est pas écrit, ou plus/);
+  assert.match(twice.text, /il est déjà annulé/);
 });
 
 story(
@@ -106,9 +106,9 @@ story(
     const other = 'Nom;Type\nCorolle;PME\n';
     await confirmImport(lead, await judgeList(lead, other, { source: { title: 'Autre liste' } }));
     const page = await confirmImport(lead, checked);
-    assert.match(page.text, /Le registre a changé depuis la vérification\. Rien n’a été écrit/);
+    assert.match(page.text, /Le registre a changé depuis l’aperçu\. Rien n’a été importé/);
     assert.match(page.text, /Fiches créées \(0\) Fiches complétées \(2\)/);
-    assert.match((await confirmImport(lead, page)).text, /Écrit le/);
+    assert.match((await confirmImport(lead, page)).text, /Importé le/);
   },
 );
 
@@ -118,7 +118,7 @@ story('the button pressed twice writes once; a draft given up leaves nothing', a
   await confirmImport(lead, page);
   const before = await held(world);
   const twice = await confirmImport(lead, page);
-  assert.match(twice.text, /Écrit le/);
+  assert.match(twice.text, /Importé le/);
   assert.deepEqual(await held(world), before);
   const draft = await judgeList(lead, 'Nom;Type\nDahlia;PME\n');
   assert.match((await lead.submit(draft, 'Abandonner ce brouillon')).text, /Imports, du plus récent/);
@@ -143,11 +143,11 @@ story('a failure in the middle of writing leaves nothing, says so, and may be tr
   assert.equal((await confirmImport(lead, page)).status, 500);
   Object.assign(world.parts, { log });
   assert.deepEqual(await held(world), before);
-  assert.match((await lead.get(page.path)).text, /La dernière tentative n’a pas abouti : rien n’a été écrit/);
+  assert.match((await lead.get(page.path)).text, /La dernière tentative a échoué : rien n’a été importé/);
   const repaired = await world.source.acquire();
   await repaired.exec('drop trigger fail on register.import_row');
   world.source.release(repaired);
-  assert.match((await confirmImport(lead, page)).text, /Écrit le/);
+  assert.match((await confirmImport(lead, page)).text, /Importé le/);
 });
 
 story('what is no list is refused by name, with its place, and nothing is kept of it', async (world) => {
@@ -159,9 +159,9 @@ story('what is no list is refused by name, with its place, and nothing is kept o
   const book = new Uint8Array(workbookOf({ A: [['Nom'], ['x']] }));
   const before = await held(world);
   const cases: readonly [string | Uint8Array<ArrayBuffer>, string, RegExp][] = [
-    [bytes('%PDF-1.7'), 'liste.csv', /Le contenu n’est pas ce que dit le nom/],
+    [bytes('%PDF-1.7'), 'liste.csv', /Le contenu ne correspond pas à l’extension/],
     [book, 'liste.csv', /un classeur renommé/],
-    ['Nom;Ville', 'liste.xlsx', /Le contenu n’est pas ce que dit le nom/],
+    ['Nom;Ville', 'liste.xlsx', /Le contenu ne correspond pas à l’extension/],
     ['Nom;Ville', 'liste.xls', /finir par \.csv, \.tsv, \.txt, \.xlsx/],
     ['', 'liste.csv', /Ce fichier est vide/],
     [bytes('Nom;V\u0000\u0001'), 'liste.csv', /Ce n’est pas un texte/],
@@ -172,7 +172,7 @@ story('what is no list is refused by name, with its place, and nothing is kept o
     const page = await sendList(lead, content, name);
     assert.equal(page.status, 422, name);
     assert.match(page.text, sentence);
-    assert.ok(page.root.querySelector('#f-file-error'), 'said at the field too');
+    assert.ok(page.root.querySelector('#f-file-about .field-error'), 'said at the field too');
   }
   assert.deepEqual(await held(world), before);
 });

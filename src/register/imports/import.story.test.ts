@@ -1,4 +1,3 @@
-import { sqlOn } from '../../../test/harness/other-file.ts';
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import {
@@ -8,6 +7,7 @@ import {
   judgeList,
   sendList,
 } from '../../../test/harness/import-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
 import { workbookOf } from '../../../test/harness/workbook.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 
@@ -36,7 +36,7 @@ story('nobody but the territory’s team imports, and an empty list of imports t
   const secretariat = await world.enter('mandate/council-secretariat');
   assert.equal((await secretariat.get('/acteurs/imports')).status, 403);
   const page = await (await team(world)).get('/acteurs/imports');
-  assert.match(page.text, /Aucune liste importée .* Un import s’annule en entier/);
+  assert.match(page.text, /Aucune liste importée .* annuler tout l’import/);
   assert.equal(page.headers.get('cache-control'), 'private, no-store');
   const editor = await world.enter('mandate/territory-editor');
   assert.equal((await editor.get('/acteurs/imports/nouveau')).status, 200);
@@ -48,28 +48,31 @@ story('a messy list goes from the file to the register, each row accounted for',
   const lead = await team(world);
   const before = { actors: await count(world, 'actor'), values: await count(world, 'field_value') };
   const read = await sendList(lead, list);
-  assert.match(read.text, /« liste\.csv » est lisible : 8 lignes\. Rien n’est écrit/);
+  assert.match(read.text, /« liste\.csv » est lisible : 8 lignes\. Rien n’est encore importé/);
   assert.match(read.text, /Lu comme UTF-8, séparé par « ; », 8 lignes/);
 
   const columns = await beginImport(lead, list);
   assert.match(columns.text, /Ligne de l’en-tête .*3 : Nom, SIREN/);
   assert.match(columns.text, /Colonnes proposées d’après leurs titres/);
   const page = await checkColumns(lead, columns);
-  assert.match(page.text, /Vérification : rien n’est encore écrit/);
+  assert.match(page.text, /Aperçu : rien n’est encore importé/);
   assert.match(
     page.text,
     /Fiches créées \(2\) Fiches complétées \(1\) Lignes sans changement \(0\) Lignes refusées \(1\) Lignes mises de côté \(2\)/,
   );
   assert.match(page.text, /SIREN tiré du SIRET : « 901979211 »/);
-  assert.match(page.text, /clé du SIREN fausse, laissé de côté .* zéro rendu au code postal : « 01000 »/);
+  assert.match(
+    page.text,
+    /clé du SIREN fausse, laissé de côté .* zéro ajouté au début du code postal : « 01000 »/,
+  );
   assert.match(page.text, /Ligne 8, « https:\/\/projet\.invalid ».* le nom est une adresse/);
   assert.equal(await count(world, 'actor'), before.actors, 'nothing is written by a check');
   assert.equal(await count(world, 'field_value'), before.values);
   const updated = await lead.get(`${page.path}?voir=updated`);
-  assert.match(updated.text, /Ligne 6 Minalogic Nom : Minalogic \(confirme ce qui est affiché\)/);
+  assert.match(updated.text, /Ligne 6 Minalogic Nom : Minalogic \(confirme la valeur actuelle\)/);
 
   const done = await confirmImport(lead, page, [8]);
-  assert.match(done.text, /Écrit le 23 novembre 2026/);
+  assert.match(done.text, /Importé le 23 novembre 2026/);
   assert.match(done.text, /Fiches créées \(3\).*Lignes mises de côté \(1\)/);
   assert.equal(await count(world, 'actor'), before.actors + 3);
   const profile = await lead.get('/acteurs/elan-numerique');
@@ -117,7 +120,7 @@ story('the same file again changes nothing and says so; its columns are remember
   assert.match(columns.text, /Colonnes reprises du dernier import de cette source, le 23 novembre 2026/);
   const page = await checkColumns(lead, columns);
   assert.match(page.text, /Fiches créées \(0\) Fiches complétées \(0\) Lignes sans changement \(3\)/);
-  assert.match(page.text, /le registre le tient déjà de cette source/);
+  assert.match(page.text, /déjà été importées depuis cette source/);
   const forced = await lead.post(`${page.path}/application`, {
     difference: page.root.querySelector('input[name="difference"]')?.getAttribute('value') ?? '',
     once: 'une-cle-de-forcage',
@@ -125,7 +128,7 @@ story('the same file again changes nothing and says so; its columns are remember
   assert.equal(
     forced.status === 200
       ? ''
-      : forced.text.includes('a changé') || forced.text.includes('rien à écrire')
+      : forced.text.includes('a changé') || forced.text.includes('rien à importer')
         ? ''
         : forced.text,
     '',
@@ -145,7 +148,7 @@ story(
     const page = await judgeList(lead, rival, { source: { readOn: '2026-11-24' } });
     assert.match(
       page.text,
-      /Site : https:\/\/www\.minalogic\.com → https:\/\/autre\.invalid \(affiché à la place\)/,
+      /Site : https:\/\/www\.minalogic\.com → https:\/\/autre\.invalid \(remplace la valeur affichée\)/,
     );
     await confirmImport(lead, page);
     const profile = await world.visitor().get('/acteurs/minalogic');
@@ -228,10 +231,10 @@ story(
     });
     assert.equal(faulty.status, 422);
     for (const sentence of [
-      'Dites qui publie la liste',
+      'Saisissez l’éditeur de la source',
       'l’adresse entière de la source',
-      'Écrivez 2025, 2025-02',
-      'pas encore venu',
+      'Saisissez une date, par exemple 14/02/2025',
+      'dans le futur',
     ])
       assert.ok(faulty.text.includes(sentence), sentence);
     assert.equal(faulty.root.querySelector('#f-title')?.getAttribute('value'), 'Gardé');

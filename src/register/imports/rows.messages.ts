@@ -5,8 +5,8 @@ import type { RowCode } from '../model/import-row.rules.ts';
 export const linkKindNames: Readonly<Record<PlannedLink['kind'], Said>> = {
   new: { fr: 'nouveau lien', en: 'new link' },
   beside: {
-    fr: 'lien gardé à côté du même, à une autre date',
-    en: 'link kept beside the same, at another date',
+    fr: 'lien déjà connu à une autre date',
+    en: 'link already known with another date',
   },
 };
 
@@ -17,49 +17,52 @@ export const rowSourceWords = {
 export const linkRemarkWords = {
   LINK_UNKNOWN: {
     fr: 'lien laissé de côté, aucune fiche ne porte ce nom',
-    en: 'link left aside, no profile bears this name',
+    en: 'link ignored, no profile has this name',
   },
   LINK_AMBIGUOUS: {
     fr: 'lien laissé de côté, plusieurs fiches portent ce nom : écrivez l’identifiant de la fiche',
-    en: 'link left aside, several profiles bear this name: write the name of the profile',
+    en: 'link ignored, several profiles have this name: enter the profile’s identifier',
   },
-  LINK_TO_ITSELF: { fr: 'lien vers soi-même, laissé de côté', en: 'link to itself, left aside' },
+  LINK_TO_ITSELF: {
+    fr: 'lien de la fiche vers elle-même, laissé de côté',
+    en: 'link from the profile to itself, ignored',
+  },
   LINK_DATE_UNPLACED: {
-    fr: 'date de lien sans lien à qui la donner, laissée de côté',
-    en: 'date of a link without one link to give it to, left aside',
+    fr: 'date laissée de côté : elle ne correspond pas à un lien précis',
+    en: 'date ignored: it does not match a single link',
   },
   LINK_DATES_REVERSED: {
-    fr: 'lien fini avant d’avoir commencé, dates laissées de côté',
-    en: 'link ended before it began, dates left aside',
+    fr: 'la fin du lien précède son début, dates laissées de côté',
+    en: 'the link’s end date is before its start date, dates ignored',
   },
   SOURCE_UNREAD: {
-    fr: 'source de la ligne sans adresse lisible : la liste elle-même est donnée comme source',
-    en: 'source of the row without a readable address: the list itself is given as the source',
+    fr: 'adresse de la source illisible : la liste importée sert de source',
+    en: 'invalid source address: the imported list is used as the source',
   },
   INCLUSION_UNREAD: {
     fr: 'motif d’inclusion non reconnu, laissé de côté',
-    en: 'reason for inclusion not recognised, left aside',
+    en: 'reason for inclusion not recognised, ignored',
   },
   MARK_UNKNOWN: {
-    fr: 'marque non reconnue, celle de la liste est gardée',
-    en: 'mark not known, that of the list is kept',
+    fr: 'fiabilité non reconnue, celle de la liste est utilisée',
+    en: 'reliability mark not recognised, the list’s mark is used',
   },
 } as const satisfies Record<string, Said>;
 
 export const outcomeNames: Readonly<Record<Outcome, Said>> = {
   created: { fr: 'Fiches créées', en: 'Profiles created' },
   updated: { fr: 'Fiches complétées', en: 'Profiles updated' },
-  unchanged: { fr: 'Lignes sans changement', en: 'Rows without change' },
-  refused: { fr: 'Lignes refusées', en: 'Rows refused' },
+  unchanged: { fr: 'Lignes sans changement', en: 'Unchanged rows' },
+  refused: { fr: 'Lignes refusées', en: 'Rejected rows' },
   alert: { fr: 'Lignes mises de côté', en: 'Rows set aside' },
 };
 
 export const differenceNames: Readonly<Record<DifferenceKind, Said>> = {
   new: { fr: 'nouveau', en: 'new' },
   added: { fr: 'ajouté', en: 'added' },
-  confirms: { fr: 'confirme ce qui est affiché', en: 'confirms what is shown' },
-  shown: { fr: 'affiché à la place', en: 'shown instead' },
-  beside: { fr: 'gardé à côté', en: 'kept beside' },
+  confirms: { fr: 'confirme la valeur actuelle', en: 'confirms the current value' },
+  shown: { fr: 'remplace la valeur affichée', en: 'replaces the displayed value' },
+  beside: { fr: 'conservé sans être affiché', en: 'saved but not displayed' },
 };
 
 /** How many values do each thing. */
@@ -75,19 +78,17 @@ export const differenceCounts: Readonly<
     en: (_, text) => `${text} added`,
   },
   shown: {
-    fr: (count, text) =>
-      count < 2 ? `${text} affichée à la place d’une autre` : `${text} affichées à la place d’autres`,
-    en: (count, text) =>
-      count === 1 ? `${text} shown instead of another` : `${text} shown instead of others`,
+    fr: (count, text) => `${text} ${count < 2 ? 'remplace' : 'remplacent'} la valeur affichée`,
+    en: (count, text) => `${text} ${count === 1 ? 'replaces' : 'replace'} the displayed value`,
   },
   beside: {
-    fr: (count, text) => (count < 2 ? `${text} gardée à côté` : `${text} gardées à côté`),
-    en: (_, text) => `${text} kept beside`,
+    fr: (count, text) =>
+      `${text} ${count < 2 ? 'conservée sans être affichée' : 'conservées sans être affichées'}`,
+    en: (_, text) => `${text} saved but not displayed`,
   },
   confirms: {
-    fr: (count, text) =>
-      count < 2 ? `${text} confirme ce qui est affiché` : `${text} confirment ce qui est affiché`,
-    en: (count, text) => (count === 1 ? `${text} confirms what is shown` : `${text} confirm what is shown`),
+    fr: (count, text) => `${text} ${count < 2 ? 'confirme' : 'confirment'} la valeur actuelle`,
+    en: (count, text) => `${text} ${count === 1 ? 'confirms' : 'confirm'} the current value`,
   },
 };
 
@@ -131,43 +132,46 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'cette organisation a demandé à quitter le registre : aucune liste ne la ramène',
     en: 'this organisation asked to leave the register: no list brings it back',
   },
-  HEADER_REPEATED: { fr: 'en-tête répété', en: 'header repeated' },
-  HIDDEN_MARKS: { fr: 'signes invisibles retirés', en: 'invisible marks removed' },
+  HEADER_REPEATED: { fr: 'en-tête répété', en: 'repeated header row' },
+  HIDDEN_MARKS: { fr: 'caractères invisibles retirés', en: 'invisible characters removed' },
   SIREN_KEY_WRONG: {
     fr: 'clé du SIREN fausse, laissé de côté (un RIDET n’est pas un SIREN)',
-    en: 'wrong key of the SIREN, left aside (a RIDET is no SIREN)',
+    en: 'wrong SIREN check digit, ignored (a RIDET is not a SIREN)',
   },
   SIREN_LENGTH: {
-    fr: 'ni 9 ni 14 chiffres, laissé de côté : compléter d’un zéro désignerait une autre entreprise',
-    en: 'neither 9 nor 14 digits, left aside: adding a zero would name another company',
+    fr: 'ni 9 ni 14 chiffres, laissé de côté : vérifiez le numéro',
+    en: 'not 9 or 14 digits, ignored: check the number',
   },
-  SIREN_NOT_A_NUMBER: { fr: 'ce n’est pas un SIREN, laissé de côté', en: 'this is no SIREN, left aside' },
+  SIREN_NOT_A_NUMBER: { fr: 'ce n’est pas un SIREN, laissé de côté', en: 'not a SIREN, ignored' },
   SIREN_ROUNDED: {
     fr: 'arrondi par un tableur, laissé de côté',
-    en: 'rounded by a spreadsheet, left aside',
+    en: 'rounded by a spreadsheet, ignored',
   },
-  SIREN_IS_RNA: { fr: 'numéro RNA d’association, laissé de côté', en: 'RNA number, left aside' },
+  SIREN_IS_RNA: { fr: 'numéro RNA d’association, laissé de côté', en: 'RNA (association) number, ignored' },
   SIREN_FROM_SIRET: { fr: 'SIREN tiré du SIRET', en: 'SIREN taken from the SIRET' },
   SIREN_DIFFERS_FROM_SIRET: {
     fr: 'SIREN et SIRET se contredisent, laissés de côté',
-    en: 'SIREN and SIRET contradict each other, left aside',
+    en: 'SIREN and SIRET do not match, ignored',
   },
-  SIRET_KEY_WRONG: { fr: 'clé du SIRET fausse, laissé de côté', en: 'wrong key of the SIRET, left aside' },
+  SIRET_KEY_WRONG: { fr: 'clé du SIRET fausse, laissé de côté', en: 'wrong SIRET check digit, ignored' },
   TWO_IDENTIFIERS: {
     fr: 'deux identifiants dans une cellule, laissés de côté',
-    en: 'two identifiers in one cell, left aside',
+    en: 'two identifiers in one cell, ignored',
   },
-  POSTCODE_ZERO_ADDED: { fr: 'zéro rendu au code postal', en: 'zero given back to the postcode' },
+  POSTCODE_ZERO_ADDED: {
+    fr: 'zéro ajouté au début du code postal',
+    en: 'leading zero added to the postcode',
+  },
   POSTCODE_IS_DEPARTMENT: { fr: 'lu comme un département', en: 'read as a department' },
-  POSTCODE_UNREAD: { fr: 'code postal illisible', en: 'postcode not understood' },
-  COMMUNE_UNRESOLVED: { fr: 'commune non reconnue, laissée de côté', en: 'town not recognised, left aside' },
+  POSTCODE_UNREAD: { fr: 'code postal illisible', en: 'invalid postcode' },
+  COMMUNE_UNRESOLVED: { fr: 'commune non reconnue, laissée de côté', en: 'town not recognised, ignored' },
   COMMUNE_CODE_DIFFERS: {
     fr: 'commune et code INSEE se contredisent, laissés de côté',
-    en: 'town and INSEE code contradict each other, left aside',
+    en: 'town and INSEE code do not match, ignored',
   },
   COMMUNE_FROM_POSTCODE: { fr: 'commune tirée du code postal', en: 'town taken from the postcode' },
   COMMUNE_MERGED: { fr: 'commune fusionnée, lue comme', en: 'merged town, read as' },
-  DATE_UNREAD: { fr: 'date illisible, laissée de côté', en: 'date not understood, left aside' },
+  DATE_UNREAD: { fr: 'date illisible, laissée de côté', en: 'invalid date, ignored' },
   DATE_AMBIGUOUS: {
     fr: 'date laissée de côté, la colonne mêle jour/mois et mois/jour',
     en: 'date left out, the column mixes day/month and month/day',
@@ -178,60 +182,63 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   },
   DATE_ORDER_ASSUMED: {
     fr: 'date lue jour puis mois, à confirmer dans le choix des colonnes',
-    en: 'date read as day then month, to confirm where columns are chosen',
+    en: 'date read as day then month, confirm this on the Columns page',
   },
-  DATE_FROM_NUMBER: { fr: 'date lue d’un numéro de jour', en: 'date read from a day number' },
+  DATE_FROM_NUMBER: {
+    fr: 'date convertie depuis un nombre de tableur',
+    en: 'date converted from a spreadsheet number',
+  },
   POSITION_UNREAD: {
     fr: 'position laissée de côté : il faut la latitude puis la longitude, en degrés décimaux (45,19 et 5,72)',
-    en: 'position left aside: it takes the latitude then the longitude, in decimal degrees (45.19 and 5.72)',
+    en: 'position ignored: enter the latitude then the longitude, in decimal degrees (45.19 and 5.72)',
   },
-  WEBSITE_UNREAD: { fr: 'site illisible, laissé de côté', en: 'website not understood, left aside' },
-  KIND_UNKNOWN: { fr: 'type non reconnu', en: 'kind not recognised' },
+  WEBSITE_UNREAD: { fr: 'site illisible, laissé de côté', en: 'invalid website, ignored' },
+  KIND_UNKNOWN: { fr: 'type non reconnu', en: 'type not recognised' },
   LAYER_UNKNOWN: { fr: 'couche non reconnue', en: 'layer not recognised' },
-  DOMAIN_UNKNOWN: { fr: 'domaine non reconnu', en: 'field not recognised' },
+  DOMAIN_UNKNOWN: { fr: 'domaine non reconnu', en: 'sector not recognised' },
   SUMMARY_TOO_LONG: {
-    fr: 'résumé de plus de 2 000 signes, laissé de côté',
-    en: 'summary of more than 2,000 characters, left aside',
+    fr: 'résumé de plus de 2 000 caractères, laissé de côté',
+    en: 'summary longer than 2,000 characters, ignored',
   },
   SUMMARY_HAS_CONTACT: {
     fr: 'résumé avec une adresse électronique ou un téléphone, laissé de côté',
-    en: 'summary with an e-mail or a telephone, left aside',
+    en: 'summary contains an email address or phone number, ignored',
   },
   ADDRESS_SHARED: {
     fr: 'même adresse que des organisations sans lien apparent : cellule recopiée ?',
-    en: 'same address as organisations without apparent link: a cell dragged down?',
+    en: 'same address as unrelated organisations: was the cell copied by mistake?',
   },
   SIREN_SHARED: {
     fr: 'ce SIREN est aussi celui d’une autre organisation',
-    en: 'this SIREN is also that of another organisation',
+    en: 'another organisation has the same SIREN',
   },
   NAME_DIFFERS: {
     fr: 'reconnu par son SIREN, sous un autre nom',
     en: 'recognised by SIREN, under another name',
   },
-  HOMONYM: { fr: 'homonyme d’une fiche', en: 'namesake of a profile' },
+  HOMONYM: { fr: 'homonyme d’une fiche', en: 'another profile has the same name' },
   SAME_AS_LINE: { fr: 'même organisation qu’une ligne plus haut', en: 'same organisation as a row above' },
-  LISTED_AGAIN: { fr: 'fiche retirée qui revient', en: 'withdrawn profile that comes back' },
+  LISTED_AGAIN: { fr: 'fiche retirée, de nouveau publiée', en: 'withdrawn profile, published again' },
   ...linkRemarkWords,
   FIGURE_ADDED: { fr: 'chiffre ajouté', en: 'figure added' },
   FIGURE_BESIDE: {
-    fr: 'chiffre ajouté à côté d’une valeur rivale',
-    en: 'figure added beside a rival value',
+    fr: 'chiffre ajouté, différent du chiffre actuel',
+    en: 'figure added, differs from the current figure',
   },
   FIGURE_IN_WORDS: {
-    fr: 'pas un nombre unique : gardé dans les mots de la source, hors des totaux',
-    en: 'no single number: kept in the words of the source, outside totals',
+    fr: 'ce n’est pas un nombre précis : conservé comme texte, hors des totaux',
+    en: 'not an exact number: saved as text, not counted in totals',
   },
   FIGURE_AMBIGUOUS: {
     fr: 'milliers ou décimales ? Laissé de côté, écrivez 1234 ou 1,2340',
     en: 'thousands or decimals? Left out, write 1234 or 1.2340',
   },
   FIGURE_TOO_FINE: {
-    fr: 'trop de décimales, laissé de côté car rien n’est arrondi',
-    en: 'too many decimals, left out since nothing is rounded',
+    fr: 'trop de décimales, laissé de côté',
+    en: 'too many decimals, ignored',
   },
   FIGURE_UNREAD: {
-    fr: 'pas un nombre sûr : laissé de côté',
-    en: 'not a sure number: left out',
+    fr: 'nombre illisible, laissé de côté',
+    en: 'invalid number, ignored',
   },
 };

@@ -43,9 +43,9 @@ story('a list brings links: dated, sourced by their row, and what leads to nobod
   assert.match(page.text, /Membre de : Minalogic, depuis le 12 mai 2011 \(nouveau lien\)/);
   assert.match(page.text, /source citée : labo\.invalid\/histoire, P/);
   assert.match(page.text, /aucune fiche ne porte ce nom : « Personne de connu »/);
-  assert.match(page.text, /lien vers soi-même, laissé de côté : « Corolle \(fictif\) »/);
-  assert.match(page.text, /source de la ligne sans adresse lisible/);
-  assert.match(page.text, /marque non reconnue, celle de la liste est gardée : « X »/);
+  assert.match(page.text, /lien de la fiche vers elle-même, laissé de côté : « Corolle \(fictif\) »/);
+  assert.match(page.text, /adresse de la source illisible/);
+  assert.match(page.text, /fiabilité non reconnue, celle de la liste est utilisée : « X »/);
   const done = await confirmImport(lead, page);
   assert.deepEqual(await relationsOf(world, 'labo-du-lin-fictif'), [
     'member_of minalogic 2011-05-12/null P',
@@ -175,7 +175,7 @@ story(
     await lead.post(form.action, { ...form.fields, ...source, type: 'partner_of', to: 'Corolle (fictif)' });
     assert.match(
       (await lead.get(done.path)).text,
-      /Corolle \(fictif\).*un lien avec un autre acteur y tient/,
+      /Corolle \(fictif\).*un lien avec un autre acteur en dépend/,
     );
 
     const secretariat = await world.enter('mandate/council-secretariat');

@@ -35,7 +35,7 @@ story(
     assert.doesNotMatch(other.text, /Implantation :/, 'another list that gives the same place adds none');
     await lead.submit(done, 'Annuler tout l’import');
     const back = await confirmImport(lead, await judgeList(lead, list));
-    assert.match(back.text, /Écrit le/);
+    assert.match(back.text, /Importé le/);
     assert.deepEqual(await sitesOf(world, 'corolle-fictif'), ['90197921100025 Meylan'], 'and comes back');
   },
 );

@@ -3,18 +3,18 @@ import { imageRefusals } from '#kit/files/images.ts';
 export const logoWords = {
   change: { fr: 'Changer le logo', en: 'Change the logo' },
   changeLead: {
-    fr: 'Le logo paraît sur la fiche, dans la liste, le paysage et la vitrine des champions. Sans logo, les initiales en tiennent lieu.',
+    fr: 'Le logo s’affiche sur la fiche, dans l’annuaire, le paysage et la vitrine des champions. Sans logo, les initiales sont affichées.',
     en: 'The logo appears on the profile, in the list, the landscape and the champions’ showcase. Without one, the initials are shown.',
   },
   file: { fr: 'Image du logo', en: 'Logo image' },
   fileHint: {
-    fr: 'PNG, JPEG, WebP, GIF ou SVG, 5 Mo au plus. Elle est réduite, privée de ses métadonnées et montrée sur fond blanc.',
+    fr: 'PNG, JPEG, WebP, GIF ou SVG, 5 Mo au plus. L’image est réduite et affichée sur fond blanc. Ses métadonnées sont supprimées.',
     en: 'PNG, JPEG, WebP, GIF or SVG, 5 MB at most. It is resized, stripped of its metadata and shown on white.',
   },
   remove: { fr: 'Retirer le logo actuel', en: 'Remove the current logo' },
   removeHint: { fr: 'Sans effet si vous envoyez une image.', en: 'Ignored if you send an image.' },
   save: { fr: 'Enregistrer', en: 'Save' },
-  current: { fr: 'Affiché aujourd’hui', en: 'Shown today' },
+  current: { fr: 'Logo actuel', en: 'Current logo' },
   propose: { fr: 'Proposer un logo', en: 'Propose a logo' },
   proposeLead: {
     fr: 'L’équipe du territoire le publiera après l’avoir vu. En l’envoyant, vous autorisez son affichage sur ce site et dans ses documents. Votre lien reste valable pour vos corrections.',
@@ -33,20 +33,20 @@ export const logoWords = {
   queue: { fr: 'Logos proposés', en: 'Proposed logos' },
   queueLead: {
     fr: 'Les logos que des acteurs ont envoyés par leur lien personnel. Aucun n’est public avant votre accord.',
-    en: 'Logos that actors sent through their personal link. None is public until you accept it.',
+    en: 'Logos that organisations sent through their personal link. None is public until you accept it.',
   },
   queueEmpty: { fr: 'Aucun logo n’attend de réponse.', en: 'No logo is waiting for an answer.' },
-  actor: { fr: 'Acteur', en: 'Actor' },
+  actor: { fr: 'Acteur', en: 'Organisation' },
   receivedOn: { fr: 'Reçu le', en: 'Received on' },
   review: { fr: 'Examiner le logo proposé', en: 'Review the proposed logo' },
   proposed: { fr: 'Logo proposé', en: 'Proposed logo' },
   own_domain: {
     fr: 'Envoyé depuis une adresse du domaine de l’acteur.',
-    en: 'Sent from an address of the actor’s own domain.',
+    en: 'Sent from an address on the organisation’s own domain.',
   },
   none: {
-    fr: 'L’adresse de l’expéditeur ne prouve pas qu’il parle pour l’acteur.',
-    en: 'The sender’s address does not prove that they speak for the actor.',
+    fr: 'L’adresse de l’expéditeur ne prouve pas qu’il représente cet acteur.',
+    en: 'The sender’s address does not prove that they represent the organisation.',
   },
   answer: { fr: 'Réponse', en: 'Answer' },
   accept: { fr: 'Publier ce logo', en: 'Publish this logo' },

@@ -25,13 +25,16 @@ story(
     const list = ['Nom;SIREN;Type', ...schools.map((name) => `${name} (fictif);${shared};École`)].join('\n');
     await bringIn(lead, list);
     const done = await runMatching(lead);
-    assert.match(done.text, /162 acteurs ; 6 liés à 4 unités légales différentes/);
+    assert.match(done.text, /Acteurs : 162\. Acteurs liés : 6\. Unités légales différentes : 4/);
     const page = await lead.get('/acteurs/ecole-du-bois-fictif');
     assert.match(
       page.text,
-      /par la règle, SIREN déjà porté, score 75 % l’acteur porte ce SIREN aucun nom ne se ressemble/,
+      /automatique, SIREN déjà renseigné, score 75 % l’acteur porte ce SIREN aucun nom ne se ressemble/,
     );
-    assert.match(page.text, /Cette unité porte aussi : École du Fer \(fictif\), Institut du Lin \(fictif\)/);
+    assert.match(
+      page.text,
+      /Autres acteurs liés à cette unité : École du Fer \(fictif\), Institut du Lin \(fictif\)/,
+    );
 
     const form = await lead.get('/acteurs/minalogic/unites');
     const faulty = await lead.submit(form, 'Lier cette unité', {
@@ -40,7 +43,11 @@ story(
       'Jusqu’à': 'hier',
     });
     assert.equal(faulty.status, 422);
-    for (const sentence of ['Ce n’est pas un SIREN', 'Écrivez « Depuis »', 'Écrivez « Jusqu’à »'])
+    for (const sentence of [
+      'Ce n’est pas un SIREN',
+      'Depuis — Saisissez une date',
+      'Jusqu’à — Saisissez une date',
+    ])
       assert.ok(faulty.text.includes(sentence), sentence);
     assert.equal(faulty.root.querySelector('#f-from')?.getAttribute('value'), '2014-13');
     const reversed = await lead.submit(form, 'Lier cette unité', {
@@ -48,7 +55,7 @@ story(
       Depuis: '2015',
       'Jusqu’à': '2014-06',
     });
-    assert.match(reversed.text, /finirait avant de commencer/);
+    assert.match(reversed.text, /La date de fin doit suivre la date de début/);
     const dated = { SIREN: sirenOf.elsewhere, Depuis: '2014-06', 'Jusqu’à': '2019' };
     const two = await lead.submit(form, 'Lier cette unité', dated);
     assert.match(
@@ -58,7 +65,10 @@ story(
     const again = await lead.submit(await lead.get('/acteurs/minalogic/unites'), 'Lier cette unité', dated);
     assert.equal(again.status, 422);
     assert.match(again.text, /déjà lié à cette unité légale/);
-    assert.match((await lead.get(queue)).text, /162 acteurs ; 6 liés à 5 unités légales différentes/);
+    assert.match(
+      (await lead.get(queue)).text,
+      /Acteurs : 162\. Acteurs liés : 6\. Unités légales différentes : 5/,
+    );
     const data = profileShape.parse(await (await world.visitor().raw('/acteurs/minalogic.json')).json());
     assert.deepEqual(
       data.legalUnits.links.map((one) => [one.siren, one.method, one.from, one.until]),
@@ -84,7 +94,7 @@ story(
     assert.ok(names.includes('Minalogic'), names.join());
     const question = await lead.get(questionOf('minalogic'));
     assert.match(question.text, /1\. ATELIER DU TEST Score 75 % .*aucun nom ne se ressemble.*2\. MINALOGIC/);
-    assert.match(page.text, /Essaim de données Alpes .*SIREN demandé par un autre acteur/);
+    assert.match(page.text, /Essaim de données Alpes .*SIREN aussi proposé pour 1 autre acteur/);
     assert.ok(names.indexOf('Essaim de données Alpes') < names.indexOf('Minalogic'), names.join());
   },
 );
@@ -135,7 +145,7 @@ story(
     });
     const page = await world.visitor().get(`/acteurs/${old.slug}`);
     assert.match(page.text, /cessée le 31 décembre 2016/);
-    assert.match(page.text, /le lien tient, et rien n’est mis à sa place sans décision/);
+    assert.match(page.text, /Le lien est conservé tant que l’équipe ne le modifie pas/);
     assert.ok(page.text.includes(old.next));
   },
 );
@@ -148,16 +158,16 @@ story(
     const list = `Nom;SIREN;Type\nZéphyr des cimes;;PME\nPorteur;${sirenOf.elsewhere};PME\n`;
     const applied = await bringIn(lead, list);
     await runMatching(lead);
-    assert.match((await lead.get('/acteurs/zephyr-des-cimes')).text, /par la règle, nom et lieu/);
+    assert.match((await lead.get('/acteurs/zephyr-des-cimes')).text, /automatique, par le nom et le lieu/);
     await lead.submit(await lead.get('/acteurs/zephyr-des-cimes/unites'), 'Lier cette unité', {
       SIREN: sirenOf.soitec,
     });
     const blocked = await lead.get(applied.path);
-    assert.match(blocked.text, /Zéphyr des cimes : l’équipe a dit quelle unité légale elle est/);
+    assert.match(blocked.text, /Zéphyr des cimes : l’équipe l’a liée à une unité légale/);
     const forced = await lead.post(`${applied.path}/annulation`, { once: 'une-cle-de-forcage' });
     assert.equal(forced.status, 422);
     const decisions = await lead.get(`${queue}/decisions?par=equipe`);
-    await lead.submit(decisions, 'Annuler la décision sur Zéphyr des cimes');
+    await lead.submit(decisions, 'Annuler, Zéphyr des cimes');
     const undone = await lead.submit(await lead.get(applied.path), 'Annuler tout l’import');
     assert.match(undone.text, /Annulé le/);
     assert.match(
@@ -174,7 +184,7 @@ story(
     world.at('2026-11-23T09:30:00Z');
     await bringIn(lead, list);
     const again = await runMatching(lead);
-    assert.match(again.text, /interrogés, 2 ; liés par la règle, 2/);
+    assert.match(again.text, /recherchés : 2 ; liés automatiquement : 2/);
   },
 );
 
@@ -188,10 +198,13 @@ story(
     const list = 'Nom;Identifiant de la fiche;Autres noms\nSoitec;soitec;Silicon on Insulator Technologies\n';
     await bringIn(lead, list);
     world.at('2026-11-23T09:30:00Z');
-    assert.match((await runMatching(lead)).text, /interrogés, 1 ; liés par la règle, 0 ; à examiner, 1/);
+    assert.match(
+      (await runMatching(lead)).text,
+      /recherchés : 1 ; liés automatiquement : 0 ; à examiner : 1/,
+    );
     const late = await answer(lead, page, 'Accepter le candidat choisi', { siren: sirenOf.soitec });
     assert.equal(late.status, 409);
-    assert.match(late.text, /les candidats ci-dessous sont les nouveaux/);
+    assert.match(late.text, /les candidats ont changé/);
     assert.equal(
       late.root.querySelector(`input[value="${sirenOf.soitec}"]`)?.hasAttribute('checked'),
       true,

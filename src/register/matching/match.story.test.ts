@@ -34,13 +34,13 @@ story('matching is the team’s; without a reference the page says how to read o
   assert.equal(page.headers.get('cache-control'), 'private, no-store');
   const early = await lead.post(queue, { once: 'une-cle-sans-repertoire' });
   assert.equal(early.status, 422);
-  assert.match(early.text, /Aucune unité légale n’est importée ici/);
-  assert.match((await lead.get(questionOf('soitec'))).text, /n’a pas encore été rapproché/);
+  assert.match(early.text, /Aucune unité légale n’est importée\. Importez/);
+  assert.match((await lead.get(questionOf('soitec'))).text, /n’a pas encore été recherché/);
   assert.equal((await lead.get(questionOf('personne'))).status, 404);
   assert.match((await lead.get('/acteurs')).text, /SIREN à retrouver/);
   assert.doesNotMatch((await world.visitor().get('/acteurs')).text, /SIREN à retrouver/);
   const english = await lead.get(`/en${queue}`);
-  assert.match(english.text, /No reference imported/);
+  assert.match(english.text, /No SIRENE data imported/);
 });
 
 story(
@@ -51,9 +51,9 @@ story(
     const done = await runMatching(lead);
     assert.match(
       done.text,
-      /acteurs interrogés, 159 ; liés par la règle, 3 ; à examiner, 1 ; sans unité trouvée, 155/,
+      /Acteurs recherchés : 159 ; liés automatiquement : 3 ; à examiner : 1 ; sans unité trouvée : 155/,
     );
-    assert.match(done.text, /159 acteurs ; 3 liés à 3 unités légales différentes/);
+    assert.match(done.text, /Acteurs : 159\. Acteurs liés : 3\. Unités légales différentes : 3/);
     assert.match(
       done.text,
       /Soitec Grande entreprise ou ETI, Bernin 52 points : acteur public ou grande entreprise, 3 liens/,
@@ -62,11 +62,11 @@ story(
     const byName = await world.visitor().get('/acteurs/minalogic');
     assert.match(
       byName.text,
-      /Unités légales .* MINALOGIC SIREN 500 000 013 active par la règle, nom et lieu, score 97 % même nom : MINALOGIC \(dénomination\) même commune/,
+      /Unités légales .* MINALOGIC SIREN 500 000 013 active automatique, par le nom et le lieu, score 97 % même nom : MINALOGIC \(dénomination\) même commune/,
     );
     assert.match(byName.text, /SIREN 500 000 013 d’après : Base Sirene, StockUniteLegale/);
     const carried = await world.visitor().get('/acteurs/cea-grenoble');
-    assert.match(carried.text, /par la règle, SIREN déjà porté, score 100 % l’acteur porte ce SIREN/);
+    assert.match(carried.text, /automatique, SIREN déjà renseigné, score 100 % l’acteur porte ce SIREN/);
     // Consequence 10: every match and review has a reason that a person can read, kept with it.
     const { rows } = await sql<{ outcome: string; candidates: { reasons: unknown[] }[] }>`
     select outcome, candidates from register.match_question where outcome <> 'none'`.execute(
@@ -77,7 +77,7 @@ story(
 
     const before = await count(world, 'match_question');
     const again = await runMatching(lead);
-    assert.match(again.text, /Rien à redemander/);
+    assert.match(again.text, /Rien de nouveau/);
     assert.equal(await count(world, 'match_question'), before);
     assert.equal(await count(world, 'unit_decision'), 3);
     assert.match((await lead.get('/journal')).text, /actors\.matched/);
@@ -90,7 +90,7 @@ story(
     await readReference(world);
     const lead = await team(world);
     await runMatching(lead);
-    const page = await lead.submit(await lead.get(queue), 'Commencer la revue (1)');
+    const page = await lead.submit(await lead.get(queue), 'Commencer la vérification (1)');
     assert.match(page.text, /Quelle unité légale est Soitec \?/);
     assert.match(page.text, /Type Grande entreprise ou ETI Commune Bernin/);
     assert.match(page.text, /1\. SOITEC Score 96 % .*même commune proche aussi : 500 000 039 .*État active/);
@@ -98,7 +98,7 @@ story(
 
     const nothing = await answer(lead, page, accept);
     assert.equal(nothing.status, 422);
-    assert.match(nothing.text, /Choisissez un candidat, ou écrivez un SIREN/);
+    assert.match(nothing.text, /Choisissez un candidat ou saisissez un SIREN/);
     const done = await answer(lead, page, accept, { siren: sirenOf.soitec });
     assert.match(done.text, /Soitec : lié au SIREN 500 000 021\. Annuler/);
     assert.match(done.text, /Lié par l’équipe \(1\)/);
@@ -135,7 +135,7 @@ story('what is typed is checked: the key, the reference, and nobody in their own
   assert.match((await typed('732829320')).text, /Aucune unité légale de ce SIREN/);
   const person = await typed(sirenOf.person);
   assert.equal(person.status, 422);
-  assert.match(person.text, /elle ne peut être dite \(personne physique\)/);
+  assert.match(person.text, /elle n’est pas diffusible \(personne physique\)/);
   assert.doesNotMatch(person.text, /CAMILLE|EXEMPLE/);
   assert.equal((await typed(sirenOf.elsewhere)).status, 200);
   const profile = await lead.get('/acteurs/soitec');
@@ -153,7 +153,7 @@ story(
     const lead = await team(world);
     const editor = await world.enter('mandate/territory-editor');
     await runMatching(lead);
-    const first = await lead.submit(await lead.get(queue), 'Commencer la revue (2)');
+    const first = await lead.submit(await lead.get(queue), 'Commencer la vérification (2)');
     assert.match(first.text, /Quelle unité légale est Soitec/);
     world.at('2026-11-23T09:02:00Z');
     const seen = await editor.get(queue);
@@ -161,17 +161,17 @@ story(
       seen.text,
       /Responsable 1 \(fictif\), responsable de la candidature, Digital Grenoble depuis 10:00/,
     );
-    const given = await editor.submit(seen, 'Commencer la revue (2)');
+    const given = await editor.submit(seen, 'Commencer la vérification (2)');
     assert.match(given.text, /Quelle unité légale est Kalray/);
     const same = await editor.get(questionOf('soitec'));
     assert.match(
       same.text,
-      /Quelqu’un y est : Responsable 1 \(fictif\), responsable de la candidature, Digital Grenoble regarde cette question depuis 10:00/,
+      /Responsable 1 \(fictif\), responsable de la candidature, Digital Grenoble regarde cette question depuis 10:00/,
     );
     await answer(lead, first, accept, { siren: sirenOf.soitec });
     const late = await answer(editor, same, accept, { siren: sirenOf.oldSoitec });
     assert.equal(late.status, 409);
-    assert.match(late.text, /Une réponse a été donnée pendant que vous regardiez/);
+    assert.match(late.text, /Quelqu’un a répondu entre-temps/);
     assert.match(
       late.text,
       /Lié par l’équipe, SIREN 500 000 021 Réponse donnée par Responsable 1 \(fictif\), .*23 novembre 2026 à 10:02/,
@@ -179,7 +179,7 @@ story(
     assert.equal(await count(world, 'unit_link'), 4);
     // Ten minutes later, what the editor opened is anybody's.
     world.at('2026-11-23T09:15:00Z');
-    assert.doesNotMatch((await lead.get(questionOf('kalray'))).text, /Quelqu’un y est/);
+    assert.doesNotMatch((await lead.get(questionOf('kalray'))).text, /regarde cette question/);
   },
 );
 
@@ -198,7 +198,7 @@ story(
     assert.match(refused.text, /Candidats refusés \(1\)/);
     assert.match(
       (await world.visitor().get('/acteurs/soitec')).text,
-      /Aucune des unités légales proposées n’est la sienne/,
+      /L’équipe a écarté toutes les unités légales proposées/,
     );
 
     // Consequence 18: a laboratory has no SIREN, and asking is no error.
@@ -226,13 +226,13 @@ story(
     const second = await runMatching(lead);
     assert.match(
       second.text,
-      /interrogés, 154 ; liés par la règle, 0 ; à examiner, 0 ; sans unité trouvée, 154/,
+      /recherchés : 154 ; liés automatiquement : 0 ; à examiner : 0 ; sans unité trouvée : 154/,
     );
     // A third one with somebody new asks about the refused one, and still not about the laboratory.
     await readReference(world, [...someReference, { siren: '500000104', name: 'SOITEC' }], '2026-11-20');
     world.at('2026-11-23T09:40:00Z');
     const third = await runMatching(lead);
-    assert.match(third.text, /interrogés, 155 ; liés par la règle, 0 ; à examiner, 1/);
+    assert.match(third.text, /recherchés : 155 ; liés automatiquement : 0 ; à examiner : 1/);
   },
 );
 
@@ -245,9 +245,9 @@ story(
     const decisions = await lead.get(`${queue}/decisions`);
     assert.match(
       decisions.text,
-      /Minalogic lié au SIREN 500 000 013 MINALOGIC par la règle.* lancé par Responsable 1/,
+      /Minalogic lié au SIREN 500 000 013 MINALOGIC automatique.* lancé par Responsable 1/,
     );
-    const button = 'Annuler la décision sur Minalogic';
+    const button = 'Annuler, Minalogic';
     const undone = await lead.submit(decisions, button);
     assert.match(undone.text, /Décision annulée : la question est de nouveau ouverte/);
     assert.match(undone.text, /Minalogic .* annulée le 23 novembre 2026/);
@@ -256,10 +256,10 @@ story(
     assert.equal(twice.status, 409);
     assert.match(twice.text, /Cette décision était déjà annulée/);
     assert.equal((await lead.post(`${queue}/decisions/nimporte/annulation`, {})).status, 404);
-    assert.match((await runMatching(lead)).text, /Rien à redemander/);
+    assert.match((await runMatching(lead)).text, /Rien de nouveau/);
     await readReference(world, someReference, '2026-11-10');
     world.at('2026-11-23T09:30:00Z');
-    assert.match((await runMatching(lead)).text, /liés par la règle, 0/);
+    assert.match((await runMatching(lead)).text, /liés automatiquement : 0/);
     const open = await lead.get(questionOf('minalogic'));
     assert.match(open.text, /ce lien a déjà été annulé par quelqu’un/);
     const file = await (await lead.raw(`${queue}/decisions.csv`)).text();

@@ -1,38 +1,39 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { LinkMethod } from '../model/match-state.rules.ts';
 import type { RankReason } from './rank.rules.ts';
 
 /** What the queue of matching and its decisions say. */
 export const matchingWords = {
-  title: { fr: 'Rapprochements', en: 'Matching' },
+  title: { fr: 'Recherche des SIREN', en: 'SIREN matching' },
   lead: {
-    fr: 'De chaque acteur à son unité légale (SIREN) : ce que la règle a lié seule, ce qu’elle vous demande, ce qu’elle n’a pas trouvé.',
-    en: 'From each actor to its legal unit (SIREN): what the rule linked by itself, what it asks you, what it did not find.',
+    fr: 'Retrouvez l’unité légale (SIREN) de chaque acteur. Les cas sûrs sont liés automatiquement, les autres sont à vérifier.',
+    en: 'Find the legal unit (SIREN) of each organisation. Clear matches are linked automatically. You review the others.',
   },
-  run: { fr: 'Rapprocher', en: 'Match' },
+  run: { fr: 'Chercher les SIREN', en: 'Find the SIRENs' },
   runHint: {
-    fr: 'Interroge le répertoire pour les acteurs pas encore rapprochés, et pour ceux dont le nom ou le répertoire a changé. Une réponse donnée n’est pas redemandée.',
-    en: 'Looks through the reference for the actors not matched yet, and for those whose name or whose reference changed. An answer given is not asked again.',
+    fr: 'La recherche porte sur les nouveaux acteurs, et sur les autres si leur nom ou le répertoire a changé. Vos réponses sont conservées.',
+    en: 'The search covers new organisations, and the others if their name or the SIRENE register has changed. Your answers are kept.',
   },
   start: {
-    fr: (count: string) => `Commencer la revue (${count})`,
+    fr: (count: string) => `Commencer la vérification (${count})`,
     en: (count: string) => `Start reviewing (${count})`,
   },
-  counts: { fr: 'Où en sont les acteurs', en: 'Where the actors stand' },
+  counts: { fr: 'Avancement', en: 'Progress' },
   totals: {
     fr: (actors: string, linked: string, units: string) =>
-      `${actors} acteurs ; ${linked} liés à ${units} unités légales différentes.`,
+      `Acteurs : ${actors}. Acteurs liés : ${linked}. Unités légales différentes : ${units}.`,
     en: (actors: string, linked: string, units: string) =>
-      `${actors} actors; ${linked} linked to ${units} different legal units.`,
+      `Organisations: ${actors}. Linked: ${linked}. Different legal units: ${units}.`,
   },
   totalsWhy: {
-    fr: 'Une unité peut porter plusieurs acteurs, et un acteur plusieurs unités : les deux comptes diffèrent.',
-    en: 'One unit may carry several actors, and one actor several units: the two counts differ.',
+    fr: 'Plusieurs acteurs peuvent partager une unité légale, et un acteur peut en avoir plusieurs.',
+    en: 'Several organisations can share a legal unit, and one organisation can have several.',
   },
-  noReferenceTitle: { fr: 'Aucun répertoire importé', en: 'No reference imported' },
+  noReferenceTitle: { fr: 'Aucun répertoire importé', en: 'No SIRENE data imported' },
   noReferenceWhy: {
-    fr: 'Le rapprochement cherche parmi les unités légales importées ici. Sur la machine de l’instance, un fichier de l’INSEE (StockUniteLegale, et StockEtablissement pour les adresses) s’importe ainsi :',
-    en: 'Matching looks among the legal units imported here. On the machine of this instance, a file of INSEE (StockUniteLegale, and StockEtablissement for addresses) is imported like this:',
+    fr: 'La recherche utilise le répertoire SIRENE. Pour importer les fichiers de l’INSEE (StockUniteLegale, et StockEtablissement pour les adresses), lancez cette commande sur le serveur :',
+    en: 'The search uses the SIRENE register. To import the INSEE files (StockUniteLegale, and StockEtablissement for addresses), run this command on the server:',
   },
   noReferenceCommand: {
     fr: 'totem register import --legal-units StockUniteLegale_utf8.zip --establishments StockEtablissement_utf8.zip --department 38',
@@ -40,74 +41,83 @@ export const matchingWords = {
   },
   reference: {
     fr: (title: string, day: string) => `Répertoire : ${title}, édition du ${day}.`,
-    en: (title: string, day: string) => `Reference: ${title}, edition of ${day}.`,
+    en: (title: string, day: string) => `SIRENE data: ${title}, edition of ${day}.`,
   },
-  working: { fr: 'Rapprochement en cours :', en: 'Matching under way:' },
+  working: { fr: 'Recherche en cours :', en: 'Search in progress:' },
   judging: {
-    fr: (done: string, total: string) => `${done} acteurs examinés sur ${total}.`,
-    en: (done: string, total: string) => `${done} actors of ${total} looked at.`,
+    fr: (done: string, total: string) => `acteur ${done} sur ${total}.`,
+    en: (done: string, total: string) => `organisation ${done} of ${total}.`,
   },
   writing: {
-    fr: (total: string) => `écriture de ${total} réponses.`,
-    en: (total: string) => `writing ${total} answers.`,
+    fr: (total: string) => `enregistrement des résultats (${total}).`,
+    en: (total: string) => `saving the results (${total}).`,
   },
   failed: {
-    fr: 'Le dernier rapprochement a échoué, sans rien écrire. Relancez-le.',
-    en: 'The last matching failed, having written nothing. Run it again.',
+    fr: 'La dernière recherche a échoué et rien n’a été enregistré. Relancez-la.',
+    en: 'The last search failed and nothing was saved. Run it again.',
   },
   refresh: { fr: 'Actualiser', en: 'Refresh' },
   done: {
     fr: (at: string, asked: string, match: string, review: string, none: string) =>
-      `Dernier rapprochement, ${at} : acteurs interrogés, ${asked} ; liés par la règle, ${match} ; à examiner, ${review} ; sans unité trouvée, ${none}.`,
+      `Dernière recherche, ${at}. Acteurs recherchés : ${asked} ; liés automatiquement : ${match} ; à examiner : ${review} ; sans unité trouvée : ${none}.`,
     en: (at: string, asked: string, match: string, review: string, none: string) =>
-      `Last matching, ${at}: actors asked about, ${asked}; linked by the rule, ${match}; to review, ${review}; no unit found, ${none}.`,
+      `Last search, ${at}. Organisations searched: ${asked}; linked automatically: ${match}; to review: ${review}; no unit found: ${none}.`,
   },
   nothingToAsk: {
-    fr: 'Rien à redemander : ni les acteurs ni le répertoire n’ont changé depuis le dernier rapprochement.',
-    en: 'Nothing to ask again: neither the actors nor the reference changed since the last matching.',
+    fr: 'Rien de nouveau : les acteurs et le répertoire n’ont pas changé depuis la dernière recherche.',
+    en: 'Nothing new: the organisations and the SIRENE data have not changed since the last search.',
   },
   order: {
-    fr: 'D’abord ce qu’une erreur gâterait le plus : un SIREN que plusieurs acteurs demandent (40 points), un acteur public ou une grande entreprise (30), chaque lien avec un autre acteur (4, jusqu’à 24), une unité cessée (10), des homonymes (10) ; puis le score. Ce qui est remis à plus tard passe après.',
-    en: 'First what an error would spoil most: a SIREN that several actors want (40 points), a public body or a large company (30), each link with another actor (4, up to 24), a closed unit (10), namesakes (10); then the score. What was put off comes after.',
+    fr: 'Classement par priorité, puis par score : SIREN proposé pour plusieurs acteurs (40 points), acteur public ou grande entreprise (30), liens avec d’autres acteurs (4 chacun, 24 au plus), unité cessée (10), homonymes (10). Les cas remis à plus tard sont en fin de liste.',
+    en: 'Sorted by priority, then by score: SIREN suggested for several organisations (40 points), public body or large company (30), links with other organisations (4 each, up to 24), closed unit (10), same names (10). Postponed cases come last.',
   },
-  empty: { fr: 'Personne ici', en: 'Nobody here' },
+  empty: { fr: 'Aucun acteur', en: 'No organisations' },
   emptyReview: {
-    fr: 'Aucune question n’attend de réponse. Importez une liste ou une édition du répertoire, puis « Rapprocher ».',
-    en: 'No question waits for an answer. Import a list or an edition of the reference, then "Match".',
+    fr: 'Il n’y a rien à vérifier. Importez une liste ou une édition du répertoire, puis lancez la recherche.',
+    en: 'There is nothing to review. Import a list or new SIRENE data, then run the search.',
   },
-  emptyOther: { fr: 'Aucun acteur n’est dans cet état.', en: 'No actor is in this state.' },
-  colActor: { fr: 'Acteur', en: 'Actor' },
-  colWhy: { fr: 'Pourquoi à ce rang', en: 'Why at this rank' },
+  emptyOther: { fr: 'Aucun acteur n’est dans cet état.', en: 'No organisation has this status.' },
+  colActor: { fr: 'Acteur', en: 'Organisation' },
+  colWhy: { fr: 'Priorité', en: 'Priority' },
   colCandidates: { fr: 'Candidats', en: 'Candidates' },
-  colWho: { fr: 'Regardé par', en: 'Looked at by' },
+  colWho: { fr: 'Ouvert par', en: 'Opened by' },
   candidates: {
-    fr: (count: number, score: string) => (count === 0 ? 'aucun' : `${count}, le premier à ${score}`),
-    en: (count: number, score: string) => (count === 0 ? 'none' : `${count}, the first at ${score}`),
+    fr: (count: number, score: string) => (count === 0 ? 'aucun' : `${count} (meilleur score : ${score})`),
+    en: (count: number, score: string) => (count === 0 ? 'none' : `${count} (best score: ${score})`),
   },
-  points: { fr: (points: number) => `${points} points`, en: (points: number) => `${points} points` },
-  deferred: { fr: (day: string) => `remis à plus tard le ${day}`, en: (day: string) => `put off on ${day}` },
+  points: {
+    fr: (points: number) => counted(points, 'fr', 'point'),
+    en: (points: number) => counted(points, 'en', 'point'),
+  },
+  deferred: {
+    fr: (day: string) => `remis à plus tard le ${day}`,
+    en: (day: string) => `postponed on ${day}`,
+  },
   nobody: { fr: 'personne', en: 'nobody' },
   since: {
     fr: (who: string, hour: string) => `${who} depuis ${hour}`,
     en: (who: string, hour: string) => `${who} since ${hour}`,
   },
   you: { fr: 'vous', en: 'you' },
-  decisions: { fr: 'Dernières décisions', en: 'Last decisions' },
+  decisions: { fr: 'Dernières décisions', en: 'Latest decisions' },
   decisionsLead: {
-    fr: 'Chaque réponse, de la règle ou d’une personne, avec ce qui la fonde. Annuler rouvre la question et retire le SIREN entré ; rien n’est effacé.',
-    en: 'Every answer, of the rule or of a person, with what it rests on. Undoing opens the question again and withdraws the SIREN entered; nothing is erased.',
+    fr: 'Les décisions automatiques et celles de l’équipe, avec leurs motifs. Annuler une décision retire le SIREN et rouvre la question. L’historique est conservé.',
+    en: 'Automatic and team decisions, with their reasons. Undoing one removes the SIREN and reopens the question. The history is kept.',
   },
   decisionsCsv: { fr: 'Toutes les décisions (CSV)', en: 'All decisions (CSV)' },
-  onlyTeam: { fr: 'Seulement celles de l’équipe', en: 'Only those of the team' },
-  allDecisions: { fr: 'Toutes, la règle comprise', en: 'All, the rule included' },
-  noDecision: { fr: 'Aucune décision', en: 'No decision' },
+  onlyTeam: { fr: 'Seulement celles de l’équipe', en: 'Team decisions only' },
+  allDecisions: {
+    fr: 'Toutes, y compris les décisions automatiques',
+    en: 'All, including automatic decisions',
+  },
+  noDecision: { fr: 'Aucune décision', en: 'No decisions' },
   noDecisionWhy: {
-    fr: 'Lancez « Rapprocher », puis répondez aux questions : chaque décision paraîtra ici, avec le moyen de l’annuler.',
-    en: 'Run "Match", then answer the questions: each decision will be here, with the way to undo it.',
+    fr: 'Lancez la recherche, puis répondez aux questions. Les décisions s’afficheront ici et pourront être annulées.',
+    en: 'Run the search, then answer the questions. Decisions will appear here, where you can undo them.',
   },
   colDecision: { fr: 'Décision', en: 'Decision' },
-  colMethod: { fr: 'Comment', en: 'How' },
-  colWhen: { fr: 'Quand, par qui', en: 'When, by whom' },
+  colMethod: { fr: 'Méthode', en: 'Method' },
+  colWhen: { fr: 'Date et auteur', en: 'Date and author' },
   colUndo: { fr: 'Annuler', en: 'Undo' },
   undo: { fr: 'Annuler', en: 'Undo' },
   undone: {
@@ -122,7 +132,7 @@ export const matchingWords = {
     fr: 'Décision annulée : la question est de nouveau ouverte.',
     en: 'Decision undone: the question is open again.',
   },
-  launched: { fr: (who: string) => `lancé par ${who}`, en: (who: string) => `launched by ${who}` },
+  launched: { fr: (who: string) => `lancé par ${who}`, en: (who: string) => `started by ${who}` },
   linkedTo: {
     fr: (siren: string) => `lié au SIREN ${siren}`,
     en: (siren: string) => `linked to SIREN ${siren}`,
@@ -134,9 +144,8 @@ export const matchingWords = {
 
 export const rankWords: Readonly<Record<RankReason, Said<(count: number) => string>>> = {
   SIREN_WANTED: {
-    fr: (count) =>
-      count === 1 ? 'SIREN demandé par un autre acteur' : `SIREN demandé par ${count} autres acteurs`,
-    en: (count) => (count === 1 ? 'SIREN wanted by another actor' : `SIREN wanted by ${count} other actors`),
+    fr: (count) => `SIREN aussi proposé pour ${counted(count, 'fr', 'autre acteur', 'autres acteurs')}`,
+    en: (count) => `SIREN also suggested for ${counted(count, 'en', 'other organisation')}`,
   },
   PUBLIC_OR_LARGE: {
     fr: () => 'acteur public ou grande entreprise',
@@ -147,14 +156,14 @@ export const rankWords: Readonly<Record<RankReason, Said<(count: number) => stri
     en: (count) => (count === 1 ? '1 link depends on it' : `${count} links depend on it`),
   },
   CLOSED: { fr: () => 'premier candidat cessé', en: () => 'first candidate closed' },
-  NAMESAKES: { fr: () => 'deux candidats proches', en: () => 'two near candidates' },
+  NAMESAKES: { fr: () => 'deux candidats proches', en: () => 'two similar candidates' },
 };
 
 export const methodWords: Readonly<Record<LinkMethod | 'answer', Said>> = {
-  identifier: { fr: 'par la règle, SIREN déjà porté', en: 'by the rule, SIREN carried already' },
-  rule: { fr: 'par la règle, nom et lieu', en: 'by the rule, name and place' },
+  identifier: { fr: 'automatique, SIREN déjà renseigné', en: 'automatic, SIREN already provided' },
+  rule: { fr: 'automatique, par le nom et le lieu', en: 'automatic, by name and location' },
   candidate: { fr: 'par une personne, parmi les candidats', en: 'by a person, among the candidates' },
-  typed: { fr: 'par une personne, SIREN saisi', en: 'by a person, SIREN typed' },
+  typed: { fr: 'par une personne, SIREN saisi', en: 'by a person, SIREN entered by hand' },
   online: {
     fr: 'par une personne, d’après le répertoire en ligne',
     en: 'by a person, from the online register',
@@ -164,19 +173,19 @@ export const methodWords: Readonly<Record<LinkMethod | 'answer', Said>> = {
 
 export const matchingRefusals = {
   NO_REFERENCE: {
-    fr: 'Aucune unité légale n’est importée ici : il n’y a rien à rapprocher.',
-    en: 'No legal unit is imported here: there is nothing to match with.',
+    fr: 'Aucune unité légale n’est importée. Importez d’abord le répertoire SIRENE.',
+    en: 'No legal units have been imported. Import the SIRENE data first.',
   },
   REFERENCE_TOO_LARGE: {
-    fr: 'Le répertoire importé dépasse ce que cette instance peut parcourir (1,5 million d’unités). Remplacez-le par celui de votre territoire, sans perdre aucun lien : totem register import --replace --department 38 --legal-units FICHIER --establishments FICHIER.',
-    en: 'The reference imported is larger than this instance can look through (1.5 million units). Replace it with that of your territory; no link is lost: totem register import --replace --department 38 --legal-units FILE --establishments FILE.',
+    fr: 'Le répertoire importé dépasse la limite de 1,5 million d’unités. Remplacez-le par celui de votre territoire, sans perdre aucun lien : totem register import --replace --department 38 --legal-units FICHIER --establishments FICHIER.',
+    en: 'The imported SIRENE data exceeds the limit of 1.5 million units. Replace it with the data for your territory; no link is lost: totem register import --replace --department 38 --legal-units FILE --establishments FILE.',
   },
   UNDER_WAY: {
-    fr: 'Un rapprochement est déjà en cours : attendez qu’il finisse.',
-    en: 'A matching is under way already: wait until it ends.',
+    fr: 'Une recherche est déjà en cours. Attendez qu’elle se termine.',
+    en: 'A search is already running. Wait for it to finish.',
   },
   ALREADY_UNDONE: {
     fr: 'Cette décision était déjà annulée.',
-    en: 'This decision was undone already.',
+    en: 'This decision has already been undone.',
   },
 } as const;

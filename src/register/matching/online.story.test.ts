@@ -47,10 +47,7 @@ story(
   async (world) => {
     const { server, lead } = await waiting(world, () => onlineBody([closed, onlineResult({})]));
     const before = await lead.get(`${questionOf(slug)}?liste=no_unit`);
-    assert.match(
-      before.text,
-      new RegExp(`Partent alors, vers ${new URL(server.base).host} et vers personne d’autre`),
-    );
+    assert.match(before.text, new RegExp(`envoyées à ${new URL(server.base).host} uniquement`));
     assert.match(
       before.text,
       /Nom, et ses variantes .* Atelier d’Essai Nom du site fit lab de fit-lab\.fr Département 38/,
@@ -69,7 +66,7 @@ story(
     assert.match(page.text, /2\. ATELIER D ESSAI .* SIREN 600 000 01\d État cessée/);
     assert.match(
       page.text,
-      /Répertoire en ligne interrogé : 2 unités proposées\. Voir les candidats .*Ces réponses sont gardées un jour/,
+      /Répertoire en ligne interrogé : 2 unités proposées\. Voir les candidats .*Ces résultats sont conservés un jour/,
     );
     assert.deepEqual(choices(page), [found, closed.siren]);
     assert.doesNotMatch(page.text, /NE PAS GARDER/);
@@ -84,7 +81,7 @@ story(
     assert.match(profile.text, /SIREN 123 456 782 d’après : API Recherche d’entreprises/);
     assert.match(
       profile.text,
-      /SIREN 123 456 782 pas au répertoire importé ici par une personne, d’après le répertoire en ligne, score \d+ % le nom du site est le sien dite par le répertoire en ligne le 23 novembre 2026, active décidé le 23 novembre 2026 sur : API Recherche d’entreprises, consultée le 23 novembre 2026/,
+      /SIREN 123 456 782 absente du répertoire importé par une personne, d’après le répertoire en ligne, score \d+ % le nom du site est le sien dite par le répertoire en ligne le 23 novembre 2026, active décidé le 23 novembre 2026 sur : API Recherche d’entreprises, consultée le 23 novembre 2026/,
     );
     const data = await (await world.visitor().raw(`/acteurs/${slug}.json`)).json();
     const [link] = data.legalUnits.links;
@@ -99,7 +96,7 @@ story(
 
     const undone = await lead.submit(
       await lead.get('/acteurs/rapprochements/decisions'),
-      'Annuler la décision sur Atelier d’Essai',
+      'Annuler, Atelier d’Essai',
     );
     assert.match(undone.text, /la question est de nouveau ouverte/);
     assert.match((await world.visitor().get(`/acteurs/${slug}`)).text, /SIREN non connu/);
@@ -120,11 +117,11 @@ story(
     const { server, lead } = await waiting(world, () => onlineBody([also, other]));
     const page = await asks(lead, 'soitec');
     assert.deepEqual(choices(page), [sirenOf.soitec, sirenOf.oldSoitec, other.siren]);
+    assert.match(page.text, /1\. SOITEC Source Répertoire importé .* Répertoire en ligne cessée 2\. SOITEC/);
     assert.match(
       page.text,
-      /1\. SOITEC Source Répertoire importé ici .* Répertoire en ligne cessée 2\. SOITEC/,
+      /Une unité de plus, candidat n° 3\. Il confirme aussi 1 candidat du répertoire importé/,
     );
-    assert.match(page.text, /Une unité de plus, candidat n° 3\. Il connaît aussi un candidat d’ici/);
     const chosen = await answer(lead, page, accept, { siren: sirenOf.soitec });
     assert.match(chosen.text, /lié au SIREN 500 000 021/);
     assert.match((await lead.get('/acteurs/soitec')).text, /par une personne, parmi les candidats/);
@@ -194,13 +191,13 @@ story('where the instance allows nothing, no button, and how an administrator al
   const page = await lead.get(questionOf('soitec'));
   assert.match(
     page.text,
-    /n’interroge aucun service au dehors\. Un administrateur l’autorise .*TOTEM_RECHERCHE_ENTREPRISES=on/,
+    /en ligne est désactivée\. Un administrateur peut l’activer .*TOTEM_RECHERCHE_ENTREPRISES=on/,
   );
   assert.throws(() => page.form(ask));
   const forced = await lead.post(`${questionOf('soitec')}/repertoire-en-ligne`, {});
   assert.equal(forced.status, 422);
-  assert.match(forced.text, /Répertoire en ligne : Cette instance n’interroge aucun service au dehors/);
-  assert.match((await lead.get(`/en${questionOf('soitec')}`)).text, /asks no outside service/);
+  assert.match(forced.text, /en ligne est désactivée\. (?!Un administrateur)/);
+  assert.match((await lead.get(`/en${questionOf('soitec')}`)).text, /Online search is turned off/);
 });
 
 story(
@@ -210,16 +207,16 @@ story(
     const { server, lead } = await waiting(world, () => state.played);
     const gone = await asks(lead);
     assert.equal(gone.status, 422);
-    assert.match(gone.text, /Il n’a pas répondu, trois essais faits/);
+    assert.match(gone.text, /n’a pas répondu après trois essais/);
     state.played = { status: 200, body: '<html>maintenance</html>' };
-    assert.match((await asks(lead)).text, /autre chose que ce que son contrat annonce/);
+    assert.match((await asks(lead)).text, /La réponse du répertoire en ligne est illisible/);
     state.played = { status: 429, body: '{}', headers: { 'retry-after': '45' } };
-    assert.match((await asks(lead)).text, /Trop de demandes : il veut qu’on le laisse 45 secondes/);
+    assert.match((await asks(lead)).text, /trop de demandes\. Réessayez dans 45 secondes/);
     const calls = server.calls.length;
     world.at('2026-11-23T09:00:15Z');
     assert.match(
-      (await lead.submit(await lead.get(`/en${questionOf(slug)}`), 'Ask the online register')).text,
-      /left alone for 30 seconds/,
+      (await lead.submit(await lead.get(`/en${questionOf(slug)}`), 'Search the online register')).text,
+      /Try again in 30 seconds/,
     );
     assert.equal(server.calls.length, calls, 'nobody asks before the time it named');
     state.played = onlineBody([]);
@@ -247,17 +244,14 @@ story(
     );
     const page = await asks(lead);
     assert.equal(page.status, 422);
-    assert.match(
-      page.text,
-      /il veut qu’on le laisse 10 minutes\. Réessayez ensuite\. Ce qu’il avait répondu avant est montré/,
-    );
+    assert.match(page.text, /Réessayez dans 10 minutes\. Les résultats déjà reçus sont affichés/);
     assert.deepEqual(choices(page), [far.siren]);
-    assert.match(page.text, /Interrogation incomplète : 2 questions sur \d ont eu une réponse/);
+    assert.match(page.text, /Recherche incomplète : 2 réponses sur \d/);
     state.broken = false;
     world.at('2026-11-23T09:20:00Z');
     const asked = server.calls.length;
     const rest = await asks(lead);
-    assert.match(rest.text, /il n’y a rien à redemander/);
+    assert.match(rest.text, /Vous pourrez ensuite relancer la recherche/);
     const paths = server.calls.map((one) => one.path);
     for (const path of paths.slice(asked))
       assert.equal(paths.slice(0, 2).includes(path), false, `${path} was answered`);
@@ -271,7 +265,7 @@ story('a name of two letters is not sent', async (world) => {
   await runMatching(lead);
   const page = await asks(lead, 'qz');
   assert.equal(page.status, 422);
-  assert.match(page.text, /Un nom de trois lettres au moins est nécessaire : rien n’a été envoyé/);
+  assert.match(page.text, /Le nom doit avoir au moins trois lettres\. Rien n’a été envoyé/);
   assert.equal(server.calls.length, 0);
   await server.close();
 });
@@ -284,11 +278,7 @@ story(
     world.at('2026-11-23T09:02:00Z');
     const editor = await enter('mandate/territory-editor');
     const theirs = await editor.submit(await editor.get(questionOf(slug)), ask);
-    assert.match(
-      theirs.text,
-      /Quelqu’un y est : Responsable 1 \(fictif\).* depuis 10:00/,
-      'asking takes nobody’s place',
-    );
+    assert.match(theirs.text, /Responsable 1 \(fictif\).* depuis 10:00/, 'asking takes nobody’s place');
     const shared = await lead.get(questionOf(slug));
     assert.deepEqual(choices(shared), [found], 'what one asked the other reads');
     assert.match((await answer(lead, shared, accept, { siren: found })).text, /lié au SIREN 123 456 782/);
@@ -299,10 +289,7 @@ story(
     const form = mine.form(ask);
     const asked = await (await enter('mandate/territory-editor')).post(form.action, form.fields);
     assert.equal(asked.status, 409);
-    assert.match(
-      asked.text,
-      /Une réponse a été donnée à cette question pendant que vous regardiez : rien n’a été envoyé/,
-    );
+    assert.match(asked.text, /Quelqu’un a répondu à cette question entre-temps\. Rien n’a été envoyé/);
     assert.equal(server.calls.length, calls);
     await server.close();
   },
@@ -320,8 +307,8 @@ story('a further unit is asked for in the same way, and linked with its dates', 
   const { action, fields } = asked.form('Lier cette unité');
   const both = await lead.post(action, { ...fields, entendue: found, siren: sirenOf.soitec, from: 'hier' });
   assert.equal(both.status, 422);
-  assert.match(both.text, /Un candidat est choisi et un autre SIREN est écrit/);
-  assert.match(both.text, /Écrivez « Depuis » comme/, 'and the date is said at the same time');
+  assert.match(both.text, /choisi un candidat et saisi un autre SIREN/);
+  assert.match(both.text, /Depuis — Saisissez une date/, 'and the date is said at the same time');
   const done = await lead.post(action, { ...fields, entendue: found, from: '2014-06' });
   assert.match(done.text, /par une personne, d’après le répertoire en ligne, .*depuis juin 2014/);
   await server.close();
