@@ -2,7 +2,6 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { PageHead } from '#kit/ui/page-head.tsx';
 import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { labelWords, stateNames, stateTones } from '../core/messages.ts';
 import type { Expectation } from './expected-now.rules.ts';
@@ -51,30 +50,6 @@ export function doorSaid(door: CallDoor, lang: Lang): string {
   if (door.kind === 'open') return w.open(door.until === null ? null : formatPartialDate(door.until, lang));
   if (door.kind === 'to_come') return w.to_come(formatPartialDate(door.opens, lang));
   return door.kind === 'closed' ? w.closed(formatPartialDate(door.closes, lang)) : w.not_known;
-}
-
-interface LabelHeadProps {
-  readonly visit: Visit;
-  readonly candidature: Candidature;
-  readonly title: string;
-  readonly lead: string;
-}
-
-/** What heads a page of the life of a label: whose it is, and where it stands. */
-export function LabelHead({ visit, candidature, title, lead }: LabelHeadProps) {
-  const details = (
-    <p>
-      <StateBadge visit={visit} candidature={candidature} />
-    </p>
-  );
-  return (
-    <PageHead
-      visit={visit}
-      title={title}
-      heading={{ kicker: candidature.title[visit.lang], lead, details }}
-      actions={[]}
-    />
-  );
 }
 
 type ExpectedLineProps = { readonly visit: Visit; readonly expected: readonly Expectation[] };

@@ -1,6 +1,5 @@
 /** What the office reads: its list, the desk of a file, the acts it does there. Requests have their own words (`examination/messages.ts`). */
 export const instructionWords = {
-  unsent: { fr: 'Votre texte n’a pas été envoyé :', en: 'Your text was not sent:' },
   summaries: { fr: 'Synthèses en attente de réponse', en: 'Summaries awaiting an answer' },
   summaryReceived: { fr: (day: string) => `reçue le ${day}`, en: (day: string) => `received on ${day}` },
   title: { fr: 'L’instruction', en: 'Review' },
@@ -35,7 +34,6 @@ export const instructionWords = {
   open: { fr: 'Demandes ouvertes', en: 'Open requests' },
   // The desk of one file.
   desk: { fr: 'Vue d’ensemble', en: 'Overview' },
-  rooms: { fr: 'Instruction du dossier', en: 'Examination of the file' },
   completeness: { fr: 'Complétude', en: 'Completeness' },
   requests: { fr: 'Demandes', en: 'Requests' },
   waivers: { fr: 'Dispenses', en: 'Waivers' },
@@ -65,7 +63,6 @@ export const instructionWords = {
   noNote: { fr: 'Aucune note.', en: 'No notes.' },
   note: { fr: 'Nouvelle note', en: 'New note' },
   addNote: { fr: 'Ajouter la note', en: 'Add the note' },
-  notNowTitle: { fr: 'Pas dans l’état actuel du dossier', en: 'Not in the present state of the file' },
   // Completeness.
   checkLead: {
     fr: 'Si le dossier est complet, désignez un interlocuteur pour commencer la co-construction. Sinon, envoyez à l’équipe la liste des éléments manquants.',
@@ -104,7 +101,6 @@ export const instructionWords = {
     en: 'For example: programme office letter of 12 June 2026.',
   },
   waive: { fr: 'Dispenser de ce point', en: 'Waive this item' },
-  optional: { fr: '(facultatif)', en: '(optional)' },
   // Before the jury.
   proposeLead: {
     fr: 'Le jury lira la dernière version déposée. L’équipe ne pourra pas en déposer d’autre avant l’avis du jury.',

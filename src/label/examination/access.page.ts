@@ -1,6 +1,4 @@
 import { present } from '#kit/base/result.ts';
-import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import type { Fault, FormState } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { TeamMember } from '#people/public.ts';
@@ -24,25 +22,6 @@ export async function deskWithItems(visit: Visit): Promise<{ file: FileNow; item
 /** Who may be named contact by whoever looks. */
 export function contactsOf({ ctx, viewer }: Visit, file: FileNow): Promise<readonly TeamMember[]> {
   return officePeople(ctx, present(viewer.acting, 'the gate asks for a mandate').organisationId, file.id);
-}
-
-/** What every act on a file receives besides its form: which file, the key of the submission, how to write links in mails. */
-export async function actOn(visit: Visit) {
-  return {
-    slug: visit.params['slug'] ?? '',
-    once: idempotencyKey(visit, (await visit.form()).text('once')),
-    linkTo: (path: string) => `${visit.site.publicUrl}${path}`,
-  };
-}
-
-/** A refused form as it was typed, each fault at the field that `fields` gives for its code. */
-export async function refusedForm(
-  visit: Visit,
-  refusals: readonly string[],
-  fields: Readonly<Record<string, string>> = {},
-): Promise<FormState> {
-  const faults = refusals.map((code): Fault => ({ field: fields[code] ?? null, code }));
-  return { values: (await visit.form()).values, faults };
 }
 
 interface ActionInput {
