@@ -16,7 +16,7 @@ export async function draftSitting(secretary: Visitor, plan: PlanTyped): Promise
     'Titre en français': 'Conseil de décembre (fictif)',
     'Jour de la séance': plan.day,
     Heure: plan.hour ?? '18h30',
-    'Où l’on siège': plan.venue ?? 'hall',
+    'Format de la séance': plan.venue ?? 'hall',
     Lieu: 'Salle 1 (fictive)',
     Convocation: plan.notice ?? 'first',
     'Motif de l’urgence': plan.reason ?? '',

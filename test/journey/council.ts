@@ -56,7 +56,7 @@ export async function seatTheCouncil(anna: User, email: string, today: string): 
     `3;Enora;Littoral;${today};`,
   ];
   await anna.follow('Importer une liste');
-  await anna.submit('Lire le fichier', {
+  await anna.submit('Aperçu', {
     Fichier: {
       name: 'membres.csv',
       type: 'text/csv',
@@ -64,6 +64,6 @@ export async function seatTheCouncil(anna: User, email: string, today: string): 
     },
   });
   await anna.submit('Installer ces 3 membres', { 'Créer « Littoral »': true });
-  await anna.follow('Mon espace', 'Confier le mandat de président');
-  await anna.submit('Confier le mandat de président', { Membre: 'Anna' });
+  await anna.follow('Mon espace', 'Désigner le président');
+  await anna.submit('Désigner le président', { Membre: 'Anna' });
 }

@@ -90,7 +90,7 @@ onPeople(
     }
     const reader = world.visitor();
     assert.match((await reader.get('/assemblees')).text, /Vannes.*Leon.*Tregor/);
-    assert.match((await reader.get('/conseil')).text, /L’assemblée de Vannes/);
+    assert.match((await reader.get('/conseil')).text, /délibérations de l’assemblée de Vannes/);
     for (const path of [
       'seances',
       'seances.ics',

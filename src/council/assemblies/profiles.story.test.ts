@@ -154,7 +154,7 @@ story('an association declares its statutes with their article, and nobody else 
   assert.match(wrong.text, /Ces clauses ne valent que pour une association/);
   const unsourced = await secretariat.submit(wrong, 'Créer', { 'Droit applicable': 'association' });
   assert.equal(unsourced.status, 422);
-  assert.match(unsourced.text, /Citez les articles des statuts/);
+  assert.match(unsourced.text, /Saisissez les articles des statuts/);
   assert.match(unsourced.body, /<option value="each_college" selected/);
   const done = await secretariat.submit(unsourced, 'Créer', { 'Articles des statuts': article });
   assert.equal(done.status, 200, done.text.slice(0, 1500));

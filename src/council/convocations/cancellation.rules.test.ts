@@ -49,5 +49,5 @@ test('the members are told what, when, why, and where it stays readable', () => 
   );
   assert.match(body, /Motif : Tempête\./);
   assert.match(body, /https:\/\/exemple\.invalid\/s/);
-  assert.match(body, /convened for 29 November 2026 at 18:30 is cancelled/);
+  assert.match(body, /planned for 29 November 2026 at 18:30 is cancelled/);
 });

@@ -33,11 +33,11 @@ story('cancelling takes a reason, tells every member, and is said wherever the s
   assert.match(page.text, /7 membres convoqués pour le 29 novembre 2026/);
   assert.match(
     page.text,
-    /Aucun texte lu n’organise l’annulation.*\(L2121-10 CGCT\).*inférence, à confirmer/,
+    /Aucun texte identifié ne règle l’annulation.*\(L2121-10 CGCT\).*déduit, à confirmer/,
   );
   const blank = await cancel(secretary, base, ' ');
   assert.equal(blank.status, 422);
-  assert.match(blank.text, /Dites pourquoi la séance est annulée/);
+  assert.match(blank.text, /Saisissez le motif de l’annulation/);
   world.at('2026-11-24T09:00:00Z');
   const desk = await world.enter('mandate/council-secretariat');
   const done = await cancel(desk, base);
@@ -50,7 +50,7 @@ story('cancelling takes a reason, tells every member, and is said wherever the s
   assert.match(told[0]?.text.replace(/\s+/g, ' ') ?? '', /Motif : Tempête annoncée ce jour-là\./);
   for (const [lang, words] of [
     ['', /Séance annulée Annulée le 24 novembre 2026 à 10:00.*Motif : Tempête annoncée ce jour-là\./],
-    ['/en', /Sitting cancelled Cancelled on 24 November 2026 at 10:00.*Reason: Tempête/],
+    ['/en', /Meeting cancelled Cancelled on 24 November 2026 at 10:00.*Reason: Tempête/],
   ] as const) {
     const seen = await world.visitor().get(lang + base);
     assert.match(seen.text, words);
@@ -103,14 +103,14 @@ story('the telling has the same proofs as the convocation, whose own stay', asyn
     page.root.querySelectorAll(`#siege-${seat} td`).map((one) => one.text.replace(/\s+/g, ' ').trim());
   const follow = await secretary.get(`${base}/convocation`);
   const two = row(follow, 2);
-  assert.match(two[1] ?? '', /^Pris par le serveur de courriel le 23 novembre 2026/, 'the convocation');
-  assert.match(two[4] ?? '', /^Pris par le serveur de courriel le 23 novembre 2026/, 'the cancelling');
+  assert.match(two[1] ?? '', /^Accepté par le serveur de courriel le 23 novembre 2026/, 'the convocation');
+  assert.match(two[4] ?? '', /^Accepté par le serveur de courriel le 23 novembre 2026/, 'the cancelling');
   assert.match(row(follow, 4)[4] ?? '', /Non remis : à remettre par écrit/);
   const early = await secretary.post(`${base}/annulation/remises/4`, {
     handedOn: '2026-11-22',
     once: 'remise-trop-tot',
   });
-  assert.match(early.text, /Ce jour n’est pas entre l’envoi et aujourd’hui/);
+  assert.match(early.text, /Saisissez une date comprise entre l’envoi et aujourd’hui/);
   const handed = await secretary.submit(follow, 'Noter la remise, annulation, siège 4');
   assert.match(row(handed, 4)[4] ?? '', /Remise par écrit le 23 novembre 2026/);
   const president = await world.enter('mandate/council-president');
@@ -173,7 +173,7 @@ story(
     await arrive(desk, draft, [1, 2, 3, 4]);
     await president.submit(await president.get(`${draft}/bureau`), 'Ouvrir la séance');
     const open = await post(desk, draft, 'ouverte-annulee');
-    assert.match(open.text, /Cette séance est ouverte : elle ne s’annule plus.*\(L2121-16 CGCT\)/);
+    assert.match(open.text, /Cette séance est ouverte : elle ne peut plus être annulée.*\(L2121-16 CGCT\)/);
     assert.match(
       (await desk.get(`${draft}/annulation`)).text,
       /Cette séance est ouverte/,
@@ -211,7 +211,7 @@ story('another date is another convocation, with the same items, notes and piece
     once: 'pas-encore-annulee',
   });
   assert.equal(soon.status, 422);
-  assert.match(soon.text, /Cette séance n’est pas annulée/);
+  assert.match(soon.text, /Seule une séance annulée peut être remplacée/);
   await cancel(secretary, base);
   assert.match((await secretary.get(base)).text, /Convoquer à une autre date/);
   assert.doesNotMatch((await world.visitor().get(base)).text, /autre date/);

@@ -204,8 +204,8 @@ export function cancellationMessage(
       `La convocation et son annulation restent publiées ici : ${given.page}`,
       '',
       '---',
-      `The sitting of ${draft.assembly.name} convened for ${whenEn} is cancelled (the reason is given above, in French).`,
-      'It will not be held, and the proxies given for it have no effect. Another date takes another convocation.',
+      `The meeting of ${draft.assembly.name} planned for ${whenEn} is cancelled (the reason is given above, in French).`,
+      'It will not be held, and the proxies given for it have no effect. If it is rescheduled, you will receive a new notice.',
     ].join('\n'),
   };
 }

@@ -73,7 +73,7 @@ export function copyMessage(draft: Draft, page: string): { readonly subject: str
       `Notes explicatives et pièces : ${page}`,
       '',
       '---',
-      `For your information: ${draft.assembly.name} sits on ${formatInstant(draft.plannedAt, 'en')}. Explanatory notes and papers: the address above.`,
+      `For your information: ${draft.assembly.name} meets on ${formatInstant(draft.plannedAt, 'en')}. Explanatory notes and attachments: see the link above.`,
     ].join('\n'),
   };
 }
@@ -82,12 +82,12 @@ function inEnglish(draft: Draft, when: string, to: 'member' | 'substitute'): str
   const sitting = `a sitting of ${draft.assembly.name} on ${when} (${draft.place})`;
   if (to === 'member')
     return [
-      `You are convened to ${sitting}.`,
-      'Explanatory notes, papers, acknowledgement and reply: the personal link above.',
+      `You are invited to attend ${sitting}.`,
+      'Explanatory notes, attachments, read confirmation and reply: use the personal link above.',
     ];
   return [
-    `As a substitute you receive the convocation to ${sitting}: you sit if the member is away and has told the president.`,
-    'Explanatory notes and papers: the address above.',
+    `As a substitute you receive the notice for ${sitting}. You stand in if the member is away and has told the president.`,
+    'Explanatory notes and attachments: see the link above.',
   ];
 }
 

@@ -30,7 +30,7 @@ story('a convocation one day short is refused with its article and the lawful wa
     refused.text,
     /La note explicative de synthèse manque\. Point 1\. \(L2121-12 et L5211-1 CGCT\)/,
   );
-  assert.match(refused.text, /Siéger le 29 novembre 2026 ou après/);
+  assert.match(refused.text, /pour une séance le 29 novembre 2026 ou après/);
   assert.match(
     refused.text,
     /Convoquer en urgence pour la date prévue, avec un motif écrit : un jour franc au moins/,
@@ -92,7 +92,7 @@ story(
     assert.equal(clash.status, 422);
     assert.match(clash.text, /Quelqu’un d’autre a enregistré cette note entre-temps/);
     assert.match(clash.body, /<textarea[^>]*>La mienne<\/textarea>/);
-    assert.match(clash.text, /Ce qui est enregistré maintenant La leur/);
+    assert.match(clash.text, /Version enregistrée La leur/);
     const kept = await secretary.submit(clash, 'Enregistrer la note', { 'Texte de la note': 'Les deux' });
     assert.match(kept.text, /Version 3.*Versions précédentes.*La leur.*Note sur : Charlie/);
     const blank = await secretary.submit(
@@ -105,7 +105,7 @@ story(
       },
     );
     assert.equal(blank.status, 422);
-    assert.match(blank.text, /Donnez un titre en français.*Cette adresse n’est pas celle d’un dossier/);
+    assert.match(blank.text, /Saisissez un titre en français.*Choisissez un dossier dans la liste/);
     assert.match(blank.body, />Gardé<\/textarea>/);
   },
 );
@@ -150,7 +150,7 @@ story(
     assert.equal(refused.status, 422);
     assert.match(
       refused.text,
-      /La convocation est partie : l’ordre du jour ne change plus \(L2121-10 CGCT\)/,
+      /La convocation a été envoyée : l’ordre du jour n’est plus modifiable \(L2121-10 CGCT\)/,
     );
     for (const statement of [
       `update council.item set object = 'autre' where title_fr = 'Soutien'`,
@@ -183,13 +183,13 @@ story('each member gets a sending; reading is said by a button, never by a mere 
   const row = (page: typeof follow, seat: number) =>
     page.root.querySelector(`#siege-${seat}`)?.structuredText.replace(/\s+/g, ' ') ?? '';
   assert.match(row(follow, 3), /à remettre par écrit.*Pas encore remise/);
-  assert.match(row(follow, 2), /courriel.*En attente de départ.*Non dite.*Sans réponse/);
+  assert.match(row(follow, 2), /courriel.*En attente d’envoi.*Non confirmée.*Sans réponse/);
   const tomorrow = await secretary.post(`${base}/convocation/remises/3`, {
     handedOn: '2026-11-24',
     once: 'remise-demain',
   });
   assert.equal(tomorrow.status, 422);
-  assert.match(tomorrow.text, /Ce jour n’est pas entre l’envoi et aujourd’hui/);
+  assert.match(tomorrow.text, /Saisissez une date comprise entre l’envoi et aujourd’hui/);
   const handed = await secretary.submit(follow, 'Noter la remise, siège 3');
   assert.match(row(handed, 3), /Remise par écrit le 23 novembre 2026/);
 
@@ -202,10 +202,10 @@ story('each member gets a sending; reading is said by a button, never by a mere 
   assert.match(seen.text, /Note sur : Vœu/);
   assert.doesNotMatch((await secretary.get(`${base}/convocation`)).text, /Lecture notée/);
   const seat = Number(/Siège (\d+)/.exec(seen.text)?.[1]);
-  assert.match(row(await secretary.get(`${base}/convocation`), seat), /Non dite/);
+  assert.match(row(await secretary.get(`${base}/convocation`), seat), /Non confirmée/);
   const said = await reader.submit(seen, 'J’ai lu la convocation');
   assert.match(said.text, /Lecture notée le 23 novembre 2026 à 10:00/);
-  assert.doesNotMatch(row(await secretary.get(`${base}/convocation`), seat), /Non dite/);
+  assert.doesNotMatch(row(await secretary.get(`${base}/convocation`), seat), /Non confirmée/);
   assert.equal((await reader.get(`/convocations/${'x'.repeat(43)}`)).status, 404);
 
   const colleague = await world.enter(`mandate/council-member-${seat === 2 ? 4 : 2}`);
@@ -230,7 +230,7 @@ story('members reply until the opening; what is expected is no quorum', async (w
   const own = await member.get(`${base}/ma-convocation`);
   const missing = await member.submit(own, 'Répondre', { 'Votre réponse': 'represented' });
   assert.equal(missing.status, 422);
-  assert.match(missing.text, /Dites par quel siège vous serez représenté/);
+  assert.match(missing.text, /Choisissez le membre qui vous représentera/);
   assert.match(missing.body, /<option value="represented" selected/);
   const holders = own.root.querySelectorAll('[data-when] select[name="holder"] option');
   assert.deepEqual(
@@ -239,7 +239,7 @@ story('members reply until the opening; what is expected is no quorum', async (w
   );
   assert.match(holders[2]?.text ?? '', /^.+ \(siège 3\)$/);
   const self = await member.submit(missing, 'Répondre', { 'Par qui': '2' });
-  assert.match(self.text, /On ne se représente pas soi-même/);
+  assert.match(self.text, /Choisissez un autre membre que vous/);
   const given = await member.submit(self, 'Répondre', { 'Par qui': '5' });
   assert.match(given.text, /Représenté, par le siège 5, répondu le 23 novembre 2026/);
   assert.match(given.text, /Lecture notée/, 'who replies has read');
@@ -250,14 +250,14 @@ story('members reply until the opening; what is expected is no quorum', async (w
   await second.submit(await second.get(`${base}/ma-convocation`), 'Répondre', { 'Votre réponse': 'absent' });
   const follow = (await secretary.get(`${base}/convocation`)).text;
   assert.match(follow, /1 annoncé sur 7 membres\. Quorum : 4\. Il ne serait pas atteint/);
-  assert.match(follow, /le quorum se compte dans la salle seulement.*\(L2121-17 CGCT\)/);
+  assert.match(follow, /Le quorum est constaté en séance.*\(L2121-17 CGCT\)/);
   world.at('2026-11-29T17:30:00Z');
   await arrive(await world.enter('mandate/council-secretariat'), base, [1, 2, 3, 4]);
   const president = await world.enter('mandate/council-president');
   await president.submit(await president.get(`${base}/bureau`), 'Ouvrir la séance');
   const late = await world.enter('mandate/council-member-2');
   const over = await late.get(`${base}/ma-convocation`);
-  assert.match(over.text, /La séance a commencé : les réponses ne changent plus/);
+  assert.match(over.text, /La séance a commencé : les réponses ne sont plus modifiables/);
   const tooLate = await late.post(`${base}/ma-convocation/reponse`, {
     answer: 'present',
     once: 'trop-tard-1',

@@ -1,12 +1,12 @@
 export const copyWords = {
   title: { fr: 'Copie aux conseillers municipaux', en: 'Copy to the municipal councillors' },
   lead: {
-    fr: 'Envoyez la copie par courriel, aux conseillers ou aux mairies qui la leur transmettront, ou notez le jour où elle est partie autrement.',
-    en: 'Send the copy by e-mail, to the councillors or to the town halls that will pass it on, or record the day it was sent by other means.',
+    fr: 'Envoyez la copie par courriel aux conseillers ou à leur mairie. Si elle a déjà été envoyée par un autre moyen, saisissez la date.',
+    en: 'E-mail the copy to the councillors or their town halls. If it was already sent another way, enter the date.',
   },
   afterSending: {
-    fr: 'Une fois la convocation partie, sa page permet d’envoyer cette copie.',
-    en: 'Once the convocation is sent, its page lets you send this copy.',
+    fr: 'Après l’envoi de la convocation, vous pourrez envoyer cette copie depuis sa page.',
+    en: 'After you send the meeting notice, you can send this copy from its page.',
   },
   recipients: { fr: 'Adresses électroniques', en: 'E-mail addresses' },
   recipientsHint: {
@@ -15,29 +15,29 @@ export const copyWords = {
   },
   sentOn: { fr: 'Ou copie déjà envoyée le', en: 'Or copy already sent on' },
   button: { fr: 'Envoyer ou noter la copie', en: 'Send or record the copy' },
-  notYet: { fr: 'Aucun envoi n’est noté.', en: 'No sending is recorded.' },
+  notYet: { fr: 'Aucun envoi enregistré.', en: 'Not recorded as sent.' },
   sent: { fr: (day: string) => `Envoyée le ${day}.`, en: (day: string) => `Sent on ${day}.` },
 } as const;
 
 export const copyRefusals = {
   COPY_EITHER: {
-    fr: 'Donnez soit des adresses, soit le jour d’un envoi déjà fait.',
-    en: 'Give either addresses or the day of a sending already made.',
+    fr: 'Saisissez soit des adresses, soit la date d’un envoi déjà fait.',
+    en: 'Enter either addresses or the date the copy was sent.',
   },
   ADDRESS_UNREADABLE: {
     fr: '« {text} » n’est pas une adresse électronique.',
     en: '“{text}” is not an e-mail address.',
   },
   TOO_MANY_ADDRESSES: {
-    fr: 'Donnez {text} adresses au plus à la fois.',
-    en: 'Give at most {text} addresses at once.',
+    fr: 'Saisissez {text} adresses au plus à la fois.',
+    en: 'Enter at most {text} addresses at a time.',
   },
   COPY_BEFORE_CONVOCATION: {
-    fr: 'La convocation est partie le {day} : sa copie ne la précède pas.',
-    en: 'The convocation was sent on {day}: its copy cannot be earlier.',
+    fr: 'La convocation a été envoyée le {day}. La copie ne peut pas être antérieure.',
+    en: 'The meeting notice was sent on {day}: its copy cannot be earlier.',
   },
   COPY_TOO_LATE: {
-    fr: 'La séance est ouverte, close ou annulée : la copie ne part plus d’ici. Vous pouvez encore noter un envoi déjà fait.',
-    en: 'The sitting is open, closed or cancelled: the copy is no longer sent from here. You can still record a sending already made.',
+    fr: 'La séance est ouverte, close ou annulée : vous ne pouvez plus envoyer la copie. Vous pouvez saisir la date d’un envoi déjà fait.',
+    en: 'The meeting is open, closed or cancelled, so you can no longer send the copy. You can still enter the date it was sent.',
   },
 } as const;

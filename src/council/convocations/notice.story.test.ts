@@ -18,7 +18,7 @@ story(
         'Délai particulier': 'initial_budget',
         'Projet de budget déjà communiqué le': sentOn,
       });
-    assert.match((await edit('2026-11-24')).text, /Ce jour est à venir/);
+    assert.match((await edit('2026-11-24')).text, /Cette date est dans le futur/);
     await edit('2026-11-17');
     assert.doesNotMatch((await secretary.get(`${base}/convocation`)).text, /devait être communiqué/);
     await edit('');
@@ -66,16 +66,16 @@ story(
     const { secretary, base } = await convenedWithTwoItems(world);
     assert.match(
       (await secretary.get(`${base}/convocation`)).text,
-      /L5211-40-2 CGCT\) Aucun envoi n’est noté/,
+      /L5211-40-2 CGCT\) Aucun envoi enregistré/,
     );
     const copy = async (fields: Record<string, string>) =>
       secretary.submit(await secretary.get(`${base}/convocation/copie`), 'Envoyer ou noter la copie', fields);
-    assert.match((await copy({})).text, /soit des adresses, soit le jour/);
+    assert.match((await copy({})).text, /soit des adresses, soit la date/);
     assert.match(
       (await copy({ Adresses: 'a@example.org\nmairie.example.org' })).text,
       /« mairie\.example\.org » n’est pas/,
     );
-    assert.match((await copy({ 'Ou copie': '2026-11-22' })).text, /sa copie ne la précède pas/);
+    assert.match((await copy({ 'Ou copie': '2026-11-22' })).text, /La copie ne peut pas être antérieure/);
     const sent = await copy({
       Adresses: 'Mairie <Mairie@example.org>; elu@example.org\nDurand\tmairie@example.org',
     });

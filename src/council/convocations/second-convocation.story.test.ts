@@ -14,7 +14,7 @@ story(
     await addItem(secretary, base, 'Échéance');
     await addItem(secretary, base, 'Le reste');
     const reasonless = await convene(secretary, base);
-    assert.match(reasonless.text, /Le motif de l’urgence n’est pas écrit\. \(L2121-12 al\. 3 CGCT\)/);
+    assert.match(reasonless.text, /Le motif de l’urgence manque\. \(L2121-12 al\. 3 CGCT\)/);
     await secretary.submit(await secretary.get(`${base}/preparation/seance`), 'Enregistrer', {
       'Motif de l’urgence': 'Le dossier se dépose le 26 novembre.',
     });
@@ -37,11 +37,11 @@ story(
     const blank = await president.submit(await president.get(`${base}/urgence`), 'Enregistrer la décision');
     assert.match(
       blank.text,
-      /Dites ce que le conseil a décidé.*Dites en une phrase|Dites en une phrase.*Dites ce que le conseil a décidé/,
+      /Choisissez la décision du conseil.*Résumez les explications|Résumez les explications.*Choisissez la décision du conseil/,
     );
     const partly = await president.submit(blank, 'Enregistrer la décision', {
-      'Ce dont le président a rendu compte': 'Le dépôt est demain.',
-      'Le conseil': 'postponed_in_part',
+      'Explications du président': 'Le dépôt est demain.',
+      'Décision du conseil': 'postponed_in_part',
       '1. Échéance': 'yes',
       '2. Le reste': 'yes',
     });
@@ -89,7 +89,7 @@ story(
     const form = await secretary.get(`${base}/seconde-convocation`);
     assert.match(
       form.text,
-      /permet de siéger à partir du 4 décembre 2026 \(trois jours francs : CE, 16 juin 1997, n° 142691\)/,
+      /peut avoir lieu à partir du 4 décembre 2026 \(trois jours francs : CE, 16 juin 1997, n° 142691\)/,
     );
     const draft = await secretary.submit(form, 'Créer le brouillon', {
       'Jour de la séance': '2026-12-03',
@@ -155,8 +155,8 @@ story(
         refused.includes(to) ? Promise.reject(new Error('550')) : Promise.resolve(),
     };
     assert.deepEqual(await deliverOutbox(world.ctx, mailer), { sent: 5, failed: 2 });
-    assert.match(await row(2), /Pris par le serveur de courriel le 23 novembre 2026/);
-    assert.doesNotMatch(await row(2), /après le dernier jour licite/);
+    assert.match(await row(2), /Accepté par le serveur de courriel le 23 novembre 2026/);
+    assert.doesNotMatch(await row(2), /après le délai légal/);
     assert.match(await row(4), /Échec de l’envoi, qui sera réessayé/);
     await sql`update people.outbox_message set state = 'given_up' where recipient = ${refused[0]}`.execute(
       world.parts.database,
@@ -167,7 +167,7 @@ story(
     refused.length = 0;
     await deliverOutbox(world.ctx, mailer);
     const nextDay = await world.enter('mandate/council-secretariat');
-    assert.match(await row(5, nextDay), /Pris par le serveur.*parti après le dernier jour licite/);
+    assert.match(await row(5, nextDay), /Accepté par le serveur.*envoyé après le délai légal/);
     const handed = await nextDay.submit(await nextDay.get(`${base}/convocation`), 'Noter la remise, siège 4');
     assert.match(handed.text, /Remise par écrit le 24 novembre 2026/);
   },

@@ -12,13 +12,13 @@ const sentences: Readonly<Record<NoticeWarning['code'], Said<Sentence>>> = {
     fr: (rank, sent, last) =>
       `Point ${rank} : le projet de budget devait être communiqué le ${last} au plus tard, et ne l’est que le ${sent}. La délibération pourrait être annulée.`,
     en: (rank, sent, last) =>
-      `Item ${rank}: the draft budget was due by ${last}, and is only sent on ${sent}. The deliberation could be annulled.`,
+      `Item ${rank}: the draft budget was due by ${last}, and is only sent on ${sent}. The resolution could be annulled.`,
   },
   INSTALLATION_LATE: {
     fr: (rank, sent, last) =>
       `Point ${rank} : pour une installation classée, la convocation devait partir le ${last} au plus tard, et non le ${sent}.`,
     en: (rank, sent, last) =>
-      `Item ${rank}: for a classified installation, the convocation was due by ${last}, not ${sent}.`,
+      `Item ${rank}: for a classified installation, the meeting notice was due by ${last}, not ${sent}.`,
   },
 };
 

@@ -112,7 +112,7 @@ story('the same in English', async (world) => {
   const council = await visitor.get('/en/conseil');
   assert.match(
     council.text,
-    /One cites 6 groups, the other 7\. The first leaves out ADIS \(27 seats on 25 April 2014\)/,
+    /One lists 6 groups, the other 7\. The first leaves out ADIS \(27 seats on 25 April 2014\)/,
   );
 });
 
@@ -130,6 +130,6 @@ story('the list shows it, and an opaque reference leads to it', async (world) =>
 
 onEmpty('an instance without an assembly teaches what would be there', async (world) => {
   const visitor = world.visitor();
-  assert.match((await visitor.get('/conseil')).text, /Aucune assemblée n’est décrite/);
+  assert.match((await visitor.get('/conseil')).text, /Aucune assemblée n’est enregistrée/);
   assert.match((await visitor.get('/conseil/deliberations')).text, /Aucune délibération pour l’instant/);
 });

@@ -80,12 +80,12 @@ story(
     const page = await world.visitor().get(`${act}/extrait`);
     assert.match(page.text, said);
     assert.match(page.text, /Mode de scrutin prise d’acte, sans vote/);
-    assert.match(page.text, /Présents 69 Représentés \(pouvoirs\) 0 Voix sans vote, aucune à compter/);
+    assert.match(page.text, /Présents 69 Représentés \(pouvoirs\) 0 Voix sans vote/);
     assert.match(page.text, /articles L2121-17 \(quorum\) et L5211-1/);
     assert.doesNotMatch(page.text, /L2121-20|après en avoir délibéré|Suffrages|nombre de voix/);
     const english = await world.visitor().get(`/en${act}/extrait`);
     assert.match(english.text, /The council takes note of "Approval/);
-    assert.match(english.text, /Votes without a vote, none to count/);
+    assert.match(english.text, /Votes no vote held/);
     const pdf = await world.visitor().raw(`${act}/extrait.pdf`);
     assert.equal(pdf.headers.get('content-type'), 'application/pdf');
   },

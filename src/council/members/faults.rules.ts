@@ -199,7 +199,7 @@ const group: MemberArticle = {
   article: 'L2121-28 CGCT',
   mark: 'I',
   fr: 'le règlement intérieur organise les groupes ; le siège et le mandat ne changent pas',
-  en: 'the internal rules organise the groups; neither the seat nor the mandate changes',
+  en: 'the internal rules organise the groups; the seat and the term of office do not change',
 };
 
 export const beginningArticles: Readonly<Record<Beginning, MemberArticle>> = {
@@ -229,8 +229,8 @@ export const endingArticles: Readonly<Record<Ending, MemberArticle>> = {
   lost_mandate: {
     article: 'L273-5 du code électoral',
     mark: 'S',
-    fr: 'nul ne siège à l’EPCI s’il n’est conseiller municipal',
-    en: 'nobody sits in the EPCI who is not a municipal councillor',
+    fr: 'il faut être conseiller municipal pour siéger à l’EPCI',
+    en: 'only a municipal councillor can be a member of the EPCI',
   },
   term_ended: {
     article: 'L5211-8 CGCT',

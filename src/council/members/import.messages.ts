@@ -25,17 +25,17 @@ export const columnHints: Readonly<Record<MemberColumn, Said>> = {
 export const membersImportWords = {
   title: { fr: 'Importer une liste de membres', en: 'Import a list of members' },
   lead: {
-    fr: 'Un tableau, une ligne par membre. Tout est vérifié avant d’écrire : tant qu’une ligne est à corriger, rien n’est enregistré.',
-    en: 'A table, one row per member. Everything is checked before writing: while a row is to be corrected, nothing is recorded.',
+    fr: 'Importez un tableau avec une ligne par membre. Un aperçu s’affiche d’abord. Rien n’est enregistré tant qu’une ligne est à corriger.',
+    en: 'Upload a table with one row per member. You will see a preview first. Nothing is saved until every row is correct.',
   },
   rehearsalOnly: {
-    fr: 'Cette assemblée est une répétition : ses groupes et ses sièges sont fictifs, on n’y importe personne. L’import sert à une assemblée réelle, créée vide par son secrétariat.',
-    en: 'This assembly is a rehearsal: its groups and seats are fictitious, nobody is imported into it. The import is for a real assembly, created empty by its secretariat.',
+    fr: 'Cette assemblée est une répétition : vous ne pouvez pas y importer de membres. L’import est réservé aux assemblées réelles.',
+    en: 'This is a rehearsal assembly. You can only import members into a real assembly.',
   },
-  columnsTitle: { fr: 'Les colonnes', en: 'The columns' },
+  columnsTitle: { fr: 'Les colonnes', en: 'Columns' },
   columnsHint: {
-    fr: 'L’ordre est libre, les accents et les majuscules des en-têtes aussi. Le prénom peut avoir sa colonne. Les fichiers du Répertoire national des élus sont lus tels quels.',
-    en: 'Any order; accents and capitals of the headings do not matter. First names may have their own column. Files of the Répertoire national des élus are read as they are.',
+    fr: 'L’ordre des colonnes, les accents et les majuscules des en-têtes sont sans importance. Le prénom peut avoir sa colonne. Les fichiers du Répertoire national des élus sont acceptés tels quels.',
+    en: 'Columns can be in any order. Accents and capitals in headings do not matter. First names can have their own column. Files from the Répertoire national des élus work as they are.',
   },
   column: { fr: 'Colonne', en: 'Column' },
   whatToWrite: { fr: 'Ce qu’on y écrit', en: 'What goes there' },
@@ -53,11 +53,11 @@ export const membersImportWords = {
   },
   assemblyHint: {
     fr: 'Pour un fichier national ou départemental : le code INSEE de la commune, le SIREN de l’intercommunalité, ou son nom.',
-    en: 'For a national or departmental file: the INSEE code of the commune, the SIREN of the grouping, or its name.',
+    en: 'For a national or departmental file: the commune’s INSEE code, the intermunicipal body’s SIREN, or its name.',
   },
   ASSEMBLY_TO_CHOOSE: {
     fr: 'Le fichier contient plusieurs assemblées. Indiquez la vôtre, et choisissez de nouveau le fichier.',
-    en: 'The file holds several assemblies. Give yours, and choose the file again.',
+    en: 'The file contains several assemblies. Select yours, then choose the file again.',
   },
   ASSEMBLY_NOT_IN_FILE: {
     fr: 'Cette assemblée n’est pas dans le fichier. Corrigez-la, et choisissez de nouveau le fichier.',
@@ -68,14 +68,14 @@ export const membersImportWords = {
     en: (name: string) => `Répertoire national des élus: ${name}.`,
   },
   seatsProposed: {
-    fr: 'Il ne numérote pas les sièges : les sièges libres sont proposés dans l’ordre du fichier. S’il en manque, les dernières lignes restent sans numéro.',
-    en: 'It does not number seats: the free seats are proposed in the order of the file. If there are too few, the last rows have no number.',
+    fr: 'Ce fichier ne numérote pas les sièges : les sièges libres sont proposés dans l’ordre du fichier. S’il en manque, les dernières lignes restent sans numéro.',
+    en: 'This file has no seat numbers, so free seats are suggested in file order. If there are too few, the last rows get no number.',
   },
   groupProposed: {
     fr: (name: string) =>
-      `Il ne donne pas les groupes : « ${name} » est proposé. Pour les indiquer, téléchargez la liste, complétez-la et relisez-la.`,
+      `Ce fichier n’indique pas les groupes : « ${name} » est proposé. Pour les indiquer, téléchargez la liste, complétez-la et importez-la.`,
     en: (name: string) =>
-      `It gives no groups: "${name}" is proposed. To give them, download the list, complete it and read it again.`,
+      `This file has no groups, so "${name}" is suggested. To set them, download the list, complete it and upload it.`,
   },
   downloadAll: { fr: 'Télécharger la liste à compléter (CSV)', en: 'Download the list to complete (CSV)' },
   sheetRead: {
@@ -95,9 +95,9 @@ export const membersImportWords = {
     fr: (lines: string) => `Totaux, notes ou en-têtes répétés, laissés de côté : ligne ${lines}.`,
     en: (lines: string) => `Totals, notes or repeated headers left out: line ${lines}.`,
   },
-  read: { fr: 'Lire le fichier', en: 'Read the file' },
-  readAgain: { fr: 'Lire un autre fichier', en: 'Read another file' },
-  previewTitle: { fr: 'Ce que dit le fichier', en: 'What the file says' },
+  read: { fr: 'Aperçu', en: 'Preview' },
+  readAgain: { fr: 'Aperçu d’un autre fichier', en: 'Preview another file' },
+  previewTitle: { fr: 'Aperçu de l’import', en: 'Import preview' },
   rowsRead: {
     fr: (rows: number) => (rows === 1 ? '1 ligne lue' : `${rows} lignes lues`),
     en: (rows: number) => (rows === 1 ? '1 row read' : `${rows} rows read`),
@@ -108,11 +108,11 @@ export const membersImportWords = {
   },
   ignored: {
     fr: (names: string) => `Colonnes non reprises : ${names}.`,
-    en: (names: string) => `Columns not taken: ${names}.`,
+    en: (names: string) => `Columns ignored: ${names}.`,
   },
   nothingWritten: {
-    fr: 'Rien n’a été enregistré. Corrigez le fichier, puis relisez-le.',
-    en: 'Nothing was recorded. Correct the file, then read it again.',
+    fr: 'Rien n’a été enregistré. Corrigez le fichier, puis importez-le de nouveau.',
+    en: 'Nothing was saved. Correct the file, then upload it again.',
   },
   faultsCaption: { fr: 'Lignes à corriger', en: 'Rows to correct' },
   downloadRefused: {
@@ -122,7 +122,7 @@ export const membersImportWords = {
   line: { fr: 'Ligne', en: 'Line' },
   reason: { fr: 'Motif', en: 'Reason' },
   notGiven: { fr: 'vide', en: 'blank' },
-  goodCaption: { fr: 'Membres à installer', en: 'Members to install' },
+  goodCaption: { fr: 'Membres à installer', en: 'Members to import' },
   rowsGood: {
     fr: (n: number) => (n === 1 ? '1 membre' : `${n} membres`),
     en: (n: number) => (n === 1 ? '1 member' : `${n} members`),
@@ -136,30 +136,33 @@ export const membersImportWords = {
   groupToCreate: { fr: 'groupe à créer', en: 'group to create' },
   confirm: {
     fr: (rows: number) => (rows === 1 ? 'Installer ce membre' : `Installer ces ${rows} membres`),
-    en: (rows: number) => (rows === 1 ? 'Install this member' : `Install these ${rows} members`),
+    en: (rows: number) => (rows === 1 ? 'Import this member' : `Import these ${rows} members`),
   },
   emailUnknown: { fr: 'non connu', en: 'not known' },
   confirmHint: {
-    fr: 'Tous ensemble, ou aucun. Chacun reçoit son mandat, et un message si son adresse est donnée.',
-    en: 'All together, or none. Each receives their mandate, and a message if their address is given.',
+    fr: 'Tous les membres sont importés en une fois. Ceux qui ont une adresse électronique reçoivent un message.',
+    en: 'All members are imported at once. Those with an e-mail address receive a message.',
   },
   atLine: { fr: (n: number) => ` (ligne ${n})`, en: (n: number) => ` (line ${n})` },
   FILE_MISSING: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
   FILE_TOO_LARGE: { fr: 'Ce fichier dépasse 100 Mo.', en: 'This file is over 100 MB.' },
   FILE_TYPE_NOT_ALLOWED: {
-    fr: 'Le nom du fichier finit par .csv, .tsv, .txt, .xlsx, .ods ou .zip. Depuis un tableur : « Enregistrer sous », XLSX.',
-    en: 'The name of the file ends with .csv, .tsv, .txt, .xlsx, .ods or .zip. From a spreadsheet: "Save as", XLSX.',
+    fr: 'Choisissez un fichier .csv, .tsv, .txt, .xlsx, .ods ou .zip. Depuis un tableur : « Enregistrer sous », XLSX.',
+    en: 'Choose a .csv, .tsv, .txt, .xlsx, .ods or .zip file. From a spreadsheet: "Save as", XLSX.',
   },
   FILE_CONTENT_MISMATCH: {
-    fr: 'Le contenu n’est pas ce que dit le nom : un PDF, une image, un classeur renommé ou protégé.',
-    en: 'The content is not what the name says: a PDF, a picture, a renamed or protected workbook.',
+    fr: 'Le contenu ne correspond pas à l’extension : c’est peut-être un PDF, une image, un classeur renommé ou protégé.',
+    en: 'The content does not match the extension. It may be a PDF, an image, or a renamed or protected workbook.',
   },
   FILE_EMPTY: { fr: 'Ce fichier est vide.', en: 'This file is empty.' },
-  FILE_NAME_INVALID: { fr: 'Ce nom de fichier ne convient pas.', en: 'This file name does not do.' },
+  FILE_NAME_INVALID: { fr: 'Ce nom de fichier n’est pas valide.', en: 'This file name is not valid.' },
   TOO_MANY_FILES: { fr: 'Un seul fichier à la fois.', en: 'One file at a time.' },
-  FORM_UNREADABLE: { fr: 'L’envoi s’est interrompu. Recommencez.', en: 'The sending was cut. Try again.' },
+  FORM_UNREADABLE: {
+    fr: 'L’envoi s’est interrompu. Recommencez.',
+    en: 'The upload was interrupted. Try again.',
+  },
   FILE_COLUMN_MISSING: { fr: 'Il manque la colonne', en: 'Missing column' },
-  FILE_COLUMN_TWICE: { fr: 'Deux fois la colonne', en: 'Twice the column' },
+  FILE_COLUMN_TWICE: { fr: 'Colonne en double :', en: 'Duplicate column' },
   FILE_NO_ROWS: { fr: 'Il n’y a aucune ligne sous les en-têtes.', en: 'There is no row below the headings.' },
   FILE_TOO_LONG: {
     fr: 'Plus de 1 000 membres, ou de 250 ko de texte.',
@@ -167,7 +170,7 @@ export const membersImportWords = {
   },
   FILE_HAS_FAULTS: {
     fr: 'Des lignes sont à corriger : rien n’a été enregistré.',
-    en: 'Rows are to be corrected: nothing was recorded.',
+    en: 'Some rows need correcting. Nothing was saved.',
   },
   GROUPS_NOT_ACCEPTED: {
     fr: 'Cochez tous les groupes à créer, ou corrigez le fichier : rien n’a été enregistré.',
@@ -178,36 +181,36 @@ export const membersImportWords = {
     en: 'One of these seats was just taken: nothing was recorded.',
   },
   PERSON_SITS_MEANWHILE: {
-    fr: 'Une de ces personnes tient déjà un siège : rien n’a été enregistré.',
+    fr: 'Une de ces personnes occupe déjà un siège : rien n’a été enregistré.',
     en: 'One of these people already holds a seat: nothing was recorded.',
   },
   PERSON_SUBSTITUTES: {
     fr: 'Une de ces personnes est suppléante d’un siège à cette date : mettez-y fin d’abord. Rien n’a été enregistré.',
-    en: 'One of these people is the substitute of a seat on that day: end it first. Nothing was recorded.',
+    en: 'One of these people is a substitute on that date. End that appointment first. Nothing was saved.',
   },
   IMPORT_NOT_IN_REHEARSAL: {
-    fr: 'On n’importe personne dans une répétition.',
-    en: 'Nobody is imported into a rehearsal.',
+    fr: 'Vous ne pouvez pas importer de membres dans une répétition.',
+    en: 'You cannot import members into a rehearsal.',
   },
   GARBLED: {
     fr: 'texte abîmé par une conversion (« Ã© » pour « é ») : repartez du fichier d’origine',
-    en: 'text spoilt by a conversion ("Ã©" for "é"): start again from the original file',
+    en: 'text damaged by a conversion ("Ã©" for "é"): use the original file',
   },
   CELLS_BEYOND: {
     fr: 'plus de cases que d’en-têtes : un séparateur en trop',
-    en: 'more cells than headings: a separator too many',
+    en: 'more cells than headings: check for an extra separator',
   },
   NUMBER_INVALID: { fr: 'numéro de siège absent ou illisible', en: 'seat number missing or unreadable' },
   SEAT_UNKNOWN: { fr: 'l’assemblée n’a pas ce siège', en: 'the assembly has no such seat' },
-  SEAT_TWICE: { fr: 'siège déjà donné', en: 'seat given already' },
-  SEAT_HELD: { fr: 'quelqu’un tient ce siège à cette date', en: 'somebody holds this seat on that day' },
+  SEAT_TWICE: { fr: 'siège déjà donné', en: 'seat listed twice' },
+  SEAT_HELD: { fr: 'siège déjà occupé à cette date', en: 'seat already taken on that date' },
   NAME_REQUIRED: { fr: 'nom absent', en: 'name missing' },
   NAME_TOO_LONG: { fr: 'nom de plus de 200 signes', en: 'name over 200 characters' },
   PERSON_TWICE: {
     fr: 'même personne : même nom, ou même adresse',
     en: 'same person: same name, or same address',
   },
-  PERSON_SITS_ALREADY: { fr: 'cette personne siège déjà', en: 'this person sits already' },
+  PERSON_SITS_ALREADY: { fr: 'cette personne siège déjà', en: 'this person is already a member' },
   GROUP_REQUIRED: { fr: 'groupe absent', en: 'group missing' },
   GROUP_TOO_LONG: { fr: 'groupe de plus de 120 signes', en: 'group over 120 characters' },
   START_INVALID: {

@@ -81,7 +81,7 @@ story(
     assert.match(twice.text, /Membres en exercice 3 sur 4/, 'sent twice, done once');
     const again = await sendMembers(secretariat, latin);
     assert.match(again.text, /3 lignes lues, 3 à corriger/);
-    assert.match(again.text, /quelqu’un tient ce siège à cette date cette personne siège déjà/);
+    assert.match(again.text, /siège déjà occupé à cette date cette personne siège déjà/);
     assert.match(
       (await signIn(world, 'elu-1@exemple.invalid').then((one) => one.get('/mon-espace'))).text,
       /Élu 1/,
@@ -93,8 +93,8 @@ story('what is no list of members is refused by name', async (world) => {
   const secretariat = await newAssembly(world, 4);
   const cases: readonly [string | Uint8Array<ArrayBuffer>, string, RegExp][] = [
     [new Uint8Array([1, 0, 2, 3, 0]), 'membres.csv', /Ce n’est pas un texte ni un classeur/],
-    [new TextEncoder().encode('%PDF-1.7'), 'membres.csv', /Le contenu n’est pas ce que dit le nom/],
-    ['a', 'membres.xls', /finit par \.csv, \.tsv/],
+    [new TextEncoder().encode('%PDF-1.7'), 'membres.csv', /Le contenu ne correspond pas à l’extension/],
+    ['a', 'membres.xls', /Choisissez un fichier \.csv, \.tsv/],
     ['', 'membres.csv', /Ce fichier est vide/],
     [`${head}\n1;${'x'.repeat(250_001)};G;2026-01-01;`, 'membres.csv', /250 ko de texte/],
     ['Nom;Prénom\nA;B', 'membres.csv', /Il manque la colonne « Numéro de siège »\./],
@@ -118,5 +118,5 @@ story('nobody real is imported into a rehearsal', async (world) => {
   assert.equal(page.root.querySelector('input[type="file"]'), null);
   const sent = await sendMembers(secretariat, `${head}\n1;A;B;2026-01-01;`);
   assert.equal(sent.status, 422);
-  assert.match(sent.text, /On n’importe personne dans une répétition/);
+  assert.match(sent.text, /Vous ne pouvez pas importer de membres dans une répétition/);
 });

@@ -24,14 +24,14 @@ async function groupId(visitor: Visitor, path: string, name: string): Promise<st
 story('everybody reads who sits, in which group, and what the quorum is today', async (world) => {
   const page = await world.visitor().get(members);
   assert.match(page.text, /Grenoble-Alpes Métropole Les membres/);
-  assert.match(page.text, /Répétition\. Les groupes et les sièges de cette assemblée sont fictifs/);
+  assert.match(page.text, /Répétition\. Les groupes et les membres de cette assemblée sont fictifs/);
   assert.match(page.text, /Membres en exercice 124 sur 124 sièges Au 23 novembre 2026/);
   assert.match(page.text, /Quorum 63 présents au moins .*L2121-17/);
   assert.match(page.text, /Siège 12 \(fictif\), Siège 12 12 Groupe 1 \(fictif\) 25 avril 2014/);
   const found = await world.visitor().get(`${members}?q=siege+117`);
   assert.match(found.text, /\b1 membre .*Siège 117 \(fictif\)/);
   const english = await world.visitor().get(`/en${members}/12`);
-  assert.match(english.text, /Seat 12 .*Began by Installation \(L5211-8 CGCT\)/);
+  assert.match(english.text, /Seat 12 .*Reason for joining Installation \(L5211-8 CGCT\)/);
   assert.doesNotMatch(english.text, /Enregistrer|Record a departure/);
 });
 
@@ -39,20 +39,20 @@ story('a resignation empties the seat from the day it is received, and the quoru
   world.at('2026-11-24T09:00:00Z');
   const secretariat = await world.enter('mandate/council-secretariat');
   const one = await act(secretariat, '40/depart', 'Enregistrer un départ', {
-    Pourquoi: 'resigned',
+    Motif: 'resigned',
     'Ne siège plus à partir du': '2026-11-24',
   });
-  assert.match(one.text, /Personne ne tient ce siège aujourd’hui/);
+  assert.match(one.text, /Ce siège est vacant : il n’est pas compté/);
   assert.match(one.text, /Installation Fin le : 24 novembre 2026|Installation 24 novembre 2026 Démission/);
   await act(secretariat, '41/depart', 'Enregistrer un départ', {
-    Pourquoi: 'died',
+    Motif: 'died',
     'Ne siège plus à partir du': '2026-11-24',
   });
   const page = await world.visitor().get(members);
   assert.match(page.text, /Membres en exercice 122 sur 124 sièges/);
   assert.match(page.text, /Sièges vacants 2 vacants/);
   assert.match(page.text, /Quorum 62 présents au moins/);
-  assert.match(page.text, /Qui a siégé .*Siège 40 .*Démission/);
+  assert.match(page.text, /Anciens membres .*Siège 40 .*Démission/);
   const sitting = await findSitting(world.ctx, 'repetition');
   assert.equal(sitting?.seats.length, 122, 'a sitting not opened yet is that of today’s members');
   const gone = await world.visitor().post('/entrer-comme', { seat: '40' });
@@ -68,11 +68,11 @@ story('a resignation does not empty the record of an earlier sitting', async (wo
   world.at('2026-12-15T09:00:00Z');
   const secretariat = await world.enter('mandate/council-secretariat');
   const tooEarly = await act(secretariat, '12/depart', 'Enregistrer un départ', {
-    Pourquoi: 'resigned',
+    Motif: 'resigned',
     'Ne siège plus à partir du': '2026-11-23',
   });
   assert.equal(tooEarly.status, 422);
-  assert.match(tooEarly.text, /Une séance a noté ce membre ce jour-là ou depuis/);
+  assert.match(tooEarly.text, /Ce membre figure dans une séance à cette date ou après/);
   const done = await secretariat.submit(tooEarly, 'Enregistrer un départ', {
     'Ne siège plus à partir du': '2026-12-15',
   });
@@ -90,13 +90,13 @@ story(
     const secretariat = await world.enter('mandate/council-secretariat');
     const refused = await act(secretariat, '7/remplacement', 'Remplacer', {
       'Ne siège plus à partir du': '2027-03-01',
-      Pourquoi: 'resigned',
+      Motif: 'resigned',
       'Siège à partir du': '2027-02-30',
     });
     assert.equal(refused.status, 422);
     const faults = refused.root.querySelectorAll('.error-summary a').map((one) => one.getAttribute('href'));
     assert.deepEqual(faults, ['#f-ends', '#f-group', '#f-starts']);
-    assert.match(refused.text, /Une démission vaut dès sa réception, pas avant \(L2121-4 du CGCT\)/);
+    assert.match(refused.text, /Une démission prend effet à sa réception \(L2121-4 du CGCT\)/);
     assert.equal(refused.root.querySelector('#f-starts')?.getAttribute('value'), '2027-02-30');
 
     const done = await secretariat.submit(refused, 'Remplacer', {
@@ -106,7 +106,10 @@ story(
     });
     assert.equal(done.status, 200, done.text.slice(0, 900));
     assert.match(done.text, /Membre Siège 7, titulaire 2 \(fictif\) Groupe Groupe 2 \(fictif\)/);
-    assert.match(done.text, /Début par Remplacement \(L5211-8 CGCT, L273-10 et L273-12 du code électoral\)/);
+    assert.match(
+      done.text,
+      /Motif d’arrivée Remplacement \(L5211-8 CGCT, L273-10 et L273-12 du code électoral\)/,
+    );
     const entered = await world.visitor().post('/entrer-comme', { seat: '7' });
     assert.match(entered.text, /Vous êtes Siège 7, titulaire 2 \(fictif\)/);
 
@@ -134,7 +137,7 @@ story('a member changes group from a day: before it, they stay in the former one
     'Dans ce groupe à partir du': '2014-04-25',
   });
   assert.match(same.text, /Le membre est déjà dans ce groupe/);
-  assert.match(same.text, /Ce jour n’est pas après celui où le membre a commencé/);
+  assert.match(same.text, /Saisissez une date postérieure à l’arrivée du membre/);
   await secretariat.submit(same, 'Changer de groupe', {
     'Nouveau groupe': choice(same, 'Groupe 8 (fictif)'),
     'Dans ce groupe à partir du': '2026-12-01',
@@ -184,7 +187,7 @@ story(
       'Adresse électronique': 'membre-3@exemple.invalid',
       Groupe: choice(refused, 'Groupe A'),
     });
-    assert.match(again.text, /La personne de cette adresse tient déjà un siège/);
+    assert.match(again.text, /celle d’un membre qui occupe déjà un siège/);
   },
 );
 
@@ -192,7 +195,7 @@ story('nobody else keeps these members: another secretariat finds its own assemb
   const other = await newCouncil(world);
   assert.match(
     (await other.get(members)).text,
-    /Vous lisez l’assemblée de Grenoble-Alpes Métropole\. Celle de Métropole d’essai n’est pas encore créée ici/,
+    /Vous consultez l’assemblée de Grenoble-Alpes Métropole\. Celle de Métropole d’essai n’est pas encore créée/,
   );
   for (const path of [`${members}/7/depart`, `${members}/import`, '/conseil/groupes/nouveau'])
     assert.equal((await other.get(path)).status, 404, path);
@@ -201,7 +204,7 @@ story('nobody else keeps these members: another secretariat finds its own assemb
   assert.equal((await world.visitor().get(`${members}/125`)).status, 404);
   assert.equal((await world.visitor().get(`${members}?assemblee=inconnue`)).status, 404);
   const stale = await staleForm(world);
-  assert.match(stale.text, /Ce siège a changé depuis que la page est ouverte/);
+  assert.match(stale.text, /Ce siège a changé depuis l’ouverture de la page/);
 });
 
 /** Two secretaries open the same seat; the second acts on a holder who is no longer there. */
@@ -210,8 +213,8 @@ async function staleForm(world: World): Promise<SeenPage> {
   const first = await secretariat.get(`${members}/8/remplacement`);
   const second = await secretariat.get(`${members}/8/depart`);
   await secretariat.submit(first, 'Remplacer', {
-    Pourquoi: 'lost_mandate',
+    Motif: 'lost_mandate',
     Groupe: choice(first, 'Groupe 1 (fictif)'),
   });
-  return secretariat.submit(second, 'Enregistrer un départ', { Pourquoi: 'resigned' });
+  return secretariat.submit(second, 'Enregistrer un départ', { Motif: 'resigned' });
 }

@@ -41,7 +41,7 @@ story('a substitute is named for a seat, one at a time, and only where the law k
   assert.match(refused.text, /seule une communauté de communes ou d’agglomération en a \(L5211-6 du CGCT\)/);
   const secretariat = await community(world);
   const wrong = await name(secretariat, 12, '2026-02-31');
-  assert.match(wrong.text, /Donnez un jour qui existe/);
+  assert.match(wrong.text, /Saisissez une date, par exemple/);
   const done = await name(secretariat);
   assert.equal(done.status, 200, done.text.slice(0, 900));
   assert.match(done.text, /Suppléant Siège 12, suppléant \(fictif\), depuis le 20 novembre 2026/);
@@ -57,9 +57,9 @@ story('a substitute is named for a seat, one at a time, and only where the law k
     'N’est plus suppléant à partir du': '2026-11-20',
   });
   assert.equal(early.status, 422);
-  assert.match(early.text, /Dites pourquoi .*Ce jour n’est pas après/);
+  assert.match(early.text, /Choisissez le motif .*Saisissez une date postérieure/);
   const ended = await secretariat.submit(early, 'Mettre fin à la suppléance', {
-    Pourquoi: 'another_named',
+    Motif: 'another_named',
     'N’est plus suppléant à partir du': '2026-11-22',
   });
   assert.match(ended.text, /Aucun suppléant n’est nommé/);
@@ -103,10 +103,7 @@ story('the substitute makes the quorum and votes; the member who arrives ends it
   const arrival = await titular.get(own(play));
   const back = await titular.submit(arrival, 'Je suis arrivé', { 'Code affiché': await play.code() });
   assert.equal(back.status, 200, back.text.slice(0, 900));
-  assert.match(
-    back.text,
-    /Le vote de ce siège est enregistré Pour .*Donné avant votre arrivée à cette place/,
-  );
+  assert.match(back.text, /Le vote de ce siège est enregistré Pour .*exprimé avant votre arrivée/);
   const late = await second.post(form.action, { ...form.fields, choice: 'abstain', once: 'too-late-now' });
   assert.equal(late.status, 422);
   assert.match(late.text, /Le suppléant ne siège pas en ce moment.*Le titulaire siège/);
@@ -146,7 +143,7 @@ story(
     await play.press('Ouvrir le point 1');
     await sits(play);
     const asleep = await play.secretariat.get(`${play.base}/pouvoirs`);
-    assert.match(asleep.text, /Siège 20 21 novembre 2026 1re de suite En sommeil : le suppléant siège/);
+    assert.match(asleep.text, /Siège 20 21 novembre 2026 1re de suite Suspendu : le suppléant siège/);
     await play.press('Mettre aux voix le point 1');
     const second = await substitute(world);
     const seat = await second.get(own(play));
@@ -160,7 +157,10 @@ story(
       once: 'for-100-no',
     });
     assert.equal(forOther.status, 422);
-    assert.match(forOther.text, /Ce pouvoir a été donné au titulaire : il dort tant que le suppléant siège/);
+    assert.match(
+      forOther.text,
+      /Ce pouvoir a été donné au titulaire : il est suspendu tant que le suppléant siège/,
+    );
     const holder = await play.member(20);
     const theirs = (await holder.get(own(play))).form('Voter');
     const both = await holder.post(theirs.action, {
@@ -311,7 +311,7 @@ story('a real substitute is no member, and stops being one on taking the seat', 
     'Adresse électronique': 'deux@exemple.invalid',
   });
   assert.equal(member.status, 422);
-  assert.match(member.text, /tient un siège de l’assemblée : elle ne peut pas être aussi suppléante/);
+  assert.match(member.text, /membre de l’assemblée, qui ne peut pas être aussi suppléant/);
   const named = await secretariat.submit(member, 'Nommer un suppléant', {
     'Adresse électronique': 'trois@exemple.invalid',
   });
@@ -344,7 +344,7 @@ story('a real substitute is no member, and stops being one on taking the seat', 
     starts: '2026-04-10',
   });
   assert.equal(vacant.status, 422);
-  assert.match(vacant.text, /Personne ne tient ce siège : installez d’abord son titulaire/);
+  assert.match(vacant.text, /Ce siège est vacant : installez d’abord son titulaire/);
   // Named on the very day the file would seat them: neither a member nor a crash, but the reason.
   const third = await sendMembers(
     secretariat,
@@ -357,7 +357,7 @@ story('a real substitute is no member, and stops being one on taking the seat', 
   const group =
     replacing.root.querySelectorAll('select[name=group] option').at(-1)?.getAttribute('value') ?? '';
   const replaced = await secretariat.submit(replacing, 'Remplacer', {
-    Pourquoi: 'resigned',
+    Motif: 'resigned',
     'Ne siège plus à partir du': '2026-11-20',
     Nom: 'Personne Trois',
     'Adresse électronique': 'trois@exemple.invalid',

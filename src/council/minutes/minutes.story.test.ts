@@ -70,7 +70,7 @@ story(
     const play = await rehearsal(world);
     const early = await name(play, '12');
     assert.equal(early.status, 422);
-    assert.match(early.text, /La séance n’a pas été ouverte .*\(L2121-15 CGCT\)/);
+    assert.match(early.text, /La séance n’est pas encore ouverte.*\(L2121-15 CGCT\)/);
     await play.arrive(1, 63);
     await play.press('Ouvrir la séance');
     assert.match(
@@ -79,8 +79,8 @@ story(
     );
     const wrong = await name(play, '12, 12, 80, 999');
     assert.equal(wrong.status, 422);
-    assert.match(wrong.text, /nommé deux fois/);
-    assert.match(wrong.text, /n’est pas tenu dans cette assemblée/);
+    assert.match(wrong.text, /choisi deux fois/);
+    assert.match(wrong.text, /est vacant ou n’existe pas/);
     assert.match(wrong.text, /n’a pas été noté présent/);
     const picked = { 'Secrétaire de séance': '12', 'Secrétaire 2': '80' };
     const absent = await play.secretariat.submit(wrong, 'Nommer les secrétaires', picked);
@@ -172,7 +172,7 @@ story('two secretaries write the same item: the second sees both texts and loses
   assert.match(conflict.text, /Un collègue a écrit entre-temps/);
   assert.match(conflict.text, /Texte du premier\./);
   assert.match(conflict.text, /Texte du second\./);
-  const merged = conflict.form('Enregistrer le texte fondu').fields;
+  const merged = conflict.form('Enregistrer le texte fusionné').fields;
   assert.equal(merged['summary'], 'Texte du second.\n\nTexte du premier.');
   assert.equal(merged['report'], 'Rapport n° 2');
   assert.equal((await other.submit(conflict, 'Garder le mien')).status, 200);
@@ -247,7 +247,7 @@ story(
     const half = await secretariat.submit(form, 'Noter l’adoption', { Pour: '60', Contre: 'x' });
     assert.equal(half.status, 422);
     assert.match(half.text, /entier de 0 à 999/);
-    assert.match(half.text, /donnez les trois nombres .*\(L2121-20 CGCT\)/);
+    assert.match(half.text, /saisissez les trois nombres .*\(L2121-20 CGCT\)/);
     const lost = await secretariat.submit(half, 'Noter l’adoption', {
       'Séance qui l’adopte': 'repetition-2',
       Pour: '20',
@@ -269,7 +269,7 @@ story(
     await hidden();
 
     const write2 = await secretariat.get(`${address}/points/2`);
-    assert.match(write2.text, /le texte ne change plus/);
+    assert.match(write2.text, /le texte n’est plus modifiable/);
     const forced = await secretariat.post(`${address}/points/2`, {
       report: '',
       summary: 'Autre',
@@ -286,11 +286,11 @@ story(
         once: `${who}-${signedOn}`,
       });
     };
-    assert.match((await sign('secretary-12', '2026-12-13')).text, /pas avant la séance qui l’adopte/);
-    assert.match((await sign('secretary-12', '2026-12-15')).text, /n’est pas encore venu/);
+    assert.match((await sign('secretary-12', '2026-12-13')).text, /ne peut pas précéder l’adoption/);
+    assert.match((await sign('secretary-12', '2026-12-15')).text, /est dans le futur/);
     assert.match(
       (await sign('secretary-13', '2026-12-14')).text,
-      /Seuls signent le président et les secrétaires/,
+      /Seuls le président et les secrétaires de cette séance signent/,
     );
     for (const who of ['president-1', 'secretary-12'])
       assert.equal((await sign(who, '2026-12-14')).status, 200);

@@ -3,22 +3,22 @@ import { deliberationFormWords } from '../deliberations/messages.ts';
 import type { PastRefusal } from './rules.ts';
 /** The forms that record a past deliberation and a description of the groups. */
 export const pastWords = {
-  deliberationTitle: { fr: 'Enregistrer une délibération passée', en: 'Record a past deliberation' },
+  deliberationTitle: { fr: 'Enregistrer une délibération passée', en: 'Record a past resolution' },
   deliberationLead: {
-    fr: 'Pour un vote tenu hors de Totem. Laissez vide ce que la source ne dit pas. La délibération est publiée aussitôt ; elle se complète, mais ne se supprime pas.',
-    en: 'For a vote held outside Totem. Leave blank what the source does not say. The deliberation is published at once; it can be completed, but not deleted.',
+    fr: 'Pour un vote tenu hors de Totem. Laissez vide ce que la source n’indique pas. La délibération est publiée aussitôt. Vous pourrez la compléter, mais pas la supprimer.',
+    en: 'For a vote held outside Totem. Leave blank what the source does not say. The resolution is published at once; it can be completed, but not deleted.',
   },
   title: { fr: 'Intitulé', en: 'Title' },
   outcome: { fr: 'Résultat', en: 'Result' },
   wording: { fr: 'Formule du résultat', en: 'Wording of the result' },
-  wordingHint: { fr: 'Par exemple : adopté à l’unanimité.', en: 'For instance: adopté à l’unanimité.' },
-  date: { fr: 'Jour du vote', en: 'Day of the vote' },
+  wordingHint: { fr: 'Par exemple : adopté à l’unanimité.', en: 'For example: adopté à l’unanimité.' },
+  date: { fr: 'Jour du vote', en: 'Date of the vote' },
   notBefore: { fr: 'Si le jour n’est pas connu : après le', en: 'If the day is not known: after' },
   notAfter: { fr: 'Et avant le', en: 'And before' },
   counts: { fr: 'Membres et voix', en: 'Members and votes' },
   inferred: { fr: 'nombre déduit, absent de la source', en: 'number inferred, not in the source' },
   debate: { fr: 'Le débat', en: 'The debate' },
-  capacity: { fr: 'Qualité du rapporteur', en: 'Capacity of the rapporteur' },
+  capacity: { fr: 'Qualité du rapporteur', en: 'Rapporteur’s position' },
   presentationMin: {
     fr: 'Durée de la présentation, en minutes',
     en: 'Length of the presentation, in minutes',
@@ -47,7 +47,7 @@ export const pastWords = {
     fr: 'La description paraît sur la page de l’assemblée, à côté de celles des autres sources. Elle ne change pas la liste des membres.',
     en: 'The description appears on the assembly’s page, beside those of other sources. It does not change the list of members.',
   },
-  asOf: { fr: 'Jour que décrit la source', en: 'Day that the source describes' },
+  asOf: { fr: 'Date de la composition décrite', en: 'Date the source refers to' },
   groupName: { fr: 'Nom du groupe', en: 'Name of the group' },
   moreGroups: { fr: 'Ajouter un groupe', en: 'Add a group' },
   described: { fr: 'Groupe correspondant dans une autre source', en: 'Matching group in another source' },
@@ -66,12 +66,12 @@ export const pastRefusals: Readonly<Record<PastRefusal, Said>> = {
     en: 'The seats of the groups must add up to those of the assembly: {text}.',
   },
   DAY_OR_BOUNDS: {
-    fr: 'Donnez le jour, ou les deux jours qui l’encadrent, pas les deux.',
-    en: 'Give the day, or the two days it lies between, not both.',
+    fr: 'Saisissez soit la date exacte, soit une période.',
+    en: 'Enter either the exact date or a date range.',
   },
   BOUNDS_REVERSED: {
-    fr: 'Ce jour doit suivre le précédent.',
-    en: 'This day must come after the previous one.',
+    fr: 'Cette date doit être postérieure à la précédente.',
+    en: 'This date must be after the previous one.',
   },
   TOTAL_TOO_SHORT: {
     fr: 'La durée totale comprend la présentation : elle ne peut pas être plus courte.',

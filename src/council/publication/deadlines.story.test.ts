@@ -87,14 +87,14 @@ story(
     assert.match(late.text, /1 échéance dépassée/);
     const early = await secretariat.submit(late, 'Noter cet envoi', { [sentLabel]: '2026-11-22' });
     assert.equal(early.status, 422);
-    assert.match(early.text, /L’envoi ne précède pas la séance .*\(L5211-40-2 CGCT\)/);
+    assert.match(early.text, /La date d’envoi ne peut pas précéder la séance.*\(L5211-40-2 CGCT\)/);
     assert.equal(early.form('Noter cet envoi').fields['sentOn'], '2026-11-22');
     const wrong = await secretariat.submit(late, 'Noter cet envoi', {
       'Document envoyé': 'minutes',
       [sentLabel]: '2026-13-01',
     });
     assert.match(wrong.text, /Le procès-verbal n’est pas adopté/);
-    assert.match(wrong.text, /Donnez un jour qui existe/);
+    assert.match(wrong.text, /Saisissez une date, par exemple/);
     const done = await secretariat.submit(early, 'Noter cet envoi', { [sentLabel]: '2026-12-27' });
     assert.match(done.text, /fait en retard 23 décembre 2026 27 décembre 2026/);
     const corrected = await secretariat.submit(done, 'Noter cet envoi', { [sentLabel]: '2026-12-20' });
@@ -137,8 +137,8 @@ story(
       [receiptLabel]: '42-1',
     });
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /ne part pas avant d’être prise/);
-    assert.match(refused.text, /La réception ne précède pas l’envoi/);
+    assert.match(refused.text, /ne peut pas précéder la délibération/);
+    assert.match(refused.text, /La date de réception ne peut pas précéder l’envoi/);
     assert.match(refused.text, /L’identifiant a la forme/);
     assert.equal(refused.form('Noter la transmission').fields['receipt'], '42-1');
     const sent = await secretariat.submit(refused, 'Noter la transmission', {
@@ -149,7 +149,7 @@ story(
     assert.match(sent.text, /Envoyé en préfecture le 24 novembre 2026 Réception en préfecture : non connue/);
     assert.match(sent.text, /Exécutoire depuis le 26 novembre 2026 \(L2131-1 CGCT\)/);
     const half = await secretariat.submit(sent, 'Noter la transmission', { [receivedLabel]: '2026-11-25' });
-    assert.match(half.text, /Donnez l’identifiant de l’accusé/);
+    assert.match(half.text, /Saisissez aussi l’identifiant de l’accusé/);
     const receipt = '038-999901242-20261123-2026_00012-DE';
     await secretariat.submit(half, 'Noter la transmission', { [receiptLabel]: receipt });
     const stale = await secretariat.submit(sent, 'Noter la transmission', { [sentLabel]: '2026-11-25' });

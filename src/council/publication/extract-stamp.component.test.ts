@@ -33,7 +33,7 @@ test('R2131-1 CGCT: author, capacity and day of putting online; what is not know
   });
   assert.deepEqual(stampOf('en', act('real'), nothing)?.rows.slice(2), [
     { label: 'Put online', value: 'not yet' },
-    { label: 'Executory', value: 'not yet: publication and transmission missing (L2131-1 CGCT)' },
+    { label: 'In effect', value: 'not yet: publication and transmission missing (L2131-1 CGCT)' },
   ]);
 });
 

@@ -90,7 +90,7 @@ story('what was published is what is served for ever, whatever is noted afterwar
   const title = 'Extrait du registre des délibérations';
   assert.deepEqual(archiveFaults(kept, { lang: 'fr', title }), []);
   assert.deepEqual(
-    archiveFaults(inEnglish, { lang: 'en', title: 'Extract from the register of deliberations' }),
+    archiveFaults(inEnglish, { lang: 'en', title: 'Extract from the register of resolutions' }),
     [],
   );
   for (const path of ['/extrait', '/publicite', '']) {

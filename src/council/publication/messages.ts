@@ -4,47 +4,47 @@ import type { DeadlineKey, DeadlineRule, DeadlineState } from './deadlines.rules
 
 /** What the pages of deadlines, transmission and publication say. */
 export const deadlineWords = {
-  title: { fr: 'Échéances après les séances', en: 'Deadlines after sittings' },
+  title: { fr: 'Échéances après les séances', en: 'Deadlines after meetings' },
   lead: {
-    fr: 'Ce que la loi veut après chaque séance levée, avec son article, son dernier jour, et le jour où c’est fait. Un jour non connu est dit : rien n’en est déduit.',
-    en: 'What the law wants after each closed sitting, with its article, its last day, and the day it was done. A day that is not known is said so: nothing is deduced from it.',
+    fr: 'Les obligations légales après chaque séance, avec l’article, la date limite et la date de réalisation. Si la date de départ n’est pas connue, l’échéance n’est pas calculée.',
+    en: 'What the law requires after each meeting, with the article, the deadline and the date it was done. If the start date is not known, no deadline is calculated.',
   },
-  none: { fr: 'Aucune séance levée.', en: 'No closed sitting.' },
+  none: { fr: 'Aucune séance levée.', en: 'No meeting has closed yet.' },
   late: {
     fr: (count: number) => `${count} échéance${count > 1 ? 's' : ''} dépassée${count > 1 ? 's' : ''}`,
     en: (count: number) => `${count} deadline${count === 1 ? '' : 's'} missed`,
   },
-  nothingLate: { fr: 'Aucune échéance n’est dépassée.', en: 'No deadline is missed.' },
+  nothingLate: { fr: 'Aucune échéance n’est dépassée.', en: 'No deadlines missed.' },
   closedOn: {
     fr: (day: string) => `Séance levée le ${day}.`,
-    en: (day: string) => `Sitting closed on ${day}.`,
+    en: (day: string) => `Meeting closed on ${day}.`,
   },
   ofSitting: {
     fr: (title: string) => `Échéances de la séance « ${title} »`,
-    en: (title: string) => `Deadlines of the sitting “${title}”`,
+    en: (title: string) => `Deadlines of the meeting “${title}”`,
   },
   ofAct: {
     fr: (title: string) => `Échéances de la délibération « ${title} »`,
-    en: (title: string) => `Deadlines of the deliberation “${title}”`,
+    en: (title: string) => `Deadlines of the resolution “${title}”`,
   },
   what: { fr: 'Échéance', en: 'Deadline' },
   from: { fr: 'À partir du', en: 'Runs from' },
   due: { fr: 'Dernier jour', en: 'Last day' },
-  state: { fr: 'État', en: 'State' },
+  state: { fr: 'État', en: 'Status' },
   metOn: { fr: 'Fait le', en: 'Done on' },
   notYet: { fr: 'pas encore', en: 'not yet' },
-  nothingToDo: { fr: 'sans objet', en: 'nothing to do' },
+  nothingToDo: { fr: 'sans objet', en: 'not applicable' },
   unknown: { fr: 'non connu', en: 'not known' },
-  sendTitle: { fr: 'Envoi aux conseillers municipaux', en: 'Sending to municipal councillors' },
+  sendTitle: { fr: 'Envoi aux conseillers municipaux', en: 'Copy to municipal councillors' },
   sendWhat: { fr: 'Document envoyé', en: 'Document sent' },
-  examined_list: { fr: 'liste des délibérations examinées', en: 'list of deliberations examined' },
+  examined_list: { fr: 'liste des délibérations examinées', en: 'list of resolutions examined' },
   minutes: { fr: 'procès-verbal', en: 'minutes' },
-  sentOn: { fr: 'Jour de l’envoi', en: 'Day of sending' },
-  recordSending: { fr: 'Noter cet envoi', en: 'Record this sending' },
+  sentOn: { fr: 'Jour de l’envoi', en: 'Date sent' },
+  recordSending: { fr: 'Noter cet envoi', en: 'Record as sent' },
   publicity: { fr: 'Publication et transmission', en: 'Publication and transmission' },
   publicityLead: {
     fr: 'Une délibération est exécutoire une fois publiée et transmise à la préfecture (L2131-1 CGCT).',
-    en: 'A deliberation is executory once published and transmitted to the préfecture (L2131-1 CGCT).',
+    en: 'A resolution takes effect once it is published and sent to the préfecture (L2131-1 CGCT).',
   },
   manage: { fr: 'Publier, transmettre', en: 'Publish, transmit' },
   stampSent: {
@@ -61,19 +61,22 @@ export const deadlineWords = {
     fr: (name: string, capacity: string) => `Auteur de l’acte : ${name}, ${capacity} (R2131-1 CGCT).`,
     en: (name: string, capacity: string) => `Author of the act: ${name}, ${capacity} (R2131-1 CGCT).`,
   },
-  notSent: { fr: 'Envoi en préfecture : non connu.', en: 'Sending to the préfecture: not known.' },
-  notReceived: { fr: 'Réception en préfecture : non connue.', en: 'Reception by the préfecture: not known.' },
+  notSent: { fr: 'Envoi en préfecture : non connu.', en: 'Date sent to the préfecture: not known.' },
+  notReceived: {
+    fr: 'Réception en préfecture : non connue.',
+    en: 'Date received by the préfecture: not known.',
+  },
   notPublished: {
-    fr: 'Publication au sens de la loi : pas encore.',
-    en: 'Publication in the sense of the law: not yet.',
+    fr: 'Publication officielle : pas encore faite.',
+    en: 'Not officially published yet.',
   },
   executory: {
     fr: (day: string) => `Exécutoire depuis le ${day} (L2131-1 CGCT).`,
-    en: (day: string) => `Executory since ${day} (L2131-1 CGCT).`,
+    en: (day: string) => `In effect since ${day} (L2131-1 CGCT).`,
   },
   notExecutory: {
     fr: (missing: string) => `Pas encore exécutoire : il manque ${missing} (L2131-1 CGCT).`,
-    en: (missing: string) => `Not executory yet: ${missing} missing (L2131-1 CGCT).`,
+    en: (missing: string) => `Not in effect yet: ${missing} missing (L2131-1 CGCT).`,
   },
   publication: { fr: 'la publication', en: 'publication' },
   transmission: { fr: 'la transmission', en: 'transmission' },
@@ -84,34 +87,33 @@ export const deadlineWords = {
   },
   transmitTitle: { fr: 'Transmission à la préfecture', en: 'Transmission to the préfecture' },
   transmitHint: {
-    fr: 'Noter de nouveau corrige : la dernière saisie compte, les autres restent au journal.',
-    en: 'Entering again corrects: the last entry counts, the others stay in the journal.',
+    fr: 'Pour corriger, enregistrez de nouveau. Les saisies précédentes restent au journal.',
+    en: 'To correct an entry, save it again. Earlier entries stay in the audit log.',
   },
-  receivedOn: { fr: 'Jour de la réception', en: 'Day of the reception' },
-  receipt: { fr: 'Identifiant de l’accusé de réception', en: 'Identifier of the receipt' },
+  receivedOn: { fr: 'Jour de la réception', en: 'Date received' },
+  receipt: { fr: 'Identifiant de l’accusé de réception', en: 'Receipt ID' },
   receiptHint: {
     fr: 'Par exemple 042-244200770-20220324-2022_00112-DE.',
-    en: 'Such as 042-244200770-20220324-2022_00112-DE.',
+    en: 'For example 042-244200770-20220324-2022_00112-DE.',
   },
-  optional: { fr: '(si elle est connue)', en: '(if known)' },
   recordTransmission: { fr: 'Noter la transmission', en: 'Record the transmission' },
   publishTitle: { fr: 'Publication', en: 'Publication' },
   publishHint: {
-    fr: 'Publier date d’aujourd’hui la mise en ligne de la délibération, sous le nom et la qualité de son auteur (R2131-1 CGCT), et garde l’extrait tel qu’il est à ce moment : notez d’abord la transmission pour qu’il la porte. Cela ne se refait pas.',
-    en: 'Publishing dates the putting online from today, under the name and capacity of the author (R2131-1 CGCT), and keeps the extract as it is at that moment: record the transmission first for it to bear it. It cannot be done again.',
+    fr: 'La délibération sera mise en ligne à la date d’aujourd’hui, avec le nom et la qualité de son auteur (R2131-1 CGCT). L’extrait publié est définitif : notez d’abord la transmission pour qu’elle y figure.',
+    en: 'The resolution will be published with today’s date and its author’s name and position (R2131-1 CGCT). The published extract is final, so record the transmission first if it should appear there.',
   },
-  author: { fr: 'Prénom et nom de l’auteur', en: 'First name and name of the author' },
-  capacity: { fr: 'Qualité', en: 'Capacity' },
-  capacityHint: { fr: 'Par exemple : président.', en: 'Such as: president.' },
+  author: { fr: 'Prénom et nom de l’auteur', en: 'Author’s full name' },
+  capacity: { fr: 'Qualité', en: 'Position' },
+  capacityHint: { fr: 'Par exemple : président.', en: 'For example: president.' },
   publish: { fr: 'Publier', en: 'Publish' },
-  deliberations: { fr: 'Délibérations', en: 'Deliberations' },
+  deliberations: { fr: 'Délibérations', en: 'Resolutions' },
   minutesLink: { fr: 'Procès-verbal', en: 'Minutes' },
 } as const;
 
 export const deadlineNames: Readonly<Record<DeadlineKey, Said>> = {
   examined_list: {
     fr: 'Liste des délibérations examinées, affichée et en ligne',
-    en: 'List of deliberations examined, displayed and online',
+    en: 'List of resolutions examined, displayed and online',
   },
   list_to_communes: {
     fr: 'Liste envoyée aux conseillers municipaux des communes membres',
@@ -123,12 +125,12 @@ export const deadlineNames: Readonly<Record<DeadlineKey, Said>> = {
     en: 'Minutes sent to the municipal councillors of the member communes',
   },
   act_online: {
-    fr: 'Délibération à garder en ligne, au moins',
-    en: 'Deliberation to be kept online, at least',
+    fr: 'Durée minimale de mise en ligne de la délibération',
+    en: 'Minimum period the resolution stays online',
   },
   prefect_reference: {
     fr: 'Déféré possible par le préfet',
-    en: 'Reference to the court by the préfet possible',
+    en: 'Period in which the préfet can go to court',
   },
 };
 
@@ -138,8 +140,8 @@ export const deadlineStates: Readonly<Record<DeadlineState, Said>> = {
   met: { fr: 'fait', en: 'done' },
   met_late: { fr: 'fait en retard', en: 'done late' },
   late: { fr: 'en retard', en: 'late' },
-  running: { fr: 'en cours', en: 'running' },
-  over: { fr: 'terminée', en: 'over' },
+  running: { fr: 'en cours', en: 'in progress' },
+  over: { fr: 'terminée', en: 'ended' },
 };
 
 export const markWords: Readonly<Record<DeadlineRule['mark'], Said>> = {
@@ -152,13 +154,13 @@ export const markWords: Readonly<Record<DeadlineRule['mark'], Said>> = {
 export const extractWords = {
   extract: { fr: 'Extrait', en: 'Extract' },
   assembly: { fr: 'Assemblée', en: 'Assembly' },
-  sitting: { fr: 'Séance', en: 'Sitting' },
+  sitting: { fr: 'Séance', en: 'Meeting' },
   date: { fr: 'Date', en: 'Date' },
   number: { fr: 'Numéro', en: 'Number' },
-  matter: { fr: 'Matière', en: 'Matter' },
-  object: { fr: 'Objet', en: 'Object' },
+  matter: { fr: 'Matière', en: 'Category' },
+  object: { fr: 'Objet', en: 'Subject' },
   rapporteur: { fr: 'Rapporteur', en: 'Rapporteur' },
-  mode: { fr: 'Mode de scrutin', en: 'Kind of ballot' },
+  mode: { fr: 'Mode de scrutin', en: 'Voting method' },
   unknown: { fr: 'non connu', en: 'not known' },
   unknownDate: {
     fr: (after: string, before: string) => `non connue (entre le ${after} et le ${before})`,
@@ -166,9 +168,9 @@ export const extractWords = {
   },
   noted: { fr: 'prise d’acte, sans vote', en: 'noted, without a vote' },
   voices: { fr: 'Voix', en: 'Votes' },
-  noVoices: { fr: 'sans vote, aucune à compter', en: 'without a vote, none to count' },
+  noVoices: { fr: 'sans vote', en: 'no vote held' },
   members: { fr: 'Nombre de membres', en: 'Number of members' },
-  decision: { fr: 'La délibération', en: 'The deliberation' },
+  decision: { fr: 'La délibération', en: 'The resolution' },
   recital: {
     fr: 'Vu le code général des collectivités territoriales, notamment ses articles L2121-17 (quorum), L2121-20 (majorité des suffrages exprimés) et L5211-1 ;',
     en: 'Having regard to the general code of local authorities, notably its articles L2121-17 (quorum), L2121-20 (majority of the votes cast) and L5211-1;',
@@ -188,12 +190,12 @@ export const extractWords = {
   },
   positions: { fr: 'Ce que les groupes ont dit', en: 'What the groups said' },
   positionsNote: {
-    fr: 'La parole d’un groupe n’est pas le vote de ses membres.',
-    en: 'What a group says is not what its members vote.',
+    fr: 'La position d’un groupe ne préjuge pas du vote de ses membres.',
+    en: 'A group’s position does not show how its members voted.',
   },
   positionsCaption: { fr: 'Position de chaque groupe', en: 'Position of each group' },
   presentation: { fr: 'Présentation', en: 'Presentation' },
-  total: { fr: 'Durée totale', en: 'Whole duration' },
+  total: { fr: 'Durée totale', en: 'Total duration' },
   group: { fr: 'Groupe', en: 'Group' },
   position: { fr: 'Position', en: 'Position' },
   unknownTitle: { fr: 'Ce qui n’est pas connu', en: 'What is not known' },
@@ -204,7 +206,7 @@ export const extractWords = {
   online: { fr: 'Mis en ligne', en: 'Put online' },
   author: { fr: 'Auteur de l’acte', en: 'Author of the act' },
   actId: { fr: 'Identifiant de l’acte', en: 'Identifier of the act' },
-  executory: { fr: 'Exécutoire', en: 'Executory' },
+  executory: { fr: 'Exécutoire', en: 'In effect' },
   on: { fr: (day: string) => `le ${day}`, en: (day: string) => `on ${day}` },
   since: {
     fr: (day: string) => `depuis le ${day} (L2131-1 CGCT)`,
@@ -221,40 +223,40 @@ export const extractWords = {
   },
   unpublished: {
     fr: 'Pas encore publié : cet extrait n’est pas l’acte mis en ligne (R2131-1 CGCT).',
-    en: 'Not published yet: this extract is not the act put online (R2131-1 CGCT).',
+    en: 'Not published yet: this is not the official published extract (R2131-1 CGCT).',
   },
   published: { fr: 'L’extrait publié (PDF)', en: 'The published extract (PDF)' },
   kept: {
     fr: (day: string) => `Publié le ${day} et gardé tel quel : ce fichier ne change plus.`,
-    en: (day: string) => `Published on ${day} and kept as it was: this file no longer changes.`,
+    en: (day: string) => `Published on ${day}. This file will not change.`,
   },
-  print: { fr: 'Son empreinte SHA-256', en: 'Its SHA-256 print' },
+  print: { fr: 'Son empreinte SHA-256', en: 'SHA-256 checksum' },
   today: {
-    fr: 'L’extrait tel qu’il se lit aujourd’hui (PDF)',
-    en: 'The extract as it reads today (PDF)',
+    fr: 'L’extrait à jour (PDF)',
+    en: 'Up-to-date extract (PDF)',
   },
   todayHint: {
-    fr: 'Ce qui a été noté depuis la publication, comme la réception en préfecture, se lit ci-dessous et dans ce second fichier :',
-    en: 'What was recorded since the publication, such as the reception by the préfecture, is below and in this second file:',
+    fr: 'Les informations saisies depuis la publication, comme la réception en préfecture, figurent ci-dessous et dans ce second fichier :',
+    en: 'Details recorded since publication, such as receipt by the préfecture, appear below and in this second file:',
   },
   courtesy: {
     fr: '',
     en: 'Courtesy translation: the French text alone counts.',
   },
-  pdf: { fr: 'Le même en PDF', en: 'The same as a PDF' },
-  back: { fr: 'Retour à la délibération', en: 'Back to the deliberation' },
+  pdf: { fr: 'Télécharger en PDF', en: 'Download as PDF' },
+  back: { fr: 'Retour à la délibération', en: 'Back to the resolution' },
 } as const;
 
 /** What the sheet is, and is not: it never passes for a signed extract of a register. */
 export const extractTitles: Readonly<Record<DeliberationStanding, Said>> = {
-  historical: { fr: 'Délibération, d’après un récit', en: 'Deliberation, from an account' },
+  historical: { fr: 'Délibération, d’après un récit', en: 'Resolution, based on a report' },
   rehearsal: {
     fr: 'Extrait du registre des délibérations',
-    en: 'Extract from the register of deliberations',
+    en: 'Extract from the register of resolutions',
   },
   real: {
     fr: 'Extrait du registre des délibérations',
-    en: 'Extract from the register of deliberations',
+    en: 'Extract from the register of resolutions',
   },
 };
 
@@ -266,6 +268,6 @@ export const extractNotes: Readonly<Record<DeliberationStanding, Said>> = {
   rehearsal: { fr: 'Exemple, sans valeur juridique.', en: 'Example, without legal value.' },
   real: {
     fr: 'À signer par le président et le secrétaire de séance (L2121-23 CGCT).',
-    en: 'To be signed by the president and the secretary of the sitting (L2121-23 CGCT).',
+    en: 'To be signed by the president and the secretary of the meeting (L2121-23 CGCT).',
   },
 };

@@ -2,8 +2,8 @@
 export const rehearsalWords = {
   title: { fr: 'Créer une assemblée de répétition', en: 'Create a rehearsal assembly' },
   lead: {
-    fr: 'Une assemblée fictive, publique et marquée comme telle, soumise au même droit que la vôtre. Vous en tenez le secrétariat et la présidence, pour jouer une séance sans délai de convocation.',
-    en: 'A fictitious assembly, public and marked as such, under the same law as yours. You are its secretariat and its chair, to play a sitting without any notice period.',
+    fr: 'Entraînez-vous dans une assemblée fictive, publique et signalée comme telle, avec les mêmes règles que la vôtre. Vous y êtes secrétaire et président, sans délai de convocation.',
+    en: 'Practise in a fictitious assembly with the same rules as yours. It is public and marked as fictitious. You act as secretariat and president, with no notice period.',
   },
   item: { fr: 'Point', en: 'Item' },
   speech: { fr: 'Intervention', en: 'Speech' },
@@ -17,8 +17,8 @@ export const rehearsalWords = {
   },
   minutes: { fr: 'Temps de parole, en minutes', en: 'Speaking time, in minutes' },
   ROW_EMPTY: {
-    fr: 'Rien n’est saisi plus haut sous ce numéro.',
-    en: 'Nothing is entered above under this number.',
+    fr: 'Ce numéro ne correspond à aucune ligne saisie plus haut.',
+    en: 'This number does not match any row above.',
   },
   REHEARSAL_EXISTS: {
     fr: 'Votre assemblée a déjà son assemblée de répétition.',

@@ -28,10 +28,10 @@ story('preparing a sitting by video says when one in one place is due, and never
     draft.text,
     /Aucune autre séance en un seul lieu n’est tenue ni convoquée pour le semestre du 1er juillet 2026 au 31 décembre 2026\. Il en faut une le 31 décembre 2026 au plus tard : sa convocation part au plus tard le 25 décembre 2026, ou celle-ci se tient en un seul lieu\./,
   );
-  assert.match(draft.text, /Lecture retenue : semestre civil inférence, à confirmer \(L5211-11-1 CGCT\)/);
+  assert.match(draft.text, /Interprétation retenue : semestre civil déduit, à confirmer \(L5211-11-1 CGCT\)/);
   const check = await secretary.get(`${base}/convocation`);
   assert.match(check.text, /Il en faut une le 31 décembre 2026 au plus tard/);
-  assert.match(check.text, /L’adresse de la diffusion en direct n’est pas encore donnée.*L5211-11-1 CGCT/);
+  assert.match(check.text, /L’adresse de la diffusion en direct n’est pas renseignée.*L5211-11-1 CGCT/);
   // A sitting in one place, convened for December, and the warning becomes a fact.
   const inPlace = await draftSitting(secretary, { day: '2026-12-15' });
   assert.doesNotMatch((await secretary.get(`${inPlace}/preparation`)).text, /en un seul lieu/);
@@ -57,13 +57,13 @@ story('the reading of « semester » is the assembly’s choice, on the page of 
     /Se réunir en un seul lieu semestre civil Une séance au moins par semestre civil.*L5211-11-1 CGCT inférence, à confirmer Pourquoi : l’article dit « une fois par semestre »/,
   );
   assert.match(rules.text, /Diffusion en direct obligatoire en visioconférence .*lu dans le texte/);
-  assert.doesNotMatch((await world.visitor().get('/conseil/regles')).text, /Comment lire/);
+  assert.doesNotMatch((await world.visitor().get('/conseil/regles')).text, /Interprétation de «/);
   const blank = await secretary.post('/conseil/regles/semestre', { once: 'sans-lecture' });
   assert.equal(blank.status, 422);
-  assert.match(blank.text, /Choisissez une lecture/);
+  assert.match(blank.text, /Choisissez une interprétation/);
   const form = await secretary.get('/conseil/regles/semestre');
   const kept = await secretary.post('/conseil/regles/semestre', {
-    ...form.form('Retenir cette lecture').fields,
+    ...form.form('Enregistrer').fields,
     reading: 'rolling',
   });
   assert.equal(kept.path, '/conseil/regles');
@@ -73,7 +73,7 @@ story('the reading of « semester » is the assembly’s choice, on the page of 
   );
   assert.match(
     (await secretary.get(`${base}/preparation`)).text,
-    /pour les six mois du 29 novembre 2026 au 29 mai 2027.*Lecture retenue : six mois glissants/,
+    /pour les six mois du 29 novembre 2026 au 29 mai 2027.*Interprétation retenue : six mois glissants/,
   );
   assert.match((await world.visitor().get('/journal')).body, /semester\.reading_kept/);
   assert.notEqual(
@@ -84,7 +84,7 @@ story('the reading of « semester » is the assembly’s choice, on the page of 
   assert.equal((await secretary.get('/conseil/regles/semestre')).status, 404, 'nothing is asked of it');
 });
 
-story('a half-year that ended without a sitting in one place is said in red', async (world) => {
+story('a half-year that ended without a meeting in one place is said in red', async (world) => {
   const { secretary, base } = await byVideo(world);
   await give(secretary, base, live);
   await convene(secretary, base);
@@ -104,14 +104,14 @@ story('a half-year that ended without a sitting in one place is said in red', as
   assert.ok(page.root.querySelector('.notice[data-kind=error]'));
   assert.match(page.text, /pour le semestre du 1er janvier 2027 au 30 juin 2027/);
   const english = await later.get(`/en${next}/preparation`);
-  assert.match(english.text, /The half-year from 1 July 2026 to 31 December 2026 ended without a sitting/);
+  assert.match(english.text, /The half-year from 1 July 2026 to 31 December 2026 ended without a meeting/);
 });
 
 story('a sitting by video does not open before the public can follow it', async (world) => {
   const { secretary, base } = await byVideo(world);
   const wrong = await give(secretary, base, 'http://direct.exemple.invalid');
   assert.equal(wrong.status, 422);
-  assert.match(wrong.text, /Donnez une adresse complète, en https/);
+  assert.match(wrong.text, /Saisissez une adresse complète, en https/);
   assert.match(wrong.body, /value="http:\/\/direct\.exemple\.invalid"/);
   await convene(secretary, base);
   world.at('2026-11-29T17:30:00Z');
@@ -119,7 +119,7 @@ story('a sitting by video does not open before the public can follow it', async 
   await arrive(desk, base, [1, 2, 3, 4]);
   const president = await world.enter('mandate/council-president');
   const blocked = await president.get(`${base}/bureau`);
-  assert.match(blocked.text, /la séance, en visioconférence, ne pourra pas s’ouvrir sans elle/);
+  assert.match(blocked.text, /obligatoire pour ouvrir une séance en visioconférence/);
   const refused = await president.post(`${base}/ouverture`, { once: 'sans-diffusion' });
   assert.equal(refused.status, 422);
   assert.match(
@@ -132,7 +132,7 @@ story('a sitting by video does not open before the public can follow it', async 
   assert.equal(opened.status, 200, opened.text.slice(0, 1500));
   const withdrawn = await give(president, base, '');
   assert.equal(withdrawn.status, 422);
-  assert.match(withdrawn.text, /sa diffusion en direct ne se retire pas \(L5211-11-1 CGCT\)/);
+  assert.match(withdrawn.text, /vous ne pouvez pas retirer sa diffusion en direct \(L5211-11-1 CGCT\)/);
   assert.match((await world.visitor().get(base)).text, /Suivre la séance en direct : https:\/\/direct/);
 });
 
@@ -171,8 +171,8 @@ story(
     await president.submit(await president.get(`${base}/bureau`), 'Lever la séance');
     assert.doesNotMatch((await world.visitor().get(base)).body, /direct\.exemple/);
     const after = await desk.get(`${base}/diffusion`);
-    assert.match(after.text, /Elle a connu un huis clos : l’enregistrement public n’en contient rien/);
-    assert.match(after.text, /R5211-2 CGCT\)\. inférence, à confirmer/);
+    assert.match(after.text, /huis clos : elle ne doit pas figurer dans l’enregistrement public/);
+    assert.match(after.text, /R5211-2 CGCT\)\. déduit, à confirmer/);
     await desk.submit(after, 'Enregistrer', {
       'Adresse de l’enregistrement': 'https://video.exemple.invalid/1',
     });
@@ -191,7 +191,7 @@ story(
     await addItem(secretary, base, 'Point unique');
     assert.match(
       (await secretary.get(`${base}/diffusion`)).text,
-      /Une séance qui se tient en un seul lieu peut être diffusée, sans y être tenue \(L2121-18 al\. 3 CGCT\)/,
+      /La diffusion est facultative pour une séance tenue en un seul lieu \(L2121-18 al\. 3 CGCT\)/,
     );
     const member = await world.enter('mandate/council-member-2');
     assert.notEqual((await member.get(`${base}/diffusion`)).status, 200);

@@ -110,7 +110,7 @@ story('a councillor is erased only after leaving, and the name stays for the min
     await secretary.get('/conseil/membres/2/depart'),
     'Enregistrer un départ',
     {
-      Pourquoi: 'term_ended',
+      Motif: 'term_ended',
       'Ne siège plus à partir du': '2026-11-30',
     },
   );
