@@ -215,7 +215,7 @@ async function inAccounts(as: Site): Promise<SeenPage[]> {
   await administrator.post('/mandats/organisation', { name, kind: 'council' });
   const page = await administrator.get('/mandats/nouveau');
   const option = page.root.querySelectorAll('#f-organisation option').find((one) => one.text === name);
-  const { action, fields } = page.form('Confier un mandat');
+  const { action, fields } = page.form('Envoyer l’invitation');
   const [email, organisation] = ['council-secretariat@exemple.invalid', option?.getAttribute('value') ?? ''];
   await administrator.post(action, { ...fields, organisation, email, name, role: 'council_secretariat' });
   await clerk.post('/entrer-comme', { mandate: exampleId('mandate/council-secretariat') });

@@ -2,35 +2,35 @@
 export const opendataWords = {
   title: { fr: 'Données ouvertes', en: 'Open data' },
   lead: {
-    fr: 'Chaque fichier est calculé par la même règle que la page qui montre la même chose. Ce qu’il ne contient pas est dit aussi : un champ vide veut dire non connu, jamais zéro.',
-    en: 'Each file is computed by the same rule as the page that shows the same thing. What it does not hold is said too: an empty field means not known, never zero.',
+    fr: 'Chaque fichier contient les mêmes données que la page correspondante et indique ce qu’il omet. Un champ vide signifie « non connu », jamais zéro.',
+    en: 'Each file has the same data as the matching page and says what it leaves out. An empty field means “not known”, never zero.',
   },
   description: {
     fr: 'Tous les fichiers de données ouvertes : adresse, format, standard, licence, dernier changement, et ce qu’ils ne contiennent pas.',
-    en: 'Every file of open data: address, format, standard, licence, last change, and what it does not hold.',
+    en: 'Every file of open data: address, format, standard, licence, last change, and what it leaves out.',
   },
   api: {
-    fr: 'Lire les mêmes données par programme, ou réconcilier un tableau dans OpenRefine : l’API publique',
-    en: 'Read the same data by program, or reconcile a spreadsheet in OpenRefine: the public API',
+    fr: 'Utiliser ces données dans un logiciel ou dans OpenRefine : l’API publique',
+    en: 'Use this data in software or in OpenRefine: the public API',
   },
   download: { fr: 'Télécharger', en: 'Download' },
   address: { fr: 'Adresse', en: 'Address' },
   format: { fr: 'Format', en: 'Format' },
   standard: { fr: 'Standard', en: 'Standard' },
-  ownColumns: { fr: 'aucun : colonnes propres à Totem', en: 'none: columns of Totem’s own' },
+  ownColumns: { fr: 'aucun : colonnes propres à Totem', en: 'none: Totem’s own columns' },
   licence: { fr: 'Licence', en: 'Licence' },
   lastChange: { fr: 'Dernier changement', en: 'Last change' },
   noChange: { fr: 'rien n’a encore été enregistré', en: 'nothing was recorded yet' },
   versions: { fr: 'Versions datées', en: 'Dated versions' },
   versionsLink: { fr: 'voir et télécharger', en: 'see and download' },
   others: { fr: 'Le même fichier pour', en: 'The same file for' },
-  lacks: { fr: 'Ce qu’il ne contient pas', en: 'What it does not hold' },
+  lacks: { fr: 'Ce qu’il ne contient pas', en: 'What it leaves out' },
   leftOut: {
     fr: 'Ce qui en est absent aujourd’hui, et pourquoi',
     en: 'What is missing from it today, and why',
   },
   nothingLeftOut: { fr: 'Rien n’en est absent aujourd’hui.', en: 'Nothing is missing from it today.' },
-  exportTitle: { fr: 'Tout prendre d’un coup', en: 'Take everything at once' },
+  exportTitle: { fr: 'Tout exporter', en: 'Export everything' },
   exportHint: {
     fr: 'Sur le serveur, cette commande écrit tous ces fichiers dans un dossier, octet pour octet :',
     en: 'On the server, this command writes all these files into a folder, byte for byte:',
@@ -41,14 +41,14 @@ export const opendataWords = {
 export const apiWords = {
   title: { fr: 'L’API publique', en: 'The public API' },
   lead: {
-    fr: 'Tout ce que ce site publie se lit aussi par programme, sans compte ni clé. Ce qui n’est pas connu est null, jamais zéro ; chaque ligne a sa source.',
-    en: 'All that this site publishes can also be read by programs, without an account or a key. What is not known is null, never zero; each row has its source.',
+    fr: 'Tout ce que ce site publie est accessible par API, sans compte ni clé. Une valeur non connue vaut null, jamais zéro ; chaque ligne a sa source.',
+    en: 'Everything this site publishes is available through the API, with no account or key. An unknown value is null, never zero; each row has its source.',
   },
   description: {
     fr: 'Adresses, paramètres et réponses de l’API publique ; réconciliation pour OpenRefine ; description OpenAPI 3.1.',
     en: 'Addresses, parameters and answers of the public API; reconciliation for OpenRefine; OpenAPI 3.1 description.',
   },
-  machine: { fr: 'La même chose pour les programmes :', en: 'The same for programs:' },
+  machine: { fr: 'Version lisible par un logiciel :', en: 'Machine-readable version:' },
   openApi: { fr: 'description OpenAPI 3.1', en: 'OpenAPI 3.1 description' },
   rules: {
     fr: [
@@ -66,7 +66,7 @@ export const apiWords = {
   parameters: { fr: 'Paramètres', en: 'Parameters' },
   fields: { fr: 'Champs du formulaire, en JSON', en: 'Fields of the form, as JSON' },
   example: { fr: 'exemple', en: 'example' },
-  answer: { fr: 'Réponse', en: 'Answer' },
+  answer: { fr: 'Réponse', en: 'Response' },
   refineTitle: { fr: 'Dans OpenRefine', en: 'In OpenRefine' },
   refine: {
     fr: [
@@ -84,7 +84,7 @@ export const apiWords = {
       'Then "Add columns from reconciled values".',
     ],
   },
-  features: { fr: 'Sur quoi un candidat est jugé', en: 'What a candidate is judged on' },
+  features: { fr: 'Critères de comparaison', en: 'Matching criteria' },
   featuresHint: {
     fr: 'Le score va de 0 à 100. Un candidat au plus est « match » : à 80 au moins, et nettement devant le suivant.',
     en: 'The score goes from 0 to 100. One candidate at most is a "match": at 80 at least, and clearly ahead of the next.',

@@ -36,7 +36,7 @@ story('the programme says who does what, and that most dates are not known', asy
 story('a post is read with its source, and follows in the feed', async (world) => {
   const visitor = world.visitor();
   const post = await visitor.get('/actualites/grenoble-parmi-les-neuf');
-  assert.match(post.text, /Fait du 12 novembre 2014/);
+  assert.match(post.text, /Événement du 12 novembre 2014/);
   assert.match(post.text, /La Tribune/);
   const feed = await visitor.get('/actualites.atom');
   assert.match(feed.headers.get('content-type') ?? '', /atom/);
@@ -130,7 +130,7 @@ story('a public page is kept until the journal moves, then drawn again', async (
 
 onEmpty('an instance without the example has pages that teach instead of empty ones', async (world) => {
   const page = await world.visitor().get('/actualites');
-  assert.match(page.text, /La première est souvent l’annonce de la candidature/);
+  assert.match(page.text, /Commencez par présenter votre projet/);
 });
 
 onEmpty('the home of an instance of one’s own says nothing of Grenoble', async (world) => {

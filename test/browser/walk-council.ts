@@ -144,6 +144,6 @@ export async function journalIsVerified(street: Street): Promise<void> {
     await citizen.reads(done);
   const names = await wordsOf(citizen.page.getByRole('main'));
   assert.doesNotMatch(names, /Responsable 1|Siège \d|exemple\.invalid/, 'the journal names nobody');
-  await citizen.follows('Recalculer la chaîne');
+  await citizen.follows('Vérifier le journal');
   await citizen.reads(/Chaîne intacte/);
 }

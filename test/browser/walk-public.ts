@@ -43,7 +43,7 @@ export async function leadSignsInByLink(street: Street): Promise<void> {
   await lead.follows('Se connecter');
   await lead.writes('Votre adresse électronique', 'territory-lead@exemple.invalid');
   await lead.presses('Recevoir un lien');
-  await lead.heading('Regardez votre courriel');
+  await lead.heading('Consultez votre messagerie');
   await lead.follows('Ouvrir la boîte locale');
   await lead.heading('Boîte locale');
   await lead.page.getByRole('article').first().getByRole('link').first().click();

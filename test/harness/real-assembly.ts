@@ -22,12 +22,12 @@ export async function newCouncil(
   const administrator = await world.enter('mandate/administrator');
   await administrator.submit(await administrator.get('/mandats/organisation'), 'Ajouter l’organisation', {
     'Nom de l’organisation': name,
-    'Ce qu’elle est dans le programme': 'council',
+    'Type d’organisation': 'council',
   });
   const form = await administrator.get('/mandats/nouveau');
   const option = form.root.querySelectorAll('option').find((one) => one.text.replace(/\s/g, ' ') === name);
   const email = `${name.toLowerCase().replace(/[^a-z]+/g, '-')}@exemple.invalid`;
-  await administrator.submit(form, 'Confier un mandat', {
+  await administrator.submit(form, 'Envoyer l’invitation', {
     'Adresse électronique': email,
     'Prénom et nom': 'Secrétariat 2 (fictif)',
     Organisation: option?.getAttribute('value') ?? '',

@@ -13,7 +13,7 @@ export async function territoryLead(world: World, name: string, email: string): 
     .find((one) => one.text === name)
     ?.getAttribute('value');
   assert.ok(organisation, `${name} is an organisation`);
-  const { fields, action } = form.form('Confier un mandat');
+  const { fields, action } = form.form('Envoyer l’invitation');
   await administrator.post(action, {
     ...fields,
     ...{ organisation, email, name: `Responsable de ${name}`, role: 'territory_lead' },

@@ -159,7 +159,7 @@ test('no role finds a dead link or text from the example on that instance', asyn
   for (const role of roles) {
     const email = `${role}@example.org`;
     await anna.follow('Mon espace', 'Inviter une personne');
-    await anna.submit('Confier un mandat', {
+    await anna.submit('Envoyer l’invitation', {
       'Adresse électronique': email,
       'Prénom et nom': `${roleNames[role].fr} (fictif)`,
       ...(role.startsWith('council_')

@@ -15,7 +15,7 @@ export async function invitePeople(journey: Journey): Promise<void> {
   const anna = await journey.user('Anna');
   for (const { user, name, email, roles } of colleagues) {
     await anna.follow('Mon espace', 'Inviter une personne');
-    await anna.submit('Confier un mandat', {
+    await anna.submit('Envoyer l’invitation', {
       'Adresse électronique': email,
       'Prénom et nom': name,
       ...Object.fromEntries(roles.map((role) => [role, true])),

@@ -2,7 +2,7 @@ export const checkpointWords = {
   title: { fr: 'Points de contrôle', en: 'Checkpoints' },
   lead: {
     fr: 'Un point de contrôle est l’empreinte de tout le journal à un instant donné, signée par cette instance. Gardez-en un : il montrera plus tard si le passé a été modifié. Les récépissés et les actes en portent un.',
-    en: 'A checkpoint is the hash of the whole journal at one moment, signed by this instance. Keep one: it will later show whether the past was changed. Receipts and acts carry one.',
+    en: 'A checkpoint is the hash of the whole journal at one moment, signed by this instance. Keep one: it will later show whether the past was changed. Receipts and decisions include one.',
   },
   current: { fr: 'Garder le point de contrôle actuel', en: 'Keep the current checkpoint' },
   download: { fr: 'Télécharger le point de contrôle', en: 'Download the checkpoint' },
@@ -11,7 +11,7 @@ export const checkpointWords = {
     en: 'This server does not have its signing key and cannot sign a checkpoint for now. Saved ones can still be checked.',
   },
   check: { fr: 'Vérifier un point de contrôle', en: 'Check a checkpoint' },
-  line: { fr: 'Ligne imprimée sur un récépissé ou un acte', en: 'Line printed on a receipt or an act' },
+  line: { fr: 'Ligne imprimée sur un récépissé ou un acte', en: 'Line printed on a receipt or a decision' },
   lineHint: {
     fr: 'Elle commence par « totem1 ». Les retours à la ligne ne gênent pas.',
     en: 'It starts with “totem1”. Line breaks do not matter.',
@@ -61,10 +61,10 @@ export const checkpointWords = {
     fr: (when: string) => `compromise depuis le ${when}`,
     en: (when: string) => `compromised since ${when}`,
   },
-  timestamps: { fr: 'Horodatages extérieurs', en: 'Outside timestamps' },
+  timestamps: { fr: 'Horodatages extérieurs', en: 'External timestamps' },
   noTimestamps: {
     fr: 'Aucune autorité extérieure n’a horodaté ce journal.',
-    en: 'No outside authority has timestamped this journal.',
+    en: 'No external authority has timestamped this journal.',
   },
   unstamped: {
     fr: (seq: string) => `Les lignes après la n° ${seq} ne sont pas encore horodatées.`,

@@ -3,7 +3,7 @@ export const formWords = {
   choose: { fr: 'Choisissez', en: 'Choose' },
   inFrench: { fr: 'en français', en: 'in French' },
   inEnglish: { fr: 'en anglais', en: 'in English' },
-  back: { fr: 'Revenir sans rien changer', en: 'Go back without changing anything' },
+  back: { fr: 'Retour', en: 'Back' },
   ambiguousDate: {
     fr: 'Écrivez le mois en lettres, par exemple 3 avril 2026.',
     en: 'This date can be read two ways. Write the month in letters, for example 3 April 2026.',
@@ -47,8 +47,8 @@ export const formWords = {
   },
   sendAgain: { fr: 'Envoyer cette saisie', en: 'Submit this entry' },
   filesAgain: {
-    fr: 'Le navigateur ne garde pas les fichiers d’un envoi refusé : choisissez-les de nouveau.',
-    en: 'The browser does not keep the files of a refused form: choose them again.',
+    fr: 'Sélectionnez de nouveau vos fichiers : le navigateur ne les a pas conservés.',
+    en: 'Select your files again: the browser did not keep them.',
   },
 } as const;
 
@@ -78,16 +78,16 @@ export const pickerWords = {
 
 /** What can be wrong with a field, whatever the form. */
 export const fieldRefusals = {
-  REQUIRED: { fr: 'Ce champ est à remplir.', en: 'This field must be filled in.' },
+  REQUIRED: { fr: 'Ce champ est à remplir.', en: 'This field is required.' },
   TOO_LONG: { fr: '{text} caractères au plus.', en: '{text} characters at most.' },
   NOT_OFFERED: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
   AMOUNT_INVALID: {
     fr: 'Écrivez un montant en euros, par exemple 12 000,50.',
-    en: 'Write an amount in euros, for example 12,000.50.',
+    en: 'Enter an amount in euros, for example 12,000.50.',
   },
   AMOUNT_NEGATIVE: {
     fr: 'Un montant s’écrit sans signe moins.',
-    en: 'An amount is written without a minus sign.',
+    en: 'Enter the amount without a minus sign.',
   },
   AMOUNT_DECIMALS: {
     fr: 'Deux décimales au plus : rien n’est arrondi. S’il s’agit de milliers, écrivez 12 000.',
@@ -95,7 +95,7 @@ export const fieldRefusals = {
   },
   AMOUNT_CURRENCY: {
     fr: 'Les comptes sont tenus en euros : aucune autre devise n’est convertie.',
-    en: 'The books are kept in euros: no other currency is converted.',
+    en: 'Enter the amount in euros. Other currencies are not converted.',
   },
   AMOUNT_ZERO: { fr: 'Le montant doit dépasser zéro.', en: 'The amount must be above zero.' },
   DAY_INVALID: {
@@ -106,11 +106,11 @@ export const fieldRefusals = {
     fr: 'Saisissez une heure, par exemple 9h30.',
     en: 'Enter a time, for example 9:30.',
   },
-  DAY_TO_COME: { fr: 'Ce jour n’est pas encore arrivé.', en: 'This day has not come yet.' },
-  COUNT_INVALID: { fr: 'Écrivez un nombre entier ({text}).', en: 'Write a whole number ({text}).' },
+  DAY_TO_COME: { fr: 'Cette date ne peut pas être dans le futur.', en: 'This date cannot be in the future.' },
+  COUNT_INVALID: { fr: 'Écrivez un nombre entier ({text}).', en: 'Enter a whole number ({text}).' },
   SHARE_INVALID: {
     fr: 'Écrivez un pourcentage, de 0,01 à 100.',
-    en: 'Write a percentage, from 0.01 to 100.',
+    en: 'Enter a percentage, from 0.01 to 100.',
   },
   FILE_TOO_LARGE: { fr: 'Ce fichier est trop lourd.', en: 'This file is too large.' },
   FILE_TYPE_NOT_ALLOWED: {
@@ -125,11 +125,11 @@ export const fieldRefusals = {
   FILE_NAME_INVALID: { fr: 'Donnez à ce fichier un nom plus simple.', en: 'Give this file a simpler name.' },
   TOO_MANY_FILES: {
     fr: 'Il y a trop de fichiers : regroupez-les.',
-    en: 'There are too many files: put some together.',
+    en: 'There are too many files. Combine some of them.',
   },
   FORM_UNREADABLE: {
     fr: 'L’envoi n’est pas arrivé entier. Recommencez.',
-    en: 'The form did not arrive whole. Try again.',
+    en: 'The form was not fully received. Try again.',
   },
   ALREADY_DONE: { fr: 'C’est déjà enregistré.', en: 'This is already recorded.' },
   KEY_REUSED: {

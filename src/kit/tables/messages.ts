@@ -11,11 +11,8 @@ export const sheetFaultWords = {
     fr: 'Ce classeur est à l’ancien format XLS, ou protégé par un mot de passe. Enregistrez-le en XLSX, sans mot de passe.',
     en: 'This workbook is in the old XLS format, or has a password. Save it as XLSX, without a password.',
   },
-  SHEET_EMPTY: { fr: 'Ce fichier ne contient aucune ligne.', en: 'This file holds no row.' },
-  SHEET_QUOTE_OPEN: {
-    fr: 'Un guillemet ouvert n’est pas refermé',
-    en: 'A quote that is opened is not closed',
-  },
+  SHEET_EMPTY: { fr: 'Ce fichier ne contient aucune ligne.', en: 'This file has no rows.' },
+  SHEET_QUOTE_OPEN: { fr: 'Un guillemet ouvert n’est pas refermé', en: 'A quotation mark is not closed' },
   SHEET_CELL_TOO_LONG: {
     fr: 'Une cellule dépasse 32 767 signes : un guillemet mal placé ?',
     en: 'A cell is over 32,767 characters: a misplaced quote?',
@@ -36,7 +33,7 @@ export const sheetFaultWords = {
   },
   SHEET_ZIP_NO_TABLE: {
     fr: 'Cette archive ne contient aucun fichier CSV, TSV, TXT, XLSX ou ODS.',
-    en: 'This archive holds no CSV, TSV, TXT, XLSX or ODS file.',
+    en: 'This archive contains no CSV, TSV, TXT, XLSX or ODS file.',
   },
   SHEET_ZIP_TOO_LARGE: {
     fr: 'Ce fichier dépasse 250 Mo une fois décompressé : enregistrez la feuille en CSV.',

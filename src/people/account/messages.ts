@@ -28,14 +28,14 @@ export const accountWords = {
     fr: (href: string, hours: number) =>
       `Bonjour,\n\nPour utiliser cette adresse dans Totem, ouvrez ce lien dans les ${hours} heures. S’il faut vous connecter, donnez votre ancienne adresse.\n\n${href}\n\nSi vous n’avez rien demandé, ne transmettez ce lien à personne.`,
     en: (href: string, hours: number) =>
-      `Hello,\n\nTo use this address in Totem, open this link within ${hours} hours. If you need to sign in, give your old address.\n\n${href}\n\nIf you asked for nothing, do not pass this link on.`,
+      `Hello,\n\nTo use this address in Totem, open this link within ${hours} hours. If you need to sign in, give your old address.\n\n${href}\n\nIf you did not ask for this, do not pass this link on.`,
   },
   changedSubject: { fr: 'Votre adresse a changé dans Totem', en: 'Your address has changed in Totem' },
   changedBody: {
     fr: (email: string) =>
-      `Bonjour,\n\nVotre compte utilise désormais l’adresse ${email}. Si vous ne l’avez pas demandé, prévenez l’administrateur de l’instance.`,
+      `Bonjour,\n\nVotre compte utilise désormais l’adresse ${email}. Si vous ne l’avez pas demandé, prévenez l’administrateur du site.`,
     en: (email: string) =>
-      `Hello,\n\nYour account now uses the address ${email}. If you did not ask for this, tell the administrator of the instance.`,
+      `Hello,\n\nYour account now uses the address ${email}. If you did not ask for this, tell the site’s administrator.`,
   },
 } as const;
 

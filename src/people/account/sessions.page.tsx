@@ -1,8 +1,9 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
+import { ok } from '#kit/base/result.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { redirect } from '#kit/http/answers.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -30,13 +31,7 @@ export function showSessions(provider: IdentityProvider | null): Screen {
       body: (
         <>
           <SessionTable visit={visit} sessions={sessions} />
-          {sessions.length > 1 && (
-            <form method="post" action={visit.href(`${sessionsPath}/fin`)}>
-              <button type="submit" class="button">
-                {w.endOthers}
-              </button>
-            </form>
-          )}
+          {sessions.length > 1 && <endSessionsForm.Form visit={visit} thing={null} />}
           <LinkedIdentities visit={visit} provider={provider} identities={identities} />
         </>
       ),
@@ -47,22 +42,15 @@ export function showSessions(provider: IdentityProvider | null): Screen {
 function SessionTable({ visit, sessions }: { visit: Visit; sessions: readonly OpenSession[] }): VNode {
   const w = inLang(sessionWords, visit.lang);
   const unknown = <span class="unknown">{w.unknown}</span>;
-  const end = ({ id }: OpenSession): VNode => (
-    <form method="post" action={visit.href(`${sessionsPath}/${id}/fin`)}>
-      <button type="submit" class="button" data-kind="secondary" aria-describedby={`s-${id}`}>
-        {w.end}
-      </button>
-    </form>
+  const end = ({ id, openedAt }: OpenSession): VNode => (
+    <endSessionsForm.Form visit={visit} thing={id} about={formatInstant(openedAt, visit.lang)} />
   );
   return (
     <DataTable
       caption={w.caption}
       rows={sessions}
       columns={[
-        {
-          head: w.opened,
-          cell: (one) => <span id={`s-${one.id}`}>{formatInstant(one.openedAt, visit.lang)}</span>,
-        },
+        { head: w.opened, cell: (one) => formatInstant(one.openedAt, visit.lang) },
         { head: w.device, cell: (one) => one.device ?? unknown },
         { head: w.method, cell: ({ method, demo }) => (method ? w[method] : demo ? w.demo : unknown) },
         { head: w.expires, cell: (one) => formatInstant(one.expiresAt, visit.lang) },
@@ -72,18 +60,22 @@ function SessionTable({ visit, sessions }: { visit: Visit; sessions: readonly Op
   );
 }
 
-/** POST /mon-compte/connexions/:id/fin. A session that is over, or somebody else's, is left as it is. */
-export const postEndSession: Screen = (visit) => {
-  const id = visit.params['id'] ?? '';
-  if (!isId(id)) throw new Stop('NOT_FOUND');
-  return endSessions(visit, id);
-};
-
-/** POST /mon-compte/connexions/fin */
-export const postEndOtherSessions: Screen = (visit) => endSessions(visit, null);
-
-async function endSessions(visit: Visit, sessionId: string | null): Promise<Response> {
-  const sessionToken = visit.cookie(sessionCookieName) ?? '';
-  await endOtherSessions(visit.ctx, { personId: found(visit.viewer.personId), sessionToken, sessionId });
-  return redirect(visit, sessionsPath);
-}
+/** Ends one session, or all the others for null. A session that is over, or somebody else's, is left as it is. */
+export const endSessionsForm: DeclaredForm<string | null> = declareForm({
+  load: ({ params: { id = null } }) => {
+    if (id !== null && !isId(id)) throw new Stop('NOT_FOUND');
+    return id;
+  },
+  form: ({ lang }, id) =>
+    id === null
+      ? { path: `${sessionsPath}/fin`, button: sessionWords.endOthers[lang] }
+      : { path: `${sessionsPath}/${id}/fin`, button: { label: sessionWords.end[lang], kind: 'secondary' } },
+  act: async (visit, sessionId) => {
+    const sessionToken = visit.cookie(sessionCookieName) ?? '';
+    return ok(
+      await endOtherSessions(visit.ctx, { personId: found(visit.viewer.personId), sessionToken, sessionId }),
+    );
+  },
+  refusals: {},
+  back: () => sessionsPath,
+});

@@ -12,9 +12,10 @@ onPeople('a person ends one sign-in, then all the others, and nobody else’s', 
   const here = await world.enter('mandate/expert');
   const stranger = await world.enter('mandate/auditor');
   const page = await here.get(path);
-  await stranger.post(page.form('Fermer').action, {});
+  const end = page.root.querySelector('td button')?.text.replace(/\s/g, ' ') ?? '';
+  await stranger.post(page.form(end).action, {});
   assert.equal(await isIn(lost), true);
-  await here.submit(page, 'Fermer');
+  await here.submit(page, end);
   assert.equal(await isIn(lost), false);
 
   const others = [await world.enter('mandate/expert'), await world.enter('mandate/expert')];

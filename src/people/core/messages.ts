@@ -2,21 +2,21 @@
 export const peopleWords = {
   enterTitle: { fr: 'Entrer comme…', en: 'Enter as…' },
   enterLead: {
-    fr: 'Cette instance est une démonstration : choisissez une personne fictive et essayez ce que son mandat permet. Les faits publiés ne changent pas.',
-    en: 'This instance is a demonstration: choose a fictitious person and try what their mandate allows. The published facts do not change.',
+    fr: 'Ce site est une démonstration. Choisissez une personne fictive pour essayer son rôle. Les données historiques ne changent pas.',
+    en: 'This site is a demo. Choose a fictitious person to try their role. The historical data does not change.',
   },
   enterAs: { fr: (name: string) => `Entrer comme ${name}`, en: (name: string) => `Enter as ${name}` },
-  enterSeat: { fr: 'Entrer à ce siège', en: 'Enter at this seat' },
+  enterSeat: { fr: 'Entrer à ce siège', en: 'Enter as this member' },
   seat: { fr: 'Numéro du siège', en: 'Seat number' },
   seatHint: {
     fr: (seats: string) => `De 1 à ${seats} : un siège par membre de l’assemblée.`,
     en: (seats: string) => `From 1 to ${seats}: one seat per member of the assembly.`,
   },
   SEAT_UNKNOWN: {
-    fr: 'Ce siège n’existe pas : donnez un numéro de la liste.',
-    en: 'There is no such seat: give a number in the range.',
+    fr: 'Ce siège n’existe pas : saisissez un numéro de la liste.',
+    en: 'There is no such seat. Enter a number in the range.',
   },
-  none: { fr: 'Personne à essayer pour l’instant', en: 'Nobody to try for now' },
+  none: { fr: 'Aucun compte de démonstration', en: 'No demo accounts' },
   noneHint: {
     fr: 'L’exemple n’est pas chargé : « totem example load » l’installe.',
     en: 'The example is not loaded: "totem example load" installs it.',
@@ -29,23 +29,23 @@ export const peopleWords = {
   },
   nameErased: { fr: 'une personne dont le nom a été effacé', en: 'a person whose name was erased' },
   tasksTitle: { fr: 'À faire', en: 'To do' },
-  noTask: { fr: 'Rien ne vous attend pour l’instant.', en: 'Nothing waits for you at the moment.' },
+  noTask: { fr: 'Rien ne vous attend pour l’instant.', en: 'You have nothing to do for now.' },
   due: { fr: 'Pour le', en: 'Due' },
   overdue: { fr: 'En retard :', en: 'Overdue:' },
-  mandatesTitle: { fr: 'Mes mandats', en: 'My mandates' },
-  actAs: { fr: 'Agir sous ce mandat', en: 'Act under this mandate' },
-  noMandate: { fr: 'Aucun mandat en cours', en: 'No current mandate' },
+  mandatesTitle: { fr: 'Mes rôles', en: 'My roles' },
+  actAs: { fr: 'Utiliser ce rôle', en: 'Use this role' },
+  noMandate: { fr: 'Aucun rôle en cours', en: 'No current role' },
   noMandateHint: {
-    fr: 'Vous pouvez lire tout ce qui est public. Pour agir, demandez un mandat à l’administrateur de l’instance.',
-    en: 'You can read all that is public. To act, ask the administrator of the instance for a mandate.',
+    fr: 'Vous pouvez consulter les pages publiques. Pour en faire plus, demandez un rôle à l’administrateur du site.',
+    en: 'You can view the public pages. To do more, ask the site’s administrator for a role.',
   },
   automatic: {
-    fr: 'Chaque page utilise d’elle-même le mandat qui convient, et le journal note lequel.',
-    en: 'Each page uses the fitting mandate by itself, and the journal records which one.',
+    fr: 'Chaque page utilise automatiquement le rôle qui convient. Le journal indique lequel.',
+    en: 'Each page uses the right role automatically. The audit log records which one.',
   },
   preference: {
-    fr: 'Préférer un mandat quand plusieurs conviennent',
-    en: 'Prefer one mandate when several fit',
+    fr: 'Choisir le rôle à utiliser quand plusieurs conviennent',
+    en: 'Choose the role to use when several apply',
   },
 } as const;
 
@@ -59,7 +59,7 @@ export const mailWords = {
         'Vous avez demandé à vous connecter à Totem. Ouvrez cette adresse, puis appuyez sur « Me connecter » :',
         href,
         `Ce lien sert une seule fois, pendant ${minutes} minutes.`,
-        'Si vous n’avez rien demandé, ne faites rien : personne n’entre sans ce lien.',
+        'Si vous n’êtes pas à l’origine de cette demande, ignorez ce message.',
       ].join('\n\n'),
     en: (href: string, minutes: number) =>
       [
@@ -67,26 +67,23 @@ export const mailWords = {
         'You asked to sign in to Totem. Open this address, then press "Sign me in":',
         href,
         `This link works once, for ${minutes} minutes.`,
-        'If you asked for nothing, do nothing: nobody gets in without this link.',
+        'If you did not ask for this, you can ignore this message.',
       ].join('\n\n'),
   },
-  mandateSubject: {
-    fr: 'Un mandat vous est confié dans Totem',
-    en: 'A mandate is entrusted to you in Totem',
-  },
+  mandateSubject: { fr: 'Votre accès à Totem', en: 'Your access to Totem' },
   mandateBody: {
     fr: (titles: readonly string[], from: string, href: string) =>
       [
         'Bonjour,',
-        ...titles.map((title) => `Vous recevez un mandat : ${title}, à partir du ${from}.`),
-        'Pour agir, demandez un lien de connexion à cette adresse, avec l’adresse électronique qui reçoit ce message :',
+        ...titles.map((title) => `Un rôle vous a été attribué : ${title}, à partir du ${from}.`),
+        'Pour vous connecter, ouvrez cette page et saisissez votre adresse électronique :',
         href,
       ].join('\n\n'),
     en: (titles: readonly string[], from: string, href: string) =>
       [
         'Hello,',
-        ...titles.map((title) => `You receive a mandate: ${title}, from ${from}.`),
-        'To act, ask for a sign-in link at this address, with the e-mail address that receives this message:',
+        ...titles.map((title) => `You have been given a role: ${title}, from ${from}.`),
+        'To sign in, open this page and enter your e-mail address:',
         href,
       ].join('\n\n'),
   },
@@ -96,22 +93,22 @@ export const mailWords = {
 export const signInWords = {
   title: { fr: 'Se connecter', en: 'Sign in' },
   lead: {
-    fr: 'Pas de mot de passe : vous entrez par un lien personnel, qui sert une fois.',
-    en: 'No password: you get in through a personal link that works once.',
+    fr: 'Pas de mot de passe : vous recevez un lien de connexion à usage unique.',
+    en: 'No password is needed: you receive a single-use sign-in link.',
   },
   email: { fr: 'Votre adresse électronique', en: 'Your e-mail address' },
   emailHint: {
-    fr: 'Celle à laquelle votre mandat a été confié.',
-    en: 'The one your mandate was entrusted to.',
+    fr: 'Celle à laquelle vous avez reçu votre invitation.',
+    en: 'The one your invitation was sent to.',
   },
-  send: { fr: 'Recevoir un lien', en: 'Receive a link' },
+  send: { fr: 'Recevoir un lien', en: 'Send me a link' },
   EMAIL_INVALID: {
-    fr: 'Donnez une adresse électronique complète, par exemple nom@exemple.fr',
-    en: 'Give a whole e-mail address, for example name@example.org',
+    fr: 'Saisissez une adresse électronique complète, par exemple nom@exemple.fr',
+    en: 'Enter a full e-mail address, for example name@example.org',
   },
   demoInstead: {
-    fr: 'Ceci est une démonstration : aucun courriel ne part. Le plus simple est d’entrer comme une personne de l’exemple.',
-    en: 'This is a demonstration: no mail leaves. The simplest is to enter as a person of the example.',
+    fr: 'Ceci est une démonstration : aucun courriel n’est envoyé. Le plus simple est de choisir une personne de l’exemple.',
+    en: 'This is a demo and sends no e-mail. The easiest way in is to choose one of the example’s people.',
   },
   demoEnterAs: { fr: 'Choisir une personne', en: 'Choose a person' },
   noMail: { fr: 'Aucun courriel ne part de ce site', en: 'This site sends no e-mail' },
@@ -124,12 +121,12 @@ export const signInWords = {
     fr: 'Aucun courriel ne part d’une démonstration :',
     en: 'A demonstration sends no e-mail:',
   },
-  demoMailLink: { fr: 'ses messages se lisent sur le site', en: 'its messages are read on the site' },
+  demoMailLink: { fr: 'ses messages se lisent sur le site', en: 'you can read its messages on the site' },
   realAccountLink: {
-    fr: 'Ceux d’un compte réel (pour un essai, prenez une adresse en « .invalid ») n’y figurent pas : ses liens s’obtiennent sur le serveur, avec',
-    en: 'Those of a real account (for a trial, use an address ending in ".invalid") are left out: its links are printed on the server, with',
+    fr: 'Les messages d’un compte réel n’y figurent pas (pour un essai, prenez une adresse en « .invalid ») : ses liens s’obtiennent sur le serveur, avec',
+    en: 'Messages to a real account are left out (to try things, use an address ending in ".invalid"). Its links are printed on the server, with',
   },
-  sentTitle: { fr: 'Regardez votre courriel', en: 'Look at your mail' },
+  sentTitle: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
   sentLead: {
     fr: (minutes: number) =>
       `Si cette adresse a un compte, un lien vient de lui être envoyé. Il sert une fois, pendant ${minutes} minutes.`,
@@ -137,8 +134,8 @@ export const signInWords = {
       `If this address has an account, a link was just sent to it. It works once, for ${minutes} minutes.`,
   },
   notSentTitle: {
-    fr: 'Demandez votre lien à qui gère le serveur',
-    en: 'Ask whoever runs the server for your link',
+    fr: 'Demandez votre lien à l’administrateur du serveur',
+    en: 'Ask the server’s administrator for your link',
   },
   writtenLead: {
     fr: (minutes: number) =>
@@ -152,42 +149,40 @@ export const signInWords = {
   },
   sentNothing: {
     fr: 'Rien n’arrive ? Regardez les indésirables et vérifiez l’adresse. Après plusieurs demandes, aucun message ne part tant que le dernier lien reçu est valable : utilisez-le.',
-    en: 'Nothing comes? Look among unwanted mail and check the address. After several requests, no message is sent while the last link you received still works: use that one.',
+    en: 'No message? Check your spam folder and the address. After several requests, no new message is sent while your last link still works, so use that one.',
   },
   openOutbox: { fr: 'Ouvrir la boîte locale', en: 'Open the local outbox' },
-  askAgain: { fr: 'Donner une autre adresse', en: 'Give another address' },
+  askAgain: { fr: 'Saisir une autre adresse', en: 'Use another address' },
   askNew: { fr: 'Demander un nouveau lien', en: 'Ask for a new link' },
-  useTitle: { fr: 'Un dernier geste', en: 'One last step' },
+  useTitle: { fr: 'Confirmez la connexion', en: 'Confirm your sign-in' },
   useLead: {
-    fr: 'Ce lien est valable. Il sera consommé quand vous appuierez.',
-    en: 'This link is valid. It will be used up when you press.',
+    fr: 'Ce lien est valable. Il ne sert qu’une fois.',
+    en: 'This link is valid. It works only once.',
   },
   use: { fr: 'Me connecter', en: 'Sign me in' },
   LINK_USED: { fr: 'Ce lien a déjà servi', en: 'This link was already used' },
   LINK_EXPIRED: { fr: 'Ce lien a expiré', en: 'This link has expired' },
-  LINK_UNKNOWN: { fr: 'Ce lien n’est pas connu', en: 'This link is not known' },
+  LINK_UNKNOWN: { fr: 'Ce lien n’est pas connu', en: 'This link is not recognised' },
   refusedWhy: {
     fr: {
       LINK_USED:
-        'Un lien ouvre une seule session. Si ce n’est pas vous qui l’avez ouvert, prévenez l’administrateur de l’instance.',
+        'Un lien ouvre une seule session. Si ce n’est pas vous qui l’avez ouvert, prévenez l’administrateur du site.',
       LINK_EXPIRED:
-        'Un lien sert pendant un quart d’heure (un jour s’il a été affiché par « totem sign-in-link »), puis n’ouvre plus rien.',
+        'Un lien est valable un quart d’heure (un jour s’il a été affiché par « totem sign-in-link »).',
       LINK_UNKNOWN: 'L’adresse est peut-être coupée : copiez-la entière depuis le message.',
     },
     en: {
-      LINK_USED:
-        'A link opens one session only. If it was not you who opened it, tell the administrator of the instance.',
-      LINK_EXPIRED:
-        'A link works for a quarter of an hour (a day if "totem sign-in-link" printed it), then opens nothing.',
-      LINK_UNKNOWN: 'The address may be cut: copy it whole from the message.',
+      LINK_USED: 'A link opens one session only. If you did not open it, tell the site’s administrator.',
+      LINK_EXPIRED: 'A link is valid for 15 minutes (a day if "totem sign-in-link" printed it).',
+      LINK_UNKNOWN: 'The link may be incomplete. Copy all of it from the message.',
     },
   },
   outboxTitle: { fr: 'Boîte locale', en: 'Local outbox' },
   outboxLead: {
-    fr: 'Ceci est une démonstration : les messages ne partent pas, ils se lisent ici, le plus récent d’abord.',
-    en: 'This is a demonstration: messages do not leave, they are read here, newest first.',
+    fr: 'Ceci est une démonstration : les messages ne sont pas envoyés. Ils s’affichent ici, le plus récent d’abord.',
+    en: 'This is a demo: messages are not sent. They appear here, newest first.',
   },
-  outboxEmpty: { fr: 'Aucun message pour l’instant', en: 'No message for now' },
+  outboxEmpty: { fr: 'Aucun message pour l’instant', en: 'No messages yet' },
   outboxEmptyHint: {
     fr: 'Demandez un lien pour une adresse de l’exemple, comme territory-lead@exemple.invalid.',
     en: 'Ask for a link for an address of the example, such as territory-lead@exemple.invalid.',

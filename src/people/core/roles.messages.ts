@@ -10,56 +10,56 @@ export function roleTitle(role: Role, lang: Lang): string {
 /** What a person who holds this role can do, in one sentence. */
 export const roleDeeds: Readonly<Record<Role, Said>> = {
   territory_lead: {
-    fr: 'Conduit l’équipe : complète le dossier, invite des contributeurs, dépose la candidature.',
-    en: 'Leads the team: fills in the file, invites editors, submits the candidature.',
+    fr: 'Dirige l’équipe : complète le dossier, invite des contributeurs, dépose la candidature.',
+    en: 'Leads the team: completes the application, invites editors and submits it.',
   },
   territory_editor: {
-    fr: 'Rédige les réponses du dossier et y joint les pièces ; ne dépose pas.',
-    en: 'Writes the answers of the file and adds its pieces; does not submit.',
+    fr: 'Rédige les réponses et ajoute les pièces jointes. Ne peut pas déposer la candidature.',
+    en: 'Writes the answers and adds attachments. Cannot submit the application.',
   },
   council_secretariat: {
     fr: 'Prépare les séances, note les présences et les pouvoirs, tient le registre des délibérations.',
-    en: 'Prepares the sittings, notes presences and proxies, keeps the register of deliberations.',
+    en: 'Prepares meetings, records attendance and proxies, and publishes resolutions.',
   },
   council_president: {
     fr: 'Préside la séance : donne la parole, ouvre et clôt le scrutin, proclame le résultat.',
-    en: 'Chairs the sitting: gives the floor, opens and closes the vote, proclaims the result.',
+    en: 'Chairs the meeting: calls speakers, opens and closes votes, and announces results.',
   },
   council_member: {
     fr: 'Siège, demande la parole, donne ou reçoit un pouvoir, vote.',
-    en: 'Sits, asks for the floor, gives or receives a proxy, votes.',
+    en: 'Attends meetings, asks to speak, gives or holds a proxy, and votes.',
   },
   programme_office: {
     fr: 'Pilote le programme : ouvre les appels, instruit les candidatures, réunit le jury.',
-    en: 'Steers the programme: opens calls, examines candidatures, convenes the jury.',
+    en: 'Runs the programme: opens calls, reviews applications and convenes the jury.',
   },
   expert: {
     fr: 'Lit les dossiers qui lui sont confiés, déclare ses intérêts, rend un avis motivé.',
-    en: 'Reads the files entrusted to them, declares interests, gives a reasoned opinion.',
+    en: 'Reads the assigned applications, declares conflicts of interest and writes reviews.',
   },
   deciding_authority: {
     fr: 'Décide du label, avec ses motifs, au vu de l’instruction et des avis.',
-    en: 'Decides on the label, with reasons, on the strength of the examination and the opinions.',
+    en: 'Awards or refuses the label, with reasons, based on the review and the experts’ opinions.',
   },
   operator: {
-    fr: 'Opère les fonds pour l’État : conventions, versements, bilans consolidés.',
-    en: 'Operates the funds for the State: agreements, payments, consolidated reports.',
+    fr: 'Gère les fonds pour l’État : conventions, versements, bilans consolidés.',
+    en: 'Manages the funds for the State: agreements, payments and consolidated reports.',
   },
   fund_manager: {
     fr: 'Gère un fonds : instruit les demandes et suit les engagements.',
     en: 'Manages a fund: examines applications and follows commitments.',
   },
   auditor: {
-    fr: 'Lit tous les comptes, les dossiers et leurs justificatifs ; n’y écrit rien.',
-    en: 'Reads all the books, the applications and their receipts; writes nothing.',
+    fr: 'Consulte tous les comptes, les dossiers et leurs justificatifs, en lecture seule.',
+    en: 'Has read-only access to all accounts, applications and receipts.',
   },
   beneficiary: {
     fr: 'Demande un financement, l’accepte et en rend compte.',
     en: 'Applies for funding, accepts it and reports on it.',
   },
   administrator: {
-    fr: 'Tient les comptes et les mandats de l’instance ; aucun droit sur un dossier, un vote ou un label.',
-    en: 'Keeps the accounts and mandates of the instance; no right over a file, a vote or a label.',
+    fr: 'Gère les utilisateurs et leurs rôles. N’a aucun droit sur un dossier, un vote ou un label.',
+    en: 'Manages users and their roles. Has no rights over applications, votes or labels.',
   },
 };
 
@@ -80,12 +80,12 @@ export const roleGroups: readonly {
     roles: ['programme_office', 'expert', 'deciding_authority'],
   },
   {
-    title: { fr: 'Les financements', en: 'The funding' },
+    title: { fr: 'Les financements', en: 'Funding' },
     note: {
       fr: 'Un paiement demande deux personnes : le gestionnaire le prépare, l’opérateur l’approuve.',
       en: 'A payment takes two people: the manager prepares it, the operator approves it.',
     },
     roles: ['beneficiary', 'fund_manager', 'operator', 'auditor'],
   },
-  { title: { fr: 'L’instance', en: 'The instance' }, roles: ['administrator'] },
+  { title: { fr: 'Le site', en: 'The site' }, roles: ['administrator'] },
 ];

@@ -66,7 +66,7 @@ export const functionNames = {
   promotes_abroad: { fr: 'assure la promotion internationale', en: 'promotes abroad' },
   hosts: { fr: 'accueille', en: 'hosts' },
   manages_fund: { fr: 'gère des fonds du programme', en: 'manages funds of the programme' },
-  carries: { fr: 'porte la candidature de', en: 'carries the candidature of' },
+  carries: { fr: 'porte la candidature de', en: 'leads the application of' },
   decides: { fr: 'décide du label, pour l’État', en: 'decides on the label, for the State' },
 } as const satisfies Readonly<Record<string, Said>>;
 

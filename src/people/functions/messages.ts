@@ -2,8 +2,8 @@
 export const functionWords = {
   title: { fr: 'Fonctions et rôles publics', en: 'Functions and public roles' },
   lead: {
-    fr: 'Qui fait quoi, tel que la page du programme le publie, avec sa source. Cela ne donne aucun droit sur le site.',
-    en: 'Who does what, as the programme page publishes it, with its source. It gives no right on the site.',
+    fr: 'Qui fait quoi, tel que la page du programme l’affiche, avec la source. Cela ne donne aucun droit sur le site.',
+    en: 'Who does what, as shown on the programme page, with a source. This gives no access to the site.',
   },
   functions: { fr: 'Fonctions des institutions', en: 'Functions of institutions' },
   roles: { fr: 'Rôles publics des personnes', en: 'Public roles of people' },
@@ -16,21 +16,21 @@ export const functionWords = {
   function: { fr: 'Fonction', en: 'Function' },
   of: { fr: 'Autre organisation concernée', en: 'Other organisation concerned' },
   ofHint: {
-    fr: 'Celle qu’elle accueille, qui la coordonne ou dont elle porte la candidature.',
-    en: 'The one it hosts, is coordinated by, or whose candidature it carries.',
+    fr: 'L’organisation accueillie, celle qui coordonne, ou celle dont la candidature est portée.',
+    en: 'The organisation that is hosted, that coordinates, or whose application is led.',
   },
   roleTitle: { fr: 'Titre', en: 'Title' },
   starts: { fr: 'Début', en: 'Start' },
   ends: { fr: 'Fin', en: 'End' },
-  attested: { fr: 'Date à laquelle la source l’atteste', en: 'Date at which the source attests it' },
+  attested: { fr: 'Date confirmée par la source', en: 'Date confirmed by the source' },
   dateHint: {
-    fr: 'Une année, un mois ou un jour : 2026, 2026-06, 2026-06-20.',
-    en: 'A year, a month or a day: 2026, 2026-06, 2026-06-20.',
+    fr: 'Une année, un mois ou un jour : 2026, 06/2026, 20/06/2026.',
+    en: 'A year, a month or a day: 2026, 06/2026, 20/06/2026.',
   },
   source: { fr: 'Source', en: 'Source' },
   url: { fr: 'Adresse web de la source', en: 'Web address of the source' },
   urlHint: { fr: 'Laissez vide pour un document interne.', en: 'Leave blank for an internal document.' },
-  mark: { fr: 'Comment le sait-on ?', en: 'How is it known?' },
+  mark: { fr: 'Fiabilité de l’information', en: 'Reliability' },
   marks: {
     fr: { S: 'lu dans la source', P: 'rapporté par la presse', I: 'déduit de la source', '?': 'non établi' },
     en: {
@@ -48,13 +48,16 @@ export const functionWords = {
 
 export const functionRefusals = {
   DATE_INVALID: {
-    fr: 'Écrivez une date réelle, sous la forme 2026, 2026-06 ou 2026-06-20.',
-    en: 'Write a real date, as 2026, 2026-06 or 2026-06-20.',
+    fr: 'Saisissez une date, par exemple 20/06/2026, 06/2026 ou 2026.',
+    en: 'Enter a date, for example 20/06/2026, 06/2026 or 2026.',
   },
-  END_BEFORE_START: { fr: 'La fin vient avant le début.', en: 'The end comes before the start.' },
+  END_BEFORE_START: {
+    fr: 'La date de fin précède la date de début.',
+    en: 'The end date is before the start date.',
+  },
   URL_INVALID: {
-    fr: 'Donnez une adresse qui commence par https:// ou http://.',
-    en: 'Give an address that starts with https:// or http://.',
+    fr: 'Saisissez une adresse qui commence par https:// ou http://.',
+    en: 'Enter an address that starts with https:// or http://.',
   },
   OTHER_NEEDED: {
     fr: 'Cette fonction demande une seconde organisation, différente de la première.',

@@ -126,7 +126,8 @@ function grantPage(visit: Visit, choices: Choices): ActPage {
         ]
       : lists;
   return {
-    title: w.grant,
+    title: w.invite,
+    button: w.grant,
     lead: visit.site.mail === 'smtp' ? `${w.grantLead} ${w.grantMail}` : w.grantLead,
     crumbs: [{ path: '/mandats', label: w.title }],
     before: <MailNotice visit={visit} />,

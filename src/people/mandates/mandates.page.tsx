@@ -1,10 +1,9 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { refuse } from '#kit/base/result.ts';
 import { mayWithAny, roleNames } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
@@ -26,7 +25,7 @@ export const showMandates: Screen = async (visit) => {
     crumbs: [],
     heading: { lead: w.lead },
     actions: [
-      { path: '/mandats/nouveau', label: w.grant, main: true },
+      { path: '/mandats/nouveau', label: w.invite, main: true },
       mayWithAny(visit.viewer, peoplePermissions, 'organisation.add') && {
         path: '/mandats/organisation',
         label: w.addOrganisation,
@@ -37,19 +36,25 @@ export const showMandates: Screen = async (visit) => {
   });
 };
 
-/** GET /mandats/:id: one mandate, and the form that ends it. */
-export const showMandate: Screen = (visit) => draw(visit, untouched);
-
-/** POST /mandats/:id/fin: adds its end (`day`). */
-export const postMandateEnd: Screen = async (visit) => {
-  const form = await visit.form();
-  const ended = await endMandate(visit.ctx, visit.viewer, {
-    mandateId: (await keptMandate(visit)).id,
-    day: form.text('day'),
-  });
-  if (ended.ok) return redirect(visit, `/mandats/${visit.params['id']}`);
-  return draw(visit, { values: form.values, faults: ended.refusals.map((code) => ({ field: 'day', code })) });
-};
+export const endForm: DeclaredForm<MandateHeld> = declareForm({
+  load: keptMandate,
+  form: ({ ctx, lang }, { id, startsOn }) => {
+    const w = inLang(mandateWords, lang);
+    return {
+      path: `/mandats/${id}/fin`,
+      intro: w.endLead,
+      questions: [{ kind: 'day', name: 'day', label: w.ends, hint: w.endHint }],
+      values: { day: [startsOn, civilDay(ctx.now())].sort().at(-1) },
+      button: { label: w.end, kind: 'danger' },
+    };
+  },
+  act: async ({ ctx, viewer }, { id }, { form }) => {
+    const ended = await endMandate(ctx, viewer, { mandateId: id, day: form.text('day') });
+    return ended.ok ? ended : refuse(...ended.refusals.map((code) => ({ field: 'day', code })));
+  },
+  refusals: mandateRefusals,
+  back: (_, { id }) => `/mandats/${id}`,
+});
 
 async function keptMandate(visit: Visit): Promise<MandateHeld> {
   const mandate = found(await findMandate(visit.ctx, visit.params['id'] ?? ''));
@@ -58,7 +63,8 @@ async function keptMandate(visit: Visit): Promise<MandateHeld> {
   return mandate;
 }
 
-async function draw(visit: Visit, state: FormState): Promise<Response> {
+/** GET /mandats/:id: one mandate, and the form that ends it. */
+export async function showMandate(visit: Visit): Promise<Response> {
   const w = inLang(mandateWords, visit.lang);
   const mandate = await keptMandate(visit);
   const others = (await mandatesOfPerson(visit.ctx, mandate.personId)).filter(
@@ -72,15 +78,12 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
     mandate.state !== 'ended' &&
     (await isLastAdministrator(visit.ctx, mandate.id));
   const title = `${mandate.name ?? w.nameErased}, ${roleNames[mandate.role][visit.lang]}`;
-  const sentences = inLang(mandateRefusals, visit.lang);
-  const today = civilDay(visit.ctx.now());
   return page(visit, {
     title,
-    status: state.faults.length > 0 ? 422 : 200,
+    heading: {},
     crumbs: [{ path: '/mandats', label: w.title }],
     body: (
       <>
-        <h1>{title}</h1>
         <MandateFacts visit={visit} mandate={mandate} />
         {mandate.state !== 'ended' && mandate.email !== null && (
           <MailNotice visit={visit} email={mandate.email} />
@@ -105,40 +108,15 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
           </a>
         </p>
         {last && <p>{w.lastAdministrator}</p>}
-        {mandate.state === 'ended' || last ? (
-          <ErrorSummary lang={visit.lang} state={withoutField(state)} sentences={sentences} />
-        ) : (
+        {mandate.state !== 'ended' && !last && (
           <section aria-labelledby="end">
             <h2 id="end">{w.endTitle}</h2>
-            <p>{w.endLead}</p>
-            <form class="form" method="post" action={visit.href(`/mandats/${mandate.id}/fin`)}>
-              <ErrorSummary lang={visit.lang} state={state} sentences={sentences} />
-              <TextField
-                name="day"
-                label={w.ends}
-                hint={w.endHint}
-                width="short"
-                type="date"
-                value={[mandate.startsOn, today].sort().at(-1)}
-                state={state}
-                sentences={sentences}
-              />
-              <div class="form-actions">
-                <button type="submit" class="button" data-kind="danger">
-                  {w.end}
-                </button>
-              </div>
-            </form>
+            <endForm.Form visit={visit} thing={mandate} />
           </section>
         )}
       </>
     ),
   });
-}
-
-/** An ended mandate has no field left to point at. */
-function withoutField(state: FormState): FormState {
-  return { ...state, faults: state.faults.map((fault) => ({ ...fault, field: null })) };
 }
 
 function MandateFacts({ visit, mandate }: { visit: Visit; mandate: MandateHeld }) {

@@ -14,7 +14,7 @@ const newMember = {
 };
 
 async function grant(visitor: Visitor, fields: Record<string, string>): Promise<SeenPage> {
-  return visitor.submit(await visitor.get('/mandats/nouveau'), 'Confier un mandat', fields);
+  return visitor.submit(await visitor.get('/mandats/nouveau'), 'Envoyer l’invitation', fields);
 }
 
 async function signIn(world: World, email: string): Promise<Visitor> {
@@ -46,7 +46,7 @@ story('the secretariat adds a member: they receive a message, sign in, and act',
   const box = await world.visitor().get('/boite-locale');
   assert.match(
     box.text,
-    /Vous recevez un mandat : membre de l’assemblée, Grenoble-Alpes Métropole, à partir du 23 novembre 2026/,
+    /Un rôle vous a été attribué : membre de l’assemblée, Grenoble-Alpes Métropole, à partir du 23 novembre 2026/,
   );
   const member = await signIn(world, 'siege-125@exemple.invalid');
   assert.match((await member.get('/mon-espace')).text, /Vous êtes Siège 125 \(fictif\)/);
@@ -57,7 +57,7 @@ story('a grant tells everything that is wrong at once, and keeps what was typed'
   const page = await grant(administrator, {
     'Adresse électronique': 'sans arobase',
     'Premier jour': 'demain',
-    'Premier jour où': '2026-02-30',
+    'Accès retiré': '2026-02-30',
   });
   assert.equal(page.status, 422);
   const summary = page.root.querySelectorAll('.error-summary a').map((link) => link.getAttribute('href'));
@@ -88,7 +88,7 @@ story('the secretariat gives no role but those of the assembly', async (world) =
   assert.deepEqual(offered, ['', 'council_president', 'council_member']);
   const page = await grant(secretariat, { ...newMember, Rôle: 'administrator' });
   assert.equal(page.status, 422);
-  assert.match(page.text, /Votre mandat ne permet pas de confier ce rôle/);
+  assert.match(page.text, /Vous n’avez pas le droit d’attribuer ce rôle/);
 });
 
 story('the territory lead invites an editor of their team, and only that', async (world) => {
@@ -106,22 +106,22 @@ story('the territory lead invites an editor of their team, and only that', async
 story('a form sent twice gives one mandate, and the same mandate is not given twice', async (world) => {
   const secretariat = await world.enter('mandate/council-secretariat');
   const form = await secretariat.get('/mandats/nouveau');
-  await secretariat.submit(form, 'Confier un mandat', newMember);
-  const again = await secretariat.submit(form, 'Confier un mandat', newMember);
+  await secretariat.submit(form, 'Envoyer l’invitation', newMember);
+  const again = await secretariat.submit(form, 'Envoyer l’invitation', newMember);
   assert.equal(again.path, '/mandats');
   assert.equal(await mandatesOf(world, 'council_member'), 125);
   const other = await grant(secretariat, newMember);
   assert.equal(other.status, 422);
-  assert.match(other.text, /Cette personne a déjà ce mandat/);
+  assert.match(other.text, /Cette personne a déjà ce rôle/);
 });
 
 story('a mandate that ended gives nothing, at once, in the session already open', async (world) => {
   const editor = await world.enter('mandate/territory-editor');
   const lead = await world.enter('mandate/territory-lead');
   const page = await lead.get(`/mandats/${exampleId('mandate/territory-editor')}`);
-  const ended = await lead.submit(page, 'Mettre fin au mandat');
+  const ended = await lead.submit(page, 'Mettre fin au rôle');
   assert.match(ended.text, /Terminé/);
-  assert.match((await editor.get('/mon-espace')).text, /Aucun mandat en cours/);
+  assert.match((await editor.get('/mon-espace')).text, /Aucun rôle en cours/);
   assert.equal(
     (await editor.post('/mandat', { mandate: exampleId('mandate/territory-editor') })).status,
     404,
@@ -138,11 +138,11 @@ story('an end is refused in the past, and a second time', async (world) => {
   const address = `/mandats/${exampleId('mandate/territory-editor')}/fin`;
   const past = await lead.post(address, { day: '2026-11-22' });
   assert.equal(past.status, 422);
-  assert.match(past.text, /La fin ne peut pas être dans le passé/);
+  assert.match(past.text, /La date de fin ne peut pas être dans le passé/);
   await lead.post(address, { day: '2026-11-23' });
   const twice = await lead.post(address, { day: '2026-11-24' });
   assert.equal(twice.status, 422);
-  assert.match(twice.text, /Ce mandat est déjà terminé/);
+  assert.match(twice.text, /Ce rôle est déjà terminé/);
 });
 
 story(
@@ -185,7 +185,7 @@ story('the administrator adds an organisation, once per name, then a mandate on 
   const add = async (name: string, kind: string) =>
     administrator.submit(await administrator.get('/mandats/organisation'), 'Ajouter l’organisation', {
       'Nom de l’organisation': name,
-      'Ce qu’elle est': kind,
+      'Type d’organisation': kind,
     });
   const wrong = await add('', '');
   assert.deepEqual(

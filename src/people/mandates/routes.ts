@@ -4,7 +4,7 @@ import { listRoutes } from '#kit/lists/routes.ts';
 import { directoryPermissions, peoplePermissions } from '../core/permissions.ts';
 import { grantForm } from './grant.page.tsx';
 import { mandatesList } from './list.page.tsx';
-import { postMandateEnd, showMandate, showMandates } from './mandates.page.tsx';
+import { endForm, showMandate, showMandates } from './mandates.page.tsx';
 import { organisationForm, renameOrganisationForm } from './organisations.page.ts';
 
 export const mandatesRoutes: readonly Route[] = [
@@ -22,5 +22,5 @@ export const mandatesRoutes: readonly Route[] = [
     renameOrganisationForm,
   ),
   at('GET', '/mandats/:id', those(peoplePermissions, 'mandates.list'), showMandate),
-  at('POST', '/mandats/:id/fin', those(peoplePermissions, 'mandates.list'), postMandateEnd),
+  at('POST', '/mandats/:id/fin', those(peoplePermissions, 'mandates.list'), endForm.postOn(showMandate)),
 ];

@@ -23,9 +23,9 @@ export const oidcWords = {
     fr: (name: string) =>
       `${name} ne répond pas : votre session y reste peut-être ouverte. Sur un ordinateur partagé, fermez le navigateur.`,
     en: (name: string) =>
-      `${name} does not answer: you may still be signed in there. On a shared computer, close the browser.`,
+      `${name} is not responding: you may still be signed in there. On a shared computer, close the browser.`,
   },
-  failed: { fr: 'L’identification n’a pas abouti', en: 'Identification did not succeed' },
+  failed: { fr: 'L’identification n’a pas abouti', en: 'Sign-in failed' },
   byLink: { fr: 'Se connecter par un lien', en: 'Sign in with a link' },
   back: { fr: 'Revenir à mes connexions', en: 'Back to my sign-ins' },
   linkedSubject: {
@@ -34,9 +34,9 @@ export const oidcWords = {
   },
   linkedBody: {
     fr: (name: string) =>
-      `Bonjour,\n\nUne identité ${name} permet désormais de se connecter à votre compte. Si ce n’est pas votre fait, dissociez-la dans « Mon compte », « Mes connexions », et prévenez l’administrateur de l’instance.`,
+      `Bonjour,\n\nUne identité ${name} permet désormais de se connecter à votre compte. Si ce n’est pas vous, dissociez-la dans « Mon compte », « Mes connexions », et prévenez l’administrateur du site.`,
     en: (name: string) =>
-      `Hello,\n\nAn identity from ${name} can now sign in to your account. If this was not you, unlink it under "My account", "My sign-ins", and tell the administrator of the instance.`,
+      `Hello,\n\nAn identity from ${name} can now sign in to your account. If this was not you, unlink it under "My account", "My sign-ins", and tell the site’s administrator.`,
   },
 } as const;
 
@@ -44,19 +44,19 @@ export const oidcWords = {
 export const oidcRefusals = {
   PROVIDER_DOWN: {
     fr: '{text} ne répond pas. Réessayez dans quelques minutes ; la connexion par un lien reste possible.',
-    en: '{text} does not answer. Try again in a few minutes; signing in with a link still works.',
+    en: '{text} is not responding. Try again in a few minutes; signing in with a link still works.',
   },
   PROVIDER_DOWN_NO_LINK: {
     fr: '{text} ne répond pas. Réessayez dans quelques minutes. En cas d’urgence, demandez un lien de connexion à la personne qui exploite le serveur.',
-    en: '{text} does not answer. Try again in a few minutes. If it is urgent, ask the server’s operator for a sign-in link.',
+    en: '{text} is not responding. Try again in a few minutes. If it is urgent, ask the server’s operator for a sign-in link.',
   },
   PROVIDER_DENIED: {
     fr: 'L’identification a été annulée, ou refusée par {text}.',
     en: 'Identification was cancelled, or refused by {text}.',
   },
   ANSWER_INVALID: {
-    fr: 'La réponse de {text} n’a pas pu être vérifiée. Recommencez ; si cela se répète, prévenez l’administrateur de l’instance.',
-    en: 'The answer from {text} could not be verified. Start again; if this happens again, tell the administrator of the instance.',
+    fr: 'La réponse de {text} n’a pas pu être vérifiée. Recommencez ; si cela se répète, prévenez l’administrateur du site.',
+    en: 'The answer from {text} could not be verified. Start again; if this happens again, tell the site’s administrator.',
   },
   LEVEL_TOO_LOW: {
     fr: 'Ce site demande une identification plus forte, par exemple à deux facteurs. Activez-la chez {text}, puis recommencez.',
@@ -67,8 +67,8 @@ export const oidcRefusals = {
     en: 'This identification has expired, or began in another browser. Check that cookies are allowed, then start again.',
   },
   NOT_LINKED: {
-    fr: 'Cette identité {text} n’est associée à aucun compte. Si un mandat vous a été confié, connectez-vous une fois par un lien, puis associez-la dans « Mes connexions ».',
-    en: 'This {text} identity is not linked to any account. If you were given a mandate, sign in once with a link, then link the identity under "My sign-ins".',
+    fr: 'Cette identité {text} n’est associée à aucun compte. Si vous avez été invité, connectez-vous une fois par un lien, puis associez-la dans « Mes connexions ».',
+    en: 'This {text} identity is not linked to any account. If you were invited, sign in once with a link, then link the identity under "My sign-ins".',
   },
   LINKED_ELSEWHERE: {
     fr: 'Cette identité {text} est déjà associée à un autre compte.',

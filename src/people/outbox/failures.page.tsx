@@ -1,8 +1,9 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
-import { redirect } from '#kit/http/answers.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { setting, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -37,16 +38,7 @@ export const showFailedMail: Screen = async (visit) => {
         )}
         {messages.some(
           (one) => one.canBeResent && one.state !== 'sending' && one.failure !== 'permanent',
-        ) && (
-          <form class="stack" data-gap="small" method="post" action={visit.href('/courriels/renvoi')}>
-            <p>
-              <button class="button" type="submit">
-                {w.resendAll}
-              </button>
-            </p>
-            <p class="field-hint">{w.resendAllHint}</p>
-          </form>
-        )}
+        ) && <resendForm.Form visit={visit} thing={null} button={w.resendAll} intro={w.resendAllHint} />}
         <DataTable
           caption={w.caption(messages.length, total)}
           note={w.dismissHint}
@@ -85,14 +77,7 @@ function Cause({ visit: { lang }, message }: Props): VNode {
 
 function Actions({ visit, message }: Props): VNode {
   const w = inLang(mailWords, visit.lang);
-  const button = (action: string, label: string): VNode => (
-    <form method="post" action={visit.href(`/courriels/${message.id}/${action}`)}>
-      <button class="button" data-kind="secondary" type="submit">
-        {label}
-        <span class="visually-hidden">{w.messageTo(message.recipient)}</span>
-      </button>
-    </form>
-  );
+  const row = { visit, thing: message.id, about: message.recipient };
   return (
     <div class="stack" data-gap="small">
       <p>
@@ -101,25 +86,38 @@ function Actions({ visit, message }: Props): VNode {
           : w.stopped}
       </p>
       <div class="row">
-        {message.canBeResent && button('renvoi', w.resend)}
-        {button('abandon', w.dismiss)}
+        {message.canBeResent && <resendForm.Form {...row} />}
+        <discardForm.Form {...row} />
       </div>
     </div>
   );
 }
 
-/** POST /courriels/renvoi and /courriels/:id/renvoi */
-export const postResend: Screen = async (visit) => {
-  const which = { id: visit.params['id'] ?? null, demoOnly: await isDemoVisitor(visit) };
-  return redirect(visit, `/courriels?renvoyes=${await resendMessages(visit.ctx, visit.viewer, which)}`);
-};
+/** Queues one message again, or every temporary failure for null. */
+export const resendForm: DeclaredForm<string | null> = declareForm({
+  load: ({ params }): string | null => params['id'] ?? null,
+  form: ({ lang }, id) => ({
+    path: id === null ? '/courriels/renvoi' : `/courriels/${id}/renvoi`,
+    button: { label: mailWords.resend[lang], kind: 'secondary' },
+  }),
+  act: async (visit, id) =>
+    ok(await resendMessages(visit.ctx, visit.viewer, { id, demoOnly: await isDemoVisitor(visit) })),
+  refusals: {},
+  next: (count) => `/courriels?renvoyes=${count}`,
+  back: () => '/courriels',
+});
 
-/** POST /courriels/:id/abandon */
-export const postDiscard: Screen = async (visit) => {
-  const which = { id: visit.params['id'] ?? '', demoOnly: await isDemoVisitor(visit) };
-  await discardMessage(visit.ctx, visit.viewer, which);
-  return redirect(visit, '/courriels');
-};
+export const discardForm: DeclaredForm<string> = declareForm({
+  load: ({ params }) => params['id'] ?? '',
+  form: ({ lang }, id) => ({
+    path: `/courriels/${id}/abandon`,
+    button: { label: mailWords.dismiss[lang], kind: 'secondary' },
+  }),
+  act: async (visit, id) =>
+    ok(await discardMessage(visit.ctx, visit.viewer, { id, demoOnly: await isDemoVisitor(visit) })),
+  refusals: {},
+  back: () => '/courriels',
+});
 
 const about = {
   fr: 'Renvoyez ou abandonnez les courriels qui ne sont pas partis.',

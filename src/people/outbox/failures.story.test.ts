@@ -54,12 +54,12 @@ onPeople(
     assert.doesNotMatch(list.text, /Objet confidentiel|TTTT|Réessayer tous/);
     server.answer = () => null;
     assert.match(
-      (await administrator.submit(list, 'Renvoyer le message à partie@exemple.invalid')).text,
+      (await administrator.submit(list, 'Renvoyer, partie@exemple.invalid')).text,
       /1 message remis en attente/,
     );
     await deliver();
     assert.match(
-      (await administrator.submit(list, 'Renvoyer le message à partie@exemple.invalid')).text,
+      (await administrator.submit(list, 'Renvoyer, partie@exemple.invalid')).text,
       /0 message remis/,
     );
     await deliver();
@@ -107,7 +107,7 @@ onPeople(
     assert.doesNotMatch(list.text, /vraie@/);
     assert.match((await administrator.post('/courriels/renvoi', {})).text, /0 message remis/);
     assert.match(
-      (await administrator.submit(list, 'Abandonner le message à a@exemple.invalid')).text,
+      (await administrator.submit(list, 'Abandonner, a@exemple.invalid')).text,
       /Aucun courriel en échec/,
     );
     assert.equal((await administrator.post('/courriels/inconnu/renvoi', {})).status, 404);

@@ -41,7 +41,6 @@ export const mailWords = {
     fr: '« Abandonner » efface le message et le retire de cette liste.',
     en: '“Discard” erases the message and removes it from this list.',
   },
-  messageTo: { fr: (to: string) => ` le message à ${to}`, en: (to: string) => ` the message to ${to}` },
   queued: {
     fr: (count: number) =>
       `${count} message${count > 1 ? 's' : ''} remis en attente d’envoi. Un nouvel échec apparaîtra ici.`,

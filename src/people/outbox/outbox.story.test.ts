@@ -43,7 +43,7 @@ story(
   async (world) => {
     const secretariat = await world.enter('mandate/council-secretariat');
     const form = await secretariat.get('/mandats/nouveau');
-    await secretariat.submit(form, 'Confier un mandat', {
+    await secretariat.submit(form, 'Envoyer l’invitation', {
       'Adresse électronique': 'siege-125@exemple.invalid',
       'Prénom et nom': 'Siège 125 (fictif)',
       Rôle: 'council_member',

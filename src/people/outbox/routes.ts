@@ -2,7 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { mailPath } from '#kit/lists/list.ts';
 import { mailedLists } from '#kit/lists/routes.ts';
-import { postDiscard, postResend, showFailedMail } from './failures.page.tsx';
+import { discardForm, resendForm, showFailedMail } from './failures.page.tsx';
 import { mailingForm } from './mailing.page.tsx';
 import { showOutbox } from './outbox.page.tsx';
 import { outboxPermissions } from './permissions.ts';
@@ -12,9 +12,9 @@ const follow = those(outboxPermissions, 'mail.follow');
 export const outboxRoutes: readonly Route[] = [
   at('GET', '/boite-locale', everybody(), showOutbox),
   at('GET', '/courriels', follow, showFailedMail),
-  at('POST', '/courriels/renvoi', follow, postResend),
-  at('POST', '/courriels/:id/renvoi', follow, postResend),
-  at('POST', '/courriels/:id/abandon', follow, postDiscard),
+  at('POST', '/courriels/renvoi', follow, resendForm.postOn(showFailedMail)),
+  at('POST', '/courriels/:id/renvoi', follow, resendForm.postOn(showFailedMail)),
+  at('POST', '/courriels/:id/abandon', follow, discardForm.postOn(showFailedMail)),
 ];
 
 /** The form that writes to a selection, for each list among these routes that offers it. */

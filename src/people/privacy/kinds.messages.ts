@@ -16,19 +16,19 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
     fr: 'Le nom et l’adresse donnés pour une lettre de soutien, pour relire un dossier ou pour corriger une fiche, et les liens reçus',
     en: 'The name and address given for a letter of support, to read a draft or to correct a profile, and the links received',
   },
-  mandates: { fr: 'Mandats', en: 'Mandates' },
+  mandates: { fr: 'Rôles', en: 'Roles' },
   council: {
     fr: 'Convocations, présences, pouvoirs et votes',
     en: 'Convocations, attendance, proxies and votes',
   },
   jury: { fr: 'Intérêts déclarés et évaluations du jury', en: 'Declared interests and jury reviews' },
-  label: { fr: 'Candidatures, pièces et décisions', en: 'Candidatures, documents and decisions' },
+  label: { fr: 'Candidatures, pièces et décisions', en: 'Applications, documents and decisions' },
   funding: { fr: 'Écritures comptables et paiements', en: 'Accounting entries and payments' },
   publishing: {
     fr: 'Contributions au registre et au site',
     en: 'Contributions to the register and the site',
   },
-  journal: { fr: 'Journal', en: 'Journal' },
+  journal: { fr: 'Journal', en: 'Audit log' },
 };
 
 export const keptReasons: Readonly<Record<KeptKind, Said>> = {
@@ -38,7 +38,7 @@ export const keptReasons: Readonly<Record<KeptKind, Said>> = {
   },
   council: {
     fr: 'Ils établissent la régularité des délibérations. Le procès-verbal nomme les présents et, au scrutin public, chaque votant et son vote (L2121-15 et L2121-21 CGCT ; RGPD, art. 17.3.b). Un bulletin secret n’est lié à personne.',
-    en: 'They show that deliberations were lawful. The minutes name those present and, in a public ballot, each voter and their vote (L2121-15 and L2121-21 CGCT; GDPR art. 17(3)(b)). A secret ballot is linked to nobody.',
+    en: 'They show that resolutions were lawful. The minutes name those present and, in a public ballot, each voter and their vote (L2121-15 and L2121-21 CGCT; GDPR art. 17(3)(b)). A secret ballot is linked to nobody.',
   },
   jury: {
     fr: 'Ils prouvent l’impartialité de l’examen en cas de recours (L100-2 CRPA ; RGPD, art. 17.3.e).',
@@ -58,7 +58,7 @@ export const keptReasons: Readonly<Record<KeptKind, Said>> = {
   },
   journal: {
     fr: 'Ses lignes ne peuvent pas changer. Elles gardent l’identifiant de l’auteur, son mandat, la date, l’acte et ses détails, mais ni le nom ni l’adresse du compte (RGPD, art. 17.3.e).',
-    en: 'Its entries cannot change. They keep the author’s id, their mandate, the date, the action and its details, but not the account’s name or address (GDPR art. 17(3)(e)).',
+    en: 'Its entries cannot change. They keep the author’s id, their role, the date, the action and its details, but not the account’s name or address (GDPR art. 17(3)(e)).',
   },
 };
 
@@ -79,12 +79,12 @@ export const nameGroundWords: Readonly<Record<NameGround, Said>> = {
 
 export const moduleNames: Readonly<Record<string, Said>> = {
   council: { fr: 'Assemblées', en: 'Assemblies' },
-  label: { fr: 'Candidatures et label', en: 'Candidatures and label' },
+  label: { fr: 'Candidatures et label', en: 'Applications and label' },
   funding: { fr: 'Financements', en: 'Funding' },
-  register: { fr: 'Registre des acteurs', en: 'Register of actors' },
+  register: { fr: 'Registre des acteurs', en: 'Directory' },
   evidence: { fr: 'Chiffres, engagements et pièces', en: 'Figures, commitments and documents' },
   champions: { fr: 'Sélection des champions', en: 'Selecting champions' },
   outreach: { fr: 'International', en: 'International' },
   site: { fr: 'Pages et actualités', en: 'Pages and news' },
-  journal: { fr: 'Journal', en: 'Journal' },
+  journal: { fr: 'Journal', en: 'Audit log' },
 };

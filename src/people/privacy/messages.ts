@@ -10,7 +10,7 @@ export const privacyWords = {
   },
   exportHint: {
     fr: 'Le téléchargement est inscrit au journal. Les votes, les évaluations et les courriels y sont seulement comptés : la personne en obtient le détail depuis « Mon compte ».',
-    en: 'The download is entered in the journal. Votes, reviews and e-mails are only counted: the person gets their details from “My account”.',
+    en: 'The download is recorded in the audit log. Votes, reviews and e-mails are only counted: the person gets their details from “My account”.',
   },
   askErasure: {
     fr: 'Pour faire effacer votre compte (RGPD, art. 17), écrivez à l’éditeur du site :',
@@ -44,7 +44,7 @@ export const privacyWords = {
   erase: { fr: 'Effacer cette personne', en: 'Erase this person' },
   eraseLead: {
     fr: 'L’effacement est définitif. Il met fin aux mandats de la personne et la déconnecte. Les sauvegardes déjà faites ne changent pas.',
-    en: 'Erasure is final. It ends the person’s mandates and signs them out. Existing backups do not change.',
+    en: 'Erasure is final. It ends the person’s roles and signs them out. Existing backups do not change.',
   },
   confirm: {
     fr: 'J’ai vérifié la demande et je confirme l’effacement',

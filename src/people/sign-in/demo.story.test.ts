@@ -107,7 +107,7 @@ onPeople(
     assert.equal((await demo.post(`/mandats/${real.id}/fin`, { day: '2026-11-23' })).status, 404);
     assert.match(
       (await demo.post('/mandats/nouveau', { ...asAdministrator, email })).text,
-      /donnez-en une fictive/,
+      /saisissez une adresse fictive/,
     );
     assert.equal(
       (await demo.post('/mandats/nouveau', { ...asAdministrator, email: 'camille@exemple.fr' })).status,
@@ -122,7 +122,7 @@ onPeople('a visitor of a public demo cannot tie an account to a real address', a
   await stranger.post('/entrer-comme', { mandate: exampleId('mandate/administrator') });
   const fields = { ...asAdministrator, person: 'Camille', kind: 'instance', email: 'camille@exemple.fr' };
   for (const path of ['/mandats/nouveau', '/mandats/organisation', '/mon-compte'])
-    assert.match((await stranger.post(path, fields)).text, /donnez-en une fictive/, path);
+    assert.match((await stranger.post(path, fields)).text, /saisissez une adresse fictive/, path);
   assert.equal(
     (await stranger.post('/mandats/nouveau', { ...fields, email: 'camille@exemple.invalid' })).status,
     200,

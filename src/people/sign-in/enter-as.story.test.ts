@@ -33,8 +33,8 @@ story('the president switches to their member’s mandate, in English too', asyn
   const president = await world.enter('mandate/council-president');
   const space = await president.get('/en/mon-espace');
   assert.match(space.text, /You are Siège 1 \(fictif\)/);
-  const after = await president.submit(space, 'Act under this mandate');
-  assert.match(after.text, /You act as Siège 1 \(fictif\), assembly member/);
+  const after = await president.submit(space, 'Use this role');
+  assert.match(after.text, /Signed in as Siège 1 \(fictif\), council member/);
 });
 
 story('nobody takes the mandate of somebody else', async (world) => {

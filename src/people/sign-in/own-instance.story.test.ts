@@ -39,7 +39,7 @@ async function addOrganisation(
   await anna.follow('Mon espace', 'Réglages', 'Ajouter une organisation');
   await anna.submit('Ajouter l’organisation', {
     'Nom de l’organisation': name,
-    'Ce qu’elle est': kind,
+    'Type d’organisation': kind,
     ...first,
   });
 }
@@ -58,7 +58,7 @@ onEmpty('one form gives several mandates, all or none, and printed links are jou
   await invitePeople(journey);
   await anna.follow('Mon espace', 'Inviter une personne');
   await anna.submit(
-    'Confier un mandat',
+    'Envoyer l’invitation',
     { Adresse: 'bruno@example.org', Prénom: 'Bruno', Expert: true, Gestionnaire: true },
     { status: 422 },
   );
@@ -96,7 +96,7 @@ onEmpty('the first person of a territory and of a council manages both, and no o
     ['Conseil', 'membre', 'council_secretariat'],
   ] as const) {
     await user.follow('Mon espace', 'Inviter une personne');
-    await user.submit('Confier un mandat', {
+    await user.submit('Envoyer l’invitation', {
       Adresse: 'maud@example.org',
       Prénom: 'Maud',
       Organisation,

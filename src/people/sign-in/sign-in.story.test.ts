@@ -79,7 +79,7 @@ story('a link that nobody sent is unknown, in both languages', async (world) => 
   const page = await world.visitor().get('/connexion/abcdef');
   assert.equal(page.status, 404);
   assert.match(page.text, /Ce lien n’est pas connu/);
-  assert.match((await world.visitor().post('/en/connexion/abcdef', {})).text, /This link is not known/);
+  assert.match((await world.visitor().post('/en/connexion/abcdef', {})).text, /This link is not recognised/);
 });
 
 story('an unknown address reads the same page and leaves no message', async (world) => {
@@ -119,7 +119,7 @@ story('a stranger’s requests do not lock a person out once their links have ex
 story('what is not an address is refused at its field, and stays typed', async (world) => {
   const page = await askLink(world.visitor(), 'moi@');
   assert.equal(page.status, 422);
-  assert.match(page.text, /Donnez une adresse électronique complète/);
+  assert.match(page.text, /Saisissez une adresse électronique complète/);
   assert.equal(page.root.querySelector('#f-email')?.getAttribute('value'), 'moi@');
 });
 
@@ -128,7 +128,7 @@ story('after signing in one returns to the page one wanted, in English too', asy
   const turned = await visitor.get('/en/mon-espace');
   assert.equal(turned.path, '/en/connexion?vers=%2Fmon-espace');
   const page = await visitor.get('/en/connexion?vers=%2Fjournal%3Favant%3D3');
-  await visitor.submit(page, 'Receive a link', { 'Your e-mail address': lead });
+  await visitor.submit(page, 'Send me a link', { 'Your e-mail address': lead });
   const box = await visitor.get('/en/boite-locale');
   assert.match(box.text, /You asked to sign in to Totem/);
   const link = await newestLink(visitor);

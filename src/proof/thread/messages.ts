@@ -26,10 +26,10 @@ export const stepWords: Readonly<Record<StepName, { readonly name: Said; readonl
 export const threadWords = {
   title: { fr: 'De la source à l’euro', en: 'From source to euro' },
   lead: {
-    fr: 'Sur quoi repose cette candidature, qui l’a votée et décidée, ce qui a été promis et payé. Chaque case ouvre sa fiche.',
-    en: 'What this candidature rests on, who voted and decided on it, what was promised and paid. Each box opens its record.',
+    fr: 'Les sources de cette candidature, son vote, la décision, les engagements et les paiements. Chaque case ouvre sa fiche.',
+    en: 'This application’s sources, vote, decision, commitments and payments. Each box opens its record.',
   },
-  candidatures: { fr: 'Candidatures', en: 'Candidatures' },
+  candidatures: { fr: 'Candidatures', en: 'Applications' },
   legend: {
     fr: 'Trait plein : le lien est enregistré. Pointillé : il ne l’est pas, ou l’étape n’est pas atteinte ou pas visible pour vous.',
     en: 'Solid line: the link is recorded. Dotted: it is not, or the step is not reached or not visible to you.',
@@ -41,9 +41,9 @@ export const threadWords = {
   table: { fr: 'Le détail, étape par étape', en: 'The detail, step by step' },
   step: { fr: 'Étape', en: 'Step' },
   record: { fr: 'Fiche', en: 'Record' },
-  says: { fr: 'Ce qu’elle dit', en: 'What it says' },
+  says: { fr: 'Détail', en: 'Details' },
   ledger: { fr: 'Les comptes du programme', en: 'The programme’s accounts' },
-  journal: { fr: 'Les actes de cette candidature au journal', en: 'This candidature’s acts in the journal' },
+  journal: { fr: 'L’historique de cette candidature', en: 'This application’s history' },
   checkpoint: { fr: 'Garder un point de contrôle signé', en: 'Keep a signed checkpoint' },
   noSource: { fr: 'Aucune source à montrer.', en: 'No source to show.' },
   noPage: { fr: 'sans adresse publique', en: 'no public address' },
@@ -58,7 +58,7 @@ export const threadWords = {
     fr: (version: number) =>
       `Les chiffres sont ceux de la version déposée n° ${version}, que seuls l’équipe et les instructeurs voient.`,
     en: (version: number) =>
-      `The figures are those of filed version no. ${version}, which only the team and examiners see.`,
+      `The figures are those of submitted version no. ${version}, which only the team and reviewers see.`,
   },
   draft: {
     fr: 'Les chiffres sont ceux du brouillon, que seule l’équipe voit.',
@@ -66,15 +66,15 @@ export const threadWords = {
   },
   fileUnknown: {
     fr: 'Les chiffres cités dans le dossier ne sont pas connus.',
-    en: 'The figures cited in the file are not known.',
+    en: 'The figures cited in the application are not known.',
   },
   filePrivate: {
     fr: 'Les chiffres cités dans le dossier ne sont pas publics.',
-    en: 'The figures cited in the file are not public.',
+    en: 'The figures cited in the application are not public.',
   },
   published: {
-    fr: 'À leur place figurent toutes les valeurs que le territoire publie, quelle que soit leur date, pour ce que l’appel demande.',
-    en: 'In their place are all the values that the territory publishes, whatever their date, for what the call asks.',
+    fr: 'Ils sont remplacés par toutes les valeurs publiées par le territoire pour les indicateurs de l’appel, quelle que soit leur date.',
+    en: 'Shown instead are all the values that the territory has published for the call’s indicators, whatever their date.',
   },
   criterion: { fr: (rank: number) => `Critère ${rank}`, en: (rank: number) => `Criterion ${rank}` },
   noCriterion: {
@@ -87,7 +87,7 @@ export const threadWords = {
   noted: { fr: 'Prise d’acte', en: 'Noted' },
   appointed: { fr: 'Nomination', en: 'Appointment' },
   rehearsal: { fr: ' (répétition)', en: ' (rehearsal)' },
-  noVote: { fr: 'Aucune délibération publique.', en: 'No public deliberation.' },
+  noVote: { fr: 'Aucune délibération publique.', en: 'No public resolution.' },
   noDecision: { fr: 'Aucune décision publiée.', en: 'No published decision.' },
   noCommitment: { fr: 'Aucun engagement publié.', en: 'No published commitment.' },
   unpublished: { fr: 'Pas encore publié', en: 'Not published yet' },
@@ -107,6 +107,6 @@ export const threadWords = {
   },
   awardsNote: {
     fr: 'Les sommes payées sont les aides du programme à la même équipe, à toute date : elles ne sont pas rattachées à une candidature.',
-    en: 'Sums paid are the programme’s awards to the same team, at any date: they are not tied to a candidature.',
+    en: 'Sums paid are the programme’s awards to the same team, at any date: they are not tied to an application.',
   },
 } as const;

@@ -22,7 +22,7 @@ story(
     const page = await visitor.get(link?.getAttribute('href') ?? '');
     assert.match(step(page, 'source'), /Gre-mag/);
     assert.match(step(page, 'figure'), /3 published values: 500 companies · 550 companies/);
-    assert.match(page.text, /The figures cited in the file are not known/);
+    assert.match(page.text, /The figures cited in the application are not known/);
     assert.match(step(page, 'vote'), /^Adopted Grenoble-Alpes Métropole, unanimity less 2 abstentions/);
     assert.match(step(page, 'decision'), /Label granted 12 November 2014.*Label confirmed/);
     assert.match(step(page, 'commitment'), /Provide a totem Kept: 26 August 2015/);
@@ -36,7 +36,7 @@ story(
       assert.ok(record.status === 200 && (!anchor || record.root.getElementById(anchor)), href);
     }
     const other = await visitor.get('/en/candidatures/lille-2014/fil');
-    assert.match(step(other, 'figure'), /^The figures cited in the file are not known/);
+    assert.match(step(other, 'figure'), /^The figures cited in the application are not known/);
   },
 );
 

@@ -115,7 +115,7 @@ story('the territory is presented with its sources, and listed actors are never 
   const page = await world.visitor().get('/territoire');
   assert.match(page.text, /Une ville complète/);
   assert.match(page.text, /Organisations listées dans cet exemple/);
-  assert.match(page.text, /Ils ne disent pas la taille de l’écosystème/);
+  assert.match(page.text, /Ils ne mesurent pas la taille de l’écosystème/);
   for (const words of [
     'Les quatre piliers',
     'L’énergie',

@@ -1,14 +1,14 @@
 /** What the search of legal units says. */
 export const searchWords = {
-  title: { fr: 'Chercher une unité légale', en: 'Look for a legal unit' },
+  title: { fr: 'Chercher une unité légale', en: 'Search for a legal unit' },
   lead: {
-    fr: 'Entreprises, associations et organismes tels que l’INSEE les publie, homonymes côte à côte.',
-    en: 'Companies, associations and public bodies as INSEE publishes them, namesakes side by side.',
+    fr: 'Entreprises, associations et organismes publiés par l’INSEE.',
+    en: 'Companies, associations and public bodies published by INSEE.',
   },
-  search: { fr: 'Nom, sigle, enseigne, SIREN ou SIRET', en: 'Name, acronym, sign, SIREN or SIRET' },
+  search: { fr: 'Nom, sigle, enseigne, SIREN ou SIRET', en: 'Name, acronym, trading name, SIREN or SIRET' },
   hint: {
-    fr: 'Le début d’un mot suffit à partir de trois lettres ; accents et mots collés sont égaux. Les fautes de frappe ne sont pas devinées.',
-    en: 'The beginning of a word is enough from three letters on; accents and glued words are the same. Typing errors are not guessed.',
+    fr: 'Trois lettres suffisent. Les accents et les espaces ne comptent pas. Les fautes de frappe ne sont pas corrigées.',
+    en: 'Three letters are enough. Accents and spaces make no difference. Typing errors are not corrected.',
   },
   button: { fr: 'Chercher', en: 'Search' },
   filters: { fr: 'Préciser', en: 'Narrow down' },
@@ -41,33 +41,30 @@ export const searchWords = {
   },
   atLeast: { fr: (said: string) => `au moins ${said}`, en: (said: string) => `at least ${said}` },
   ignored: {
-    fr: (list: string) => `L’adresse demandait ce qui n’est pas compris, et laissé de côté : ${list}.`,
-    en: (list: string) => `The address asked for something that is not understood, left aside: ${list}.`,
+    fr: (list: string) => `Filtres non reconnus, ignorés : ${list}.`,
+    en: (list: string) => `Unrecognised filters were ignored: ${list}.`,
   },
   nothingRead: {
-    fr: 'Aucune édition du répertoire n’est importée ici : il n’y a rien à chercher. Sur la machine de l’instance, un fichier de l’INSEE s’importe ainsi :',
-    en: 'No edition of the register is imported here: there is nothing to search. On the machine of the instance, a file of INSEE is imported so:',
+    fr: 'Aucune édition du répertoire n’est importée ici. Pour importer un fichier de l’INSEE, lancez sur le serveur :',
+    en: 'No edition of the register has been imported. To import an INSEE file, run this on the server:',
   },
   begin: {
-    fr: 'Écrivez un nom ou un numéro. Les personnes physiques n’y sont pas, sauf raison dite à l’import.',
-    en: 'Type a name or a number. Natural persons are not here, unless the import said why.',
+    fr: 'Saisissez un nom ou un numéro. Les personnes physiques sont exclues, sauf si l’import les a incluses.',
+    en: 'Enter a name or a number. Individuals are left out, unless the import included them.',
   },
   beginFacets: {
-    fr: 'Ou ouvrez une adresse avec un filtre, par exemple les unités actives.',
-    en: 'Or open an address with a filter, such as the active units.',
+    fr: 'Ou commencez par un filtre, par exemple les unités actives.',
+    en: 'Or start with a filter, such as active units.',
   },
   example: { fr: 'Unités actives', en: 'Active units' },
-  nobody: {
-    fr: 'Personne ne porte ces mots dans les éditions importées.',
-    en: 'Nobody bears these words in the editions imported.',
-  },
+  nobody: { fr: 'Aucun résultat dans les éditions importées.', en: 'No results in the imported editions.' },
   nobodyHere: {
-    fr: 'Personne avec ces filtres dans les éditions importées : retirez-en un.',
-    en: 'Nobody with these filters in the editions imported: take one off.',
+    fr: 'Aucun résultat avec ces filtres : retirez-en un.',
+    en: 'No results with these filters. Remove one.',
   },
   nobodyWhy: {
-    fr: 'Un nom d’usage absent de Sirene ne se trouve pas ici : essayez un mot de moins, la dénomination légale, ou le SIREN.',
-    en: 'A usual name that Sirene has not is not found here: try one word less, the legal name, or the SIREN.',
+    fr: 'Seuls les noms connus de Sirene sont cherchés. Essayez moins de mots, la dénomination légale ou le SIREN.',
+    en: 'Only names known to Sirene are searched. Try fewer words, the legal name or the SIREN.',
   },
   siren: { fr: 'SIREN', en: 'SIREN' },
   name: { fr: 'Dénomination', en: 'Legal name' },

@@ -158,13 +158,13 @@ onEmpty('hostile and empty questions: the page stays a page', async (world) => {
   ]) {
     const { page } = await searching(world, `/repertoire?q=${encodeURIComponent(typed)}`);
     assert.equal(page.root.querySelector('main script'), null);
-    assert.match(page.text, /Personne ne porte ces mots|Écrivez un nom|unité/);
+    assert.match(page.text, /Aucun résultat dans les éditions|Saisissez un nom|unité/);
   }
   const odd = await searching(world, '/repertoire?q=ecole&departement=Isère&page=-3&etat=');
-  assert.match(odd.page.text, /n’est pas compris.*departement, page/s);
+  assert.match(odd.page.text, /Filtres non reconnus.*departement, page/s);
   assert.equal(odd.rows.length, 3);
   assert.equal((await searching(world, '/repertoire?q=ecole&page=999')).rows.length, 0);
-  assert.match((await searching(world, '/repertoire')).page.text, /Écrivez un nom ou un numéro/);
+  assert.match((await searching(world, '/repertoire')).page.text, /Saisissez un nom ou un numéro/);
 });
 
 onEmpty('the database and the rule give a code of activity the same section', async (world) => {

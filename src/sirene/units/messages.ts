@@ -4,8 +4,8 @@ import type { NafNomenclature } from '../core/naf.rules.ts';
 export const unitWords = {
   kicker: { fr: 'Répertoire Sirene', en: 'Sirene, the French business register' },
   lead: {
-    fr: 'Unité légale telle que l’INSEE la publie : ce qu’en dit le territoire est sur la fiche de l’acteur.',
-    en: 'A legal unit as INSEE publishes it: what the territory says of it is on the actor’s page.',
+    fr: 'Unité légale publiée par l’INSEE. Les informations du territoire sont sur la fiche de l’acteur.',
+    en: 'A legal unit as published by INSEE. The territory’s own information is on the organisation’s profile.',
   },
   person: { fr: 'Personne physique', en: 'A natural person' },
   nameMasked: { fr: 'Unité non diffusible', en: 'Unit not for disclosure' },
@@ -21,9 +21,9 @@ export const unitWords = {
   },
   ceasedNoDay: {
     fr: 'Cette unité a cessé, à une date non connue.',
-    en: 'This unit ceased, on a day not known.',
+    en: 'This unit has closed. The date is not known.',
   },
-  facts: { fr: 'Ce que dit le répertoire', en: 'What the register says' },
+  facts: { fr: 'Informations du répertoire', en: 'Register details' },
   legalName: { fr: 'Dénomination', en: 'Legal name' },
   acronym: { fr: 'Sigle', en: 'Acronym' },
   usualNames: { fr: 'Noms usuels', en: 'Usual names' },
@@ -69,7 +69,7 @@ export const unitWords = {
   },
   siret: { fr: 'SIRET', en: 'SIRET' },
   role: { fr: 'siège', en: 'head office' },
-  signs: { fr: 'Noms et enseignes', en: 'Names and signs' },
+  signs: { fr: 'Noms et enseignes', en: 'Names and trading names' },
   address: { fr: 'Adresse', en: 'Address' },
   activity: { fr: 'Activité', en: 'Activity' },
   source: { fr: 'Source', en: 'Source' },
@@ -78,10 +78,10 @@ export const unitWords = {
     en: (title: string, day: string) => `INSEE, ${title}, edition of ${day}, Licence Ouverte 2.0.`,
   },
   staleness: {
-    fr: 'Ce qui a changé depuis cette date n’est pas ici.',
-    en: 'What changed since that day is not here.',
+    fr: 'Les changements postérieurs à cette date n’apparaissent pas.',
+    en: 'Later changes are not shown.',
   },
-  reuse: { fr: 'Reprendre', en: 'Reuse' },
+  reuse: { fr: 'Réutiliser', en: 'Reuse' },
   data: { fr: 'Cette unité en JSON', en: 'This unit as JSON' },
 } as const;
 

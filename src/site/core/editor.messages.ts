@@ -28,7 +28,7 @@ export const editorWords = {
   title: { fr: 'Titre', en: 'Title' },
   titleHint: {
     fr: 'Sans titre, la page porte le nom du site.',
-    en: 'Without a title, the page bears the site’s name.',
+    en: 'Without a title, the page uses the site’s name.',
   },
   kicker: { fr: 'Surtitre', en: 'Line above the title' },
   introduction: { fr: 'Introduction', en: 'Introduction' },
@@ -38,7 +38,7 @@ export const editorWords = {
   text: { fr: 'Texte', en: 'Text' },
   textHint: {
     fr: 'Une ligne vide sépare deux paragraphes ; « - » ou « 1. » commence une ligne de liste. Un lien s’écrit [les acteurs](/acteurs). Pas de HTML.',
-    en: 'An empty line separates paragraphs; "- " or "1. " starts a list item. Write a link as [the actors](/acteurs). No HTML.',
+    en: 'An empty line separates paragraphs; "- " or "1. " starts a list item. Write a link as [directory](/acteurs). No HTML.',
   },
   position: { fr: 'Rang dans la page', en: 'Position in the page' },
   rowHint: { fr: 'Pour en retirer, videz ses champs.', en: 'To remove one, empty its fields.' },
@@ -52,15 +52,15 @@ export const editorWords = {
   },
   item: { fr: 'Élément', en: 'Item' },
   addItem: { fr: 'Ajouter un élément', en: 'Add an item' },
-  itemMore: { fr: 'Lien, chiffre et acteurs', en: 'Link, figure and actors' },
+  itemMore: { fr: 'Lien, chiffre et acteurs', en: 'Link, figure and organisations' },
   indicator: { fr: 'Indicateur', en: 'Indicator' },
   shownIndicator: { fr: 'Indicateur à montrer', en: 'Indicator to show' },
   addIndicator: {
     fr: 'Choisir un indicateur (sinon, les quatre premiers)',
     en: 'Choose an indicator (otherwise, the first four)',
   },
-  filter: { fr: 'Compter les acteurs de cette catégorie', en: 'Count the actors of this category' },
-  actors: { fr: 'Acteurs à citer', en: 'Actors to name' },
+  filter: { fr: 'Compter les acteurs de cette catégorie', en: 'Count the organisations in this category' },
+  actors: { fr: 'Acteurs à citer', en: 'Organisations to mention' },
   actorsHint: {
     fr: 'Leurs noms ou les adresses de leurs fiches, séparés par des virgules.',
     en: 'Their names or the addresses of their profiles, separated by commas.',
@@ -71,12 +71,15 @@ export const editorWords = {
   publisher: { fr: 'Auteur ou document', en: 'Author or document' },
   url: { fr: 'Adresse web', en: 'Web address' },
   published: { fr: 'Date de publication', en: 'Publication date' },
-  dateHint: { fr: 'AAAA-MM-JJ, AAAA-MM ou AAAA.', en: 'YYYY-MM-DD, YYYY-MM or YYYY.' },
+  dateHint: {
+    fr: 'Par exemple 31/12/2026, 12/2026 ou 2026.',
+    en: 'For example 31/12/2026, 12/2026 or 2026.',
+  },
   S: { fr: 'lu dans la source citée', en: 'read in the cited source' },
   P: { fr: 'lu dans la presse ou chez un tiers', en: 'read in the press or a third party' },
   I: { fr: 'déduit', en: 'inferred' },
   '?': { fr: 'non établi', en: 'not established' },
-  mark: { fr: 'Marque de fiabilité', en: 'Reliability mark' },
+  mark: { fr: 'Marque de fiabilité', en: 'Reliability' },
 } as const;
 
 /** What the editor and the workspace call each page. */
@@ -99,7 +102,7 @@ export const sectionNames = {
   figures: { fr: 'Chiffres (automatique)', en: 'Figures (automatic)' },
   posts: { fr: 'Dernières actualités (automatique)', en: 'Latest news (automatic)' },
   timeline: { fr: 'Chronologie (automatique)', en: 'Timeline (automatic)' },
-  actors: { fr: 'Acteurs par type (automatique)', en: 'Actors by kind (automatic)' },
+  actors: { fr: 'Acteurs par type (automatique)', en: 'Organisations by type (automatic)' },
   perimeter: { fr: 'Périmètre (automatique)', en: 'Perimeter (automatic)' },
   calls: { fr: 'Appels (automatique)', en: 'Calls (automatic)' },
   functions: {

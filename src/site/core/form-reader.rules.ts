@@ -22,8 +22,8 @@ export const siteRefusals = {
     en: 'The address must start with http:// or https://.',
   },
   DATE_INVALID: {
-    fr: 'Écrivez une date du calendrier : AAAA-MM-JJ, AAAA-MM ou AAAA.',
-    en: 'Write a calendar date: YYYY-MM-DD, YYYY-MM or YYYY.',
+    fr: 'Saisissez une date, par exemple 31/12/2026, 12/2026 ou 2026.',
+    en: 'Enter a date, for example 31/12/2026, 12/2026 or 2026.',
   },
   FRENCH_MISSING: {
     fr: 'Donnez aussi le texte français, ou videz le texte anglais.',
@@ -31,7 +31,7 @@ export const siteRefusals = {
   },
   ACTOR_UNKNOWN: {
     fr: 'Introuvable parmi les acteurs listés : {text}. Collez l’adresse de la fiche.',
-    en: 'Not found among the listed actors: {text}. Paste the address of the profile.',
+    en: 'Not found in the directory: {text}. Paste the address of the profile.',
   },
   CHANGED_MEANWHILE: {
     fr: 'Quelqu’un a modifié ce contenu entre-temps. Votre saisie est ci-dessous : renvoyez-la pour remplacer sa version.',
@@ -88,7 +88,7 @@ export const siteRefusals = {
   },
   ZONE_TOO_EARLY: {
     fr: 'Dans ce fuseau, c’est encore la veille du début de votre mandat : vous perdriez votre accès. Recommencez quand il y sera minuit passé.',
-    en: 'In this zone it is still the day before your mandate began: you would lose access. Try again once it is past midnight there.',
+    en: 'In this zone it is still the day before your role began: you would lose access. Try again once it is past midnight there.',
   },
   ALREADY_SET_UP: {
     fr: 'Ce site est déjà installé : le lien ne sert qu’une fois, et rien de plus n’a été enregistré. Connectez-vous, ou demandez une invitation à la personne qui l’a installé.',

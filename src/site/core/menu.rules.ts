@@ -24,7 +24,7 @@ export function sectionsOf(
     { path: '/', label: homeLabel ?? { fr: 'Accueil', en: 'Home' } },
     (territory || programme) && {
       path: '/champions',
-      label: { fr: 'Les champions', en: 'The champions' },
+      label: { fr: 'Les champions', en: 'Champions' },
       about: {
         fr: 'Les entreprises sélectionnées, leur croissance et leurs levées de fonds.',
         en: 'The selected companies, their growth and their funding.',
@@ -32,7 +32,7 @@ export function sectionsOf(
     },
     programme && {
       path: '/programme',
-      label: { fr: 'Le programme', en: 'The programme' },
+      label: { fr: 'Le programme', en: 'Programme' },
       about: {
         fr: 'Ses appels, ses critères et qui y fait quoi.',
         en: 'Its calls, its criteria and who does what.',
@@ -41,12 +41,12 @@ export function sectionsOf(
     },
     territory && {
       path: '/territoire',
-      label: { fr: 'Le territoire', en: 'The territory' },
-      about: { fr: 'Son périmètre et son écosystème.', en: 'Its perimeter and its ecosystem.' },
+      label: { fr: 'Le territoire', en: 'Territory' },
+      about: { fr: 'Son périmètre et son écosystème.', en: 'Its area and its ecosystem.' },
     },
     territory && {
       path: '/acteurs',
-      label: { fr: 'Les acteurs', en: 'The actors' },
+      label: { fr: 'Les acteurs', en: 'Directory' },
       about: {
         fr: 'Entreprises, laboratoires et réseaux, en liste et sur la carte.',
         en: 'Companies, laboratories and networks, listed and mapped.',
@@ -55,32 +55,32 @@ export function sectionsOf(
     programme && {
       path: '/candidatures',
       label: territory
-        ? { fr: 'La candidature', en: 'The candidature' }
-        : { fr: 'Les candidatures', en: 'The candidatures' },
-      about: { fr: 'Du dépôt du dossier à la décision.', en: 'From filing to the decision.' },
+        ? { fr: 'La candidature', en: 'Application' }
+        : { fr: 'Les candidatures', en: 'Applications' },
+      about: { fr: 'Du dépôt du dossier à la décision.', en: 'From submission to decision.' },
       parent: '/programme',
     },
     runs.includes('council') && {
       path: '/conseil',
-      label: { fr: 'Le conseil', en: 'The council' },
+      label: { fr: 'Le conseil', en: 'Council' },
       about: {
         fr: 'Ses membres, ses séances et ses délibérations.',
-        en: 'Its members, sittings and deliberations.',
+        en: 'Its members, meetings and resolutions.',
       },
     },
     programme && {
       path: '/financements',
-      label: { fr: 'Les financements', en: 'The funding' },
+      label: { fr: 'Les financements', en: 'Funding' },
       about: {
         fr: 'Les enveloppes, les aides attribuées et les paiements.',
-        en: 'Envelopes, awards and payments.',
+        en: 'Budgets, awards and payments.',
       },
       also: ['/international'],
       parent: '/programme',
     },
     territory && {
       path: '/chiffres',
-      label: { fr: 'Les chiffres', en: 'The figures' },
+      label: { fr: 'Les chiffres', en: 'Figures' },
       about: {
         fr: 'Chacun avec sa définition, sa source et sa date.',
         en: 'Each with its definition, source and date.',
@@ -94,7 +94,7 @@ export function sectionsOf(
     },
     listsTerritories && {
       path: '/territoires',
-      label: { fr: 'Les territoires', en: 'The territories' },
+      label: { fr: 'Les territoires', en: 'Territories' },
       about: { fr: 'Le site de chaque territoire.', en: 'The site of each territory.' },
     },
   ];

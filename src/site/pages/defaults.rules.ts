@@ -8,12 +8,12 @@ export interface SiteFacts {
   readonly runs: readonly Activity[];
 }
 
-const seeActors = { label: { fr: 'Voir les acteurs', en: 'See the actors' }, address: '/acteurs' };
+const seeActors = { label: { fr: 'Voir les acteurs', en: 'View the directory' }, address: '/acteurs' };
 const seeCalls = { label: { fr: 'Voir les appels', en: 'See the calls' }, address: '/appels' };
 const calls: Section = {
   id: 'calls',
   kind: 'calls',
-  title: { fr: 'Les appels à candidatures', en: 'The calls for candidatures' },
+  title: { fr: 'Les appels à candidatures', en: 'Calls for applications' },
 };
 const figures: Section = {
   id: 'figures',
@@ -41,14 +41,14 @@ const openings = {
   programme: {
     lead: {
       fr: 'Nos appels, les candidatures reçues, les labels décernés et les aides versées.',
-      en: 'Our calls, the candidatures received, the labels granted and the awards paid.',
+      en: 'Our calls, the applications received, the labels granted and the awards paid.',
     },
     links: [seeCalls],
   },
   council: {
     lead: {
       fr: 'Les séances, les votes et les délibérations de notre assemblée.',
-      en: 'The sittings, votes and deliberations of our assembly.',
+      en: 'Our council’s meetings, votes and resolutions.',
     },
     links: [{ label: { fr: 'Suivre le conseil', en: 'Follow the council' }, address: '/conseil' }],
   },
@@ -89,7 +89,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
       title: { fr: 'Le territoire', en: 'The territory' },
       lead: {
         fr: 'Son périmètre, ses acteurs et ses chiffres.',
-        en: 'Its perimeter, its actors and its figures.',
+        en: 'Its area, its organisations and its figures.',
       },
       links: [seeActors, { label: { fr: 'Voir la carte', en: 'See the map' }, address: '/acteurs/carte' }],
     },
@@ -100,7 +100,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
         title: { fr: 'Le périmètre', en: 'The perimeter' },
         links: [
           {
-            label: { fr: 'Pourquoi ces acteurs sont listés', en: 'Why these actors are listed' },
+            label: { fr: 'Pourquoi ces acteurs sont listés', en: 'Why these organisations are listed' },
             address: '/territoire/perimetre',
           },
         ],
@@ -115,7 +115,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
       title: { fr: 'Le programme et qui y fait quoi', en: 'The programme and who does what in it' },
       lead: {
         fr: 'Un appel fixe les critères. Les territoires déposent un dossier, qui est instruit avant la décision de label.',
-        en: 'A call sets the criteria. Territories file a dossier, which is examined before the label is decided.',
+        en: 'A call sets the criteria. Territories submit an application, which is reviewed before the label is decided.',
       },
       links: [seeCalls, { label: { fr: 'Voir les labels', en: 'See the labels' }, address: '/labels' }],
     },
@@ -158,7 +158,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
         { fr: 'Ce que ce site conserve', en: 'What this site keeps' },
         {
           fr: 'Les pages publiques se lisent sans compte et sans mesure d’audience. Des cookies sont déposés à la connexion, et ne servent qu’à elle.\n\nPour chaque compte, le site conserve un nom, une adresse électronique et des mandats. Il conserve aussi ce qui est envoyé par ses formulaires. Chaque acte est inscrit au [journal](/journal) avec son auteur et sa date.',
-          en: 'Public pages can be read without an account and without audience tracking. Cookies are set at sign-in, and serve nothing else.\n\nFor each account the site keeps a name, an e-mail address and mandates. It also keeps what is sent through its forms. Each act is entered in the [journal](/journal) with its author and date.',
+          en: 'Public pages can be read without an account and without audience tracking. Cookies are set at sign-in, and serve nothing else.\n\nFor each account the site keeps a name, an e-mail address and roles. It also keeps what is sent through its forms. Each act is entered in the [journal](/journal) with its author and date.',
         },
       ),
       text(

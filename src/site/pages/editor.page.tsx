@@ -138,7 +138,7 @@ function sourceRows(lang: Lang): Question {
   const questions: Question[] = [
     { kind: 'text', name: 'publisher', label: w.publisher },
     { kind: 'text', name: 'url', label: w.url, optional },
-    { kind: 'text', name: 'published', label: w.published, hint: w.dateHint, optional },
+    { kind: 'date', name: 'published', label: w.published, hint: w.dateHint, optional },
     { kind: 'choice', name: 'mark', label: w.mark, choices, optional },
   ];
   return {

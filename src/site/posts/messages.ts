@@ -1,15 +1,12 @@
 /** Words of posts. */
 export const siteWords = {
   posts: { fr: 'Actualités', en: 'News' },
-  postsLead: {
-    fr: 'Ce que l’équipe annonce, avec la source de ce qu’elle rapporte.',
-    en: 'What the team announces, with the source of what it reports.',
-  },
+  postsLead: { fr: 'Les annonces de l’équipe.', en: 'News from the team.' },
   feed: { fr: 'S’abonner (Atom)', en: 'Subscribe (Atom)' },
   noPost: { fr: 'Aucune actualité pour l’instant', en: 'No news yet' },
   noPostHint: {
-    fr: 'La première est souvent l’annonce de la candidature : ce qu’elle demande, à qui, et pour quand.',
-    en: 'The first is often the announcement of the candidature: what it asks, of whom, and by when.',
+    fr: 'Commencez par présenter votre projet ou votre candidature.',
+    en: 'Start by introducing your project or your application.',
   },
   write: { fr: 'Écrire une actualité', en: 'Write a post' },
   titleFr: { fr: 'Titre en français', en: 'Title in French' },
@@ -26,8 +23,8 @@ export const siteWords = {
   source: { fr: 'Source', en: 'Source' },
   publishedAt: { fr: 'Publié le', en: 'Published on' },
   corrected: { fr: 'corrigé le', en: 'corrected on' },
-  happened: { fr: 'Fait du', en: 'Event of' },
-  happenedOn: { fr: 'Date du fait rapporté', en: 'Date of the event reported' },
+  happened: { fr: 'Événement du', en: 'Happened on' },
+  happenedOn: { fr: 'Date de l’événement', en: 'Date of the event' },
   edit: { fr: 'Modifier l’actualité', en: 'Edit the post' },
   save: { fr: 'Enregistrer', en: 'Save' },
   unpublish: { fr: 'Dépublier', en: 'Unpublish' },
@@ -80,8 +77,8 @@ export const siteWords = {
   credit: { fr: 'Légende ou crédit', en: 'Caption or credit' },
   removeImage: { fr: 'Retirer l’image', en: 'Remove the image' },
   removeImageLead: {
-    fr: 'L’image quitte l’actualité et son adresse ne répond plus.',
-    en: 'The image leaves the post, and its address no longer answers.',
+    fr: 'L’image est retirée de l’actualité et n’est plus accessible.',
+    en: 'The image is removed from the post and can no longer be opened.',
   },
 } as const;
 

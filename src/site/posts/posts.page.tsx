@@ -264,7 +264,7 @@ function postPage(visit: Visit, post: Post | null): ActPage {
       { kind: 'text', name: 'titleEn', label: w.titleEn, optional: true },
       { kind: 'long', name: 'bodyEn', label: w.bodyEn, lines: 6, markdown: true, optional: true },
       {
-        kind: 'text',
+        kind: 'date',
         name: 'happenedOn',
         label: w.happenedOn,
         hint: editorWords.dateHint[visit.lang],

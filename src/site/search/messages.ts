@@ -2,10 +2,10 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { ResultKind } from './rules.ts';
 
 export const kindNames: Readonly<Record<ResultKind, Said>> = {
-  acteurs: { fr: 'Acteurs', en: 'Actors' },
+  acteurs: { fr: 'Acteurs', en: 'Organisations' },
   actualites: { fr: 'Actualités', en: 'News' },
   appels: { fr: 'Appels', en: 'Calls' },
-  deliberations: { fr: 'Délibérations', en: 'Deliberations' },
+  deliberations: { fr: 'Délibérations', en: 'Resolutions' },
   aides: { fr: 'Aides', en: 'Awards' },
 };
 
@@ -14,7 +14,7 @@ export const searchPageWords = {
   field: { fr: 'Mots à chercher', en: 'Words to search for' },
   hint: {
     fr: 'Parmi les acteurs, les actualités, les appels, les délibérations et les aides.',
-    en: 'Among actors, news, calls, deliberations and awards.',
+    en: 'Searches organisations, news, calls, resolutions and awards.',
   },
   submit: { fr: 'Chercher', en: 'Search' },
   cut: {
@@ -33,13 +33,13 @@ export const searchPageWords = {
   },
   near: {
     fr: 'Aucun acteur ne correspond exactement : voici des noms proches.',
-    en: 'No actor matches exactly: these names come close.',
+    en: 'No organisation matches exactly. These names are similar.',
   },
   more: {
     fr: (kind: string, total: string) => `${kind} : voir les ${total} résultats`,
     en: (kind: string, total: string) => `${kind}: see all ${total} results`,
   },
-  elsewhere: { fr: 'Acteurs des autres territoires', en: 'Actors of other territories' },
+  elsewhere: { fr: 'Acteurs des autres territoires', en: 'Organisations in other territories' },
   restricted: { fr: 'Non public', en: 'Not public' },
   rehearsal: { fr: 'Répétition', en: 'Rehearsal' },
 } as const;

@@ -22,20 +22,20 @@ export const settingsWords = {
   },
   territory: { fr: 'Un territoire', en: 'A territory' },
   territoryHint: {
-    fr: 'Un registre d’acteurs et des chiffres. Pour monter ici une candidature, cochez aussi le programme, qui publie l’appel.',
-    en: 'A register of actors and figures. To prepare a candidature here, also tick the programme, which publishes the call.',
+    fr: 'Un annuaire et des chiffres. Pour préparer ici une candidature, cochez aussi le programme, qui publie l’appel.',
+    en: 'A directory and figures. To prepare an application here, also tick the programme, which publishes the call.',
   },
   programme: { fr: 'Un programme', en: 'A programme' },
   programmeHint: {
     fr: 'Des appels, l’instruction des dossiers, des labels, des financements.',
-    en: 'Calls, the examination of dossiers, labels, funding.',
+    en: 'Calls, application reviews, labels and funding.',
   },
   council: { fr: 'Un conseil', en: 'A council' },
-  councilHint: { fr: 'Des séances, des votes, des délibérations.', en: 'Sittings, votes, deliberations.' },
+  councilHint: { fr: 'Des séances, des votes, des délibérations.', en: 'Meetings, votes and resolutions.' },
   names: { fr: 'Vos organisations', en: 'Your organisations' },
   namesHint: {
-    fr: 'Seules celles des cases cochées sont créées, avec un mandat pour vous. Sans nom, elles reprennent celui du site.',
-    en: 'Only those of the ticked boxes are created, each with a mandate for you. Left unnamed, they are named after the site.',
+    fr: 'Une organisation est créée pour chaque case cochée, avec un rôle pour vous. Sans nom, elle prend celui du site.',
+    en: 'One organisation is created for each ticked box, with a role for you. Left blank, it takes the site’s name.',
   },
   partners: { fr: 'Nommer les partenaires du programme', en: 'Name the programme’s partners' },
   territoryName: { fr: 'Nom du territoire', en: 'Name of the territory' },
@@ -45,15 +45,15 @@ export const settingsWords = {
   operatorName: { fr: 'Opérateur des financements', en: 'Operator of the funding' },
   fundManagerName: { fr: 'Gestionnaire de fonds', en: 'Fund manager' },
   where: { fr: 'Où êtes-vous ?', en: 'Where are you?' },
-  perimeter: { fr: 'Périmètre du territoire', en: 'Perimeter of the territory' },
+  perimeter: { fr: 'Périmètre du territoire', en: 'Area covered by the territory' },
   timeZone: { fr: 'Fuseau horaire', en: 'Time zone' },
   timeZoneHint: {
-    fr: 'Celui des heures de séance et des échéances, pour toute l’instance.',
-    en: 'That of sitting times and deadlines, for the whole instance.',
+    fr: 'Utilisé sur tout le site pour les heures de séance et les échéances.',
+    en: 'Used across the site for meeting times and deadlines.',
   },
   site: { fr: 'Votre site', en: 'Your site' },
   name: { fr: 'Nom du site', en: 'Name of the site' },
-  signature: { fr: 'Signature', en: 'Signature' },
+  signature: { fr: 'Signature', en: 'Tagline' },
   signatureHint: {
     fr: 'Une devise ou un mot-dièse, sous le nom.',
     en: 'A motto or a hashtag, under the name.',
@@ -86,8 +86,8 @@ export const settingsWords = {
 
 /** The checklist that follows the set-up. */
 export const checklistWords = {
-  perimeter: { fr: 'Indiquer le périmètre du territoire', en: 'Give the territory’s perimeter' },
-  actors: { fr: 'Importer vos premiers acteurs', en: 'Import your first actors' },
+  perimeter: { fr: 'Indiquer le périmètre du territoire', en: 'Set the area that the territory covers' },
+  actors: { fr: 'Importer vos premiers acteurs', en: 'Import your first organisations' },
   figure: { fr: 'Publier un premier chiffre', en: 'Publish a first figure' },
   home: { fr: 'Vous présenter sur la page d’accueil', en: 'Introduce yourselves on the home page' },
   post: { fr: 'Publier une première actualité', en: 'Publish a first post' },
