@@ -76,7 +76,7 @@ onEmpty('a post in French only is corrected, unpublished and published again', a
     'Source : titre': 'Note interne',
   });
   await anna.follow('Modifier l’actualité');
-  await anna.submit('Enregistrer', { 'Texte en français': 'Mardi', 'Date du fait': '2026-10' });
+  await anna.submit('Enregistrer', { 'Texte en français': 'Mardi', 'Date de l’événement': '2026-10' });
   assert.match(
     (await visitor.get('/en/actualites/forum')).text,
     /October 2026 Forum Mardi.*corrected.*Note interne/,

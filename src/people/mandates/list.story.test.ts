@@ -16,7 +16,7 @@ const mail = '/mandats/selection/courriel';
 onPeople('people come fifty a page, and the export holds every page', async (world) => {
   const administrator = await world.enter('mandate/administrator');
   const members = await administrator.get('/mandats?role=council_member&tri=-nom');
-  assert.match(members.text, /124 mandats.*1 à 50 sur 124/);
+  assert.match(members.text, /124 rôles.*1 à 50 sur 124/);
   assert.equal(rowNames(members)[0], 'Siège 124 (fictif)');
   const next = await administrator.get(members.root.querySelector('a[rel=next]')?.attributes['href'] ?? '');
   assert.equal(rowNames(next)[0], 'Siège 74 (fictif)');

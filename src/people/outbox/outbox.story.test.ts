@@ -91,6 +91,6 @@ onEmpty(
     const visitor = world.visitor();
     const page = await visitor.submit(await visitor.get(`/connexion/${token}`), 'Me connecter');
     assert.equal(page.path, '/mandats');
-    assert.match(page.text, /1 mandat\b/);
+    assert.match(page.text, /1 rôle\b/);
   },
 );

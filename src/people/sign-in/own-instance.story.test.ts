@@ -112,7 +112,7 @@ onEmpty('the first person of a territory and of a council manages both, and no o
   assert.doesNotMatch(user.root.querySelector('select')?.text ?? 'Léon', /Léon/);
   await user.submit('Enregistrer', { Organisation: 'Trégor', 'Nouveau nom': 'LEON' }, { status: 422 });
   await user.submit('Enregistrer', { 'Nouveau nom': 'Grand Trégor' });
-  user.sees('Grand Trégor 2 mandats', 'Conseil du Goëlo 2 mandats');
+  user.sees('4 rôles', 'candidature Grand Trégor', 'assemblée Conseil du Goëlo');
   assert.deepEqual(
     user.root.querySelectorAll('tbody a').map((link) => link.text),
     ['Maud', 'Maud'],
@@ -170,7 +170,7 @@ onEmpty('functions and public roles are added, corrected and removed in forms', 
     },
     { status: 422 },
   );
-  anna.sees('une seconde organisation', 'La fin vient avant', 'commence par https://');
+  anna.sees('une seconde organisation', 'La date de fin précède', 'commence par https://');
   await anna.submit('Enregistrer', { Fonction: 'pilote', Fin: '2026', 'Adresse web': '' });
   assert.deepEqual(
     (await listFunctions(world.ctx)).map((one) => [one.function, one.starts, one.ends]),
