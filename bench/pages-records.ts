@@ -82,7 +82,7 @@ async function heldSitting(as: Site): Promise<SeenPage[]> {
   await play.arrive(1, 124);
   await play.press('Ouvrir la séance');
   await clerk.submit(await clerk.get(`${base}/secretaires`), 'Nommer les secrétaires', {
-    'Sièges des': '12',
+    'Secrétaire de séance': '12',
   });
   await play.press('Ouvrir le point 2');
   await play.press('Mettre aux voix le point 2');
