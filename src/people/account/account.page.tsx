@@ -80,7 +80,10 @@ export const accountForm: ActScreens = actScreens({
     const linkHref = (token: string): string =>
       visit.site.publicUrl + visit.href(`/mon-compte/adresse/${token}`);
     const done = await changeAccount(visit.ctx, { ...given.value, linkHref });
-    if (!done.ok) return refuse(...done.refusals.map((code) => ({ field: 'email', code })));
+    if (!done.ok)
+      return refuse(
+        ...done.refusals.map((one) => (typeof one === 'string' ? { field: 'email', code: one } : one)),
+      );
     return ok(email === account.email ? '/mon-espace' : '/mon-compte');
   },
   next: (path: string) => path,

@@ -1,10 +1,11 @@
-import { claimOnce } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { signedIn } from '#kit/http/route-line.ts';
 import { hourBefore, linksPerHourMax, longLinkEnd, longLinkHours } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { addMessage } from '../writes.ts';
@@ -21,7 +22,7 @@ interface AccountChange {
   readonly linkHref: (token: string) => string;
 }
 
-type ChangeRefusal = 'TOO_MANY_REQUESTS' | 'ALREADY_DONE';
+type ChangeRefusal = 'TOO_MANY_REQUESTS' | Repeated;
 
 /**
  * Changes the name at once, and writes a confirmation link to a new address. Whether another account has that address is
@@ -30,11 +31,11 @@ type ChangeRefusal = 'TOO_MANY_REQUESTS' | 'ALREADY_DONE';
 export function changeAccount(ctx: Ctx, change: AccountChange): Promise<Result<string[], ChangeRefusal>> {
   const { personId, name, email } = change;
   const at = ctx.now();
-  return record<string[], ChangeRefusal>(
-    ctx,
-    (events) => events.map((event) => ({ event, subject: `people/person/${personId}` })),
-    async (tx) => {
-      await claimOnce(tx, change.once, at);
+  return runAction<string[], ChangeRefusal>(ctx, {
+    allowed: signedIn(),
+    once: change.once,
+    events: (events) => events.map((event) => ({ event, subject: `people/person/${personId}` })),
+    work: async (tx) => {
       const db = tx.withTables<PeopleTables>();
       const before = await lockPerson(tx, personId);
       await db.updateTable('people.person').set({ name }).where('id', '=', personId).execute();
@@ -51,8 +52,7 @@ export function changeAccount(ctx: Ctx, change: AccountChange): Promise<Result<s
       await addRequest(tx, change, at);
       return ok([...events, 'email_change.requested']);
     },
-    { once_pkey: 'ALREADY_DONE' },
-  );
+  });
 }
 
 interface Confirmation {

@@ -1,9 +1,10 @@
-import { claimOnce } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { directoryPermissions } from '../core/permissions.ts';
 import type { PeopleTables } from '../core/tables.ts';
@@ -23,16 +24,15 @@ export function saveEntry(
   if (!may(viewer, directoryPermissions, 'function.edit')) throw new Stop('FORBIDDEN');
   const kind = 'function' in entry ? 'function' : 'public_role';
   const data = { organisation: entry.organisationId, starts: entry.starts, ends: entry.ends };
-  return record<null, Refusal>(
-    ctx,
-    { event: `${kind}.recorded`, subject: `people/${kind}/${entry.id}`, data },
-    async (tx) => {
-      await claimOnce(tx, once, ctx.now());
+  return runAction<null, Refusal>(ctx, {
+    allowed: those(directoryPermissions, 'function.edit'),
+    once,
+    events: { event: `${kind}.recorded`, subject: `people/${kind}/${entry.id}`, data },
+    work: async (tx) => {
       await ('function' in entry ? storeFunction(tx, entry) : storePublicRole(tx, entry, ctx.now()));
       return ok(null);
     },
-    { once_pkey: { field: null, code: 'ALREADY_DONE' } },
-  );
+  });
 }
 
 /** Removes an entry made by mistake. */

@@ -1,5 +1,4 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { tidyValue } from '#kit/base/text.ts';
@@ -7,6 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import type { Gate } from '#kit/http/route.ts';
 import { addMessages } from '../writes.ts';
 import type { mailingRefusals } from './mailing.messages.ts';
 import type { Mailing, MailingObstacle } from './mailing.rules.ts';
@@ -18,6 +18,7 @@ export const textMax = 10_000;
 
 interface Request {
   readonly listPath: string;
+  readonly writers: Gate;
   /** Computed by the list for this request, under the sender's rights. */
   readonly mailing: Mailing;
   readonly obstacle: MailingObstacle | null;
@@ -27,7 +28,7 @@ interface Request {
 /** Puts one message for each address in the outbox, and answers how many. */
 export async function sendMailing(
   ctx: Ctx,
-  { listPath, mailing, obstacle, signature }: Request,
+  { listPath, writers, mailing, obstacle, signature }: Request,
   { form, once }: Sent,
 ): Promise<Result<number, Refusal>> {
   const reader = new FormReader(form);
@@ -40,12 +41,12 @@ export async function sendMailing(
   const at = ctx.now();
   // The journal is public: even the number of messages would tell how many applications there are.
   const event = { event: 'mailing.queued', subject: `people/mailing/${newId(at)}`, data: { list: listPath } };
-  return record<number, Refusal>(
-    ctx,
-    event,
-    async (tx) => {
-      // Someone who goes back and writes another message sends the same key.
-      await claimOnce(tx, `${once}/${sha256(JSON.stringify([subject, text, form.text('list')]))}`, at);
+  return runAction<number, Refusal>(ctx, {
+    allowed: writers,
+    // Someone who goes back and writes another message sends the same key.
+    once: `${once}/${sha256(JSON.stringify([subject, text, form.text('list')]))}`,
+    events: event,
+    work: async (tx) => {
       if (obstacle) return refuse({ field: null, code: obstacle });
       if (form.text('seen') !== mailing.version) return refuse({ field: null, code: 'RECIPIENTS_CHANGED' });
       const body = `${text}\n\n-- \n${signature}`;
@@ -55,6 +56,5 @@ export async function sendMailing(
       );
       return ok(mailing.addresses.length);
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
-  );
+  });
 }

@@ -48,7 +48,11 @@ export function mailingForm(list: MailedList): ActScreens {
     },
     act: async (visit, { audience, mailing, obstacle }, sent) => {
       const signature = await signatureOf(visit);
-      const done = await sendMailing(visit.ctx, { listPath: list.path, mailing, obstacle, signature }, sent);
+      const done = await sendMailing(
+        visit.ctx,
+        { listPath: list.path, writers: list.writers, mailing, obstacle, signature },
+        sent,
+      );
       if (!done.ok) return done;
       return ok(`${audience.back}${audience.back.includes('?') ? '&' : '?'}envoyes=${done.value}`);
     },

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { type JournalEvent, record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -7,6 +7,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { isLastAdministrator } from '../mandates/mandates.queries.ts';
 import { eraseMessages } from '../outbox/writes.ts';
@@ -38,7 +39,7 @@ export async function exportPerson(ctx: Ctx, viewer: Viewer, subject: Subject): 
   return data;
 }
 
-export type EraseRefusal = 'OWN_ACCOUNT' | 'IN_OFFICE' | 'LAST_ADMINISTRATOR' | 'ALREADY_DONE';
+export type EraseRefusal = 'OWN_ACCOUNT' | 'IN_OFFICE' | 'LAST_ADMINISTRATOR';
 
 /**
  * Erases a person (GDPR art. 17) and ends their mandates. What they did stays under their id, so no hashed row changes. Their name
@@ -48,14 +49,14 @@ export function erasePerson(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly id: string; readonly once: string },
-): Promise<Result<readonly JournalEvent[], EraseRefusal>> {
+): Promise<Result<readonly JournalEvent[], EraseRefusal | Repeated>> {
   if (!may(viewer, privacyPermissions, 'personal_data.manage')) throw new Stop('FORBIDDEN');
   const at = ctx.now();
-  return record<readonly JournalEvent[], EraseRefusal>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<readonly JournalEvent[], EraseRefusal>(ctx, {
+    allowed: those(privacyPermissions, 'personal_data.manage'),
+    once: given.once,
+    events: (events) => events,
+    work: async (tx) => {
       // In the order that ending a mandate takes: two administrators who erase each other do not both succeed.
       await sql`select from people.mandate where role = 'administrator' order by id for update`.execute(tx);
       await sql`select from people.person where id = ${given.id} for update`.execute(tx);
@@ -71,15 +72,14 @@ export function erasePerson(
       const erased = { event: 'person.erased', subject: journalSubject(subject, at), data: { nameKeptFor } };
       return ok([...(await endEveryMandate(tx, subject.personId, civilDay(at))), erased]);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 export async function whyNotErasable(
   ctx: Pick<Ctx, 'db' | 'now'>,
   viewer: Viewer,
   { personId }: Subject,
-): Promise<Exclude<EraseRefusal, 'ALREADY_DONE'>[]> {
+): Promise<EraseRefusal[]> {
   if (personId === null) return [];
   if (personId === viewer.personId) return ['OWN_ACCOUNT'];
   if (await isInOffice(ctx, personId)) return ['IN_OFFICE'];

@@ -213,8 +213,7 @@ export const eraseForm: ActScreens = actScreens({
   },
   act: async ({ ctx, viewer }, { subject }, { form, once }) => {
     if (form.text('confirm') === '') return refuse({ field: 'confirm', code: 'NOT_CONFIRMED' } as const);
-    const done = await erasePerson(ctx, viewer, { id: subject.id, once });
-    return done.ok ? done : refuse(...done.refusals.map((code) => ({ field: null, code })));
+    return erasePerson(ctx, viewer, { id: subject.id, once });
   },
   next: () => `${base}?efface`,
 });
@@ -243,8 +242,7 @@ export const retentionForm: ActScreens = actScreens({
       read.has(field) ? read.count(field, retentionDaysMin, retentionDaysMax) : null;
     const periods = read.result({ mailDays: days('mailDays'), withdrawnFileDays: days('fileDays') });
     if (!periods.ok) return periods;
-    const done = await setRetention(ctx, viewer, periods.value, once);
-    return done.ok ? done : refuse(...done.refusals.map((code) => ({ field: null, code })));
+    return setRetention(ctx, viewer, periods.value, once);
   },
 });
 

@@ -1,9 +1,10 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { mailboxWindowMs } from '../outbox/mailbox.rules.ts';
 import { eraseMessages } from '../outbox/writes.ts';
@@ -17,21 +18,24 @@ export function setRetention(
   viewer: Viewer,
   { mailDays, withdrawnFileDays }: RetentionPeriods,
   once: string,
-): Promise<Result<null, 'ALREADY_DONE'>> {
+): Promise<Result<null, Repeated>> {
   if (!may(viewer, privacyPermissions, 'personal_data.manage')) throw new Stop('FORBIDDEN');
-  return record<null, 'ALREADY_DONE'>(
-    ctx,
-    { event: 'retention.changed', subject: 'people/retention', data: { mailDays, withdrawnFileDays } },
-    async (tx) => {
-      await claimOnce(tx, once, ctx.now());
+  return runAction(ctx, {
+    allowed: those(privacyPermissions, 'personal_data.manage'),
+    once,
+    events: {
+      event: 'retention.changed',
+      subject: 'people/retention',
+      data: { mailDays, withdrawnFileDays },
+    },
+    work: async (tx) => {
       await sql`
         insert into people.retention (mail_days, withdrawn_file_days) values (${mailDays}, ${withdrawnFileDays})
         on conflict (only_row) do update
         set mail_days = excluded.mail_days, withdrawn_file_days = excluded.withdrawn_file_days`.execute(tx);
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 /** Erases the messages past their period, and the addresses that limits and confirmations no longer need. Answers how many messages. */

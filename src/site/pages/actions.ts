@@ -1,11 +1,11 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
+import { those } from '#kit/http/route-line.ts';
 import { requireEditor, type SaveRefusal } from '../core/editor.actions.ts';
 import { type PageContent, type PageName, pages } from '../core/page.rules.ts';
-import { pageVerbs } from '../core/permissions.ts';
+import { pageVerbs, sitePermissions } from '../core/permissions.ts';
 import type { SiteTables } from '../core/tables.ts';
 
 /** Publishes the version of a page that follows `page.number`. `once` is the idempotency key. Answers the page's path. */
@@ -18,11 +18,15 @@ export async function savePage(
 ): Promise<Result<string, SaveRefusal>> {
   await requireEditor(ctx, viewer, pageVerbs[page.name]);
   const [at, number, owner] = [ctx.now(), page.number + 1, ctx.territory?.id ?? null];
-  return record<string, SaveRefusal>(
-    ctx,
-    { event: 'page.saved', subject: `site/page/${owner ?? 'instance'}`, data: { page: page.name, number } },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<string, SaveRefusal>(ctx, {
+    allowed: those(sitePermissions, pageVerbs[page.name]),
+    once,
+    events: {
+      event: 'page.saved',
+      subject: `site/page/${owner ?? 'instance'}`,
+      data: { page: page.name, number },
+    },
+    work: async (tx) => {
       await tx
         .withTables<SiteTables>()
         .insertInto('site.page_version')
@@ -30,9 +34,8 @@ export async function savePage(
         .execute();
       return ok(pages[page.name].path);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       page_version_once: { field: null, code: 'CHANGED_MEANWHILE' },
     },
-  );
+  });
 }

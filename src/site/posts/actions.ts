@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -9,8 +9,10 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { requireEditor, type SaveRefusal } from '../core/editor.actions.ts';
+import { sitePermissions } from '../core/permissions.ts';
 import { ownedBySite } from '../core/site.queries.ts';
 import type { PostSource, SiteTables } from '../core/tables.ts';
 import type { Post } from './queries.ts';
@@ -41,11 +43,11 @@ export async function publishPost(
 ): Promise<Result<string, PostRefusal>> {
   await requireEditor(ctx, viewer, 'post.write');
   const at = ctx.now();
-  return record<string, PostRefusal>(
-    ctx,
-    { event: draft.keepAsDraft ? 'post.drafted' : 'post.published', subject: `site/post/${id}` },
-    async (tx) => {
-      await claimOnce(tx, draft.once, at);
+  return runAction<string, PostRefusal>(ctx, {
+    allowed: those(sitePermissions, 'post.write'),
+    once: draft.once,
+    events: { event: draft.keepAsDraft ? 'post.drafted' : 'post.published', subject: `site/post/${id}` },
+    work: async (tx) => {
       await tx
         .withTables<SiteTables>()
         .insertInto('site.post')
@@ -65,11 +67,10 @@ export async function publishPost(
       }
       return ok(slug);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       post_slug_once: { field: 'titleFr', code: 'SLUG_TAKEN' },
     },
-  );
+  });
 }
 
 export async function storeVersion(
@@ -114,16 +115,16 @@ export async function correctPost(
   draft: PostDraft,
 ): Changed {
   const slug = await ownSlug(ctx, viewer, id);
-  return record<string, SaveRefusal>(
-    ctx,
-    { event: 'post.corrected', subject: `site/post/${id}`, data: { number: number + 1 } },
-    async (tx) => {
-      await claimOnce(tx, draft.once, ctx.now());
+  return runAction<string, SaveRefusal>(ctx, {
+    allowed: those(sitePermissions, 'post.write'),
+    once: draft.once,
+    events: { event: 'post.corrected', subject: `site/post/${id}`, data: { number: number + 1 } },
+    work: async (tx) => {
       await storeVersion(tx, id, number + 1, draft, ctx.now());
       return ok(slug);
     },
-    { [onceConstraint]: alreadyDone, post_version_once: { field: null, code: 'CHANGED_MEANWHILE' } },
-  );
+    constraints: { post_version_once: { field: null, code: 'CHANGED_MEANWHILE' } },
+  });
 }
 
 export async function unpublishPost(ctx: Ctx, viewer: Viewer, id: string, reason: string): Changed {

@@ -1,4 +1,4 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
@@ -7,6 +7,8 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { type ImageRefusal, resizeImage } from '#kit/files/images.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { those } from '#kit/http/route-line.ts';
+import { sitePermissions } from '../core/permissions.ts';
 import type { SiteTables } from '../core/tables.ts';
 import { ownSlug } from './actions.ts';
 
@@ -34,11 +36,11 @@ export async function addPostImage(
   const [hash, at] = [sha256(resized.value.bytes), ctx.now()];
   const id = newId(at);
   await ctx.files.put(hash, resized.value.bytes, 'image/webp');
-  return record<null, Refusal>(
-    ctx,
-    { event: 'post.image_added', subject: `site/post/${postId}`, data: { image: id } },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<null, Refusal>(ctx, {
+    allowed: those(sitePermissions, 'post.write'),
+    once,
+    events: { event: 'post.image_added', subject: `site/post/${postId}`, data: { image: id } },
+    work: async (tx) => {
       await tx
         .withTables<SiteTables>()
         .insertInto('site.post_image')
@@ -56,8 +58,8 @@ export async function addPostImage(
         .execute();
       return ok(null);
     },
-    { [onceConstraint]: alreadyDone, post_image_once: { field: 'files', code: 'IMAGE_ALREADY_THERE' } },
-  );
+    constraints: { post_image_once: { field: 'files', code: 'IMAGE_ALREADY_THERE' } },
+  });
 }
 
 export async function removePostImage(

@@ -1,5 +1,5 @@
 import { readFile } from 'node:fs/promises';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { type JournalEvent, record } from '#journal/record.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
@@ -10,11 +10,13 @@ import { readOnly, type Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { those } from '#kit/http/route-line.ts';
 import { findMandate, findOrganisation } from '#people/public.ts';
 import { enterOrganisation, entrustMandate, renameOrganisation } from '#people/writes.ts';
 import { requireEditor } from '../core/editor.actions.ts';
 import type { SiteReader } from '../core/form-reader.rules.ts';
 import { type Identity, type Logo, logoFault } from '../core/identity.rules.ts';
+import { sitePermissions } from '../core/permissions.ts';
 import { dayIn, type NewOrganisation, type SiteSettings, settingsTopic } from '../core/settings.rules.ts';
 import { identityOf, siteState } from '../core/site.queries.ts';
 import type { SiteTables } from '../core/tables.ts';
@@ -40,18 +42,17 @@ export async function saveSettings(
   if (dayIn(change.timeZone, at) < mandate.startsOn)
     return refuse({ field: 'timeZone', code: 'ZONE_TOO_EARLY' });
   const holder = { personId: present(viewer.personId, 'an editor is a person'), grantedBy: mandate.id };
-  const done = await record<JournalEvent[], Refusal>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  const done = await runAction<JournalEvent[], Refusal>(ctx, {
+    allowed: those(sitePermissions, 'settings.edit'),
+    once,
+    events: (events) => events,
+    work: async (tx) => {
       return ok(await storeSettings(tx, change, holder, at));
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       organisation_slug_key: { field: null, code: 'CHANGED_MEANWHILE' },
     },
-  );
+  });
   if (done.ok) setTimeZone(change.timeZone);
   return done;
 }
