@@ -94,7 +94,7 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   await actor.reads('Cette adresse n’est pas du domaine du site affiché');
   await actor.writes('Votre adresse électronique', 'contact@minalogic.com');
   await actor.presses('Recevoir un lien personnel');
-  await actor.heading('Regardez votre boîte');
+  await actor.heading('Consultez votre messagerie');
   await actor.follows('ses messages se lisent sur le site');
   await actor.reads('Corriger la fiche « Minalogic »');
   await actor.follows(/\/acteurs\/minalogic\/correction\//);
@@ -103,13 +103,13 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   await actor.page.getByRole('textbox', { name: 'Commune' }).fill('Meylan');
   await actor.page.getByLabel(/^Motif/).fill('Nous avons déménagé.');
   await actor.presses('Envoyer ces corrections');
-  await actor.heading('Votre demande est bien partie');
+  await actor.heading('Votre demande a été envoyée');
 
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs');
   await keys.enters('link', 'Corrections 1 en attente');
-  await lead.heading('Ce que les acteurs demandent');
+  await lead.heading('Demandes de correction');
   await look(lead.page);
   await keys.enters('link', 'Minalogic');
   await lead.heading('Demande sur la fiche : Minalogic');
@@ -117,7 +117,7 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   await look(lead.page);
   await keys.tabTo(lead.page.getByRole('radio').first());
   await lead.page.keyboard.press('Space');
-  await keys.enters('button', 'Répondre, et effacer l’adresse');
+  await keys.enters('button', 'Envoyer la réponse');
   await lead.reads('adresse effacée');
   await look(lead.page);
   await actor.opens('/acteurs/minalogic');
@@ -138,7 +138,7 @@ test('an actor denies a fact by a box, the team accepts, and what the others say
   await actor.page.getByLabel('Couche : retirer').check();
   await actor.page.getByLabel('Autres noms', { exact: true }).fill('Linksium Alpes');
   await actor.presses('Envoyer ces corrections');
-  await actor.heading('Votre demande est bien partie');
+  await actor.heading('Votre demande a été envoyée');
 
   const lead = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const keys = keyboardOf(lead.page);
@@ -148,7 +148,7 @@ test('an actor denies a fact by a box, the team accepts, and what the others say
   await look(lead.page);
   for (const one of await lead.page.getByRole('radio', { name: 'Accepter' }).all()) await one.check();
   await lead.page.getByLabel(/^Afficher les valeurs acceptées/).check();
-  await keys.enters('button', 'Répondre, et effacer l’adresse');
+  await keys.enters('button', 'Envoyer la réponse');
   await lead.reads('adresse effacée');
   await look(lead.page);
   await actor.opens('/acteurs/linksium');
@@ -166,12 +166,12 @@ test('the old address of a merged profile leads on, and a form that was open wri
   await late.opens('/acteurs/minatec/confirmation');
   await lead.opens('/acteurs/doublons/linksium/minatec');
   await lead.sends('Fusionner en gardant « Linksium »');
-  await late.writes('Ce que vous avez regardé', 'Le site');
-  await late.presses('Tout est toujours exact');
+  await late.writes('Source consultée', 'Le site');
+  await late.presses('Confirmer la fiche');
   await late.heading('Cette fiche a été fusionnée avec une autre');
   assert.deepEqual(await axeViolations(late.page), []);
   await late.follows('Ouvrir : Linksium');
-  await late.heading('Toujours exact ? Linksium');
+  await late.heading('Vérifier la fiche : Linksium');
   await late.reads('redirigé vers la fiche fusionnée');
   await look(late.page);
   const visitor = await street.passerBy({ reducedMotion: 'reduce' });
@@ -194,10 +194,10 @@ test('the reference says otherwise: read, accept by the keyboard, take back', as
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs');
   await keys.enters('link', /^Mises à jour Sirene/);
-  await lead.heading('Ce que le répertoire dit autrement');
+  await lead.heading('Mises à jour Sirene');
   await lead.reads('Cessées (1)', 'Déménagées (1)', '2 unités jamais relevées');
   await look(lead.page);
-  await keys.enters('button', 'Relever ce qu’il dit aujourd’hui');
+  await keys.enters('button', 'Enregistrer les données actuelles');
   await lead.reads('2 unités relevées.');
   await keys.ticks('checkbox', 'Cocher GRAIN');
   await keys.enters('button', 'Accepter les lignes cochées');
@@ -207,8 +207,8 @@ test('the reference says otherwise: read, accept by the keyboard, take back', as
   await lead.reads('30 juin 2026', /62\.01Z/);
   await look(lead.page);
   await lead.opens('/acteurs/propositions');
-  await keys.enters('button', /^Reprendre cette réponse/);
-  await lead.reads('Réponse reprise.');
+  await keys.enters('button', /^Annuler cette réponse/);
+  await lead.reads('Réponse annulée.');
   await lead.opens('/acteurs/grain-incubateur/confirmation');
   await look(lead.page);
   await lead.opens('/acteurs/a-revoir');

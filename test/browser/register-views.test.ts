@@ -171,10 +171,10 @@ test('without scripts: the drawings, their links, the graph’s form', async () 
       new RegExp(`^${count} organisations`),
     );
     await page.goto(`${app.url}/acteurs/graphe`);
-    await page.getByLabel('À quel moment').selectOption('2014');
+    await page.getByLabel('Période').selectOption('2014');
     await page.getByLabel('Autour de').selectOption('minalogic');
     await page.getByLabel('Membre de').check();
-    await page.getByRole('button', { name: 'Dessiner' }).click();
+    await page.getByRole('button', { name: 'Afficher' }).click();
     assert.equal(await page.locator('h1').textContent(), 'Autour de Minalogic');
     assert.match(page.url(), /annee=2014/);
     await page.getByRole('link', { name: 'Paysage' }).click();
@@ -236,12 +236,12 @@ test('the team keeps a view from the page it looks at, on a phone too', async ()
   await context.request.post(`${app.url}/entrer-comme`, { form: { mandate }, headers: { origin: app.url } });
   const page = await context.newPage();
   await page.goto(`${app.url}/acteurs/chronologie?kind=startup`);
-  await page.getByRole('link', { name: 'Garder cette vue sous un nom' }).click();
+  await page.getByRole('link', { name: 'Enregistrer cette vue' }).click();
   await page.getByLabel('Nom en français').waitFor();
   await lookedAt(page, '/vues/nouvelle');
   await page.getByLabel('Nom en français').fill('Naissance des start-up');
   await page.getByLabel('Nom en anglais').fill('Births of startups');
-  await page.getByRole('button', { name: 'Garder cette vue' }).click();
+  await page.getByRole('button', { name: 'Enregistrer cette vue' }).click();
   await page.waitForURL(/\/vues\/naissance-des-start-up$/);
   await page.getByLabel('Nom en français').waitFor({ state: 'detached' });
   await lookedAt(page, '/vues/:slug');

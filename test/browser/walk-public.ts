@@ -74,7 +74,7 @@ export async function citizenFindsActors(street: Street): Promise<void> {
   assert.match(json.text, /McPhy Energy/);
   await citizen.follows('McPhy Energy');
   await citizen.page.getByText('Sources et provenance').click();
-  await citizen.heading('Ce qui est connu');
+  await citizen.heading('Informations');
   const known = citizen.page.getByRole('definition').filter({ has: citizen.page.getByRole('link') });
   await citizen.reads('Source de cette fiche');
   assert.match((await known.last().getByRole('link').first().getAttribute('href')) ?? '', /^https?:/);

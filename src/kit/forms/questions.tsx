@@ -25,8 +25,8 @@ export type Question = {
   readonly markdown?: boolean;
   /** Makes `files` take one file, with one of these extensions. */
   readonly accept?: string;
-  /** Keeps a `group` closed while it is empty and has no fault. */
-  readonly folded?: boolean;
+  /** Keeps a `group` closed while it is empty and has no fault. With `always`, only a fault opens it. */
+  readonly folded?: boolean | 'always';
 } & (
   | { readonly kind: 'text' | 'email' | 'url' | 'long' | 'amount' | 'number' }
   /** Asked in both languages, as `<name>Fr` and `<name>En`. */
@@ -204,7 +204,7 @@ function isDayOrBlank(text = ''): boolean {
 
 function isAnswered(question: Question, { values, faults }: FormState, lang: Lang): boolean {
   return fieldsOf([question], lang).some(
-    ({ name }) => values[name] || faults.some((one) => one.field === name),
+    ({ name }) => (question.folded !== 'always' && values[name]) || faults.some((one) => one.field === name),
   );
 }
 

@@ -18,7 +18,7 @@ export const linkFieldNames: Readonly<Record<LinkField | SourceField, Said>> = {
   link_until: { fr: 'Lien : jusqu’à', en: 'Link: until' },
   source_url: { fr: 'Source de la ligne : adresse', en: 'Source of the row: address' },
   source_title: { fr: 'Source de la ligne : titre', en: 'Source of the row: title' },
-  source_publisher: { fr: 'Source de la ligne : qui la publie', en: 'Source of the row: publisher' },
+  source_publisher: { fr: 'Source de la ligne : éditeur', en: 'Source of the row: publisher' },
   source_published: { fr: 'Source de la ligne : date', en: 'Source of the row: date' },
   source_licence: { fr: 'Source de la ligne : licence', en: 'Source of the row: licence' },
   source_mark: {
@@ -30,8 +30,8 @@ export const linkFieldNames: Readonly<Record<LinkField | SourceField, Said>> = {
 /** What each field of a list is called where columns are chosen. */
 export const importFieldNames: Readonly<Record<ImportField, Said>> = {
   name: { fr: 'Nom', en: 'Name' },
-  other_names: { fr: 'Autres noms, sigle, enseigne', en: 'Other names, acronym, sign' },
-  kind: { fr: 'Type d’acteur', en: 'Kind of actor' },
+  other_names: { fr: 'Autres noms, sigle, enseigne', en: 'Other names, acronym, trading name' },
+  kind: { fr: 'Type d’acteur', en: 'Type of organisation' },
   siren: { fr: 'SIREN', en: 'SIREN' },
   siret: { fr: 'SIRET', en: 'SIRET' },
   commune: { fr: 'Commune', en: 'Town' },
@@ -44,13 +44,13 @@ export const importFieldNames: Readonly<Record<ImportField, Said>> = {
   position: { fr: 'Position (latitude, longitude)', en: 'Position (latitude, longitude)' },
   website: { fr: 'Site', en: 'Website' },
   layer: { fr: 'Couche', en: 'Layer' },
-  domains: { fr: 'Domaines', en: 'Fields' },
+  domains: { fr: 'Domaines', en: 'Sectors' },
   active_from: { fr: 'Début d’activité', en: 'Active from' },
   active_until: { fr: 'Fin d’activité', en: 'Active until' },
   summary_fr: { fr: 'Résumé en français', en: 'Summary in French' },
   summary_en: { fr: 'Résumé en anglais', en: 'Summary in English' },
-  slug: { fr: 'Identifiant de la fiche', en: 'Name of the profile' },
-  inclusion: { fr: 'Pourquoi ici (motif d’inclusion)', en: 'Why here (reason for inclusion)' },
+  slug: { fr: 'Identifiant de la fiche', en: 'Profile ID' },
+  inclusion: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' },
   ...linkFieldNames,
 };
 
@@ -58,5 +58,4 @@ export const importFieldNames: Readonly<Record<ImportField, Said>> = {
 export const actorFieldNames: Readonly<Record<ActorField, Said>> = {
   ...importFieldNames,
   other_names: { fr: 'Autres noms', en: 'Other names' },
-  inclusion: { fr: 'Pourquoi ici', en: 'Why here' },
 };

@@ -52,7 +52,7 @@ onPeople('without any file or service, communes are placed and named for a citiz
     ]);
     assert.deepEqual([textsOf('[data-scale]').length, textsOf('[data-locator]').length], [3, 2]);
   }
-  assert.match(page.text, /Altier \(position approchée\).*Rapa \(sans place sur la carte\)/);
+  assert.match(page.text, /Altier \(position approchée\).*Rapa \(non placée sur la carte\)/);
   assert.match(page.text, /GeoNames \(CC BY 4\.0\).*MapSVG \(CC BY 4\.0\)/);
   assert.doesNotMatch(page.text, /totem register|Dessiner les limites/);
   assert.match((await lead.get('/acteurs/carte')).text, /Dessiner les limites/);

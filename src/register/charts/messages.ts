@@ -1,77 +1,81 @@
 /** What the ways of looking at the actors say, whatever the picture. */
 export const lookingWords = {
-  tabs: { fr: 'Façons de voir ces acteurs', en: 'Ways of looking at these actors' },
+  tabs: { fr: 'Affichages de l’annuaire', en: 'Directory views' },
   list: { fr: 'Liste', en: 'List' },
   map: { fr: 'Carte', en: 'Map' },
   landscape: { fr: 'Paysage', en: 'Landscape' },
   graph: { fr: 'Graphe', en: 'Graph' },
   timeline: { fr: 'Chronologie', en: 'Timeline' },
   dashboard: { fr: 'Tableau de bord', en: 'Dashboard' },
-  mapTitle: { fr: 'La carte des acteurs', en: 'The map of the actors' },
-  landscapeTitle: { fr: 'Le paysage des acteurs', en: 'The landscape of the actors' },
-  graphTitle: { fr: 'Qui est lié à qui', en: 'Who is linked to whom' },
-  timelineTitle: { fr: 'Les acteurs au fil des ans', en: 'The actors over the years' },
-  dashboardTitle: { fr: 'Le tableau de bord', en: 'The dashboard' },
+  mapTitle: { fr: 'La carte des acteurs', en: 'Map of organisations' },
+  landscapeTitle: { fr: 'Le paysage des acteurs', en: 'Ecosystem landscape' },
+  graphTitle: { fr: 'Les liens entre acteurs', en: 'Links between organisations' },
+  timelineTitle: { fr: 'Les acteurs au fil des ans', en: 'Organisations over the years' },
+  dashboardTitle: { fr: 'Le tableau de bord', en: 'Dashboard' },
   dashboardLead: {
-    fr: 'Combien, où et quand, d’après ce qui est connu : chaque nombre dit sa définition, pour combien d’organisations il est connu, et ouvre la liste derrière lui.',
-    en: 'How many, where and when, from what is known: each number tells its definition, for how many organisations it is known, and opens the list behind it.',
+    fr: 'Les chiffres de l’annuaire, par lieu et par année. Chaque chiffre indique sa définition et le nombre d’organisations couvertes, et donne accès au détail.',
+    en: 'The directory’s figures by place and year. Each figure gives its definition and the number of organisations it covers, and links to the details.',
   },
   mapLead: {
-    fr: 'Où sont les organisations listées : un disque par commune, son nombre écrit dedans.',
-    en: 'Where the listed organisations are: one disc for each town, its number written inside.',
+    fr: 'Le nombre d’organisations de l’annuaire dans chaque commune.',
+    en: 'The number of listed organisations in each town.',
   },
   landscapeLead: {
-    fr: (heading: string) => `${heading} : qui est listé à chaque croisement.`,
-    en: (heading: string) => `${heading}: who is listed at each crossing.`,
+    fr: (heading: string) => `${heading} : les organisations par domaine et par couche.`,
+    en: (heading: string) => `${heading}: organisations by sector and layer.`,
   },
   graphLead: {
-    fr: 'Les liens typés et datés que les sources disent. Deux points proches ont des liens en commun ; la distance ne mesure rien d’autre.',
-    en: 'The typed and dated links that sources tell. Two points that are near share links; distance measures nothing else.',
+    fr: 'Les liens connus entre organisations. Deux points proches ont des liens en commun ; la distance n’a pas d’autre signification.',
+    en: 'Known links between organisations. Points that are close together share links; distance has no other meaning.',
   },
   timelineLead: {
-    fr: 'Les années où des organisations ont commencé ou fini, et celles où leurs liens ont commencé ou fini.',
-    en: 'The years in which organisations began or ended, and those in which their links began or ended.',
+    fr: 'Les débuts et fins d’activité des organisations, et les débuts et fins de leurs liens, par année.',
+    en: 'When organisations opened or closed, and when their links started or ended, by year.',
   },
   openFilters: { fr: 'Chercher et filtrer', en: 'Search and filter' },
   shown: {
     fr: (count: number, text: string) =>
-      count < 2 ? `${text} organisation répond aux filtres` : `${text} organisations répondent aux filtres`,
+      count < 2
+        ? `${text} organisation correspond aux filtres`
+        : `${text} organisations correspondent aux filtres`,
     en: (count: number, text: string) =>
-      count === 1 ? `${text} organisation answers the filters` : `${text} organisations answer the filters`,
+      count === 1 ? `${text} organisation matches the filters` : `${text} organisations match the filters`,
   },
   all: {
-    fr: (_count: number, text: string) => `${text} organisations, sans filtre`,
-    en: (_count: number, text: string) => `${text} organisations, no filter`,
+    fr: (count: number, text: string) =>
+      `${text} ${count < 2 ? 'organisation' : 'organisations'}, sans filtre`,
+    en: (count: number, text: string) =>
+      `${text} ${count === 1 ? 'organisation' : 'organisations'}, no filter`,
   },
-  keep: { fr: 'Garder cette image', en: 'Keep this picture' },
-  svg: { fr: 'Image vectorielle (SVG)', en: 'Vector picture (SVG)' },
-  png: { fr: 'Image (PNG)', en: 'Picture (PNG)' },
-  csv: { fr: 'Le tableau (CSV)', en: 'The table (CSV)' },
-  geojson: { fr: 'Contours et nombres (GeoJSON)', en: 'Contours and numbers (GeoJSON)' },
-  embed: { fr: 'Intégrer à une autre page', en: 'Put in another page' },
+  keep: { fr: 'Télécharger ou partager', en: 'Download or share' },
+  svg: { fr: 'Image vectorielle (SVG)', en: 'Vector image (SVG)' },
+  png: { fr: 'Image (PNG)', en: 'Image (PNG)' },
+  csv: { fr: 'Le tableau (CSV)', en: 'Table (CSV)' },
+  geojson: { fr: 'Contours et nombres (GeoJSON)', en: 'Boundaries and counts (GeoJSON)' },
+  embed: { fr: 'Intégrer à une autre page', en: 'Embed in another page' },
   embedHint: {
-    fr: 'Copiez ce code. Le cadre garde les filtres de cette page, dit la licence et la date des données, et suit le registre.',
-    en: 'Copy this code. The frame keeps the filters of this page, says the licence and the date of the data, and follows the register.',
+    fr: 'Copiez ce code. Le contenu intégré garde les filtres de cette page, indique la licence et la date des données, et reste à jour.',
+    en: 'Copy this code. The embedded view keeps this page’s filters, shows the licence and the date of the data, and stays up to date.',
   },
   embedCode: { fr: 'Code à copier', en: 'Code to copy' },
-  save: { fr: 'Garder cette vue sous un nom', en: 'Keep this view under a name' },
-  savedViews: { fr: 'Vues gardées', en: 'Saved views' },
+  save: { fr: 'Enregistrer cette vue', en: 'Save this view' },
+  savedViews: { fr: 'Vues enregistrées', en: 'Saved views' },
   filtersSaid: { fr: (text: string) => `Filtres : ${text}`, en: (text: string) => `Filters: ${text}` },
   noFilter: { fr: 'aucun', en: 'none' },
   licence: {
     fr: (date: string) => `Données du registre au ${date}, Licence Ouverte 2.0.`,
-    en: (date: string) => `Data of the register on ${date}, Open Licence 2.0.`,
+    en: (date: string) => `Register data as of ${date}, Open Licence 2.0.`,
   },
   undatedLicence: {
     fr: 'Données du registre, Licence Ouverte 2.0.',
-    en: 'Data of the register, Open Licence 2.0.',
+    en: 'Register data, Open Licence 2.0.',
   },
   sources: { fr: 'Sources et attributions', en: 'Sources and attributions' },
-  table: { fr: 'La même chose en tableau', en: 'The same as a table' },
+  table: { fr: 'Les données en tableau', en: 'The data as a table' },
   whole: { fr: 'Voir la page entière', en: 'See the whole page' },
-  pngFailed: { fr: 'L’image n’a pas pu être faite ici.', en: 'The picture could not be made here.' },
-  scroll: { fr: 'Image à faire défiler', en: 'Picture to scroll' },
-  nothing: { fr: 'Rien à dessiner', en: 'Nothing to draw' },
+  pngFailed: { fr: 'L’image n’a pas pu être créée.', en: 'The image could not be created.' },
+  scroll: { fr: 'Image à faire défiler', en: 'Scrollable chart' },
+  nothing: { fr: 'Aucune donnée à afficher', en: 'No data to show' },
 } as const;
 
 /** What the map says. */
@@ -86,7 +90,7 @@ export const mapWords = {
   noEpci: { fr: 'hors intercommunalité', en: 'in no group' },
   count: { fr: 'Organisations', en: 'Organisations' },
   unplaced: { fr: 'Commune non connue', en: 'Town not known' },
-  notDrawn: { fr: 'sans place sur la carte', en: 'not placed on the map' },
+  notDrawn: { fr: 'non placée sur la carte', en: 'not placed on the map' },
   total: { fr: 'Total', en: 'Total' },
   mark: {
     fr: (name: string, count: string) => `${name} : ${count}`,
@@ -111,20 +115,20 @@ export const mapWords = {
   keyBorder: { fr: 'limite d’intercommunalité', en: 'border of a group of towns' },
   // Filled in by the page's own behaviour, which counts as one comes nearer.
   cluster: {
-    fr: '{towns} communes, {count} organisations\u00a0: rapprocher',
-    en: '{towns} towns, {count} organisations: come nearer',
+    fr: '{towns} communes, {count} organisations\u00a0: zoomer',
+    en: '{towns} towns, {count} organisations: zoom in',
   },
-  liveMap: { fr: 'Carte à déplacer et à rapprocher', en: 'Map to move and to zoom' },
-  zoomIn: { fr: 'Rapprocher', en: 'Zoom in' },
-  zoomOut: { fr: 'Éloigner', en: 'Zoom out' },
+  liveMap: { fr: 'Carte interactive', en: 'Interactive map' },
+  zoomIn: { fr: 'Zoom avant', en: 'Zoom in' },
+  zoomOut: { fr: 'Zoom arrière', en: 'Zoom out' },
   gesture: {
-    fr: '{key} et la molette rapprochent la carte',
-    en: '{key} and the wheel zoom the map',
+    fr: 'Utilisez {key} et la molette pour zoomer',
+    en: 'Use {key} and the mouse wheel to zoom',
   },
-  fingers: { fr: 'Deux doigts déplacent la carte', en: 'Two fingers move the map' },
+  fingers: { fr: 'Utilisez deux doigts pour déplacer la carte', en: 'Use two fingers to move the map' },
   liveHint: {
-    fr: 'Au clavier : flèches pour se déplacer, + et − pour rapprocher et éloigner, Tabulation pour aller d’une commune à l’autre. Le tableau dit la même chose.',
-    en: 'By keyboard: arrows to move, + and − to zoom, Tab to go from one town to the next. The table says the same.',
+    fr: 'Au clavier : flèches pour se déplacer, + et − pour zoomer, Tabulation pour passer d’une commune à l’autre. Le tableau contient les mêmes données.',
+    en: 'Keyboard: arrows to move, + and − to zoom, Tab to go from one town to the next. The table has the same data.',
   },
   approximate: { fr: 'position approchée', en: 'approximate position' },
   approximateCount: {
@@ -157,7 +161,7 @@ export const mapWords = {
       `${name} and ${others} other ${others === 1 ? 'town' : 'towns'}: ${count}`,
   },
   mainland: { fr: 'France métropolitaine', en: 'Metropolitan France' },
-  views: { fr: 'Cadrer la carte sur', en: 'Frame the map on' },
+  views: { fr: 'Cadrer la carte sur', en: 'Centre the map on' },
   tilesFailed: {
     fr: 'Le fond de carte ne répond pas. La carte reste lisible sans lui.',
     en: 'The base map is not responding. The map can be read without it.',
@@ -175,21 +179,21 @@ export const mapWords = {
     fr: (credit: string) => `Fond de carte : ${credit}.`,
     en: (credit: string) => `Base map: ${credit}.`,
   },
-  contours: { fr: (text: string) => `Contours : ${text}`, en: (text: string) => `Contours: ${text}` },
+  contours: { fr: (text: string) => `Contours : ${text}`, en: (text: string) => `Boundaries: ${text}` },
 } as const;
 
 /** What the landscape says. */
 export const landscapeWords = {
   caption: {
     fr: 'Organisations listées, par domaine et par couche',
-    en: 'Listed organisations, by field and layer',
+    en: 'Listed organisations, by sector and layer',
   },
   several: {
-    fr: 'Une organisation de plusieurs domaines est à plusieurs croisements : les totaux la comptent une fois.',
-    en: 'An organisation of several fields stands at several crossings: totals count it once.',
+    fr: 'Une organisation qui a plusieurs domaines apparaît dans plusieurs cases. Les totaux la comptent une fois.',
+    en: 'An organisation with several sectors appears in several cells. Totals count it once.',
   },
   order: { fr: 'Noms par ordre alphabétique.', en: 'Names in alphabetical order.' },
-  domain: { fr: 'Domaine', en: 'Field' },
+  domain: { fr: 'Domaine', en: 'Sector' },
   total: { fr: 'Total', en: 'Total' },
   others: {
     fr: (count: string) => `et ${count} autres`,
@@ -204,22 +208,22 @@ export const landscapeWords = {
 
 /** What the graph says. */
 export const graphWords = {
-  caption: { fr: 'Les liens dessinés', en: 'The links drawn' },
+  caption: { fr: 'Liens affichés', en: 'Links shown' },
   from: { fr: 'De', en: 'From' },
   type: { fr: 'Lien', en: 'Link' },
   to: { fr: 'Vers', en: 'To' },
   when: { fr: 'Quand', en: 'When' },
   source: { fr: 'Source', en: 'Source' },
   typeLegend: { fr: 'Types de liens', en: 'Types of links' },
-  year: { fr: 'À quel moment', en: 'At which moment' },
+  year: { fr: 'Période', en: 'Period' },
   today: { fr: 'aujourd’hui', en: 'today' },
   always: { fr: 'toutes les dates', en: 'all dates' },
   inYear: { fr: (year: number) => `en ${year}`, en: (year: number) => `in ${year}` },
-  apply: { fr: 'Dessiner', en: 'Draw' },
+  apply: { fr: 'Afficher', en: 'Show' },
   around: { fr: (name: string) => `Autour de ${name}`, en: (name: string) => `Around ${name}` },
   centre: { fr: 'Autour de', en: 'Around' },
   wholeGraph: { fr: 'Revenir à tout le graphe', en: 'Back to the whole graph' },
-  nobody: { fr: 'personne en particulier', en: 'nobody in particular' },
+  nobody: { fr: 'aucune organisation', en: 'no organisation' },
   count: {
     fr: (count: number, links: string, actors: string) =>
       `${links} ${count === 1 ? 'lien' : 'liens'} entre ${actors} organisations`,
@@ -229,48 +233,46 @@ export const graphWords = {
   hidden: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 lien ne tient pas à ce moment d’après ses dates\u00a0: il n’est pas dessiné.'
-        : `${text} liens ne tiennent pas à ce moment d’après leurs dates : ils ne sont pas dessinés.`,
+        ? '1 lien hors de cette période n’est pas affiché.'
+        : `${text} liens hors de cette période ne sont pas affichés.`,
     en: (count: number, text: string) =>
       count === 1
-        ? '1 link does not hold at this moment by its dates: it is not drawn.'
-        : `${text} links do not hold at this moment by their dates: they are not drawn.`,
+        ? '1 link outside this period is not shown.'
+        : `${text} links outside this period are not shown.`,
   },
   undated: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 lien sans date de début connue, en pointillé\u00a0: on ne sait pas s’il tenait déjà.'
-        : `${text} liens sans date de début connue, en pointillé : on ne sait pas s’ils tenaient déjà.`,
+        ? '1 lien sans date de début connue est en pointillé.'
+        : `${text} liens sans date de début connue sont en pointillé.`,
     en: (count: number, text: string) =>
       count === 1
-        ? '1 link without a known beginning, dashed: whether it already held is not known.'
-        : `${text} links without a known beginning, dashed: whether they already held is not known.`,
+        ? '1 link with no known start date is dashed.'
+        : `${text} links with no known start date are dashed.`,
   },
   beside: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 organisation hors des filtres est en clair\u00a0: un lien y mène.'
-        : `${text} organisations hors des filtres sont en clair : un lien y mène.`,
+        ? '1 organisation hors des filtres est affichée en clair, car elle est liée aux résultats.'
+        : `${text} organisations hors des filtres sont affichées en clair, car elles sont liées aux résultats.`,
     en: (count: number, text: string) =>
       count === 1
-        ? '1 organisation outside the filters is hollow: a link leads there.'
-        : `${text} organisations outside the filters are hollow: a link leads there.`,
+        ? '1 organisation outside the filters is shown as an outline because it is linked to the results.'
+        : `${text} organisations outside the filters are shown as outlines because they are linked to the results.`,
   },
   alone: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 organisation des filtres n’a aucun lien dessiné.'
-        : `${text} organisations des filtres n’ont aucun lien dessiné.`,
+        ? '1 organisation n’a aucun lien affiché.'
+        : `${text} organisations n’ont aucun lien affiché.`,
     en: (count: number, text: string) =>
-      count === 1
-        ? '1 organisation of the filters has no link drawn.'
-        : `${text} organisations of the filters have no link drawn.`,
+      count === 1 ? '1 organisation has no links shown.' : `${text} organisations have no links shown.`,
   },
   cut: {
     fr: (shown: string, all: string) =>
-      `Le dessin montre les ${shown} organisations les plus liées sur ${all}, et le tableau leurs liens ; le CSV a tous les liens. Filtrez pour voir les autres.`,
+      `Le graphe montre les ${shown} organisations les plus liées sur ${all}, et le tableau leurs liens ; le CSV a tous les liens. Filtrez pour voir les autres.`,
     en: (shown: string, all: string) =>
-      `The drawing shows the ${shown} most linked organisations of ${all}, and the table their links; the CSV has every link. Filter to see the others.`,
+      `The graph shows the ${shown} most linked organisations of ${all}, and the table their links; the CSV has every link. Filter to see the others.`,
   },
   rowsCut: {
     fr: (shown: string) => `Les ${shown} premiers ; le CSV les a tous.`,
@@ -281,28 +283,28 @@ export const graphWords = {
     en: (name: string, count: string) => `${name}, links: ${count}`,
   },
   keyNode: {
-    fr: 'organisation des filtres, plus grande quand elle a plus de liens',
-    en: 'organisation of the filters, larger when it has more links',
+    fr: 'organisation correspondant aux filtres ; la taille dépend du nombre de liens',
+    en: 'organisation matching the filters; size shows the number of links',
   },
   keyBeside: { fr: 'organisation hors des filtres', en: 'organisation outside the filters' },
   keyCentre: { fr: 'organisation au centre', en: 'organisation at the centre' },
-  keyUndated: { fr: 'lien sans date de début connue', en: 'link without a known beginning' },
+  keyUndated: { fr: 'lien sans date de début connue', en: 'link with no known start date' },
   none: {
-    fr: 'Aucun lien ne répond à tout cela. Essayez « toutes les dates », un autre type de lien, ou retirez un filtre.',
-    en: 'No link answers all of this. Try "all dates", another type of link, or remove a filter.',
+    fr: 'Aucun lien ne correspond à ces critères. Essayez « toutes les dates », un autre type de lien, ou retirez un filtre.',
+    en: 'No links match these filters. Try "all dates" or another type of link, or remove a filter.',
   },
-  seeAround: { fr: 'Ses liens, dessinés', en: 'Its links, drawn' },
+  seeAround: { fr: 'Voir le graphe de ses liens', en: 'See a graph of its links' },
   TYPE_UNKNOWN: {
     fr: (value: string) => `Le type de lien « ${value} » n’existe pas : il a été ignoré.`,
     en: (value: string) => `There is no type of link "${value}": it was ignored.`,
   },
   YEAR_INVALID: {
-    fr: (value: string) => `« ${value} » n’est pas une année : voici aujourd’hui.`,
-    en: (value: string) => `"${value}" is not a year: here is today.`,
+    fr: (value: string) => `« ${value} » n’est pas une année : les liens actuels sont affichés.`,
+    en: (value: string) => `"${value}" is not a year: current links are shown.`,
   },
   AROUND_UNKNOWN: {
     fr: (value: string) => `« ${value} » n’a pas de lien ici : voici tout le graphe.`,
-    en: (value: string) => `"${value}" has no link here: here is the whole graph.`,
+    en: (value: string) => `"${value}" has no links here: the whole graph is shown.`,
   },
 } as const;
 
@@ -310,31 +312,31 @@ export const graphWords = {
 export const timelineWords = {
   caption: { fr: 'Année par année', en: 'Year by year' },
   year: { fr: 'Année', en: 'Year' },
-  begun: { fr: 'Début d’activité', en: 'Began' },
-  ended: { fr: 'Fin d’activité', en: 'Ended' },
-  linksBegun: { fr: 'Liens commencés', en: 'Links begun' },
-  linksEnded: { fr: 'Liens finis', en: 'Links ended' },
+  begun: { fr: 'Début d’activité', en: 'Opened' },
+  ended: { fr: 'Fin d’activité', en: 'Closed' },
+  linksBegun: { fr: 'Liens créés', en: 'Links started' },
+  linksEnded: { fr: 'Liens terminés', en: 'Links ended' },
   actorsPanel: { fr: 'Organisations', en: 'Organisations' },
   linksPanel: { fr: 'Liens', en: 'Links' },
   coverage: {
     fr: (begun: string, ended: string, total: string) =>
-      `Sur ${total} organisations, le début est connu pour ${begun} et une fin est dite pour ${ended}. Celles dont aucune date n’est connue ne sont pas ici.`,
+      `Sur ${total} organisations, le début est connu pour ${begun} et la fin pour ${ended}. Celles sans date connue ne sont pas affichées.`,
     en: (begun: string, ended: string, total: string) =>
-      `Of ${total} organisations, the beginning is known for ${begun} and an end is told for ${ended}. Those without a known date are not here.`,
+      `Of ${total} organisations, the start date is known for ${begun} and the end date for ${ended}. Those with no known date are not shown.`,
   },
   linksCoverage: {
-    fr: (dated: string, total: string) => `${dated} liens sur ${total} ont un début daté.`,
-    en: (dated: string, total: string) => `${dated} links of ${total} have a dated beginning.`,
+    fr: (dated: string, total: string) => `Liens dont la date de début est connue : ${dated} sur ${total}.`,
+    en: (dated: string, total: string) => `Links with a known start date: ${dated} of ${total}.`,
   },
   before: { fr: (year: number) => `avant ${year}`, en: (year: number) => `before ${year}` },
-  keyBegun: { fr: 'commencés cette année-là', en: 'begun that year' },
-  keyEnded: { fr: 'finis cette année-là', en: 'ended that year' },
+  keyBegun: { fr: 'débuts dans l’année', en: 'started that year' },
+  keyEnded: { fr: 'fins dans l’année', en: 'ended that year' },
   bar: {
     fr: (year: string, begun: string, ended: string) => `${year} : ${begun} commencés, ${ended} finis`,
     en: (year: string, begun: string, ended: string) => `${year}: ${begun} begun, ${ended} ended`,
   },
   none: {
     fr: 'Aucune date n’est connue pour ces organisations ni pour leurs liens.',
-    en: 'No date is known for these organisations nor for their links.',
+    en: 'No dates are known for these organisations or their links.',
   },
 } as const;

@@ -1,9 +1,9 @@
 /** What the list of actors says. Non-breaking spaces before « : ; ! ? » are in the texts. */
 export const listWords = {
-  title: { fr: 'Les acteurs', en: 'The actors' },
+  title: { fr: 'Annuaire', en: 'Directory' },
   lead: {
-    fr: 'Les organisations du territoire, chacune avec la source qui la nomme.',
-    en: 'The organisations of the territory, each with the source that names it.',
+    fr: 'Les organisations du territoire, avec leurs sources.',
+    en: 'The territory’s organisations, with their sources.',
   },
   description: {
     fr: 'Organisations du territoire : recherche, filtres, sources, CSV et JSON.',
@@ -11,17 +11,17 @@ export const listWords = {
   },
   search: { fr: 'Nom, activité, commune ou SIREN', en: 'Name, activity, town or SIREN' },
   searchHint: {
-    fr: 'Sans accents ni majuscules si vous voulez : « energie », « sante », un nom, une commune.',
+    fr: 'Les accents et les majuscules sont facultatifs : « energie », « sante », un nom, une commune.',
     en: 'Accents and capitals do not matter: "energie", "sante", a name, a town.',
   },
   searchButton: { fr: 'Chercher', en: 'Search' },
   filterButton: { fr: 'Filtrer', en: 'Filter' },
   filters: { fr: 'Chercher et filtrer', en: 'Search and filter' },
-  kind: { fr: 'Type d’acteur', en: 'Kind of actor' },
+  kind: { fr: 'Type d’acteur', en: 'Type of organisation' },
   layer: { fr: 'Couche', en: 'Layer' },
-  domain: { fr: 'Domaine', en: 'Field' },
+  domain: { fr: 'Domaine', en: 'Sector' },
   commune: { fr: 'Commune', en: 'Town' },
-  inclusion: { fr: 'Raison d’être dans la liste', en: 'Reason for being listed' },
+  inclusion: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' },
   chosen: {
     fr: (count: number) => (count === 1 ? '1\u00a0choisi' : `${count}\u00a0choisis`),
     en: (count: number) => `${count}\u00a0chosen`,
@@ -42,10 +42,10 @@ export const listWords = {
   searched: { fr: (q: string) => `« ${q} »`, en: (q: string) => `"${q}"` },
   near: {
     fr: (q: string) =>
-      `Aucune organisation ne contient « ${q} ». Voici celles dont le nom ou la commune s’en approche.`,
-    en: (q: string) => `No organisation contains "${q}". Here are those whose name or town comes close.`,
+      `Aucun résultat pour « ${q} ». Voici les organisations dont le nom ou la commune est proche.`,
+    en: (q: string) => `No results for "${q}". These organisations have a similar name or town.`,
   },
-  nearTitle: { fr: 'Résultats approchés :', en: 'Close results:' },
+  nearTitle: { fr: 'Résultats approchés :', en: 'Similar results:' },
   noticeTitle: { fr: 'À savoir :', en: 'Note:' },
   VALUE_UNKNOWN: {
     fr: (value: string, facet: string) =>
@@ -53,12 +53,12 @@ export const listWords = {
     en: (value: string, facet: string) => `"${value}" does not exist in "${facet}": this filter was ignored.`,
   },
   SORT_UNKNOWN: {
-    fr: (value: string) => `L’ordre « ${value} » n’existe pas : l’ordre habituel est gardé.`,
-    en: (value: string) => `There is no order "${value}": the usual one is kept.`,
+    fr: (value: string) => `Le tri « ${value} » n’existe pas : le tri par défaut est utilisé.`,
+    en: (value: string) => `The sort order "${value}" does not exist: the default order is used.`,
   },
   PAGE_INVALID: {
     fr: (value: string) => `« ${value} » n’est pas un numéro de page : voici la première.`,
-    en: (value: string) => `"${value}" is not a page number: here is the first one.`,
+    en: (value: string) => `"${value}" is not a page number: the first page is shown.`,
   },
   QUERY_CUT: {
     fr: () => 'La recherche était trop longue : seuls ses 100 premiers caractères ont été cherchés.',
@@ -74,12 +74,12 @@ export const listWords = {
     en: 'Breakdown by layer',
   },
   landscapeSmall: {
-    fr: 'Chaque nombre compte des organisations listées ici, non la taille de l’écosystème. Suivez-le pour les voir.',
-    en: 'Each number counts organisations listed here, not the size of the ecosystem. Follow it to see them.',
+    fr: 'Ces nombres portent sur les organisations de l’annuaire, pas sur tout l’écosystème. Cliquez sur un nombre pour voir la liste.',
+    en: 'These numbers cover the organisations in the directory, not the whole ecosystem. Select a number to see the list.',
   },
   landscapeFolded: {
-    fr: 'Le tableau par couche et par type, pour cette recherche',
-    en: 'The table by layer and kind, for this search',
+    fr: 'Résultats par couche et par type',
+    en: 'Results by layer and type',
   },
   total: { fr: 'Total', en: 'Total' },
   cell: {
@@ -99,49 +99,52 @@ export const listWords = {
 
 /** What an empty list teaches, and what the register is and is not. */
 export const aboutWords = {
-  around: { fr: 'Autour de cette liste', en: 'Around this list' },
+  around: { fr: 'Voir aussi', en: 'See also' },
   perimeter: {
-    fr: 'Pourquoi ces organisations : le périmètre',
-    en: 'Why these organisations: the perimeter',
+    fr: 'Périmètre de l’annuaire',
+    en: 'Scope of the directory',
   },
-  taxonomy: { fr: 'Les couches et les domaines', en: 'The layers and the fields' },
+  taxonomy: { fr: 'Couches et domaines', en: 'Layers and sectors' },
   compare: { fr: 'Comparer deux années ou deux territoires', en: 'Compare two years or two territories' },
-  activities: { fr: 'Les activités, par section de la NAF', en: 'The activities, by section of the NAF' },
+  activities: { fr: 'Les activités, par section de la NAF', en: 'Activities by NAF section' },
   reference: { fr: 'Chercher dans le répertoire Sirene', en: 'Search the Sirene business register' },
-  emptyTitle: { fr: 'Aucune organisation ne répond à tout cela', en: 'No organisation answers all of this' },
+  emptyTitle: {
+    fr: 'Aucune organisation ne correspond à ces critères',
+    en: 'No organisations match these filters',
+  },
   emptyWhy: {
-    fr: 'Ne pas être listé ici ne veut pas dire ne pas exister : le registre ne garde que des organisations dont le lien avec le territoire a été lu dans une source.',
-    en: 'Not being listed here does not mean not existing: the register keeps only organisations whose link with the territory was read in a source.',
+    fr: 'L’annuaire n’est pas exhaustif. Il contient les organisations dont une source établit le lien avec le territoire.',
+    en: 'The directory is not exhaustive. It lists organisations that a source links to the territory.',
   },
   emptyFilters: {
-    fr: 'Les valeurs d’un même filtre s’ajoutent ; deux filtres différents se croisent. Retirez-en un :',
-    en: 'Values of one filter add up; two different filters narrow each other. Remove one:',
+    fr: 'Les résultats doivent correspondre à tous les filtres. Essayez d’en retirer un :',
+    en: 'Results must match every filter. Try removing one:',
   },
   emptyWithout: {
     fr: (facet: string, count: string) => `sans le filtre « ${facet} » : ${count}`,
     en: (facet: string, count: string) => `without the filter "${facet}": ${count}`,
   },
   emptySearch: {
-    fr: 'Essayez un seul mot, un domaine (énergie, santé…) ou une commune : la recherche lit aussi les résumés et les autres noms.',
-    en: 'Try a single word, a field (energy, health…) or a town: the search also reads summaries and other names.',
+    fr: 'Essayez un seul mot, un domaine (énergie, santé…) ou une commune. La recherche porte aussi sur les résumés et les autres noms.',
+    en: 'Try a single word, a sector (energy, health…) or a town. The search also covers summaries and other names.',
   },
   emptyAll: { fr: 'Voir toutes les organisations', en: 'See all organisations' },
   noActor: { fr: 'Le registre est vide', en: 'The register is empty' },
   noActorHint: {
-    fr: 'Il dira qui existe sur le territoire, où, et lié à qui : entreprises, laboratoires, écoles, pôles, lieux. L’équipe du territoire le remplit en important un tableur, ou fiche par fiche.',
-    en: 'It will say who exists on the territory, where, and linked to whom: companies, laboratories, schools, clusters, places. The territory’s team fills it by importing a spreadsheet, or one profile at a time.',
+    fr: 'Il présentera les entreprises, laboratoires, écoles, pôles et lieux du territoire. L’équipe du territoire le remplit en important un tableur, ou fiche par fiche.',
+    en: 'It will list the territory’s companies, laboratories, schools, clusters and places. The territory’s team fills it by importing a spreadsheet, or one profile at a time.',
   },
-  dataTitle: { fr: 'Reprendre ces données', en: 'Reuse these data' },
+  dataTitle: { fr: 'Réutiliser ces données', en: 'Reuse this data' },
   dataLead: {
-    fr: 'La même liste, avec les mêmes filtres, calculée par la même règle que cette page :',
-    en: 'The same list, with the same filters, computed by the same rule as this page:',
+    fr: 'Téléchargez cette liste, avec les filtres actifs :',
+    en: 'Download this list, with the current filters:',
   },
   dataRelations: { fr: 'toutes les relations (CSV)', en: 'all relations (CSV)' },
   dataReadme: {
     fr: 'lisez-moi : colonnes, sources, attributions',
-    en: 'read me: columns, sources, attributions',
+    en: 'readme: columns, sources, attributions',
   },
-  aboutTitle: { fr: 'Ce que cette liste est, et n’est pas', en: 'What this list is, and is not' },
+  aboutTitle: { fr: 'À propos de cette liste', en: 'About this list' },
   about: {
     fr: [
       'Des organisations recensées par l’équipe du territoire, chacune avec sa source.',

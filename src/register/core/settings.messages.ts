@@ -1,15 +1,15 @@
 /** Texts of the forms for a register's perimeter, description and contours. */
 export const settingsWords = {
-  editPerimeter: { fr: 'Modifier le périmètre', en: 'Edit the perimeter' },
+  editPerimeter: { fr: 'Modifier le périmètre', en: 'Edit the scope' },
   perimeterLead: {
     fr: 'Les lieux que couvre le territoire. Ils sont affichés sur ses pages et cadrent sa carte ; un acteur situé ailleurs reste listé.',
-    en: 'The places that the territory covers. They are shown on its pages and frame its map; an actor located elsewhere stays listed.',
+    en: 'The places that the territory covers. They are shown on its pages and set the area of its map. An organisation located elsewhere stays listed.',
   },
   places: { fr: 'Lieux couverts', en: 'Places covered' },
   describe: { fr: 'Présentation du registre', en: 'Description of the register' },
   describeLead: {
-    fr: 'Ces textes accompagnent la liste des acteurs et ses exports. Sans texte anglais, le français est affiché ; sans aucun texte, celui par défaut.',
-    en: 'These texts go with the list of actors and its exports. Without English, French is shown; without any text, the default one.',
+    fr: 'Ces textes accompagnent l’annuaire et ses exports. Sans texte anglais, le texte français est affiché. Sans aucun texte, un texte par défaut est utilisé.',
+    en: 'These texts appear with the directory and its exports. If the English is blank, the French is shown. If both are blank, a default text is used.',
   },
   leadFr: { fr: 'Introduction, en français', en: 'Introduction, in French' },
   leadEn: { fr: 'Introduction, en anglais', en: 'Introduction, in English' },
@@ -23,17 +23,17 @@ export const settingsWords = {
   },
   besideCount: {
     fr: 'Chiffre du territoire à afficher à côté du nombre d’acteurs',
-    en: 'Territory figure to show beside the number of actors',
+    en: 'Territory figure to show beside the number of organisations',
   },
   besideTotal: {
     fr: 'Chiffre du territoire à afficher à côté de ce total',
     en: 'Territory figure to show beside this total',
   },
   none: { fr: 'Aucun', en: 'None' },
-  contours: { fr: 'Contours des communes', en: 'Commune contours' },
+  contours: { fr: 'Contours des communes', en: 'Town boundaries' },
   contoursLead: {
     fr: 'Un fichier de communes, par exemple celui de geo.api.gouv.fr, dessine leurs limites sur la carte. Pour une même commune, le dernier contour importé l’emporte.',
-    en: 'A file of communes, such as the one from geo.api.gouv.fr, draws their borders on the map. For a given commune, the contour imported last is used.',
+    en: 'Import a file of towns, such as the one from geo.api.gouv.fr, to draw their boundaries on the map. For each town, the latest import is used.',
   },
   contoursFile: { fr: 'Fichier GeoJSON', en: 'GeoJSON file' },
   contoursHint: {
@@ -41,7 +41,7 @@ export const settingsWords = {
     en: '.geojson or .json, at most 30 MB: polygons or points in WGS 84, each with its INSEE code (property “code”).',
   },
   contoursSource: { fr: 'Source, citée sous la carte', en: 'Source, credited under the map' },
-  importContours: { fr: 'Importer les contours', en: 'Import the contours' },
+  importContours: { fr: 'Importer les contours', en: 'Import the boundaries' },
   seeMap: { fr: 'Voir la carte', en: 'See the map' },
   contoursDone: {
     fr: (placed: string, ignored: string) =>
@@ -53,8 +53,11 @@ export const settingsWords = {
 
 export const contourRefusals = {
   SAME_FILE: { fr: 'Ce fichier est déjà importé.', en: 'This file is already imported.' },
-  SOURCE_MISSING: { fr: 'Indiquez la source.', en: 'Give the source.' },
-  DATE_INVALID: { fr: 'Écrivez 2024, 2024-10 ou 2024-10-16.', en: 'Write 2024, 2024-10 or 2024-10-16.' },
+  SOURCE_MISSING: { fr: 'Indiquez la source.', en: 'Enter the source.' },
+  DATE_INVALID: {
+    fr: 'Saisissez une date, par exemple 2024, 10/2024 ou 16/10/2024.',
+    en: 'Enter a date, such as 2024, 10/2024 or 16/10/2024.',
+  },
   NOT_GEOJSON: {
     fr: 'Ce fichier n’est pas une collection GeoJSON (FeatureCollection).',
     en: 'This file is not a GeoJSON FeatureCollection.',

@@ -179,16 +179,17 @@ function drawPage(visit: Visit, board: Board, said: Said): Response {
       { path: '/acteurs', label: listWords.title[lang] },
       { path: picturePaths.dashboard, label: lookingWords.dashboard[lang] },
     ],
+    heading: {
+      kicker: (
+        <>
+          {w.kicker} · {board.perimeter.name[lang]}
+        </>
+      ),
+      lead: said.said,
+      details: <p>{said.definition}</p>,
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">
-            {w.kicker} · {board.perimeter.name[lang]}
-          </p>
-          <h1>{title}</h1>
-          <p class="lead">{said.said}</p>
-          <p>{said.definition}</p>
-        </header>
         {said.count >= linesMax && (
           <p>{w.cut(formatNumber(linesMax, lang), formatNumber(Math.max(all, said.count), lang))}</p>
         )}

@@ -5,6 +5,7 @@ import { csvDownload } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import { svgFile } from '#kit/http/svg-file.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { creditLines } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
@@ -44,17 +45,11 @@ export const showComparison: Screen = async (visit) => {
       { path: '/acteurs', label: listWords.title[lang] },
       { path: picturePaths.dashboard, label: lookingWords.dashboard[lang] },
     ],
+    heading: { kicker: sides !== null && w.title, lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          {sides !== null && <p class="page-kicker">{w.title}</p>}
-          <h1>{title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         {comparison.notices.map((one) => (
-          <p key={one.code + one.text} class="notice" data-kind="info">
-            {noticeSaid(one, visit)}
-          </p>
+          <Notice key={one.code + one.text} kind="info" text={noticeSaid(one, visit)} />
         ))}
         <ComparisonForm visit={visit} comparison={comparison} views={await viewPerimeters(visit.ctx)} />
         {!comparison.asked && <Suggestions visit={visit} comparison={comparison} />}
@@ -131,10 +126,7 @@ function Refused({ visit, comparison }: { visit: Visit; comparison: Comparison }
   if (refusals.length === 0) return null;
   const named = indicators.filter((one) => choices.some((choice) => choice.figure === one.code));
   return (
-    <div class="notice" data-kind="warning" role="status">
-      <p>
-        <span class="notice-kind">{w.refused}</span>
-      </p>
+    <Notice kind="warning" role="status" title={w.refused}>
       <ul>
         {refusals.map((code) => (
           <li key={code}>{w[code]}</li>
@@ -150,7 +142,7 @@ function Refused({ visit, comparison }: { visit: Visit; comparison: Comparison }
           ))}
         </dl>
       )}
-    </div>
+    </Notice>
   );
 }
 

@@ -39,7 +39,7 @@ story('what a source tells in words enters no total, and is said', async (world)
   const page = await world.visitor().get('/acteurs/tableau/etudiants?annee=2020');
   assert.match(
     page.text,
-    /54 443 étudiants, connu pour 1 organisation sur 159 ; 1 autre est dite en mots, hors du total/,
+    /54 443 étudiants, connu pour 1 organisation sur 159 ; 1 autre n’a pas de nombre exact, hors du total/,
   );
   assert.match(page.text, /Grenoble INP.+7 803 \(doubles comptes/);
   assert.match(page.text, /Non connu pour 157 organisations/);
@@ -58,7 +58,11 @@ story(
     assert.match(both.text, /16 organisations : Grenoble-Alpes-Métropole/);
     for (const wrong of ['epci-999999999', 'commune-75056', 'tout']) {
       const told = await visitor.get(`/acteurs/tableau?perimetre=${wrong}&annee=mille`);
-      assert.match(told.text, /n’existe pas, ou personne n’y est listé : voici tout le registre/, wrong);
+      assert.match(
+        told.text,
+        /n’existe pas ou ne contient aucune organisation : tout le registre est affiché/,
+        wrong,
+      );
       assert.match(told.text, /« mille » n’est pas une année/);
     }
     const apart = await visitor.get('/acteurs/tableau?perimetre=commune-38563&commune=38185');
@@ -95,10 +99,10 @@ story('every number leads to a list of as many', async (world) => {
 story('published rivals of the territory stand beside the totals, never in them', async (world) => {
   const { text } = await world.visitor().get('/acteurs/tableau?annee=2013');
   assert.match(text, /Emplois du numérique : 7 valeurs/);
-  assert.match(text, /jamais additionnés avec eux ni entre eux/);
+  assert.match(text, /jamais additionnés, ni entre eux ni avec ceux du registre/);
   assert.match(
     text,
-    /Le registre, lui, compte : emplois salariés 2013, non connu \(connu pour 0 organisation sur 159\)/,
+    /Dans le registre : emplois salariés 2013, non connu \(connu pour 0 organisation sur 159\)/,
   );
 });
 
@@ -119,7 +123,7 @@ story('the dashboard is a file, a frame, a saved view and an English page', asyn
     .querySelector('a[href^="/vues/nouvelle"]')
     ?.getAttribute('href')
     ?.replaceAll('&amp;', '&');
-  const kept = await lead.submit(await lead.get(save ?? ''), 'Garder cette vue', {
+  const kept = await lead.submit(await lead.get(save ?? ''), 'Enregistrer cette vue', {
     'Nom en français': 'La Métropole en 2013',
     'Nom en anglais': 'The Métropole in 2013',
   });
@@ -139,7 +143,7 @@ story('two years: the difference is over those known twice', async (world) => {
   );
   assert.match(
     text,
-    /Charges de personnel non connu connu pour 0 sur 159 441 534 574 € .+pas de différence : un côté n’est pas connu/,
+    /Charges de personnel non connu connu pour 0 sur 159 441 534 574 € .+non calculée : une des valeurs n’est pas connue/,
   );
   const table = await rows(world, path.replace('comparaison?', 'comparaison.csv?'));
   const students = table.find((one) => one['figure'] === 'etudiants');
@@ -154,7 +158,7 @@ story(
     const places = await visitor.get(
       `/acteurs/comparaison?a=${metropole}&annee-a=2013&b=epci-200018166&annee-b=2013`,
     );
-    assert.match(places.text, /pas de différence/);
+    assert.match(places.text, /non calculée/);
     assert.doesNotMatch(places.text, /[+−]\d+ étudiants/);
     const both = await visitor.get(
       `/acteurs/comparaison?a=${metropole}&annee-a=2013&b=epci-200018166&annee-b=2018`,
@@ -168,7 +172,7 @@ story(
     assert.match(refused.text, /sans ceux qu’une classe préparatoire/);
     assert.equal(refused.root.querySelectorAll('table').length, 0);
     assert.equal((await visitor.raw(`/acteurs/comparaison.csv?a=${metropole}&b=commune-38185`)).status, 404);
-    assert.match((await visitor.get('/acteurs/comparaison')).text, /Rien n’est encore comparé/);
+    assert.match((await visitor.get('/acteurs/comparaison')).text, /Aucune comparaison choisie/);
   },
 );
 

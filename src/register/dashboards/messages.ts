@@ -1,14 +1,14 @@
 /** What the dashboard says. */
 export const dashboardWords = {
-  nextTo: { fr: 'Périmètre', en: 'Perimeter' },
-  perimeter: { fr: 'Périmètre', en: 'Perimeter' },
+  nextTo: { fr: 'Périmètre', en: 'Scope' },
+  perimeter: { fr: 'Périmètre', en: 'Area' },
   year: { fr: 'Année', en: 'Year' },
   apply: { fr: 'Afficher', en: 'Show' },
   groups: { fr: 'Intercommunalités', en: 'Groups of towns' },
   towns: { fr: 'Communes', en: 'Towns' },
-  views: { fr: 'Vues gardées :', en: 'Saved views:' },
+  views: { fr: 'Vues enregistrées :', en: 'Saved views:' },
   compare: { fr: 'Comparer deux années ou deux territoires', en: 'Compare two years or two territories' },
-  definitions: { fr: 'Définitions de ce qui est compté', en: 'Definitions of what is counted' },
+  definitions: { fr: 'Définitions des chiffres', en: 'Definitions of figures' },
   files: { fr: 'Tous les chiffres (CSV)', en: 'All figures (CSV)' },
   option: {
     fr: (name: string, count: string) => `${name} (${count})`,
@@ -23,14 +23,14 @@ export const dashboardWords = {
   yearTitle: { fr: (year: number) => `En ${year}`, en: (year: number) => `In ${year}` },
   listed: { fr: 'Organisations listées', en: 'Organisations listed' },
   listedDefinition: {
-    fr: 'Organisations que le registre liste aujourd’hui dans ce périmètre ; le registre n’est pas un recensement.',
-    en: 'Organisations that the register lists today in this perimeter; the register is no census.',
+    fr: 'Organisations inscrites aujourd’hui au registre dans ce périmètre. Le registre n’est pas exhaustif.',
+    en: 'Organisations currently listed in this area. The register is not exhaustive.',
   },
   organisations: { fr: 'organisations', en: 'organisations' },
-  active: { fr: 'Organisations en activité', en: 'Organisations active' },
+  active: { fr: 'Organisations en activité', en: 'Active organisations' },
   activeDefinition: {
-    fr: 'Organisations dont le début est connu au plus tard cette année-là, et dont la fin n’est pas dite avant.',
-    en: 'Organisations whose beginning is known to be that year or before, and whose end is not told before it.',
+    fr: 'Organisations créées au plus tard cette année-là, sans fin d’activité connue avant cette année.',
+    en: 'Organisations that started in or before that year and are not known to have closed before it.',
   },
   activeCoverage: {
     fr: (known: string, total: string) => `dates connues : ${known} organisations sur ${total}`,
@@ -38,8 +38,8 @@ export const dashboardWords = {
   },
   created: { fr: 'Organisations créées', en: 'Organisations created' },
   createdDefinition: {
-    fr: 'Organisations dont le début d’activité connu est cette année-là.',
-    en: 'Organisations whose known beginning is that year.',
+    fr: 'Organisations dont l’activité a commencé cette année-là.',
+    en: 'Organisations that started in that year.',
   },
   coverage: {
     fr: (count: number, known: string, total: string) =>
@@ -50,43 +50,46 @@ export const dashboardWords = {
   inWords: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 autre est dite en mots, hors du total'
-        : `${text} autres sont dites en mots, hors du total`,
+        ? '1 autre n’a pas de nombre exact, hors du total'
+        : `${text} autres n’ont pas de nombre exact, hors du total`,
     en: (count: number, text: string) =>
       count === 1
-        ? '1 more is told in words, outside the total'
-        : `${text} more are told in words, outside the total`,
+        ? '1 more has no exact number and is not counted'
+        : `${text} more have no exact number and are not counted`,
   },
   contested: {
     fr: (count: number, text: string) =>
-      count === 1 ? '1 a une valeur rivale' : `${text} ont une valeur rivale`,
-    en: (count: number, text: string) => (count === 1 ? '1 has a rival value' : `${text} have a rival value`),
+      count === 1
+        ? '1 a des valeurs différentes selon les sources'
+        : `${text} ont des valeurs différentes selon les sources`,
+    en: (count: number, text: string) =>
+      count === 1 ? '1 has conflicting values' : `${text} have conflicting values`,
   },
-  proof: { fr: 'Définition, périmètre, source', en: 'Definition, perimeter, source' },
+  proof: { fr: 'Définition, périmètre, source', en: 'Definition, scope, source' },
   definition: { fr: 'Définition', en: 'Definition' },
   counted: { fr: 'Ce qui est compté', en: 'What is counted' },
-  within: { fr: 'Périmètre', en: 'Perimeter' },
+  within: { fr: 'Périmètre', en: 'Scope' },
   sources: { fr: 'Sources', en: 'Sources' },
-  noSource: { fr: 'aucune encore', en: 'none yet' },
-  ownSource: { fr: 'le registre, fiche par fiche', en: 'the register, profile by profile' },
-  readOn: { fr: 'Lues le plus tard le', en: 'Last read on' },
-  registerOn: { fr: 'Registre au', en: 'Register on' },
-  behind: { fr: 'La liste derrière ce nombre', en: 'The list behind this number' },
+  noSource: { fr: 'aucune pour l’instant', en: 'none yet' },
+  ownSource: { fr: 'les fiches du registre', en: 'the register’s profiles' },
+  readOn: { fr: 'Dernière mise à jour', en: 'Last updated' },
+  registerOn: { fr: 'Registre au', en: 'Register as of' },
+  behind: { fr: 'Voir le détail', en: 'See the details' },
   byYear: { fr: 'Année par année', en: 'Year by year' },
   byYearNote: {
-    fr: 'Chaque total n’additionne que ce qui est connu : sous lui, pour combien d’organisations. « – » : rien n’est connu, ce n’est pas zéro.',
-    en: 'Each total only adds up what is known: below it, for how many organisations. "–": nothing is known, which is not zero.',
+    fr: 'Chaque total additionne les valeurs connues et indique le nombre d’organisations couvertes. « – » signifie non connu, et non zéro.',
+    en: 'Each total adds up the known values and shows how many organisations it covers. "–" means not known, not zero.',
   },
   creationsColumn: { fr: 'Créées', en: 'Created' },
   activesColumn: { fr: 'En activité', en: 'Active' },
-  byKind: { fr: 'Par type', en: 'By kind' },
+  byKind: { fr: 'Par type', en: 'By type' },
   byLayer: { fr: 'Par couche', en: 'By layer' },
-  byDomain: { fr: 'Par domaine', en: 'By field' },
+  byDomain: { fr: 'Par domaine', en: 'By sector' },
   byEpci: { fr: 'Par intercommunalité', en: 'By group of towns' },
   byCommune: { fr: 'Par commune', en: 'By town' },
   several: {
-    fr: 'une organisation de plusieurs domaines est dans chacun',
-    en: 'an organisation of several fields is in each',
+    fr: 'une organisation est comptée dans chacun de ses domaines',
+    en: 'an organisation is counted in each of its sectors',
   },
   noEpci: { fr: 'hors intercommunalité', en: 'in no group' },
   unplaced: { fr: 'commune non connue', en: 'town not known' },
@@ -97,36 +100,36 @@ export const dashboardWords = {
   total: { fr: 'Total', en: 'Total' },
   count: { fr: 'Organisations', en: 'Organisations' },
   share: { fr: 'Part', en: 'Share' },
-  creations: { fr: 'Créations par année', en: 'Creations by year' },
+  creations: { fr: 'Créations par année', en: 'New organisations by year' },
   creationsNote: {
     fr: (known: string, total: string) => `année connue pour ${known} organisations sur ${total}`,
     en: (known: string, total: string) => `year known for ${known} organisations of ${total}`,
   },
   columnNote: {
     fr: (total: string) =>
-      `Sous chaque année d’un chiffre : pour combien d’organisations il est connu, sur ${total}.`,
+      `Le nombre sous chaque année indique pour combien d’organisations le chiffre est connu, sur ${total}.`,
     en: (total: string) =>
-      `Below each year of a figure: for how many organisations it is known, of ${total}.`,
+      `The number below each year shows how many organisations the figure covers, out of ${total}.`,
   },
   bar: {
     fr: (label: string, count: string) => `${label} : ${count}`,
     en: (label: string, count: string) => `${label}: ${count}`,
   },
-  caption: { fr: 'Les nombres du périmètre, en barres', en: 'The numbers of the perimeter, as bars' },
-  keyBar: { fr: 'ce qui est connu', en: 'what is known' },
-  keyYear: { fr: 'l’année choisie', en: 'the year chosen' },
+  caption: { fr: 'Graphique des chiffres du périmètre', en: 'Chart of the area’s figures' },
+  keyBar: { fr: 'valeurs connues', en: 'known values' },
+  keyYear: { fr: 'l’année choisie', en: 'selected year' },
   keyUnknown: { fr: 'non connu', en: 'not known' },
   published: {
-    fr: 'Ce que d’autres ont publié du territoire',
-    en: 'What others have published of the territory',
+    fr: 'Chiffres publiés par d’autres sources',
+    en: 'Figures published by other sources',
   },
   publishedNote: {
-    fr: 'Ces chiffres ne viennent pas du registre : chacun a son périmètre, sa source et sa date. Ils sont à côté de ses totaux, jamais additionnés avec eux ni entre eux.',
-    en: 'These figures do not come from the register: each has its perimeter, its source and its date. They stand beside its totals, never added to them nor to each other.',
+    fr: 'Ces chiffres ne viennent pas du registre. Chacun a son périmètre, sa source et sa date. Ils ne sont jamais additionnés, ni entre eux ni avec ceux du registre.',
+    en: 'These figures do not come from the register. Each has its own scope, source and date. They are never added to each other or to the register’s totals.',
   },
   ours: {
-    fr: (name: string, said: string) => `Le registre, lui, compte : ${name}, ${said}.`,
-    en: (name: string, said: string) => `The register itself counts: ${name}, ${said}.`,
+    fr: (name: string, said: string) => `Dans le registre : ${name}, ${said}.`,
+    en: (name: string, said: string) => `In the register: ${name}, ${said}.`,
   },
   placesFact: {
     fr: (count: number, text: string) =>
@@ -135,22 +138,22 @@ export const dashboardWords = {
         : `${text} organisations n’ont pas de commune connue : elles ne sont dans aucun périmètre géographique.`,
     en: (count: number, text: string) =>
       count === 1
-        ? '1 organisation has no known town: it is in no geographic perimeter.'
-        : `${text} organisations have no known town: they are in no geographic perimeter.`,
+        ? '1 organisation has no known town: it is not counted in any area.'
+        : `${text} organisations have no known town: they are not counted in any area.`,
   },
   noFigure: {
-    fr: 'Aucun chiffre d’organisation n’est encore entré : seuls les nombres d’organisations sont connus.',
-    en: 'No figure of an organisation has been entered yet: only the numbers of organisations are known.',
+    fr: 'Aucun chiffre n’a encore été saisi. Seul le nombre d’organisations est affiché.',
+    en: 'No figures have been entered yet. Only the number of organisations is shown.',
   },
   PERIMETER_UNKNOWN: {
     fr: (text: string) =>
-      `Le périmètre « ${text} » n’existe pas, ou personne n’y est listé : voici tout le registre.`,
+      `Le périmètre « ${text} » n’existe pas ou ne contient aucune organisation : tout le registre est affiché.`,
     en: (text: string) =>
-      `There is no perimeter "${text}", or nobody is listed in it: here is the whole register.`,
+      `The area "${text}" does not exist or has no organisations: the whole register is shown.`,
   },
   PERIMETER_APART: {
     fr: (name: string) => `Aucune des communes filtrées n’est dans « ${name} » : le périmètre a été ignoré.`,
-    en: (name: string) => `None of the towns of the filter is in "${name}": the perimeter was ignored.`,
+    en: (name: string) => `None of the selected towns is in "${name}": the area was ignored.`,
   },
   YEAR_INVALID: {
     fr: (text: string) => `« ${text} » n’est pas une année : elle a été ignorée.`,
@@ -160,7 +163,7 @@ export const dashboardWords = {
 
 /** What is said of who stands behind a number. */
 export const behindWords = {
-  kicker: { fr: 'La liste derrière un nombre', en: 'The list behind a number' },
+  kicker: { fr: 'Détail du chiffre', en: 'Details of the figure' },
   title: {
     fr: (name: string, period: string) => `${name}, ${period}`,
     en: (name: string, period: string) => `${name}, ${period}`,
@@ -168,7 +171,7 @@ export const behindWords = {
   organisation: { fr: 'Organisation', en: 'Organisation' },
   value: { fr: 'Valeur comptée', en: 'Value counted' },
   source: { fr: 'Source', en: 'Source' },
-  from: { fr: 'Début', en: 'Beginning' },
+  from: { fr: 'Début', en: 'Start' },
   until: { fr: 'Fin', en: 'End' },
   notKnown: { fr: 'non connu', en: 'not known' },
   caption: { fr: 'Organisation par organisation', en: 'Organisation by organisation' },
@@ -184,18 +187,21 @@ export const behindWords = {
       count === 1 ? 'Not known for 1 organisation' : `Not known for ${text} organisations`,
   },
   nothing: {
-    fr: 'Rien n’est connu de ce chiffre, cette année-là, dans ce périmètre. Ce n’est pas zéro.',
-    en: 'Nothing is known of this figure, that year, in this perimeter. This is not zero.',
+    fr: 'Ce chiffre n’est pas connu pour cette année et ce périmètre. Ce n’est pas zéro.',
+    en: 'This figure is not known for this year and area. This does not mean zero.',
   },
-  nobody: { fr: 'Personne, d’après les dates connues.', en: 'Nobody, from the dates known.' },
+  nobody: {
+    fr: 'Aucune organisation, d’après les dates connues.',
+    en: 'No organisations, according to the known dates.',
+  },
   maybe: {
     fr: (count: number, text: string) =>
       count === 1
-        ? '1 organisation sans date de début connue peut y avoir été.'
-        : `${text} organisations sans date de début connue peuvent y avoir été.`,
+        ? '1 organisation sans date de début connue n’est pas comptée.'
+        : `${text} organisations sans date de début connue ne sont pas comptées.`,
     en: (count: number, text: string) =>
       count === 1
-        ? '1 organisation without a known beginning may have been there.'
-        : `${text} organisations without a known beginning may have been there.`,
+        ? '1 organisation with no known start date is not counted.'
+        : `${text} organisations with no known start date are not counted.`,
   },
 } as const;

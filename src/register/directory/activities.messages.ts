@@ -2,14 +2,14 @@
 export const activityWords = {
   title: { fr: 'Activités des unités légales', en: 'Activities of legal units' },
   lead: {
-    fr: 'L’activité principale que l’INSEE donne à l’unité légale de chaque fiche. Elle ne dit pas qui est de l’écosystème : une fiche y entre pour une raison, pas pour un code.',
-    en: 'The main activity that INSEE gives to the legal unit of each profile. It does not say who belongs to the ecosystem: a profile is here for a reason, not for a code.',
+    fr: 'L’activité principale attribuée par l’INSEE à l’unité légale de chaque fiche. Ce code ne détermine pas l’appartenance à l’écosystème.',
+    en: 'The main activity that INSEE assigns to each profile’s legal unit. This code does not determine who belongs to the ecosystem.',
   },
   one: {
-    fr: 'Une nomenclature à la fois : la même lettre n’y désigne pas la même activité.',
-    en: 'One nomenclature at a time: the same letter does not name the same activity in another.',
+    fr: 'Choisissez une nomenclature : une même lettre peut désigner des activités différentes dans chacune.',
+    en: 'Choose a classification: the same letter can mean a different activity in each.',
   },
-  nomenclatures: { fr: 'Nomenclatures', en: 'Nomenclatures' },
+  nomenclatures: { fr: 'Nomenclatures', en: 'Classifications' },
   rev2: { fr: 'NAF rév. 2 (2008)', en: 'NAF rev. 2 (2008)' },
   naf2025: { fr: 'NAF 2025 (en vigueur le 1er janvier 2027)', en: 'NAF 2025 (in force on 1 January 2027)' },
   coverage: {
@@ -18,10 +18,10 @@ export const activityWords = {
   },
   sections: { fr: 'Sections', en: 'Sections' },
   all: { fr: 'Toutes les sections', en: 'All sections' },
-  noSection: { fr: 'sans section', en: 'of no section' },
-  empty: { fr: 'Aucun code dans cette nomenclature', en: 'No code in this nomenclature' },
+  noSection: { fr: 'sans section', en: 'no section' },
+  empty: { fr: 'Aucun code dans cette nomenclature', en: 'No codes in this classification' },
   emptyWhy: {
     fr: 'Les codes viennent du répertoire Sirene, une fois importé puis relevé par l’équipe.',
-    en: 'Codes come from the Sirene reference, once imported and taken down by the team.',
+    en: 'Codes come from the Sirene business register, once the team has imported and recorded them.',
   },
 } as const;

@@ -25,12 +25,9 @@ export const showActivities: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         <nav aria-label={w.nomenclatures}>
           <ul class="row">
             {offered.map((one) => (

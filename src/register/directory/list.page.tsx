@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { ViewTabs } from '../charts/frame.component.tsx';
@@ -37,27 +38,26 @@ export const showActors: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     description: w.description,
-    body: (
-      <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{lead}</p>
-          {may(visit.viewer, importPermissions, 'import.keep') && (
-            <div class="page-actions">
-              <a class="button" href={visit.href('/acteurs/nouveau')}>
-                {editWords.add[visit.lang]}
-              </a>
-              <a class="button" data-kind="secondary" href={visit.href('/acteurs/imports/nouveau')}>
-                {editWords.importSpreadsheet[visit.lang]}
-              </a>
-            </div>
-          )}
+    heading: {
+      lead: lead,
+      details: (
+        <>
           {countFilters(request.filters) > 0 && (
             <p>
               <a href="#resultats">{w.toResults(formatNumber(list.counts.total, visit.lang))}</a>
             </p>
           )}
-        </header>
+        </>
+      ),
+    },
+    actions: may(visit.viewer, importPermissions, 'import.keep')
+      ? [
+          { path: '/acteurs/nouveau', label: editWords.add[visit.lang], main: true },
+          { path: '/acteurs/imports/nouveau', label: editWords.importSpreadsheet[visit.lang] },
+        ]
+      : [],
+    body: (
+      <>
         <ViewTabs visit={visit} filters={request.filters} current="list" />
         <ListNotices notices={notices} lang={visit.lang} />
         <FacetForm visit={visit} request={request} counts={list.counts}>
@@ -116,11 +116,11 @@ function Results({ visit, request, list, logos }: Shown & { logos: ReadonlyMap<s
       </div>
       <FiltersOn visit={visit} request={request} counts={counts} />
       {counts.match === 'near' && counts.total > 0 && (
-        <div class="notice" data-kind="info" role="status">
+        <Notice kind="info" role="status">
           <p>
             <span class="notice-kind">{w.nearTitle}</span> {w.near(request.filters.q)}
           </p>
-        </div>
+        </Notice>
       )}
       {actors.length === 0 ? (
         <EmptyList visit={visit} request={request} counts={counts} />

@@ -83,7 +83,7 @@ story('what is not known can be asked for, and is not a zero', async (world) => 
 story('somebody who mistypes a name is shown what comes close, and told so', async (world) => {
   const page = await world.visitor().get('/acteurs?q=schnieder');
   assert.deepEqual(cardsOf(page), ['Schneider Electric']);
-  assert.match(page.text, /Aucune organisation ne contient « schnieder »/);
+  assert.match(page.text, /Aucun résultat pour « schnieder »/);
 });
 
 story(
@@ -99,7 +99,7 @@ story('an empty list teaches which step would show something', async (world) => 
   const visitor = world.visitor();
   const page = await visitor.get('/acteurs?q=kalray&kind=investor');
   assert.equal(countOf(page), 0);
-  assert.match(page.text, /ne veut pas dire ne pas exister/);
+  assert.match(page.text, /L’annuaire n’est pas exhaustif/);
   const step = page.root.querySelector('.empty a')?.getAttribute('href') ?? '';
   assert.equal(countOf(await visitor.get(step)), 1);
 });
@@ -226,7 +226,7 @@ story(
     const page = await visitor.get('/en/acteurs?q=energie&kind=startup');
     assert.match(page.text, /organisations/);
     assert.match(page.text, /Remove the filter "energie"/);
-    assert.match(page.text, /Kind of actor: Startup|Kind of actor : Startup/);
+    assert.match(page.text, /Type of organisation: Startup|Type of organisation : Startup/);
     const french = await visitor.get('/acteurs?q=energie&kind=startup');
     assert.equal(countOf(page), countOf(french));
     assert.equal(

@@ -52,12 +52,9 @@ export function showPicture(picture: Drawn): Screen {
       title: drawing.title,
       description: drawing.lead,
       crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+      heading: { lead: drawing.lead },
       body: (
         <>
-          <header class="page-head">
-            <h1>{drawing.title}</h1>
-            <p class="lead">{drawing.lead}</p>
-          </header>
           <ViewTabs visit={visit} filters={filters} current={picture} />
           <ListNotices notices={notices} lang={lang} more={drawing.notices} />
           <details class="filter-box">

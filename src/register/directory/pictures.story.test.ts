@@ -189,13 +189,13 @@ story('a link outside its dates is hidden from today’s graph and shown in the 
   assert.equal((await links('&annee=toutes')).length, 1);
   const page = await visitor.get('/acteurs/graphe?autour=institut-neel');
   assert.equal(page.root.querySelector('h1')?.text, 'Autour de Institut Néel');
-  assert.match(page.text, /1 lien ne tient pas à ce moment d’après ses dates/);
+  assert.match(page.text, /1 lien hors de cette période n’est pas affiché/);
 });
 
 story('the graph around an actor comes from its page; what an address cannot mean is told', async (world) => {
   const visitor = world.visitor();
   const profile = await visitor.get('/acteurs/minalogic');
-  const link = profile.root.querySelectorAll('a').find((one) => one.text === 'Ses liens, dessinés');
+  const link = profile.root.querySelectorAll('a').find((one) => one.text === 'Voir le graphe de ses liens');
   const graph = await visitor.get((link?.getAttribute('href') ?? '').replaceAll('&amp;', '&'));
   assert.equal(graph.root.querySelector('h1')?.text, 'Autour de Minalogic');
   assert.equal(graph.root.querySelectorAll('.picture .p-node-centre').length >= 1, true);

@@ -179,7 +179,7 @@ story(
     const { lead } = await withDouble(world);
     const choose = async (slug: string, field: string, pick: 'last' | 'rule') => {
       const page = await lead.get(`/acteurs/${slug}/valeurs/${field}`);
-      const form = page.form('Afficher ce choix');
+      const form = page.form('Enregistrer');
       const inputs = page.root.querySelectorAll('input[name="value"]');
       const value = pick === 'rule' ? '' : (inputs.at(-1)?.getAttribute('value') ?? '');
       return lead.post(form.action, { ...form.fields, value });

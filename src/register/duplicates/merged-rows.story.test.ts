@@ -65,7 +65,7 @@ story(
       .find((one) => one.text.trim().startsWith('Corriger'))
       ?.getAttribute('href');
     const corrected = await lead.submit(await lead.get(correction ?? ''), 'Enregistrer ce chiffre', {
-      'Ses mots': 'environ tout (fictif)',
+      'Un texte': 'environ tout (fictif)',
       'Un nombre': '',
     });
     assert.match(
@@ -87,7 +87,7 @@ story(
   },
 );
 
-const answering = 'Répondre, et effacer l’adresse';
+const answering = 'Envoyer la réponse';
 
 async function answersAccepted(lead: Visitor): Promise<ReturnType<Visitor['post']>> {
   const list = await lead.get('/acteurs/corrections');
@@ -121,7 +121,7 @@ story('who stands for others does not leave the list before they are separated',
   await mergeProfiles(lead, ['minalogic', 'minatec'], 'Minalogic');
   const refused = await answersAccepted(lead);
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /défaites d’abord la réunion, puis répondez/);
+  assert.match(refused.text, /Annulez d’abord la fusion/);
   await separateProfile(lead, 'minatec');
   await answersAccepted(lead);
   assert.equal((await visitor.raw('/acteurs/minalogic')).status, 410);

@@ -57,8 +57,8 @@ story('what is posted to a merged profile writes nothing, and says where to go o
   const before = await lead.get(`${old}/confirmation`);
   await mergeProfiles(lead, ['minalogic', 'minatec'], 'Minatec');
   const acts = await journalled(world);
-  const late = await lead.submit(before, 'Tout est toujours exact', {
-    'Ce que vous avez regardé': 'Le site',
+  const late = await lead.submit(before, 'Confirmer la fiche', {
+    'Source consultée': 'Le site',
   });
   assert.equal(late.status, 409);
   assert.match(
@@ -88,12 +88,12 @@ story('a personal link asked for before a merge goes on serving, once, for who a
   assert.equal(opened.headers.get('referrer-policy'), 'same-origin');
   assert.equal((await visitor.raw(link)).headers.get('referrer-policy'), 'same-origin');
   const sent = await visitor.submit(opened, 'Envoyer ces corrections', { 'Autres noms': 'MNL' });
-  assert.match(sent.text, /Votre demande est bien partie/);
-  assert.match((await visitor.get(link)).text, /Votre demande est bien partie/, 'once');
+  assert.match(sent.text, /Votre demande a été envoyée/);
+  assert.match((await visitor.get(link)).text, /Votre demande a été envoyée/, 'once');
   assert.equal((await visitor.get(link.replace('minalogic', 'kalray'))).status, 404, 'of nobody else');
   const list = await lead.get('/acteurs/corrections');
   const asked = await lead.get(list.root.querySelector('main tbody a')?.getAttribute('href') ?? '');
-  assert.match(asked.text, /Lien demandé pour « Minalogic », réunie depuis à cette fiche/);
+  assert.match(asked.text, /Le lien a été demandé pour « Minalogic », fusionnée depuis avec cette fiche/);
 });
 
 story('a profile that left, or never was, leads nowhere, whatever is asked of it', async (world) => {

@@ -1,5 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -9,6 +9,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Form } from '#kit/http/form.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { knownActors, takenSlugs } from '../actors/lookup.queries.ts';
@@ -59,15 +60,15 @@ export async function saveActor(
   if (acting === null || !may(viewer, registerPermissions, 'actor.edit', found(ctx.territory).id))
     throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<SavedActor, Refusal>(
-    ctx,
-    ({ id, fields }) => ({
+  return runAction<SavedActor, Refusal>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once: given.once,
+    events: ({ id, fields }) => ({
       event: given.slug === null ? 'actor.added' : 'actor.edited',
       subject: `register/actor/${id}`,
       data: { fields },
     }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+    work: async (tx) => {
       await holdValues(tx);
       const reader = { ...ctx, db: tx };
       const actor = await editableActor(reader, given.slug);
@@ -106,8 +107,7 @@ export async function saveActor(
       await showValues(tx, [id]);
       return ok({ id, slug, fields });
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
-  );
+  });
 }
 
 async function createActor(

@@ -1,10 +1,10 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
@@ -47,12 +47,19 @@ export const archiveForm: ActScreens = actScreens({
 });
 
 /** POST /acteurs/:slug/restaurer. The profile then shows the outcome. */
-export const postRestore: Screen = async (visit) => {
-  const slug = visit.params['slug'] ?? '';
-  found((await profilesNow(visit.ctx, [slug])).get(slug));
-  await restoreActor(visit.ctx, visit.viewer, slug);
-  return redirect(visit, `/acteurs/${slug}`);
-};
+export const restoration: DeclaredForm<{ readonly slug: string }> = declareForm({
+  load: async ({ ctx, params: { slug = '' } }: Visit) => {
+    found((await profilesNow(ctx, [slug])).get(slug));
+    return { slug };
+  },
+  form: ({ lang }, { slug }) => ({
+    path: `/acteurs/${slug}/restaurer`,
+    button: { label: editWords.restore[lang], kind: 'secondary' },
+  }),
+  act: ({ ctx, viewer }, { slug }) => restoreActor(ctx, viewer, slug),
+  refusals: {},
+  back: (_, { slug }) => `/acteurs/${slug}`,
+});
 
 /** GET /territoire/archives */
 export const showArchived: Screen = async (visit) => {
@@ -61,12 +68,9 @@ export const showArchived: Screen = async (visit) => {
   return page(visit, {
     title: w.archived,
     crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+    heading: { lead: w.archivedLead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.archived}</h1>
-          <p class="lead">{w.archivedLead}</p>
-        </header>
         <PagedTable
           visit={visit}
           id="archives"
@@ -79,18 +83,7 @@ export const showArchived: Screen = async (visit) => {
             { head: w.reason, cell: ({ reason }) => <bdi>{reason}</bdi> },
             {
               head: w.action,
-              cell: ({ slug, name }) => (
-                <form method="post" action={visit.href(`/acteurs/${slug}/restaurer`)}>
-                  <button
-                    class="button"
-                    data-kind="secondary"
-                    type="submit"
-                    aria-label={`${w.restore} ${name}`}
-                  >
-                    {w.restore}
-                  </button>
-                </form>
-              ),
+              cell: (one) => <restoration.Form visit={visit} thing={one} about={one.name} />,
             },
           ]}
         />

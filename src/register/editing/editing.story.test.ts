@@ -109,7 +109,7 @@ onPeople(
     assert.equal(gone.status, 410);
     assert.doesNotMatch(gone.text, /Nantes/);
     assert.match((await judgeList(lead, list)).text, /cette fiche est archivée/);
-    await lead.submit(archives, 'Restaurer');
+    await lead.submit(archives, 'Restaurer, Algolab');
     assert.deepEqual(await findActor(world.ctx, 'algolab'), before);
     assert.deepEqual(await listedNames(lead), ['Algolab']);
     const entries = await listEntries(world.ctx, { subject: 'register/actor', limit: 5 });

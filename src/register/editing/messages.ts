@@ -4,17 +4,19 @@ import { claimWords } from '../updates/claims.messages.ts';
 /** Texts of the forms that add, edit, archive and restore an actor. */
 export const editWords = {
   importSpreadsheet: { fr: 'Importer un tableur', en: 'Import a spreadsheet' },
-  add: { fr: 'Ajouter un acteur', en: 'Add an actor' },
+  add: { fr: 'Ajouter un acteur', en: 'Add an organisation' },
   addLead: {
     fr: 'Un nom et un type suffisent. La fiche est publique dès son enregistrement.',
-    en: 'A name and a kind are enough. The profile is public as soon as it is saved.',
+    en: 'Only a name and a type are required. The profile is public as soon as it is saved.',
   },
   edit: { fr: 'Modifier la fiche', en: 'Edit the profile' },
   editLead: {
-    fr: 'Ce que vous changez porte la source indiquée plus bas. Le reste garde sa source.',
-    en: 'What you change carries the source given below. The rest keeps its source.',
+    fr: 'Vos modifications sont attribuées à la source indiquée en bas du formulaire.',
+    en: 'Your changes are credited to the source given at the end of the form.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
+  place: { fr: 'Localisation précise', en: 'Exact location' },
+  more: { fr: 'Autres informations', en: 'More details' },
   onePerLine: { fr: 'Un par ligne.', en: 'One per line.' },
   positionHint: {
     fr: 'En degrés décimaux : 45.1885, 5.7245. Elle est publique : ne donnez pas le domicile d’une personne.',
@@ -25,8 +27,8 @@ export const editWords = {
     en: 'Only if several towns have this name.',
   },
   dateHint: {
-    fr: 'Année, mois ou jour : 2024, 2024-06 ou 24/06/2024.',
-    en: 'Year, month or day: 2024, 2024-06 or 24/06/2024.',
+    fr: 'Année, mois ou jour : 2024, 06/2024 ou 24/06/2024.',
+    en: 'Year, month or day: 2024, 06/2024 or 24/06/2024.',
   },
   inclusionHint: {
     fr: 'Un motif par ligne : « Membre de… », « Lauréat de… », « Installé à… » ou « Examiné par l’équipe ».',
@@ -38,20 +40,20 @@ export const editWords = {
   },
   source: { fr: 'Source de ces informations', en: 'Source of this information' },
   sourceHint: {
-    fr: 'Gardez ce qui est proposé si l’équipe le sait de première main.',
-    en: 'Keep the defaults if the team knows it first hand.',
+    fr: 'Gardez les valeurs proposées si l’information vient de l’équipe.',
+    en: 'Keep the defaults if the information comes from the team.',
   },
   sourceTitle: { fr: 'Titre de la source', en: 'Title of the source' },
   sourceDate: { fr: 'Date de la source', en: 'Date of the source' },
   ownSource: { fr: 'Saisie de l’équipe', en: 'Entered by the team' },
   archive: { fr: 'Archiver la fiche', en: 'Archive the profile' },
   archiveLead: {
-    fr: 'La fiche quitte les listes, les totaux et les exports. Rien n’est effacé : vous pourrez la restaurer. Les versions déjà publiées du registre ne changent pas.',
-    en: 'The profile leaves the lists, totals and exports. Nothing is erased: you can restore it. Versions of the register already published do not change.',
+    fr: 'La fiche est retirée des listes, des totaux et des exports. Vous pourrez la restaurer. Les versions déjà publiées du registre ne changent pas.',
+    en: 'The profile is removed from lists, totals and exports. You can restore it later. Versions of the register already published do not change.',
   },
   reason: { fr: 'Motif', en: 'Reason' },
   reasonHint: { fr: 'Visible seulement par l’équipe.', en: 'Only the team sees it.' },
-  archived: { fr: 'Acteurs archivés', en: 'Archived actors' },
+  archived: { fr: 'Acteurs archivés', en: 'Archived organisations' },
   archivedLead: {
     fr: 'Ces fiches ne sont plus publiques. Une fiche restaurée retrouve son adresse, ses chiffres et ses liens.',
     en: 'These profiles are no longer public. A restored profile gets back its address, figures and links.',
@@ -76,18 +78,18 @@ export const editRefusals = {
   ...claimWords,
   REQUIRED: { fr: 'Ce champ est obligatoire.', en: 'This field is required.' },
   TEXT_TOO_LONG: {
-    fr: 'Trop long : 2 000 signes au plus pour un résumé, 200 pour un éditeur, 300 ailleurs.',
+    fr: 'Trop long : 2 000 caractères au plus pour un résumé, 200 pour un éditeur, 300 ailleurs.',
     en: 'Too long: at most 2,000 characters for a summary, 200 for a publisher, 300 elsewhere.',
   },
   NAME_INVALID: {
-    fr: 'Donnez le nom de l’organisation : ni une adresse web, ni un mot d’attente comme « test ».',
-    en: 'Give the name of the organisation: not a web address, nor a placeholder such as “test”.',
+    fr: 'Saisissez le nom de l’organisation, et non une adresse web ou un mot comme « test ».',
+    en: 'Enter the organisation’s name, not a web address or a placeholder such as “test”.',
   },
-  TITLE_REQUIRED: { fr: 'Donnez le titre de la source.', en: 'Give the title of the source.' },
-  PUBLISHER_REQUIRED: { fr: 'Dites qui a établi la source.', en: 'Say who made the source.' },
+  TITLE_REQUIRED: { fr: 'Saisissez le titre de la source.', en: 'Enter the title of the source.' },
+  PUBLISHER_REQUIRED: { fr: 'Saisissez l’éditeur de la source.', en: 'Enter the publisher of the source.' },
   NOTHING_CHANGED: {
     fr: 'Vous n’avez rien changé à la fiche.',
-    en: 'You have changed nothing in the profile.',
+    en: 'You have not changed anything.',
   },
   INCLUSION_INVALID: {
     fr: 'Commencez chaque ligne par « Membre de », « Lauréat de », « Installé à » ou « Examiné par l’équipe ».',
@@ -108,7 +110,7 @@ export const editRefusals = {
   },
   ALREADY_ARCHIVED: {
     fr: '« {text} » est dans les acteurs archivés. Restaurez sa fiche, ou cochez cette case.',
-    en: '“{text}” is among the archived actors. Restore its profile, or tick this box.',
+    en: '“{text}” is archived. Restore its profile, or tick this box.',
   },
   ASKED_TO_LEAVE: {
     fr: '« {text} » a demandé à quitter le registre et ne peut pas y être ajouté de nouveau.',

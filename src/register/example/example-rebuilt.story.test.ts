@@ -84,7 +84,7 @@ onPeople(
     assert.match(profile.text, /Incubé par GRAIN, date non connue/);
     assert.match(
       profile.text,
-      /Pourquoi ici .*Lauréat de : i-Lab .*Membre de : Minalogic .*d’après ses liens/,
+      /Motif d’inclusion .*Lauréat de : i-Lab .*Membre de : Minalogic .*d’après ses liens/,
     );
   },
 );

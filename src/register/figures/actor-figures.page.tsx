@@ -2,12 +2,12 @@ import { MarksKey } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { redirect } from '#kit/http/answers.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { findActor } from '../actors/actor.queries.ts';
-import { listWords } from '../core/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
@@ -31,33 +31,15 @@ export const showActorFigures: Screen = async (visit) => {
   const standing = told.filter((one) => one.years.length > 0);
   return page(visit, {
     title: w.title(actor.name),
-    crumbs: [
-      { path: '/acteurs', label: listWords.title[lang] },
-      { path: `/acteurs/${slug}`, label: actor.name },
+    crumbs: directoryCrumbs(lang, actor),
+    heading: { kicker: actor.name, text: w.short, lead: w.lead, details: <p>{w.rule}</p> },
+    actions: [
+      enters && !canEnter && { path: '/acteurs/indicateurs/nouveau', label: w.define, main: true },
+      canEnter && { path: `/acteurs/${slug}/chiffres/nouveau`, label: w.enter, main: true },
+      { path: '/acteurs/indicateurs', label: w.indicators },
     ],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">
-            <bdi>{actor.name}</bdi>
-          </p>
-          <h1>{w.short}</h1>
-          <p class="lead">{w.lead}</p>
-          <p>{w.rule}</p>
-          <div class="page-actions">
-            {enters && !canEnter && (
-              <a class="button" href={visit.href('/acteurs/indicateurs/nouveau')}>
-                {w.define}
-              </a>
-            )}
-            {canEnter && (
-              <a class="button" href={visit.href(`/acteurs/${slug}/chiffres/nouveau`)}>
-                {w.enter}
-              </a>
-            )}
-            <a href={visit.href('/acteurs/indicateurs')}>{w.indicators}</a>
-          </div>
-        </header>
         {moved}
         {standing.length === 0 && (
           <div class="empty">
@@ -70,7 +52,7 @@ export const showActorFigures: Screen = async (visit) => {
             key={one.indicator.code}
             visit={visit}
             told={one}
-            acts={enters ? (figure) => <Acts {...{ visit, slug, figure }} /> : null}
+            acts={enters ? (figure) => <Acts visit={visit} slug={slug} figure={figure} /> : null}
           />
         ))}
         <Gone visit={visit} told={told} />
@@ -84,27 +66,28 @@ export const showActorFigures: Screen = async (visit) => {
 };
 
 /** POST /acteurs/:slug/chiffres/:id/retrait: takes a figure off; it stays in the history. */
-export const postFigureWithdrawal: Screen = async (visit) => {
-  const { slug = '', id = '' } = visit.params;
-  // Withdrawn already is withdrawn.
-  await withdrawFigure(visit.ctx, visit.viewer, { slug, id });
-  return redirect(visit, `/acteurs/${slug}/chiffres`);
-};
+export const figureWithdrawal: DeclaredForm<{ readonly slug: string; readonly id: string }> = declareForm({
+  load: ({ params: { slug = '', id = '' } }: Visit) => ({ slug, id }),
+  form: ({ lang }, { slug, id }) => ({
+    path: `/acteurs/${slug}/chiffres/${id}/retrait`,
+    button: { label: figureWords.withdraw[lang], kind: 'quiet' },
+  }),
+  act: ({ ctx, viewer }, figure) => withdrawFigure(ctx, viewer, figure),
+  refusals: {},
+  back: (_, { slug }) => `/acteurs/${slug}/chiffres`,
+});
 
 function Acts({ visit, slug, figure }: { visit: Visit; slug: string; figure: ToldFigure }) {
   const w = inLang(figureWords, visit.lang);
   const base = `/acteurs/${slug}/chiffres`;
   return (
-    <form class="row" method="post" action={visit.href(`${base}/${figure.id}/retrait`)}>
+    <div class="row">
       <a href={visit.href(`${base}/nouveau?remplace=${figure.id}`)}>
         {w.correct}
         <span class="visually-hidden"> ({figure.period})</span>
       </a>
-      <button class="button" data-kind="quiet" type="submit">
-        {w.withdraw}
-        <span class="visually-hidden"> ({figure.period})</span>
-      </button>
-    </form>
+      <figureWithdrawal.Form visit={visit} thing={{ slug, id: figure.id }} about={figure.period} />
+    </div>
   );
 }
 

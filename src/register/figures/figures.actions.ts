@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -8,6 +8,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { ValuesOrigin } from '../actors/values.actions.ts';
 import { figurePermissions } from '../core/permissions.ts';
@@ -111,15 +112,15 @@ export async function enterFigure(
   const faults = [...(read.ok ? [] : read.refusals), ...sourceFaults(source, today)];
   if (faults.length > 0 || !read.ok) return { ok: false, refusals: faults };
   const { indicator, period } = read.value;
-  return record<string, EnterRefusal>(
-    ctx,
-    (figure) => ({
+  return runAction<string, EnterRefusal>(ctx, {
+    allowed: those(figurePermissions, 'figure.enter'),
+    once: draft.once,
+    events: (figure) => ({
       event: draft.replaces === '' ? 'figure.entered' : 'figure.corrected',
       subject: `register/figure/${figure}`,
       data: { actor: draft.slug, indicator: indicator.code, period, replaces: draft.replaces || null },
     }),
-    async (tx) => {
-      await claimOnce(tx, draft.once, at);
+    work: async (tx) => {
       const actorId = await listedActor(tx, draft.slug);
       const before = draft.replaces === '' ? null : await figureOf(tx, draft.replaces, actorId);
       if (before !== null && !isSame(before, read.value))
@@ -132,11 +133,8 @@ export async function enterFigure(
       const [id] = await storeFigures(tx, [figure], origin);
       return ok(present(id, 'one figure was stored'));
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
-      figure_replaced_once: { field: null, code: 'CORRECTED_ALREADY' },
-    },
-  );
+    constraints: { figure_replaced_once: { field: null, code: 'CORRECTED_ALREADY' } },
+  });
 }
 
 async function listedActor(tx: Tx, slug: string): Promise<string> {

@@ -8,7 +8,7 @@ const kalray = '/acteurs/kalray/chiffres';
 
 const source = {
   Titre: 'Rapport annuel (fictif)',
-  'Qui la publie': 'Éditeur (fictif)',
+  Éditeur: 'Éditeur (fictif)',
   Adresse: 'https://exemple.invalid/rapport',
 };
 
@@ -37,18 +37,18 @@ story('rivals stand side by side; the page says which is shown, and why', async 
   await enter(lead, {
     ...one,
     'Un nombre': '40',
-    'Ce que vaut ce chiffre': 'P',
+    Fiabilité: 'P',
     Titre: 'Un journal (fictif)',
   });
   await enter(lead, { ...one, 'Un nombre': '42' });
   await enter(lead, {
     ...one,
-    'Ses mots': 'env. 45',
-    'Ce que vaut ce chiffre': '?',
+    'Un texte': 'env. 45',
+    Fiabilité: '?',
     Titre: 'Une rumeur (fictive)',
   });
   const page = await world.visitor().get(kalray);
-  assert.match(page.text, /42 emplois affichée Affichée parce que mieux établie/);
+  assert.match(page.text, /42 emplois affichée Affichée car sa source est la plus fiable/);
   assert.match(page.text, /40 emplois P Un journal/);
   assert.match(page.text, /env\. 45/);
   assert.doesNotMatch(page.text, /41 emplois/, 'never an average');
@@ -60,20 +60,20 @@ story('a figure is refused with every fault at once, and nothing typed is lost',
     Chiffre: '',
     Année: '2013-05',
     'Un nombre': 'beaucoup',
-    'Ses mots': 'env. 40',
+    'Un texte': 'env. 40',
     Adresse: 'exemple',
   });
   assert.equal(page.status, 422);
   for (const said of [
     'Choisissez ce qui est compté',
-    'Une seule des trois cases',
-    'n’est pas un nombre que le programme sait lire',
+    'Remplissez un seul des trois champs',
+    'Saisissez un nombre, par exemple',
   ])
     assert.match(page.text, new RegExp(said));
   assert.match(page.body, /value="beaucoup"/);
   const dated = await enter(lead, { Chiffre: 'emplois-salaries', Année: '2013-05', 'Un nombre': '1,234' });
-  assert.match(dated.text, /Écrivez une année/);
-  assert.match(dated.text, /peut être un ou mille/);
+  assert.match(dated.text, /Saisissez une année/);
+  assert.match(dated.text, /est ambigu/);
   const { rows } = await sql<{
     count: number;
   }>`select count(*)::int as count from register.actor_figure where mandate_id is not null`.execute(
@@ -96,7 +96,7 @@ story('a correction replaces, a withdrawal takes off, and the history keeps both
   const again = await lead.submit(sameTime, 'Enregistrer ce chiffre', { 'Un nombre': '41' });
   assert.equal(again.status, 422);
   assert.match(again.text, /déjà été corrigé/);
-  const gone = await lead.submit(corrected, 'Retirer (2013)');
+  const gone = await lead.submit(corrected, 'Retirer, 2013');
   assert.match(gone.text, /4 emplois S/, 'what was corrected stands again');
   assert.match(gone.text, /40 emplois, Éditeur \(fictif\), retiré le/);
   await assert.rejects(sql`delete from register.actor_figure`.execute(world.parts.database), /ONLY_ADDED/);
@@ -134,18 +134,18 @@ story(
     assert.match((await world.visitor().get(kalray)).text, /2014 3 500 000 €/);
     const refused = await lead.submit(
       await lead.get('/acteurs/indicateurs'),
-      'Retirer cette définition (Levées de fonds)',
+      'Retirer cette définition, Levées de fonds',
     );
-    assert.match(refused.text, /Des chiffres reposent sur cette définition/);
+    assert.match(refused.text, /Des chiffres utilisent cette définition/);
     const twice = await lead.submit(
       await lead.get('/acteurs/indicateurs/nouveau'),
       'Enregistrer cette définition',
       filled,
     );
-    assert.match(twice.text, /porte déjà ce nom/);
+    assert.match(twice.text, /déjà été utilisé pour un chiffre/);
     const off = await lead.submit(
       await lead.get('/acteurs/indicateurs'),
-      'Retirer cette définition (Emplois salariés)',
+      'Retirer cette définition, Emplois salariés',
     );
     assert.doesNotMatch(off.text, /Postes salariés au 31 décembre/);
   },

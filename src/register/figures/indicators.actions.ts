@@ -1,6 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import { listIndicators } from '#evidence/public.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -8,6 +8,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { owned, territoryOf } from '../core/territory.queries.ts';
@@ -55,22 +56,19 @@ export async function defineIndicator(
   const beside = (await listIndicators(ctx, 'fr')).find((one) => one.slug === draft.beside);
   const id = newId(at);
   const code = indicatorCode(draft.nameFr);
-  return record<string, DefineRefusal>(
-    ctx,
-    { event: 'indicator.defined', subject: `register/indicator/${id}`, data: { code } },
-    async (tx) => {
-      await claimOnce(tx, draft.once, at);
+  return runAction<string, DefineRefusal>(ctx, {
+    allowed: those(figurePermissions, 'indicator.define'),
+    once: draft.once,
+    events: { event: 'indicator.defined', subject: `register/indicator/${id}`, data: { code } },
+    work: async (tx) => {
       const stored = known.find((one) => one.slug === draft.source.known);
       const sourceId = stored?.id ?? (await storeSource(tx, sourceOf(source), at));
       const placed = { id, code, beside: beside?.slug ?? null, sourceId, territoryId: territoryOf(ctx) };
       await storeIndicator(tx, { ...draft, ...placed, at, mandateId: acting.id });
       return ok(code);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
-      indicator_code: { field: 'nameFr', code: 'NAME_TAKEN' },
-    },
-  );
+    constraints: { indicator_code: { field: 'nameFr', code: 'NAME_TAKEN' } },
+  });
 }
 
 interface NewIndicator extends GivenIndicator {

@@ -4,11 +4,10 @@ import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { type Choice, ErrorSummary } from '#kit/forms/fields.tsx';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import type { Choice } from '#kit/forms/fields.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { listWords } from '../core/messages.ts';
 import { figurePermissions } from '../core/permissions.ts';
@@ -22,17 +21,20 @@ import { readIndicators, usedIndicators } from './indicators.queries.ts';
 import { figureFaultWords, figureFormWords, figureWords } from './messages.ts';
 import { sourceGiven, sourceQuestions } from './source-form.page.ts';
 
-/** GET /acteurs/indicateurs: what the territory counts, each with its definition, perimeter, unit and source. */
-export const showIndicators: Screen = (visit) => draw(visit, untouched);
-
 /** POST /acteurs/indicateurs/:code/retrait: takes a definition off, while no figure rests on it. */
-export const postIndicatorWithdrawal: Screen = async (visit) => {
-  const done = await withdrawIndicator(visit.ctx, visit.viewer, visit.params['code'] ?? '');
-  if (done.ok || done.refusals.includes('ALREADY_DONE')) return redirect(visit, '/acteurs/indicateurs');
-  return draw(visit, { values: {}, faults: done.refusals.map((code) => ({ field: null, code })) });
-};
+export const indicatorWithdrawal: DeclaredForm<{ readonly code: string }> = declareForm({
+  load: ({ params: { code = '' } }: Visit) => ({ code }),
+  form: ({ lang }, { code }) => ({
+    path: `/acteurs/indicateurs/${code}/retrait`,
+    button: { label: figureWords.withdrawIndicator[lang], kind: 'quiet' },
+  }),
+  act: ({ ctx, viewer }, { code }) => withdrawIndicator(ctx, viewer, code),
+  refusals: figureFaultWords,
+  back: () => '/acteurs/indicateurs',
+});
 
-async function draw(visit: Visit, state: FormState): Promise<Response> {
+/** GET /acteurs/indicateurs: what the territory counts, each with its definition, perimeter, unit and source. */
+export async function showIndicators(visit: Visit): Promise<Response> {
   const { lang } = visit;
   const w = inLang(figureWords, lang);
   const indicators = await readIndicators(visit.ctx.db, visit.ctx.territory);
@@ -41,23 +43,14 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
   return page(visit, {
     title: w.indicators,
     description: w.indicatorsLead,
-    status: state.faults.length > 0 ? 422 : 200,
     crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+    heading: { lead: w.indicatorsLead },
+    actions: [
+      defines && { path: '/acteurs/indicateurs/nouveau', label: w.define, main: true },
+      { path: '/acteurs/tableau', label: w.seeTable },
+    ],
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.indicators}</h1>
-          <p class="lead">{w.indicatorsLead}</p>
-          <div class="page-actions">
-            {defines && (
-              <a class="button" href={visit.href('/acteurs/indicateurs/nouveau')}>
-                {w.define}
-              </a>
-            )}
-            <a href={visit.href('/acteurs/tableau')}>{w.seeTable}</a>
-          </div>
-        </header>
-        <ErrorSummary lang={lang} state={state} sentences={inLang(figureFaultWords, lang)} />
         {indicators.length === 0 && (
           <div class="empty">
             <p>{w.noIndicator}</p>
@@ -69,13 +62,16 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
             <h2 id={one.code}>{one.name[lang]}</h2>
             <IndicatorFacts visit={visit} indicator={one} />
             {defines && (
-              <form method="post" action={visit.href(`/acteurs/indicateurs/${one.code}/retrait`)}>
-                <button class="button" data-kind="quiet" type="submit" disabled={used.includes(one.id)}>
-                  {w.withdrawIndicator}
-                  <span class="visually-hidden"> ({one.name[lang]})</span>
-                </button>
-                {used.includes(one.id) && <p class="muted">{w.indicatorInUse}</p>}
-              </form>
+              <indicatorWithdrawal.Form
+                visit={visit}
+                thing={one}
+                about={one.name[lang]}
+                button={{
+                  label: w.withdrawIndicator,
+                  kind: 'quiet',
+                  blocked: used.includes(one.id) ? w.indicatorInUse : undefined,
+                }}
+              />
             )}
           </section>
         ))}

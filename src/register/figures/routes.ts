@@ -1,8 +1,8 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { figurePermissions } from '../core/permissions.ts';
-import { postFigureWithdrawal, showActorFigures } from './actor-figures.page.tsx';
-import { indicatorForm, postIndicatorWithdrawal, showIndicators } from './indicators.page.tsx';
+import { figureWithdrawal, showActorFigures } from './actor-figures.page.tsx';
+import { indicatorForm, indicatorWithdrawal, showIndicators } from './indicators.page.tsx';
 import { figureForm } from './new-figure.page.tsx';
 
 const steady = { steady: true } as const;
@@ -12,8 +12,8 @@ const enter = those(figurePermissions, 'figure.enter');
 export const figuresRoutes: readonly Route[] = [
   at('GET', '/acteurs/indicateurs', everybody(), showIndicators, steady),
   ...form('/acteurs/indicateurs/nouveau', define, indicatorForm),
-  at('POST', '/acteurs/indicateurs/:code/retrait', define, postIndicatorWithdrawal),
+  at('POST', '/acteurs/indicateurs/:code/retrait', define, indicatorWithdrawal.postOn(showIndicators)),
   at('GET', '/acteurs/:slug/chiffres', everybody(), showActorFigures, steady),
   ...form('/acteurs/:slug/chiffres/nouveau', enter, figureForm),
-  at('POST', '/acteurs/:slug/chiffres/:id/retrait', enter, postFigureWithdrawal),
+  at('POST', '/acteurs/:slug/chiffres/:id/retrait', enter, figureWithdrawal.postOn(showActorFigures)),
 ];

@@ -25,7 +25,7 @@ export function sourceQuestions(
       { kind: 'text', name: 'title', label: w.sTitle, maxlength: 300 },
       { kind: 'text', name: 'publisher', label: w.sPublisher, maxlength: 200 },
       { kind: 'url', name: 'url', label: w.sUrl, hint: urlHint, optional: true, maxlength: 1000 },
-      { kind: 'text', name: 'published', label: w.sPublished, hint: w.sPublishedHint, optional: true },
+      { kind: 'date', name: 'published', label: w.sPublished, hint: w.sPublishedHint, optional: true },
       { kind: 'text', name: 'licence', label: w.sLicence, optional: true, maxlength: 500 },
       { kind: 'day', name: 'readOn', label: w.readOn },
       ...extra,

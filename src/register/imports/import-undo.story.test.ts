@@ -43,7 +43,7 @@ story(
     assert.equal((await world.visitor().raw('/acteurs/corolle.json')).status, 410);
     assert.match(
       (await world.visitor().get('/acteurs?q=corolle')).text,
-      /Aucune organisation ne répond à tout cela/,
+      /Aucune organisation ne correspond à ces critères/,
     );
     const back = await world.visitor().get('/acteurs/minalogic');
     assert.match(back.text, /Site https:\/\/www\.minalogic\.com/);
@@ -75,7 +75,7 @@ story('an import that later decisions rest on is not undone, and each is named',
     await judgeList(lead, later, { source: { ...source, title: 'Autre liste' } }),
   );
   const choice = await lead.get('/acteurs/minalogic/valeurs/website');
-  const form = choice.form('Afficher ce choix');
+  const form = choice.form('Enregistrer');
   const value = choice.root.querySelectorAll('input[name="value"]').at(-1)?.getAttribute('value') ?? '';
   await lead.post(form.action, { ...form.fields, value });
 
@@ -92,7 +92,7 @@ story('an import that later decisions rest on is not undone, and each is named',
 
   await undo(lead, second);
   const freed = await lead.get('/acteurs/minalogic/valeurs/website');
-  await lead.post(form.action, { ...freed.form('Afficher ce choix').fields, value: '' });
+  await lead.post(form.action, { ...freed.form('Enregistrer').fields, value: '' });
   assert.match((await undo(lead, first)).text, /Annulé le/);
   const twice = await lead.post(`${first.path}/annulation`, { once: 'une-autre-cle-encore' });
   assert.match(twice.text, /il est déjà annulé/);

@@ -154,7 +154,7 @@ story(
     const profile = await world.visitor().get('/acteurs/minalogic');
     assert.match(
       profile.text,
-      /https:\/\/autre\.invalid Site : 2 valeurs rivales .* lue le 24 novembre 2026, affichée Affichée parce que lue le plus récemment/,
+      /https:\/\/autre\.invalid Site : 2 valeurs différentes .* consultée le 24 novembre 2026, affichée Affichée car sa source, aussi fiable que les autres, a été consultée en dernier/,
     );
     const values = await lead.get('/acteurs/minalogic/valeurs');
     assert.match(values.text, /https:\/\/www\.minalogic\.com .* reprise du registre initial/);
@@ -165,7 +165,7 @@ story(
 
     const choice = await lead.get('/acteurs/minalogic/valeurs/website');
     const old = choice.root.querySelectorAll('input[name="value"]')[1]?.getAttribute('value') ?? '';
-    const form = choice.form('Afficher ce choix');
+    const form = choice.form('Enregistrer');
     const chosen = await lead.post(form.action, { ...form.fields, value: old });
     assert.match(chosen.text, /Affichée par choix de l’équipe/);
     assert.match(
@@ -173,7 +173,7 @@ story(
       /Site https:\/\/www\.minalogic\.com/,
     );
     const back = await lead.get('/acteurs/minalogic/valeurs/website');
-    await lead.post(form.action, { ...back.form('Afficher ce choix').fields, value: '' });
+    await lead.post(form.action, { ...back.form('Enregistrer').fields, value: '' });
     assert.match((await world.visitor().get('/acteurs/minalogic')).text, /Site https:\/\/autre\.invalid/);
     const stranger = await world.visitor().raw(form.action);
     assert.equal(stranger.status, 303);

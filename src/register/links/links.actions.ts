@@ -1,11 +1,12 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { listedActor, type NamedActor, namedActors } from '../actors/lookup.queries.ts';
 import { holdValues } from '../actors/values.queries.ts';
@@ -38,26 +39,23 @@ export async function addLink(
   const link = { type: present(type, 'a form without faults has a type'), fromDate, untilDate };
   const toId = present(ends[0], 'a form without faults names somebody').id;
   const source = sourceOf(given.source);
-  return record<string, AddLinkRefusal>(
-    ctx,
-    (id) => ({
+  return runAction<string, AddLinkRefusal>(ctx, {
+    allowed: those(linkPermissions, 'link.keep'),
+    once: given.once,
+    events: (id) => ({
       event: 'link.added',
       subject: `register/relation/${id}`,
       data: { type, from: actor.id, to: toId },
     }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+    work: async (tx) => {
       await holdValues(tx);
       const sourceId = await storeSource(tx, source, at);
       const row = { ...link, fromId: actor.id, toId, sourceId, mark: source.mark, line: null };
       const [id] = await storeLinks(tx, [row], { importId: null, mandateId: acting.id, at });
       return ok(present(id, 'the link that was stored'));
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
-      relation_once: { field: 'to', code: 'LINK_STANDS' },
-    },
-  );
+    constraints: { relation_once: { field: 'to', code: 'LINK_STANDS' } },
+  });
 }
 
 function otherFaults(given: LinkForm, from: string, ends: readonly NamedActor[]): AddLinkRefusal[] {

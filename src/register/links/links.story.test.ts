@@ -55,7 +55,7 @@ story('a list brings links: dated, sourced by their row, and what leads to nobod
   ]);
   const profile = await world.visitor().get('/acteurs/labo-du-lin-fictif');
   assert.match(profile.text, /labo\.invalid\/histoire/);
-  assert.match(profile.text, /pas de SIREN propre : ce n’est pas une personne morale, ses tutelles le sont/);
+  assert.match(profile.text, /pas de SIREN propre : cette structure dépend juridiquement de ses tutelles/);
 
   const again = await judgeList(lead, list, { kind: '' });
   assert.match(
@@ -120,7 +120,7 @@ story('the team adds a link with its source, and withdraws it; it may come back'
   const fresh = (await lead.get('/acteurs/petale/liens')).form('Ajouter ce lien').fields;
   const twice = await lead.post(form.action, { ...typed, once: fresh['once'] ?? '' });
   assert.equal(twice.status, 422);
-  assert.match(twice.text, /Ce lien est déjà tenu, avec le même début/);
+  assert.match(twice.text, /Ce lien existe déjà, avec la même date de début/);
 
   const gone = await lead.post(await withdraws(await lead.get('/acteurs/inovallee/liens'), 'Pétale'), {});
   assert.match(gone.text, /Lien retiré/);
@@ -150,7 +150,7 @@ story('everything wrong with a link is said at once, and nothing typed is lost',
   for (const said of [
     'Choisissez un type de lien.',
     'Aucune fiche ne porte ce nom.',
-    'Date de début illisible.',
+    'Saisissez une date de début, par exemple 31/12/2024.',
     'l’adresse entière de la source',
   ])
     assert.ok(faulty.text.includes(said), said);
@@ -163,7 +163,7 @@ story('everything wrong with a link is said at once, and nothing typed is lost',
     from: '2014',
     until: '2013',
   });
-  assert.match(itself.text, /Un acteur n’est pas lié à lui-même.*La fin vient avant le début/);
+  assert.match(itself.text, /Un acteur ne peut pas être lié à lui-même.*La date de fin précède la date de début/);
 });
 
 story(

@@ -1,11 +1,12 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
 import { holdValues } from '../actors/values.queries.ts';
@@ -31,22 +32,19 @@ export async function addSite(
   const { site, faults } = readSiteForm(given, civilDay(at));
   if (faults.length > 0) return { ok: false, refusals: [...faults] };
   const source = sourceOf(given.source);
-  return record<string, AddSiteRefusal>(
-    ctx,
-    (id) => ({ event: 'site.added', subject: `register/site/${id}`, data: { actor: actor.id } }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<string, AddSiteRefusal>(ctx, {
+    allowed: those(linkPermissions, 'link.keep'),
+    once: given.once,
+    events: (id) => ({ event: 'site.added', subject: `register/site/${id}`, data: { actor: actor.id } }),
+    work: async (tx) => {
       await holdValues(tx);
       const sourceId = await storeSource(tx, source, at);
       const row = { ...site, actorId: actor.id, sourceId, mark: source.mark, line: null };
       const [id] = await storeSites(tx, [row], { importId: null, mandateId: acting.id, at });
       return ok(present(id, 'the place that was stored'));
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
-      site_once: { field: 'siret', code: 'SITE_STANDS' },
-    },
-  );
+    constraints: { site_once: { field: 'siret', code: 'SITE_STANDS' } },
+  });
 }
 
 /** Withdraws a place of this actor; it may be entered again. */

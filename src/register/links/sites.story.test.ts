@@ -59,15 +59,15 @@ story('the team adds a dated place, its head office, and withdraws it', async (w
     title: '',
   });
   assert.equal(faulty.status, 422);
-  for (const said of ['Ce n’est pas un SIRET', 'Commune non reconnue', 'La fin vient avant le début'])
+  for (const said of ['Ce n’est pas un SIRET', 'Commune non reconnue', 'La date de fin précède la date de début'])
     assert.ok(faulty.text.includes(said), said);
   assert.equal(
     faulty.root.querySelector('#f-from')?.getAttribute('value'),
-    '03/2012',
+    '2012-03',
     'nothing typed is lost',
   );
   const nowhere = await lead.post(form.action, { ...typed, commune: '' });
-  assert.match(nowhere.text, /Donnez un SIRET ou une commune/);
+  assert.match(nowhere.text, /Saisissez un SIRET ou une commune/);
 
   const good = { ...typed, commune: 'Grenoble', label: 'Le premier atelier' };
   const added = await lead.post(form.action, good);
@@ -75,7 +75,7 @@ story('the team adds a dated place, its head office, and withdraws it', async (w
   const profile = await world.visitor().get('/acteurs/corolle-fictif');
   assert.match(profile.text, /Le premier atelier, Grenoble \(siège\), depuis mars 2012/);
   const twice = await lead.post(form.action, { ...good, once: `${form.fields['once']}-2` });
-  assert.match(twice.text, /Cette implantation est déjà tenue/);
+  assert.match(twice.text, /Cette implantation existe déjà/);
 
   const kept = await lead.get('/acteurs/corolle-fictif/implantations');
   const action = kept.root.querySelectorAll('form[action$="/retrait"]')[0]?.getAttribute('action') ?? '';

@@ -104,20 +104,20 @@ function codeOf<T extends Readonly<Record<string, { fr: string; en: string }>>>(
 /** What each layer holds: from the matter to the use (F0.9, the « ville complète »). */
 export const layerDefinitions: Readonly<Record<Layer, Said>> = {
   hardware: {
-    fr: 'Ce qui se fabrique : puces, capteurs, machines, objets.',
-    en: 'What is made: chips, sensors, machines, objects.',
+    fr: 'Produits physiques : puces, capteurs, machines, objets.',
+    en: 'Physical products: chips, sensors, machines, objects.',
   },
   software: {
-    fr: 'Ce qui s’écrit : logiciels, services numériques, et la recherche qui y mène.',
-    en: 'What is written: software, digital services, and the research that leads to them.',
+    fr: 'Logiciels, services numériques et recherche associée.',
+    en: 'Software, digital services and related research.',
   },
   domain: {
-    fr: 'Ce à quoi cela sert : les métiers et les usages où matériel et logiciel se rejoignent.',
-    en: 'What it serves: the trades and uses where hardware and software meet.',
+    fr: 'Métiers et usages qui associent matériel et logiciel.',
+    en: 'Industries and uses that combine hardware and software.',
   },
   transversal: {
-    fr: 'Ce qui sert à toutes les couches : accompagnement, financement, lieux, formation, institutions.',
-    en: 'What serves every layer: support, funding, places, training, institutions.',
+    fr: 'Services communs à toutes les couches : accompagnement, financement, lieux, formation, institutions.',
+    en: 'Services shared by all layers: support, funding, places, training, institutions.',
   },
 };
 
@@ -146,7 +146,7 @@ export const domainDefinitions: Readonly<Record<Domain, Said>> = {
   finance: { fr: 'Financer entreprises et projets.', en: 'Funding companies and projects.' },
   territory: {
     fr: 'Animer, aménager et promouvoir le territoire.',
-    en: 'Animating, planning and promoting the territory.',
+    en: 'Local development, planning and promotion.',
   },
   commerce: { fr: 'Vendre, acheter, livrer.', en: 'Selling, buying, delivering.' },
   media: { fr: 'Son, image, information, jeu.', en: 'Sound, image, information, games.' },
@@ -155,7 +155,7 @@ export const domainDefinitions: Readonly<Record<Domain, Said>> = {
     fr: 'Mesurer et préserver l’air, l’eau, les sols.',
     en: 'Measuring and preserving air, water and soil.',
   },
-  mobility: { fr: 'Se déplacer et transporter.', en: 'Moving and carrying.' },
+  mobility: { fr: 'Se déplacer et transporter.', en: 'Travel and transport.' },
   sport: { fr: 'Pratique sportive et loisirs de plein air.', en: 'Sport and outdoor leisure.' },
 };
 

@@ -1,12 +1,12 @@
 import { addPiece } from '#evidence/writes.ts';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { those } from '#kit/http/route-line.ts';
 import { publicationPermissions } from '../core/permissions.ts';
 import { territoryOf } from '../core/territory.queries.ts';
 import type { PublicationTables } from '../model/tables.ts';
@@ -36,15 +36,15 @@ export async function publishRegister(
   const id = newId(at);
   const number = (last?.number ?? 0) + 1;
   const files = await keepFiles(ctx, [...drawn.files, drawn.describe(number, at)]);
-  return record<number, PublishRefusal>(
-    ctx,
-    {
+  return runAction<number, PublishRefusal>(ctx, {
+    allowed: those(publicationPermissions, 'register.publish'),
+    once,
+    events: {
       event: 'register.published',
       subject: versionSubject(id),
       data: { number, print, sha256: Object.fromEntries(files.map((file) => [file.name, file.sha256])) },
     },
-    async (tx) => {
-      await claimOnce(tx, once, at);
+    work: async (tx) => {
       await tx
         .withTables<PublicationTables>()
         .insertInto('register.publication')
@@ -63,12 +63,11 @@ export async function publishRegister(
       for (const file of files) await addFile(tx, id, file, { at, addedBy: `person/${viewer.personId}` });
       return ok(number);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       // Somebody else published at the same moment.
       publication_number: { field: null, code: 'ALREADY_DONE' },
     },
-  );
+  });
 }
 
 type KeptFile = Omit<DrawnFile, 'bytes'> & { readonly size: number; readonly sha256: string };

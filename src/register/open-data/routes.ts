@@ -16,7 +16,7 @@ import {
   showRelationsParquet,
   showRelationsSchema,
 } from './files.page.ts';
-import { downloadVersionFile, postPublication, showRegisterData, showVersion } from './versions.page.tsx';
+import { downloadVersionFile, publication, showRegisterData, showVersion } from './versions.page.tsx';
 
 const steady = { steady: true } as const;
 const publish = those(publicationPermissions, 'register.publish');
@@ -32,7 +32,7 @@ export const openDataRoutes: readonly Route[] = [
   at('GET', '/relations.parquet', everybody(), showRelationsParquet, steady),
   at('GET', '/relations.schema.json', everybody(), showRelationsSchema, steady),
   at('GET', '/donnees/registre', everybody(), showRegisterData, steady),
-  at('POST', '/donnees/registre', publish, postPublication),
+  at('POST', '/donnees/registre', publish, publication.postOn(showRegisterData)),
   at('GET', '/donnees/registre/:number', everybody(), showVersion, steady),
   at('GET', '/donnees/registre/:number/:file', everybody(), downloadVersionFile),
   at('GET', '/acteurs.csv', everybody(), showActorsCsv, steady),

@@ -1,16 +1,15 @@
 import { type Piece, pieceStream } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { newId } from '#kit/base/ids.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { ok } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { sourcesOf } from '../actors/json.rules.ts';
 import { publicationPermissions } from '../core/permissions.ts';
@@ -19,7 +18,7 @@ import { listFigures } from '../figures/figures.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { countActors } from '../search/filters.queries.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
-import { publishRegister } from './actions.ts';
+import { type PublishRefusal, publishRegister } from './actions.ts';
 import { readmeText } from './files.page.ts';
 import { versionWords } from './messages.ts';
 import { findVersion, lastVersion, listVersions, registerFile } from './queries.ts';
@@ -71,22 +70,35 @@ const files = [
   'acteurs-lisezmoi.txt',
 ];
 
-/** GET /donnees/registre: the files of the day, the dated versions, and for the territory’s team the act that adds one. */
-export const showRegisterData: Screen = (visit) => body(visit, untouched, 200);
+interface Publication {
+  /** Set when the page offers the button without having compared the register with its last version. */
+  readonly openLast: boolean;
+}
 
 /** POST /donnees/registre: publishes a version, in French as the law of the files is; or says why there is none. */
-export const postPublication: Screen = async (visit) => {
-  const posted = await visit.form();
-  const once = posted.text('once') || newId(visit.ctx.now());
-  const done = await publishRegister(visit.ctx, visit.viewer, once, () => draw(visit));
-  if (done.ok) return redirect(visit, versionPath(done.value));
-  if (done.refusals.some((one) => one.code === 'ALREADY_DONE')) return redirect(visit, '/donnees/registre');
-  const last = done.refusals.some((one) => one.code === 'NOTHING_NEW') ? await lastVersion(visit.ctx) : null;
-  // The page offered the button without comparing, so this is no error: the last version is the one wanted.
-  if (last && posted.text('openLast') !== '')
-    return redirect(visit, `${versionPath(last.number)}?inchange=oui`);
-  return body(visit, { values: {}, faults: done.refusals }, 422);
-};
+export const publication: DeclaredForm<Publication> = declareForm<
+  Publication,
+  Exclude<PublishRefusal['code'], 'ALREADY_DONE'>,
+  string
+>({
+  load: async (visit) => ({ openLast: (await visit.form()).text('openLast') !== '' }),
+  form: ({ lang }, { openLast }) => ({
+    path: '/donnees/registre',
+    hidden: openLast ? { openLast: 'oui' } : undefined,
+    intro: versionWords.publishHint[lang],
+    button: versionWords.publish[lang],
+  }),
+  act: async (visit, { openLast }, { once }) => {
+    const done = await publishRegister(visit.ctx, visit.viewer, once, () => draw(visit));
+    if (done.ok) return ok(versionPath(done.value));
+    const isUnchanged = done.refusals.some((one) => one.code === 'NOTHING_NEW');
+    const last = openLast && isUnchanged ? await lastVersion(visit.ctx) : null;
+    return last ? ok(`${versionPath(last.number)}?inchange=oui`) : done;
+  },
+  refusals: versionWords,
+  next: (path) => path,
+  back: () => '/donnees/registre',
+});
 
 async function draw(visit: Visit): Promise<DrawnRegister> {
   const { request } = readFilters(new URLSearchParams());
@@ -118,26 +130,21 @@ async function isKnownUnchanged(
   return printOf((await draw(visit)).files) === last.print;
 }
 
-async function body(visit: Visit, state: FormState, status: number): Promise<Response> {
+/** GET /donnees/registre: the files of the day, the dated versions, and for the territory’s team the act that adds one. */
+export async function showRegisterData(visit: Visit): Promise<Response> {
   const w = inLang(versionWords, visit.lang);
   const mayPublish = may(visit.viewer, publicationPermissions, 'register.publish');
   const actors = mayPublish ? (await countActors(visit.ctx, everyActor)).total : 0;
   const versions = await listVersions(visit.ctx);
   const isUnchanged =
-    state.faults.some((one) => one.code === 'NOTHING_NEW') ||
-    (await isKnownUnchanged(visit, actors, versions[0]));
+    wasRefusedWith(visit, 'NOTHING_NEW') || (await isKnownUnchanged(visit, actors, versions[0]));
   return page(visit, {
     title: w.title,
     description: w.description,
-    status,
     crumbs: [{ path: '/donnees', label: { fr: 'Données ouvertes', en: 'Open data' }[visit.lang] }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
-        <ErrorSummary lang={visit.lang} state={state} sentences={w} />
         <section class="stack" aria-labelledby="versions">
           <h2 id="versions">{w.versions}</h2>
           <VersionTable visit={visit} versions={versions} />
@@ -177,17 +184,10 @@ async function body(visit: Visit, state: FormState, status: number): Promise<Res
 function PublishForm({ visit, actors }: { visit: Visit; actors: number }) {
   const w = inLang(versionWords, visit.lang);
   return (
-    <form class="panel stack" data-gap="small" method="post" action={visit.href('/donnees/registre')}>
+    <div class="panel stack" data-gap="small">
       <h3 class="panel-title">{w.publishTitle}</h3>
-      <p>{w.publishHint}</p>
-      <IdempotencyKey visit={visit} />
-      {actors > maxActorsCompared && <input type="hidden" name="openLast" value="oui" />}
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.publish}
-        </button>
-      </div>
-    </form>
+      <publication.Form visit={visit} thing={{ openLast: actors > maxActorsCompared }} />
+    </div>
   );
 }
 
@@ -197,6 +197,7 @@ export const showVersion: Screen = async (visit) => {
   const { lang } = visit;
   const w = inLang(versionWords, lang);
   const title = w.version(version.number);
+  const heading = `${title}, ${w.publishedOn(formatDay(version.at, lang))}`;
   return page(visit, {
     title: `${title} · ${w.title}`,
     description: w.publishedOn(formatDay(version.at, lang)),
@@ -204,23 +205,22 @@ export const showVersion: Screen = async (visit) => {
       { path: '/donnees', label: { fr: 'Données ouvertes', en: 'Open data' }[lang] },
       { path: '/donnees/registre', label: w.title },
     ],
+    heading: {
+      kicker: w.title,
+      text: heading,
+      lead: (
+        <>
+          {w.actorsColumn} : {formatNumber(version.actors, lang)} · {w.relationsColumn} :{' '}
+          {formatNumber(version.relations, lang)}
+        </>
+      ),
+    },
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{w.title}</p>
-          <h1>
-            {title},{' '}
-            <time datetime={version.at.toISOString()}>{w.publishedOn(formatDay(version.at, lang))}</time>
-          </h1>
-          <p class="lead">
-            {w.actorsColumn} : {formatNumber(version.actors, lang)} · {w.relationsColumn} :{' '}
-            {formatNumber(version.relations, lang)}
-          </p>
-        </header>
         {visit.url.searchParams.has('inchange') && (
-          <div class="notice" data-kind="info" role="status">
+          <Notice kind="info" role="status">
             <p>{w.NOTHING_NEW}</p>
-          </div>
+          </Notice>
         )}
         <p>{w.printHint}</p>
         <FileTable visit={visit} number={version.number} files={files} />

@@ -12,7 +12,7 @@ story('somebody opens a profile, reads its source and follows a link to another 
     page.text,
     /Source de cette fiche S? ?Minalogic et le pôle Optique Rhône-Alpes fusionnent, Électroniques/,
   );
-  assert.match(page.text, /lue le 23 novembre 2026/);
+  assert.match(page.text, /consultée le 23 novembre 2026/);
   assert.match(page.text, /Succède à.*Pôle Optique Rhône-Alpes, le 2 avril 2015/);
   assert.match(page.text, /S lu dans la source citée/);
   const other = page.root.querySelectorAll('main a').find((link) => link.text === 'Pôle Optique Rhône-Alpes');

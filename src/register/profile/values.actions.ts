@@ -1,9 +1,9 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { showValues } from '../actors/values.actions.ts';
 import { holdValues, standingValues } from '../actors/values.queries.ts';
@@ -12,7 +12,7 @@ import { importPermissions } from '../core/permissions.ts';
 import { type ActorField, actorFields } from '../model/actor-fields.rules.ts';
 import type { ImportTables, RegisterTables } from '../model/tables.ts';
 
-export type ChooseRefusal = 'ALREADY_DONE' | 'FIELD_ADDS_UP' | 'VALUE_GONE';
+export type ChooseRefusal = Repeated | 'FIELD_ADDS_UP' | 'VALUE_GONE';
 
 export interface GivenChoice {
   readonly slug: string;
@@ -34,11 +34,11 @@ export async function chooseValue(
   if (field === undefined) throw new Stop('NOT_FOUND');
   if (addsUp(field)) return refuse('FIELD_ADDS_UP');
   const at = ctx.now();
-  return record<string, ChooseRefusal>(
-    ctx,
-    (actorId) => eventOf(actorId, field, given.valueId),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<string, ChooseRefusal>(ctx, {
+    allowed: those(importPermissions, 'value.choose'),
+    once: given.once,
+    events: (actorId) => eventOf(actorId, field, given.valueId),
+    work: async (tx) => {
       await holdValues(tx);
       const actor = await tx
         .withTables<RegisterTables>()
@@ -66,8 +66,7 @@ export async function chooseValue(
       await showValues(tx, [actor.id]);
       return ok(actor.id);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
 function eventOf(actorId: string, field: ActorField, valueId: string | null) {

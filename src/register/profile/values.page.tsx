@@ -2,10 +2,7 @@ import { MarksKey } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -13,9 +10,8 @@ import { findActor } from '../actors/actor.queries.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { becauseText, contentText, ValueTable } from '../actors/values.component.tsx';
 import { valueWords } from '../actors/values.messages.ts';
-import { actorValues, differentContents, type FieldTold, holdsDenial } from '../actors/values.queries.ts';
-import { onceOf } from '../core/layout.page.tsx';
-import { listWords } from '../core/messages.ts';
+import { actorValues, differentContents, holdsDenial } from '../actors/values.queries.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import { MergeNotice } from '../duplicates/history.component.tsx';
@@ -33,21 +29,20 @@ export const showValues: Screen = async (visit) => {
   const chooses = may(visit.viewer, importPermissions, 'value.choose');
   return page(visit, {
     title: w.title(actor.name),
-    crumbs: [
-      { path: '/acteurs', label: listWords.title[lang] },
-      { path: `/acteurs/${slug}`, label: actor.name },
-    ],
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">
-            <bdi>{actor.name}</bdi>
-          </p>
-          <h1>{w.shortTitle}</h1>
-          <p class="lead">{w.lead}</p>
+    crumbs: directoryCrumbs(lang, actor),
+    heading: {
+      kicker: actor.name,
+      text: w.shortTitle,
+      lead: w.lead,
+      details: (
+        <>
           <p>{w.rule}</p>
           {told.some(holdsDenial) && <p>{w.denialRule}</p>}
-        </header>
+        </>
+      ),
+    },
+    body: (
+      <>
         <MergeNotice visit={visit} merges={merges} />
         {told.map((one) => (
           <section
@@ -77,101 +72,35 @@ export const showValues: Screen = async (visit) => {
   });
 };
 
-/** GET /acteurs/:slug/valeurs/:field: which of rival values is shown, to be chosen by the team. */
-export const showChoice: Screen = (visit) => draw(visit, untouched);
-
-/** POST: shows that value, or leaves it to the rule again. */
-export const postChoice: Screen = async (visit) => {
-  const form = await visit.form();
-  const { slug = '', field = '' } = visit.params;
-  const value = form.text('value');
-  const given = { slug, field, valueId: value === '' ? null : value, once: onceOf(visit, form) };
-  const done = await chooseValue(visit.ctx, visit.viewer, given);
-  if (done.ok || done.refusals.includes('ALREADY_DONE'))
-    return redirect(visit, `/acteurs/${slug}/valeurs#${field}`);
-  return draw(visit, {
-    values: form.values,
-    faults: done.refusals.map((code) => ({ field: 'value', code })),
-  });
-};
-
-async function draw(visit: Visit, state: FormState): Promise<Response> {
-  const { lang } = visit;
-  const w = inLang(valueWords, lang);
-  const { slug = '', field = '' } = visit.params;
-  const { actor } = found(await findActor(visit.ctx, slug));
-  const all = await actorValues(visit.ctx, slug);
-  const told = found(all.find((one) => one.field === field && one.because !== 'adds_up'));
-  const fieldName = actorFieldNames[told.field][lang];
-  return page(visit, {
-    title: w.chooseTitle(fieldName, actor.name),
-    status: state.faults.length > 0 ? 422 : 200,
-    crumbs: [
-      { path: '/acteurs', label: listWords.title[lang] },
-      { path: `/acteurs/${slug}`, label: actor.name },
-      { path: `/acteurs/${slug}/valeurs`, label: w.shortTitle },
-    ],
-    headers: { 'cache-control': 'private, no-store' },
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">
-            <bdi>{actor.name}</bdi>
-          </p>
-          <h1>
-            {w.choose}
-            {lang === 'fr' ? ' : ' : ': '}
-            {fieldName}
-          </h1>
-          <p class="lead">{becauseText(told, visit)}</p>
-        </header>
-        <ValueTable visit={visit} told={told} />
-        <ChoiceForm visit={visit} told={told} slug={slug} state={state} />
-      </>
-    ),
-  });
-}
-
-type FormProps = { visit: Visit; told: FieldTold; slug: string; state: FormState };
-
-function ChoiceForm({ visit, told, slug, state }: FormProps) {
-  const { lang } = visit;
-  const w = inLang(valueWords, lang);
-  const chosen = told.because === 'chosen' ? told.shownId : '';
-  const choices = [
-    { value: '', label: w.byRule },
-    ...told.values.map((one) => ({
+/** /acteurs/:slug/valeurs/:field: the team chooses which value is shown, or leaves it to the rule. */
+export const choiceForm: ActScreens = actScreens({
+  load: async ({ ctx, params: { slug = '', field = '' } }: Visit) => {
+    const { actor } = found(await findActor(ctx, slug));
+    const all = await actorValues(ctx, slug);
+    return { actor, told: found(all.find((one) => one.field === field && one.because !== 'adds_up')) };
+  },
+  page: (visit, { actor, told }) => {
+    const { lang } = visit;
+    const w = inLang(valueWords, lang);
+    const values = told.values.map((one) => ({
       value: one.id,
       label: `${contentText(one.field, one.content, lang)} (${one.source.publisher}, ${formatPartialDate(one.readOn, lang)})`,
-    })),
-  ];
-  return (
-    <form class="form" method="post" action={visit.href(`/acteurs/${slug}/valeurs/${told.field}`)}>
-      <ErrorSummary lang={lang} state={state} sentences={w} />
-      <IdempotencyKey visit={visit} />
-      <fieldset>
-        <legend>{w.choose}</legend>
-        <p class="field-hint">{w.chooseHint}</p>
-        {choices.map(({ value, label }, rank) => (
-          <div key={value} class="choice">
-            <input
-              type="radio"
-              id={rank === 0 ? 'f-value' : `f-value-${rank}`}
-              name="value"
-              value={value}
-              checked={value === chosen}
-            />
-            <label for={rank === 0 ? 'f-value' : `f-value-${rank}`}>
-              <bdi>{label}</bdi>
-            </label>
-          </div>
-        ))}
-      </fieldset>
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.save}
-        </button>
-      </div>
-    </form>
-  );
-}
+    }));
+    const choices = [{ value: '', label: w.byRule }, ...values];
+    return {
+      title: w.chooseTitle(actorFieldNames[told.field][lang], actor.name),
+      lead: becauseText(told, visit),
+      crumbs: [
+        ...directoryCrumbs(lang, actor),
+        { path: `/acteurs/${actor.slug}/valeurs#${told.field}`, label: w.shortTitle },
+      ],
+      before: <ValueTable visit={visit} told={told} />,
+      questions: [{ kind: 'radio', name: 'value', label: w.choose, hint: w.chooseHint, choices }],
+      saved: { value: told.because === 'chosen' ? told.shownId : '' },
+      button: w.save,
+    };
+  },
+  act: ({ ctx, viewer }, { actor: { slug }, told: { field } }, { form, once }) =>
+    chooseValue(ctx, viewer, { slug, field, valueId: form.text('value') || null, once }),
+  refusals: { VALUE_GONE: valueWords.VALUE_GONE, FIELD_ADDS_UP: valueWords.FIELD_ADDS_UP },
+});

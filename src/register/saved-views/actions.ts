@@ -1,4 +1,4 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -6,6 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { those } from '#kit/http/route-line.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { territoryOf } from '../core/territory.queries.ts';
 import type { Picture } from '../model/pictures.rules.ts';
@@ -37,11 +38,15 @@ export async function saveView(
   const at = ctx.now();
   const id = newId(at);
   const { query } = savedRequest(draft.picture, new URLSearchParams(draft.query), civilDay(at));
-  return record<string, ViewRefusal>(
-    ctx,
-    { event: 'view.saved', subject: `register/view/${id}`, data: { slug, picture: draft.picture, query } },
-    async (tx) => {
-      await claimOnce(tx, draft.once, at);
+  return runAction<string, ViewRefusal>(ctx, {
+    allowed: those(registerPermissions, 'view.save'),
+    once: draft.once,
+    events: {
+      event: 'view.saved',
+      subject: `register/view/${id}`,
+      data: { slug, picture: draft.picture, query },
+    },
+    work: async (tx) => {
       await tx
         .withTables<RegisterTables>()
         .insertInto('register.saved_view')
@@ -59,11 +64,8 @@ export async function saveView(
         .execute();
       return ok(slug);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
-      saved_view_slug: { field: 'nameFr', code: 'NAME_TAKEN' },
-    },
-  );
+    constraints: { saved_view_slug: { field: 'nameFr', code: 'NAME_TAKEN' } },
+  });
 }
 
 export type WithdrawalRefusal = 'NOT_ALLOWED' | 'ALREADY_DONE';

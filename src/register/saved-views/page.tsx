@@ -1,20 +1,20 @@
 import { z } from 'zod';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
-import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { formWords } from '#kit/forms/messages.ts';
-import { redirect } from '#kit/http/answers.ts';
-import { type Fault, type FormState, readForm, untouched } from '#kit/http/form.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { readForm } from '#kit/http/form.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { facetNames } from '../actors/subdomains.queries.ts';
 import { EmbedCode } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { findSavedView, listSavedViews } from '../charts/saved-views.queries.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { listWords } from '../core/messages.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
@@ -23,7 +23,7 @@ import { addressOf } from '../model/filters.rules.ts';
 import { isPicture, type Picture, picturePaths } from '../model/pictures.rules.ts';
 import { countActors } from '../search/filters.queries.ts';
 import { saveView, withdrawView } from './actions.ts';
-import { viewWords } from './messages.ts';
+import { viewRefusals, viewWords } from './messages.ts';
 import { savedRequest, viewAddress } from './rules.ts';
 
 /** GET /vues: the views that the team keeps under a name. */
@@ -39,12 +39,9 @@ export const showSavedViews: Screen = async (visit) => {
     title: w.title,
     description: w.lead,
     crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+    heading: { lead: w.lead },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
         {views.length === 0 ? (
           <div class="empty">
             <h2>{w.none}</h2>
@@ -88,13 +85,7 @@ export const showSavedView: Screen = async (visit) => {
   ];
   if (view.withdrawnAt !== null) {
     const gone = w.withdrawn(formatDay(view.withdrawnAt, lang));
-    const body = (
-      <>
-        <h1>{title}</h1>
-        <p>{gone}</p>
-      </>
-    );
-    return page(visit, { title, crumbs, status: 410, body });
+    return page(visit, { title, heading: {}, crumbs, status: 410, body: <p>{gone}</p> });
   }
   const { picture, query } = view;
   const today = civilDay(visit.ctx.now());
@@ -104,20 +95,17 @@ export const showSavedView: Screen = async (visit) => {
   return page(visit, {
     title,
     crumbs,
+    heading: {
+      kicker: l[picture],
+      lead: (
+        <>
+          {l.shown(total, formatNumber(total, lang))}. {w.filters(said === '' ? w.noFilter : said)}
+        </>
+      ),
+    },
+    actions: [{ path: viewAddress(picture, query), label: w.open, main: true }],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{l[picture]}</p>
-          <h1>{title}</h1>
-          <p class="lead">
-            {l.shown(total, formatNumber(total, lang))}. {w.filters(said === '' ? w.noFilter : said)}
-          </p>
-          <div class="page-actions">
-            <a class="button" href={visit.href(viewAddress(picture, query))}>
-              {w.open}
-            </a>
-          </div>
-        </header>
         <section class="stack" data-gap="small" aria-labelledby="same">
           <h2 id="same">{w.same}</h2>
           <ul>
@@ -130,15 +118,12 @@ export const showSavedView: Screen = async (visit) => {
               ))}
           </ul>
         </section>
-        {picture !== 'list' && <EmbedCode {...{ visit, picture, filters, extra, title }} />}
+        {picture !== 'list' && (
+          <EmbedCode visit={visit} picture={picture} filters={filters} extra={extra} title={title} />
+        )}
         <p class="muted">{w.savedOn(formatDay(view.savedAt, lang))}</p>
         {may(visit.viewer, registerPermissions, 'view.save') && (
-          <form method="post" action={visit.href(`/vues/${view.slug}/retrait`)} class="blocked">
-            <button class="button" data-kind="danger" type="submit">
-              {w.withdraw}
-            </button>
-            <p class="blocked-reason">{w.withdrawHint}</p>
-          </form>
+          <viewWithdrawal.Form visit={visit} thing={view} intro={w.withdrawHint} />
         )}
       </>
     ),
@@ -146,12 +131,17 @@ export const showSavedView: Screen = async (visit) => {
 };
 
 /** POST /vues/:slug/retrait: withdraws it; sent twice, it is withdrawn once. */
-export const postViewWithdrawal: Screen = async (visit) => {
-  const view = found(await findSavedView(visit.ctx, visit.params['slug'] ?? ''));
-  const done = await withdrawView(visit.ctx, visit.viewer, view.id);
-  if (!done.ok && done.refusals.includes('NOT_ALLOWED')) throw new Stop('FORBIDDEN');
-  return redirect(visit, '/vues');
-};
+export const viewWithdrawal: DeclaredForm<{ readonly slug: string; readonly id: string }> = declareForm({
+  load: async ({ ctx, params }: Visit): Promise<{ slug: string; id: string }> =>
+    found(await findSavedView(ctx, params['slug'] ?? '')),
+  form: ({ lang }, { slug }) => ({
+    path: `/vues/${slug}/retrait`,
+    button: { label: viewWords.withdraw[lang], kind: 'danger' },
+  }),
+  act: ({ ctx, viewer }, { id }) => withdrawView(ctx, viewer, id),
+  refusals: viewRefusals,
+  back: () => '/vues',
+});
 
 const name = z.string().trim().min(1, 'REQUIRED').max(100, 'TOO_LONG');
 const schema = z.object({
@@ -159,86 +149,43 @@ const schema = z.object({
   nameEn: z.string().trim().max(100, 'TOO_LONG').default(''),
   picture: z.enum(codesOf(picturePaths)),
   query: z.string().max(4000),
-  once: z.string().min(8).max(200),
 });
 
-/** GET /vues/nouvelle?vue=map&…: names what the page before showed. */
-export const showViewForm: Screen = (visit) => {
-  const { searchParams } = visit.url;
-  const picture = searchParams.get('vue') ?? 'list';
-  return form(visit, found(isPicture(picture) ? picture : null), searchParams, untouched, 200);
-};
-
-/** POST /vues/nouvelle: keeps it, or shows the same form with every fault and nothing lost. */
-export const postViewForm: Screen = async (visit) => {
-  const posted = await visit.form();
-  const read = readForm(posted, schema);
-  const picture = posted.text('picture');
-  const params = new URLSearchParams(posted.text('query'));
-  const refused = (faults: readonly Fault[]) =>
-    form(visit, isPicture(picture) ? picture : 'list', params, { values: posted.values, faults }, 422);
-  if (!read.ok) return refused(read.refusals);
-  const done = await saveView(visit.ctx, visit.viewer, read.value);
-  if (done.ok) return redirect(visit, `/vues/${done.value}`);
-  if (done.refusals.some((one) => one.code === 'ALREADY_DONE')) return redirect(visit, '/vues');
-  return refused(done.refusals);
-};
-
-async function form(
-  visit: Visit,
-  picture: Picture,
-  params: URLSearchParams,
-  state: FormState,
-  status: number,
-): Promise<Response> {
-  const { lang } = visit;
-  const w = inLang(viewWords, lang);
-  const now = visit.ctx.now();
-  const { filters, query } = savedRequest(picture, params, civilDay(now));
-  const said = filtersSaid(filters, lang, await facetNames(visit.ctx));
-  const shared = { state, sentences: w };
-  return page(visit, {
-    title: w.saveTitle,
-    status,
-    crumbs: [
-      { path: '/acteurs', label: listWords.title[lang] },
-      { path: '/vues', label: w.title },
-    ],
-    body: (
-      <>
-        <header class="page-head">
-          <h1>{w.saveTitle}</h1>
-        </header>
-        <form class="form" method="post" action={visit.href('/vues/nouvelle')}>
-          <ErrorSummary lang={lang} state={state} sentences={w} />
-          <IdempotencyKey visit={visit} state={state} />
-          <input type="hidden" name="picture" value={picture} />
-          <input type="hidden" name="query" value={query} />
-          <dl class="facts" aria-label={w.what}>
-            <div>
-              <dt>{w.picture}</dt>
-              <dd>{lookingWords[picture][lang]}</dd>
-            </div>
-            <div>
-              <dt>{w.what}</dt>
-              <dd>{w.filters(said === '' ? w.noFilter : said)}</dd>
-            </div>
-          </dl>
-          <TextField {...shared} name="nameFr" label={w.nameFr} hint={w.nameHint} maxlength={100} />
-          <TextField
-            {...shared}
-            name="nameEn"
-            label={w.nameEn}
-            optional={formWords.optional[lang]}
-            maxlength={100}
-          />
-          <div class="form-actions">
-            <button class="button" type="submit">
-              {w.save}
-            </button>
-          </div>
-        </form>
-      </>
-    ),
-  });
-}
+/** /vues/nouvelle?vue=map&…: names what the page before showed. */
+export const viewForm: ActScreens = actScreens({
+  load: async (visit: Visit) => {
+    const { ctx, lang, request, url } = visit;
+    const posted = request.method === 'POST' ? await visit.form() : null;
+    const asked = posted?.text('picture') ?? url.searchParams.get('vue') ?? 'list';
+    // A post with an unknown picture is refused by the schema, and keeps what was typed.
+    const picture: Picture = isPicture(asked) ? asked : found(posted && 'list');
+    const params = posted ? new URLSearchParams(posted.text('query')) : url.searchParams;
+    const { filters, query } = savedRequest(picture, params, civilDay(ctx.now()));
+    return { picture, query, said: filtersSaid(filters, lang, await facetNames(ctx)) };
+  },
+  page: ({ lang }, { picture, query, said }) => {
+    const w = inLang(viewWords, lang);
+    return {
+      title: w.saveTitle,
+      crumbs: [...directoryCrumbs(lang), { path: '/vues', label: w.title }],
+      before: (
+        <dl class="facts">
+          <Fact term={w.picture}>{lookingWords[picture][lang]}</Fact>
+          <Fact term={w.what}>{w.filters(said || w.noFilter)}</Fact>
+        </dl>
+      ),
+      hidden: { picture, query },
+      questions: [
+        { kind: 'text', name: 'nameFr', label: w.nameFr, hint: w.nameHint, maxlength: 100 },
+        { kind: 'text', name: 'nameEn', label: w.nameEn, optional: true, maxlength: 100 },
+      ],
+      button: w.save,
+    };
+  },
+  act: async ({ ctx, viewer }, _, { form, once }) => {
+    const read = readForm(form, schema);
+    return read.ok ? saveView(ctx, viewer, { ...read.value, once }) : read;
+  },
+  refusals: viewRefusals as Readonly<Record<string, Said>>,
+  next: (slug: string) => `/vues/${slug}`,
+});

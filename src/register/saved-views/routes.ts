@@ -1,14 +1,18 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, those } from '#kit/http/route-line.ts';
+import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { postViewForm, postViewWithdrawal, showSavedView, showSavedViews, showViewForm } from './page.tsx';
+import { showSavedView, showSavedViews, viewForm, viewWithdrawal } from './page.tsx';
 
 const steady = { steady: true } as const;
 
 export const savedViewsRoutes: readonly Route[] = [
   at('GET', '/vues', everybody(), showSavedViews, steady),
-  at('GET', '/vues/nouvelle', those(registerPermissions, 'view.save'), showViewForm),
-  at('POST', '/vues/nouvelle', those(registerPermissions, 'view.save'), postViewForm),
+  ...form('/vues/nouvelle', those(registerPermissions, 'view.save'), viewForm),
   at('GET', '/vues/:slug', everybody(), showSavedView, steady),
-  at('POST', '/vues/:slug/retrait', those(registerPermissions, 'view.save'), postViewWithdrawal),
+  at(
+    'POST',
+    '/vues/:slug/retrait',
+    those(registerPermissions, 'view.save'),
+    viewWithdrawal.postOn(showSavedView),
+  ),
 ];

@@ -107,8 +107,8 @@ story('the reason of being listed: each number leads to as many actors, unknown 
   assert.ok(both.length < (facet['laureate_of'] ?? 0), 'counted under the other facets');
 
   const page = await world.visitor().get('/acteurs?inclusion=unknown');
-  assert.match(page.text, /Retirer le filtre Raison d’être dans la liste : inconnue/);
-  assert.match((await world.visitor().get('/en/acteurs')).text, /Reason for being listed.*unknown/);
+  assert.match(page.text, /Retirer le filtre Motif d’inclusion : inconnue/);
+  assert.match((await world.visitor().get('/en/acteurs')).text, /Reason for inclusion.*unknown/);
   const answer = await world.visitor().raw('/acteurs.json?inclusion=unknown&inclusion=amitie');
   const file = JSON.parse(await answer.text());
   assert.deepEqual(file.filters.inclusion, ['unknown']);
@@ -168,7 +168,7 @@ story('a merge, its undoing, and whoever leaves the list are seen at once', asyn
   await world.visitor().submit(form, 'Demander le retrait de la fiche', { Pourquoi: 'Fin.' });
   const asked = (await lead.get('/acteurs/corrections')).root.querySelector('main tbody a');
   const page = await lead.get(asked?.getAttribute('href') ?? '');
-  const answer = page.form('Répondre, et effacer l’adresse');
+  const answer = page.form('Envoyer la réponse');
   await lead.post(answer.action, { ...answer.fields, 'answer-profile': 'accepted' });
   const facet = await agreed(world);
   assert.ok((facet['member_of'] ?? 0) < (before['member_of'] ?? 0), 'its members are no longer so by it');

@@ -2,6 +2,7 @@ import type { ComponentChildren } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { aboutWords, listWords } from '../core/messages.ts';
 import { facetLabel, inReadingOrder, namesIn } from '../model/facet-label.rules.ts';
 import {
@@ -228,10 +229,7 @@ export function ListNotices({
   const said = ({ code, value, facet }: FilterNotice): string =>
     code === 'VALUE_UNKNOWN' ? w.VALUE_UNKNOWN(value, facet === null ? '' : w[facet]) : w[code](value);
   return (
-    <div class="notice" data-kind="warning" role="status">
-      <p>
-        <span class="notice-kind">{w.noticeTitle}</span>
-      </p>
+    <Notice kind="warning" role="status" title={w.noticeTitle}>
       <ul>
         {notices.map((one) => (
           <li key={`${one.code} ${one.facet} ${one.value}`}>{said(one)}</li>
@@ -240,7 +238,7 @@ export function ListNotices({
           <li key={sentence}>{sentence}</li>
         ))}
       </ul>
-    </div>
+    </Notice>
   );
 }
 

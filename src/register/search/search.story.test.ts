@@ -179,7 +179,7 @@ story('one letter is no question yet, and a hostile one is only words', async (w
   }
   const near = await suggested(world, 'schnieder');
   assert.equal(near.suggestions[0]?.name, 'Schneider Electric');
-  assert.match(near.said, /Aucun nom ne contient cela ; 1 acteur dont le nom s’en approche/);
+  assert.match(near.said, /Aucun résultat exact ; 1 acteur au nom proche/);
 });
 
 onEmpty('an empty register proposes nobody', async (world) => {

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { present, refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { listWords } from '../core/messages.ts';
 import { contourRefusals, settingsWords } from '../core/settings.messages.ts';
 import { editWords } from '../editing/messages.ts';
@@ -22,17 +23,17 @@ export const contoursForm: ActScreens = actScreens<null, ContourRefusal['code'],
       lead: w.contoursLead,
       crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
       before: placed && ignored && (
-        <div class="notice" data-kind="success" role="status">
+        <Notice kind="success">
           <p>
             {w.contoursDone(placed, ignored)} <a href={href('/acteurs/carte')}>{w.seeMap}</a>
           </p>
-        </div>
+        </Notice>
       ),
       // The file comes last, so that the texts have arrived when it is refused.
       questions: [
         { kind: 'text', name: 'source', label: w.contoursSource },
         {
-          kind: 'text',
+          kind: 'date',
           name: 'published',
           label: editWords.sourceDate[lang],
           hint: importWords.sPublishedHint[lang],

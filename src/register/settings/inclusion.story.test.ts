@@ -18,9 +18,15 @@ story(
     assert.equal(listed, none, 'those without a reason are those shown first');
 
     const profile = await world.visitor().get('/acteurs/eveon');
-    assert.match(profile.text, /Pourquoi ici Lauréat de : i-Lab S Ministère de l.Enseignement supérieur/);
+    assert.match(
+      profile.text,
+      /Motif d’inclusion Lauréat de : i-Lab S Ministère de l.Enseignement supérieur/,
+    );
     assert.match(profile.text, /Membre de : Digital Grenoble S d’après ses liens, La Tribune/);
-    assert.match((await world.visitor().get('/acteurs/petale')).text, /Aucun motif n’est énoncé/);
+    assert.match(
+      (await world.visitor().get('/acteurs/petale')).text,
+      /Aucun motif d’inclusion n’est renseigné/,
+    );
     const file = JSON.parse(await (await world.visitor().raw('/acteurs/eveon.json')).text());
     assert.deepEqual(file.actor.inclusion, ['laureate_of: i-Lab', 'member_of: Digital Grenoble']);
     const csv = await (await world.visitor().raw('/acteurs.csv?q=eveon')).text();
@@ -28,7 +34,7 @@ story(
     const chosen = await world.visitor().get('/territoire/perimetre?motif=laureate_of');
     assert.ok(chosen.root.querySelectorAll('a').some((one) => one.getAttribute('href') === '/acteurs/eveon'));
     const same = chosen.root.querySelector('a[href="/acteurs?inclusion=laureate_of"]');
-    assert.match(same?.text ?? '', /Voir ces acteurs dans la liste/);
+    assert.match(same?.text ?? '', /Voir ces acteurs dans l’annuaire/);
     const list = await world.visitor().get(same?.getAttribute('href') ?? '');
     assert.match(list.text, /40 organisations/, 'the list of that filter says the same count');
     assert.equal((await world.visitor().get('/territoire/perimetre?motif=rien&page=-4')).status, 200);
@@ -41,12 +47,12 @@ story('one reason for a whole list, and a row that gives its own; undone with th
     'Nom;Type;Pourquoi ici\nCorolle (fictif);PME;\nDahlia (fictif);PME;NAF 62.01Z\nIris (fictif);PME;par amitié\n';
   const columns = await beginImport(lead, list);
   const page = await checkColumns(lead, columns, { reason: 'member_of', reasonOf: 'Minalogic' });
-  assert.match(page.text, /Ligne 2 Corolle .*Pourquoi ici : Membre de : Minalogic \(ajouté\)/);
+  assert.match(page.text, /Ligne 2 Corolle .*Motif d’inclusion : Membre de : Minalogic \(ajouté\)/);
   assert.match(page.text, /motif d’inclusion non reconnu, laissé de côté : « par amitié »/);
   const done = await confirmImport(lead, page);
   assert.match(
     (await lead.get('/acteurs/corolle-fictif')).text,
-    /Pourquoi ici Membre de : Minalogic S Pôle d’exemple/,
+    /Motif d’inclusion Membre de : Minalogic S Pôle d’exemple/,
   );
   assert.match(
     (await lead.get('/acteurs/dahlia-fictif')).text,

@@ -4,12 +4,15 @@ export const mapSettingsWords = {
     fr: 'Même hors ligne, la carte place les communes. Les services publics en ligne y ajoutent leurs limites, un fond de carte et la recherche d’adresses.',
     en: 'Even offline, the map places towns. The public online services add their borders, a base map and address look-up.',
   },
-  online: { fr: 'Utiliser les services en ligne de l’État', en: 'Use the State’s online services' },
+  online: {
+    fr: 'Utiliser les services en ligne de l’État',
+    en: 'Use the French government’s online services',
+  },
   onlineHint: {
     fr: (contours: string, ign: string) =>
       `À chaque enregistrement, le serveur demande les contours manquants à ${contours}. Les adresses cherchées vont à ${ign}. Le navigateur de chaque visiteur de la carte y charge le fond de carte, et lui montre donc son adresse IP.`,
     en: (contours: string, ign: string) =>
-      `Each time you save, the server asks ${contours} for the missing contours. Addresses that you look up go to ${ign}. The browser of each visitor to the map loads the base map from there, and so shows it its IP address.`,
+      `Each time you save, the server asks ${contours} for the missing boundaries. Addresses that you look up are sent to ${ign}. Visitors’ browsers load the base map from that service, which therefore sees their IP address.`,
   },
   unavailable: {
     fr: 'Cette installation ne contacte aucun service en ligne.',
@@ -21,47 +24,47 @@ export const mapSettingsWords = {
     fr: (all: number, contours: number, approximate: number) =>
       `Communes de la carte : ${all}. Avec un contour : ${contours}. À une position approchée : ${approximate}.`,
     en: (all: number, contours: number, approximate: number) =>
-      `Towns on the map: ${all}. With a contour: ${contours}. At an approximate position: ${approximate}.`,
+      `Towns on the map: ${all}. With a boundary: ${contours}. At an approximate position: ${approximate}.`,
   },
-  upload: { fr: 'Importer un fichier de contours', en: 'Import a file of contours' },
+  upload: { fr: 'Importer un fichier de contours', en: 'Import a boundary file' },
 } as const;
 
 /** `{text}` is the host that was asked. */
 export const contourFetchRefusals = {
   REMOTE_DOWN: {
     fr: 'Le réglage est enregistré, mais {text} ne répond pas : des contours manquent. Enregistrez à nouveau plus tard.',
-    en: 'The setting is saved, but {text} is not responding: some contours are missing. Save again later.',
+    en: 'The setting is saved, but {text} is not responding: some boundaries are missing. Save again later.',
   },
   REMOTE_SLOW: {
     fr: 'Le réglage est enregistré, mais {text} met trop de temps à répondre : des contours manquent. Enregistrez à nouveau plus tard.',
-    en: 'The setting is saved, but {text} takes too long to answer: some contours are missing. Save again later.',
+    en: 'The setting is saved, but {text} takes too long to answer: some boundaries are missing. Save again later.',
   },
   REMOTE_BUSY: {
     fr: 'Le réglage est enregistré, mais {text} reçoit trop de demandes : des contours manquent. Enregistrez à nouveau dans une minute.',
-    en: 'The setting is saved, but {text} is getting too many requests: some contours are missing. Save again in a minute.',
+    en: 'The setting is saved, but {text} is getting too many requests: some boundaries are missing. Save again in a minute.',
   },
   REMOTE_NONSENSE: {
     fr: 'Le réglage est enregistré, mais la réponse de {text} ne contient pas les contours demandés. Réessayez plus tard, ou importez un fichier.',
-    en: 'The setting is saved, but the answer from {text} does not hold the contours asked for. Try again later, or import a file.',
+    en: 'The setting is saved, but the answer from {text} does not contain the requested boundaries. Try again later, or import a file.',
   },
 } as const;
 
 export const addressWords = {
-  title: { fr: 'Placer des acteurs à leur adresse', en: 'Place actors at their address' },
+  title: { fr: 'Placer des acteurs à leur adresse', en: 'Place organisations at their address' },
   lead: {
     fr: 'Le service de géocodage de l’IGN cherche chaque adresse. Le point trouvé est public : ne donnez pas le domicile d’une personne.',
     en: 'IGN’s geocoding service looks up each address. The point found is public: do not give a person’s home.',
   },
-  addresses: { fr: 'Acteurs et adresses', en: 'Actors and addresses' },
+  addresses: { fr: 'Acteurs et adresses', en: 'Organisations and addresses' },
   hint: {
     fr: (most: number) =>
       `Une ligne par acteur, ${most} au plus : « Nom ; 12 rue Ampère », ou deux colonnes copiées d’un tableur. « Nom ; » retire le point.`,
     en: (most: number) =>
-      `One line per actor, ${most} at most: “Name; 12 rue Ampère”, or two columns copied from a spreadsheet. “Name;” removes the point.`,
+      `One line per organisation, ${most} at most: “Name; 12 rue Ampère”, or two columns copied from a spreadsheet. “Name;” removes the point.`,
   },
   button: { fr: 'Chercher les adresses', en: 'Look up the addresses' },
-  done: { fr: 'Derniers acteurs placés', en: 'Actors placed last' },
-  actor: { fr: 'Acteur', en: 'Actor' },
+  done: { fr: 'Derniers acteurs placés', en: 'Recently placed organisations' },
+  actor: { fr: 'Acteur', en: 'Organisation' },
   matched: { fr: 'Adresse trouvée', en: 'Address found' },
 } as const;
 
@@ -80,11 +83,11 @@ export const addressRefusals = {
   },
   ACTOR_UNKNOWN: {
     fr: '{text} : aucun acteur listé ne porte ce nom.',
-    en: '{text}: no listed actor has this name.',
+    en: '{text}: no listed organisation has this name.',
   },
   ACTOR_AMBIGUOUS: {
     fr: '{text} : plusieurs acteurs portent ce nom. Écrivez à la place la fin du lien de sa fiche, comme /algolab-2.',
-    en: '{text}: several actors have this name. Write the end of the link to its page instead, such as /algolab-2.',
+    en: '{text}: several organisations have this name. Write the end of the link to its page instead, such as /algolab-2.',
   },
   ADDRESS_NOT_FOUND: {
     fr: '{text} : adresse introuvable. Vérifiez le numéro et la rue.',
@@ -92,7 +95,7 @@ export const addressRefusals = {
   },
   ADDRESS_ELSEWHERE: {
     fr: 'L’adresse trouvée est dans une autre commune que l’acteur : {text}.',
-    en: 'The address found is in another town than the actor: {text}.',
+    en: 'The address found is not in the organisation’s town: {text}.',
   },
   REMOTE_DOWN: {
     fr: '{text} ne répond pas. Les points déjà trouvés sont gardés ; renvoyez la liste plus tard.',

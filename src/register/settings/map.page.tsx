@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { listWords } from '../core/messages.ts';
 import { settingsWords } from '../core/settings.messages.ts';
 import { editWords } from '../editing/messages.ts';
@@ -22,7 +23,7 @@ export const mapSettingsForm: ActScreens = actScreens({
       lead: w.lead,
       crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
       before: (
-        <div class="notice" data-kind="info" role="status">
+        <Notice kind="info" role="status">
           <p>
             {online ? w.on : w.off}{' '}
             {w.state(
@@ -44,7 +45,7 @@ export const mapSettingsForm: ActScreens = actScreens({
               </li>
             )}
           </ul>
-        </div>
+        </Notice>
       ),
       questions: [{ kind: 'tick', name: 'online', label: w.online, hint, optional: true }],
       saved: { online: online ? 'yes' : '' },

@@ -41,20 +41,20 @@ export const showPerimeter: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     crumbs: [{ path: '/territoire', label: territoryWords.title[lang] }],
+    heading: {
+      lead: w.lead,
+      details: (
+        <p>{w.withReason(formatNumber(found.total - without, lang), formatNumber(found.total, lang))}</p>
+      ),
+    },
+    actions: [
+      may(visit.viewer, registerPermissions, 'register.configure') && {
+        path: `${path}/modifier`,
+        label: settingsWords.editPerimeter[lang],
+      },
+    ],
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-          <p>{w.withReason(formatNumber(found.total - without, lang), formatNumber(found.total, lang))}</p>
-          {may(visit.viewer, registerPermissions, 'register.configure') && (
-            <div class="page-actions">
-              <a class="button" data-kind="secondary" href={visit.href(`${path}/modifier`)}>
-                {settingsWords.editPerimeter[lang]}
-              </a>
-            </div>
-          )}
-        </header>
         {places.length > 0 && (
           <section class="stack" aria-labelledby="places">
             <h2 id="places">{settingsWords.places[lang]}</h2>

@@ -6,7 +6,7 @@ import { contoursForm } from './contours.page.tsx';
 import { descriptionForm } from './description.page.ts';
 import { mapSettingsForm } from './map.page.tsx';
 import { perimeterForm, showPerimeter } from './perimeter.page.tsx';
-import { postSubdomain, postSubdomainWithdrawal, showTaxonomy } from './taxonomy.page.tsx';
+import { showTaxonomy, subdomainForm, subdomainWithdrawal } from './taxonomy.page.tsx';
 
 const configure = those(registerPermissions, 'register.configure');
 const keepTaxonomy = those(taxonomyPermissions, 'taxonomy.keep');
@@ -20,6 +20,6 @@ export const settingsRoutes: readonly Route[] = [
   ...form('/territoire/contours', configure, contoursForm),
   at('GET', '/territoire/perimetre', everybody(), showPerimeter, { steady: true }),
   at('GET', '/territoire/taxonomie', everybody(), showTaxonomy),
-  at('POST', '/territoire/taxonomie', keepTaxonomy, postSubdomain),
-  at('POST', '/territoire/taxonomie/:id/retrait', keepTaxonomy, postSubdomainWithdrawal),
+  at('POST', '/territoire/taxonomie', keepTaxonomy, subdomainForm.postOn(showTaxonomy)),
+  at('POST', '/territoire/taxonomie/:id/retrait', keepTaxonomy, subdomainWithdrawal.postOn(showTaxonomy)),
 ];

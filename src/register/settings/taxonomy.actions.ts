@@ -1,11 +1,12 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { taxonomyPermissions } from '../core/permissions.ts';
 import { owned, territoryOf } from '../core/territory.queries.ts';
@@ -43,11 +44,11 @@ export async function addSubdomain(
     subject: `register/subdomain/${id}`,
     data: { domain: given.domain },
   };
-  return record<string, SubdomainRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<string, SubdomainRefusal>(ctx, {
+    allowed: those(taxonomyPermissions, 'taxonomy.keep'),
+    once: given.once,
+    events: event,
+    work: async (tx) => {
       await sql`insert into register.subdomain
           (id, domain, name_fr, name_en, definition_fr, definition_en, key, turn, added_at, mandate_id, territory_id)
         select ${id}::uuid, ${given.domain}, ${given.nameFr}, ${given.nameEn || given.nameFr}, ${given.definitionFr || null},
@@ -56,11 +57,8 @@ export async function addSubdomain(
         where s.key = ${key} and ${owned(ctx, 's')}`.execute(tx);
       return ok(id);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
-      subdomain_once: { field: 'nameFr', code: 'NAME_TAKEN' },
-    },
-  );
+    constraints: { subdomain_once: { field: 'nameFr', code: 'NAME_TAKEN' } },
+  });
 }
 
 function faultsOf(given: GivenSubdomain): SubdomainRefusal[] {

@@ -1,15 +1,12 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
-import { ErrorSummary, SelectField, TextArea, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { type Subdomain, subdomains } from '../actors/subdomains.queries.ts';
-import { onceOf } from '../core/layout.page.tsx';
 import { territoryWords } from '../core/messages.ts';
 import { taxonomyPermissions } from '../core/permissions.ts';
 import { registerTexts } from '../core/territory.page.ts';
@@ -19,7 +16,7 @@ import { ownFieldCode } from '../model/subdomain.rules.ts';
 import { domainDefinitions, layerDefinitions } from '../model/taxonomy.rules.ts';
 import { type ActorCounts, countActors } from '../search/filters.queries.ts';
 import { addSubdomain, withdrawSubdomain } from './taxonomy.actions.ts';
-import { taxonomyWords } from './taxonomy.messages.ts';
+import { taxonomyRefusals, taxonomyWords } from './taxonomy.messages.ts';
 
 type Props = { visit: Visit; counts: ActorCounts };
 
@@ -115,13 +112,7 @@ function OwnFields({ visit, counts, own, keeps }: Props & { own: readonly Subdom
               value={ownFieldCode(domain, nameFr)}
               said={w.filed}
             />
-            {keeps && (
-              <form method="post" action={visit.href(`/territoire/taxonomie/${id}/retrait`)}>
-                <button class="button" data-kind="quiet" type="submit" aria-label={w.withdrawOf(name)}>
-                  {w.withdraw}
-                </button>
-              </form>
-            )}
+            {keeps && <subdomainWithdrawal.Form visit={visit} thing={{ id }} about={name} />}
           </li>
         );
       })}
@@ -144,76 +135,57 @@ function Count({ visit, counts, facet, value, said = (_count, text) => text }: C
   return <a href={visit.href(addressOf('/acteurs', { filters }))}>{told}</a>;
 }
 
-/** A field of the territory’s own, in both languages, under one of the vocabulary. */
-export function SubdomainForm({ visit, state }: { visit: Visit; state: FormState }) {
-  const { lang } = visit;
-  const w = inLang(taxonomyWords, lang);
-  const field = { state, sentences: w };
-  return (
-    <form class="form" method="post" action={visit.href('/territoire/taxonomie')} novalidate>
-      <ErrorSummary lang={lang} state={state} sentences={w} />
-      <IdempotencyKey visit={visit} state={state} />
-      <SelectField
-        {...field}
-        name="domain"
-        label={w.domain}
-        choices={codesOf(domains).map((code) => ({ value: code, label: domains[code][lang] }))}
-      />
-      <TextField {...field} name="nameFr" label={w.nameFr} maxlength={100} />
-      <TextField {...field} name="nameEn" label={w.nameEn} optional={w.optional} maxlength={100} />
-      <TextArea
-        {...field}
-        name="definitionFr"
-        label={w.definitionFr}
-        optional={w.optional}
-        rows={3}
-        maxlength={500}
-      />
-      <TextArea
-        {...field}
-        name="definitionEn"
-        label={w.definitionEn}
-        optional={w.optional}
-        rows={3}
-        maxlength={500}
-      />
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.save}
-        </button>
-      </div>
-    </form>
-  );
-}
-
 const path = '/territoire/taxonomie';
 
+/** A field of the territory’s own, in both languages, under one of the vocabulary. */
+export const subdomainForm: DeclaredForm<null> = declareForm({
+  load: () => null,
+  form: ({ lang }) => {
+    const w = inLang(taxonomyWords, lang);
+    return {
+      path,
+      questions: [
+        {
+          kind: 'choice',
+          name: 'domain',
+          label: w.domain,
+          choices: choicesOf(inLang(domains, lang)),
+          prompt: false,
+        },
+        { kind: 'text', name: 'nameFr', label: w.nameFr, maxlength: 100 },
+        { kind: 'text', name: 'nameEn', label: w.nameEn, optional: true, maxlength: 100 },
+        { kind: 'long', name: 'definitionFr', label: w.definitionFr, optional: true, maxlength: 500 },
+        { kind: 'long', name: 'definitionEn', label: w.definitionEn, optional: true, maxlength: 500 },
+      ],
+      button: w.save,
+    };
+  },
+  act: ({ ctx, viewer }, _, { form, once }) =>
+    addSubdomain(ctx, viewer, {
+      domain: form.text('domain'),
+      nameFr: form.text('nameFr'),
+      nameEn: form.text('nameEn'),
+      definitionFr: form.text('definitionFr'),
+      definitionEn: form.text('definitionEn'),
+      once,
+    }),
+  refusals: taxonomyRefusals,
+  back: () => `${path}#domains`,
+});
+
+export const subdomainWithdrawal: DeclaredForm<{ readonly id: string }> = declareForm({
+  load: ({ params: { id = '' } }: Visit) => ({ id }),
+  form: ({ lang }, { id }) => ({
+    path: `${path}/${id}/retrait`,
+    button: { label: taxonomyWords.withdraw[lang], kind: 'quiet' },
+  }),
+  act: ({ ctx, viewer }, { id }) => withdrawSubdomain(ctx, viewer, id),
+  refusals: {},
+  back: () => `${path}#domains`,
+});
+
 /** GET /territoire/taxonomie: the layers and fields with what they mean and how many are filed there; the team adds its own. */
-export const showTaxonomy: Screen = (visit) => draw(visit, untouched);
-
-/** POST: adds a field of the territory’s own, or says everything that is wrong, nothing lost. */
-export const postSubdomain: Screen = async (visit) => {
-  const form = await visit.form();
-  const done = await addSubdomain(visit.ctx, visit.viewer, {
-    domain: form.text('domain'),
-    nameFr: form.text('nameFr'),
-    nameEn: form.text('nameEn'),
-    definitionFr: form.text('definitionFr'),
-    definitionEn: form.text('definitionEn'),
-    once: onceOf(visit, form),
-  });
-  if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, `${path}#domains`);
-  return draw(visit, { values: form.values, faults: done.refusals });
-};
-
-/** POST /territoire/taxonomie/:id/retrait: withdraws one; twice is once. */
-export const postSubdomainWithdrawal: Screen = async (visit) => {
-  await withdrawSubdomain(visit.ctx, visit.viewer, visit.params['id'] ?? '');
-  return redirect(visit, `${path}#domains`);
-};
-
-async function draw(visit: Visit, state: FormState): Promise<Response> {
+export async function showTaxonomy(visit: Visit): Promise<Response> {
   const { lang } = visit;
   const w = inLang(taxonomyWords, lang);
   const counts = await countActors(visit.ctx, everyActor);
@@ -221,20 +193,16 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
   const keeps = may(visit.viewer, taxonomyPermissions, 'taxonomy.keep');
   return page(visit, {
     title: w.title,
-    status: state.faults.length > 0 ? 422 : 200,
     crumbs: [{ path: '/territoire', label: territoryWords.title[lang] }],
+    heading: { lead: w.lead((await registerTexts(visit.ctx, visit.lang)).heading) },
     body: (
       <>
-        <header class="page-head">
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead((await registerTexts(visit.ctx, visit.lang)).heading)}</p>
-        </header>
         <LayerTable visit={visit} counts={counts} />
         <DomainTable visit={visit} counts={counts} own={own} keeps={keeps} />
         {keeps && (
           <section class="stack" aria-labelledby="add">
             <h2 id="add">{w.add}</h2>
-            <SubdomainForm visit={visit} state={state} />
+            <subdomainForm.Form visit={visit} thing={null} />
           </section>
         )}
       </>

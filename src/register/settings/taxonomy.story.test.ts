@@ -8,7 +8,7 @@ const list = 'Nom;Type;Secteur\nCorolle (fictif);PME;E-commerce\n';
 
 story('the taxonomy is stated with what it means and how many are filed there', async (world) => {
   const page = await world.visitor().get(path);
-  assert.match(page.text, /Matériel Ce qui se fabrique.* 51/);
+  assert.match(page.text, /Matériel Produits physiques.* 51/);
   assert.match(page.text, /Commerce Vendre, acheter, livrer\. aucun 4/);
   assert.doesNotMatch(page.text, /Ajouter un sous-domaine/);
   assert.equal(
@@ -39,7 +39,7 @@ story(
       nameEn: '?',
     });
     assert.equal(faulty.status, 422);
-    for (const said of ['Choisissez un domaine', 'Un domaine porte déjà ce nom', 'Donnez un nom'])
+    for (const said of ['Choisissez un domaine', 'Un domaine porte déjà ce nom', 'Saisissez un nom'])
       assert.ok(faulty.text.includes(said), said);
     assert.equal(faulty.root.querySelector('#f-nameFr')?.getAttribute('value'), 'Santé');
 

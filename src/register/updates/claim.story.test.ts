@@ -38,7 +38,7 @@ async function filesWith(world: World, slug: string): Promise<string[]> {
 
 /** Answers with these radios and reasons, by the names of the form. */
 function answers(lead: Visitor, page: SeenPage, fields: Record<string, string>): Promise<SeenPage> {
-  const form = page.form('Répondre, et effacer l’adresse');
+  const form = page.form('Envoyer la réponse');
   return lead.post(form.action, { ...form.fields, ...fields });
 }
 
@@ -60,7 +60,7 @@ story(
       'Autres noms': 'MNL',
       Motif: 'Nous avons déménagé.',
     });
-    assert.match(sent.text, /Votre demande est bien partie/);
+    assert.match(sent.text, /Votre demande a été envoyée/);
     assert.match(
       (await visitor.get(profile)).text,
       /Site https:\/\/www\.minalogic\.com/,
@@ -71,14 +71,14 @@ story(
     assert.match((await lead.get('/acteurs')).text, /Corrections 1 en attente/);
     const asked = await openFirst(lead);
     assert.match(asked.text, /contact@minalogic\.com/);
-    assert.match(asked.text, /Affiché à l’envoi Grenoble \(38185\) Demandé Meylan \(38229\)/);
+    assert.match(asked.text, /Valeur au moment de la demande Grenoble \(38185\) Valeur demandée Meylan \(38229\)/);
     const incomplete = await answers(lead, asked, {
       'answer-commune': 'refused',
       'answer-website': 'accepted',
     });
     assert.equal(incomplete.status, 422);
-    assert.match(incomplete.text, /Dites pourquoi c’est refusé/);
-    assert.match(incomplete.text, /Acceptez ou refusez/, 'all faults at once');
+    assert.match(incomplete.text, /Saisissez le motif du refus/);
+    assert.match(incomplete.text, /Choisissez « Accepter » ou « Refuser »/, 'all faults at once');
     const done = await answers(lead, incomplete, {
       'answer-website': 'accepted',
       'answer-other_names': 'accepted',
@@ -101,8 +101,8 @@ story(
     assert.match(box.text, /Site : accepté\..*|Autres noms : accepté/);
     assert.match(box.text, /Commune : refusé\. Motif : Le siège est resté à Grenoble\./);
 
-    const undone = await lead.submit(done, 'Reprendre ce qui a été accepté');
-    assert.match(undone.text, /Ce qui avait été accepté a été repris le 24 novembre 2026/);
+    const undone = await lead.submit(done, 'Annuler les modifications acceptées');
+    assert.match(undone.text, /Les modifications acceptées ont été annulées le 24 novembre 2026/);
     assert.match((await visitor.get(profile)).text, /Site https:\/\/www\.minalogic\.com/);
   },
 );
@@ -171,7 +171,7 @@ story(
     const form = await openLink(visitor, 'cea-grenoble', 'quelqu-un@exemple.invalid');
     await visitor.submit(form, 'Envoyer ces corrections', { Site: 'https://exemple.invalid' });
     const asked = await openFirst(await team(world));
-    assert.match(asked.text, /Rien : la fiche n’avait pas de site propre\. Vérifiez par un autre moyen/);
+    assert.match(asked.text, /Aucune : la fiche n’avait pas de site propre\. Vérifiez par un autre moyen/);
   },
 );
 
@@ -181,7 +181,7 @@ story('a site that is not verified is said so to the team', async (world) => {
   await visitor.submit(form, 'Confirmer que tout est exact');
   assert.match(
     (await openFirst(await team(world))).text,
-    /« non vérifié » : le nom de domaine a pu changer de mains/,
+    /« non vérifié » : le nom de domaine a pu changer de propriétaire/,
   );
 });
 
@@ -200,9 +200,9 @@ story('a link that expired, was used, or never was, says so and opens nothing', 
   const sent = await visitor.submit(form, 'Confirmer que tout est exact');
   assert.match(sent.text, /Envoyée le 23 novembre 2026/);
   const twice = await visitor.submit(form, 'Confirmer que tout est exact');
-  assert.match(twice.text, /Votre demande est bien partie/, 'the same form twice is one');
+  assert.match(twice.text, /Votre demande a été envoyée/, 'the same form twice is one');
   const other = await visitor.post(form.path, { asks: 'withdraws', reason: '', once: 'une-autre-cle' });
-  assert.match(other.text, /Votre demande est bien partie/);
+  assert.match(other.text, /Votre demande a été envoyée/);
   world.at('2026-12-01T09:00:00Z');
   const late = await visitor.get(second.path);
   assert.equal(late.status, 410);
@@ -227,7 +227,7 @@ story(
     const form = await openLink(visitor, 'minalogic', claimer);
     const none = await visitor.submit(form, 'Envoyer ces corrections', { Site: 'https://www.minalogic.com' });
     assert.equal(none.status, 422);
-    assert.match(none.text, /Rien ne change par rapport à ce qui est affiché/);
+    assert.match(none.text, /Vous n’avez rien modifié/);
     const long = 'z'.repeat(10_000);
     const refused = await visitor.submit(form, 'Envoyer ces corrections', {
       Nom: 'https://piege.invalid',
@@ -236,14 +236,14 @@ story(
       Motif: 'Bonjour <script>alert(1)</script>',
     });
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /Ce n’est pas un nom.*Ce n’est pas un SIREN.*Trop long/s);
+    assert.match(refused.text, /Saisissez le nom de l’organisation.*Ce n’est pas un SIREN.*Trop long/s);
     assert.ok(refused.body.includes(long), 'nothing lost');
     assert.ok(!refused.body.includes('<script>alert(1)'), 'escaped');
     const sent = await visitor.submit(form, 'Envoyer ces corrections', {
       Nom: '\u202eMinalogic <img src=x onerror=alert(1)>',
       Motif: 'Bonjour <script>alert(1)</script>',
     });
-    assert.match(sent.text, /Votre demande est bien partie/);
+    assert.match(sent.text, /Votre demande a été envoyée/);
     const lead = await team(world);
     const asked = await openFirst(lead);
     assert.ok(!/<img src=x|<script>alert/.test(asked.body));
@@ -267,7 +267,7 @@ story('a person in their own name does not enter by a correction', async (world)
     Site: 'pas un site',
   });
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /une adresse de site.*celui d’une personne en son nom propre/is);
+  assert.match(refused.text, /l’adresse d’un site.*celui d’une personne en son nom propre/is);
 });
 
 story('« tout est exact », accepted, dates the profile; taken back, no longer', async (world) => {
@@ -277,9 +277,9 @@ story('« tout est exact », accepted, dates the profile; taken back, no longer'
   await visitor.submit(await openLink(visitor, 'minalogic', claimer), 'Confirmer que tout est exact');
   const lead = await team(world);
   const done = await answers(lead, await openFirst(lead), { 'answer-profile': 'accepted' });
-  assert.match((await visitor.get(profile)).text, /pour la dernière fois le 20 décembre 2028/);
+  assert.match((await visitor.get(profile)).text, /mise à jour ou confirmation le 20 décembre 2028/);
   assert.doesNotMatch((await visitor.get(profile)).text, /à revoir/);
-  await lead.submit(done, 'Reprendre ce qui a été accepté');
+  await lead.submit(done, 'Annuler les modifications acceptées');
   assert.match((await visitor.get(profile)).text, /à revoir/);
 });
 
@@ -311,7 +311,7 @@ story(
     const aside = await lead.get(`${checked.path}?voir=alert`);
     assert.match(aside.text, /a demandé à quitter le registre : aucune liste ne la ramène/);
 
-    await lead.submit(done, 'Reprendre ce qui a été accepté');
+    await lead.submit(done, 'Annuler les modifications acceptées');
     assert.equal((await visitor.get(profile)).status, 200);
     assert.match(
       (await judgeList(lead, 'Nom;Site\nMinalogic;https://autre.invalid\n')).text,

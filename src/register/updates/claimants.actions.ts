@@ -1,10 +1,10 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import { findClaimant } from './claimants.queries.ts';
@@ -24,15 +24,14 @@ export async function answerClaimant(
   if (!may(viewer, livingPermissions, 'correction.answer')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
   found(await findClaimant(ctx, id, at));
-  return record<null, Objection<'ALREADY_DONE'>>(
-    ctx,
-    { event: 'claimant.checked', subject: `register/claim/${id}` },
-    async (tx) => {
-      await claimOnce(tx, `${once}/${confirmed}`, at);
+  return runAction<null, Objection<'ALREADY_DONE'>>(ctx, {
+    allowed: those(livingPermissions, 'correction.answer'),
+    once: `${once}/${confirmed}`,
+    events: { event: 'claimant.checked', subject: `register/claim/${id}` },
+    work: async (tx) => {
       await sql`insert into register.claim_confirmation (claim_id, confirmed, at)
         values (${id}::uuid, ${confirmed}, ${at}::timestamptz)`.execute(tx);
       return ok(null);
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
-  );
+  });
 }

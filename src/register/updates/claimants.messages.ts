@@ -1,14 +1,14 @@
 export const claimantWords = {
   title: { fr: 'Liens personnels ouverts', en: 'Open personal links' },
   lead: {
-    fr: 'Une personne confirmée, par le domaine du site ou par vous, lit le détail du résultat de son entreprise dans les sélections. Les autres ne voient que ce qui est public.',
-    en: 'A person confirmed by the website’s domain or by you reads the details of their company’s result in the selections. The others see only what is public.',
+    fr: 'Une personne confirmée (par le domaine du site ou par vous) voit le détail des résultats de son entreprise dans les sélections. Les autres voient seulement les informations publiques.',
+    en: 'A person confirmed by the website’s domain or by you can see their company’s detailed results in selections. Other people see public information only.',
   },
   empty: { fr: 'Aucun lien personnel n’est ouvert.', en: 'No personal link is open.' },
   profile: { fr: 'Fiche', en: 'Profile' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   expiresOn: { fr: 'Expire le', en: 'Expires on' },
-  state: { fr: 'État', en: 'State' },
+  state: { fr: 'État', en: 'Status' },
   by_domain: { fr: 'confirmée par le domaine du site', en: 'confirmed by the website’s domain' },
   by_team: { fr: 'confirmée par l’équipe', en: 'confirmed by the team' },
   unconfirmed: { fr: 'non confirmée', en: 'not confirmed' },
@@ -20,7 +20,7 @@ export const claimantWords = {
   },
   question: {
     fr: 'Cette personne représente-t-elle l’organisation ?',
-    en: 'Does this person speak for the organisation?',
+    en: 'Does this person represent the organisation?',
   },
   yes: { fr: 'Oui', en: 'Yes' },
   no: { fr: 'Non', en: 'No' },

@@ -6,8 +6,9 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { livingPage } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { answerClaimant } from './claimants.actions.ts';
 import { claimantWords } from './claimants.messages.ts';
 import { findClaimant, listClaimants } from './claimants.queries.ts';
@@ -18,9 +19,10 @@ export const claimantsPath = '/territoire/liens-personnels';
 export const showClaimants: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(claimantWords, lang);
-  return livingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
+    heading: { lead: w.lead },
+    crumbs: directoryCrumbs(visit.lang),
     body: (
       <PagedTable
         visit={visit}

@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
@@ -7,6 +7,7 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
+import { everybody } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { addMessage, countMailboxRequest, forgetRecipients } from '#people/writes.ts';
 import { legalStandings } from '#sirene/public.ts';
@@ -91,18 +92,21 @@ export type ClaimRefusal =
  * limit nothing leaves, and the answer is the same: nobody learns whether somebody claimed it before. No journal row, for the same
  * reason; what comes by the link is journalled.
  */
-export async function requestClaim(ctx: Ctx, given: ClaimRequest): Promise<Result<null, ClaimRefusal>> {
+export async function requestClaim(
+  ctx: Ctx,
+  given: ClaimRequest,
+): Promise<Result<null, ClaimRefusal | Repeated>> {
   const actor = found(await shownActor(ctx.db, given.slug));
   const own = ownDomain(actor.website);
   const email = given.email.trim().toLowerCase();
   const faults = addressFaults(email, own);
   if (faults.length > 0) return refuse(...faults.map((code) => ({ code })));
   const at = ctx.now();
-  const done = await record<null, ClaimRefusal | 'ALREADY_DONE'>(
-    ctx,
-    [],
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<null, ClaimRefusal>(ctx, {
+    allowed: everybody(),
+    once: given.once,
+    events: [],
+    work: async (tx) => {
       const retryAt = await countMailboxRequest(tx, email, at);
       if (retryAt !== null) return refuse({ code: 'MAILBOX_LIMIT', retryAt } as const);
       await eraseContacts(tx, at);
@@ -110,10 +114,7 @@ export async function requestClaim(ctx: Ctx, given: ClaimRequest): Promise<Resul
         await sendLink(tx, actor, own === null ? 'none' : 'own_domain', { ...given, email }, at);
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
-  const refusals = done.ok ? [] : done.refusals.filter((one) => one !== 'ALREADY_DONE');
-  return refusals.length > 0 ? refuse(...refusals) : ok(null);
+  });
 }
 
 /** Two requests at once wait here for each other: without the lock both would count one link less. */
@@ -195,11 +196,11 @@ export async function sendCorrection(ctx: Ctx, given: GivenCorrection): Promise<
     subject: `register/actor/${claim.actorId}`,
     data: { correction: id, kind: given.kind, fields: changes.map((one) => one.field) },
   };
-  return record<string, SendFault>(
-    signed,
-    event,
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<string, SendFault>(signed, {
+    allowed: everybody(),
+    once: given.once,
+    events: event,
+    work: async (tx) => {
       const db = tx.withTables<LivingTables>();
       await db
         .insertInto('register.correction')
@@ -220,8 +221,8 @@ export async function sendCorrection(ctx: Ctx, given: GivenCorrection): Promise<
           .execute();
       return ok(id);
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' }, correction_once: gone },
-  );
+    constraints: { correction_once: gone },
+  });
 }
 
 /** No natural person enters by a form that anybody at a domain can fill in (CADA 20232868). */

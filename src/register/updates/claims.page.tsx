@@ -1,62 +1,94 @@
-import { Fragment } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import type { VNode } from 'preact';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { ErrorSummary, SelectField, TextArea, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { byField, type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import type { FormSpec } from '#kit/forms/form-spec.ts';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { contentText } from '../actors/values.component.tsx';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
 import { addsUp } from '../actors/values.rules.ts';
-import { livingPage, onceOf } from '../core/layout.page.tsx';
-import { codesOf, domains, kinds, layers } from '../core/vocabulary.rules.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { domains, kinds, layers } from '../core/vocabulary.rules.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
-import { type CorrectionKind, correctionKinds } from '../model/updates.rules.ts';
-import { requestClaim, sendCorrection } from './claims.actions.ts';
+import type { CorrectionKind } from '../model/updates.rules.ts';
+import { type ClaimRefusal, requestClaim, type SendFault, sendCorrection } from './claims.actions.ts';
 import { claimWords } from './claims.messages.ts';
 import { ownDomain } from './claims.rules.ts';
 import { type ClaimFound, findClaim } from './corrections.queries.ts';
 import { correctableFields, mayBeRemoved, removalOf } from './corrections.rules.ts';
 
-/** GET /acteurs/:slug/revendication: asks for the address that a personal link goes to. */
-export const showClaim: Screen = (visit) => draw(visit, untouched, 200);
+const noStore = { 'cache-control': 'private, no-store' };
 
-/** POST: sends the link; 429 when this mailbox has had its share for the day. */
-export const postClaim: Screen = async (visit) => {
-  const form = await visit.form();
-  const slug = visit.params['slug'] ?? '';
-  const done = await requestClaim(visit.ctx, {
-    slug,
-    email: form.text('email'),
-    lang: visit.lang,
-    once: onceOf(visit, form),
-    linkHref: (token) => visit.site.publicUrl + visit.href(`/acteurs/${slug}/correction/${token}`),
-  });
-  if (done.ok) return redirect(visit, `/acteurs/${slug}/revendication/envoi`);
-  const faults = done.refusals.map(({ code }) => ({ field: 'email', code }));
-  const limit = done.refusals.find((one) => one.code === 'MAILBOX_LIMIT');
-  const response = await draw(visit, { values: form.values, faults }, limit ? 429 : 422);
-  if (limit) {
-    const seconds = Math.ceil((limit.retryAt.getTime() - visit.ctx.now().getTime()) / 1000);
-    response.headers.set('retry-after', String(Math.max(seconds, 1)));
-  }
-  return response;
-};
+interface ClaimPage {
+  readonly actor: ShownActor;
+  readonly moved: VNode | null;
+  /** A refusal for too many requests adds `retry-after`. */
+  readonly headers: Record<string, string>;
+}
+
+/** /acteurs/:slug/revendication: sends a personal link; 429 when this mailbox has had its share for the day. */
+export const claimForm: ActScreens = actScreens<ClaimPage, ClaimRefusal['code'], null>({
+  load: async (visit) => {
+    const actor = found(await shownActor(visit.ctx.db, visit.params['slug'] ?? ''));
+    return { actor, moved: await movedNotice(visit, actor.slug), headers: { ...noStore } };
+  },
+  page: (visit, { actor, moved, headers }) => {
+    const w = inLang(claimWords, visit.lang);
+    const own = ownDomain(actor.website);
+    return {
+      title: w.title(actor.name),
+      lead: w.lead,
+      crumbs: directoryCrumbs(visit.lang, actor),
+      headers,
+      before: (
+        <>
+          {moved}
+          {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+          {own === null && <h2>{w.noneTitle}</h2>}
+          <p>{own === null ? w.none : w.own(own.domain)}</p>
+        </>
+      ),
+      questions: [
+        { kind: 'email', name: 'email', label: w.email, hint: own === null ? '' : w.emailHint(own.domain) },
+        { kind: 'note', name: 'privacy', label: w.privacy },
+      ],
+      button: w.ask,
+    };
+  },
+  act: async ({ ctx, lang, site, href }, { actor: { slug }, headers }, { form, once }) => {
+    const linkHref = (token: string): string => site.publicUrl + href(`/acteurs/${slug}/correction/${token}`);
+    const done = await requestClaim(ctx, { slug, email: form.text('email'), lang, once, linkHref });
+    if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE')) return ok(null);
+    const limit = done.refusals.find((one) => one.code === 'MAILBOX_LIMIT');
+    if (limit)
+      headers['retry-after'] = String(
+        Math.max(Math.ceil((limit.retryAt.getTime() - ctx.now().getTime()) / 1000), 1),
+      );
+    return { ok: false, refusals: done.refusals.map(({ code }) => ({ field: 'email', code })) };
+  },
+  refusals: claimWords,
+  statuses: { MAILBOX_LIMIT: 429 },
+  next: (_done, _visit, { actor }) => `/acteurs/${actor.slug}/revendication/envoi`,
+});
 
 /** GET /acteurs/:slug/revendication/envoi: the same words whatever happened. */
 export const showClaimSent: Screen = async (visit) => {
   const w = inLang(claimWords, visit.lang);
   const actor = found(await shownActor(visit.ctx.db, visit.params['slug'] ?? ''));
-  return livingPage(visit, {
+  return page(visit, {
     title: visit.site.mail === 'none' ? w.notSentTitle : w.sentTitle,
-    kicker: actor.name,
-    lead: visit.site.mail === 'none' ? w.notSent : w.sent,
-    below: [{ path: `/acteurs/${actor.slug}`, label: actor.name }],
+    heading: { kicker: actor.name, lead: visit.site.mail === 'none' ? w.notSent : w.sent },
+    crumbs: directoryCrumbs(visit.lang, actor),
+    headers: noStore,
     body: (
       <>
         <MailNotice visit={visit} />
@@ -70,278 +102,119 @@ export const showClaimSent: Screen = async (visit) => {
   });
 };
 
-async function draw(visit: Visit, state: FormState, status: number): Promise<Response> {
-  const { lang } = visit;
+const vocabularies: Partial<Record<ActorField, Readonly<Record<string, Said>>>> = {
+  kind: kinds,
+  layer: layers,
+  domains,
+};
+
+/** What is shown beside what should be: a blank field changes nothing. */
+function fieldQuestions(field: ActorField, contents: readonly FieldContent[], lang: Lang): Question[] {
   const w = inLang(claimWords, lang);
-  const actor = found(await shownActor(visit.ctx.db, visit.params['slug'] ?? ''));
-  const own = ownDomain(actor.website);
-  const moved = await movedNotice(visit, actor.slug);
-  return livingPage(visit, {
-    title: w.title(actor.name),
-    lead: w.lead,
-    status,
-    below: [{ path: `/acteurs/${actor.slug}`, label: actor.name }],
-    body: (
-      <>
-        {moved}
-        {visit.site.mail === 'none' && <MailNotice visit={visit} />}
-        {own === null && <h2>{w.noneTitle}</h2>}
-        <p>{own === null ? w.none : w.own(own.domain)}</p>
-        <form
-          class="form"
-          method="post"
-          action={visit.href(`/acteurs/${actor.slug}/revendication`)}
-          novalidate
-        >
-          <ErrorSummary lang={lang} state={state} sentences={w} />
-          <IdempotencyKey visit={visit} />
-          <TextField
-            name="email"
-            label={w.email}
-            hint={own === null ? undefined : w.emailHint(own.domain)}
-            type="email"
-            inputmode="email"
-            autocomplete="email"
-            state={state}
-            sentences={w}
-          />
-          <p class="field-hint">{w.privacy}</p>
-          <div class="form-actions">
-            <button class="button" type="submit">
-              {w.ask}
-            </button>
-          </div>
-        </form>
-      </>
-    ),
+  const shown = contents.map((one) => contentText(field, one, lang)).join(', ');
+  const hint = contents.length === 0 ? w.shownNone : addsUp(field) ? w.added(shown) : w.shownNow(shown);
+  const asked = { name: field, label: actorFieldNames[field][lang], hint };
+  const vocabulary = vocabularies[field];
+  const kind = field.startsWith('summary') ? 'long' : field.startsWith('active') ? 'date' : 'text';
+  const questions: Question[] = [
+    vocabulary
+      ? { ...asked, kind: 'choice', prompt: w.unchanged, choices: choicesOf(inLang(vocabulary, lang)) }
+      : { ...asked, kind },
+  ];
+  if (field === 'commune')
+    questions.push({
+      kind: 'number',
+      name: 'postcode',
+      label: w.postcode,
+      hint: w.postcodeHint,
+      optional: true,
+    });
+  if (!mayBeRemoved(field) || contents.length === 0) return questions;
+  const choices = contents.map((one) => ({
+    value: removalOf(one),
+    label: w.remove(asked.label, shortened(contentText(field, one, lang))),
+  }));
+  return [...questions, { kind: 'ticks', name: `remove-${field}`, label: w.toRemove, choices }];
+}
+
+function shortened(text: string): string {
+  return text.length > 80 ? `${text.slice(0, 80)}…` : text;
+}
+
+type RequestContent = (lang: Lang, actor: ShownActor | null) => Omit<FormSpec, 'path'>;
+
+/** One of the three things that a personal link can send. The profile is null once the link no longer works. */
+function requestForm(kind: CorrectionKind, content: RequestContent): DeclaredForm<ShownActor | null> {
+  return declareForm<ShownActor | null, Exclude<SendFault['code'], 'ALREADY_DONE'>, Response | null>({
+    load: async (visit) => (await behindLink(visit)).actor,
+    form: ({ lang, path }, actor) => ({ ...content(lang, actor), path, hidden: { asks: kind } }),
+    act: async (visit, _, { form, once }) => {
+      const { slug = '', token = '' } = visit.params;
+      const done = await sendCorrection(visit.ctx, {
+        slug,
+        token,
+        kind,
+        once,
+        text: (field) => form.text(field),
+        removed: (field) => form.all(`remove-${field}`),
+      });
+      if (done.ok) return ok(null);
+      return done.refusals.some((one) => one.code === 'LINK_GONE') ? ok(await showCorrection(visit)) : done;
+    },
+    refusals: claimWords,
+    next: (answer, { path }) => answer ?? path,
+    back: ({ path }) => path,
   });
 }
 
-interface FormsProps {
-  readonly visit: Visit;
-  readonly actor: ShownActor;
-  readonly state: FormState;
+function reasonQuestion(label: Said, lang: Lang): Question {
+  return {
+    kind: 'long',
+    name: 'reason',
+    label: label[lang],
+    hint: claimWords.reasonHint[lang],
+    optional: true,
+  };
 }
 
-/** What was ticked to be taken off, field by field, when a form comes back. */
-export type Ticked = (field: ActorField) => readonly string[];
-export const nothingTicked: Ticked = () => [];
+const confirmation = requestForm('confirms', (lang) => ({
+  intro: claimWords.exactText[lang],
+  button: { label: claimWords.exact[lang], kind: 'secondary' },
+}));
 
-/** The name of the boxes that take something off a field. */
-export function removalName(field: string): string {
-  return `remove-${field}`;
-}
+const correction = requestForm('corrects', (lang, actor) => ({
+  intro: claimWords.correctText[lang],
+  questions: [
+    ...correctableFields.flatMap((field) => fieldQuestions(field, actor?.facts.get(field) ?? [], lang)),
+    reasonQuestion(claimWords.reason, lang),
+  ],
+  button: claimWords.send[lang],
+}));
 
-/** Is what was typed, and refused, of this form? The others are drawn untouched. */
-function own(state: FormState, kind: CorrectionKind): FormState {
-  return state.values['asks'] === kind ? state : untouched;
-}
-
-function Hidden({ visit, kind }: { visit: Visit; kind: CorrectionKind }) {
-  return (
-    <>
-      <IdempotencyKey visit={visit} />
-      <input type="hidden" name="asks" value={kind} />
-    </>
-  );
-}
-
-/** All is right: one button. */
-export function ConfirmForm({ visit }: FormsProps) {
-  const w = inLang(claimWords, visit.lang);
-  return (
-    <section class="stack" aria-labelledby="exact">
-      <h2 id="exact">{w.exactTitle}</h2>
-      <p>{w.exactText}</p>
-      <form method="post" action={visit.href(visit.path)}>
-        <Hidden visit={visit} kind="confirms" />
-        <button class="button" data-kind="secondary" type="submit">
-          {w.exact}
-        </button>
-      </form>
-    </section>
-  );
-}
-
-/** What is shown beside what should be: a blank field changes nothing. */
-export function CorrectForm({ visit, actor, state: given, ticked }: FormsProps & { ticked: Ticked }) {
-  const { lang } = visit;
-  const w = inLang(claimWords, lang);
-  const state = own(given, 'corrects');
-  return (
-    <section class="stack" aria-labelledby="correct">
-      <h2 id="correct">{w.correctTitle}</h2>
-      <p>{w.correctText}</p>
-      <form class="form" method="post" action={visit.href(visit.path)} novalidate>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
-        <Hidden visit={visit} kind="corrects" />
-        {correctableFields.map((field) => (
-          <Fragment key={field}>
-            <FactField visit={visit} actor={actor} state={state} field={field} />
-            {mayBeRemoved(field) &&
-              (actor.facts.get(field) ?? []).map((one, rank) => (
-                <RemovalBox key={removalOf(one)} {...{ visit, field, content: one, rank, ticked }} />
-              ))}
-          </Fragment>
-        ))}
-        <TextArea
-          name="reason"
-          label={w.reason}
-          hint={w.reasonHint}
-          optional={w.optional}
-          rows={4}
-          state={state}
-          sentences={w}
-        />
-        <div class="form-actions">
-          <button class="button" type="submit">
-            {w.send}
-          </button>
-        </div>
-      </form>
-    </section>
-  );
-}
-
-const vocabularies = { kind: kinds, layer: layers, domains } as const;
-
-function FactField({ visit, actor, state, field }: FormsProps & { field: ActorField }) {
-  const { lang } = visit;
-  const w = inLang(claimWords, lang);
-  const shown = (actor.facts.get(field) ?? []).map((one) => contentText(field, one, lang));
-  const hint =
-    shown.length === 0
-      ? w.shownNone
-      : addsUp(field)
-        ? w.added(shown.join(', '))
-        : w.shownNow(shown.join(', '));
-  const props = { name: field, label: actorFieldNames[field][lang], hint, state, sentences: w };
-  if (field === 'kind' || field === 'layer' || field === 'domains') {
-    const words: Readonly<Record<string, { fr: string; en: string }>> = vocabularies[field];
-    const choices = codesOf(words).map((one) => ({ value: one, label: words[one]?.[lang] ?? one }));
-    return <SelectField {...props} choices={[{ value: '', label: w.unchanged }, ...choices]} />;
-  }
-  if (field === 'summary_fr' || field === 'summary_en') return <TextArea {...props} rows={4} />;
-  if (field !== 'commune') return <TextField {...props} />;
-  return (
-    <>
-      <TextField {...props} />
-      <TextField
-        name="postcode"
-        label={w.postcode}
-        hint={w.postcodeHint}
-        optional={w.optional}
-        width="short"
-        inputmode="numeric"
-        state={state}
-        sentences={w}
-      />
-    </>
-  );
-}
-
-interface RemovalProps {
-  readonly visit: Visit;
-  readonly field: ActorField;
-  readonly content: FieldContent;
-  readonly rank: number;
-  readonly ticked: Ticked;
-}
-
-const toldLength = 80;
-
-/** The box that says that a fact shown is no longer so, or never was. */
-function RemovalBox({ visit, field, content, rank, ticked }: RemovalProps) {
-  const w = inLang(claimWords, visit.lang);
-  const id = `f-${removalName(field)}-${rank}`;
-  const text = contentText(field, content, visit.lang);
-  const told = text.length > toldLength ? `${text.slice(0, toldLength)}…` : text;
-  return (
-    <div class="choice">
-      <input
-        type="checkbox"
-        id={id}
-        name={removalName(field)}
-        value={removalOf(content)}
-        checked={ticked(field).includes(removalOf(content))}
-      />
-      <label for={id}>
-        <bdi>{w.remove(actorFieldNames[field][visit.lang], told)}</bdi>
-      </label>
-    </div>
-  );
-}
-
-/** To leave: what it means, and why if they wish to say. */
-export function WithdrawForm({ visit, state: given }: FormsProps) {
-  const { lang } = visit;
-  const w = inLang(claimWords, lang);
-  const state = own(given, 'withdraws');
-  const fault = state.faults.find((one) => one.field === 'reason');
-  return (
-    <section class="stack" aria-labelledby="withdraw">
-      <h2 id="withdraw">{w.withdrawTitle}</h2>
-      <p>{w.withdrawText}</p>
-      <form class="form" method="post" action={visit.href(visit.path)}>
-        <Hidden visit={visit} kind="withdraws" />
-        <div class="field" data-state={fault ? 'error' : undefined}>
-          <label for="w-reason">
-            {w.withdrawReason} <span class="field-optional">{w.optional}</span>
-          </label>
-          <p class="field-hint" id="w-reason-hint">
-            {w.reasonHint}
-          </p>
-          {fault && (
-            <p class="field-error" id="w-reason-error" role="alert">
-              {w.TEXT_TOO_LONG}
-            </p>
-          )}
-          <textarea id="w-reason" name="reason" rows={3} aria-describedby="w-reason-hint">
-            {state.values['reason'] ?? ''}
-          </textarea>
-        </div>
-        <div class="form-actions">
-          <button class="button" data-kind="danger" type="submit">
-            {w.withdraw}
-          </button>
-        </div>
-      </form>
-    </section>
-  );
-}
+const withdrawal = requestForm('withdraws', (lang) => ({
+  intro: claimWords.withdrawText[lang],
+  questions: [reasonQuestion(claimWords.withdrawReason, lang)],
+  button: { label: claimWords.withdraw[lang], kind: 'danger' },
+}));
 
 // A personal link is a secret in an address: no cache keeps it, no index lists it, no other site receives it.
-const discreet = {
-  'cache-control': 'private, no-store',
-  'x-robots-tag': 'noindex',
-};
+const discreet = { ...noStore, 'x-robots-tag': 'noindex' };
 
 /** GET /acteurs/:slug/correction/:token: what an actor may ask about its profile; nothing is consumed by looking. */
 export const showCorrection: Screen = async (visit) => {
   const { claim, actor } = await behindLink(visit);
-  return actor === null ? noticePage(visit, claim) : formPage(visit, actor, untouched);
+  return actor === null ? noticePage(visit, claim) : formPage(visit, actor);
 };
 
+const postRequest = byField('asks', {
+  confirms: confirmation.postOn(showCorrection),
+  corrects: correction.postOn(showCorrection),
+  withdraws: withdrawal.postOn(showCorrection),
+});
+
 /** POST: sends it, once. */
-export const postCorrection: Screen = async (visit) => {
-  const { claim, actor } = await behindLink(visit);
-  if (claim === null) return noticePage(visit, null);
-  const form = await visit.form();
-  const kind = correctionKinds.find((one) => one === form.text('asks'));
-  if (kind === undefined) throw new Stop('BODY_UNREADABLE');
-  const given = { slug: claim.slug, token: visit.params['token'] ?? '', kind, once: onceOf(visit, form) };
-  const done = await sendCorrection(visit.ctx, {
-    ...given,
-    text: (field) => form.text(field),
-    removed: (field) => form.all(removalName(field)),
-  });
-  if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE')) return redirect(visit, visit.path);
-  if (actor === null || done.refusals.some((one) => one.code === 'LINK_GONE'))
-    return noticePage(visit, (await behindLink(visit)).claim);
-  return formPage(visit, actor, { values: form.values, faults: done.refusals }, (field) =>
-    form.all(removalName(field)),
-  );
-};
+export const postCorrection: Screen = async (visit) =>
+  (await behindLink(visit)).claim === null ? noticePage(visit, null) : postRequest(visit);
 
 async function behindLink(
   visit: Visit,
@@ -353,19 +226,13 @@ async function behindLink(
   return { claim, actor: claim?.door === 'open' ? await shownActor(visit.ctx.db, slug) : null };
 }
 
-async function formPage(
-  visit: Visit,
-  actor: ShownActor,
-  state: FormState,
-  ticked: Ticked = nothingTicked,
-): Promise<Response> {
+async function formPage(visit: Visit, actor: ShownActor): Promise<Response> {
   const w = inLang(claimWords, visit.lang);
   const moved = await movedNotice(visit, actor.slug);
-  const asked = { visit, actor, state };
-  return livingPage(visit, {
+  return page(visit, {
     title: w.formTitle(actor.name),
-    lead: w.formLead,
-    status: state.faults.length > 0 ? 422 : 200,
+    heading: { lead: w.formLead },
+    crumbs: directoryCrumbs(visit.lang),
     headers: discreet,
     body: (
       <>
@@ -379,9 +246,18 @@ async function formPage(
         <p>
           <a href={visit.href(`${visit.path}/faits`)}>{w.proposeFacts}</a>
         </p>
-        <ConfirmForm {...asked} />
-        <CorrectForm {...asked} ticked={ticked} />
-        <WithdrawForm {...asked} />
+        <section class="stack" aria-labelledby="exact">
+          <h2 id="exact">{w.exactTitle}</h2>
+          <confirmation.Form visit={visit} thing={actor} />
+        </section>
+        <section class="stack" aria-labelledby="correct">
+          <h2 id="correct">{w.correctTitle}</h2>
+          <correction.Form visit={visit} thing={actor} />
+        </section>
+        <section class="stack" aria-labelledby="withdraw">
+          <h2 id="withdraw">{w.withdrawTitle}</h2>
+          <withdrawal.Form visit={visit} thing={actor} />
+        </section>
       </>
     ),
   });
@@ -395,19 +271,20 @@ function noticePage(visit: Visit, claim: ClaimFound | null): Response {
   const text =
     why === 'used' ? w.usedText(claim?.sentAt ? formatDay(claim.sentAt, lang) : '') : w[`${why}Text`];
   const fresh = claim !== null && (why === 'used' || why === 'expired');
-  return livingPage(visit, {
+  return page(visit, {
     title: w[`${why}Title`],
+    heading: {},
+    crumbs: directoryCrumbs(lang),
     status: why === 'unknown' ? 404 : why === 'used' ? 200 : 410,
     headers: discreet,
     body: (
-      <div class="notice" data-kind={why === 'used' ? 'success' : 'warning'}>
-        <p>{text}</p>
+      <Notice kind={why === 'used' ? 'success' : 'warning'} text={text}>
         {fresh && (
           <p>
             <a href={visit.href(`/acteurs/${claim.slug}/revendication`)}>{w.again}</a>
           </p>
         )}
-      </div>
+      </Notice>
     ),
   });
 }

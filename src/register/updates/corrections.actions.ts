@@ -1,5 +1,4 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
@@ -7,6 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { addMessage } from '#people/writes.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
@@ -83,23 +83,22 @@ export async function answerCorrection(
       answers: Object.fromEntries(sure.map((one) => [one.field, one.answer])),
     },
   };
-  return record<null, AnswerRefusal>(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<null, AnswerRefusal>(ctx, {
+    allowed: those(livingPermissions, 'correction.answer'),
+    once: given.once,
+    events: event,
+    work: async (tx) => {
       await holdValues(tx);
       await apply(tx, asked, sure, given, { mandateId: acting.id, at });
       await tell(tx, asked, sure, given, at);
       await eraseContacts(tx, at);
       return ok(null);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       correction_answered_once: { field: null, code: 'ANSWERED_SINCE' },
       SURVIVOR_WITHDRAWN: { field: null, code: 'STANDS_FOR_OTHERS' },
     },
-  );
+  });
 }
 
 type SureAnswer = FieldAnswer & { readonly of: Answerable };
@@ -205,7 +204,7 @@ function changeText({ field, after }: AskedChange, lang: Lang): string {
   return inLang(claimMailWords, lang).takenOff(name, after.not);
 }
 
-export type UndoCorrectionRefusal = 'ALREADY_DONE' | 'ALREADY_UNDONE' | 'NOT_ANSWERED';
+export type UndoCorrectionRefusal = Repeated | 'ALREADY_UNDONE' | 'NOT_ANSWERED';
 
 /**
  * Takes back what was accepted of a correction: its values are withdrawn by rows, its confirmation no longer counts, who had left is
@@ -221,15 +220,15 @@ export async function undoCorrection(
   const asked = found(await findCorrection(ctx, given.id));
   if (!asked.answers.some((one) => one.answer === 'accepted')) return refuse('NOT_ANSWERED');
   const at = ctx.now();
-  return record<null, UndoCorrectionRefusal>(
-    ctx,
-    {
+  return runAction<null, UndoCorrectionRefusal>(ctx, {
+    allowed: those(livingPermissions, 'correction.answer'),
+    once: given.once,
+    events: {
       event: 'correction.undone',
       subject: `register/actor/${asked.actorId}`,
       data: { correction: asked.id },
     },
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+    work: async (tx) => {
       await holdValues(tx);
       await tx
         .withTables<LivingTables>()
@@ -239,8 +238,8 @@ export async function undoCorrection(
       await takeBack(tx, asked, acting.id, at);
       return ok(null);
     },
-    { [onceConstraint]: 'ALREADY_DONE', correction_undone_once: 'ALREADY_UNDONE' },
-  );
+    constraints: { correction_undone_once: 'ALREADY_UNDONE' },
+  });
 }
 
 async function takeBack(tx: Tx, asked: CorrectionFound, mandateId: string, at: Date): Promise<void> {

@@ -1,24 +1,25 @@
 import { inLang } from '#kit/base/i18n.ts';
+import { ok } from '#kit/base/result.ts';
 import { formatDay } from '#kit/dates/instant.ts';
-import { ErrorSummary, sentenceOf, TextArea } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { mayInvite } from '#people/public.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { contentText } from '../actors/values.component.tsx';
 import { shownInstead } from '../actors/values.queries.ts';
 import { addsUp } from '../actors/values.rules.ts';
-import { livingPage, onceOf } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import { isDenial, type ValueContent } from '../model/actor-fields.rules.ts';
 import { claimantWords } from './claimants.messages.ts';
 import { claimantsPath } from './claimants.page.tsx';
-import { answerCorrection, undoCorrection } from './corrections.actions.ts';
+import { type AnswerRefusal, answerCorrection, undoCorrection } from './corrections.actions.ts';
 import { correctionKindWords, correctionWords } from './corrections.messages.ts';
 import {
   type Answerable,
@@ -38,10 +39,11 @@ export const correctionsPath = '/acteurs/corrections';
 export const showCorrections: Screen = async (visit) => {
   const w = inLang(correctionWords, visit.lang);
   const lines = await listCorrections(visit.ctx);
-  return livingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
-    actions: <a href={visit.href(claimantsPath)}>{claimantWords.title[visit.lang]}</a>,
+    heading: { lead: w.lead },
+    crumbs: directoryCrumbs(visit.lang),
+    actions: [{ path: claimantsPath, label: claimantWords.title[visit.lang] }],
     body:
       lines.length === 0 ? (
         <div class="empty">
@@ -100,56 +102,28 @@ function subjectOf({ visit, asked }: AnswersProps, of: Answerable): string {
 }
 
 /** For each field, what was shown, what is asked, accepted or refused, and why. */
-export function AnswerFields({ visit, asked, state }: AnswersProps & { state: FormState }) {
-  return (
-    <>
-      {answerable(asked).map((of) => (
-        <AnswerField key={answerName(of)} visit={visit} asked={asked} state={state} of={of} />
-      ))}
-    </>
-  );
-}
-
-function AnswerField({ visit, asked, state, of }: AnswersProps & { state: FormState; of: Answerable }) {
+function answerQuestions(visit: Visit, asked: CorrectionFound): Question[] {
   const w = inLang(correctionWords, visit.lang);
-  const field = answerName(of);
-  const name = `answer-${field}`;
-  const fault = state.faults.find((one) => one.field === name);
-  return (
-    <fieldset class="field" data-state={fault ? 'error' : undefined}>
-      <legend>{subjectOf({ visit, asked }, of)}</legend>
-      <Asked visit={visit} asked={asked} of={of} />
-      {fault && (
-        <p class="field-error" id={`${name}-error`}>
-          {sentenceOf(fault, w)}
-        </p>
-      )}
-      {(['accepted', 'refused'] as const).map((answer, rank) => {
-        const id = rank === 0 ? `f-${name}` : `f-${name}-${rank}`;
-        return (
-          <div key={answer} class="choice">
-            <input
-              type="radio"
-              id={id}
-              name={name}
-              value={answer}
-              checked={state.values[name] === answer}
-              aria-describedby={fault ? `${name}-error` : undefined}
-            />
-            <label for={id}>{answer === 'accepted' ? w.accept : w.refuse}</label>
-          </div>
-        );
-      })}
-      <TextArea
-        name={`reason-${field}`}
-        label={w.why}
-        hint={w.whyHint}
-        rows={2}
-        state={state}
-        sentences={w}
-      />
-    </fieldset>
+  const choices = choicesOf({ accepted: w.accept, refused: w.refuse });
+  const answers = answerable(asked).map(
+    (of): Question => ({
+      kind: 'group',
+      name: answerName(of),
+      label: subjectOf({ visit, asked }, of),
+      questions: [
+        {
+          kind: 'note',
+          name: 'asked',
+          label: w.after,
+          content: <Asked visit={visit} asked={asked} of={of} />,
+        },
+        { kind: 'radio', name: `answer-${answerName(of)}`, label: w.decision, choices },
+        { kind: 'long', name: `reason-${answerName(of)}`, label: w.why, hint: w.whyHint, lines: 2 },
+      ],
+    }),
   );
+  if (asked.kind !== 'corrects') return answers;
+  return [...answers, { kind: 'tick', name: 'show', value: 'chosen', label: w.show }];
 }
 
 function Asked({ visit, asked, of }: AnswersProps & { of: Answerable }) {
@@ -228,35 +202,46 @@ export function AnswersGiven({ visit, asked, instead }: AnswersProps & { instead
   );
 }
 
+/** The answers, all sent at once. */
+export const answersForm: DeclaredForm<CorrectionFound> = declareForm<
+  CorrectionFound,
+  Exclude<AnswerRefusal['code'], 'ALREADY_DONE'>,
+  null
+>({
+  load: async ({ ctx, params }) => found(await findCorrection(ctx, params['id'] ?? '')),
+  form: (visit, asked) => ({
+    path: `${correctionsPath}/${asked.id}`,
+    questions: answerQuestions(visit, asked),
+    button: correctionWords.send[visit.lang],
+  }),
+  act: (visit, { id }, { form, once }) =>
+    answerCorrection(visit.ctx, visit.viewer, {
+      id,
+      answerOf: (field) => form.text(`answer-${field}`),
+      reasonOf: (field) => form.text(`reason-${field}`),
+      shown: form.text('show') === 'chosen' ? 'chosen' : 'by rule',
+      profileHref: (slug) => `${territoryUrl(visit)}/acteurs/${slug}`,
+      once,
+    }),
+  refusals: correctionWords,
+  back: (_, { id }) => `${correctionsPath}/${id}`,
+});
+
+/** Undoes what was accepted. Having nothing to undo is no error. */
+export const correctionUndo: DeclaredForm<{ readonly id: string }> = declareForm({
+  load: ({ params: { id = '' } }: Visit) => ({ id }),
+  form: ({ lang }, { id }) => ({
+    path: `${correctionsPath}/${id}/annulation`,
+    intro: correctionWords.undoHint[lang],
+    button: { label: correctionWords.undo[lang], kind: 'secondary' },
+  }),
+  act: async ({ ctx, viewer }, { id }, { once }) => ok(await undoCorrection(ctx, viewer, { id, once })),
+  refusals: {},
+  back: (_, { id }) => `${correctionsPath}/${id}`,
+});
+
 /** GET /acteurs/corrections/:id: what an actor asks, old beside new, to be answered field by field. */
-export const showCorrectionAsked: Screen = (visit) => draw(visit, untouched);
-
-/** POST: the answers, all in one act. */
-export const postAnswers: Screen = async (visit) => {
-  const form = await visit.form();
-  const id = visit.params['id'] ?? '';
-  const done = await answerCorrection(visit.ctx, visit.viewer, {
-    id,
-    answerOf: (field) => form.text(`answer-${field}`),
-    reasonOf: (field) => form.text(`reason-${field}`),
-    shown: form.text('show') === 'chosen' ? 'chosen' : 'by rule',
-    profileHref: (slug) => `${territoryUrl(visit)}/acteurs/${slug}`,
-    once: onceOf(visit, form),
-  });
-  if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, `${correctionsPath}/${id}`);
-  return draw(visit, { values: form.values, faults: done.refusals });
-};
-
-/** POST /acteurs/corrections/:id/annulation: takes back what was accepted. */
-export const postCorrectionUndo: Screen = async (visit) => {
-  const form = await visit.form();
-  const id = visit.params['id'] ?? '';
-  await undoCorrection(visit.ctx, visit.viewer, { id, once: onceOf(visit, form) });
-  return redirect(visit, `${correctionsPath}/${id}`);
-};
-
-async function draw(visit: Visit, state: FormState): Promise<Response> {
+export async function showCorrectionAsked(visit: Visit): Promise<Response> {
   const { lang } = visit;
   const w = inLang(correctionWords, lang);
   const asked = found(await findCorrection(visit.ctx, visit.params['id'] ?? ''));
@@ -271,23 +256,20 @@ async function draw(visit: Visit, state: FormState): Promise<Response> {
     asked.email === null || (await mayInvite(visit, asked.email.toLowerCase()))
       ? asked.email
       : w.hiddenInDemo;
-  return livingPage(visit, {
+  return page(visit, {
     title: w.oneTitle(asked.name),
-    status: state.faults.length > 0 ? 422 : 200,
-    below: [{ path: correctionsPath, label: w.title }],
+    heading: {},
+    crumbs: [...directoryCrumbs(lang), { path: correctionsPath, label: w.title }],
     body: (
       <>
         <Facts visit={visit} asked={{ ...asked, email }} />
         {asked.answers.length === 0 && visit.site.mail === 'none' && (
-          <div class="notice" data-kind="warning">
-            <p>{w.noMail}</p>
-          </div>
+          <Notice kind="warning" text={w.noMail} />
         )}
         {asked.answers.length === 0 ? (
-          <AnswerForm visit={visit} asked={asked} state={state} />
+          <answersForm.Form visit={visit} thing={asked} />
         ) : (
           <>
-            <ErrorSummary lang={lang} state={state} sentences={w} />
             <AnswersGiven visit={visit} asked={asked} instead={instead} />
             <Undo visit={visit} asked={asked} />
           </>
@@ -347,47 +329,10 @@ function Facts({ visit, asked }: CorrectionProps) {
   );
 }
 
-function AnswerForm({ visit, asked, state }: CorrectionProps & { state: FormState }) {
-  const { lang } = visit;
-  const w = inLang(correctionWords, lang);
-  return (
-    <form class="form" method="post" action={visit.href(`${correctionsPath}/${asked.id}`)} novalidate>
-      <ErrorSummary lang={lang} state={state} sentences={w} />
-      <IdempotencyKey visit={visit} />
-      <AnswerFields visit={visit} asked={asked} state={state} />
-      {asked.kind === 'corrects' && (
-        <div class="choice">
-          <input
-            type="checkbox"
-            id="f-show"
-            name="show"
-            value="chosen"
-            checked={state.values['show'] === 'chosen'}
-          />
-          <label for="f-show">{w.show}</label>
-        </div>
-      )}
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.send}
-        </button>
-      </div>
-    </form>
-  );
-}
-
 function Undo({ visit, asked }: CorrectionProps) {
   const { lang } = visit;
   const w = inLang(correctionWords, lang);
   if (asked.undoneAt !== null) return <p>{w.undoneOn(formatDay(asked.undoneAt, lang))}</p>;
   if (!asked.answers.some((one) => one.answer === 'accepted')) return null;
-  return (
-    <form method="post" action={visit.href(`${correctionsPath}/${asked.id}/annulation`)}>
-      <IdempotencyKey visit={visit} />
-      <p class="field-hint">{w.undoHint}</p>
-      <button class="button" data-kind="secondary" type="submit">
-        {w.undo}
-      </button>
-    </form>
-  );
+  return <correctionUndo.Form visit={visit} thing={asked} />;
 }

@@ -27,7 +27,7 @@ async function openFirst(lead: Visitor): Promise<SeenPage> {
 }
 
 function answers(lead: Visitor, page: SeenPage, fields: Record<string, string>): Promise<SeenPage> {
-  const form = page.form('Répondre, et effacer l’adresse');
+  const form = page.form('Envoyer la réponse');
   return lead.post(form.action, { ...form.fields, ...fields });
 }
 
@@ -45,14 +45,14 @@ story(
     assert.match(form.text, /Site : retirer « https:\/\/www\.minalogic\.com »/);
     assert.doesNotMatch(form.text, /Nom : retirer|Type : retirer|Type d’acteur : retirer/);
     const sent = await ask(visitor, form, {}, [['website', 'https://www.minalogic.com']]);
-    assert.match(sent.text, /Votre demande est bien partie/);
+    assert.match(sent.text, /Votre demande a été envoyée/);
     assert.match((await visitor.get('/acteurs/minalogic')).text, /Site https:\/\/www\.minalogic\.com/);
 
     const lead = await team(world);
     const asked = await openFirst(lead);
     assert.match(
       asked.text,
-      /Affiché à l’envoi https:\/\/www\.minalogic\.com Demandé aucune valeur : ce fait n’est pas, ou n’est plus, vrai/,
+      /Valeur au moment de la demande https:\/\/www\.minalogic\.com Valeur demandée aucune valeur : ce fait n’est pas, ou n’est plus, vrai/,
     );
     const done = await answers(lead, asked, { 'answer-website': 'accepted' });
     assert.doesNotMatch(done.text, /La fiche montre encore/);
@@ -63,15 +63,15 @@ story(
     const row = /^minalogic,.*$/m.exec(await (await visitor.raw('/acteurs.csv')).text())?.[0] ?? 'none';
     assert.match(row, /,2005,,,/, 'no website in files either');
     const values = await visitor.get('/acteurs/minalogic/valeurs');
-    assert.match(values.text, /Ce démenti est une valeur comme une autre/, 'the rule is said');
-    assert.match(values.text, /Affiché comme non connu, parce que ce démenti l’emporte\./);
+    assert.match(values.text, /suit le même ordre de priorité/, 'the rule is said');
+    assert.match(values.text, /Affiché comme non connu, car ce démenti est prioritaire\./);
     assert.match(
       values.text,
       /https:\/\/www\.minalogic\.com .*aucune valeur .* affichée .*Déclaration de l’acteur, Minalogic/,
     );
     assert.match((await visitor.get('/en/acteurs/minalogic/valeurs')).text, /no value: this fact is not/);
 
-    await lead.submit(done, 'Reprendre ce qui a été accepté');
+    await lead.submit(done, 'Annuler les modifications acceptées');
     assert.match((await visitor.get('/acteurs/minalogic')).text, /Site https:\/\/www\.minalogic\.com/);
   },
 );
@@ -99,7 +99,7 @@ story(
       ?.getAttribute('for');
     const value = choice.root.querySelector(`#${denied}`)?.getAttribute('value') ?? '';
     assert.notEqual(value, '');
-    const chosen = choice.form('Afficher ce choix');
+    const chosen = choice.form('Enregistrer');
     await lead.post(chosen.action, { ...chosen.fields, value });
     assert.match((await visitor.get('/acteurs/minalogic')).text, /Site non connu/);
   },
@@ -111,7 +111,7 @@ story('of several other names one goes and one comes, each answered apart', asyn
   assert.match((await visitor.get('/acteurs?q=GIFT')).text, /Linksium/);
   const form = await openLink(visitor, 'linksium', 'quelqu-un@exemple.invalid');
   const sent = await ask(visitor, form, { other_names: 'Linksium Alpes' }, [['other_names', 'GIFT']]);
-  assert.match(sent.text, /Votre demande est bien partie/);
+  assert.match(sent.text, /Votre demande a été envoyée/);
   const lead = await team(world);
   const asked = await openFirst(lead);
   assert.match(asked.text, /à retirer : « GIFT » n’est pas, ou n’est plus, vrai/);
@@ -126,12 +126,12 @@ story('of several other names one goes and one comes, each answered apart', asyn
   assert.deepEqual((await json(visitor, 'linksium'))['otherNames'], ['SATT Linksium Grenoble Alpes']);
   assert.equal((await visitor.get('/acteurs?q=GIFT')).root.querySelectorAll('.card-title a').length, 0);
   const values = await visitor.get('/acteurs/linksium/valeurs');
-  assert.match(values.text, /toutes sont affichées, sauf celles qu’un démenti retire/);
+  assert.match(values.text, /valeurs sont affichées, sauf celles qui ont été démenties/);
   assert.match(values.text, /GIFT n’est plus affichée/);
   // Lists go on writing it: they still mean this actor.
   const checked = await judgeList(lead, 'Nom;Commune\nGIFT;Grenoble\n');
   assert.doesNotMatch(checked.text, /Fiches créées \([1-9]/);
-  await lead.submit(done, 'Reprendre ce qui a été accepté');
+  await lead.submit(done, 'Annuler les modifications acceptées');
   assert.match((await visitor.get('/acteurs?q=GIFT')).text, /Linksium/);
 });
 
@@ -144,7 +144,7 @@ story(
     const box = [['website', 'https://www.minalogic.com']] as const;
     const both = await ask(visitor, form, { website: 'https://minalogic.eu' }, box);
     assert.equal(both.status, 422);
-    assert.match(both.text, /Écrivez une autre valeur ou cochez la case, pas les deux/);
+    assert.match(both.text, /Saisissez une autre valeur ou cochez la case, mais pas les deux/);
     assert.equal(both.root.querySelectorAll('input[name="remove-website"][checked]').length, 1);
     assert.match(both.body, /value="https:\/\/minalogic\.eu"/);
     const moved = await ask(visitor, form, {}, [
@@ -152,7 +152,7 @@ story(
       ['name', 'Minalogic'],
     ]);
     assert.equal(moved.status, 422, 'what is not shown is not taken off, and a body keeps a name');
-    assert.match(moved.text, /Rien ne change par rapport à ce qui est affiché/);
+    assert.match(moved.text, /Vous n’avez rien modifié/);
     await ask(visitor, form, {}, [...box, ['layer', 'transversal'], ['commune', '38185']]);
     const lead = await team(world);
     await answers(lead, await openFirst(lead), {

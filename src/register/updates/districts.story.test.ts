@@ -98,7 +98,7 @@ story('a move to a district enters its commune, and another district of it is no
     });
     assert.deepEqual(await storedCommune(world), [town, code]);
     await headOfficeIn(world, next, `${town.toUpperCase()} 1`, `2026-0${month}-15`);
-    assert.match((await editor.get(path)).text, /Rien à décider/, town);
+    assert.match((await editor.get(path)).text, /Aucune mise à jour à traiter/, town);
     for (const asked of [code, district]) {
       const list = await editor.get(`/acteurs?commune=${asked}`);
       assert.ok(list.root.querySelector(`.card-title a[href="${profile}"]`), asked);
@@ -136,13 +136,13 @@ story(
 
     const editor = await team(world);
     const page = await editor.get(path);
-    assert.match(page.text, /Rien à décider/);
-    await editor.submit(page, `Reprendre cette réponse : ${name}`);
+    assert.match(page.text, /Aucune mise à jour à traiter/);
+    await editor.submit(page, `Annuler cette réponse, ${name}`);
     assert.deepEqual(await storedCommune(world), ['Grenoble', '38185'], 'the answer can still be undone');
   },
 );
 
 story('a move to a district that was refused under the last release stays refused', async (world) => {
   await answerAsReleased(world, 'refused');
-  assert.match((await (await team(world)).get(path)).text, /Rien à décider/);
+  assert.match((await (await team(world)).get(path)).text, /Aucune mise à jour à traiter/);
 });

@@ -47,9 +47,9 @@ story('what is kept of the proposals is what a whole look would say, whatever ha
   const page = await lead.get(path);
   const done = await lead.submit(page, buttonOf(page, /^Accepter/));
   assert.ok((await same(world, 'an answer')) < both);
-  await lead.submit(done, buttonOf(done, /^Reprendre cette réponse/));
+  await lead.submit(done, buttonOf(done, /^Annuler cette réponse/));
   assert.equal(await same(world, 'an answer taken back'), both);
-  await lead.submit(await lead.get(path), 'Relever ce qu’il dit aujourd’hui');
+  await lead.submit(await lead.get(path), 'Enregistrer les données actuelles');
   await same(world, 'a first reading');
   await mergeProfiles(lead, ['grenoble-alpes-metropole', 'minatec'], 'Minatec');
   await same(world, 'a merge');
@@ -74,13 +74,9 @@ story('an act looks again at whom it touched, an edition at everybody', async (w
   await sql`update sirene.legal_unit set ceased_on = '2026-05-31'`.execute(world.parts.database);
   assert.deepEqual(await told(), before);
   const lead = await world.enter('mandate/territory-lead');
-  await lead.submit(
-    await lead.get('/acteurs/grenoble-alpes-metropole/confirmation'),
-    'Tout est toujours exact',
-    {
-      'Ce que vous avez regardé': 'Le site',
-    },
-  );
+  await lead.submit(await lead.get('/acteurs/grenoble-alpes-metropole/confirmation'), 'Confirmer la fiche', {
+    'Source consultée': 'Le site',
+  });
   const after = await told();
   assert.ok(after.includes(`${metro} ceased 2026-05-31`), 'whom the act names');
   assert.ok(after.includes(`${grain} ceased 2026-06-30`), 'and nobody else');

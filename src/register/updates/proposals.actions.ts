@@ -1,11 +1,12 @@
 import { sql } from 'kysely';
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { type Repeated, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { enterAgain, enterFacts, showValues, withdrawValues } from '../actors/values.actions.ts';
 import { holdValues, standingValues } from '../actors/values.queries.ts';
@@ -98,7 +99,7 @@ export async function storeReadings(
   }
 }
 
-export type ReadRefusal = 'ALREADY_DONE' | 'NOTHING_TO_READ';
+export type ReadRefusal = Repeated | 'NOTHING_TO_READ';
 
 /**
  * Keeps what the reference says today of the units never read before: legal name, activity, diffusion. Later differences are told from
@@ -112,11 +113,11 @@ export async function readReference(
   const { acting } = viewer;
   if (acting === null || !may(viewer, livingPermissions, 'reference.decide')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<number, ReadRefusal>(
-    ctx,
-    (actors) => ({ event: 'reference.read', subject: 'register/reference', data: { actors } }),
-    async (tx) => {
-      await claimOnce(tx, once, at);
+  return runAction<number, ReadRefusal>(ctx, {
+    allowed: those(livingPermissions, 'reference.decide'),
+    once,
+    events: (actors) => ({ event: 'reference.read', subject: 'register/reference', data: { actors } }),
+    work: async (tx) => {
       await holdValues(tx);
       const met = await carriedUnits({ ...ctx, db: tx }, null);
       const readings = met.flatMap(({ carried, unit }) =>
@@ -130,11 +131,10 @@ export async function readReference(
       await storeReadings(tx, readings, { mandateId: acting.id, at });
       return ok(new Set(readings.map((one) => one.subject.actorId)).size);
     },
-    { [onceConstraint]: 'ALREADY_DONE' },
-  );
+  });
 }
 
-export type DecideRefusal = 'ALREADY_DONE' | 'NOTHING_TICKED' | 'PROPOSAL_MOVED' | 'END_UNKNOWN';
+export type DecideRefusal = Repeated | 'NOTHING_TICKED' | 'PROPOSAL_MOVED' | 'END_UNKNOWN';
 
 export interface GivenDecision {
   readonly answer: Answer;
@@ -157,11 +157,11 @@ export async function decideProposals(
   const { acting } = viewer;
   if (acting === null || !may(viewer, livingPermissions, 'reference.decide')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<readonly Proposal[], DecideRefusal>(
-    ctx,
-    (decided) => eventsOf(decided, given),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<readonly Proposal[], DecideRefusal>(ctx, {
+    allowed: those(livingPermissions, 'reference.decide'),
+    once: given.once,
+    events: (decided) => eventsOf(decided, given),
+    work: async (tx) => {
       await holdValues(tx);
       const asked = await askedFor({ ...ctx, db: tx }, given.which);
       if (!asked.ok) return asked;
@@ -170,8 +170,8 @@ export async function decideProposals(
       await write(tx, proposals, given, { mandateId: acting.id, at });
       return ok(proposals);
     },
-    { [onceConstraint]: 'ALREADY_DONE', reference_decision_turn: 'PROPOSAL_MOVED' },
-  );
+    constraints: { reference_decision_turn: 'PROPOSAL_MOVED' },
+  });
 }
 
 async function askedFor(
@@ -275,7 +275,7 @@ function eventsOf(decided: readonly Proposal[], { answer }: GivenDecision): Jour
   }));
 }
 
-export type UndoDecisionRefusal = 'ALREADY_DONE' | 'ALREADY_UNDONE';
+export type UndoDecisionRefusal = Repeated | 'ALREADY_UNDONE';
 
 interface Decided {
   readonly actor_id: string;
@@ -296,15 +296,15 @@ export async function undoDecision(
   if (acting === null || !may(viewer, livingPermissions, 'reference.decide')) throw new Stop('NOT_FOUND');
   if (!isId(given.id)) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return record<string, UndoDecisionRefusal>(
-    ctx,
-    (actorId) => ({
+  return runAction<string, UndoDecisionRefusal>(ctx, {
+    allowed: those(livingPermissions, 'reference.decide'),
+    once: given.once,
+    events: (actorId) => ({
       event: 'reference.unanswered',
       subject: `register/actor/${actorId}`,
       data: { decision: given.id },
     }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+    work: async (tx) => {
       await holdValues(tx);
       const { rows } = await sql<Decided>`select actor_id, kind, value_id from register.reference_decision
         where id = ${given.id}::uuid and ${ownedActor(ctx, 'actor_id')}`.execute(tx);
@@ -328,6 +328,6 @@ export async function undoDecision(
       await showValues(tx, [decided.actor_id]);
       return ok(decided.actor_id);
     },
-    { [onceConstraint]: 'ALREADY_DONE', reference_decision_undone_once: 'ALREADY_UNDONE' },
-  );
+    constraints: { reference_decision_undone_once: 'ALREADY_UNDONE' },
+  });
 }

@@ -1,8 +1,8 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { Activity } from '#sirene/parts.tsx';
@@ -159,37 +159,14 @@ interface GroupsProps {
   readonly ticked: ReadonlySet<string>;
 }
 
-/** One form for all: a button a line, and two for those ticked, whatever their group. */
+/** The tables inside the page's one form: each row has its own buttons. */
 export function ProposalGroups({ visit, now, group, ticked }: GroupsProps) {
-  const w = inLang(proposalWords, visit.lang);
-  const action = group === null ? path : `${path}?groupe=${group}`;
   return (
-    <form class="stack" method="post" action={visit.href(action)}>
-      <IdempotencyKey visit={visit} />
+    <>
       {now.groups.map((one) => (
         <Group key={one.kind} visit={visit} group={one} alone={group !== null} ticked={ticked} />
       ))}
-      <div class="choice">
-        <input type="checkbox" id="f-show" name="show" value="chosen" aria-describedby="f-show-hint" />
-        <label for="f-show">{w.show}</label>
-        <p class="field-hint" id="f-show-hint">
-          {w.showHint}
-        </p>
-      </div>
-      <div class="form-actions">
-        <button class="button" type="submit" name="answer" value="accepted">
-          {w.acceptTicked}
-        </button>
-        <button class="button" data-kind="secondary" type="submit" name="answer" value="refused">
-          {w.refuseTicked}
-        </button>
-      </div>
-      {group !== null && (
-        <p>
-          <a href={visit.href(path)}>{w.allGroups}</a>
-        </p>
-      )}
-    </form>
+    </>
   );
 }
 
@@ -233,10 +210,10 @@ function Group({ visit, group, alone, ticked }: GroupProps) {
   );
 }
 
-type Props = { visit: Visit; decisions: readonly DecisionTold[] };
+type Props = { visit: Visit; decisions: readonly DecisionTold[]; undo: (one: DecisionTold) => VNode };
 
 /** The last answers, each to be taken back; where the profile still shows something else, that is said and can be chosen. */
-export function RecentDecisions({ visit, decisions }: Props) {
+export function RecentDecisions({ visit, decisions, undo }: Props) {
   const w = inLang(proposalWords, visit.lang);
   if (decisions.length === 0) return null;
   return (
@@ -244,14 +221,14 @@ export function RecentDecisions({ visit, decisions }: Props) {
       <h2 id="recentes">{w.recent}</h2>
       <ul class="stack" data-gap="small">
         {decisions.map((one) => (
-          <DecisionLine key={one.id} visit={visit} one={one} />
+          <DecisionLine key={one.id} visit={visit} one={one} undo={undo(one)} />
         ))}
       </ul>
     </section>
   );
 }
 
-function DecisionLine({ visit, one }: { visit: Visit; one: DecisionTold }) {
+function DecisionLine({ visit, one, undo }: { visit: Visit; one: DecisionTold; undo: VNode }) {
   const { lang } = visit;
   const w = inLang(proposalWords, lang);
   const kind = proposalKindWords[one.kind].name[lang];
@@ -271,13 +248,7 @@ function DecisionLine({ visit, one }: { visit: Visit; one: DecisionTold }) {
           </a>
         </>
       )}
-      <form method="post" action={visit.href(`/acteurs/propositions/${one.id}/annulation`)}>
-        <IdempotencyKey visit={visit} />
-        <button class="button" data-kind="quiet" type="submit">
-          {w.undo}
-          <span class="visually-hidden">{w.forOne(one.name)}</span>
-        </button>
-      </form>
+      {undo}
     </li>
   );
 }

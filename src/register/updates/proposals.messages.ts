@@ -4,59 +4,59 @@ import type { Answer, ProposalKind } from '../model/updates.rules.ts';
 /** What each kind of news is called, and why it matters to a profile. */
 export const proposalKindWords: Readonly<Record<ProposalKind | 'later', { name: Said; why: Said }>> = {
   ceased: {
-    name: { fr: 'Cessées', en: 'Ceased' },
+    name: { fr: 'Cessées', en: 'Closed' },
     why: {
-      fr: 'L’unité légale a cessé son activité ; la fiche la montre encore active. Accepter entre la date de fin.',
-      en: 'The legal unit ceased; the profile still shows it as active. Accepting enters the date of its end.',
+      fr: 'L’unité légale a cessé son activité, mais la fiche l’indique encore active. Acceptez pour enregistrer la date de fin.',
+      en: 'The legal unit has closed, but the profile shows it as active. Accept to record the closing date.',
     },
   },
   masked: {
-    name: { fr: 'Passées en diffusion partielle', en: 'Turned to partial diffusion' },
+    name: { fr: 'Passées en diffusion partielle', en: 'Now partly confidential' },
     why: {
-      fr: 'Son adresse et son sigle ne se montrent plus : la page du répertoire les masque déjà. Accepter retire aussi les autres noms venus du répertoire ; relisez ceux que d’autres sources ont donnés.',
-      en: 'Its address and its acronym are no longer shown: the page of the reference masks them already. Accepting also takes off other names that came from the reference; read again those that other sources gave.',
+      fr: 'L’adresse et le sigle sont déjà masqués sur la page du répertoire. Acceptez pour retirer aussi les autres noms issus de Sirene. Vérifiez ceux qui viennent d’autres sources.',
+      en: 'The address and acronym are already hidden on the Sirene page. Accept to also remove the other names taken from Sirene. Check the names that come from other sources.',
     },
   },
   reopened: {
     name: { fr: 'De nouveau actives', en: 'Active again' },
     why: {
-      fr: 'La fiche a une date de fin ; le répertoire dit l’unité active. Accepter retire cette date (sans l’effacer).',
-      en: 'The profile has an end; the reference says the unit is active. Accepting withdraws that date (nothing is erased).',
+      fr: 'La fiche a une date de fin, mais l’unité est active dans Sirene. Acceptez pour retirer cette date, qui restera dans l’historique.',
+      en: 'The profile has a closing date, but the unit is active in Sirene. Accept to withdraw the date. It stays in the history.',
     },
   },
   moved: {
     name: { fr: 'Déménagées', en: 'Moved' },
     why: {
-      fr: 'Plus aucun établissement ouvert dans la commune de la fiche. Accepter entre la commune du siège.',
-      en: 'No open establishment is left in the town of the profile. Accepting enters the town of the head office.',
+      fr: 'Plus aucun établissement ouvert dans la commune de la fiche. Acceptez pour enregistrer la commune du siège.',
+      en: 'No establishment is still open in the town shown on the profile. Accept to record the town of the head office.',
     },
   },
   renamed: {
     name: { fr: 'Renommées', en: 'Renamed' },
     why: {
-      fr: 'Le nom légal a changé depuis la dernière lecture. Il devient le nom de la fiche si elle portait l’ancien nom légal, sinon un autre nom.',
-      en: 'The legal name changed since it was last read. It becomes the name of the profile if that was the former legal name, else another name.',
+      fr: 'Le nom légal a changé depuis le dernier relevé. Il remplace le nom de la fiche si elle portait l’ancien nom légal. Sinon, il est ajouté aux autres noms.',
+      en: 'The legal name has changed. If the profile used the former legal name, it is renamed. Otherwise the new name is added to its other names.',
     },
   },
   activity: {
-    name: { fr: 'Autre activité', en: 'Other activity' },
+    name: { fr: 'Autre activité', en: 'Change of activity' },
     why: {
       fr: 'Le code d’activité a changé dans la même nomenclature.',
-      en: 'The code of activity changed within one nomenclature.',
+      en: 'The activity code has changed within the same classification.',
     },
   },
   recoded: {
-    name: { fr: 'Passage à une autre nomenclature', en: 'Switch to another nomenclature' },
+    name: { fr: 'Passage à une autre nomenclature', en: 'Change of classification' },
     why: {
-      fr: 'La même activité, nommée dans une autre nomenclature : ce n’est pas une nouvelle de l’organisation. Les deux codes restent lisibles.',
-      en: 'The same activity, named in another nomenclature: no news of the organisation. Both codes stay readable.',
+      fr: 'L’activité est la même, mais son code vient d’une autre nomenclature. Les deux codes restent consultables.',
+      en: 'The activity is the same, but its code comes from another classification. Both codes remain available.',
     },
   },
   later: {
-    name: { fr: 'Remises à plus tard', en: 'Put off' },
+    name: { fr: 'Remises à plus tard', en: 'Postponed' },
     why: {
-      fr: 'Ce que l’équipe a remis à plus tard, tant que le répertoire dit la même chose.',
-      en: 'What the team put off, as long as the reference says the same.',
+      fr: 'Ces propositions restent ici tant que les données de Sirene ne changent pas.',
+      en: 'These proposals stay here until the Sirene data changes.',
     },
   },
 };
@@ -64,89 +64,89 @@ export const proposalKindWords: Readonly<Record<ProposalKind | 'later', { name: 
 export const answerWords: Readonly<Record<Answer, Said>> = {
   accepted: { fr: 'acceptée', en: 'accepted' },
   refused: { fr: 'refusée', en: 'refused' },
-  later: { fr: 'remise à plus tard', en: 'put off' },
+  later: { fr: 'remise à plus tard', en: 'postponed' },
 };
 
 export const proposalWords = {
-  title: { fr: 'Ce que le répertoire dit autrement', en: 'What the reference says otherwise' },
+  title: { fr: 'Mises à jour Sirene', en: 'Sirene updates' },
   lead: {
-    fr: 'Fermetures, déménagements, changements de nom ou d’activité lus dans le répertoire Sirene. Rien ne change dans le registre tant que vous n’acceptez pas.',
-    en: 'Closures, moves, changes of name or activity read in the Sirene reference. Nothing changes in the register until you accept.',
+    fr: 'Fermetures, déménagements, changements de nom ou d’activité relevés dans le répertoire Sirene. Une fiche ne change que si vous acceptez.',
+    en: 'Closures, moves and changes of name or activity found in the Sirene business register. A profile changes only if you accept.',
   },
   emptyNoUnit: {
-    fr: 'Aucune fiche dont le SIREN soit dans le répertoire importé',
-    en: 'No profile whose SIREN is in the imported reference',
+    fr: 'Aucune fiche n’a de SIREN présent dans le répertoire importé',
+    en: 'No profile has a SIREN found in the imported Sirene data',
   },
   emptyNoUnitHow: {
-    fr: 'Les propositions naissent de la comparaison avec les fichiers de l’INSEE. Importez-les d’abord : totem register import --legal-units FICHIER --establishments FICHIER.',
-    en: 'Proposals come from comparing with the files of INSEE. Import these first: totem register import --legal-units FILE --establishments FILE.',
+    fr: 'Les propositions viennent de la comparaison avec les fichiers de l’INSEE. Importez-les d’abord : totem register import --legal-units FICHIER --establishments FICHIER.',
+    en: 'Proposals come from a comparison with INSEE’s files. Import them first: totem register import --legal-units FILE --establishments FILE.',
   },
-  emptyTitle: { fr: 'Rien à décider', en: 'Nothing to decide' },
+  emptyTitle: { fr: 'Aucune mise à jour à traiter', en: 'No updates to review' },
   emptyWhy: {
     fr: (count: string) =>
-      `${count} fiches ont été comparées au répertoire. Il ne dit rien d’autre que ce qui est affiché, ou vous avez déjà répondu. Revenez après la prochaine édition.`,
+      `Fiches comparées au répertoire Sirene : ${count}. Il ne reste aucune différence à traiter. Revenez après la prochaine édition.`,
     en: (count: string) =>
-      `${count} profiles were compared with the reference. It says nothing other than what is shown, or you answered already. Come back after the next edition.`,
+      `Profiles compared with Sirene: ${count}. No differences are left to review. Check again after the next edition.`,
   },
   unreadTitle: {
     fr: (count: number, text: string) =>
       count === 1 ? '1 unité jamais relevée' : `${text} unités jamais relevées`,
     en: (count: number, text: string) =>
-      count === 1 ? '1 unit never taken down' : `${text} units never taken down`,
+      count === 1 ? '1 unit not yet recorded' : `${text} units not yet recorded`,
   },
   unreadWhy: {
-    fr: 'Un changement de nom légal, d’activité ou de diffusion ne se voit que par rapport à une lecture précédente : le nom d’usage n’est pas le nom légal. Relevez ce que le répertoire dit aujourd’hui ; les prochaines éditions seront comparées à cela. Aucune fiche ne change.',
-    en: 'A change of legal name, activity or diffusion shows only against an earlier reading: the name people use is not the legal one. Take down what the reference says today; the next editions will be compared with it. No profile changes.',
+    fr: 'Enregistrez les données actuelles de Sirene pour repérer les prochains changements de nom légal, d’activité ou de diffusion. Aucune fiche ne sera modifiée.',
+    en: 'Record the current Sirene data so that later changes of legal name, activity or confidentiality can be detected. No profile will change.',
   },
-  read: { fr: 'Relever ce qu’il dit aujourd’hui', en: 'Take down what it says today' },
+  read: { fr: 'Enregistrer les données actuelles', en: 'Record the current data' },
   colActor: { fr: 'Fiche', en: 'Profile' },
-  colKnown: { fr: 'Connu', en: 'Known' },
-  colSaid: { fr: 'Le répertoire dit', en: 'The reference says' },
+  colKnown: { fr: 'Sur la fiche', en: 'On the profile' },
+  colSaid: { fr: 'Dans Sirene', en: 'In Sirene' },
   colSource: { fr: 'Édition', en: 'Edition' },
-  colDecide: { fr: 'Décider', en: 'Decide' },
-  colTick: { fr: 'Cocher', en: 'Tick' },
-  tick: { fr: (name: string) => `Cocher ${name}`, en: (name: string) => `Tick ${name}` },
+  colDecide: { fr: 'Décision', en: 'Decision' },
+  colTick: { fr: 'Cocher', en: 'Select' },
+  tick: { fr: (name: string) => `Cocher ${name}`, en: (name: string) => `Select ${name}` },
   active: { fr: 'active', en: 'active' },
-  ceasedOn: { fr: (day: string) => `cessée le ${day}`, en: (day: string) => `ceased on ${day}` },
+  ceasedOn: { fr: (day: string) => `cessée le ${day}`, en: (day: string) => `closed on ${day}` },
   ceasedUnknown: {
-    fr: 'cessée, à une date que le répertoire ne dit pas : elle ne peut pas être entrée d’ici',
-    en: 'ceased, on a day that the reference does not say: it cannot be entered from here',
+    fr: 'cessée à une date non connue : impossible de l’enregistrer ici',
+    en: 'closed on an unknown date: cannot be recorded here',
   },
   endedOn: { fr: (day: string) => `fin : ${day}`, en: (day: string) => `end: ${day}` },
-  full: { fr: 'diffusion entière', en: 'full diffusion' },
+  full: { fr: 'diffusion complète', en: 'fully public' },
   partial: {
     fr: 'diffusion partielle : adresse et sigle masqués',
-    en: 'partial diffusion: address and acronym masked',
+    en: 'partly confidential: address and acronym hidden',
   },
-  asName: { fr: 'deviendrait le nom de la fiche', en: 'would become the name of the profile' },
-  asOther: { fr: 'deviendrait un autre nom', en: 'would become another name' },
+  asName: { fr: 'deviendrait le nom de la fiche', en: 'would become the profile’s name' },
+  asOther: { fr: 'serait ajouté aux autres noms', en: 'would be added to its other names' },
   beside: {
     fr: (text: string) =>
-      `La règle des valeurs montrerait encore « ${text} », lu plus récemment ou mieux établi.`,
+      `La fiche afficherait encore « ${text} », dont la source est plus récente ou plus fiable.`,
     en: (text: string) =>
-      `The rule of values would still show "${text}", read more recently or better established.`,
+      `The profile would still show "${text}", which has a more recent or more reliable source.`,
   },
   accept: { fr: 'Accepter', en: 'Accept' },
   refuse: { fr: 'Refuser', en: 'Refuse' },
   later: { fr: 'Plus tard', en: 'Later' },
   forOne: { fr: (name: string) => ` : ${name}`, en: (name: string) => `: ${name}` },
-  acceptTicked: { fr: 'Accepter les lignes cochées', en: 'Accept those ticked' },
-  refuseTicked: { fr: 'Refuser les lignes cochées', en: 'Refuse those ticked' },
+  acceptTicked: { fr: 'Accepter les lignes cochées', en: 'Accept selected rows' },
+  refuseTicked: { fr: 'Refuser les lignes cochées', en: 'Refuse selected rows' },
   acceptAll: {
-    fr: (text: string) => `Accepter les ${text} changements de nomenclature`,
-    en: (text: string) => `Accept the ${text} changes of nomenclature`,
+    fr: (text: string) => `Accepter tous les changements de nomenclature (${text})`,
+    en: (text: string) => `Accept all changes of classification (${text})`,
   },
   show: {
-    fr: 'Afficher les valeurs acceptées même là où la règle en montrerait une autre',
-    en: 'Show the values accepted even where the rule would show another one',
+    fr: 'Afficher les valeurs acceptées même si une autre source est prioritaire',
+    en: 'Show the accepted values even if another source has priority',
   },
   showHint: {
-    fr: 'C’est un choix de l’équipe, valeur par valeur ; il se reprend depuis la fiche.',
-    en: 'It is a choice of the team, value by value; it can be taken back from the profile.',
+    fr: 'Vous pourrez modifier ce choix depuis chaque fiche.',
+    en: 'You can change this later on each profile.',
   },
   wholeGroup: {
-    fr: (text: string) => `Voir les ${text}, page par page`,
-    en: (text: string) => `See all ${text}, page by page`,
+    fr: (text: string) => `Voir les ${text} propositions`,
+    en: (text: string) => `See all ${text} proposals`,
   },
   allGroups: { fr: 'Voir tous les groupes', en: 'See all groups' },
   recent: { fr: 'Réponses récentes', en: 'Recent answers' },
@@ -159,7 +159,7 @@ export const proposalWords = {
     en: (text: string) => `The profile still shows "${text}".`,
   },
   choose: { fr: 'Choisir la valeur affichée', en: 'Choose the value shown' },
-  undo: { fr: 'Reprendre cette réponse', en: 'Take this answer back' },
+  undo: { fr: 'Annuler cette réponse', en: 'Undo this answer' },
   done: {
     fr: (count: number, text: string, answer: string) =>
       count === 1 ? `1 proposition ${answer}.` : `${text} propositions ${answer}s.`,
@@ -169,24 +169,27 @@ export const proposalWords = {
   donePutOff: {
     fr: (count: number, text: string) =>
       count === 1 ? '1 proposition remise à plus tard.' : `${text} propositions remises à plus tard.`,
-    en: (count: number, text: string) => (count === 1 ? '1 proposal put off.' : `${text} proposals put off.`),
+    en: (count: number, text: string) =>
+      count === 1 ? '1 proposal postponed.' : `${text} proposals postponed.`,
   },
-  undone: { fr: 'Réponse reprise.', en: 'Answer taken back.' },
+  undone: { fr: 'Réponse annulée.', en: 'Answer undone.' },
   taken: {
     fr: (count: number, text: string) => (count === 1 ? '1 unité relevée.' : `${text} unités relevées.`),
-    en: (count: number, text: string) => (count === 1 ? '1 unit taken down.' : `${text} units taken down.`),
+    en: (count: number, text: string) => (count === 1 ? '1 unit recorded.' : `${text} units recorded.`),
   },
+} as const;
+
+export const proposalRefusals = {
   NOTHING_TICKED: {
     fr: 'Aucune ligne n’est cochée. Cochez celles à accepter ou à refuser.',
-    en: 'No line is ticked. Tick those to accept or to refuse.',
+    en: 'No row is selected. Select the rows to accept or refuse.',
   },
   PROPOSAL_MOVED: {
-    fr: 'Une de ces propositions a changé depuis que vous l’avez lue : quelqu’un y a répondu, ou le répertoire dit autre chose. Rien n’a été écrit ; voici ce qu’il en est.',
-    en: 'One of these proposals changed since you read it: somebody answered, or the reference says something else. Nothing was written; here is how things stand.',
+    fr: 'Une de ces propositions a changé : quelqu’un y a répondu, ou Sirene a été mis à jour. Rien n’a été enregistré. Vérifiez la liste ci-dessous.',
+    en: 'One of these proposals has changed: somebody answered it, or Sirene was updated. Nothing was saved. Check the list below.',
   },
   END_UNKNOWN: {
-    fr: 'Le répertoire ne dit pas quand l’une d’elles a cessé : rien ne peut être entré. Décochez-la.',
-    en: 'The reference does not say when one of them ceased: nothing can be entered. Untick it.',
+    fr: 'Sirene ne donne pas la date de cessation d’une des unités cochées. Décochez-la.',
+    en: 'Sirene gives no closing date for one of the selected units. Deselect it.',
   },
-  ALREADY_UNDONE: { fr: 'Cette réponse a déjà été reprise.', en: 'This answer was taken back already.' },
 } as const;

@@ -1,49 +1,77 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { ErrorSummary } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { ok } from '#kit/base/result.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { Stop } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
-import { livingPage, onceOf, pageAsked } from '../core/layout.page.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { pageAsked } from '../core/layout.page.tsx';
 import { type Answer, proposalKinds } from '../model/updates.rules.ts';
 import { decideProposals, type GivenDecision, readReference, undoDecision } from './proposals.actions.ts';
 import { ProposalGroups, RecentDecisions } from './proposals.component.tsx';
-import { answerWords, proposalWords } from './proposals.messages.ts';
+import { answerWords, proposalRefusals, proposalWords } from './proposals.messages.ts';
 import { type ProposalGroup, proposalsPage, recentDecisions } from './proposals.queries.ts';
 
 export const proposalsPath = '/acteurs/propositions';
-const nothingTicked: ReadonlySet<string> = new Set();
 
-/** GET /acteurs/propositions?groupe=&page=: what the reference says otherwise than the register, to be answered. */
-export const showProposals: Screen = (visit) => draw(visit, untouched, nothingTicked);
+/** Accepts, refuses or puts off the one pressed, those ticked, or every change of nomenclature. */
+export const proposalsForm: DeclaredForm<null> = declareForm({
+  load: () => null,
+  form: (visit) => {
+    const w = inLang(proposalWords, visit.lang);
+    return {
+      path: groupPath(visit),
+      questions: [{ kind: 'tick', name: 'show', value: 'chosen', label: w.show, hint: w.showHint }],
+      button: [
+        { label: w.acceptTicked, name: 'answer', value: 'accepted' },
+        { label: w.refuseTicked, name: 'answer', value: 'refused', kind: 'secondary' },
+      ],
+      beside: groupAsked(visit) !== null && <a href={visit.href(proposalsPath)}>{w.allGroups}</a>,
+    };
+  },
+  act: async ({ ctx, viewer }, _, { form, once }) => {
+    const asked = askedBy(form.values['one'], form.text('answer'), form.all('take'), form.text('recoded'));
+    const shown = form.text('show') === 'chosen' ? 'chosen' : 'by rule';
+    const done = await decideProposals(ctx, viewer, { ...asked, shown, once });
+    return done.ok ? ok(`fait=${asked.answer}&n=${done.value.length}`) : done;
+  },
+  refusals: proposalRefusals,
+  next: (query: string, visit) => `${groupPath(visit)}${groupAsked(visit) === null ? '?' : '&'}${query}`,
+  back: groupPath,
+});
 
-/** POST: accepts, refuses or puts off the one pressed, those ticked, or every change of nomenclature. */
-export const postProposals: Screen = async (visit) => {
-  const form = await visit.form();
-  const ticked = form.all('take');
-  const asked = askedBy(form.values['one'], form.text('answer'), ticked, form.text('recoded'));
-  const given = {
-    ...asked,
-    shown: form.text('show') === 'chosen' ? ('chosen' as const) : ('by rule' as const),
-    once: onceOf(visit, form),
-  };
-  const done = await decideProposals(visit.ctx, visit.viewer, given);
-  const path = groupAsked(visit) === null ? proposalsPath : `${proposalsPath}?groupe=${groupAsked(visit)}`;
-  const join = path.includes('?') ? '&' : '?';
-  if (done.ok) return redirect(visit, `${path}${join}fait=${given.answer}&n=${done.value.length}`);
-  if (done.refusals.includes('ALREADY_DONE')) return redirect(visit, path);
-  const faults = done.refusals.map((code) => ({ field: null, code }));
-  return draw(visit, { values: form.values, faults }, new Set(ticked));
-};
+/** Stores what the reference says today of units never read. Having nothing to read is no error. */
+export const readingForm: DeclaredForm<null> = declareForm({
+  load: () => null,
+  form: ({ lang }) => ({
+    path: `${proposalsPath}/releve`,
+    button: { label: proposalWords.read[lang], kind: 'secondary' },
+  }),
+  act: async ({ ctx, viewer }, _, { once }) => ok(await readReference(ctx, viewer, once)),
+  refusals: {},
+  next: (done) => (done.ok ? `${proposalsPath}?fait=read&n=${done.value}` : proposalsPath),
+  back: () => proposalsPath,
+});
 
-/** POST /acteurs/propositions/releve: keeps what the reference says today of units never read. */
-export const postReading: Screen = async (visit) => {
-  const form = await visit.form();
-  const done = await readReference(visit.ctx, visit.viewer, onceOf(visit, form));
-  return redirect(visit, done.ok ? `${proposalsPath}?fait=read&n=${done.value}` : proposalsPath);
-};
+/** An answer that was already undone is no error. */
+export const decisionUndo: DeclaredForm<{ readonly id: string }> = declareForm({
+  load: ({ params: { id = '' } }: Visit) => ({ id }),
+  form: ({ lang }, { id }) => ({
+    path: `${proposalsPath}/${id}/annulation`,
+    button: { label: proposalWords.undo[lang], kind: 'quiet' },
+  }),
+  act: async ({ ctx, viewer }, { id }, { once }) => ok(await undoDecision(ctx, viewer, { id, once })),
+  refusals: {},
+  next: (done) => (done.ok ? `${proposalsPath}?fait=undone` : proposalsPath),
+  back: () => proposalsPath,
+});
+
+function groupPath(visit: Visit): string {
+  const group = groupAsked(visit);
+  return group === null ? proposalsPath : `${proposalsPath}?groupe=${group}`;
+}
 
 function askedBy(
   one: string | undefined,
@@ -63,27 +91,35 @@ function groupAsked(visit: Visit): ProposalGroup['kind'] | null {
   return [...proposalKinds, 'later' as const].find((one) => one === asked) ?? null;
 }
 
-async function draw(visit: Visit, state: FormState, ticked: ReadonlySet<string>): Promise<Response> {
-  const { lang } = visit;
-  const w = inLang(proposalWords, lang);
+/** GET /acteurs/propositions?groupe=&page=: what the reference says otherwise than the register, to be answered. */
+export async function showProposals(visit: Visit): Promise<Response> {
+  const w = inLang(proposalWords, visit.lang);
+  const ticked = new Set(visit.request.method === 'POST' ? (await visit.form()).all('take') : []);
   const group = groupAsked(visit);
   const now = await proposalsPage(visit.ctx, group, pageAsked(visit));
   const recent = await recentDecisions(visit.ctx);
-  return livingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
-    status: state.faults.length > 0 ? 422 : 200,
+    heading: { lead: w.lead },
+    crumbs: directoryCrumbs(visit.lang),
     body: (
       <>
-        <ErrorSummary lang={lang} state={state} sentences={w} />
         <DoneNotice visit={visit} />
         {now.unread > 0 && <FirstReading visit={visit} unread={now.unread} />}
         {now.groups.length === 0 ? (
           <NoProposal visit={visit} carried={now.carried} />
         ) : (
-          <ProposalGroups visit={visit} now={now} group={group} ticked={ticked} />
+          <proposalsForm.Form
+            visit={visit}
+            thing={null}
+            intro={<ProposalGroups visit={visit} now={now} group={group} ticked={ticked} />}
+          />
         )}
-        <RecentDecisions visit={visit} decisions={recent} />
+        <RecentDecisions
+          visit={visit}
+          decisions={recent}
+          undo={(one) => <decisionUndo.Form visit={visit} thing={one} about={one.name} />}
+        />
       </>
     ),
   });
@@ -107,29 +143,15 @@ function DoneNotice({ visit }: { visit: Visit }) {
           : done === 'undone'
             ? w.undone
             : null;
-  if (said === null) return null;
-  return (
-    <div class="notice" data-kind="success" role="status">
-      <p>{said}</p>
-    </div>
-  );
+  return said === null ? null : <Notice kind="success" text={said} />;
 }
 
 function FirstReading({ visit, unread }: { visit: Visit; unread: number }) {
   const w = inLang(proposalWords, visit.lang);
   return (
-    <section class="notice" data-kind="info" aria-labelledby="unread">
-      <h2 class="notice-title" id="unread">
-        {w.unreadTitle(unread, formatNumber(unread, visit.lang))}
-      </h2>
-      <p>{w.unreadWhy}</p>
-      <form method="post" action={visit.href(`${proposalsPath}/releve`)}>
-        <IdempotencyKey visit={visit} />
-        <button class="button" data-kind="secondary" type="submit">
-          {w.read}
-        </button>
-      </form>
-    </section>
+    <Notice kind="info" title={w.unreadTitle(unread, formatNumber(unread, visit.lang))} text={w.unreadWhy}>
+      <readingForm.Form visit={visit} thing={null} />
+    </Notice>
   );
 }
 
@@ -142,11 +164,3 @@ function NoProposal({ visit, carried }: { visit: Visit; carried: number }) {
     </div>
   );
 }
-
-/** POST /acteurs/propositions/:id/annulation: takes an answer back; taken back already, there is nothing left to do. */
-export const postDecisionUndo: Screen = async (visit) => {
-  const form = await visit.form();
-  const given = { id: visit.params['id'] ?? '', once: onceOf(visit, form) };
-  const done = await undoDecision(visit.ctx, visit.viewer, given);
-  return redirect(visit, done.ok ? `${proposalsPath}?fait=undone` : proposalsPath);
-};

@@ -54,9 +54,9 @@ async function tick(
 story('without a reference the page says what to import; it is the team’s alone', async (world) => {
   const editor = await team(world);
   const page = await editor.get(path);
-  assert.match(page.text, /Aucune fiche dont le SIREN soit dans le répertoire importé/);
+  assert.match(page.text, /Aucune fiche n’a de SIREN présent dans le répertoire importé/);
   assert.match(page.text, /totem register import --legal-units/);
-  assert.match((await editor.get(`/en${path}`)).text, /What the reference says otherwise/);
+  assert.match((await editor.get(`/en${path}`)).text, /Sirene updates/);
   assert.match((await world.visitor().get(path)).path, /^\/connexion/);
   const member = await world.enter('mandate/expert');
   assert.equal((await member.get(path)).status, 403);
@@ -86,8 +86,8 @@ story(
     assert.match(values.text, /30 juin 2026 .*S.* Base Sirene, StockUniteLegale, INSEE, 1er novembre 2026/);
     assert.doesNotMatch(done.text, /Cessées \(1\)/);
 
-    const undone = await answer(editor, done, 'Reprendre cette réponse : Grenoble-Alpes Métropole');
-    assert.match(undone.text, /Réponse reprise/);
+    const undone = await answer(editor, done, 'Annuler cette réponse, Grenoble-Alpes Métropole');
+    assert.match(undone.text, /Réponse annulée/);
     assert.match(undone.text, /Cessées \(1\)/, 'the reference still says so: it comes back');
     assert.doesNotMatch((await visitor.get('/acteurs/grenoble-alpes-metropole')).text, /30 juin 2026/);
     const { rows } = await sql<{
@@ -106,17 +106,17 @@ story(
     const off = await answer(editor, await editor.get(path), 'Plus tard : Grenoble-Alpes Métropole');
     assert.match(off.text, /Remises à plus tard \(1\)/);
     const refused = await answer(editor, off, 'Refuser : Grenoble-Alpes Métropole');
-    assert.match(refused.text, /Rien à décider/);
+    assert.match(refused.text, /Aucune mise à jour à traiter/);
     await edition(world, {
       units: closed('2026-06-30').map((one) => ({ ...one, sigleUniteLegale: 'X' })),
       on: '2026-12-01',
     });
-    assert.match((await editor.get(path)).text, /Rien à décider/);
+    assert.match((await editor.get(path)).text, /Aucune mise à jour à traiter/);
     await edition(world, { units: closed('2026-09-30'), on: '2027-01-01' });
     const again = await editor.get(path);
     assert.match(again.text, /cessée le 30 septembre 2026/);
-    const back = await answer(editor, again, 'Reprendre cette réponse : Grenoble-Alpes Métropole');
-    assert.match(back.text, /Réponse reprise/);
+    const back = await answer(editor, again, 'Annuler cette réponse, Grenoble-Alpes Métropole');
+    assert.match(back.text, /Réponse annulée/);
   },
 );
 
@@ -130,8 +130,8 @@ story(
     const editor = await team(world);
     const first = await editor.get(path);
     assert.match(first.text, /1 unité jamais relevée/);
-    assert.match(first.text, /Rien à décider/);
-    const read = await editor.submit(first, 'Relever ce qu’il dit aujourd’hui');
+    assert.match(first.text, /Aucune mise à jour à traiter/);
+    const read = await editor.submit(first, 'Enregistrer les données actuelles');
     assert.match(read.text, /1 unité relevée/);
     assert.doesNotMatch(read.text, /jamais relevée/);
     await edition(world, {
@@ -141,7 +141,7 @@ story(
     const page = await editor.get(path);
     assert.match(page.text, /Renommées \(1\)/);
     assert.match(page.text, /GRAVIT INNOVATION/);
-    assert.match(page.text, /LINKSIUM ALPES \(deviendrait un autre nom\)/);
+    assert.match(page.text, /LINKSIUM ALPES \(serait ajouté aux autres noms\)/);
     await answer(editor, page, 'Accepter : GRAIN');
     const found = await world.visitor().get('/acteurs?q=linksium alpes');
     assert.match(found.text, /1 /);
@@ -168,10 +168,10 @@ story('a move that the rule of values would not show says so, and the team may c
   const editor = await team(world);
   const page = await editor.get(path);
   assert.match(page.text, /Déménagées \(1\).*Saint-Martin-d['’]Hères/);
-  assert.match(page.text, /La règle des valeurs montrerait encore « Grenoble \(38185\) »/);
+  assert.match(page.text, /La fiche afficherait encore « Grenoble \(38185\) »/);
   const done = await tick(editor, page, ['Grenoble-Alpes Métropole'], 'Accepter les lignes cochées');
   assert.match(done.text, /La fiche montre encore « Grenoble \(38185\) »\. Choisir la valeur affichée/);
-  const undone = await answer(editor, done, 'Reprendre cette réponse : Grenoble-Alpes Métropole');
+  const undone = await answer(editor, done, 'Annuler cette réponse, Grenoble-Alpes Métropole');
   const form = undone.form('Accepter : Grenoble-Alpes Métropole');
   await editor.post(form.action, { ...form.fields, show: 'chosen' });
   assert.match(
@@ -196,7 +196,7 @@ story(
     assert.match(page.text, /De nouveau actives \(1\)/);
     const done = await answer(editor, page, 'Accepter : Grenoble-Alpes Métropole');
     assert.doesNotMatch((await world.visitor().get('/acteurs/grenoble-alpes-metropole')).text, /2019/);
-    const undone = await answer(editor, done, 'Reprendre cette réponse : Grenoble-Alpes Métropole');
+    const undone = await answer(editor, done, 'Annuler cette réponse, Grenoble-Alpes Métropole');
     assert.match((await world.visitor().get('/acteurs/grenoble-alpes-metropole')).text, /2019/);
     assert.match(undone.text, /De nouveau actives \(1\)/);
   },
@@ -210,7 +210,7 @@ story(
     const shown = async (query = '') => (await world.visitor().get(`/acteurs/activites${query}`)).text;
     await edition(world, { units: units(''), on: '2026-10-01' });
     const editor = await team(world);
-    await editor.submit(await editor.get(path), 'Relever ce qu’il dit aujourd’hui');
+    await editor.submit(await editor.get(path), 'Enregistrer les données actuelles');
     world.at('2026-12-31T23:00:00Z');
     assert.match(await shown(), /J · .*GRAIN 62\.01Z/, 'no NAF 2025 code is known: the earlier ones stay');
     assert.match(await shown('?nomenclature=NAF2025'), /Aucun code dans cette nomenclature/);
@@ -238,7 +238,7 @@ story(
     const units = [{ siren: metro }, { siren: grain }];
     await edition(world, { units, on: '2026-11-01' });
     const editor = await team(world);
-    await editor.submit(await editor.get(path), 'Relever ce qu’il dit aujourd’hui');
+    await editor.submit(await editor.get(path), 'Enregistrer les données actuelles');
     const switched = units.map((one) => ({
       ...one,
       activitePrincipaleUniteLegale: '62.10Y',
@@ -251,7 +251,7 @@ story(
     const page = await later.get(path);
     assert.match(page.text, /Passage à une autre nomenclature \(2\)/);
     assert.match(page.text, /62\.01Z NAF rév\. 2/);
-    const done = await later.submit(page, 'Accepter les 2 changements de nomenclature');
+    const done = await later.submit(page, 'Accepter tous les changements de nomenclature (2)');
     const both = await later.get('/acteurs/grenoble-alpes-metropole');
     assert.match(both.text, /62\.10Y NAF 2025.*62\.01Z NAF rév\. 2/, 'both codes are readable');
     const switchedTo = await world.visitor().get('/acteurs/activites?section=J');
@@ -266,22 +266,22 @@ story(
     assert.match(before.text, /J · .*GRAIN 62\.01Z/);
     assert.doesNotMatch(before.text, /62\.10Y/);
     assert.match(done.text, /2 propositions acceptées/);
-    assert.match(done.text, /Rien à décider/);
-    const stale = await later.submit(page, 'Accepter les 2 changements de nomenclature');
+    assert.match(done.text, /Aucune mise à jour à traiter/);
+    const stale = await later.submit(page, 'Accepter tous les changements de nomenclature (2)');
     assert.doesNotMatch(stale.text, /acceptées/, 'the same form twice is one act');
     const forced = await later.post(path, {
-      ...page.form('Accepter les 2 changements de nomenclature').fields,
+      ...page.form('Accepter tous les changements de nomenclature (2)').fields,
       once: 'une-autre-cle',
     });
     assert.equal(forced.status, 422);
-    assert.match(forced.text, /a changé depuis que vous l’avez lue/);
+    assert.match(forced.text, /Une de ces propositions a changé/);
   },
 );
 
 story('a unit that opposes leaves a trace without what is masked', async (world) => {
   await edition(world, { units: [{ siren: metro, sigleUniteLegale: 'GAMSECRET' }], on: '2026-11-01' });
   const editor = await team(world);
-  await editor.submit(await editor.get(path), 'Relever ce qu’il dit aujourd’hui');
+  await editor.submit(await editor.get(path), 'Enregistrer les données actuelles');
   await edition(world, {
     units: [{ siren: metro, statutDiffusionUniteLegale: 'P', sigleUniteLegale: 'GAMSECRET' }],
     on: '2026-12-01',
@@ -311,7 +311,7 @@ story('two people who answer at once answer once; nothing ticked is told', async
   await answer(editor, page, 'Refuser : Grenoble-Alpes Métropole');
   const late = await lead.submit(other, 'Accepter : Grenoble-Alpes Métropole');
   assert.equal(late.status, 422);
-  assert.match(late.text, /quelqu’un y a répondu.*Rien n’a été écrit/);
+  assert.match(late.text, /quelqu’un y a répondu.*Rien n’a été enregistré/);
   assert.doesNotMatch((await world.visitor().get('/acteurs/grenoble-alpes-metropole')).text, /30 juin 2026/);
   const form = other.form('Accepter les lignes cochées');
   const none = await lead.post(path, { ...form.fields, once: 'une-cle-de-plus' });

@@ -1,10 +1,11 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
+import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
 import { ok, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { cleanCell } from '../core/cells.rules.ts';
 import { livingPermissions } from '../core/permissions.ts';
@@ -26,11 +27,11 @@ export async function confirmActor(
   const faults = confirmationFaults(said);
   if (faults.length > 0) return { ok: false, refusals: faults };
   const at = ctx.now();
-  return record<string, Refusal>(
-    ctx,
-    (actorId) => ({ event: 'actor.confirmed', subject: `register/actor/${actorId}` }),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<string, Refusal>(ctx, {
+    allowed: those(livingPermissions, 'actor.confirm'),
+    once: given.once,
+    events: (actorId) => ({ event: 'actor.confirmed', subject: `register/actor/${actorId}` }),
+    work: async (tx) => {
       const actor = await tx
         .withTables<RegisterTables>()
         .selectFrom('register.actor')
@@ -54,8 +55,7 @@ export async function confirmActor(
         .execute();
       return ok(actor.id);
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
-  );
+  });
 }
 
 /** Takes a confirmation back, by a row; twice is once. */

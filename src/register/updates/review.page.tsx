@@ -1,25 +1,26 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { ok } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { ErrorSummary, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type FormState, untouched } from '#kit/http/form.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { findActor } from '../actors/actor.queries.ts';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { contentText } from '../actors/values.component.tsx';
 import { actorValues, type FieldTold, shownOf } from '../actors/values.queries.ts';
-import { livingPage, onceOf, pageAsked } from '../core/layout.page.tsx';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { pageAsked } from '../core/layout.page.tsx';
 import { codesOf, type Kind, kinds } from '../core/vocabulary.rules.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
 import { sameContent } from '../model/actor-fields.rules.ts';
 import { confirmActor, undoConfirmation } from './review.actions.ts';
-import { reviewWords } from './review.messages.ts';
+import { reviewRefusals, reviewWords } from './review.messages.ts';
 import { type ConfirmationTold, confirmationsOf, listStale, type StaleList } from './review.queries.ts';
 import { monthsMax } from './review.rules.ts';
 
@@ -33,9 +34,10 @@ export const showStale: Screen = async (visit) => {
   const kind = codesOf(kinds).find((one) => one === asked) ?? null;
   const list = await listStale(visit.ctx, civilDay(visit.ctx.now()), kind, pageAsked(visit));
   const months = codesOf(kinds).map((one) => `${kinds[one][lang]} ${monthsMax[one]}`);
-  return livingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
+    heading: { lead: w.lead },
+    crumbs: directoryCrumbs(visit.lang),
     body: (
       <>
         <p>{w.rule(months.join(', '))}</p>
@@ -134,64 +136,60 @@ function StaleTable({ visit, list }: ListProps) {
   );
 }
 
-/** GET /acteurs/:slug/confirmation: what a profile says, to be compared with the world and confirmed. */
-export const showConfirmation: Screen = (visit) => draw(visit, untouched);
+/** /acteurs/:slug/confirmation: what a profile says, to be checked and confirmed. */
+export const confirmationForm: ActScreens = actScreens({
+  load: async (visit: Visit) => {
+    const {
+      ctx,
+      params: { slug = '' },
+    } = visit;
+    const { actor } = found(await findActor(ctx, slug));
+    const told = await actorValues(ctx, slug);
+    return { actor, told, past: await confirmationsOf(ctx, slug), moved: await movedNotice(visit, slug) };
+  },
+  page: (visit, { actor, told, past, moved }) => {
+    const w = inLang(reviewWords, visit.lang);
+    return {
+      title: w.confirmTitle(actor.name),
+      lead: w.confirmLead,
+      crumbs: directoryCrumbs(visit.lang, actor),
+      before: (
+        <>
+          {moved}
+          <FactTable visit={visit} told={told} />
+          <p>
+            <a href={visit.href(`/acteurs/${actor.slug}/valeurs`)}>{w.wrong}</a>
+          </p>
+        </>
+      ),
+      questions: [
+        { kind: 'text', name: 'lookedAt', label: w.lookedAt, hint: w.lookedAtHint, maxlength: 500 },
+        { kind: 'url', name: 'url', label: w.url, optional: true },
+      ],
+      button: w.confirm,
+      after: <Past visit={visit} slug={actor.slug} past={past} />,
+    };
+  },
+  act: ({ ctx, viewer }, { actor: { slug } }, { form, once }) =>
+    confirmActor(ctx, viewer, { slug, lookedAt: form.text('lookedAt'), url: form.text('url'), once }),
+  refusals: reviewRefusals,
+});
 
-/** POST: it is still right. */
-export const postConfirmation: Screen = async (visit) => {
-  const form = await visit.form();
-  const slug = visit.params['slug'] ?? '';
-  const given = { slug, lookedAt: form.text('lookedAt'), url: form.text('url'), once: onceOf(visit, form) };
-  const done = await confirmActor(visit.ctx, visit.viewer, given);
-  if (done.ok || done.refusals.some((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, `/acteurs/${slug}`);
-  return draw(visit, { values: form.values, faults: done.refusals });
-};
-
-/** POST /acteurs/:slug/confirmation/annulation: takes one back. */
-export const postConfirmationUndo: Screen = async (visit) => {
-  const form = await visit.form();
-  await undoConfirmation(visit.ctx, visit.viewer, form.text('confirmation'));
-  return redirect(visit, `/acteurs/${visit.params['slug']}/confirmation`);
-};
-
-async function draw(visit: Visit, state: FormState): Promise<Response> {
-  const { lang } = visit;
-  const w = inLang(reviewWords, lang);
-  const slug = visit.params['slug'] ?? '';
-  const { actor } = found(await findActor(visit.ctx, slug));
-  const told = await actorValues(visit.ctx, slug);
-  const past = await confirmationsOf(visit.ctx, slug);
-  const moved = await movedNotice(visit, slug);
-  const field = { state, sentences: w };
-  return livingPage(visit, {
-    title: w.confirmTitle(actor.name),
-    lead: w.confirmLead,
-    status: state.faults.length > 0 ? 422 : 200,
-    below: [{ path: `/acteurs/${slug}`, label: actor.name }],
-    body: (
-      <>
-        {moved}
-        <FactTable visit={visit} told={told} />
-        <p>
-          <a href={visit.href(`/acteurs/${slug}/valeurs`)}>{w.wrong}</a>
-        </p>
-        <form class="form" method="post" action={visit.href(`/acteurs/${slug}/confirmation`)} novalidate>
-          <ErrorSummary lang={lang} state={state} sentences={w} />
-          <IdempotencyKey visit={visit} state={state} />
-          <TextField {...field} name="lookedAt" label={w.lookedAt} hint={w.lookedAtHint} maxlength={500} />
-          <TextField {...field} name="url" label={w.url} optional={w.optional} type="url" inputmode="url" />
-          <div class="form-actions">
-            <button class="button" type="submit">
-              {w.confirm}
-            </button>
-          </div>
-        </form>
-        <Past visit={visit} slug={slug} past={past} />
-      </>
-    ),
-  });
-}
+/** A confirmation that was already undone is no error. */
+export const confirmationUndo: DeclaredForm<{ readonly slug: string; readonly id: string }> = declareForm({
+  load: async (visit: Visit) => ({
+    slug: visit.params['slug'] ?? '',
+    id: (await visit.form()).text('confirmation'),
+  }),
+  form: ({ lang }, { slug, id }) => ({
+    path: `/acteurs/${slug}/confirmation/annulation`,
+    hidden: { confirmation: id },
+    button: { label: reviewWords.undo[lang], kind: 'quiet' },
+  }),
+  act: async ({ ctx, viewer }, { id }) => ok(await undoConfirmation(ctx, viewer, id)),
+  refusals: {},
+  back: (_, { slug }) => `/acteurs/${slug}/confirmation`,
+});
 
 /** Field by field, what is shown and the last day on which a source said the same. */
 function FactTable({ visit, told }: { visit: Visit; told: readonly FieldTold[] }) {
@@ -249,12 +247,7 @@ function Past({ visit, slug, past }: PastProps) {
                 {one.url}
               </a>
             )}
-            <form method="post" action={visit.href(`/acteurs/${slug}/confirmation/annulation`)}>
-              <input type="hidden" name="confirmation" value={one.id} />
-              <button class="button" data-kind="quiet" type="submit">
-                {w.undo}
-              </button>
-            </form>
+            <confirmationUndo.Form visit={visit} thing={{ slug, id: one.id }} />
           </li>
         ))}
       </ul>

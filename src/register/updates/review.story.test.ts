@@ -6,12 +6,15 @@ const profile = '/acteurs/minalogic';
 
 story('a profile says when it was last read, and ages without anybody touching it', async (world) => {
   const fresh = await world.visitor().get(profile);
-  assert.match(fresh.text, /Faits lus ou confirmés pour la dernière fois le \d+(?:er)? novembre 2026/);
+  assert.match(fresh.text, /Dernière mise à jour ou confirmation le \d+(?:er)? novembre 2026/);
   assert.doesNotMatch(fresh.text, /à revoir/);
   world.at('2028-12-01T09:00:00Z');
   const old = await world.visitor().get(profile);
-  assert.match(old.text, /à revoir Plus de 24 mois/);
-  assert.match((await world.visitor().get(`/en${profile}`)).text, /to look at again More than 24 months/);
+  assert.match(old.text, /à revoir Ces informations ont plus de 24 mois/);
+  assert.match(
+    (await world.visitor().get(`/en${profile}`)).text,
+    /needs review This information is over 24 months/,
+  );
 });
 
 story(
@@ -34,20 +37,24 @@ story(
 
     const page = await later.get(`${profile}/confirmation`);
     assert.match(page.text, /Site https:\/\/www\.minalogic\.com/);
-    const refused = await later.submit(page, 'Tout est toujours exact', { 'Son adresse': 'nulle part' });
+    const refused = await later.submit(page, 'Confirmer la fiche', { 'Adresse web': 'nulle part' });
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /Dites ce que vous avez regardé.*L’adresse commence par http/, 'all at once');
-    const done = await later.submit(refused, 'Tout est toujours exact', {
-      'Ce que vous avez regardé': 'Site, mentions légales <b>',
-      'Son adresse': 'https://www.minalogic.com',
+    assert.match(
+      refused.text,
+      /Saisissez la source que vous avez consultée.*Saisissez une adresse commençant par http/,
+      'all at once',
+    );
+    const done = await later.submit(refused, 'Confirmer la fiche', {
+      'Source consultée': 'Site, mentions légales <b>',
+      'Adresse web': 'https://www.minalogic.com',
     });
-    assert.match(done.text, /pour la dernière fois le 20 décembre 2028/);
+    assert.match(done.text, /mise à jour ou confirmation le 20 décembre 2028/);
     assert.doesNotMatch((await later.get(`${path}?kind=cluster`)).text, /Minalogic/);
     const again = await later.get(`${profile}/confirmation`);
     assert.match(again.text, /20 décembre 2028 : Site, mentions légales <b>/);
-    await later.submit(again, 'Reprendre cette confirmation');
+    await later.submit(again, 'Annuler cette confirmation');
     assert.match((await later.get(`${path}?kind=cluster`)).text, /Minalogic/);
-    const gone = await later.submit(again, 'Reprendre cette confirmation');
+    const gone = await later.submit(again, 'Annuler cette confirmation');
     assert.equal(gone.status, 200, 'twice is once');
   },
 );

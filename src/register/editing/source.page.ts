@@ -1,0 +1,25 @@
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { importWords } from '../sources/messages.ts';
+import { editWords } from './messages.ts';
+
+/** Asks where the information comes from. `givenSource` reads the answers. */
+export function sourceQuestions(lang: Lang): Question {
+  const w = inLang(editWords, lang);
+  const i = inLang(importWords, lang);
+  const marks = choicesOf({ S: i.markS, P: i.markP, I: i.markI, '?': i.markUnknown });
+  return {
+    kind: 'group',
+    name: 'source',
+    label: w.source,
+    questions: [
+      { kind: 'text', name: 'title', label: w.sourceTitle },
+      { kind: 'text', name: 'publisher', label: i.sPublisher },
+      { kind: 'text', name: 'url', label: i.sUrl, hint: i.sUrlHint, optional: true },
+      { kind: 'date', name: 'published', label: w.sourceDate, hint: i.sPublishedHint, optional: true },
+      { kind: 'day', name: 'readOn', label: i.sReadOn },
+      { kind: 'text', name: 'licence', label: i.sLicence, optional: true },
+      { kind: 'choice', name: 'mark', label: i.sMark, choices: marks, prompt: false },
+    ],
+  };
+}
