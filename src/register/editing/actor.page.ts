@@ -8,11 +8,11 @@ import { kinds, layers } from '../core/vocabulary.rules.ts';
 import type { ActorField } from '../model/actor-fields.rules.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import { givenSource } from '../sources/form.page.ts';
+import { sourceQuestions } from '../sources/questions.page.ts';
 import { type SaveActorCode, type SavedActor, saveActor } from './actions.ts';
 import { editRefusals, editWords } from './messages.ts';
 import { type EditableActor, editableActor } from './queries.ts';
 import { actorFormValues, domainBox } from './rules.ts';
-import { sourceQuestions } from './source.page.ts';
 
 /** /acteurs/nouveau and /acteurs/:slug/modifier: one form for all the facts of an actor. */
 export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, SavedActor>({

@@ -38,13 +38,10 @@ export const editWords = {
     fr: 'C’est une autre organisation, même si une fiche porte déjà ce nom ou ce SIREN',
     en: 'This is another organisation, even if a profile already has this name or SIREN',
   },
-  source: { fr: 'Source de ces informations', en: 'Source of this information' },
   sourceHint: {
     fr: 'Gardez les valeurs proposées si l’information vient de l’équipe.',
     en: 'Keep the defaults if the information comes from the team.',
   },
-  sourceTitle: { fr: 'Titre de la source', en: 'Title of the source' },
-  sourceDate: { fr: 'Date de la source', en: 'Date of the source' },
   ownSource: { fr: 'Saisie de l’équipe', en: 'Entered by the team' },
   archive: { fr: 'Archiver la fiche', en: 'Archive the profile' },
   archiveLead: {

@@ -5,8 +5,8 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { listWords } from '../core/messages.ts';
 import { contourRefusals, settingsWords } from '../core/settings.messages.ts';
-import { editWords } from '../editing/messages.ts';
 import { importWords } from '../sources/messages.ts';
+import { sourceQuestionWords } from '../sources/questions.page.ts';
 import { type ContourRefusal, type ContoursImported, importContours } from './contours.actions.ts';
 
 const refusalsMax = 10;
@@ -35,7 +35,7 @@ export const contoursForm: ActScreens = actScreens<null, ContourRefusal['code'],
         {
           kind: 'date',
           name: 'published',
-          label: editWords.sourceDate[lang],
+          label: sourceQuestionWords.sourceDate[lang],
           hint: importWords.sPublishedHint[lang],
           optional: true,
         },

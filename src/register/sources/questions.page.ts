@@ -1,11 +1,16 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
-import { importWords } from '../sources/messages.ts';
-import { editWords } from './messages.ts';
+import { importWords } from './messages.ts';
+
+export const sourceQuestionWords = {
+  source: { fr: 'Source de ces informations', en: 'Source of this information' },
+  sourceTitle: { fr: 'Titre de la source', en: 'Title of the source' },
+  sourceDate: { fr: 'Date de la source', en: 'Date of the source' },
+} as const;
 
 /** Asks where the information comes from. `givenSource` reads the answers. */
 export function sourceQuestions(lang: Lang): Question {
-  const w = inLang(editWords, lang);
+  const w = inLang(sourceQuestionWords, lang);
   const i = inLang(importWords, lang);
   const marks = choicesOf({ S: i.markS, P: i.markP, I: i.markI, '?': i.markUnknown });
   return {
