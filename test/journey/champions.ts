@@ -42,7 +42,7 @@ export async function publishCohort(journey: Cast): Promise<void> {
       'Vilaine Robotique (fictive);15/09/2025;4 M€',
     ]),
     Titre: 'Levées fictives',
-    'Qui la publie': 'Armor Numérique',
+    Éditeur: 'Armor Numérique',
   });
   anna.sees('6 000 000 €');
   await anna.submit('Importer ces données');
