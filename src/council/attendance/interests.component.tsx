@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { DatedRuleText } from '../law/dated-law.component.tsx';
 import { isAfterReform, representativesRule } from '../law/dated-law.rules.ts';
 import {
@@ -61,11 +62,7 @@ function dayOf({ visit, sitting }: Omit<VoicesPanel, 'typed'>): string {
 export function DeclarationsToReview({ visit, sitting }: Omit<VoicesPanel, 'typed'>) {
   const ranks = ranksToReview(sitting, dayOf({ visit, sitting }));
   if (ranks.length === 0) return null;
-  return (
-    <div class="notice" data-kind="warning">
-      <p>{voiceWords.toReview[visit.lang](ranks.join(', '))}</p>
-    </div>
-  );
+  return <Notice kind="warning" text={voiceWords.toReview[visit.lang](ranks.join(', '))} />;
 }
 
 function isOpen(item: ItemNow): boolean {

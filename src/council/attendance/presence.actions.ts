@@ -1,10 +1,11 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { signedIn } from '#kit/http/route-line.ts';
 import { murmurOf } from '#kit/live/live.ts';
 import { councilPermissions, debatePermissions } from '../core/permissions.ts';
 import { lawOf, type Refused, sittingConstraints } from '../model/refusals.rules.ts';
@@ -15,6 +16,7 @@ import {
   endProxies,
   inSitting,
   lockSitting,
+  runSittingAction,
   type SittingActed,
   sittingEvent,
 } from '../sittings/transaction.actions.ts';
@@ -107,12 +109,11 @@ export async function notePresence(
   },
 ): Promise<Result<null, Refused>> {
   const at = ctx.now();
-  const done = await record<Noted, Refused>(
-    ctx,
-    (noted) => noted.events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      await claimOnce(tx, given.once, at);
+  const done = await runAction<Noted, Refused, SittingNow>(ctx, {
+    allowed: signedIn(),
+    once: given.once,
+    lock: (tx) => lockSitting(tx, viewer, given.slug, at),
+    work: async (tx, sitting) => {
       const refusals = [...notePresenceRefusals(sitting, viewer, given.whose, given.kind)];
       if (refusals.length > 0) return refuse(...refusals);
       const seats = seatsOf(sitting, viewer, given.whose).filter((seat) =>
@@ -136,8 +137,9 @@ export async function notePresence(
       const ended = lapsed.map((data) => sittingEvent(sitting, 'proxy.lapsed', data));
       return ok({ refusals: [], events: [{ ...event, ...topic }, ...ended] });
     },
-    sittingConstraints,
-  );
+    events: (noted) => noted.events,
+    constraints: sittingConstraints,
+  });
   if (!done.ok) return done;
   return done.value.refusals.length > 0 ? refuse(...done.value.refusals) : ok(null);
 }
@@ -293,13 +295,8 @@ export function drawPresenceCode(
   viewer: Viewer,
   given: { readonly slug: string; readonly once: string },
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    work: async (tx, sitting, at) => {
       if (!may(viewer, debatePermissions, 'presence_code.draw', sitting.assembly.organisationId))
         return refuse<Refused>({ code: 'ROLE_NOT_ALLOWED' });
       if (sitting.state === 'drafted' || sitting.state === 'closed')
@@ -309,6 +306,5 @@ export function drawPresenceCode(
       await storePresenceCode(tx, { id: newId(at), sittingId: sitting.id, number }, at);
       return ok([sittingEvent(sitting, 'presence_code.drawn', { number })]);
     },
-    sittingConstraints,
-  );
+  });
 }

@@ -1,5 +1,4 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -7,11 +6,11 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
 import { debatePermissions } from '../core/permissions.ts';
 import { amendmentRank } from '../model/amendment-state.rules.ts';
-import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
+import type { Refused } from '../model/refusals.rules.ts';
 import type { GroupNow, ItemNow, SeatNow, SittingNow } from '../model/sitting.rules.ts';
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
 import { amendmentTitle } from '../sittings/item.rules.ts';
-import { lockSitting, sittingEvent } from '../sittings/transaction.actions.ts';
+import { runSittingAction, sittingEvent } from '../sittings/transaction.actions.ts';
 
 const textMax = 20_000;
 
@@ -35,14 +34,9 @@ export function receiveAmendment(
   viewer: Viewer,
   given: ReceivedAmendment,
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      const item = found(sitting.items.find((one) => one.rank === given.rank));
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => found(sitting.items.find((one) => one.rank === given.rank)),
+    work: async (tx, sitting, at, item) => {
       const seat = sitting.seats.find((one) => one.number === given.seatNumber) ?? null;
       const group = sitting.groups.find((one) => one.id === given.groupId) ?? null;
       const refusals = [...refusalsOf(sitting, item, viewer, given, { seat, group })];
@@ -83,8 +77,8 @@ export function receiveAmendment(
         .execute();
       return ok([sittingEvent(sitting, 'amendment.received', { item: item.rank, amendment: number })]);
     },
-    { ...sittingConstraints, item_sitting_id_rank_key: { code: 'EVENT_NOT_ALLOWED' } },
-  );
+    constraints: { item_sitting_id_rank_key: { code: 'EVENT_NOT_ALLOWED' } },
+  });
 }
 
 function* refusalsOf(

@@ -1,5 +1,4 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -7,11 +6,11 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { debatePermissions } from '../core/permissions.ts';
 import { presentOrRepresented } from '../model/item-voices.rules.ts';
-import { lawOf, type Refused, sittingConstraints } from '../model/refusals.rules.ts';
+import { lawOf, type Refused } from '../model/refusals.rules.ts';
 import { closedSessionNow, currentItem, type SeatNow, type SittingNow } from '../model/sitting.rules.ts';
 import type { DebateTables } from '../model/sitting.tables.ts';
 import { speechStateOf } from '../model/speech-state.rules.ts';
-import { lockSitting, sittingEvent } from '../sittings/transaction.actions.ts';
+import { runSittingAction, sittingEvent } from '../sittings/transaction.actions.ts';
 import { type ClosedSessionCounts, closedSession, countsRefusals } from './closed-session.rules.ts';
 
 export interface AskedClosedSession {
@@ -35,20 +34,14 @@ export function decideClosedSession(
   viewer: Viewer,
   asked: AskedClosedSession,
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, asked.slug, at);
-      await claimOnce(tx, asked.once, at);
+  return runSittingAction(ctx, viewer, asked, {
+    work: async (tx, sitting, at) => {
       const requesters = asked.requestedBy === 'president' ? [] : seatsOf(sitting, asked.requesters);
       const refusals = [...refusalsOf(sitting, viewer, asked, requesters)];
       if (refusals.length > 0 || !asked.counts) return refuse(...refusals);
       return ok([await store(tx, sitting, asked, asked.counts, requesters, at)]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 function seatsOf(sitting: SittingNow, numbers: readonly number[]): readonly SeatNow[] {
@@ -137,13 +130,8 @@ export function endClosedSession(
   viewer: Viewer,
   given: { readonly slug: string; readonly once: string },
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    work: async (tx, sitting, at) => {
       if (!may(viewer, debatePermissions, 'closed_session.decide', sitting.assembly.organisationId))
         return refuse<Refused>({ code: 'ROLE_NOT_ALLOWED' });
       const closed = closedSessionNow(sitting);
@@ -156,6 +144,5 @@ export function endClosedSession(
         .execute();
       return ok([sittingEvent(sitting, 'closed_session.ended', { number: closed.number })]);
     },
-    sittingConstraints,
-  );
+  });
 }

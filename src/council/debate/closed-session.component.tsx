@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { bracketed } from '../core/wording.rules.ts';
 import { closedSessionNow, type SittingNow } from '../model/sitting.rules.ts';
 import { videoWords } from '../video/messages.ts';
@@ -23,12 +24,7 @@ export function ClosedToPublic({ visit, hall }: { visit: Visit; hall?: 'hall' })
         <p class="hall-affiliation">{w.publicHint}</p>
       </div>
     );
-  return (
-    <div class="notice" data-kind="info" role="status">
-      <p class="notice-title">{w.publicSentence}</p>
-      <p>{w.publicHint}</p>
-    </div>
-  );
+  return <Notice kind="info" role="status" title={w.publicSentence} text={w.publicHint} />;
 }
 
 /** On a desk: where one decides of a closed session, or ends the one under way. */
@@ -38,7 +34,7 @@ export function ClosedSessionDesk({ visit, sitting }: Given) {
   const base = `/conseil/seances/${sitting.slug}/huis-clos`;
   if (closed)
     return (
-      <div class="notice" data-kind="warning">
+      <Notice kind="warning">
         <p>
           <strong>{w.deskNotice(closed.at)}</strong>
         </p>
@@ -53,7 +49,7 @@ export function ClosedSessionDesk({ visit, sitting }: Given) {
             </button>
           </form>
         </details>
-      </div>
+      </Notice>
     );
   if (sitting.state !== 'opened') return null;
   return (

@@ -1,14 +1,13 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
 import { debatePermissions } from '../core/permissions.ts';
-import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
+import type { Refused } from '../model/refusals.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import type { DebateTables } from '../model/sitting.tables.ts';
-import { lockSitting, sittingEvent } from '../sittings/transaction.actions.ts';
+import { runSittingAction, sittingEvent } from '../sittings/transaction.actions.ts';
 import { readMinutes, shareTime } from './group-times.rules.ts';
 
 export interface GivenTimes {
@@ -27,14 +26,9 @@ export function giveGroupTimes(
   viewer: Viewer,
   given: GivenTimes,
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      const item = found(sitting.items.find((one) => one.rank === given.rank));
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => found(sitting.items.find((one) => one.rank === given.rank)),
+    work: async (tx, sitting, at, item) => {
       const times = timesOf(sitting, given.asked);
       const refusals = [...refusalsOf(sitting, item, viewer, times)];
       if (refusals.length > 0) return refuse(...refusals);
@@ -50,8 +44,7 @@ export function giveGroupTimes(
       const seconds = Object.fromEntries(rows.map((row) => [ranks.get(row.group_id) ?? '', row.quota_s]));
       return ok([sittingEvent(sitting, 'group_times.given', { item: item.rank, seconds })]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 interface Time {

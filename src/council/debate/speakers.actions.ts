@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -8,7 +7,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { found } from '#kit/http/stop.ts';
 import { councilPermissions, debatePermissions } from '../core/permissions.ts';
-import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
+import type { Refused } from '../model/refusals.rules.ts';
 import {
   type InterventionNow,
   type ItemNow,
@@ -27,7 +26,7 @@ import { sitterRefusal } from '../model/substitute.rules.ts';
 import { quorumCountNow, speechChecks } from '../sittings/checks.rules.ts';
 import { moveSpeaker } from '../sittings/speaker-order.rules.ts';
 import { takeStep } from '../sittings/steps.rules.ts';
-import { lockSitting, sittingEvent, storeSpeechEvent } from '../sittings/transaction.actions.ts';
+import { runSittingAction, sittingEvent, storeSpeechEvent } from '../sittings/transaction.actions.ts';
 import { speechEffects } from './speech-effects.rules.ts';
 
 export interface NewIntervention {
@@ -90,14 +89,9 @@ export function addIntervention(
   viewer: Viewer,
   asked: AskedIntervention,
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, asked.slug, at);
-      const item = found(sitting.items.find((one) => one.rank === asked.rank));
-      await claimOnce(tx, asked.once, at);
+  return runSittingAction(ctx, viewer, asked, {
+    find: (sitting) => found(sitting.items.find((one) => one.rank === asked.rank)),
+    work: async (tx, sitting, at, item) => {
       const seat = sitting.seats.find((one) => one.number === asked.seatNumber);
       const refusals = [...addInterventionRefusals(sitting, item, seat, viewer, asked.kind)];
       if (refusals.length > 0 || !seat) return refuse(...refusals);
@@ -111,8 +105,7 @@ export function addIntervention(
         }),
       ]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 function* addInterventionRefusals(
@@ -143,13 +136,8 @@ export function askForFloor(
   viewer: Viewer,
   asked: AskedFloor,
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, asked.slug, at);
-      await claimOnce(tx, asked.once, at);
+  return runSittingAction(ctx, viewer, asked, {
+    work: async (tx, sitting, at) => {
       const item = sitting.items.find((one) => one.state === 'under_discussion');
       const seat = seatOf(sitting, viewer.personId);
       const refusals = [...askForFloorRefusals(sitting, item, seat, viewer, asked.kind)];
@@ -160,8 +148,7 @@ export function askForFloor(
         sittingEvent(sitting, 'floor.asked', { item: item.rank, intervention: rank, seat: seat.number }),
       ]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 function* askForFloorRefusals(
@@ -193,16 +180,9 @@ export function moveSpeakerOnList(
     readonly once: string;
   },
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      const listed = (one: { readonly id: string }) => one.id === given.interventionId;
-      const item = found(sitting.items.find((one) => one.interventions.some(listed)));
-      const speech = found(item.interventions.find(listed));
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => interventionOf(sitting, given.interventionId),
+    work: async (tx, sitting, at, { item, speech }) => {
       if (!may(viewer, debatePermissions, 'debate.order', sitting.assembly.organisationId))
         return refuse<Refused>({ code: 'ROLE_NOT_ALLOWED' });
       const waiting = item.interventions.filter((one) => speechStateOf(one) === 'waiting');
@@ -224,8 +204,7 @@ export function moveSpeakerOnList(
       const data = { item: item.rank, intervention: speech.rank, direction: given.direction };
       return ok([sittingEvent(sitting, 'speaker.moved', data)]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 function ids(listed: readonly { readonly id: string }[]): readonly string[] {
@@ -246,16 +225,9 @@ export function timeIntervention(
     readonly once: string;
   },
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      const spoken = (one: { readonly id: string }) => one.id === given.interventionId;
-      const item = found(sitting.items.find((one) => one.interventions.some(spoken)));
-      const speech = found(item.interventions.find(spoken));
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => interventionOf(sitting, given.interventionId),
+    work: async (tx, sitting, at, { item, speech }) => {
       const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
       const checks = speechChecks(sitting, item, speech);
       const taken = takeStep(speechStates, speechStateOf(speech), given.event, checks, asking);
@@ -270,8 +242,7 @@ export function timeIntervention(
       const event = `intervention.${speechEventKinds[given.event]}`;
       return ok([sittingEvent(sitting, event, { item: item.rank, intervention: speech.rank })]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 /**
@@ -283,16 +254,9 @@ export function withdrawIntervention(
   viewer: Viewer,
   given: { readonly slug: string; readonly interventionId: string; readonly once: string },
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      const listed = (one: { readonly id: string }) => one.id === given.interventionId;
-      const item = found(sitting.items.find((one) => one.interventions.some(listed)));
-      const speech = found(item.interventions.find(listed));
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => interventionOf(sitting, given.interventionId),
+    work: async (tx, sitting, at, { item, speech }) => {
       const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
       const checks = speechChecks(sitting, item, speech);
       const taken = takeStep(speechStates, speechStateOf(speech), 'withdraw', checks, asking);
@@ -303,8 +267,7 @@ export function withdrawIntervention(
         sittingEvent(sitting, 'intervention.withdrawn', { item: item.rank, intervention: speech.rank }),
       ]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 function* foreign(sitting: SittingNow, speech: InterventionNow, viewer: Viewer): Generator<Refused> {
@@ -313,4 +276,9 @@ function* foreign(sitting: SittingNow, speech: InterventionNow, viewer: Viewer):
   if (!seat || seat.id !== speech.seatId) yield { code: 'SPEECH_NOT_YOURS' };
   const other = seat && sitterRefusal(seat, viewer.personId);
   if (other) yield { code: other };
+}
+
+function interventionOf(sitting: SittingNow, id: string): { item: ItemNow; speech: InterventionNow } {
+  const item = found(sitting.items.find((one) => one.interventions.some((speech) => speech.id === id)));
+  return { item, speech: found(item.interventions.find((speech) => speech.id === id)) };
 }

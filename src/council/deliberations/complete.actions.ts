@@ -1,11 +1,12 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
 import { actsMatterOf } from '../law/acts-matter.rules.ts';
@@ -48,23 +49,22 @@ export async function completeDeliberation(
   const version = deliberation.versions.length;
   if (given.version !== version) faults.push({ field: null, code: 'CHANGED_MEANWHILE' });
   if (faults.length > 0) return refuse(...faults);
-  return record<number, CompletionRefusal>(
-    ctx,
-    {
+  return runAction<number, CompletionRefusal>(ctx, {
+    allowed: those(deliberationPermissions, 'deliberation.complete'),
+    once: given.once,
+    events: {
       event: 'deliberation.completed',
       subject: `council/deliberation/${deliberation.id}`,
       data: { version: version + 1 },
     },
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+    work: async (tx) => {
       await addVersion(tx, deliberation, given, at);
       return ok(version + 1);
     },
-    {
-      [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+    constraints: {
       deliberation_version_once: { field: null, code: 'CHANGED_MEANWHILE' },
     },
-  );
+  });
 }
 
 async function addVersion(tx: Tx, before: Deliberation, given: CompletionGiven, at: Date): Promise<void> {
@@ -150,11 +150,11 @@ export async function numberDeliberation(
   const sameMatter = deliberation.matter?.code === given.matterCode;
   if (number === null && sameMatter) return ok(deliberation);
   const at = ctx.now();
-  return record<Deliberation, NumberingRefusal>(
-    ctx,
-    eventsOf(deliberation, given, sameMatter),
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+  return runAction<Deliberation, NumberingRefusal>(ctx, {
+    allowed: those(deliberationPermissions, 'deliberation.number'),
+    once: given.once,
+    events: eventsOf(deliberation, given, sameMatter),
+    work: async (tx) => {
       const db = tx.withTables<DeliberationTables>();
       const { id, assembly, standing } = deliberation;
       if (number?.ok)
@@ -178,11 +178,10 @@ export async function numberDeliberation(
       return ok(deliberation);
     },
     constraints,
-  );
+  });
 }
 
 const constraints: Readonly<Record<string, NumberingRefusal>> = {
-  [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
   deliberation_numbered_once: { field: 'number', code: 'ALREADY_NUMBERED' },
   deliberation_number_once: { field: 'number', code: 'NUMBER_TAKEN' },
   deliberation_matter_once: { field: 'matterCode', code: 'MATTER_CHANGED' },

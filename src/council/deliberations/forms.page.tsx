@@ -132,7 +132,7 @@ export const completionForm: ActScreens = actScreens({
         wordingEn: wording.en,
       },
       questions: [
-        { kind: 'text', name: 'date', label: w.date, hint: `${w.dateHint} ${w.onRecord(date ?? w.unknown)}` },
+        { kind: 'day', name: 'date', label: w.date, hint: `${w.dateHint} ${w.onRecord(date ?? w.unknown)}` },
         ...countNames.map(
           (name): Question => ({
             kind: 'number',

@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -12,7 +11,7 @@ import { ballotStates } from '../law/ballot-state.rules.ts';
 import { type Choice, outcomeOf } from '../law/outcome.rules.ts';
 import { statesOf } from '../model/amendment-state.rules.ts';
 import { itemStates } from '../model/item-state.rules.ts';
-import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
+import type { Refused } from '../model/refusals.rules.ts';
 import {
   type ItemNow,
   itemAt,
@@ -31,7 +30,7 @@ import { itemChecks, quorumCountNow } from '../sittings/checks.rules.ts';
 import { takeStep } from '../sittings/steps.rules.ts';
 import {
   inSitting,
-  lockSitting,
+  runSittingAction,
   type SittingActed,
   sittingEvent,
   stopSpeeches,
@@ -96,15 +95,10 @@ export function proclaimVote(
   },
   recount?: Recount,
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
   const { event = 'proclaim' } = given;
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      const item = found(itemAt(sitting, given.rank));
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => found(itemAt(sitting, given.rank)),
+    work: async (tx, sitting, at, item) => {
       const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
       const taken = takeStep(statesOf(item), item.state, event, itemChecks(sitting, item), asking);
       if (!taken.ok) return taken;
@@ -132,8 +126,7 @@ export function proclaimVote(
       await writeDeliberation(tx, { id, sitting: own, item, vote, proclamation, represented });
       return ok([proclaimedEvent, deliberationRecorded(id)]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 function proclamationOf(
@@ -201,14 +194,9 @@ export function settleItem(
     readonly once: string;
   },
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      const item = found(itemAt(sitting, given.rank));
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => found(itemAt(sitting, given.rank)),
+    work: async (tx, sitting, at, item) => {
       const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
       const taken = takeStep(statesOf(item), item.state, given.event, itemChecks(sitting, item), asking);
       if (!taken.ok) return taken;
@@ -219,8 +207,7 @@ export function settleItem(
       const noted = { at, outcome: 'noted', prose: notedProse(item.title) } as const;
       return ok([settled, await writeWithoutVote(tx, sitting, item, noted)]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 /**

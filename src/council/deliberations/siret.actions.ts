@@ -1,10 +1,10 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { identifierDigits, isSiret } from '#kit/base/siren.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { assemblyOfOrganisation } from '../assemblies/queries.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
@@ -36,16 +36,15 @@ export async function enterSiret(
   const siret = identifierDigits(given.siret);
   if (!isSiret(siret))
     return refuse({ field: 'siret', code: /^\d{14}$/.test(siret) ? 'SIRET_LUHN' : 'SIRET_PATTERN' });
-  const at = ctx.now();
-  return record<string, SiretRefusal>(
-    ctx,
-    {
+  return runAction<string, SiretRefusal>(ctx, {
+    allowed: those(deliberationPermissions, 'assembly.identify'),
+    once: given.once,
+    events: {
       event: 'assembly.identified',
       subject: `council/assembly/${assembly.id}`,
       data: { siret, source: { ...given.source } },
     },
-    async (tx) => {
-      await claimOnce(tx, given.once, at);
+    work: async (tx) => {
       await tx
         .withTables<DeliberationTables>()
         .updateTable('council.assembly')
@@ -54,6 +53,5 @@ export async function enterSiret(
         .execute();
       return ok(siret);
     },
-    { [onceConstraint]: { field: null, code: 'ALREADY_DONE' } },
-  );
+  });
 }

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { QuorumFoundLine } from '../attendance/quorum.component.tsx';
 import { CancelLink } from '../convocations/cancellation.component.tsx';
 import { ConvocationConduct } from '../convocations/convocation.component.tsx';
@@ -323,8 +324,10 @@ function QuorumWarning({ visit, sitting }: ConductProps) {
   if (alarm === 'comfortable') return null;
   const margin = count.present - quorumOf(count).required;
   return (
-    <div class="notice" data-kind="warning" role="status">
-      <p>{alarm === 'fragile' ? w.fragile(margin) : w.missing(-margin)}</p>
-    </div>
+    <Notice
+      kind="warning"
+      role="status"
+      text={alarm === 'fragile' ? w.fragile(margin) : w.missing(-margin)}
+    />
   );
 }

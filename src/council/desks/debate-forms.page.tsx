@@ -1,10 +1,12 @@
 import type { ComponentChildren } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { type Result, refuse } from '#kit/base/result.ts';
 import { may, type PermissionTable } from '#kit/context/viewer.ts';
-import { SelectField, TextArea, TextField } from '#kit/forms/fields.tsx';
-import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
-import { redirect } from '#kit/http/answers.ts';
-import { type Form, type FormState, untouched } from '#kit/http/form.ts';
+import { byField, declareForm, type Sent } from '#kit/forms/declare-form.tsx';
+import type { WordedRefusal } from '#kit/forms/faults.ts';
+import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
+import type { Form } from '#kit/http/form.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -19,21 +21,21 @@ import { type ClosedSessionCounts, closedSession } from '../debate/closed-sessio
 import { giveGroupTimes } from '../debate/group-times.actions.ts';
 import { presentOrRepresented } from '../model/item-voices.rules.ts';
 import { councilWords } from '../model/messages.ts';
-import type { Refused } from '../model/refusals.rules.ts';
+import { lawBehind, type Refused } from '../model/refusals.rules.ts';
 import { closedSessionNow, type ItemNow, type SittingNow } from '../model/sitting.rules.ts';
-import { RefusalNotice } from '../sittings/act-button.component.tsx';
 import { debateWords } from '../sittings/debate.messages.ts';
-import { deskWords } from '../sittings/desk.messages.ts';
-import { addressOf, onceOf, rankOf, sittingOf } from '../sittings/request.page.ts';
+import { sayRefusal } from '../sittings/refusals.messages.ts';
+import { addressOf, rankOf, sittingOf } from '../sittings/request.page.ts';
+import type { SittingActed } from '../sittings/transaction.actions.ts';
 import { Amendments } from './amendments.component.tsx';
 
 /** The desk where this person came from: the chair's, else the secretariat's. */
-export function deskOf(visit: Visit): '/bureau' | '/secretariat' {
+function deskOf(visit: Visit): '/bureau' | '/secretariat' {
   return visit.viewer.acting?.role === 'council_president' ? '/bureau' : '/secretariat';
 }
 
 /** The sitting of the address for somebody who may do this in its own assembly; else « introuvable ». */
-export async function deskSittingOf<T extends PermissionTable>(
+async function deskSittingOf<T extends PermissionTable>(
   visit: Visit,
   table: T,
   verb: keyof T & string,
@@ -42,66 +44,6 @@ export async function deskSittingOf<T extends PermissionTable>(
   if (!may(visit.viewer, table, verb, sitting.assembly.organisationId)) throw new Stop('NOT_FOUND');
   return sitting;
 }
-
-/** A page reached from a desk to do one thing: its crumbs lead back, every refusal of the act is above its form. */
-export function deskPage(
-  visit: Visit,
-  sitting: SittingNow,
-  shown: {
-    readonly title: string;
-    readonly lead: string;
-    readonly refusals: readonly Refused[];
-    readonly body: ComponentChildren;
-  },
-): Response {
-  const { lang } = visit;
-  const desk = deskOf(visit);
-  return page(visit, {
-    title: shown.title,
-    status: shown.refusals.length > 0 ? 422 : 200,
-    crumbs: [
-      { path: addressOf(sitting), label: sitting.title[lang] },
-      {
-        path: addressOf(sitting, desk),
-        label: desk === '/bureau' ? councilWords.chairDesk[lang] : councilWords.secretariat[lang],
-      },
-    ],
-    body: (
-      <>
-        <header class="page-head">
-          <h1>{shown.title}</h1>
-          <p class="lead">{shown.lead}</p>
-        </header>
-        <RefusalNotice lang={lang} refusals={shown.refusals} />
-        {shown.body}
-      </>
-    ),
-  });
-}
-
-/** GET /conseil/seances/:slug/points/:rank/amendements: those received, and the form for one more. */
-export const showAmendments: Screen = async (visit) =>
-  drawAmendments(visit, await sittingAndItem(visit, 'amendment.receive'), untouched, []);
-
-/** POST: receives one, or shows the form again with every refusal and nothing lost. */
-export const postAmendment: Screen = async (visit) => {
-  const place = await sittingAndItem(visit, 'amendment.receive');
-  const form = await visit.form();
-  const seat = form.text('seat');
-  const group = form.text('group');
-  const done = await receiveAmendment(visit.ctx, visit.viewer, {
-    slug: place.sitting.slug,
-    rank: place.item.rank,
-    // A text that is no number names no seat: the act says so.
-    seatNumber: seat === '' ? null : /^\d{1,4}$/.test(seat) ? Number(seat) : 0,
-    groupId: group === '' ? null : group,
-    text: form.text('text'),
-    once: await onceOf(visit),
-  });
-  if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, addressOf(place.sitting, deskOf(visit)));
-  return drawAmendments(visit, place, { values: form.values, faults: [] }, done.refusals);
-};
 
 interface Place {
   readonly sitting: SittingNow;
@@ -113,19 +55,91 @@ async function sittingAndItem(visit: Visit, verb: keyof typeof debatePermissions
   return { sitting, item: found(sitting.items.find((one) => one.rank === rankOf(visit))) };
 }
 
-function drawAmendments(
+function deskAddress(visit: Visit, { sitting }: Pick<Place, 'sitting'>): string {
+  return addressOf(sitting, deskOf(visit));
+}
+
+/** A page reached from a desk, with a breadcrumb that leads back to it. */
+function deskPage(
   visit: Visit,
-  { sitting, item }: Place,
-  state: FormState,
-  refusals: readonly Refused[],
+  sitting: SittingNow,
+  shown: { readonly title: string; readonly lead: string; readonly body: ComponentChildren },
 ): Response {
+  const { lang } = visit;
+  const desk = deskOf(visit) === '/bureau' ? councilWords.chairDesk : councilWords.secretariat;
+  return page(visit, {
+    title: shown.title,
+    heading: { lead: shown.lead },
+    crumbs: [
+      { path: addressOf(sitting), label: sitting.title[lang] },
+      { path: deskAddress(visit, { sitting }), label: desk[lang] },
+    ],
+    body: shown.body,
+  });
+}
+
+/** Gives each refusal its sentence, followed by the article of law behind it. */
+function withLaw(done: SittingActed, lang: Lang): Result<unknown, WordedRefusal> {
+  if (done.ok) return done;
+  const worded = (refused: Refused): WordedRefusal => {
+    const law = lawBehind(refused);
+    const cited = law ? ` ${citation(law.article, lang)}${lang === 'fr' ? '\u00a0' : ''}: ${law[lang]}.` : '';
+    return { code: refused.code, sentence: sayRefusal(refused, lang) + cited };
+  };
+  return refuse(...done.refusals.map(worded));
+}
+
+/** A text that is not a number names no seat, and the action refuses it. */
+function seatNumberOf(text: string): number {
+  return /^\d{1,4}$/.test(text) ? Number(text) : 0;
+}
+
+const amendmentForm = declareForm({
+  load: (visit) => sittingAndItem(visit, 'amendment.receive'),
+  form: ({ lang, path }, { sitting }) => {
+    const w = inLang(debateWords, lang);
+    const groups = sitting.groups.map((group) => ({ value: group.id, label: group.name }));
+    return {
+      path,
+      intro: <h2>{w.amendmentsLink}</h2>,
+      questions: [
+        { kind: 'number', name: 'seat', label: w.authorSeat, width: 'short' },
+        {
+          kind: 'choice',
+          name: 'group',
+          label: w.authorGroup,
+          prompt: w.noGroup,
+          choices: groups,
+          optional: true,
+        },
+        { kind: 'long', name: 'text', label: w.amendmentText, lines: 8 },
+      ],
+      button: w.receive,
+    };
+  },
+  act: async ({ ctx, viewer, lang }, { sitting, item }, { form, once }) => {
+    const done = await receiveAmendment(ctx, viewer, {
+      slug: sitting.slug,
+      rank: item.rank,
+      seatNumber: form.text('seat') === '' ? null : seatNumberOf(form.text('seat')),
+      groupId: form.text('group') || null,
+      text: form.text('text'),
+      once,
+    });
+    return withLaw(done, lang);
+  },
+  refusals: {},
+  back: deskAddress,
+});
+
+/** GET /conseil/seances/:slug/points/:rank/amendements: those received, and the form for one more. */
+export const showAmendments: Screen = async (visit) => {
+  const place = await sittingAndItem(visit, 'amendment.receive');
+  const { sitting, item } = place;
   const w = inLang(debateWords, visit.lang);
-  const shared = { state, sentences: {} };
-  const groups = sitting.groups.map((group) => ({ value: group.id, label: group.name }));
   return deskPage(visit, sitting, {
     title: w.amendmentsFor(item.rank),
     lead: w.amendmentsLead,
-    refusals,
     body: (
       <>
         <p>
@@ -133,139 +147,153 @@ function drawAmendments(
         </p>
         {item.amendments.length === 0 && <p>{w.amendmentsNone}</p>}
         <Amendments visit={visit} item={item} level={2} />
-        <form class="form" method="post" action={visit.href(visit.path)}>
-          <h2>{w.amendmentsLink}</h2>
-          <IdempotencyKey visit={visit} />
-          <TextField {...shared} name="seat" label={w.authorSeat} inputmode="numeric" width="short" />
-          <SelectField
-            {...shared}
-            name="group"
-            label={w.authorGroup}
-            optional={deskWords.optional[visit.lang]}
-            choices={[{ value: '', label: w.noGroup }, ...groups]}
-          />
-          <TextArea {...shared} name="text" label={w.amendmentText} rows={8} />
-          <div class="form-actions">
-            <button class="button" type="submit">
-              {w.receive}
-            </button>
-          </div>
-        </form>
+        <amendmentForm.Form visit={visit} thing={place} />
       </>
     ),
   });
-}
+};
 
-/** GET /conseil/seances/:slug/points/:rank/temps: the time of each group on this item. */
-export const showGroupTimes: Screen = async (visit) =>
-  drawGroupTimes(visit, await sittingAndItem(visit, 'debate.order'), untouched, []);
+export const postAmendment: Screen = amendmentForm.postOn(showAmendments);
 
-/** POST: `by` is seats (with `total`) or group (one field each, by rank of group). */
-export const postGroupTimes: Screen = async (visit) => {
-  const place = await sittingAndItem(visit, 'debate.order');
-  const { sitting, item } = place;
-  const form = await visit.form();
+/** `by` is seats (with `total`) or group (one field each, by rank of group). */
+async function saveGroupTimes(
+  { ctx, viewer, lang }: Visit,
+  { sitting, item }: Place,
+  { form, once }: Sent,
+): Promise<Result<unknown, WordedRefusal>> {
   const minutes = Object.fromEntries(
     sitting.groups.map((group) => [group.id, form.text(`minutes-${group.rank}`)]),
   );
-  const done = await giveGroupTimes(visit.ctx, visit.viewer, {
+  const done = await giveGroupTimes(ctx, viewer, {
     slug: sitting.slug,
     rank: item.rank,
     asked:
       form.text('by') === 'seats' ? { by: 'seats', total: form.text('total') } : { by: 'group', minutes },
-    once: await onceOf(visit),
+    once,
   });
-  if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, addressOf(sitting, deskOf(visit)));
-  return drawGroupTimes(visit, place, { values: form.values, faults: [] }, done.refusals);
-};
+  return withLaw(done, lang);
+}
 
-function drawGroupTimes(
-  visit: Visit,
-  { sitting, item }: Place,
-  state: FormState,
-  refusals: readonly Refused[],
-): Response {
+const timesBySeatsForm = declareForm({
+  load: (visit) => sittingAndItem(visit, 'debate.order'),
+  form: ({ lang, path }) => {
+    const w = inLang(debateWords, lang);
+    return {
+      path,
+      intro: <h2>{w.bySeats}</h2>,
+      questions: [{ kind: 'text', name: 'total', label: w.total, hint: w.bySeatsHint, width: 'short' }],
+      button: { label: w.bySeats, name: 'by', value: 'seats' },
+    };
+  },
+  act: saveGroupTimes,
+  refusals: {},
+  back: deskAddress,
+});
+
+const timesByGroupForm = declareForm({
+  load: (visit) => sittingAndItem(visit, 'debate.order'),
+  form: ({ lang, path }, { sitting, item }) => {
+    const w = inLang(debateWords, lang);
+    const questions: Question[] = [{ kind: 'note', name: 'hint', label: w.byGroupHint }];
+    const saved: Record<string, string> = {};
+    for (const group of sitting.groups) {
+      const name = `minutes-${group.rank}`;
+      const seats = sitting.seats.filter((seat) => seat.groupId === group.id).length;
+      const quotaS = item.groupTimes.find((one) => one.groupId === group.id)?.quotaS ?? null;
+      questions.push({ kind: 'text', name, label: `${group.name}, ${w.seatsOf(seats)}`, width: 'short' });
+      saved[name] = quotaS === null ? '' : minutesAndSeconds(quotaS);
+    }
+    return {
+      path,
+      intro: <h2>{w.byGroup}</h2>,
+      questions,
+      saved,
+      button: { label: w.setTimes, kind: 'secondary', name: 'by', value: 'group' },
+    };
+  },
+  act: saveGroupTimes,
+  refusals: {},
+  back: deskAddress,
+});
+
+/** GET /conseil/seances/:slug/points/:rank/temps: the time of each group on this item. */
+export const showGroupTimes: Screen = async (visit) => {
+  const place = await sittingAndItem(visit, 'debate.order');
   const w = inLang(debateWords, visit.lang);
-  const shared = { state, sentences: {} };
-  const given = (groupId: string) => item.groupTimes.find((one) => one.groupId === groupId)?.quotaS ?? null;
-  const seats = (groupId: string) => sitting.seats.filter((seat) => seat.groupId === groupId).length;
-  return deskPage(visit, sitting, {
+  return deskPage(visit, place.sitting, {
     title: w.timesTitle,
     lead: w.timesLead,
-    refusals,
     body: (
       <>
         <p>
-          <strong>{item.title[visit.lang]}</strong>
+          <strong>{place.item.title[visit.lang]}</strong>
         </p>
-        <form class="form" method="post" action={visit.href(visit.path)}>
-          <h2>{w.bySeats}</h2>
-          <IdempotencyKey visit={visit} />
-          <TextField {...shared} name="total" label={w.total} hint={w.bySeatsHint} width="short" />
-          <div class="form-actions">
-            <button class="button" type="submit" name="by" value="seats">
-              {w.bySeats}
-            </button>
-          </div>
-        </form>
-        <form class="form" method="post" action={visit.href(visit.path)}>
-          <h2>{w.byGroup}</h2>
-          <IdempotencyKey visit={visit} />
-          <p>{w.byGroupHint}</p>
-          {sitting.groups.map((group) => {
-            const quotaS = given(group.id);
-            return (
-              <TextField
-                key={group.id}
-                {...shared}
-                name={`minutes-${group.rank}`}
-                label={`${group.name}, ${w.seatsOf(seats(group.id))}`}
-                width="short"
-                value={quotaS === null ? '' : minutesAndSeconds(quotaS)}
-              />
-            );
-          })}
-          <div class="form-actions">
-            <button class="button" data-kind="secondary" type="submit" name="by" value="group">
-              {w.setTimes}
-            </button>
-          </div>
-        </form>
+        <timesBySeatsForm.Form visit={visit} thing={place} />
+        <timesByGroupForm.Form visit={visit} thing={place} />
       </>
     ),
   });
-}
-
-/** GET /conseil/seances/:slug/huis-clos: who asks, and the voices counted. */
-export const showClosedSession: Screen = async (visit) =>
-  drawClosedSession(
-    visit,
-    await deskSittingOf(visit, debatePermissions, 'closed_session.decide'),
-    untouched,
-    [],
-  );
-
-/** POST: records the decision, or shows the form again with every question and nothing lost. */
-export const postClosedSession: Screen = async (visit) => {
-  const sitting = await deskSittingOf(visit, debatePermissions, 'closed_session.decide');
-  const form = await visit.form();
-  const done = await decideClosedSession(visit.ctx, visit.viewer, {
-    slug: sitting.slug,
-    requestedBy: form.text('by') === 'members' ? 'members' : 'president',
-    requesters: form
-      .text('seats')
-      .split(/[\s,;]+/)
-      .filter((text) => text !== '')
-      .map((text) => (/^\d{1,4}$/.test(text) ? Number(text) : 0)),
-    counts: countsOf(form),
-    confirmed: form.text('rest') === 'yes' ? 'confirmed' : 'asked',
-    once: await onceOf(visit),
-  });
-  if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE'))
-    return redirect(visit, addressOf(sitting, deskOf(visit)));
-  return drawClosedSession(visit, sitting, { values: form.values, faults: [] }, done.refusals);
 };
+
+export const postGroupTimes: Screen = byField('by', {
+  seats: timesBySeatsForm.postOn(showGroupTimes),
+  '': timesByGroupForm.postOn(showGroupTimes),
+});
+
+const closedSessionForm = declareForm({
+  load: (visit) => deskSittingOf(visit, debatePermissions, 'closed_session.decide'),
+  form: (visit, sitting) => {
+    const w = inLang(closedSessionWords, visit.lang);
+    const { present, represented } = presentOrRepresented(sitting);
+    const base = { requestedBy: 'president', members: 0, for: 0 } as const;
+    const { required } = closedSession(
+      { ...base, presentOrRepresented: present + represented },
+      sitting.rules,
+    );
+    const requesters = [
+      { value: 'president', label: w.president },
+      { value: 'members', label: w.members(sitting.rules.closedSessionMembers.value) },
+    ];
+    const counts = (['for', 'against', 'abstain'] as const).map(
+      (name): Question => ({ kind: 'number', name, label: w[name], width: 'short' }),
+    );
+    if (wasRefusedWith(visit, 'COUNTS_TO_CONFIRM'))
+      counts.push({ kind: 'tick', name: 'rest', label: w.confirm });
+    return {
+      path: visit.path,
+      questions: [
+        { kind: 'radio', name: 'by', label: w.whoAsks, choices: requesters },
+        { kind: 'text', name: 'seats', label: w.seats, hint: w.seatsHint, width: 'medium' },
+        {
+          kind: 'section',
+          name: 'counts',
+          label: w.counted,
+          hint: w.base(present, represented, required),
+          questions: counts,
+        },
+      ],
+      values: { by: 'president' },
+      button: w.record,
+    };
+  },
+  act: async ({ ctx, viewer, lang }, { slug }, { form, once }) => {
+    const done = await decideClosedSession(ctx, viewer, {
+      slug,
+      requestedBy: form.text('by') === 'members' ? 'members' : 'president',
+      requesters: form
+        .text('seats')
+        .split(/[\s,;]+/)
+        .filter((text) => text !== '')
+        .map(seatNumberOf),
+      counts: countsOf(form),
+      confirmed: form.text('rest') === 'yes' ? 'confirmed' : 'asked',
+      once,
+    });
+    return withLaw(done, lang);
+  },
+  refusals: {},
+  back: (visit, sitting) => deskAddress(visit, { sitting }),
+});
 
 function countsOf(form: Form): ClosedSessionCounts | null {
   const read = (name: string) => (/^\d{1,4}$/.test(form.text(name)) ? Number(form.text(name)) : null);
@@ -274,87 +302,25 @@ function countsOf(form: Form): ClosedSessionCounts | null {
   return { for: inFavour, against, abstain };
 }
 
-function drawClosedSession(
-  visit: Visit,
-  sitting: SittingNow,
-  state: FormState,
-  refusals: readonly Refused[],
-): Response {
+/** GET /conseil/seances/:slug/huis-clos: who asks, and the votes counted. */
+export const showClosedSession: Screen = async (visit) => {
+  const sitting = await deskSittingOf(visit, debatePermissions, 'closed_session.decide');
   const w = inLang(closedSessionWords, visit.lang);
   const rule = sitting.rules.closedSessionMembers;
   return deskPage(visit, sitting, {
     title: w.title,
     lead: w.lead(rule.value, citation(rule.article ?? 'L2121-18 CGCT', visit.lang)),
-    refusals,
     body: (
       <>
         {closedSessionNow(sitting) ? (
           <ClosedSessionDesk visit={visit} sitting={sitting} />
         ) : (
-          <Decision visit={visit} sitting={sitting} state={state} refusals={refusals} />
+          <closedSessionForm.Form visit={visit} thing={sitting} />
         )}
         <ClosedSessionHistory visit={visit} sitting={sitting} />
       </>
     ),
   });
-}
+};
 
-function Decision({
-  visit,
-  sitting,
-  state,
-  refusals,
-}: {
-  visit: Visit;
-  sitting: SittingNow;
-  state: FormState;
-  refusals: readonly Refused[];
-}) {
-  const w = inLang(closedSessionWords, visit.lang);
-  const shared = { state, sentences: {}, width: 'short', inputmode: 'numeric' } as const;
-  const { present, represented } = presentOrRepresented(sitting);
-  const base = { requestedBy: 'president', members: 0, for: 0 } as const;
-  const { required } = closedSession({ ...base, presentOrRepresented: present + represented }, sitting.rules);
-  const by = state.values['by'] ?? 'president';
-  const asked = refusals.some((one) => one.code === 'COUNTS_TO_CONFIRM') || state.values['rest'] === 'yes';
-  return (
-    <form class="form" method="post" action={visit.href(visit.path)}>
-      <IdempotencyKey visit={visit} />
-      <fieldset class="field">
-        <legend>{w.whoAsks}</legend>
-        {(['president', 'members'] as const).map((one) => (
-          <div class="choice" key={one}>
-            <input type="radio" id={`by-${one}`} name="by" value={one} checked={by === one} />
-            <label for={`by-${one}`}>
-              {one === 'members' ? w.members(sitting.rules.closedSessionMembers.value) : w.president}
-            </label>
-          </div>
-        ))}
-      </fieldset>
-      <TextField
-        {...shared}
-        width="medium"
-        inputmode="text"
-        name="seats"
-        label={w.seats}
-        hint={w.seatsHint}
-      />
-      <h2>{w.counted}</h2>
-      <p>{w.base(present, represented, required)}</p>
-      <TextField {...shared} name="for" label={w.for} />
-      <TextField {...shared} name="against" label={w.against} />
-      <TextField {...shared} name="abstain" label={w.abstain} />
-      {asked && (
-        <div class="choice">
-          <input type="checkbox" id="rest" name="rest" value="yes" checked={state.values['rest'] === 'yes'} />
-          <label for="rest">{w.confirm}</label>
-        </div>
-      )}
-      <div class="form-actions">
-        <button class="button" type="submit">
-          {w.record}
-        </button>
-      </div>
-    </form>
-  );
-}
+export const postClosedSession: Screen = closedSessionForm.postOn(showClosedSession);

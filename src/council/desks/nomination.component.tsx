@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { nextRound } from '../model/nomination-round.rules.ts';
 import { type ItemNow, type SittingNow, standing } from '../model/sitting.rules.ts';
 import { NominationCandidates, RoundRule } from '../nominations/candidates.component.tsx';
@@ -48,10 +49,10 @@ export function SecrecyDecision({ visit, item }: Pick<Given, 'visit' | 'item'>) 
   const { outcome, voices, abstain, against } = decided;
   if (outcome === 'kept') return <p>{w.secrecyKept(against)} (L2121-21 CGCT)</p>;
   return (
-    <div class="notice" data-kind={abstain > 0 ? 'warning' : 'info'}>
+    <Notice kind={abstain > 0 ? 'warning' : 'info'}>
       <p>{w.secrecySetAside(voices, abstain)} (L2121-21 CGCT)</p>
       {abstain > 0 && <p>{w.secrecyAbstained}</p>}
-    </div>
+    </Notice>
   );
 }
 

@@ -3,6 +3,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ItemField } from '../attendance/interests.component.tsx';
 import type { VoicesPanel } from '../attendance/proxies.component.tsx';
@@ -99,11 +100,7 @@ export function NominationPanel(props: Given) {
           </button>
         </form>
       )}
-      {names.length > 0 && (
-        <div class="notice" data-kind="warning" role="status">
-          <p>{w.tieAsks(names.join(', '))}</p>
-        </div>
-      )}
+      {names.length > 0 && <Notice kind="warning" role="status" text={w.tieAsks(names.join(', '))} />}
       {nomination.candidacies.length === 0 ? (
         <p>{w.noCandidate}</p>
       ) : (

@@ -132,25 +132,17 @@ export const showReplay: Screen = async (visit) => {
       { path: '/conseil/seances', label: councilWords.sittings[visit.lang] },
       { path: addressOf(sitting), label: sitting.title[visit.lang] },
     ],
-    body: (
-      <>
-        <header class="page-head">
-          <p class="page-kicker">{sitting.title[visit.lang]}</p>
-          <h1>{w.title}</h1>
-          <p class="lead">{w.lead}</p>
-        </header>
-        {sitting.standing === 'rehearsal' && (
-          <div class="notice" data-kind="info">
-            <p>{councilWords.rehearsalNote[visit.lang]}</p>
-          </div>
-        )}
-        {steps.length === 0 ? (
-          <NotYet visit={visit} sitting={sitting} />
-        ) : (
-          <Replay visit={visit} sitting={sitting} steps={steps} />
-        )}
-      </>
-    ),
+    heading: { kicker: sitting.title[visit.lang], text: w.title, lead: w.lead },
+    notice: sitting.standing === 'rehearsal' && {
+      kind: 'info',
+      text: councilWords.rehearsalNote[visit.lang],
+    },
+    body:
+      steps.length === 0 ? (
+        <NotYet visit={visit} sitting={sitting} />
+      ) : (
+        <Replay visit={visit} sitting={sitting} steps={steps} />
+      ),
   });
 };
 

@@ -1,10 +1,11 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { signedIn } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { councilPermissions } from '../core/permissions.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
@@ -84,13 +85,15 @@ export async function openItem(
   },
 ): Promise<Result<null, Refused>> {
   const at = ctx.now();
-  const done = await record<Opened, Refused>(
-    ctx,
-    (opened) => opened.events,
-    async (tx) => {
+  const done = await runAction<Opened, Refused, { sitting: SittingNow; item: ItemNow }>(ctx, {
+    allowed: signedIn(),
+    once: given.once,
+    lock: async (tx) => {
       const sitting = await lockSitting(tx, viewer, given.slug, at);
       const item = found(sitting.items.find((one) => one.rank === given.rank));
-      await claimOnce(tx, given.once, at);
+      return { sitting, item };
+    },
+    work: async (tx, { sitting, item }) => {
       const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting, item) };
       const taken = takeStep(itemStates, item.state, given.event, itemChecks(sitting, item), asking);
       const missing = !taken.ok && taken.refusals.every((one) => one.code === 'QUORUM_NOT_REACHED');
@@ -106,8 +109,9 @@ export async function openItem(
       const event = given.event === 'open' ? 'item.opened' : 'item.reopened';
       return ok({ refusals: [], events: [sittingEvent(sitting, event, data)] });
     },
-    sittingConstraints,
-  );
+    events: (opened) => opened.events,
+    constraints: sittingConstraints,
+  });
   if (!done.ok) return done;
   return done.value.refusals.length > 0 ? refuse(...done.value.refusals) : ok(null);
 }

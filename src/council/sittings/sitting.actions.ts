@@ -1,14 +1,13 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
+import type { Refused } from '../model/refusals.rules.ts';
 import { currentItem } from '../model/sitting.rules.ts';
 import type { SittingEvent } from '../model/sitting-state.rules.ts';
 import { quorumCountNow } from './checks.rules.ts';
 import { sittingSteps } from './steps.rules.ts';
-import { lockSitting, sittingEvent, stopSpeeches, storeSittingStep } from './transaction.actions.ts';
+import { runSittingAction, sittingEvent, stopSpeeches, storeSittingStep } from './transaction.actions.ts';
 
 /** Cancelling is an act of its own: it wants a reason, and tells the members. */
 export type SittingMove = Exclude<SittingEvent, 'cancel'>;
@@ -28,13 +27,8 @@ export function moveSitting(
   viewer: Viewer,
   given: { readonly slug: string; readonly event: SittingMove; readonly once: string },
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    work: async (tx, sitting, at) => {
       const quorum = quorumCountNow(sitting);
       const step = sittingSteps(sitting, viewer.acting?.role ?? null, at).find(
         (one) => one.event === given.event,
@@ -51,6 +45,5 @@ export function moveSitting(
         }),
       ]);
     },
-    sittingConstraints,
-  );
+  });
 }

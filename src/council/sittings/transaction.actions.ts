@@ -1,11 +1,12 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record, veiled } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import { type JournalEvent, veiled } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { signedIn } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
 import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
@@ -35,25 +36,45 @@ export async function lockSitting(tx: Tx, viewer: Viewer, slug: string, at: Date
 
 export type SittingActed = Result<readonly JournalEvent[], Refused>;
 
-/** The frame of an act in a sitting: one lock, one reading, one key of submission, then what `work` writes, signed. */
+interface SittingAction<Found> {
+  /** Finds what the address names, or throws `Stop`. Runs before the idempotency key is claimed. */
+  readonly find?: (sitting: SittingNow) => Found;
+  readonly work: (tx: Tx, sitting: SittingNow, at: Date, found: Found) => Promise<SittingActed>;
+  readonly constraints?: Readonly<Record<string, Refused>>;
+}
+
+/** Runs an action with its sitting locked. Who may depends on the sitting's state, so `work` checks the role. */
+export function runSittingAction<Found = undefined>(
+  ctx: Ctx,
+  viewer: Viewer,
+  given: { readonly slug: string; readonly once: string },
+  { find, work, constraints }: SittingAction<Found>,
+): Promise<SittingActed> {
+  const at = ctx.now();
+  return runAction<readonly JournalEvent[], Refused, { sitting: SittingNow; found: Found }>(ctx, {
+    allowed: signedIn(),
+    once: given.once,
+    lock: async (tx) => {
+      const sitting = await lockSitting(tx, viewer, given.slug, at);
+      return { sitting, found: find?.(sitting) as Found };
+    },
+    work: (tx, { sitting, found }) => work(tx, sitting, at, found),
+    events: (events) => events,
+    constraints: { ...sittingConstraints, ...constraints },
+  });
+}
+
+/** The same, refused when the sitting is cancelled. */
 export function inSitting(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly once: string },
   work: (tx: Tx, sitting: SittingNow, at: Date) => Promise<SittingActed>,
 ): Promise<SittingActed> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      await claimOnce(tx, given.once, at);
-      if (sitting.state === 'cancelled') return refuse<Refused>({ code: 'SITTING_CANCELLED' });
-      return work(tx, sitting, at);
-    },
-    sittingConstraints,
-  );
+  return runSittingAction(ctx, viewer, given, {
+    work: async (tx, sitting, at) =>
+      sitting.state === 'cancelled' ? refuse<Refused>({ code: 'SITTING_CANCELLED' }) : work(tx, sitting, at),
+  });
 }
 
 // What several acts of a sitting write, inside the transaction that locked it.

@@ -1,5 +1,4 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -11,7 +10,7 @@ import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import { ballotStates } from '../law/ballot-state.rules.ts';
 import { statesOf } from '../model/amendment-state.rules.ts';
 import { nextRound } from '../model/nomination-round.rules.ts';
-import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
+import type { Refused } from '../model/refusals.rules.ts';
 import {
   type ItemNow,
   itemAt,
@@ -27,7 +26,7 @@ import { itemChecks, quorumCountNow } from '../sittings/checks.rules.ts';
 import { takeStep } from '../sittings/steps.rules.ts';
 import {
   inSitting,
-  lockSitting,
+  runSittingAction,
   type SittingActed,
   sittingEvent,
   stopSpeeches,
@@ -51,14 +50,9 @@ export function callVote(
     readonly once: string;
   },
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      const item = found(itemAt(sitting, given.rank));
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => found(itemAt(sitting, given.rank)),
+    work: async (tx, sitting, at, item) => {
       const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting, item) };
       const taken = takeStep(statesOf(item), item.state, 'call_vote', itemChecks(sitting, item), asking);
       const unlawful = callableModes(sitting, item)[given.mode].map((code) => ({ code }));
@@ -92,8 +86,7 @@ export function callVote(
       };
       return ok([sittingEvent(sitting, 'vote.opened', data)]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 /** The ballot of a nomination holds who stands now; nobody joins nor leaves it before the close. */
@@ -112,14 +105,9 @@ export function annulVote(
   viewer: Viewer,
   given: { readonly slug: string; readonly rank: number; readonly once: string },
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      const item = found(itemAt(sitting, given.rank));
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => found(itemAt(sitting, given.rank)),
+    work: async (tx, sitting, at, item) => {
       const vote = lastVote(item);
       if (!vote) return refuse<Refused>({ code: 'BALLOT_NOT_OPEN' });
       const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
@@ -136,8 +124,7 @@ export function annulVote(
       await storeItemStep(tx, item, back.value, at);
       return ok([sittingEvent(sitting, 'vote.annulled', { item: item.rank, vote: vote.id })]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 export interface RequestedBallot {

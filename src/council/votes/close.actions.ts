@@ -1,5 +1,4 @@
-import { claimOnce } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
@@ -9,13 +8,18 @@ import { councilPermissions } from '../core/permissions.ts';
 import { statutesOf } from '../law/association.rules.ts';
 import { ballotStates } from '../law/ballot-state.rules.ts';
 import type { Choice } from '../law/outcome.rules.ts';
-import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
+import type { Refused } from '../model/refusals.rules.ts';
 import { type ItemNow, itemAt, lastVote, type SittingNow, type VoteNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import { countVote, fitsRoom, type SecretBox } from '../model/vote-count.rules.ts';
 import { quorumCountNow } from '../sittings/checks.rules.ts';
 import { takeStep } from '../sittings/steps.rules.ts';
-import { inSitting, lockSitting, type SittingActed, sittingEvent } from '../sittings/transaction.actions.ts';
+import {
+  inSitting,
+  runSittingAction,
+  type SittingActed,
+  sittingEvent,
+} from '../sittings/transaction.actions.ts';
 import { countRefusals } from './ordinary-count.rules.ts';
 
 /**
@@ -58,14 +62,9 @@ export function closeVote(
   viewer: Viewer,
   given: { readonly slug: string; readonly rank: number; readonly once: string },
 ): Promise<Result<readonly JournalEvent[], Refused>> {
-  const at = ctx.now();
-  return record<readonly JournalEvent[], Refused>(
-    ctx,
-    (events) => events,
-    async (tx) => {
-      const sitting = await lockSitting(tx, viewer, given.slug, at);
-      const item = found(itemAt(sitting, given.rank));
-      await claimOnce(tx, given.once, at);
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => found(itemAt(sitting, given.rank)),
+    work: async (tx, sitting, at, item) => {
       const vote = lastVote(item);
       if (!vote) return refuse<Refused>({ code: 'BALLOT_NOT_OPEN' });
       const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
@@ -114,8 +113,7 @@ export function closeVote(
         }),
       ]);
     },
-    sittingConstraints,
-  );
+  });
 }
 
 /** What was voted in secret, in numbers; the box says nothing else. */
