@@ -113,7 +113,7 @@ test('a vote that interrupts a half-read refresh raises no error', async () => {
 test('what is typed or unfolded stays while others act, until it is sent', async () => {
   const secretariat = await street.silently('council-secretariat');
   await secretariat.opens(`${sitting}/secretariat`);
-  const bulk = secretariat.part('Répétition : faire arriver les sièges');
+  const bulk = secretariat.part('Répétition : simuler les arrivées');
   await secretariat.writes('Du siège', '64', bulk);
   await secretariat.writes('au siège', '124', bulk);
   await president.presses('Annuler le scrutin du point 1');

@@ -39,7 +39,7 @@ test('by keyboard alone: declared, opened, voted at 320 pixels, nobody at round 
   await backTo(secretariat, 'Nominations et candidatures');
   await secretariat.walker.heading('Nominations et candidatures');
   await secretariat.keys.types('Poste à pourvoir', 'Délégué au syndicat (fictif)');
-  await secretariat.keys.enters('button', 'Dire que c’est une nomination');
+  await secretariat.keys.enters('button', 'Définir comme nomination');
   await secretariat.walker.reads('Poste : Délégué au syndicat (fictif)');
   for (const name of names) {
     await secretariat.keys.types('Nom du candidat', name);
@@ -107,7 +107,7 @@ test('without scripts, the same play by plain reloads: round 1 elects nobody, ro
   const [seven, nine] = members as [Walker, Walker];
   await secretariat.opens(`${sitting}/nominations`);
   await secretariat.writes('Poste à pourvoir', 'Vice-président (fictif)');
-  await secretariat.presses('Dire que c’est une nomination');
+  await secretariat.presses('Définir comme nomination');
   await secretariat.reads('Poste : Vice-président (fictif)');
   for (const name of names.slice(0, 2)) {
     await secretariat.writes('Nom du candidat', name, secretariat.part(/^Point 2/));

@@ -36,7 +36,7 @@ export async function quorumIsMissing(street: Street): Promise<void> {
   await secretariat.presses('Départ du siège 63');
   await president.presses('Constater le défaut de quorum au point 2');
   await president.reads(
-    'Refusé : l’acte n’a pas été accompli',
+    'Refusé : l’action n’a pas été effectuée',
     'Quorum de 63 non atteint (62 présents). L2121-17 CGCT',
   );
   await secretariat.presses('Arrivée du siège 63');
@@ -84,7 +84,7 @@ export async function councilVotes(street: Street): Promise<void> {
   await votes(seven, 'Contre');
   await votes(eight, 'Pour');
   await votes(nine, 'Pour');
-  await seven.presses('Reprendre ce vote');
+  await seven.presses('Modifier ce vote');
   await votes(seven, 'Pour');
   await seven.reads('C’est votre 2e bulletin ; seul le dernier compte.');
   await hall.reads('3 bulletins reçus sur 63 attendus.');
@@ -119,7 +119,7 @@ export async function deliberationIsRead(street: Street): Promise<void> {
   await citizen.follows(title);
   await citizen.heading('Le résultat');
   await citizen.reads('Unanimité moins deux abstentions', 'Rapporteur 1 (fictif)');
-  const seats = await wordsOf(citizen.part('La séance en nombres'));
+  const seats = await wordsOf(citizen.part('Chiffres de la séance'));
   assert.match(seats, /Membres en exercice\s?124.*Quorum requis\s?63.*Présents\s?63/);
   const extract = await citizen.fetches('Extrait (PDF)');
   assert.match(extract.type, /^application\/pdf/);

@@ -51,7 +51,7 @@ moment('arrivals: the desk is warned until the code of the hall brings the quoru
   await seats[9].writes('Code affiché dans la salle', code);
   await seats[9].presses('Je suis arrivé');
   await seats[9].reads('Présent depuis');
-  await president.reads('Attention : le quorum est juste.');
+  await president.reads('Attention : le quorum est tout juste atteint.');
   await secretariat.presses('Arrivée du siège 64');
   await secretariat.presses('Arrivée du siège 65');
   await screen.reads('65 présents sur 124.');
@@ -182,7 +182,7 @@ moment(
     });
     await seats[7].reads('Par pouvoir, pour le siège 100, votre vote est enregistré');
     await casts(seats[9], { legend: own, choice: 'Contre', button: 'Voter' });
-    await seats[9].presses('Reprendre ce vote');
+    await seats[9].presses('Modifier ce vote');
     await casts(seats[9], { legend: own, choice: 'Pour', button: 'Remplacer mon vote' });
     await seats[9].reads('C’est votre 2e bulletin ; seul le dernier compte.');
     await casts(seats[90], { legend: own, choice: 'Abstention', button: 'Voter' });

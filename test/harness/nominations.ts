@@ -29,7 +29,7 @@ export async function nominating(
   world.at('2026-11-23T17:00:00Z');
   await play.arrive(1, present);
   await play.press('Ouvrir la séance');
-  const said = await clerk(play, 'Dire que c’est une nomination', { 'Poste à pourvoir': post });
+  const said = await clerk(play, 'Définir comme nomination', { 'Poste à pourvoir': post });
   assert.equal(said.status, 200, said.text.slice(0, 900));
   for (const name of candidates) assert.equal((await note(play, name)).status, 200);
   await play.press('Ouvrir le point 1');

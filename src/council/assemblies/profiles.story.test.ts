@@ -22,9 +22,9 @@ story('the page of the rules: each with its value, its article, and what is infe
   const english = await world.visitor().get('/en/conseil/regles');
   assert.match(
     english.text,
-    /Asking for a secret ballot 1 member present in 3, rounded up .*L2121-21 CGCT read in the text/,
+    /Requesting a secret ballot 1 member present in 3, rounded up .*L2121-21 CGCT read in the text/,
   );
-  assert.match(english.text, /First convocation .*L2121-12 and L5211-1 CGCT read in the text/);
+  assert.match(english.text, /First meeting notice .*L2121-12 and L5211-1 CGCT read in the text/);
   assert.doesNotMatch(english.text, /\d et [LRD]\d/);
   assert.match(english.text, /inference, to be confirmed Why: no court decision was found/);
   assert.equal((await world.visitor().get('/conseil/regles?assemblee=nulle-part')).status, 404);
@@ -55,7 +55,7 @@ story('a commune grants a closed session that three members ask; an EPCI refuses
   assert.equal(four.status, 422);
   assert.match(
     four.text,
-    /Le huis clos se demande à cinq membres au moins.*L2121-18, L5211-11 CGCT : le huis clos est demandé par cinq membres/,
+    /Le huis clos doit être demandé par cinq membres au moins.*L2121-18, L5211-11 CGCT : le huis clos est demandé par cinq membres/,
   );
   assert.match(four.body, /value="3, 8, 12, 40"/);
   await run(world, "update council.assembly set profile = 'commune'");

@@ -66,11 +66,14 @@ story(
     assert.match(second.text, /Ce membre porte déjà un pouvoir\. L2121-20 CGCT/);
     assert.equal(second.form('Noter ce pouvoir').fields['grantor'], '101', 'what was typed stays');
     const wrong = await voices(play, 'Noter ce pouvoir', proxy(100, 5, '2026-13-45'));
-    assert.match(wrong.text, /La date du pouvoir n’est pas une date/);
+    assert.match(wrong.text, /Saisissez une date valide pour le pouvoir/);
     const here = await voices(play, 'Noter ce pouvoir', proxy(7, 5));
     assert.match(here.text, /Le mandant est présent et vote lui-même/);
     assert.match(here.text, /Ce membre porte déjà un pouvoir/);
-    assert.match((await voices(play, 'Noter ce pouvoir', proxy(9, 9))).text, /pas pouvoir à soi-même/);
+    assert.match(
+      (await voices(play, 'Noter ce pouvoir', proxy(9, 9))).text,
+      /pas se donner pouvoir à lui-même/,
+    );
   },
 );
 
@@ -85,7 +88,7 @@ story('H11, the holder votes twice and differently; the grantor who arrives vote
   await play.secretariat.submit(await play.secretary(), 'Arrivée du siège 100');
   assert.match((await voices(play, 'Noter ce pouvoir', proxy(101, 6))).text, /Caduc : son auteur est arrivé/);
   const late = await holder.post(`${play.base}/ma-place/bulletin`, {
-    ...both.form('Reprendre ce vote').fields,
+    ...both.form('Modifier ce vote').fields,
     vote: await voteId(play),
     seat: '100',
     choice: 'for',
@@ -139,7 +142,7 @@ story(
     const play = await discussing(world, 70);
     await voices(play, 'Noter ce pouvoir', proxy(100, 8));
     const declared = await voices(play, 'Noter cette déclaration', { Siège: '8', 'Intérêt personnel': '' });
-    assert.match(declared.text, /Dites de quel intérêt il s’agit/);
+    assert.match(declared.text, /Choisissez le type d’intérêt/);
     const form = declared.form('Noter cette déclaration');
     const noted = await play.secretariat.post(form.action, { ...form.fields, kind: 'personal_interest' });
     assert.match(noted.text, /Point 1, siège 8 : intérêt personnel à l’affaire/);
@@ -157,7 +160,7 @@ story(
     const own = await member.get(`${play.base}/ma-place`);
     assert.match(
       own.text,
-      /Vous avez déclaré un intérêt : vous ne prenez pas part à ce point, ni par le pouvoir/,
+      /Vous avez déclaré un intérêt : vous ne prenez pas part à ce point, même avec un pouvoir/,
     );
     const refused = await member.post(`${play.base}/ma-place/bulletin`, {
       vote: await voteId(play),
@@ -233,11 +236,11 @@ story(
       'Voix contre': '66',
     });
     assert.equal(over.status, 422);
-    assert.match(over.text, /Ces nombres dépassent les voix de la salle : recomptez/);
+    assert.match(over.text, /Le total dépasse le nombre de voix dans la salle\. Recomptez/);
     const odd = await play.secretariat.submit(await play.secretary(), 'Noter le compte', {
       Abstentions: 'deux',
     });
-    assert.match(odd.text, /Chaque nombre est un entier, de 0 à 999/);
+    assert.match(odd.text, /Saisissez des nombres entiers, de 0 à 999/);
     const noted = await play.secretariat.submit(await play.secretary(), 'Noter le compte', {
       Abstentions: '2',
     });
@@ -259,18 +262,18 @@ story(
     const play = await rehearsal(world);
     world.at('2026-11-23T17:00:00Z');
     await play.arrive(1, 64);
-    await voices(play, 'Noter la nature du point', { 'Ce qu’il décide': 'accounts' });
+    await voices(play, 'Noter la nature du point', { Nature: 'accounts' });
     await play.press('Ouvrir la séance');
     const early = (await play.desk()).text;
-    assert.match(early, /Le conseil n’a pas élu qui préside ce point[^.]*\. \(L2121-14 CGCT\)/);
+    assert.match(early, /Le conseil doit d’abord élire le président de séance[^.]*\. \(L2121-14 CGCT\)/);
     const own = await voices(play, 'Noter qui préside', { 'Siège qui préside': '1' });
-    assert.match(own.text, /Qui préside doit être présent, et n’est pas tenu à l’écart du point/);
+    assert.match(own.text, /Le président de séance doit être présent et pouvoir prendre part à ce point/);
     await voices(play, 'Noter qui préside', { 'Siège qui préside': '2' });
     const opened = await play.press('Ouvrir le point 1');
     assert.match(opened.text, /quorum de 63 atteint \(63 présents\)/, 'the president is not counted');
     const late = await voices(play, 'Noter la nature du point', {
       Point: '1',
-      'Ce qu’il décide': 'deliberation',
+      Nature: 'deliberation',
     });
     assert.equal(late.status, 422);
     await callIn(play, 'public');

@@ -140,8 +140,8 @@ story('nothing happens any more in a cancelled sitting, whatever asks', async (w
     const refused = await visitor.post(base + path, { ...fields, once: `annulee${path}` });
     assert.equal(refused.status, 422, `${path}: ${refused.text.slice(0, 500)}`);
     const said = /ouverture|quorum/.test(path)
-      ? /Cela ne peut pas se faire/
-      : /Cette séance est annulée : rien/;
+      ? /Cette action n’est plus possible/
+      : /Cette séance est annulée : elle ne peut plus/;
     assert.match(refused.text, said, path);
   }
   const desk = await president.get(`${base}/bureau`);

@@ -4,54 +4,54 @@ import { numberWords } from '../core/number-words.rules.ts';
 /** What is said of a closed session. */
 export const closedSessionWords = {
   title: { fr: 'Huis clos', en: 'Closed session' },
-  publicSentence: { fr: 'La séance se tient à huis clos.', en: 'The sitting is held in closed session.' },
+  publicSentence: { fr: 'La séance se tient à huis clos.', en: 'The meeting is held in closed session.' },
   publicHint: {
-    fr: 'Le conseil l’a décidé (L2121-18, L5211-11 CGCT). Le résultat des votes sera public ; cette page reprend à la fin du huis clos.',
-    en: 'The council decided so (L2121-18, L5211-11 CGCT). The results of votes will be public; this page resumes when the closed session ends.',
+    fr: 'Le conseil a voté le huis clos (L2121-18, L5211-11 CGCT). Le résultat des votes sera public. Cette page se mettra à jour à la fin du huis clos.',
+    en: 'The council voted for a closed session (L2121-18, L5211-11 CGCT). Vote results will be public. This page will update when the closed session ends.',
   },
   deskNotice: {
     fr: (at: Date) =>
-      `La séance se tient à huis clos depuis ${formatHour(at, 'fr')} : ni le public ni l’écran de salle ne suivent.`,
+      `La séance se tient à huis clos depuis ${formatHour(at, 'fr')}. La page publique et l’écran de salle n’affichent plus les débats.`,
     en: (at: Date) =>
-      `The sitting is in closed session since ${formatHour(at, 'en')}: neither the public nor the hall screen follow.`,
+      `The meeting has been in closed session since ${formatHour(at, 'en')}. The public page and the hall screen do not show the debate.`,
   },
   lead: {
     fr: (members: number, article: string) =>
       `Demandé par le président ou par ${numberWords(members, 'masculine')} membres, décidé sans débat, à la majorité absolue des membres présents ou représentés : une abstention pèse comme un vote contre (${article}).`,
     en: (members: number, article: string) =>
-      `Asked by the president or ${members} members, decided without debate, by the absolute majority of members present or represented: an abstention weighs as a vote against (${article}).`,
+      `The president or ${members} members can request a closed session. It is decided without debate, by an absolute majority of members present or represented. An abstention counts as a vote against (${article}).`,
   },
   propose: { fr: 'Décider du huis clos', en: 'Decide on a closed session' },
   end: { fr: 'Mettre fin au huis clos', en: 'End the closed session' },
   endHint: {
-    fr: 'Le public et l’écran de salle suivront de nouveau ; le refermer demanderait un nouveau vote.',
-    en: 'The public and the hall screen will follow again; closing it again would take another vote.',
+    fr: 'La page publique et l’écran de salle afficheront de nouveau la séance. Un nouveau huis clos demandera un nouveau vote.',
+    en: 'The public page and the hall screen will show the meeting again. Another closed session will need a new vote.',
   },
-  endNow: { fr: 'Oui, rouvrir la séance au public', en: 'Yes, open the sitting to the public again' },
-  whoAsks: { fr: 'Qui demande le huis clos ?', en: 'Who asks for the closed session?' },
+  endNow: { fr: 'Oui, rouvrir la séance au public', en: 'Yes, open the meeting to the public again' },
+  whoAsks: { fr: 'Qui demande le huis clos ?', en: 'Who is requesting the closed session?' },
   president: { fr: 'Le président', en: 'The president' },
   members: {
     fr: (members: number) => `Des membres du conseil, ${numberWords(members, 'masculine')} au moins`,
-    en: (members: number) => `Members of the council, ${members} at least`,
+    en: (members: number) => `At least ${members} council members`,
   },
-  seats: { fr: 'Sièges des demandeurs', en: 'Seats of those who ask' },
+  seats: { fr: 'Sièges des demandeurs', en: 'Seats of the requesting members' },
   seatsHint: {
     fr: 'Séparés par des virgules : 3, 8, 12, 40, 57.',
     en: 'Separated by commas: 3, 8, 12, 40, 57.',
   },
-  counted: { fr: 'Voix comptées à main levée', en: 'Voices counted by show of hands' },
+  counted: { fr: 'Voix comptées à main levée', en: 'Votes counted by show of hands' },
   base: {
     fr: (present: number, represented: number, required: number) =>
       `${present} présents et ${represented} représentés : il faut ${required} voix pour.`,
     en: (present: number, represented: number, required: number) =>
-      `${present} present and ${represented} represented: ${required} voices for are needed.`,
+      `${present} present and ${represented} represented: ${required} votes in favour are needed.`,
   },
   for: { fr: 'Pour', en: 'For' },
   against: { fr: 'Contre', en: 'Against' },
   abstain: { fr: 'Abstentions', en: 'Abstentions' },
   confirm: {
-    fr: 'Ceux qui ne sont comptés nulle part n’ont pas pris part au vote',
-    en: 'Those counted nowhere took no part in the vote',
+    fr: 'Les membres non comptés n’ont pas pris part au vote',
+    en: 'The members not counted did not take part in the vote',
   },
   record: { fr: 'Enregistrer la décision', en: 'Record the decision' },
   history: { fr: 'Demandes de huis clos', en: 'Requests for a closed session' },
@@ -61,7 +61,7 @@ export const closedSessionWords = {
     fr: (seats: readonly number[]) =>
       seats.length === 0 ? 'demandé par le président' : `demandé par les sièges ${seats.join(', ')}`,
     en: (seats: readonly number[]) =>
-      seats.length === 0 ? 'asked by the president' : `asked by seats ${seats.join(', ')}`,
+      seats.length === 0 ? 'requested by the president' : `requested by seats ${seats.join(', ')}`,
   },
   voices: {
     fr: (votes: { for: number; against: number; abstain: number; required: number }) =>

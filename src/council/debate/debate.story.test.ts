@@ -54,13 +54,13 @@ story(
     await play.secretariat.submit(await play.secretary(), 'Tirer un nouveau code');
     const fresh = await play.code();
     const old = await arrive(code);
-    if (fresh !== code) assert.match(old.text, /Ce code n’est plus à l’écran : un nouveau a été tiré/);
+    if (fresh !== code) assert.match(old.text, /Ce code n’est plus valable\. Saisissez le nouveau code/);
     const other = ['BBBB', 'CCCC'].find((one) => one !== fresh && one !== code) ?? 'DDDD';
     for (const left of ['3 essais', '2 essais', '1 essai', 'Plus aucun essai'])
       assert.match((await arrive(other)).text, new RegExp(`${left}`));
     const locked = await arrive(fresh);
     assert.equal(locked.status, 422);
-    assert.match(locked.text, /Cinq essais faux depuis ce siège : le secrétariat note votre arrivée/);
+    assert.match(locked.text, /Cinq codes incorrects ont été saisis\. Demandez au secrétariat/);
     const noted = await play.secretariat.submit(await play.secretary(), 'Arrivée du siège 9');
     assert.match(noted.text, /1 présent sur 124/);
 
@@ -150,7 +150,7 @@ story(
     const given = await play.president.get(`${play.base}/points/2/temps`);
     const wrong = await play.president.submit(given, 'Fixer ces temps', { 'Groupe 1': '4:75' });
     assert.equal(wrong.status, 422);
-    assert.match(wrong.text, /Un temps s’écrit en minutes : 4 ou 4:30/);
+    assert.match(wrong.text, /Saisissez une durée de 0 à 240 minutes, par exemple 4 ou 4:30/);
     assert.match(wrong.body, /value="4:75"/, 'what was typed stays');
     const shared = await play.president.submit(given, 'Répartir selon les sièges', { 'Temps total': '20' });
     assert.equal(shared.path, `${play.base}/bureau`);
@@ -210,7 +210,7 @@ story(
       'Texte de l’amendement': '',
     });
     assert.equal(nobody.status, 422);
-    assert.match(nobody.text, /Dites qui dépose l’amendement.*Saisissez le texte de l’amendement/);
+    assert.match(nobody.text, /Indiquez qui dépose l’amendement.*Saisissez le texte de l’amendement/);
     const unknown = await play.secretariat.submit(form, 'Enregistrer l’amendement', {
       'Déposé par le siège': '999',
       Texte: 'Un texte à garder.',
@@ -379,7 +379,7 @@ story('a closed session: asked, counted, granted; nothing of it is on the public
   );
   assert.match(
     (await play.president.post(`${play.base}/huis-clos/fin`, {})).text,
-    /La séance n’est pas, ou plus, à huis clos/,
+    /La séance n’est pas à huis clos/,
   );
   assert.match(await attempt(world, `delete from council.closed_session`), /ROWS_ARE_ONLY_ADDED/);
 });

@@ -63,12 +63,12 @@ story(
         'UMP: pour S',
         'Parti Socialiste: pour S',
         'Parti Communiste: pour S',
-        'FN: réserves S motif cité : l’argent public. Où va chaque euro public : les engagements, un par un',
+        'FN: réserves S motif cité : l’argent public. Voir le détail des engagements financiers',
         'Non inscrits: non mentionné par la source ?',
         'ADIS: non mentionné par la source ?',
       ],
     );
-    assert.match(text, /aucun nombre de voix ne se lit ici/);
+    assert.match(text, /n’indiquent pas le vote des membres/);
     // GRE-08: the vote has no date, its groups' seats have one.
     assert.match(text, /Sièges au 25 avril 2014/);
     // GRE-23.
@@ -108,7 +108,7 @@ story('the same in English', async (world) => {
   assert.match(page.text, /Unanimity less 2 abstentions/);
   assert.match(page.text, /between 25 April 2014 and 12 November 2014/);
   assert.match(page.text, /about 20 minutes/);
-  assert.match(page.text, /No row in the SCDL délibérations 2.1.5 format/);
+  assert.match(page.text, /not in the SCDL délibérations 2.1.5 file/);
   const council = await visitor.get('/en/conseil');
   assert.match(
     council.text,

@@ -48,7 +48,7 @@ story('the secretariat numbers once and for all, and may choose the matter again
   assert.match(done.text, /Numéro 2026.00012/);
   assert.match(done.text, /7.5 finances locales\/subventions/);
   const again = await secretariat.get(address);
-  assert.match(again.text, /Il a été donné une fois pour toutes/);
+  assert.match(again.text, /Il ne peut plus être modifié/);
   assert.throws(() => again.form('Enregistrer').named(numberLabel));
   const changed = await secretariat.submit(again, 'Enregistrer', { [matterLabel]: '9.4' });
   assert.match(changed.text, /9.4 autres domaines de compétences\/vœux et motions/);
@@ -68,7 +68,7 @@ story('every fault at once, with what was typed: no number, no matter, half a so
   const form = await secretariat.get(`/conseil/deliberations/${slug}/numero`);
   const refused = await secretariat.submit(form, 'Enregistrer');
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /Donnez le numéro de la délibération/);
+  assert.match(refused.text, /Saisissez le numéro de la délibération/);
   assert.match(refused.text, /Choisissez une matière/);
   const long = await secretariat.submit(refused, 'Enregistrer', {
     [numberLabel]: '2026.00012-SOUTIEN-CANDIDATURE',
@@ -80,7 +80,7 @@ story('every fault at once, with what was typed: no number, no matter, half a so
     [numberLabel]: '2026_00012',
     'Adresse de ce document': 'https://exemple.invalid/registre',
   });
-  assert.match(half.text, /Dites dans quel document cela a été lu/);
+  assert.match(half.text, /Saisissez le titre du document source/);
 });
 
 story(
@@ -140,10 +140,10 @@ story(
     const form = await secretariat.get('/conseil/deliberations/soutien-digital-grenoble-2014/numero');
     const fields = { [numberLabel]: '2014_1', [matterLabel]: '9.4' };
     const refused = await secretariat.submit(form, 'Enregistrer', fields);
-    assert.match(refused.text, /Dites où ce numéro a été lu/);
+    assert.match(refused.text, /Indiquez le document source de ce numéro/);
     const done = await secretariat.submit(refused, 'Enregistrer', {
       ...fields,
-      'Document où il a été lu': 'Registre (essai)',
+      'Document source': 'Registre (essai)',
       'Adresse de ce document': 'https://example.org/registre',
     });
     assert.equal(done.status, 200);
@@ -178,16 +178,16 @@ story(
     const enter = async (siret: string, title = 'Avis de situation', url = 'https://example.org/avis') =>
       secretariat.submit(await secretariat.get('/conseil/siret'), 'Enregistrer', {
         SIRET: siret,
-        'Document où il a été lu': title,
+        'Document source': title,
         'Adresse de ce document': url,
       });
     assert.match((await enter('9999012420001')).text, /quatorze chiffres/);
-    assert.match((await enter('99990124200091')).text, /Sa clé de contrôle ne convient pas/);
+    assert.match((await enter('99990124200091')).text, /La clé de contrôle de ce SIRET est incorrecte/);
     // The key of the fourteen digits holds, that of the SIREN does not.
-    assert.match((await enter('99990124300017')).text, /Sa clé de contrôle ne convient pas/);
+    assert.match((await enter('99990124300017')).text, /La clé de contrôle de ce SIRET est incorrecte/);
     const bare = await enter('99990124200019', '', '');
     assert.equal(bare.status, 422);
-    assert.match(bare.text, /Dites dans quel document cela a été lu/);
+    assert.match(bare.text, /Saisissez le titre du document source/);
     assert.match((await world.visitor().get('/conseil')).text, /SIRET non connu/);
     const done = await enter('999 901 242 00019');
     assert.equal(done.path, '/conseil');
@@ -204,18 +204,18 @@ story(
     assert.equal(form.form('Enregistrer').fields['for'], '');
     assert.equal(form.form('Enregistrer').fields['abstain'], '2');
     const source = {
-      'Pourquoi cette version': 'Procès-verbal retrouvé (essai)',
-      'Document où il a été lu': 'Procès-verbal (essai)',
+      'Motif de la modification': 'Procès-verbal retrouvé (essai)',
+      'Document source': 'Procès-verbal (essai)',
       'Adresse de ce document': 'https://example.org/pv',
     };
     const bare = await secretariat.submit(form, 'Enregistrer', { Présents: '200' });
     assert.equal(bare.status, 422);
-    assert.match(bare.text, /Dites dans quel document cela a été lu/);
+    assert.match(bare.text, /Saisissez le titre du document source/);
     const over = await secretariat.submit(bare, 'Enregistrer', source);
     assert.match(over.text, /plus de présents que de membres en exercice/);
     assert.equal(over.form('Enregistrer').fields['present'], '200');
     const done = await secretariat.submit(over, 'Enregistrer', {
-      'Jour de la délibération': '2014-07-11',
+      'Date de la délibération': '2014-07-11',
       Présents: '101',
     });
     assert.equal(done.path, address);
@@ -239,8 +239,8 @@ story(
     const secretariat = await world.enter('mandate/council-secretariat');
     const stale = await secretariat.get(address);
     const source = {
-      'Pourquoi cette version': 'Registre (essai)',
-      'Document où il a été lu': 'Registre (essai)',
+      'Motif de la modification': 'Registre (essai)',
+      'Document source': 'Registre (essai)',
       'Adresse de ce document': 'https://example.org/registre',
     };
     await secretariat.submit(await secretariat.get(address), 'Enregistrer', { ...source, Présents: '101' });

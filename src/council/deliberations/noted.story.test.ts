@@ -48,13 +48,13 @@ story(
 
     const page = await world.visitor().get(act);
     assert.match(page.text, said);
-    assert.match(page.text, /Sans vote : rien n’a été mis aux voix/);
+    assert.match(page.text, /Sans vote : ce point n’a pas été mis aux voix/);
     assert.match(page.text, /Mode de scrutin sans vote : le conseil prend acte/);
     assert.match(page.text, /Membres en exercice 124[^0-9]*Quorum requis 63[^0-9]*Présents 69/);
     assert.doesNotMatch(page.text, /Suffrages exprimés|Votants|le nombre de voix|Pour 0/);
     const english = await world.visitor().get(`/en${act}`);
     assert.match(english.text, /The council takes note of "Approval of the minutes \(rehearsal\)"\./);
-    assert.match(english.text, /Without a vote: nothing was put to the vote/);
+    assert.match(english.text, /No vote: this item was not put to the vote/);
 
     const followed = await world.visitor().get(play.base);
     assert.match(followed.text, said);
@@ -192,18 +192,18 @@ story(
     await play.arrive(1, 70);
     const voices = await play.secretariat.get(`${play.base}/pouvoirs`);
     await play.secretariat.submit(voices, 'Noter la nature du point', {
-      'Ce qu’il décide': 'initial_budget',
+      Nature: 'initial_budget',
     });
     await play.press('Ouvrir la séance');
     const opened = await play.press('Ouvrir le point 1');
     assert.throws(() => opened.form('Prendre acte du point 1'), 'the button is there, and says why not');
     assert.match(
       opened.text,
-      /Prendre acte du point 1 Les comptes, le budget,[^.]*\. \(L1612-12, L2312-2, L2121-21 CGCT\)/,
+      /Prendre acte du point 1 Le conseil ne peut pas prendre acte des comptes, du budget,[^.]*\. \(L1612-12, L2312-2, L2121-21 CGCT\)/,
     );
     const forced = await play.president.post(`${play.base}/points/1/prise-acte`, { once: 'note-the-budget' });
     assert.equal(forced.status, 422);
-    assert.match(forced.text, /il n’en est pas pris acte\. L1612-12/);
+    assert.match(forced.text, /un vote est obligatoire\. L1612-12/);
     assert.equal((await world.visitor().raw(act)).status, 404);
   },
 );

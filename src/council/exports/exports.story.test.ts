@@ -343,7 +343,7 @@ story(
     const secret = await visitor.get(`${path}?etape=9`);
     assert.match(secret.text, /rejeté à la majorité|Rejeté à la majorité/);
     assert.equal(secret.root.querySelector('#etape .seat-map'), null);
-    assert.match(secret.text, /Ce scrutin ne nomme personne/);
+    assert.match(secret.text, /Ce scrutin n’est pas nominatif/);
     const english = await visitor.get(`/en${path}?etape=3`);
     assert.match(english.text, /Step 3 of 10/);
     assert.ok((await visitor.get('/conseil/seances/repetition')).root.querySelector(`a[href="${path}"]`));

@@ -34,7 +34,7 @@ export const associationRest: Pick<
     mark: 'I',
     says: {
       fr: 'le quorum que les statuts demandent reste exigé même si la moitié des membres sont intéressés à l’affaire',
-      en: 'the quorum that the statutes ask for still holds although half of the members are interested in the matter',
+      en: 'the quorum set by the statutes still applies even if half of the members have an interest in the matter',
     },
     why: undeclared,
   },
@@ -68,7 +68,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'cinq jours francs entre l’envoi et la réunion',
-        en: 'five clear days between the sending and the meeting',
+        en: 'five clear days between sending the notice and the meeting',
       },
       why: byAnalogy,
     },
@@ -88,7 +88,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'faute de quorum, nouvelle convocation à trois jours francs',
-        en: 'where the quorum was missed, a new convocation with three clear days',
+        en: 'where the quorum was missed, a new meeting notice with three clear days',
       },
       why: byAnalogy,
     },
@@ -99,7 +99,7 @@ export const association: Profile = {
     mark: 'I',
     says: {
       fr: 'la seconde convocation n’a pas à rappeler que le quorum n’est plus exigé',
-      en: 'the second convocation need not recall that no quorum is asked any more',
+      en: 'the second meeting notice need not state that no quorum is required',
     },
     why: byAnalogy,
   },
@@ -118,7 +118,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'convoqué de nouveau faute de quorum, le conseil délibère sans quorum sur les points repris',
-        en: 'convened again for want of a quorum, the board deliberates without one on the items taken up',
+        en: 'convened again for lack of a quorum, the board deliberates without one on the items carried over',
       },
       why: byAnalogy,
     },
@@ -135,7 +135,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'le pouvoir vaut pour trois réunions consécutives au plus, sauf maladie constatée',
-        en: 'a proxy holds for three consecutive meetings at most, save certified illness',
+        en: 'a proxy holds for three consecutive meetings at most, except for certified illness',
       },
       why: byAnalogy,
     },
@@ -145,7 +145,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'le huis clos est demandé par trois membres ou par le président, et voté à la majorité absolue des membres présents ou représentés',
-        en: 'a closed session is asked by three members or by the president, and voted by the absolute majority of members present or represented',
+        en: 'a closed session is requested by three members or by the president, and voted by the absolute majority of members present or represented',
       },
       why: byAnalogy,
     },
@@ -165,7 +165,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'le scrutin est secret si le tiers des membres présents le demande, sauf majorité par collège',
-        en: 'the ballot is secret if a third of the members present ask for it, save where each college must have its majority',
+        en: 'the ballot is secret if a third of the members present ask for it, except where each college must have its majority',
       },
       why: byAnalogy,
     },
@@ -175,7 +175,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'une désignation se vote comme une autre décision',
-        en: 'an appointment is voted as any other decision',
+        en: 'an appointment is voted on like any other decision',
       },
       why: silent,
     },
@@ -195,7 +195,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'à égalité, personne n’a de voix prépondérante : le texte n’est pas adopté',
-        en: 'at a tie, nobody has a casting vote: the text is not adopted',
+        en: 'in a tie, nobody has a casting vote: the text is not adopted',
       },
       why: {
         fr: 'une personne a une voix : une seconde ne se présume pas, il faut que les statuts la donnent',
@@ -218,7 +218,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'les comptes se votent comme une autre décision',
-        en: 'the accounts are voted as any other decision',
+        en: 'the accounts are voted on like any other decision',
       },
       why: {
         fr: 'L1612-12 du CGCT ne concerne que les comptes publics',
@@ -231,7 +231,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'à égalité, si le président de séance n’a pas voté, le texte n’est pas adopté',
-        en: 'at a tie, if the chair did not vote, the text is not adopted',
+        en: 'in a tie, if the chair did not vote, the text is not adopted',
       },
       why: byAnalogy,
     },
@@ -251,7 +251,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'le quorum est dit fragile quand trois départs au plus le feraient manquer',
-        en: 'the quorum is called fragile when three departures at most would miss it',
+        en: 'a warning is shown when three departures or fewer would break the quorum',
       },
       why: {
         fr: 'aucun texte ne fixe cette marge : elle ne sert qu’à avertir avant l’ouverture d’un point',
@@ -277,11 +277,11 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'ni transmission au préfet ni contrôle de légalité',
-        en: 'no sending to the préfet, no control of legality',
+        en: 'no sending to the préfet, no legality review',
       },
       why: {
         fr: 'le contrôle de légalité vise les actes des collectivités (L2131-1 CGCT), pas ceux d’une association',
-        en: 'the control of legality is about acts of public bodies (L2131-1 CGCT), not those of an association',
+        en: 'the legality review is about acts of public bodies (L2131-1 CGCT), not those of an association',
       },
     },
   },
@@ -327,11 +327,11 @@ export const statutesSay: Clauses = {
   castingVote: {
     yes: {
       fr: 'à égalité, la voix du président de séance l’emporte, sauf au scrutin secret',
-      en: 'at a tie, the voice of the chair prevails, save in a secret ballot',
+      en: 'in a tie, the vote of the chair prevails, except in a secret ballot',
     },
     no: {
       fr: 'à égalité, personne n’a de voix prépondérante : le texte n’est pas adopté',
-      en: 'at a tie, nobody has a casting vote: the text is not adopted',
+      en: 'in a tie, nobody has a casting vote: the text is not adopted',
     },
   },
 };

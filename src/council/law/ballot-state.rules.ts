@@ -14,13 +14,13 @@ export const ballotStates: StateTable<BallotState, BallotEvent, never> = {
   states: {
     open: { fr: 'ouvert', en: 'open' },
     closed: { fr: 'clos', en: 'closed' },
-    proclaimed: { fr: 'proclamé', en: 'proclaimed' },
-    annulled: { fr: 'annulé', en: 'annulled' },
+    proclaimed: { fr: 'proclamé', en: 'announced' },
+    annulled: { fr: 'annulé', en: 'cancelled' },
   },
   events: {
     close: { fr: 'clore le scrutin', en: 'close the ballot' },
-    proclaim: { fr: 'proclamer le résultat', en: 'proclaim the result' },
-    annul: { fr: 'annuler le scrutin', en: 'annul the ballot' },
+    proclaim: { fr: 'proclamer le résultat', en: 'announce the result' },
+    annul: { fr: 'annuler le scrutin', en: 'cancel the ballot' },
   },
   transitions: [
     { from: ['open'], event: 'close', to: 'closed', who: desk, guards: [] },

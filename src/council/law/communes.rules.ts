@@ -9,7 +9,7 @@ export const commune: Profile = {
   name: { fr: 'commune de 3 500 habitants et plus', en: 'commune of 3,500 inhabitants and more' },
   offers: {
     fr: 'Commune de 3 500 habitants et plus : cinq jours francs, quorum de plus de la moitié, huis clos demandé par trois membres.',
-    en: 'Commune of 3,500 inhabitants and more: five clear days, quorum of more than half, closed session asked by three members.',
+    en: 'Commune of 3,500 inhabitants and more: five clear days, quorum of more than half, closed session requested by three members.',
   },
   notice: { ...epci.notice, first: { ...epci.notice.first, article: 'L2121-12 CGCT' } },
   rules: {
@@ -22,7 +22,7 @@ export const commune: Profile = {
       mark: 'L',
       says: {
         fr: 'le huis clos est demandé par trois membres ou par le maire, et voté sans débat à la majorité absolue des membres présents ou représentés',
-        en: 'a closed session is asked by three members or by the mayor, and voted without debate by the absolute majority of members present or represented',
+        en: 'a closed session is requested by three members or by the mayor, and voted without debate by the absolute majority of members present or represented',
       },
     },
     legalityControl: {
@@ -40,7 +40,7 @@ export const communeUnder3500: Profile = {
   name: { fr: 'commune de moins de 3 500 habitants', en: 'commune under 3,500 inhabitants' },
   offers: {
     fr: 'Commune de moins de 3 500 habitants : trois jours francs, quorum de plus de la moitié, huis clos demandé par trois membres.',
-    en: 'Commune under 3,500 inhabitants: three clear days, quorum of more than half, closed session asked by three members.',
+    en: 'Commune under 3,500 inhabitants: three clear days, quorum of more than half, closed session requested by three members.',
   },
   notice: {
     ...commune.notice,
@@ -50,7 +50,7 @@ export const communeUnder3500: Profile = {
       mark: 'S',
       says: {
         fr: 'trois jours francs au moins entre l’envoi et la séance',
-        en: 'at least three clear days between the sending and the sitting',
+        en: 'at least three clear days between sending the notice and the meeting',
       },
     },
     urgent: {
@@ -75,7 +75,7 @@ export const alsaceMoselle: Profile = {
   name: { fr: 'Alsace-Moselle', en: 'Alsace-Moselle' },
   offers: {
     fr: 'Alsace-Moselle (L2541-2 à L2541-7 du CGCT) : trois jours, la veille en cas d’urgence ; le reste comme en droit commun.',
-    en: 'Alsace-Moselle (L2541-2 to L2541-7 CGCT): three days, the day before if urgent; the rest as in common law.',
+    en: 'Alsace-Moselle (L2541-2 to L2541-7 CGCT): three days, the day before if urgent; the rest as in general law.',
   },
   notice: {
     first: {
@@ -84,7 +84,7 @@ export const alsaceMoselle: Profile = {
       mark: 'I',
       says: {
         fr: 'trois jours au moins avant la séance ; comptés francs par prudence',
-        en: 'at least three days before the sitting; counted as clear days, to be safe',
+        en: 'at least three days before the meeting; counted as clear days, to be safe',
       },
       why: uncounted,
     },
@@ -98,7 +98,7 @@ export const alsaceMoselle: Profile = {
       },
       why: {
         fr: 'la veille est lue comme le jour qui précède la séance, quelle que soit l’heure',
-        en: 'the day before is read as the day preceding the sitting, whatever the hour',
+        en: 'the day before is read as the day preceding the meeting, whatever the hour',
       },
     },
     second: {
@@ -107,7 +107,7 @@ export const alsaceMoselle: Profile = {
       mark: 'I',
       says: {
         fr: 'nouvelle convocation, à trois jours francs par analogie ; elle rappelle que le quorum n’est plus exigé',
-        en: 'a new convocation, with three clear days by analogy; it recalls that no quorum is asked any more',
+        en: 'a new meeting notice, with three clear days by analogy; it states that no quorum is required',
       },
       why: {
         fr: 'le second alinéa de L2121-17 ne s’applique pas ici et L2541-4 ne fixe pas de délai',
@@ -121,7 +121,7 @@ export const alsaceMoselle: Profile = {
     mark: 'L',
     says: {
       fr: 'la seconde convocation rappelle expressément que le quorum n’est plus exigé',
-      en: 'the second convocation expressly recalls that no quorum is asked any more',
+      en: 'the second meeting notice must state that no quorum is required',
     },
   },
   rules: {

@@ -1,9 +1,9 @@
 /** What pages say around the rules that depend on the day of the sitting. */
 export const datedLawWords = {
-  title: { fr: 'Selon la date de la séance', en: 'By the date of the sitting' },
+  title: { fr: 'Selon la date de la séance', en: 'Rules that depend on the meeting date' },
   lead: {
-    fr: 'Une séance est jugée selon le droit de son jour. Voici les règles en vigueur aujourd’hui.',
-    en: 'A sitting is judged by the law of its day. These are the rules in force today.',
+    fr: 'Chaque séance suit le droit en vigueur à sa date. Voici les règles en vigueur aujourd’hui.',
+    en: 'Each meeting follows the law in force on its date. These are the rules in force today.',
   },
   since: { fr: (day: string) => `Depuis le ${day}`, en: (day: string) => `Since ${day}` },
   inForce: { fr: 'En vigueur', en: 'In force' },

@@ -50,7 +50,7 @@ const maternity: DatedRule = {
   since: reformDay,
   says: {
     fr: 'sauf maladie dûment constatée ou congé de maternité, le pouvoir vaut pour trois séances consécutives au plus',
-    en: 'save duly certified illness or maternity leave, a proxy holds for three consecutive sittings at most',
+    en: 'except for duly certified illness or maternity leave, a proxy holds for three consecutive meetings at most',
   },
 };
 
@@ -115,7 +115,7 @@ const copies = {
   since: '2019-12-29',
   says: {
     fr: 'avant chaque réunion d’un EPCI, les conseillers municipaux des communes membres qui n’y siègent pas reçoivent une copie de la convocation et de la note explicative',
-    en: 'before each meeting of an EPCI, the municipal councillors of its communes who do not sit on it receive a copy of the convocation and of the explanatory note',
+    en: 'before each meeting of an EPCI, the municipal councillors of its communes who do not sit on it receive a copy of the meeting notice and of the explanatory note',
   },
 } as const satisfies DatedRule;
 

@@ -4,10 +4,10 @@ import { videoInEpci } from './video-law.rules.ts';
 
 /** The common law of the métropoles: an EPCI convenes as a commune of 3,500 inhabitants and more (L5211-1 CGCT). */
 export const epci: Profile = {
-  name: { fr: 'droit commun', en: 'common law' },
+  name: { fr: 'droit commun', en: 'general law' },
   offers: {
     fr: 'Métropole, communauté urbaine (EPCI) : cinq jours francs, quorum de plus de la moitié, huis clos demandé par cinq membres.',
-    en: 'Métropole, urban community (EPCI): five clear days, quorum of more than half, closed session asked by five members.',
+    en: 'Métropole, urban community (EPCI): five clear days, quorum of more than half, closed session requested by five members.',
   },
   notice: {
     first: {
@@ -16,7 +16,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'cinq jours francs au moins entre l’envoi et la séance',
-        en: 'at least five clear days between the sending and the sitting',
+        en: 'at least five clear days between sending the notice and the meeting',
       },
     },
     urgent: {
@@ -34,7 +34,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'faute de quorum, nouvelle convocation à trois jours francs au moins',
-        en: 'where the quorum was missed, a new convocation with at least three clear days',
+        en: 'where the quorum was missed, a new meeting notice with at least three clear days',
       },
     },
   },
@@ -44,7 +44,7 @@ export const epci: Profile = {
     mark: 'L',
     says: {
       fr: 'la seconde convocation n’a pas à rappeler que le quorum n’est plus exigé',
-      en: 'the second convocation need not recall that no quorum is asked any more',
+      en: 'the second meeting notice need not state that no quorum is required',
     },
   },
   rules: {
@@ -56,7 +56,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'le conseil ne délibère que si plus de la moitié des membres en exercice sont présents, sans les pouvoirs',
-        en: 'the council deliberates only if more than half of the members in office are present, proxies aside',
+        en: 'the council deliberates only if more than half of the members in office are present, excluding proxies',
       },
     },
     secondConvocation: {
@@ -65,7 +65,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'convoqué de nouveau faute de quorum, le conseil délibère sans quorum sur les points repris, et sur eux seuls',
-        en: 'convened again for want of a quorum, the council deliberates without one on the items taken up, and on those alone',
+        en: 'convened again for lack of a quorum, the council deliberates without one on the items carried over, and on those alone',
       },
     },
     interestedHalf: {
@@ -74,7 +74,7 @@ export const epci: Profile = {
       mark: 'S',
       says: {
         fr: 'le quorum reste exigé même si la moitié des membres sont intéressés à l’affaire ; faute de quorum, le conseil est convoqué de nouveau',
-        en: 'the quorum is still asked for although half of the members are interested in the matter; without it, the council is convened again',
+        en: 'a quorum is still required even if half of the members have an interest in the matter; without it, the council is reconvened',
       },
     },
     proxiesPerHolder: {
@@ -92,7 +92,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'sauf maladie dûment constatée, le pouvoir vaut pour trois séances consécutives au plus',
-        en: 'save duly certified illness, a proxy holds for three consecutive sittings at most',
+        en: 'except for duly certified illness, a proxy holds for three consecutive meetings at most',
       },
     },
     closedSessionMembers: {
@@ -101,7 +101,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'le huis clos est demandé par cinq membres ou par le président, et voté sans débat à la majorité absolue des membres présents ou représentés',
-        en: 'a closed session is asked by five members or by the president, and voted without debate by the absolute majority of members present or represented',
+        en: 'a closed session is requested by five members or by the president, and voted without debate by the absolute majority of members present or represented',
       },
     },
     publicShare: {
@@ -128,7 +128,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'une nomination ou une présentation se vote au scrutin secret',
-        en: 'a nomination or a presentation is voted by secret ballot',
+        en: 'an appointment or a presentation is decided by secret ballot',
       },
     },
     majority: {
@@ -146,7 +146,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'à égalité, la voix du président de séance l’emporte, sauf au scrutin secret',
-        en: 'at a tie, the voice of the chair prevails, save in a secret ballot',
+        en: 'in a tie, the vote of the chair prevails, except in a secret ballot',
       },
     },
     secretTie: {
@@ -177,7 +177,7 @@ export const epci: Profile = {
       mark: 'I',
       says: {
         fr: 'à égalité, si le président de séance s’est abstenu ou n’a pas pris part, le texte n’est pas adopté',
-        en: 'at a tie, if the chair abstained or took no part, the text is not adopted',
+        en: 'in a tie, if the chair abstained or took no part, the text is not adopted',
       },
       why: {
         fr: 'aucune décision de justice n’a été trouvée sur ce cas',
@@ -203,7 +203,7 @@ export const epci: Profile = {
       mark: 'I',
       says: {
         fr: 'le quorum est dit fragile quand trois départs au plus le feraient manquer',
-        en: 'the quorum is called fragile when three departures at most would miss it',
+        en: 'a warning is shown when three departures or fewer would break the quorum',
       },
       why: {
         fr: 'aucun texte ne fixe cette marge : elle ne sert qu’à avertir avant l’ouverture d’un point',

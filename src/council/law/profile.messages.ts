@@ -1,3 +1,4 @@
+import { de } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { LawMark, NoticeType, ProfileRules, SemesterReading } from './profile.rules.ts';
 
@@ -17,7 +18,7 @@ export const videoRuleWords: {
   };
 } = {
   videoSittings: {
-    title: { fr: 'Siéger en visioconférence', en: 'Sitting by video' },
+    title: { fr: 'Siéger en visioconférence', en: 'Meeting by video' },
     value: (value) =>
       value === 'yes' ? { fr: 'permis', en: 'allowed' } : { fr: 'pas permis', en: 'not allowed' },
   },
@@ -25,7 +26,7 @@ export const videoRuleWords: {
     title: { fr: 'Diffusion en direct', en: 'Live broadcast' },
     value: (value) =>
       value === 'by_video'
-        ? { fr: 'obligatoire en visioconférence', en: 'mandatory by video' }
+        ? { fr: 'obligatoire en visioconférence', en: 'required for video meetings' }
         : { fr: 'facultative', en: 'optional' },
   },
   recording: {
@@ -36,12 +37,12 @@ export const videoRuleWords: {
   semester: {
     title: { fr: 'Se réunir en un seul lieu', en: 'Meeting in one place' },
     value: (value) =>
-      value === 'not_asked' ? { fr: 'sans fréquence', en: 'no frequency' } : semesterNames[value],
+      value === 'not_asked' ? { fr: 'sans fréquence', en: 'no minimum frequency' } : semesterNames[value],
   },
 };
 
 export const videoRuleSection: { readonly title: Said; readonly rules: readonly VideoRule[] } = {
-  title: { fr: 'Siéger à distance', en: 'Sitting at a distance' },
+  title: { fr: 'Siéger à distance', en: 'Remote attendance' },
   rules: ['videoSittings', 'liveBroadcast', 'recording', 'semester'],
 };
 
@@ -77,11 +78,11 @@ const shares: Readonly<Record<ProfileRules['quorum']['value'], Said>> = {
 export const ruleWords: RuleWords = {
   quorum: { title: { fr: 'Quorum', en: 'Quorum' }, value: (share) => shares[share] },
   secondConvocation: {
-    title: { fr: 'Séance convoquée de nouveau', en: 'Sitting convened again' },
+    title: { fr: 'Séance convoquée de nouveau', en: 'Meeting convened again' },
     value: () => ({ fr: 'sans quorum', en: 'without quorum' }),
   },
   interestedHalf: {
-    title: { fr: 'La moitié des membres intéressés', en: 'Half of the members interested' },
+    title: { fr: 'La moitié des membres intéressés', en: 'Half of the members have an interest' },
     value: (value) =>
       value === 'quorum'
         ? { fr: 'le quorum reste exigé', en: 'the quorum is still required' }
@@ -92,10 +93,10 @@ export const ruleWords: RuleWords = {
     value: (count) => ({ fr: `${count}`, en: `${count}` }),
   },
   proxySittings: {
-    title: { fr: 'Durée d’un pouvoir', en: 'How long a proxy holds' },
+    title: { fr: 'Durée d’un pouvoir', en: 'Proxy duration' },
     value: (count) => ({
       fr: `${count} séances de suite`,
-      en: `${count} sittings in a row`,
+      en: `${count} meetings in a row`,
     }),
   },
   substitutes: {
@@ -106,26 +107,26 @@ export const ruleWords: RuleWords = {
         : { fr: 'aucun', en: 'none' },
   },
   substituteQuorum: {
-    title: { fr: 'Le suppléant qui siège', en: 'A substitute who sits' },
+    title: { fr: 'Le suppléant qui siège', en: 'Substitute attending' },
     value: (value) =>
       value === 'counts'
         ? { fr: 'compte pour le quorum et vote', en: 'counts for the quorum and votes' }
         : { fr: 'sans objet', en: 'not applicable' },
   },
   closedSessionMembers: {
-    title: { fr: 'Demander le huis clos', en: 'Asking for a closed session' },
+    title: { fr: 'Demander le huis clos', en: 'Requesting a closed session' },
     value: members,
   },
   publicShare: {
-    title: { fr: 'Demander le scrutin public', en: 'Asking for a public ballot' },
+    title: { fr: 'Demander le scrutin public', en: 'Requesting a public ballot' },
     value: oneIn,
   },
   secretShare: {
-    title: { fr: 'Demander le scrutin secret', en: 'Asking for a secret ballot' },
+    title: { fr: 'Demander le scrutin secret', en: 'Requesting a secret ballot' },
     value: oneIn,
   },
   nominationSecret: {
-    title: { fr: 'Nomination au scrutin secret', en: 'Nomination by secret ballot' },
+    title: { fr: 'Nomination au scrutin secret', en: 'Appointment by secret ballot' },
     value: yesNo,
   },
   majority: {
@@ -145,20 +146,20 @@ export const ruleWords: RuleWords = {
         : { fr: 'comme tout autre vote', en: 'as any other vote' },
   },
   silentChairTie: {
-    title: { fr: 'Égalité, le président sans vote', en: 'Tie, the chair without a vote' },
+    title: { fr: 'Égalité sans vote du président', en: 'Tie when the chair did not vote' },
     value: notAdopted,
   },
   noVoteCast: { title: { fr: 'Aucun suffrage exprimé', en: 'No vote cast' }, value: notAdopted },
-  fragileMargin: { title: { fr: 'Alerte de quorum', en: 'Quorum alarm' }, value: members },
+  fragileMargin: { title: { fr: 'Alerte de quorum', en: 'Quorum warning' }, value: members },
   blanksInScdl: {
-    title: { fr: 'Blancs et nuls en données ouvertes', en: 'Blank and null ballots in open data' },
+    title: { fr: 'Blancs et nuls en données ouvertes', en: 'Blank and spoilt ballots in open data' },
     value: (value) =>
       value === 'left_out'
         ? { fr: 'hors de VOTE_REEL', en: 'left out of VOTE_REEL' }
         : { fr: 'rien n’est publié', en: 'nothing is published' },
   },
   legalityControl: {
-    title: { fr: 'Contrôle de légalité', en: 'Control of legality' },
+    title: { fr: 'Contrôle de légalité', en: 'Legality review' },
     value: (value) =>
       value === 'prefect'
         ? { fr: 'transmission au préfet', en: 'sent to the préfet' }
@@ -168,15 +169,15 @@ export const ruleWords: RuleWords = {
 };
 
 export const noticeTitles: Readonly<Record<NoticeType, Said>> = {
-  first: { fr: 'Première convocation', en: 'First convocation' },
-  urgent: { fr: 'Convocation d’urgence', en: 'Urgent convocation' },
-  second: { fr: 'Seconde convocation', en: 'Second convocation' },
+  first: { fr: 'Première convocation', en: 'First meeting notice' },
+  urgent: { fr: 'Convocation d’urgence', en: 'Urgent meeting notice' },
+  second: { fr: 'Seconde convocation', en: 'Second meeting notice' },
 };
 
 /** The rules as the page groups them; each is in one section, a test says so. */
 export const ruleSections: readonly { readonly title: Said; readonly rules: readonly RuleName[] }[] = [
   {
-    title: { fr: 'Se réunir', en: 'Sitting' },
+    title: { fr: 'Se réunir', en: 'Meeting' },
     rules: [
       'quorum',
       'secondConvocation',
@@ -213,34 +214,34 @@ export const profileWords = {
   title: { fr: 'Les règles appliquées', en: 'The rules applied' },
   lead: {
     fr: (assembly: string) =>
-      `Ce que Totem applique aux séances de ${assembly} : chaque règle, sa valeur, son article, et d’où elle vient.`,
+      `Les règles que Totem applique aux séances ${de(assembly)}, avec leur valeur, leur article et leur source.`,
     en: (assembly: string) =>
-      `What Totem applies to the sittings of ${assembly}: each rule, its value, its article, and where it comes from.`,
+      `The rules Totem applies to meetings of ${assembly}, each with its value, legal reference and source.`,
   },
   description: {
     fr: 'Quorum, convocation, pouvoirs, scrutins, majorité : chaque règle avec son article.',
-    en: 'Quorum, convocation, proxies, ballots, majority: each rule with its article.',
+    en: 'Quorum, meeting notice, proxies, ballots, majority: each rule with its article.',
   },
   cardHint: {
-    fr: 'Quorum, convocation, pouvoirs, scrutins, majorité : ce que Totem applique ici, avec l’article, et ce qui reste une inférence.',
-    en: 'Quorum, convocation, proxies, ballots, majority: what Totem applies here, with the article, and what remains an inference.',
+    fr: 'Quorum, convocation, pouvoirs, scrutins, majorité : les règles appliquées, leurs articles et celles qui restent à confirmer.',
+    en: 'Quorum, notice, proxies, ballots and majority: the rules applied, their legal references and those still to be confirmed.',
   },
-  regime: { fr: 'Régime', en: 'Regime' },
+  regime: { fr: 'Régime', en: 'Legal framework' },
   noAssembly: {
     fr: 'Aucune assemblée n’est décrite : voici le droit commun des métropoles et communautés.',
-    en: 'No assembly is described: this is the common law of métropoles and communities.',
+    en: 'No assembly has been set up. These are the general rules for métropoles and communities.',
   },
   theCommonLaw: { fr: 'une métropole ou une communauté', en: 'a métropole or a community' },
   inferred: {
     fr: (count: number) =>
       count > 1
-        ? `${count} de ces règles sont des inférences : aucun texte lu ne les tranche. Elles sont prudentes, marquées, et disent pourquoi.`
-        : `${count} de ces règles est une inférence : aucun texte lu ne la tranche. Elle est prudente, marquée, et dit pourquoi.`,
+        ? `${count} de ces règles sont des inférences : les textes consultés ne les précisent pas. Elles sont signalées, avec leur justification.`
+        : `${count} de ces règles est une inférence : les textes consultés ne la précisent pas. Elle est signalée, avec sa justification.`,
     en: (count: number) =>
-      `${count} of these rules ${count === 1 ? 'is an inference' : 'are inferences'}: no text we read settles ${count === 1 ? 'it' : 'them'}. ${count === 1 ? 'It is' : 'They are'} cautious, marked, and say why.`,
+      `${count} of these rules ${count === 1 ? 'is an inference' : 'are inferences'}: the laws we consulted do not cover ${count === 1 ? 'it' : 'them'}. ${count === 1 ? 'It is' : 'They are'} marked and explained.`,
   },
   convene: { fr: 'Convoquer', en: 'Convening' },
-  recall: { fr: 'Rappel de l’absence de quorum', en: 'Recalling that no quorum is asked' },
+  recall: { fr: 'Rappel de l’absence de quorum', en: 'Reminder that no quorum is required' },
   must: { fr: 'obligatoire', en: 'mandatory' },
   notAsked: { fr: 'non exigé', en: 'not required' },
   clearDays: {
@@ -251,17 +252,17 @@ export const profileWords = {
   why: { fr: 'Pourquoi', en: 'Why' },
   check: {
     fr: 'La commande « totem council check » applique toujours le droit commun des EPCI : chacun peut y vérifier les calculs.',
-    en: 'The command "totem council check" always applies the common law of the EPCI: anybody can check the computations there.',
+    en: 'The command "totem council check" always applies the general law for an EPCI. Anyone can use it to check the calculations.',
   },
   statutes: { fr: 'Association : ce que disent les statuts', en: 'Association: what the statutes say' },
   statutesHint: {
-    fr: 'Pour une association seulement. Ce qui n’est pas déclaré suit une inférence, marquée comme telle sur la page des règles. Les collèges sont les groupes de l’assemblée, à créer ensuite.',
-    en: 'For an association only. What is not declared follows an inference, marked so on the page of the rules. Colleges are the groups of the assembly, to create next.',
+    fr: 'Pour une association seulement. Si vous ne renseignez pas une règle, Totem applique une règle par défaut, signalée sur la page des règles. Créez ensuite un groupe pour chaque collège.',
+    en: 'For associations only. If you leave a rule blank, Totem applies a default and marks it on the rules page. Then create a group for each college.',
   },
   undeclared: { fr: 'Non déclaré', en: 'Not declared' },
   statutesArticle: { fr: 'Articles des statuts', en: 'Articles of the statutes' },
   statutesArticleHint: {
     fr: 'Par exemple : articles 9 et 11 des statuts. Ils sont cités à côté de chaque décision.',
-    en: 'For instance: articles 9 and 11 of the statutes. They are cited beside each decision.',
+    en: 'For example: articles 9 and 11 of the statutes. They are cited beside each decision.',
   },
 } as const;

@@ -15,7 +15,7 @@ export const communitySubstitutes: SubstituteRules = {
     mark: 'L',
     says: {
       fr: 'la commune qui n’a qu’un conseiller a un suppléant ; il siège avec voix délibérative quand le titulaire est absent et en a avisé le président, et reçoit les convocations',
-      en: 'a commune with one councillor only has a substitute, who sits with a vote when the member is absent and has told the president, and receives the convocations',
+      en: 'a commune with one councillor only has a substitute, who sits with a vote when the member is absent and has told the president, and receives the meeting notices',
     },
   },
   substituteQuorum: {
@@ -28,7 +28,7 @@ export const communitySubstitutes: SubstituteRules = {
     },
     why: {
       fr: 'le texte donne au suppléant la voix du titulaire sans parler du quorum ni des pouvoirs ; il vote en personne, et deux voix ne vont pas au même siège',
-      en: 'the text gives the substitute the voice of the member and speaks neither of the quorum nor of proxies; they vote in person, and a seat has one voice',
+      en: 'the law gives the substitute the member’s vote but does not mention the quorum or proxies; substitutes vote in person, and each seat has one vote',
     },
   },
 };
@@ -41,7 +41,7 @@ export const metropoleSubstitutes: SubstituteRules = {
     mark: 'I',
     says: {
       fr: 'une métropole n’a pas de suppléants : un membre empêché donne pouvoir à un collègue',
-      en: 'a métropole has no substitutes: a member who is prevented gives a proxy to a colleague',
+      en: 'a métropole has no substitutes: a member who cannot attend gives a proxy to a colleague',
     },
     why: {
       fr: 'le texte lu, en vigueur le 1er septembre 2020, ne nomme que les communautés de communes et d’agglomération ; une réponse ministérielle du 14 janvier 2021 le cite sans ces mots, et il n’a pas été relu depuis',
@@ -64,7 +64,7 @@ export const communeSubstitutes: SubstituteRules = {
     mark: 'L',
     says: {
       fr: 'un conseil municipal n’a pas de suppléants : un membre empêché donne pouvoir à un collègue',
-      en: 'a municipal council has no substitutes: a member who is prevented gives a proxy to a colleague',
+      en: 'a municipal council has no substitutes: a member who cannot attend gives a proxy to a colleague',
     },
   },
   substituteQuorum: { value: 'none', article: 'L5211-6 CGCT', mark: 'L', says: nobodySubstitutes },

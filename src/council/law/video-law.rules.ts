@@ -19,7 +19,7 @@ export const semesterReadings: Readonly<Record<SemesterReading, ProfileRules['se
     mark: 'I',
     says: {
       fr: 'une séance au moins par semestre civil (de janvier à juin, de juillet à décembre) réunit tous les membres en un seul lieu',
-      en: 'one sitting at least in each calendar half-year (January to June, July to December) gathers all members in one place',
+      en: 'one meeting at least in each calendar half-year (January to June, July to December) gathers all members in one place',
     },
     why: unsettled,
   },
@@ -29,7 +29,7 @@ export const semesterReadings: Readonly<Record<SemesterReading, ProfileRules['se
     mark: 'I',
     says: {
       fr: 'six mois au plus, de date à date, séparent deux séances qui réunissent tous les membres en un seul lieu',
-      en: 'six months at most, date to date, separate two sittings that gather all members in one place',
+      en: 'six months at most, date to date, separate two meetings that gather all members in one place',
     },
     why: unsettled,
   },
@@ -42,7 +42,7 @@ export const videoInEpci: VideoRules = {
     mark: 'L',
     says: {
       fr: 'le président peut décider que la séance se tient en plusieurs lieux, par visioconférence',
-      en: 'the president may decide that the sitting is held in several places, by video',
+      en: 'the president may decide that the meeting is held in several places, by video',
     },
   },
   liveBroadcast: {
@@ -51,7 +51,7 @@ export const videoInEpci: VideoRules = {
     mark: 'L',
     says: {
       fr: 'une séance en visioconférence, même en partie, est diffusée en direct sur le site internet de l’établissement ; les autres peuvent l’être (L2121-18 al. 3)',
-      en: 'a sitting by video, even in part, is broadcast live on the website of the establishment; others may be (L2121-18 para. 3)',
+      en: 'a meeting by video, even in part, is broadcast live on the website of the establishment; others may be (L2121-18 para. 3)',
     },
   },
   recording: {
@@ -60,7 +60,7 @@ export const videoInEpci: VideoRules = {
     mark: 'I',
     says: {
       fr: 'l’enregistrement d’une séance en visioconférence est conservé, comme le règlement intérieur le prévoit',
-      en: 'the recording of a sitting by video is kept, as the internal rules provide',
+      en: 'the recording of a meeting by video is kept, as the rules of procedure provide',
     },
     why: {
       fr: 'lu dans des commentaires du décret du 24 juillet 2020, antérieur à la loi du 21 février 2022 ; l’article n’a pas été relu depuis',
@@ -76,7 +76,7 @@ const inOneRoom: VideoRules['semester'] = {
   mark: 'S',
   says: {
     fr: 'rien à vérifier : toutes les séances se tiennent en un seul lieu',
-    en: 'nothing to check: every sitting is held in one place',
+    en: 'nothing to check: every meeting is held in one place',
   },
 };
 

@@ -272,7 +272,7 @@ story('in a cancelled sitting no substitute sits, and each who received a copy i
   assert.match(cancelling.text, /Copies aux suppléants .*Siège 12, .*Annulation : à remettre par écrit/);
   const late = await secretariat.submit(desk, 'Le suppléant siège au siège 12');
   assert.equal(late.status, 422);
-  assert.match(late.text, /Cette séance est annulée : rien/);
+  assert.match(late.text, /Cette séance est annulée : elle ne peut plus/);
   assert.doesNotMatch((await secretariat.get(`${base}/secretariat`)).text, /Le suppléant siège/);
   const waiting = await (await substitute(world)).get(`${base}/ma-place`);
   assert.match(waiting.text, /Séance annulée/);

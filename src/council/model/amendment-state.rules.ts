@@ -18,7 +18,7 @@ export const amendmentStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
   },
   events: {
     ...itemStates.events,
-    annul_vote: { fr: 'annuler le scrutin', en: 'annul the ballot' },
+    annul_vote: { fr: 'annuler le scrutin', en: 'cancel the ballot' },
     withdraw: { fr: 'retirer l’amendement', en: 'withdraw the amendment' },
   },
   transitions: [

@@ -30,7 +30,7 @@ export type NominationRefusal =
 export const nominationArticle: Text = {
   article: 'L2121-21 CGCT',
   fr: 'majorité absolue aux deux premiers tours, relative au troisième, au plus âgé à égalité ; une seule candidature prend effet sans scrutin',
-  en: 'absolute majority at the first two rounds, relative at the third, the eldest at a tie; a single candidacy takes effect without a ballot',
+  en: 'absolute majority at the first two rounds, relative at the third, the oldest in a tie; only one candidate takes effect without a ballot',
 };
 export const secrecyArticle: Text = {
   article: 'L2121-21 CGCT',
@@ -85,22 +85,22 @@ export type CouncilRefusal =
 const police: Article = {
   article: 'L2121-16 CGCT',
   fr: 'le président a seul la police de l’assemblée : il ouvre et clôt les points et les scrutins',
-  en: 'the president alone keeps order: items and ballots open and close at the chair’s word',
+  en: 'only the president keeps order, and opens and closes items and ballots',
 };
 const quorum: Article = {
   article: 'L2121-17 CGCT',
   fr: 'le conseil ne délibère que si plus de la moitié des membres en exercice sont présents, sans les pouvoirs',
-  en: 'the council deliberates only if more than half of the members in office are present, proxies aside',
+  en: 'the council deliberates only if more than half of the members in office are present, excluding proxies',
 };
 const ownVoice: Article = {
   article: 'L2121-20 CGCT',
   fr: 'on vote présent, ou représenté par un collègue qui a reçu un pouvoir écrit',
-  en: 'one votes in person, or through a colleague who holds a written proxy',
+  en: 'members vote in person, or through a colleague who holds a written proxy',
 };
 const interestedVote: Article = {
   article: 'L2131-11 CGCT',
   fr: 'la délibération à laquelle prend part un membre intéressé à l’affaire est illégale',
-  en: 'a deliberation in which an interested member takes part is unlawful',
+  en: 'a resolution in which an interested member takes part is unlawful',
 };
 
 const ballotRequests: Article = {
@@ -116,19 +116,19 @@ const video: Article = {
 const broadcast: Article = {
   article: 'L5211-11-1 CGCT',
   fr: 'une séance en visioconférence, même en partie, est diffusée en direct sur le site internet de l’établissement',
-  en: 'a sitting by video, even in part, is broadcast live on the website of the establishment',
+  en: 'a meeting by video, even in part, is broadcast live on the website of the establishment',
 };
 const internalRules: Article = {
   article: 'L2121-8 CGCT [I]',
   fr: 'le règlement intérieur règle le dépôt et l’ordre des amendements ; ils sont votés avant le texte',
-  en: 'the internal rules settle how amendments are tabled and ordered; they are voted before the text',
+  en: 'the rules of procedure settle how amendments are tabled and ordered; they are voted before the text',
 };
 
 const articles: Readonly<Record<CouncilRefusal, Article>> = {
   NOTICE_TOO_SHORT: {
     article: 'L2121-12 CGCT',
     fr: 'la convocation part cinq jours francs avant la séance, un en cas d’urgence',
-    en: 'the convocation leaves five clear days before the sitting, one if it is urgent',
+    en: 'the meeting notice is sent five clear days before the meeting, or one if urgent',
   },
   QUORUM_NOT_REACHED: quorum,
   QUORUM_REACHED: quorum,
@@ -136,7 +136,7 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   QUORUM_NOT_REQUIRED: {
     article: 'L2121-17 al. 2 CGCT',
     fr: 'convoqué de nouveau faute de quorum, le conseil délibère sans condition de quorum sur les points repris',
-    en: 'convened again for want of a quorum, the council deliberates without one on the items taken up',
+    en: 'convened again for lack of a quorum, the council deliberates without one on the items carried over',
   },
   URGENCY_NOT_RULED: {
     article: 'L2121-12 al. 3 CGCT',
@@ -162,12 +162,12 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   NOMINATION_SECRET: {
     article: 'L2121-21 CGCT',
     fr: 'une nomination ou une présentation se vote au scrutin secret',
-    en: 'a nomination or a presentation is voted by secret ballot',
+    en: 'an appointment or a presentation is decided by secret ballot',
   },
   NOMINATION_BY_PAPER: {
     article: 'L2121-21 CGCT',
     fr: 'une nomination est secrète, ou publique si le conseil, unanime, a écarté le secret',
-    en: 'a nomination is secret, or public where the council, unanimous, has set secrecy aside',
+    en: 'an appointment is secret, or public where the council, unanimous, has set secrecy aside',
   },
   NOMINATION_NEEDS_TWO: nominationArticle,
   NOMINATION_NOT_NOTED: nominationArticle,
@@ -200,7 +200,7 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   VOTER_WITHDRAWN_FOR_ACCOUNTS: {
     article: 'L2121-14 CGCT',
     fr: 'le président se retire au moment du vote de ses comptes',
-    en: 'the president withdraws while the accounts are voted',
+    en: 'the president withdraws while the accounts are voted on',
   },
   GRANTOR_SEAT_NOT_HELD: ownVoice,
   GRANTOR_PRESENT: {
@@ -218,7 +218,7 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   PROXY_FOURTH_CONSECUTIVE_SITTING: {
     article: 'L2121-20 CGCT',
     fr: 'sauf maladie dûment constatée, le pouvoir vaut pour trois séances consécutives au plus',
-    en: 'save duly certified illness, a proxy holds for three consecutive sittings at most',
+    en: 'except for duly certified illness, a proxy holds for three consecutive meetings at most',
   },
 };
 
@@ -281,12 +281,12 @@ const floor: Article = {
 const closed: Article = {
   article: 'L2121-18, L5211-11 CGCT',
   fr: 'le huis clos, demandé par le président ou cinq membres, se décide sans débat à la majorité absolue des membres présents ou représentés',
-  en: 'a closed session, asked by the president or five members, is decided without debate by the absolute majority of members present or represented',
+  en: 'a closed session, requested by the president or five members, is decided without debate by the absolute majority of members present or represented',
 };
 const inTheRoom: Article = {
   article: 'L2121-17 CGCT [I]',
-  fr: 'le quorum compte les membres présents dans la salle : le code qui y est affiché en est le signe',
-  en: 'the quorum counts members present in the room: the code shown there is the sign of it',
+  fr: 'le quorum compte les membres présents dans la salle ; le code affiché sert à confirmer leur présence',
+  en: 'the quorum counts members present in the room; the code shown there confirms their presence',
 };
 
 /** The article behind each, null where no text is at stake. */
@@ -434,23 +434,23 @@ export const sittingConstraints: Readonly<Record<string, Refused>> = {
 const voteInPerson: Article = {
   article: 'L2121-20 CGCT',
   fr: 'chacun vote pour son siège ; pour un collègue, il faut un pouvoir écrit',
-  en: 'each votes for their own seat; voting for a colleague takes a written proxy',
+  en: 'members vote for their own seat; voting for a colleague requires a written proxy',
 };
 const order: Article = {
   article: 'L2121-16 CGCT',
   fr: 'le président a seul la police de l’assemblée : il donne la parole, ouvre et proclame',
-  en: 'the president alone keeps order, gives the floor, opens and proclaims',
+  en: 'the president alone keeps order, gives the floor, opens and announces',
 };
 
 const secrecy: Article = {
   article: 'L2121-21 CGCT',
-  fr: 'un bulletin secret ne se reprend pas : rien ne dit lequel est le vôtre',
-  en: 'a secret ballot cannot be taken back: nothing tells which one is yours',
+  fr: 'un bulletin secret est anonyme et ne peut donc pas être modifié',
+  en: 'a secret vote is anonymous, so it cannot be changed',
 };
 const counts: Article = {
   article: 'L2121-20 CGCT',
   fr: 'la majorité se compte sur les suffrages exprimés : chaque voix est comptée une fois',
-  en: 'the majority is counted on the votes cast: each voice is counted once',
+  en: 'the majority is counted on the votes cast: each vote is counted once',
 };
 const oneProxy: Article = {
   article: 'L2121-20 CGCT',
@@ -460,7 +460,7 @@ const oneProxy: Article = {
 const interestDeclaration: Article = {
   article: 'L2131-11 CGCT',
   fr: 'la délibération à laquelle prend part un membre intéressé est illégale : il le déclare avant le vote',
-  en: 'a deliberation in which an interested member takes part is unlawful: they declare it before the vote',
+  en: 'a resolution in which an interested member takes part is unlawful: they declare it before the vote',
 };
 
 /** Refusals of ours that a text of the law explains too; null for those that are only about the tool. */

@@ -37,12 +37,12 @@ export const sittingStates: StateTable<SittingState, SittingEvent, SittingGuard>
   },
   events: {
     convene: { fr: 'convoquer le conseil', en: 'convene the council' },
-    open: { fr: 'ouvrir la séance', en: 'open the sitting' },
-    suspend: { fr: 'suspendre la séance', en: 'suspend the sitting' },
-    resume: { fr: 'reprendre la séance', en: 'resume the sitting' },
-    close: { fr: 'lever la séance', en: 'close the sitting' },
+    open: { fr: 'ouvrir la séance', en: 'open the meeting' },
+    suspend: { fr: 'suspendre la séance', en: 'suspend the meeting' },
+    resume: { fr: 'reprendre la séance', en: 'resume the meeting' },
+    close: { fr: 'lever la séance', en: 'close the meeting' },
     record_lack_of_quorum: { fr: 'constater le défaut de quorum', en: 'record the lack of quorum' },
-    cancel: { fr: 'annuler la séance', en: 'cancel the sitting' },
+    cancel: { fr: 'annuler la séance', en: 'cancel the meeting' },
   },
   transitions: [
     { from: ['drafted'], event: 'convene', to: 'convened', who: desk, guards: ['NOTICE_TOO_SHORT'] },

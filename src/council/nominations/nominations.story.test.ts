@@ -61,7 +61,7 @@ story(
     assert.equal(round3.status, 422, 'a tie is not a round without an elected');
     assert.match(
       (await clerk(play, `Noter la date : ${first}`, { 'Jour de naissance': '2030-01-01' })).text,
-      /La date de naissance est à venir/,
+      /La date de naissance ne peut pas être dans le futur/,
     );
     await clerk(play, `Noter la date : ${first}`, { 'Jour de naissance': '1961-02-03' });
     assert.match((await play.desk()).text, /Date de naissance à noter : Siège 34 \(fictif\)\./);
@@ -80,7 +80,7 @@ story(
     const slug = /deliberations\/([a-z0-9-]+)/.exec(result.body)?.[1] ?? '';
     const deliberation = await world.visitor().get(`/conseil/deliberations/${slug}`);
     assert.match(deliberation.text, /Siège 34 \(fictif\) est élu au troisième tour/);
-    assert.match(deliberation.text, /Une nomination n’a ni pour ni contre/);
+    assert.match(deliberation.text, /Pour une nomination, les voix sont comptées par candidat/);
     assert.doesNotMatch(
       deliberation.text,
       /le nombre de voix pour/,
@@ -137,7 +137,7 @@ story(
       'Simuler les bulletins restants',
       votes(60, 60),
     );
-    assert.match(over.text, /Ces nombres dépassent les sièges qui n’ont pas voté/);
+    assert.match(over.text, /Le total dépasse le nombre de sièges qui n’ont pas voté/);
     await play.press('Clore le scrutin du point 1');
     await play.press('Proclamer le résultat du point 1');
     assert.match(
@@ -162,7 +162,7 @@ story(
     const clerks = await play.secretariat.post(`${play.base}/points/1/effet`, { once: 'clerk-effect' });
     assert.equal(clerks.status, 422, 'the president alone');
     const noted = await play.president.post(`${play.base}/points/1/prise-acte`, { once: 'take-note-of-it' });
-    assert.match(noted.text, /il n’en est pas pris acte/);
+    assert.match(noted.text, /ne peut pas prendre acte d’une nomination/);
     assert.doesNotMatch(desk.body, /points\/1\/amendements/, 'a candidacy is not amended');
     const amended = await play.secretariat.post(`${play.base}/points/1/amendements`, {
       seat: '12',
@@ -172,7 +172,7 @@ story(
     assert.equal(amended.status, 422);
     assert.match(
       amended.text,
-      /Une nomination n’a pas de texte à amender : qui se présente dépose une candidature/,
+      /Une nomination ne peut pas être amendée\. Pour proposer une personne, ajoutez une candidature/,
     );
     await play.press('Donner lecture de la nomination du point 1');
     const text = (await world.visitor().get(play.base)).text;
@@ -205,20 +205,17 @@ story(
     const play = await rehearsal(world);
     await play.arrive(1, 90);
     await play.press('Ouvrir la séance');
-    assert.match(
-      (await clerk(play, 'Dire que c’est une nomination')).text,
-      /Dites quel poste est à pourvoir/,
-    );
-    await clerk(play, 'Dire que c’est une nomination', { 'Poste à pourvoir': post });
+    assert.match((await clerk(play, 'Définir comme nomination')).text, /Saisissez le poste à pourvoir/);
+    await clerk(play, 'Définir comme nomination', { 'Poste à pourvoir': post });
     assert.match(
       (await clerk(play, 'Ce n’est pas une nomination (point 1)')).text,
       /Aucun point de cette séance/,
     );
-    await clerk(play, 'Dire que c’est une nomination', { 'Poste à pourvoir': post });
+    await clerk(play, 'Définir comme nomination', { 'Poste à pourvoir': post });
     await note(play, first, { 'Siège, si c’est un membre': '12' });
     const twin = await note(play, ` ${first.toUpperCase()}`, { 'Date de naissance': '1970-01-02' });
     assert.equal(twin.status, 422);
-    assert.match(twin.text, /Ce candidat est déjà noté pour ce poste/);
+    assert.match(twin.text, /Ce candidat est déjà enregistré pour ce poste/);
     assert.equal(
       twin.form('Noter cette candidature (point 1)').fields['born'],
       '1970-01-02',
@@ -228,7 +225,11 @@ story(
       'Siège, si c’est un membre': '999',
       'Date de naissance': '1970-13-02',
     });
-    for (const sentence of [/Donnez le nom du candidat/, /n’est pas une date/, /Ce siège n’existe pas/])
+    for (const sentence of [
+      /Saisissez le nom du candidat/,
+      /Saisissez une date de naissance valide/,
+      /Ce siège n’existe pas/,
+    ])
       assert.match(wrong.text, sentence);
     await note(play, second);
     await note(play, third);
@@ -238,19 +239,22 @@ story(
       take: 'back',
       once: 'late-take',
     });
-    assert.match(late.text, /Un point se dit nomination avant son ouverture, plus après\. L2121-21 CGCT/);
+    assert.match(
+      late.text,
+      /Un point ne peut être défini comme nomination qu’avant son ouverture\. L2121-21 CGCT/,
+    );
     await call(play, 'secret');
     assert.match(
       (await play.secretariat.get(`${play.base}/nominations`)).text,
-      /avant le vote, ou entre deux tours/,
+      /avant le vote ou entre deux tours/,
     );
     await play.president.submit(await play.desk(), 'Simuler les bulletins restants', votes(30, 30, 30));
     await play.press('Clore le scrutin du point 1');
     await play.press('Proclamer le tour du point 1');
     await clerk(play, `Retirer : ${third}`);
     await clerk(play, `Retirer : ${first}`);
-    assert.match((await play.desk()).text, /Un seul candidat reste après un tour : il est voté encore/);
-    const back = await clerk(play, `Représenter : ${first}`);
+    assert.match((await play.desk()).text, /Il ne reste qu’un candidat, mais un vote est nécessaire/);
+    const back = await clerk(play, `Rétablir : ${first}`);
     assert.match(back.text, /Mme Candidate 3 \(fictive\) Candidature retirée/);
     const closed = await round(play, votes(50, 40));
     assert.doesNotMatch(closed.root.querySelectorAll('.result').at(-1)?.text ?? '', /Candidate 3/);

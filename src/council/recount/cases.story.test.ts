@@ -67,7 +67,7 @@ story(
     await simulate(play, 0, 2);
     const member = await play.member(69);
     const receipt = await member.get(`${play.base}/ma-place`);
-    assert.match(receipt.text, /Abstention.*Ce bulletin a été simulé par le programme/);
+    assert.match(receipt.text, /Abstention.*Ce vote a été simulé pour la répétition/);
     const again = (await member.get(`${play.base}/ma-place?changer=69`)).form('Remplacer mon vote');
     await member.post(again.action, { ...again.fields, choice: 'for' });
     const text = await proclaimed(play);
@@ -211,14 +211,14 @@ story('an item is noted, another postponed, another withdrawn, and the sitting c
   const page = await world.visitor().get(play.base);
   assert.match(
     page.text,
-    /prend acte de « Approbation du procès-verbal \(répétition\) »\. Sans vote : rien n’a été mis aux voix/,
+    /prend acte de « Approbation du procès-verbal \(répétition\) »\. Sans vote : ce point n’a pas été mis aux voix/,
   );
   assert.match(page.text, /Le point est reporté à une autre séance\./);
   assert.match(page.text, /Le point est retiré de l’ordre du jour\./);
   await play.press('Lever la séance');
   const late = await play.secretariat.post(`${play.base}/presences`, { left: '5' });
   assert.equal(late.status, 422);
-  assert.match(late.text, /Les présences ne se notent plus/);
+  assert.match(late.text, /Les présences ne peuvent pas être enregistrées/);
 });
 
 story('a convened sitting that never finds its quorum is closed as such', async (world) => {

@@ -5,15 +5,15 @@ import type { ClassifiableKind } from './item.rules.ts';
 export const deskWords = {
   chairTitle: { fr: 'Bureau du président', en: 'Chair’s desk' },
   chairLead: {
-    fr: 'Le programme compte et propose ; le président ouvre, donne la parole et proclame.',
-    en: 'The program counts and proposes; the chair opens, gives the floor and proclaims.',
+    fr: 'Ouvrez les points, donnez la parole et proclamez les résultats. Totem compte les voix.',
+    en: 'Open items, call speakers and announce results. Totem counts the votes.',
   },
-  secretariatTitle: { fr: 'Secrétariat de séance', en: 'Secretariat of the sitting' },
+  secretariatTitle: { fr: 'Secrétariat de séance', en: 'Clerk’s desk' },
   secretariatLead: {
-    fr: 'Qui est là, à quelle heure : le quorum se compte ici, à l’ouverture de chaque point.',
-    en: 'Who is here, at what hour: the quorum is counted here, at the opening of each item.',
+    fr: 'Enregistrez les arrivées et les départs. Le quorum est vérifié à l’ouverture de chaque point.',
+    en: 'Record arrivals and departures. The quorum is checked when each item is opened.',
   },
-  sittingPanel: { fr: 'Séance', en: 'Sitting' },
+  sittingPanel: { fr: 'Séance', en: 'Meeting' },
   votePanel: { fr: 'Scrutin', en: 'Ballot' },
   itemPanel: { fr: 'Point en cours', en: 'Current item' },
   noItem: {
@@ -23,12 +23,12 @@ export const deskWords = {
   fragile: {
     fr: (spare: number) =>
       spare === 0
-        ? 'Attention : le quorum est juste. Un départ, et aucun point ne pourra plus s’ouvrir.'
+        ? 'Attention : le quorum est tout juste atteint. Si un membre part, vous ne pourrez plus ouvrir de point.'
         : `Attention : le quorum tient à ${spare} membre${spare > 1 ? 's' : ''} près. Ouvrez le point avant un départ, ou suspendez la séance.`,
     en: (spare: number) =>
       spare === 0
-        ? 'Warning: the quorum is just met. One departure, and no item can be opened.'
-        : `Warning: the quorum hangs on ${spare} member${spare === 1 ? '' : 's'}. Open the item before a departure, or suspend the sitting.`,
+        ? 'Warning: the quorum is only just met. If one member leaves, you cannot open another item.'
+        : `Warning: only ${spare} member${spare === 1 ? '' : 's'} above the quorum. Open the item before anyone leaves, or suspend the meeting.`,
   },
   missing: {
     fr: (missing: number) =>
@@ -48,7 +48,7 @@ export const deskWords = {
   },
   annul_vote: {
     fr: (rank: number) => `Annuler le scrutin du point ${rank}`,
-    en: (rank: number) => `Annul the ballot on item ${rank}`,
+    en: (rank: number) => `Cancel the ballot on item ${rank}`,
   },
   close_vote: {
     fr: (rank: number) => `Clore le scrutin du point ${rank}`,
@@ -56,15 +56,15 @@ export const deskWords = {
   },
   proclaim: {
     fr: (rank: number) => `Proclamer le résultat du point ${rank}`,
-    en: (rank: number) => `Proclaim the result of item ${rank}`,
+    en: (rank: number) => `Announce the result of item ${rank}`,
   },
   proclaim_round: {
     fr: (rank: number) => `Proclamer le tour du point ${rank}`,
-    en: (rank: number) => `Proclaim the round of item ${rank}`,
+    en: (rank: number) => `Announce the round result for item ${rank}`,
   },
   appoint: {
     fr: (rank: number) => `Donner lecture de la nomination du point ${rank}`,
-    en: (rank: number) => `Read out the appointment of item ${rank}`,
+    en: (rank: number) => `Read out the appointment for item ${rank}`,
   },
   take_note: {
     fr: (rank: number) => `Prendre acte du point ${rank}`,
@@ -80,8 +80,8 @@ export const deskWords = {
   },
   proposed: { fr: 'Résultat proposé', en: 'Proposed result' },
   proposedNote: {
-    fr: 'Calculé par les règles, il ne vaut rien tant que le président ne l’a pas proclamé.',
-    en: 'Worked out by the rules, it has no effect until the chair proclaims it.',
+    fr: 'Ce résultat est calculé automatiquement. Il ne prend effet qu’une fois proclamé par le président.',
+    en: 'This result is calculated automatically. It takes effect only when the chair announces it.',
   },
   start: { fr: 'Donner la parole', en: 'Give the floor' },
   pause: { fr: 'Mettre en pause', en: 'Pause' },
@@ -92,44 +92,47 @@ export const deskWords = {
   seatNumber: { fr: 'Numéro du siège', en: 'Seat number' },
   minutes: { fr: 'Durée en minutes', en: 'Time in minutes' },
   optional: { fr: '(facultatif)', en: '(optional)' },
-  ofOrder: { fr: 'Rappel au règlement (compté à aucun groupe)', en: 'Point of order (charged to no group)' },
+  ofOrder: {
+    fr: 'Rappel au règlement (compté à aucun groupe)',
+    en: 'Point of order (not counted in group time)',
+  },
   add: { fr: 'Inscrire', en: 'Add' },
   missingBallots: {
     fr: (count: number) =>
-      `${count} membre${count > 1 ? 's' : ''} n’${count > 1 ? 'ont' : 'a'} pas encore voté. À la clôture, qui est dans la salle sans avoir voté ne prend pas part au vote.`,
+      `${count} membre${count > 1 ? 's' : ''} n’${count > 1 ? 'ont' : 'a'} pas encore voté. À la clôture, les membres présents qui n’ont pas voté sont comptés comme ne prenant pas part au vote.`,
     en: (count: number) =>
-      `${count} member${count === 1 ? ' has' : 's have'} not voted yet. At the close, whoever is in the room without a vote takes no part in it.`,
+      `${count} member${count === 1 ? ' has' : 's have'} not voted yet. When voting closes, members present who have not voted are counted as not taking part.`,
   },
   simulateTitle: {
     fr: 'Répétition : faire voter les autres sièges',
-    en: 'Rehearsal: let the other seats vote',
+    en: 'Rehearsal: simulate the other votes',
   },
   simulateHint: {
-    fr: 'Les sièges fictifs présents qui n’ont pas voté reçoivent un bulletin, marqué simulé. Une séance réelle ne le permet pas : chacun vote pour son siège.',
-    en: 'Fictitious seats that are present and have not voted get a ballot, marked simulated. A real sitting does not allow it: each votes for their own seat.',
+    fr: 'Un vote simulé est enregistré pour chaque siège fictif présent qui n’a pas voté. Cette fonction n’existe pas en séance réelle.',
+    en: 'A simulated vote is recorded for each fictitious member who is present and has not voted. This is not available in a real meeting.',
   },
   howManyAgainst: { fr: 'Contre', en: 'Against' },
   howManyAbstain: { fr: 'Abstentions', en: 'Abstentions' },
   simulate: { fr: 'Simuler les bulletins restants', en: 'Simulate the remaining ballots' },
-  presence: { fr: 'Présences', en: 'Presence' },
-  bulkTitle: { fr: 'Répétition : faire arriver les sièges', en: 'Rehearsal: let seats arrive' },
+  presence: { fr: 'Présences', en: 'Attendance' },
+  bulkTitle: { fr: 'Répétition : simuler les arrivées', en: 'Rehearsal: simulate arrivals' },
   bulkHint: {
-    fr: 'Pour jouer la séance seul. Dans une séance réelle, chaque arrivée est notée une à une.',
-    en: 'To play the sitting alone. In a real sitting, each arrival is noted one by one.',
+    fr: 'Permet de répéter une séance seul. En séance réelle, les arrivées sont enregistrées une par une.',
+    en: 'Use this to rehearse on your own. In a real meeting, arrivals are recorded one by one.',
   },
-  everybodyArrives: { fr: 'Tout le monde arrive', en: 'Everybody arrives' },
-  everybodyLeaves: { fr: 'Tout le monde part', en: 'Everybody leaves' },
+  everybodyArrives: { fr: 'Tout le monde arrive', en: 'Mark everyone present' },
+  everybodyLeaves: { fr: 'Tout le monde part', en: 'Mark everyone as having left' },
   firstSeat: { fr: 'Du siège', en: 'From seat' },
   lastSeat: { fr: 'au siège', en: 'to seat' },
-  rangeArrives: { fr: 'Ces sièges arrivent', en: 'These seats arrive' },
-  rangeLeaves: { fr: 'Ces sièges partent', en: 'These seats leave' },
+  rangeArrives: { fr: 'Ces sièges arrivent', en: 'Mark these seats present' },
+  rangeLeaves: { fr: 'Ces sièges partent', en: 'Mark these seats as having left' },
   groupArrives: { fr: (name: string) => `${name} arrive`, en: (name: string) => `${name} arrives` },
   groupLeaves: { fr: (name: string) => `${name} part`, en: (name: string) => `${name} leaves` },
   allGroups: { fr: 'Tous les groupes', en: 'All groups' },
   filter: { fr: 'Filtrer par groupe', en: 'Filter by group' },
   seat: { fr: 'Siège', en: 'Seat' },
-  state: { fr: 'État', en: 'State' },
-  note: { fr: 'Noter', en: 'Note' },
+  state: { fr: 'État', en: 'Status' },
+  note: { fr: 'Noter', en: 'Record' },
   present: { fr: 'Présent', en: 'Present' },
   absent: { fr: 'Absent', en: 'Absent' },
   gone: { fr: 'Parti', en: 'Left' },
@@ -138,44 +141,47 @@ export const deskWords = {
   ofSeat: { fr: (number: number) => ` du siège ${number}`, en: (number: number) => ` of seat ${number}` },
   seatsCaption: {
     fr: (present: number, seats: number) => `${present} présents sur ${seats} sièges`,
-    en: (present: number, seats: number) => `${present} present of ${seats} seats`,
+    en: (present: number, seats: number) => `${present} of ${seats} members present`,
   },
   recountNote: {
-    fr: 'Résultat provisoire : à la proclamation, une adoption est recomptée parmi les membres nommés, tout bulletin manquant comptant contre.',
-    en: 'Provisional result: at the proclamation an adoption is counted again among the named members, and every missing ballot counts against.',
+    fr: 'Résultat provisoire. À la proclamation, une adoption est recomptée parmi les membres nommés : chaque bulletin manquant compte comme un vote contre.',
+    en: 'Provisional result. Before an adoption is announced, the votes are recounted among the appointed members: each missing vote counts as a vote against.',
   },
   newRehearsal: { fr: 'Lancer une nouvelle répétition', en: 'Start a new rehearsal' },
   newRehearsalHint: {
-    fr: 'Une séance neuve, avec le même ordre du jour et personne encore arrivé.',
-    en: 'A fresh sitting, with the same agenda and nobody there yet.',
+    fr: 'Crée une séance avec le même ordre du jour, sans aucune présence enregistrée.',
+    en: 'Creates a meeting with the same agenda and no attendance recorded.',
   },
 } as const;
 
 /** What a member reads at their own seat, on a phone. */
 export const seatWords = {
   title: { fr: (number: number) => `Siège ${number}`, en: (number: number) => `Seat ${number}` },
-  noSeat: { fr: 'Vous n’avez pas de siège dans cette assemblée', en: 'You hold no seat in this assembly' },
+  noSeat: {
+    fr: 'Vous n’avez pas de siège dans cette assemblée',
+    en: 'You do not have a seat in this assembly',
+  },
   noSeatHint: {
-    fr: 'On vote depuis son siège. Si c’est une erreur, le secrétariat de l’assemblée tient les mandats.',
-    en: 'One votes from one’s seat. If this is a mistake, the council’s secretariat keeps the mandates.',
+    fr: 'Seuls les membres de l’assemblée peuvent voter. En cas d’erreur, contactez le secrétariat.',
+    en: 'Only members of the assembly can vote. If this is a mistake, contact the secretariat.',
   },
   arrive: { fr: 'Je suis arrivé', en: 'I have arrived' },
   arriveHint: {
-    fr: 'Votre présence est notée avec l’heure ; elle compte pour le quorum et permet de voter.',
-    en: 'Your presence is noted with the hour; it counts for the quorum and lets you vote.',
+    fr: 'Votre heure d’arrivée est enregistrée. Vous comptez alors dans le quorum et pouvez voter.',
+    en: 'Your arrival time is recorded. You then count towards the quorum and can vote.',
   },
   leave: { fr: 'Je quitte la séance', en: 'I am leaving' },
   leaveHint: {
-    fr: 'Votre départ est noté avec l’heure : vous ne comptez plus dans le quorum et ne votez plus.',
-    en: 'Your departure is noted with the hour: you no longer count in the quorum, nor vote.',
+    fr: 'Votre heure de départ est enregistrée. Vous ne comptez plus dans le quorum et ne pouvez plus voter.',
+    en: 'Your departure time is recorded. You no longer count towards the quorum and cannot vote.',
   },
-  leaveNow: { fr: 'Oui, noter mon départ', en: 'Yes, note my departure' },
+  leaveNow: { fr: 'Oui, noter mon départ', en: 'Yes, record my departure' },
   presentSince: {
     fr: (hour: string) => `Présent depuis ${hour}.`,
     en: (hour: string) => `Present since ${hour}.`,
   },
   goneSince: { fr: (hour: string) => `Parti à ${hour}.`, en: (hour: string) => `Left at ${hour}.` },
-  neverCame: { fr: 'Vous n’êtes pas encore noté présent.', en: 'You are not noted present yet.' },
+  neverCame: { fr: 'Vous n’êtes pas encore noté présent.', en: 'You are not marked as present yet.' },
   itemOpenBallot: {
     fr: (rank: number) => `Point ${rank}, scrutin ouvert`,
     en: (rank: number) => `Item ${rank}, ballot open`,
@@ -198,14 +204,14 @@ export const seatWords = {
   recordedAt: { fr: (hour: string) => `Enregistré à ${hour}.`, en: (hour: string) => `Recorded at ${hour}.` },
   attempt: {
     fr: (attempt: number) => `C’est votre ${attempt}e bulletin ; seul le dernier compte.`,
-    en: (attempt: number) => `This is your ballot no. ${attempt}; only the last one counts.`,
+    en: (attempt: number) => `This is your vote no. ${attempt}. Only the last one counts.`,
   },
   simulated: {
-    fr: 'Ce bulletin a été simulé par le programme pour la répétition ; vous pouvez le remplacer.',
-    en: 'This ballot was simulated by the program for the rehearsal; you can replace it.',
+    fr: 'Ce vote a été simulé pour la répétition. Vous pouvez le remplacer.',
+    en: 'This vote was simulated for the rehearsal. You can replace it.',
   },
-  change: { fr: 'Reprendre ce vote', en: 'Change this vote' },
-  untilClose: { fr: 'Possible jusqu’à la clôture.', en: 'Possible until the close.' },
+  change: { fr: 'Modifier ce vote', en: 'Change this vote' },
+  untilClose: { fr: 'Possible jusqu’à la clôture.', en: 'You can change it until voting closes.' },
   keep: { fr: 'Garder mon vote', en: 'Keep my vote' },
   didNotVote: { fr: 'Vous n’avez pas voté.', en: 'You did not vote.' },
   youVoted: {
@@ -214,24 +220,24 @@ export const seatWords = {
   },
   presentFirst: {
     fr: 'Pour voter, faites d’abord noter votre présence.',
-    en: 'To vote, first have your presence noted.',
+    en: 'To vote, you must first be marked as present.',
   },
   waiting: { fr: 'Rien à voter pour l’instant.', en: 'Nothing to vote on for now.' },
 } as const;
 
 /** What an item decides, by its kind. */
 export const itemKindWords: Readonly<Record<ClassifiableKind, Said>> = {
-  deliberation: { fr: 'délibération', en: 'deliberation' },
+  deliberation: { fr: 'délibération', en: 'resolution' },
   accounts: {
     fr: 'comptes (le président se retire, un autre membre préside)',
-    en: 'accounts (the president withdraws, another member chairs)',
+    en: 'accounts (the president leaves and another member chairs)',
   },
   initial_budget: { fr: 'budget primitif', en: 'initial budget' },
   election_president: { fr: 'élection du président', en: 'election of the president' },
-  election_bureau: { fr: 'élection du bureau', en: 'election of the bureau' },
+  election_bureau: { fr: 'élection du bureau', en: 'election of the executive committee' },
   election_delegates: { fr: 'élection de délégués', en: 'election of delegates' },
   designation_L2121_33: {
     fr: 'désignation dans un organisme extérieur (L2121-33)',
-    en: 'designation in an outside body (L2121-33)',
+    en: 'appointment to an outside body (L2121-33)',
   },
 };

@@ -9,108 +9,108 @@ import { quorumSentence } from './quorum-alarm.rules.ts';
 /** What is wrong in the debate and what to do, by code. */
 export const debateRefusalWords: Readonly<Record<DebateRefusal | AmendmentGuard | 'INTEREST_KNOWN', Said>> = {
   INTEREST_KNOWN: {
-    fr: 'Cet intérêt a été établi par d’autres que vous : le secrétariat seul peut le lever.',
-    en: 'This interest was established by others than you: only the secretariat can lift it.',
+    fr: 'Vous n’avez pas déclaré cet intérêt vous-même. Seul le secrétariat peut le retirer.',
+    en: 'You did not declare this interest yourself. Only the secretariat can remove it.',
   },
   PRESENCE_CODE_MISSING: {
     fr: 'Saisissez le code affiché sur l’écran de la salle.',
-    en: 'Type the code shown on the hall screen.',
+    en: 'Enter the code shown on the hall screen.',
   },
   PRESENCE_CODE_WRONG: {
     fr: 'Ce n’est pas le code de la salle. Relisez l’écran, ou faites noter votre arrivée par le secrétariat.',
-    en: 'This is not the code of the hall. Read the screen again, or have the secretariat note your arrival.',
+    en: 'This code is incorrect. Check the hall screen, or ask the secretariat to record your arrival.',
   },
   PRESENCE_CODE_OLD: {
-    fr: 'Ce code n’est plus à l’écran : un nouveau a été tiré. Relisez l’écran de la salle.',
-    en: 'This code is no longer on the screen: a new one was drawn. Read the hall screen again.',
+    fr: 'Ce code n’est plus valable. Saisissez le nouveau code affiché sur l’écran de la salle.',
+    en: 'This code has expired. Enter the new code shown on the hall screen.',
   },
   PRESENCE_CODE_NOT_DRAWN: {
     fr: 'Aucun code n’est encore affiché : faites noter votre arrivée par le secrétariat.',
-    en: 'No code is on the screen yet: have the secretariat note your arrival.',
+    en: 'No code is shown yet. Ask the secretariat to record your arrival.',
   },
   PRESENCE_CODE_TOO_MANY: {
-    fr: 'Cinq essais faux depuis ce siège : le secrétariat note votre arrivée, ou tire un nouveau code.',
-    en: 'Five wrong tries from this seat: the secretariat notes your arrival, or draws a new code.',
+    fr: 'Cinq codes incorrects ont été saisis. Demandez au secrétariat d’enregistrer votre arrivée ou de tirer un nouveau code.',
+    en: 'You entered five incorrect codes. Ask the secretariat to record your arrival or generate a new code.',
   },
   ALREADY_ON_LIST: {
     fr: 'Ce siège est déjà sur la liste des orateurs.',
     en: 'This seat is already on the list of speakers.',
   },
   SPEECH_NOT_YOURS: {
-    fr: 'Cette inscription n’est pas la vôtre : chacun retire la sienne, le président tient la liste.',
-    en: 'This is not your own request: each withdraws their own, the chair keeps the list.',
+    fr: 'Cette inscription n’est pas la vôtre. Vous ne pouvez retirer que votre propre demande.',
+    en: 'This request is not yours. You can only withdraw your own.',
   },
   LIST_END: {
     fr: 'L’orateur est déjà au bout de la liste, ou n’attend plus.',
-    en: 'The speaker is already at the end of the list, or no longer waits.',
+    en: 'The speaker is already at the end of the list, or is no longer waiting.',
   },
   TIME_INVALID: {
-    fr: 'Un temps s’écrit en minutes : 4 ou 4:30, de 0 à 240 ; vide, il n’y a pas de limite.',
-    en: 'A time is written in minutes: 4 or 4:30, from 0 to 240; empty, there is no limit.',
+    fr: 'Saisissez une durée de 0 à 240 minutes, par exemple 4 ou 4:30. Laissez vide pour ne pas fixer de limite.',
+    en: 'Enter a time from 0 to 240 minutes, for example 4 or 4:30. Leave blank for no limit.',
   },
   AMENDMENT_TEXT_MISSING: {
     fr: 'Saisissez le texte de l’amendement.',
-    en: 'Type the text of the amendment.',
+    en: 'Enter the text of the amendment.',
   },
   AMENDMENT_TEXT_TOO_LONG: {
     fr: 'Le texte dépasse 20 000 caractères : joignez-le comme pièce et résumez-le ici.',
-    en: 'The text is longer than 20,000 characters: attach it as a piece and sum it up here.',
+    en: 'The text is longer than 20,000 characters. Attach it as a document and summarise it here.',
   },
   AMENDMENT_AUTHOR_MISSING: {
-    fr: 'Dites qui dépose l’amendement : un siège, ou un groupe, et un seul des deux.',
-    en: 'Say who tables the amendment: a seat or a group, and only one of the two.',
+    fr: 'Indiquez qui dépose l’amendement : soit un siège, soit un groupe.',
+    en: 'Enter either a seat or a group as the author of the amendment.',
   },
   AMENDMENT_TO_NOMINATION: {
-    fr: 'Une nomination n’a pas de texte à amender : qui se présente dépose une candidature.',
-    en: 'A nomination has no text to amend: whoever stands declares a candidacy.',
+    fr: 'Une nomination ne peut pas être amendée. Pour proposer une personne, ajoutez une candidature.',
+    en: 'An appointment cannot be amended. To propose someone, add a candidate.',
   },
   AMENDMENT_TOO_LATE: {
-    fr: 'Le point est au vote ou terminé : il ne s’amende plus.',
-    en: 'The item is being voted or is over: it can no longer be amended.',
+    fr: 'Le point est au vote ou terminé : il ne peut plus être amendé.',
+    en: 'This item can no longer be amended because voting has started or the item is finished.',
   },
   AMENDMENT_PENDING: {
     fr: 'Un amendement n’est ni voté ni retiré : les amendements passent avant le texte.',
-    en: 'An amendment is neither voted nor withdrawn: amendments come before the text.',
+    en: 'An amendment is still pending. Vote on it or withdraw it before the main text.',
   },
   AMENDMENT_VOTING: {
     fr: 'Un amendement est au vote : proclamez-le ou annulez son scrutin d’abord.',
-    en: 'An amendment is being voted: proclaim it or annul its ballot first.',
+    en: 'An amendment is being voted on. Announce the result or cancel the ballot first.',
   },
   PARENT_NOT_UNDER_DISCUSSION: {
     fr: 'Le point amendé n’est pas en discussion : ouvrez-le d’abord.',
     en: 'The amended item is not under discussion: open it first.',
   },
   REQUESTERS_TOO_FEW: {
-    fr: 'Le huis clos se demande à cinq membres au moins, ou par le président.',
-    en: 'A closed session is asked by at least five members, or by the president.',
+    fr: 'Le huis clos doit être demandé par cinq membres au moins, ou par le président.',
+    en: 'A closed session must be requested by at least five members, or by the president.',
   },
   REQUESTER_ABSENT: {
     fr: 'Un des demandeurs n’est pas noté présent.',
-    en: 'One of those who ask is not noted present.',
+    en: 'One of the requesting members is not marked as present.',
   },
   CLOSED_SESSION_UNDER_WAY: {
     fr: 'La séance se tient déjà à huis clos.',
-    en: 'The sitting is already in closed session.',
+    en: 'The meeting is already in closed session.',
   },
   CLOSED_SESSION_NONE: {
-    fr: 'La séance n’est pas, ou plus, à huis clos.',
-    en: 'The sitting is not, or no longer, in closed session.',
+    fr: 'La séance n’est pas à huis clos.',
+    en: 'The meeting is not in closed session.',
   },
   BALLOT_UNDER_WAY: {
     fr: 'Un scrutin est en cours : proclamez-le ou annulez-le d’abord.',
-    en: 'A ballot is under way: proclaim or annul it first.',
+    en: 'A ballot is in progress. Announce the result or cancel it first.',
   },
   COUNTS_UNREADABLE: {
     fr: 'Saisissez trois nombres : pour, contre, abstentions.',
-    en: 'Type three numbers: for, against, abstentions.',
+    en: 'Enter three numbers: for, against, abstentions.',
   },
   COUNTS_ABOVE_PRESENT: {
     fr: 'Il y a plus de voix que de membres présents ou représentés : recomptez.',
-    en: 'There are more voices than members present or represented: count again.',
+    en: 'There are more votes than members present or represented: count again.',
   },
   COUNTS_TO_CONFIRM: {
     fr: 'Des membres présents ou représentés ne sont comptés nulle part : recomptez, ou confirmez qu’ils n’ont pas pris part au vote.',
-    en: 'Some members present or represented are counted nowhere: count again, or confirm that they took no part in the vote.',
+    en: 'Some members present or represented have not been counted. Count again, or confirm that they did not take part in the vote.',
   },
 };
 
@@ -127,8 +127,8 @@ export function sayCounted(
 
 const counted = {
   REQUESTERS_TOO_FEW: (members: number): Said => ({
-    fr: `Le huis clos se demande à ${numberWords(members, 'masculine')} membres au moins, ou par le président.`,
-    en: `A closed session is asked by at least ${members} members, or by the president.`,
+    fr: `Le huis clos doit être demandé par ${numberWords(members, 'masculine')} membres au moins, ou par le président.`,
+    en: `A closed session must be requested by at least ${members} members, or by the president.`,
   }),
   PRESENCE_CODE_WRONG: (left: number): Said => ({
     fr: `${debateRefusalWords.PRESENCE_CODE_WRONG.fr} ${left === 0 ? 'Plus aucun essai.' : `${left} essai${left > 1 ? 's' : ''} encore.`}`,
@@ -136,11 +136,11 @@ const counted = {
   }),
   COUNTS_ABOVE_PRESENT: (over: number): Said => ({
     fr: `${over} voix de trop : il y en a plus que de membres présents ou représentés. Recomptez.`,
-    en: `${over} ${over === 1 ? 'voice' : 'voices'} too many: more than members present or represented. Count again.`,
+    en: `${over} ${over === 1 ? 'vote' : 'votes'} too many for the number of members present or represented. Count again.`,
   }),
   COUNTS_TO_CONFIRM: (missing: number): Said => ({
     fr: `${missing} membre${missing > 1 ? 's' : ''} présent${missing > 1 ? 's' : ''} ou représenté${missing > 1 ? 's' : ''} n’${missing > 1 ? 'ont été comptés' : 'a été compté'} nulle part : recomptez, ou confirmez qu’${missing > 1 ? 'ils n’ont' : 'il n’a'} pas pris part au vote.`,
-    en: `${missing} member${missing === 1 ? '' : 's'} present or represented ${missing === 1 ? 'is' : 'are'} counted nowhere: count again, or confirm that they took no part in the vote.`,
+    en: `${missing} member${missing === 1 ? '' : 's'} present or represented ${missing === 1 ? 'has' : 'have'} not been counted. Count again, or confirm that they did not take part in the vote.`,
   }),
 };
 
@@ -149,112 +149,112 @@ export const nominationRefusalWords: Readonly<
   Record<NominationRefusal | Exclude<NominationGuard, 'VIDEO_ITEM_EXCLUDED'> | 'NOMINATION_BY_PAPER', Said>
 > = {
   NOMINATION_NEEDS_TWO: {
-    fr: 'Moins de deux candidatures : notez-les d’abord ; une seule prend effet sans scrutin.',
-    en: 'Fewer than two candidacies: note them first; a single one takes effect without a ballot.',
+    fr: 'Moins de deux candidatures sont enregistrées. Ajoutez les candidats. Un candidat unique est nommé sans scrutin.',
+    en: 'There are fewer than two candidates. Add the candidates first. A sole candidate is appointed without a ballot.',
   },
   NOMINATION_NOT_NOTED: {
-    fr: 'Une nomination se vote, ou prend effet si une seule candidature est déposée : il n’en est pas pris acte.',
-    en: 'A nomination is voted, or takes effect if there is a single candidacy: it is not taken note of.',
+    fr: 'Le conseil ne peut pas prendre acte d’une nomination. Elle est votée, ou prend effet sans scrutin s’il n’y a qu’un candidat.',
+    en: 'An appointment cannot simply be noted. It needs a vote, unless there is only one candidate.',
   },
   CANDIDACY_NOT_SINGLE: {
-    fr: 'Sans scrutin, il faut une seule candidature, avant tout tour de vote.',
-    en: 'Without a ballot there must be a single candidacy, before any round is voted.',
+    fr: 'Une nomination sans scrutin n’est possible qu’avec une seule candidature, avant le premier tour.',
+    en: 'An appointment without a ballot is only possible with a sole candidate, before the first round.',
   },
   NOBODY_ELECTED: {
     fr: 'Personne n’est élu à ce tour : proclamez le tour, puis appelez le suivant.',
-    en: 'Nobody is elected at this round: proclaim the round, then call the next one.',
+    en: 'Nobody was elected in this round. Announce the result, then start the next round.',
   },
   ROUND_ELECTS: {
-    fr: 'Ce scrutin décide : proclamez le résultat.',
-    en: 'This ballot decides: proclaim the result.',
+    fr: 'Ce tour est décisif : proclamez le résultat.',
+    en: 'This round is decisive. Announce the result.',
   },
   BIRTH_DATE_UNKNOWN: {
     fr: 'Égalité en tête au troisième tour : notez la date de naissance des candidats à égalité, le plus âgé est élu.',
-    en: 'A tie in front at the third round: note the dates of birth of those tied, the eldest is elected.',
+    en: 'The third round is tied, so the oldest candidate is elected. Enter the dates of birth of the tied candidates.',
   },
   NOMINATION_BY_PAPER: {
-    fr: 'Les mains ne se comptent pas par candidat : prenez le scrutin public.',
-    en: 'Hands are not counted by candidate: take the public ballot.',
+    fr: 'Le vote à main levée n’est pas disponible pour une nomination. Choisissez le scrutin public.',
+    en: 'A show of hands is not available for an appointment. Choose a public ballot.',
   },
   POST_MISSING: {
-    fr: 'Dites quel poste est à pourvoir, en 200 caractères au plus.',
-    en: 'Say which post is to be filled, in 200 characters at most.',
+    fr: 'Saisissez le poste à pourvoir, en 200 caractères au plus.',
+    en: 'Enter the post to be filled, in 200 characters or fewer.',
   },
   KIND_AFTER_OPENING: {
-    fr: 'Un point se dit nomination avant son ouverture, plus après.',
-    en: 'An item is said to be a nomination before it opens, not afterwards.',
+    fr: 'Un point ne peut être défini comme nomination qu’avant son ouverture.',
+    en: 'An item can only be marked as an appointment before it is opened.',
   },
-  NOT_A_NOMINATION: { fr: 'Ce point n’est pas une nomination.', en: 'This item is not a nomination.' },
+  NOT_A_NOMINATION: { fr: 'Ce point n’est pas une nomination.', en: 'This item is not an appointment.' },
   CANDIDATE_NAME_MISSING: {
-    fr: 'Donnez le nom du candidat, en 120 caractères au plus.',
-    en: 'Give the candidate’s name, in 120 characters at most.',
+    fr: 'Saisissez le nom du candidat, en 120 caractères au plus.',
+    en: 'Enter the candidate’s name, in 120 characters or fewer.',
   },
   CANDIDATE_ALREADY_NOTED: {
-    fr: 'Ce candidat est déjà noté pour ce poste ; retiré, il peut se représenter.',
-    en: 'This candidate is already noted for this post; once withdrawn, they can stand again.',
+    fr: 'Ce candidat est déjà enregistré pour ce poste. S’il s’est retiré, vous pouvez rétablir sa candidature.',
+    en: 'This candidate is already listed for this post. If they withdrew, you can reinstate them.',
   },
   CANDIDATE_UNKNOWN: {
     fr: 'Cette personne n’est pas candidate à ce tour.',
-    en: 'This person is not a candidate at this round.',
+    en: 'This person is not a candidate in this round.',
   },
   CANDIDATE_MISSING: {
     fr: 'Choisissez un candidat, ou aucun.',
     en: 'Choose a candidate, or none.',
   },
   CANDIDACIES_NOT_NOW: {
-    fr: 'Les candidatures se notent et se retirent avant le vote, ou entre deux tours.',
-    en: 'Candidacies are noted and withdrawn before the vote, or between two rounds.',
+    fr: 'Les candidatures ne peuvent être ajoutées ou retirées qu’avant le vote ou entre deux tours.',
+    en: 'Candidates can only be added or withdrawn before the vote or between rounds.',
   },
   CANDIDACY_STEP_NOT_NOW: {
-    fr: 'C’est déjà le cas de cette candidature.',
-    en: 'This candidacy is already so.',
+    fr: 'Cette modification de la candidature est déjà enregistrée.',
+    en: 'This change to the candidate is already recorded.',
   },
   BIRTH_DATE_INVALID: {
-    fr: 'La date de naissance n’est pas une date.',
-    en: 'The date of birth is not a date.',
+    fr: 'Saisissez une date de naissance valide.',
+    en: 'Enter a valid date of birth.',
   },
   BIRTH_DATE_FUTURE: {
-    fr: 'La date de naissance est à venir.',
+    fr: 'La date de naissance ne peut pas être dans le futur.',
     en: 'The date of birth is in the future.',
   },
   SECRECY_NOT_NOW: {
-    fr: 'Le conseil en décide pendant la discussion de la nomination.',
-    en: 'The council decides it while the nomination is discussed.',
+    fr: 'Cette décision ne peut être prise que pendant la discussion de la nomination.',
+    en: 'This can only be decided while the appointment is under discussion.',
   },
   SECRECY_TEXT_UNCHECKED: {
     fr: 'Vérifiez d’abord qu’aucun texte n’impose le secret pour ce poste.',
-    en: 'First check that no text imposes secrecy for this post.',
+    en: 'First check that no law requires a secret ballot for this post.',
   },
   VOTES_OVER_BALLOTS: {
-    fr: 'Ces nombres dépassent les sièges qui n’ont pas voté.',
-    en: 'These numbers exceed the seats that have not voted.',
+    fr: 'Le total dépasse le nombre de sièges qui n’ont pas voté.',
+    en: 'The total is higher than the number of members who have not voted.',
   },
 };
 
 /** What is wrong and what to do, by code. The quorum's sentence carries its numbers and is made apart. */
 export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   ...nominationRefusalWords,
-  NOTICE_TOO_SHORT: { fr: 'Le délai de convocation est trop court.', en: 'The notice is too short.' },
+  NOTICE_TOO_SHORT: { fr: 'Le délai de convocation est trop court.', en: 'The notice period is too short.' },
   QUORUM_NOT_REACHED: { fr: 'Le quorum n’est pas atteint.', en: 'The quorum is not reached.' },
   QUORUM_REACHED: {
     fr: 'Le quorum est atteint : ouvrez la séance.',
-    en: 'The quorum is reached: open the sitting.',
+    en: 'The quorum is reached: open the meeting.',
   },
   QUORUM_NOT_REQUIRED: {
     fr: 'Aucun quorum n’est exigé pour les points repris : ouvrez la séance.',
-    en: 'No quorum is required for the items taken up: open the sitting.',
+    en: 'No quorum is required for the items carried over. Open the meeting.',
   },
   SITTING_NOT_DUE: {
     fr: 'La séance ne peut pas se tenir avant la date fixée par la convocation',
-    en: 'The sitting cannot be held before the date it was convened for',
+    en: 'The meeting cannot be held before the date given in the meeting notice',
   },
   PERSONAL_VOTES_ONLY: {
     fr: 'Dans ce comité, chaque membre vote lui-même au scrutin public : ni pouvoir, ni main levée, ni scrutin secret.',
     en: 'In this committee each member votes in person by public ballot: no proxy, show of hands or secret ballot.',
   },
   BROADCAST_MISSING: {
-    fr: 'L’adresse de la diffusion en direct n’est pas donnée : sans elle, une séance en visioconférence ne s’ouvre pas.',
-    en: 'The address of the live broadcast is not given: without it, a sitting by video does not open.',
+    fr: 'Saisissez l’adresse de la diffusion en direct avant d’ouvrir une séance en visioconférence.',
+    en: 'Enter the address of the live broadcast before opening a video meeting.',
   },
   URGENCY_NOT_RULED: {
     fr: 'Le conseil ne s’est pas encore prononcé sur l’urgence : enregistrez d’abord sa décision.',
@@ -264,31 +264,31 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     fr: 'Un point est encore ouvert : terminez-le, retirez-le ou reportez-le d’abord.',
     en: 'An item is still open: finish, withdraw or postpone it first.',
   },
-  SITTING_NOT_OPEN: { fr: 'La séance n’est pas ouverte.', en: 'The sitting is not open.' },
+  SITTING_NOT_OPEN: { fr: 'La séance n’est pas ouverte.', en: 'The meeting is not open.' },
   ANOTHER_ITEM_OPEN: {
     fr: 'Un autre point est ouvert : terminez-le d’abord.',
     en: 'Another item is open: finish it first.',
   },
   BALLOT_NOT_CLOSED: { fr: 'Le scrutin n’est pas clos.', en: 'The ballot is not closed.' },
   BALLOT_NOT_ANNULLED: {
-    fr: 'Le résultat est proclamé : il ne s’annule plus.',
-    en: 'The result is proclaimed: it can no longer be annulled.',
+    fr: 'Le résultat est proclamé : il ne peut plus être annulé.',
+    en: 'The result is announced: it can no longer be cancelled.',
   },
   BALLOT_NOT_OPEN: {
-    fr: 'Ce scrutin n’est pas ouvert : votre bulletin n’a pas été pris.',
-    en: 'This ballot is not open: your vote was not taken.',
+    fr: 'Ce scrutin n’est pas ouvert : votre bulletin n’a pas été enregistré.',
+    en: 'This ballot is not open. Your vote was not recorded.',
   },
   VIDEO_PUBLIC_BALLOT_ONLY: {
     fr: 'En visioconférence, seul le scrutin public est possible.',
-    en: 'In a video sitting, only a public ballot is possible.',
+    en: 'In a video meeting, only a public ballot is possible.',
   },
   VOTER_SEAT_NOT_HELD: {
-    fr: 'Aucun siège n’est tenu par cette personne aujourd’hui.',
+    fr: 'Cette personne n’occupe aucun siège aujourd’hui.',
     en: 'This person holds no seat today.',
   },
   VOTER_NOT_PRESENT: {
     fr: 'Ce membre n’est pas noté présent : faites d’abord noter l’arrivée.',
-    en: 'This member is not noted present: have the arrival noted first.',
+    en: 'This member is not marked as present. Record their arrival first.',
   },
   VOTER_INTERESTED: {
     fr: 'Ce membre est intéressé à l’affaire.',
@@ -302,14 +302,17 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     fr: 'Le président se retire pendant le vote des comptes.',
     en: 'The president withdraws while the accounts are voted.',
   },
-  GRANTOR_SEAT_NOT_HELD: { fr: 'Le mandant n’a pas de siège.', en: 'The grantor holds no seat.' },
+  GRANTOR_SEAT_NOT_HELD: {
+    fr: 'Le mandant n’a pas de siège.',
+    en: 'The member giving the proxy has no seat.',
+  },
   GRANTOR_PRESENT: {
     fr: 'Le mandant est présent et vote lui-même.',
-    en: 'The grantor is present and votes in person.',
+    en: 'The member who gave the proxy is present and votes in person.',
   },
   GRANTOR_RECUSED: {
     fr: 'Le mandant ne prend pas part au vote.',
-    en: 'The grantor takes no part in the vote.',
+    en: 'The member who gave the proxy is not taking part in the vote.',
   },
   PROXY_MISSING: { fr: 'Aucun pouvoir écrit n’est enregistré.', en: 'No written proxy is on record.' },
   PROXY_HOLDER_HAS_ANOTHER: {
@@ -318,7 +321,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   PROXY_FOURTH_CONSECUTIVE_SITTING: {
     fr: 'Ce pouvoir a déjà servi trois séances de suite.',
-    en: 'This proxy has served three sittings in a row.',
+    en: 'This proxy has already been used for three meetings in a row.',
   },
   ITEM_NOT_UNDER_DISCUSSION: {
     fr: 'Ce point n’est pas en discussion.',
@@ -326,82 +329,85 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   ANOTHER_SPEAKING: {
     fr: 'Un orateur a déjà la parole : mettez-le en pause ou terminez d’abord.',
-    en: 'A speaker already has the floor: pause or end first.',
+    en: 'Someone is already speaking. Pause or end their speech first.',
   },
   EVENT_NOT_ALLOWED: {
-    fr: 'Cela ne peut pas se faire dans l’état actuel : quelqu’un a peut-être agi avant vous. La page montre où l’on en est.',
-    en: 'This cannot be done in the present state: somebody may have acted before you. The page shows where things stand.',
+    fr: 'Cette action n’est plus possible : quelqu’un a peut-être agi avant vous. La page a été mise à jour.',
+    en: 'This action is not possible now. Someone may have acted before you. The page is up to date.',
   },
   ROLE_NOT_ALLOWED: {
-    fr: 'Votre mandat ne permet pas cet acte.',
-    en: 'Your mandate does not allow this act.',
+    fr: 'Votre rôle ne permet pas cette action.',
+    en: 'Your role does not allow this action.',
   },
   TOO_MANY_WAITING: {
-    fr: 'Trop de bulletins attendent à la fois : rien n’a été pris du vôtre. Renvoyez-le dans un instant.',
-    en: 'Too many ballots are waiting at once: nothing was taken of yours. Send it again in a moment.',
+    fr: 'Trop de bulletins sont en attente. Le vôtre n’a pas été enregistré : renvoyez-le dans un instant.',
+    en: 'Too many votes are being processed. Yours was not recorded. Send it again in a moment.',
   },
   ALREADY_DONE: { fr: 'C’est déjà fait.', en: 'This is already done.' },
   SITTING_CANCELLED: {
-    fr: 'Cette séance est annulée : rien ne s’y fait plus.',
-    en: 'This sitting is cancelled: nothing is done in it any more.',
+    fr: 'Cette séance est annulée : elle ne peut plus être modifiée.',
+    en: 'This meeting is cancelled and can no longer be changed.',
   },
   SEAT_NOT_YOURS: {
-    fr: 'Ce siège n’est pas le vôtre : on ne vote que pour soi.',
-    en: 'This seat is not yours: one votes for oneself only.',
+    fr: 'Ce siège n’est pas le vôtre. Vous ne pouvez voter que pour votre siège.',
+    en: 'This seat is not yours. You can only vote for your own seat.',
   },
   SEAT_UNKNOWN: {
     fr: 'Ce siège n’existe pas dans cette assemblée.',
     en: 'This seat does not exist in this assembly.',
   },
-  NO_SEAT: { fr: 'Vous n’avez pas de siège dans cette assemblée.', en: 'You hold no seat in this assembly.' },
+  NO_SEAT: {
+    fr: 'Vous n’avez pas de siège dans cette assemblée.',
+    en: 'You do not have a seat in this assembly.',
+  },
   CHOICE_MISSING: { fr: 'Choisissez pour, contre ou abstention.', en: 'Choose for, against or abstention.' },
   PRESENCE_NOT_NOW: {
-    fr: 'Les présences ne se notent plus : la séance n’est pas convoquée, ou elle est levée.',
-    en: 'Presence cannot be noted now: the sitting is not convened, or it is closed.',
+    fr: 'Les présences ne peuvent pas être enregistrées : la séance n’est pas convoquée, ou elle est levée.',
+    en: 'Attendance cannot be recorded because the meeting has not been convened or is closed.',
   },
-  PRESENCE_ALREADY_NOTED: { fr: 'C’est déjà noté.', en: 'This is already noted.' },
+  PRESENCE_ALREADY_NOTED: { fr: 'C’est déjà noté.', en: 'This is already recorded.' },
   REHEARSAL_ONLY: {
-    fr: 'Cela n’existe que dans une répétition à sièges fictifs.',
-    en: 'This exists only in a rehearsal with fictitious seats.',
+    fr: 'Cette fonction est réservée aux répétitions avec des sièges fictifs.',
+    en: 'This is only available in a rehearsal with fictitious seats.',
   },
   GROUP_UNKNOWN: { fr: 'Ce groupe n’existe pas.', en: 'This group does not exist.' },
   ITEM_NEEDS_VOTE: {
-    fr: 'Les comptes, le budget, une élection ou une désignation se votent : il n’en est pas pris acte.',
-    en: 'The accounts, the budget, an election or a designation are voted: they are not taken note of.',
+    fr: 'Le conseil ne peut pas prendre acte des comptes, du budget, d’une élection ou d’une désignation : un vote est obligatoire.',
+    en: 'Accounts, budgets, elections and appointments cannot simply be noted. They need a vote.',
   },
   CHAIR_NOT_ELECTED: {
-    fr: 'Le conseil n’a pas élu qui préside ce point : faites-le d’abord.',
-    en: 'The council has not elected who chairs this item: do so first.',
+    fr: 'Le conseil doit d’abord élire le président de séance pour ce point.',
+    en: 'The council must first elect a chair for this item.',
   },
   PUBLIC_BALLOT_GRANTED: {
     fr: 'Le scrutin public est demandé par un quart des membres présents.',
-    en: 'A public ballot is asked for by a quarter of the members present.',
+    en: 'A quarter of the members present have requested a public ballot.',
   },
   SECRET_BALLOT_GRANTED: {
     fr: 'Le scrutin secret est demandé par un tiers des membres présents : il l’emporte.',
-    en: 'A secret ballot is asked for by a third of the members present: it prevails.',
+    en: 'A third of the members present have requested a secret ballot, which takes priority.',
   },
   SECRET_NOT_GRANTED: {
     fr: 'Le scrutin secret n’est pas demandé par un tiers des membres présents.',
-    en: 'A secret ballot is not asked for by a third of the members present.',
+    en: 'Fewer than a third of the members present have requested a secret ballot.',
   },
   NOMINATION_SECRET: {
     fr: 'Une nomination se vote au scrutin secret.',
-    en: 'A nomination is voted by secret ballot.',
+    en: 'An appointment requires a secret ballot.',
   },
   COLLEGES_BY_NAME: {
     fr: 'Les statuts demandent une majorité dans chaque collège : le scrutin est public.',
-    en: 'The statutes ask for a majority in each college: the ballot is public.',
+    en: 'The statutes require a majority in each college, so the ballot must be public.',
   },
   VIDEO_ITEM_EXCLUDED: {
     fr: 'Ce point ne peut pas se voter en visioconférence.',
-    en: 'This item cannot be voted in a video sitting.',
+    en: 'This item cannot be voted on in a video meeting.',
   },
   VIDEO_SECRET_POSTPONED: {
     fr: 'Le scrutin secret est accordé : le point est reporté à une séance sans visioconférence.',
-    en: 'The secret ballot is granted: the item is postponed to a sitting without video.',
+    en: 'The secret ballot is granted: the item is postponed to a meeting without video.',
   },
-  MODE_UNKNOWN: { fr: 'Choisissez un mode de scrutin.', en: 'Choose a mode of ballot.' },
+  MODE_UNKNOWN: { fr: 'Choisissez un mode de scrutin.', en: 'Choose a voting method.' },
   BALLOT_BY_HAND: {
     fr: 'Ce vote se fait à main levée : le secrétariat compte.',
     en: 'This vote is by show of hands: the secretariat counts.',
@@ -411,20 +417,20 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'This seat has voted already: a secret ballot cannot be replaced.',
   },
   COUNTS_INVALID: {
-    fr: 'Chaque nombre est un entier, de 0 à 999.',
-    en: 'Each number is a whole number, from 0 to 999.',
+    fr: 'Saisissez des nombres entiers, de 0 à 999.',
+    en: 'Enter whole numbers from 0 to 999.',
   },
   COUNTS_OVER_VOICES: {
-    fr: 'Ces nombres dépassent les voix de la salle : recomptez, rien n’est complété à votre place.',
-    en: 'These numbers exceed the voices of the room: count again, nothing is filled in for you.',
+    fr: 'Le total dépasse le nombre de voix dans la salle. Recomptez.',
+    en: 'The total is higher than the number of votes in the room. Count again.',
   },
   COUNT_MISSING: {
     fr: 'Notez d’abord les voix contre et les abstentions.',
     en: 'First enter the votes against and the abstentions.',
   },
   PROXY_TO_ONESELF: {
-    fr: 'On ne se donne pas pouvoir à soi-même.',
-    en: 'One cannot give a proxy to oneself.',
+    fr: 'Un membre ne peut pas se donner pouvoir à lui-même.',
+    en: 'Members cannot give a proxy to themselves.',
   },
   PROXY_ALREADY_GIVEN: {
     fr: 'Ce membre a déjà donné pouvoir : révoquez-le d’abord.',
@@ -433,41 +439,41 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   PROXY_ENDED: { fr: 'Ce pouvoir a déjà pris fin.', en: 'This proxy has already ended.' },
   HOLDER_UNKNOWN: {
     fr: 'Le siège de celui qui reçoit le pouvoir n’existe pas.',
-    en: 'The seat that would hold the proxy does not exist.',
+    en: 'The proxy holder’s seat does not exist.',
   },
-  DATE_INVALID: { fr: 'La date du pouvoir n’est pas une date.', en: 'The date of the proxy is not a date.' },
+  DATE_INVALID: { fr: 'Saisissez une date valide pour le pouvoir.', en: 'Enter a valid date for the proxy.' },
   WRITTEN_LATER: {
     fr: 'Le pouvoir ne peut pas être daté d’un jour à venir.',
     en: 'A proxy cannot be dated in the future.',
   },
   VOICES_NOT_NOW: {
-    fr: 'Pouvoirs et déclarations se notent d’une séance convoquée, jusqu’à ce qu’elle soit levée.',
-    en: 'Proxies and declarations are noted once the sitting is convened and until it is closed.',
+    fr: 'Les pouvoirs et les déclarations ne peuvent être enregistrés qu’entre la convocation et la levée de la séance.',
+    en: 'Proxies and declarations can only be recorded after the meeting is convened and before it is closed.',
   },
   RECUSAL_NOT_NOW: {
-    fr: 'L’intérêt se déclare avant que le point soit mis aux voix.',
-    en: 'An interest is declared before the item is put to the vote.',
+    fr: 'Un intérêt doit être déclaré avant que le point soit mis aux voix.',
+    en: 'An interest must be declared before the item is put to the vote.',
   },
   RECUSAL_KIND_MISSING: {
-    fr: 'Dites de quel intérêt il s’agit.',
-    en: 'Say which interest it is.',
+    fr: 'Choisissez le type d’intérêt.',
+    en: 'Choose the type of interest.',
   },
   REQUEST_NOT_NOW: {
-    fr: 'La demande se fait par un membre présent, pendant la discussion du point.',
-    en: 'The request is made by a member present, while the item is discussed.',
+    fr: 'Seul un membre présent peut faire cette demande, pendant la discussion du point.',
+    en: 'Only a member who is present can request this, while the item is under discussion.',
   },
   CHAIR_NOT_PRESENT: {
-    fr: 'Qui préside doit être présent, et n’est pas tenu à l’écart du point.',
-    en: 'Whoever chairs must be present, and not kept out of the item.',
+    fr: 'Le président de séance doit être présent et pouvoir prendre part à ce point.',
+    en: 'The chair must be present and allowed to take part in this item.',
   },
   KIND_UNKNOWN: {
-    fr: 'Choisissez ce que le point décide.',
-    en: 'Choose what the item decides.',
+    fr: 'Choisissez la nature du point.',
+    en: 'Choose the type of item.',
   },
   ITEM_UNKNOWN: { fr: 'Ce point n’existe pas.', en: 'This item does not exist.' },
   MINUTES_INVALID: {
-    fr: 'La durée est un nombre de minutes, de 1 à 240.',
-    en: 'The time is a number of minutes, from 1 to 240.',
+    fr: 'Saisissez une durée de 1 à 240 minutes.',
+    en: 'Enter a time from 1 to 240 minutes.',
   },
   ...debateRefusalWords,
   ...substituteRefusalWords,

@@ -19,7 +19,10 @@ story('a ballot for another seat is refused with the article, and nothing is wri
   const form = (await member.get(`${play.base}/ma-place`)).form('Voter');
   const stolen = await member.post(form.action, { ...form.fields, seat: '3', choice: 'for' });
   assert.equal(stolen.status, 422);
-  assert.match(stolen.text, /Ce siège n’est pas le vôtre : on ne vote que pour soi\. L2121-20 CGCT/);
+  assert.match(
+    stolen.text,
+    /Ce siège n’est pas le vôtre\. Vous ne pouvez voter que pour votre siège\. L2121-20 CGCT/,
+  );
   assert.ok(stolen.root.querySelector('#choice-for')?.hasAttribute('checked'), 'the choice stays picked');
   assert.match((await play.desk()).text, /0 bulletin reçu sur 70 attendus/);
 });
@@ -34,7 +37,10 @@ story('a ballot without presence, in a vote that was never opened: every reason 
   });
   assert.equal(page.status, 422);
   assert.match(page.text, /Ce siège n’est pas le vôtre/);
-  assert.match(page.text, /Ce scrutin n’est pas ouvert : votre bulletin n’a pas été pris\. L2121-16 CGCT/);
+  assert.match(
+    page.text,
+    /Ce scrutin n’est pas ouvert : votre bulletin n’a pas été enregistré\. L2121-16 CGCT/,
+  );
   assert.match(page.text, /Ce membre n’est pas noté présent/);
 });
 
@@ -144,7 +150,7 @@ story(
     await play.secretariat.submit(await play.secretary(), 'Clore le scrutin du point 1');
     const refused = await play.secretariat.post(`${play.base}/points/1/proclamation`, {});
     assert.equal(refused.status, 422);
-    assert.match(refused.text, /Votre mandat ne permet pas cet acte\. L2121-16 CGCT/);
+    assert.match(refused.text, /Votre rôle ne permet pas cette action\. L2121-16 CGCT/);
     const annulled = await play.secretariat.post(`${play.base}/points/1/annulation`, {});
     assert.equal(annulled.status, 422);
   },
@@ -203,7 +209,7 @@ story('acts out of place are refused with the reason, all at once', async (world
   ]) {
     const refused = await play.president.post(`${play.base}/points/1/${act}`, {});
     assert.equal(refused.status, 422, act);
-    assert.match(refused.text, /Refusé : l’acte n’a pas été accompli/, act);
+    assert.match(refused.text, /Refusé : l’action n’a pas été effectuée/, act);
   }
   await play.press('Ouvrir le point 1');
   const second = await play.president.post(`${play.base}/points/2/ouverture`, {});
@@ -228,7 +234,7 @@ story('one speaker at a time; a point of order comes in while the speaker is pau
     'Durée en minutes': '0',
   });
   assert.equal(wrong.status, 422);
-  assert.match(wrong.text, /La durée est un nombre de minutes, de 1 à 240/);
+  assert.match(wrong.text, /Saisissez une durée de 1 à 240 minutes/);
   const absent = await play.president.submit(first, 'Inscrire', { 'Numéro du siège': '124' });
   assert.match(absent.text, /Ce membre n’est pas noté présent/);
   const added = await play.president.post(`${play.base}/points/2/interventions`, {

@@ -17,7 +17,7 @@ story(
     await play.leave(63, 63);
     const short = await play.president.submit(await play.desk(), 'Constater le défaut de quorum au point 2');
     assert.equal(short.status, 422);
-    assert.match(short.text, /Refusé : l’acte n’a pas été accompli/);
+    assert.match(short.text, /Refusé : l’action n’a pas été effectuée/);
     assert.match(short.text, /Quorum de 63 non atteint \(62 présents\)\. L2121-17 CGCT/);
     const recorded = await world.visitor().get(play.base);
     assert.match(
@@ -30,7 +30,7 @@ story(
     const back = await play.secretariat.submit(secretary, 'Arrivée du siège 63');
     assert.equal(back.status, 200);
     assert.match(back.text, /63 présents sur 124\. Quorum atteint : 63\./);
-    assert.match(back.text, /Attention : le quorum est juste/);
+    assert.match(back.text, /Attention : le quorum est tout juste atteint/);
     const opened = await play.press('Ouvrir le point 2');
     assert.match(opened.text, /quorum de 63 atteint \(63 présents\)/);
 
@@ -179,7 +179,7 @@ story('in English, the same sitting and the same result', async (world) => {
   assert.match(page.text, /Adopted unanimously, 62 members not taking part in the vote\./);
   assert.match(page.text, /Rehearsal sitting \(fictitious seats\)/);
   const desk = await play.president.get(`/en${play.base}/bureau`);
-  assert.match(desk.text, /The program counts and proposes/);
+  assert.match(desk.text, /Totem counts the votes/);
   for (const path of ['/en/conseil/seances', `/en${play.base}/ecran`])
     assert.equal((await world.visitor().get(path)).status, 200);
 });

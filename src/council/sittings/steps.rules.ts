@@ -73,7 +73,7 @@ function tooEarly(sitting: SittingNow, at: Date): Refused[] {
   const law = {
     article: convocationArticle(profile),
     fr: 'l’assemblée siège sur convocation : ses membres ne sont pas appelés pour une date antérieure',
-    en: 'the assembly sits as convened: its members were not called for an earlier date',
+    en: 'the assembly cannot meet before the date given in the meeting notice',
   };
   return [{ code: 'SITTING_NOT_DUE', plannedAt, law }];
 }

@@ -124,7 +124,7 @@ story('a sitting by video does not open before the public can follow it', async 
   assert.equal(refused.status, 422);
   assert.match(
     refused.text,
-    /L’adresse de la diffusion en direct n’est pas donnée.*L5211-11-1 CGCT : une séance en visioconférence, même en partie, est diffusée en direct/,
+    /Saisissez l’adresse de la diffusion en direct.*L5211-11-1 CGCT : une séance en visioconférence, même en partie, est diffusée en direct/,
   );
   const given = await give(president, base, live);
   assert.equal(given.path, `${base}/bureau`);

@@ -18,7 +18,7 @@ story(
       /Vérifiez d’abord qu’aucun texte n’impose le secret pour ce poste\. L2121-21 CGCT/,
     );
     const over = await decide({ abstain: '65', noText: 'checked', once: 'too-many-voices' });
-    assert.match(over.text, /Ces nombres dépassent les voix de la salle/);
+    assert.match(over.text, /Le total dépasse le nombre de voix dans la salle/);
     const against = await decide({ against: '1', noText: 'checked', once: 'one-is-against' });
     assert.match(against.text, /Le vote reste secret : 1 voix contre, l’unanimité n’est pas atteinte/);
     assert.equal((await call(play, 'public')).status, 422);
@@ -31,7 +31,10 @@ story(
       aside.text,
       /Attention : des membres se sont abstenus[^.]*\. Aucun texte ne dit si cela rompt/,
     );
-    assert.match((await call(play, 'ordinary')).text, /Les mains ne se comptent pas par candidat/);
+    assert.match(
+      (await call(play, 'ordinary')).text,
+      /Le vote à main levée n’est pas disponible pour une nomination/,
+    );
     assert.equal((await call(play, 'public')).status, 200);
     const member = await play.member(7);
     const page = await member.get(`${play.base}/ma-place`);

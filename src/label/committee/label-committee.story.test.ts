@@ -179,7 +179,7 @@ story(
       kind: 'withdrawn',
       once: 'take-it-back',
     });
-    assert.match(own.text, /établi par d’autres que vous/);
+    assert.match(own.text, /pas déclaré cet intérêt vous-même/);
 
     const candidature = (await applicant.get('/candidatures/angers')).text;
     assert.match(candidature, /Devant le comité d’experts le 10 décembre 2026/);

@@ -107,7 +107,7 @@ story(
     // Fictitious on purpose: its digits fit the check, and no establishment bears it.
     await secretariat.submit(siret, 'Enregistrer', {
       SIRET: '999 901 242 00019',
-      'Document où il a été lu': 'Numéro fictif, pour la répétition',
+      'Document source': 'Numéro fictif, pour la répétition',
       'Adresse de ce document': 'https://example.org/siret',
     });
     const visitor = world.visitor();
@@ -128,7 +128,7 @@ story(
     assert.equal(rowsOf((await visitor.get('/conseil/deliberations.csv')).body).length, 1);
     assert.match(
       (await visitor.get(`/conseil/deliberations/${rehearsal}`)).text,
-      /a sa ligne au format SCDL/,
+      /Cette délibération figure dans le fichier SCDL/,
     );
   },
 );
