@@ -63,7 +63,7 @@ story('a commune grants a closed session that three members ask; an EPCI refuses
   assert.equal(two.status, 422);
   assert.match(
     two.text,
-    /à trois membres au moins.*L2121-18 CGCT : le huis clos est demandé par trois membres ou par le maire/,
+    /par trois membres au moins.*L2121-18 CGCT : le huis clos est demandé par trois membres ou par le maire/,
   );
   const three = await decide('3, 8, 12');
   assert.equal(three.status, 200, three.text.slice(0, 1500));

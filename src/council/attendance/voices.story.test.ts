@@ -132,7 +132,7 @@ story(
     const through = await forOther('100');
     assert.equal(through.status, 422);
     assert.match(through.text, /Aucun pouvoir écrit n’est enregistré\. L2121-20 CGCT/);
-    assert.match((await forOther('99')).text, /Ce siège n’est pas le vôtre[^.]*\. L2121-20 CGCT/);
+    assert.match((await forOther('99')).text, /Ce siège n’est pas le vôtre\. Vous[^.]*\. L2121-20 CGCT/);
   },
 );
 
@@ -200,7 +200,10 @@ story(
 
     await cast(member, play, 'Voter', 'against');
     const box = await member.get(`${play.base}/ma-place`);
-    assert.match(box.text, /Votre bulletin est dans l’urne Rien ne dit ce que vous avez voté/);
+    assert.match(
+      box.text,
+      /Votre bulletin est dans l’urne Votre vote est secret : il n’est affiché nulle part/,
+    );
     const again = await member.post(`${play.base}/ma-place/bulletin`, {
       vote: await voteId(play),
       seat: '22',

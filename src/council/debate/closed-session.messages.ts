@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import { numberWords } from '../core/number-words.rules.ts';
 
@@ -42,7 +43,7 @@ export const closedSessionWords = {
   counted: { fr: 'Voix comptées à main levée', en: 'Votes counted by show of hands' },
   base: {
     fr: (present: number, represented: number, required: number) =>
-      `${present} présents et ${represented} représentés : il faut ${required} voix pour.`,
+      `${counted(present, 'fr', 'présent')} et ${counted(represented, 'fr', 'représenté')} : il faut ${required} voix pour.`,
     en: (present: number, represented: number, required: number) =>
       `${present} present and ${represented} represented: ${required} votes in favour are needed.`,
   },

@@ -311,7 +311,7 @@ story('the database keeps one item at a time, and an amendment inside its discus
 story('a closed session: asked, counted, granted; nothing of it is on the public pages', async (world) => {
   const play = await debating(world);
   const open = await play.secretariat.get(`${play.base}/huis-clos`);
-  assert.match(open.text, /70 présents et 0 représentés : il faut 36 voix pour\./);
+  assert.match(open.text, /70 présents et 0 représenté : il faut 36 voix pour\./);
   const decide = (fields: Record<string, string>, rest?: 'yes') =>
     play.secretariat.post(`${play.base}/huis-clos`, { ...fields, ...(rest ? { rest } : {}) });
   const counts = { for: '40', against: '20', abstain: '5' };

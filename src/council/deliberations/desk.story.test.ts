@@ -74,7 +74,7 @@ story('every fault at once, with what was typed: no number, no matter, half a so
     [numberLabel]: '2026.00012-SOUTIEN-CANDIDATURE',
     [matterLabel]: '7.5',
   });
-  assert.match(long.text, /Le numéro dépasse 15 signes/);
+  assert.match(long.text, /Le numéro dépasse 15 caractères/);
   assert.equal(long.form('Enregistrer').fields['number'], '2026.00012-SOUTIEN-CANDIDATURE');
   const half = await secretariat.submit(long, 'Enregistrer', {
     [numberLabel]: '2026_00012',

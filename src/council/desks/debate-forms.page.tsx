@@ -55,7 +55,7 @@ async function sittingAndItem(visit: Visit, verb: keyof typeof debatePermissions
   return { sitting, item: found(sitting.items.find((one) => one.rank === rankOf(visit))) };
 }
 
-function deskAddress(visit: Visit, { sitting }: Pick<Place, 'sitting'>): string {
+function deskAddress(visit: Visit, sitting: SittingNow): string {
   return addressOf(sitting, deskOf(visit));
 }
 
@@ -72,7 +72,7 @@ function deskPage(
     heading: { lead: shown.lead },
     crumbs: [
       { path: addressOf(sitting), label: sitting.title[lang] },
-      { path: deskAddress(visit, { sitting }), label: desk[lang] },
+      { path: deskAddress(visit, sitting), label: desk[lang] },
     ],
     body: shown.body,
   });
@@ -129,7 +129,7 @@ const amendmentForm = declareForm({
     return withLaw(done, lang);
   },
   refusals: {},
-  back: deskAddress,
+  back: (visit, { sitting }) => deskAddress(visit, sitting),
 });
 
 /** GET /conseil/seances/:slug/points/:rank/amendements: those received, and the form for one more. */
@@ -187,7 +187,7 @@ const timesBySeatsForm = declareForm({
   },
   act: saveGroupTimes,
   refusals: {},
-  back: deskAddress,
+  back: (visit, { sitting }) => deskAddress(visit, sitting),
 });
 
 const timesByGroupForm = declareForm({
@@ -213,7 +213,7 @@ const timesByGroupForm = declareForm({
   },
   act: saveGroupTimes,
   refusals: {},
-  back: deskAddress,
+  back: (visit, { sitting }) => deskAddress(visit, sitting),
 });
 
 /** GET /conseil/seances/:slug/points/:rank/temps: the time of each group on this item. */
@@ -292,7 +292,7 @@ const closedSessionForm = declareForm({
     return withLaw(done, lang);
   },
   refusals: {},
-  back: (visit, sitting) => deskAddress(visit, { sitting }),
+  back: deskAddress,
 });
 
 function countsOf(form: Form): ClosedSessionCounts | null {

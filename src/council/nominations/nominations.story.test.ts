@@ -158,7 +158,10 @@ story(
       mode: 'secret',
       once: 'no-ballot-here',
     });
-    assert.match(vote.text, /Moins de deux candidatures[^.]*\. L2121-21 CGCT/);
+    assert.match(
+      vote.text,
+      /Moins de deux candidatures sont enregistrées\. Ajoutez les candidats\.[^.]*\. L2121-21 CGCT/,
+    );
     const clerks = await play.secretariat.post(`${play.base}/points/1/effet`, { once: 'clerk-effect' });
     assert.equal(clerks.status, 422, 'the president alone');
     const noted = await play.president.post(`${play.base}/points/1/prise-acte`, { once: 'take-note-of-it' });

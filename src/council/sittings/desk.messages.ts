@@ -1,3 +1,4 @@
+import { counted } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { ClassifiableKind } from './item.rules.ts';
 
@@ -140,7 +141,8 @@ export const deskWords = {
   departure: { fr: 'Départ', en: 'Departure' },
   ofSeat: { fr: (number: number) => ` du siège ${number}`, en: (number: number) => ` of seat ${number}` },
   seatsCaption: {
-    fr: (present: number, seats: number) => `${present} présents sur ${seats} sièges`,
+    fr: (present: number, seats: number) =>
+      `${counted(present, 'fr', 'présent')} sur ${counted(seats, 'fr', 'siège')}`,
     en: (present: number, seats: number) => `${present} of ${seats} members present`,
   },
   recountNote: {
