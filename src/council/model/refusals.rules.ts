@@ -378,6 +378,7 @@ export type RefusalCode =
   | 'ALREADY_IN_THE_BOX'
   | 'COUNTS_INVALID'
   | 'COUNTS_OVER_VOICES'
+  | 'COUNT_CHANGED'
   | 'COUNT_MISSING'
   | 'PROXY_TO_ONESELF'
   | 'PROXY_ALREADY_GIVEN'
@@ -488,6 +489,7 @@ const own: Readonly<Record<Exclude<RefusalCode, CouncilRefusal>, Article | null>
   ALREADY_IN_THE_BOX: secrecy,
   COUNTS_INVALID: null,
   COUNTS_OVER_VOICES: counts,
+  COUNT_CHANGED: counts,
   COUNT_MISSING: counts,
   PROXY_TO_ONESELF: voteInPerson,
   PROXY_ALREADY_GIVEN: oneProxy,

@@ -424,6 +424,10 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     fr: 'Le total dépasse le nombre de voix dans la salle. Recomptez.',
     en: 'The total is higher than the number of votes in the room. Count again.',
   },
+  COUNT_CHANGED: {
+    fr: 'Un autre compte a été saisi entre-temps. Vérifiez-le, puis corrigez-le si nécessaire.',
+    en: 'Another count was entered in the meantime. Check it, then correct it if needed.',
+  },
   COUNT_MISSING: {
     fr: 'Notez d’abord les voix contre et les abstentions.',
     en: 'First enter the votes against and the abstentions.',

@@ -31,6 +31,7 @@ export function OrdinaryCountForm({ visit, sitting, item, vote }: Given) {
       action={visit.href(`/conseil/seances/${sitting.slug}/points/${item.rank}/compte`)}
     >
       <IdempotencyKey visit={visit} />
+      <input type="hidden" name="countsSeen" value={entered?.rank ?? 0} />
       <h3>{w.countTitle}</h3>
       <div class="row">
         <Count name="against" label={w.countAgainst} value={entered?.against} />
