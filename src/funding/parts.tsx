@@ -1,4 +1,4 @@
 // The door of markup: what higher screens show of the funding.
 
 export { instrumentName } from './core/instrument.component.ts';
-export { fundingCrumb, fundingPage, RehearsalNotice } from './core/layout.component.tsx';
+export { fundingCrumb, fundingTabs, RehearsalNotice, rehearsalNotice } from './core/layout.component.tsx';

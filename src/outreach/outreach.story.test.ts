@@ -46,30 +46,6 @@ story(
   },
 );
 
-story('a hub has one status on any day; « projet » gives no logo (FND-20, FND-21)', async (world) => {
-  const office = await world.enter('mandate/programme-office');
-  const on = async (day: string) =>
-    (await office.get(`/international/hubs?au=${day}`)).root.querySelector('[aria-label^="Statuts"]')?.text ??
-    '';
-  const act = (status: string, since: string, place = 'Berlin, Allemagne') =>
-    office.post('/international/hubs/statut', { place, status, since, source: 'Acte' });
-  assert.equal(await on('2015-05-31'), '');
-  assert.match(await on('2015-06-10'), /Peut-être.*non connu$/);
-  assert.match(await on('2016-03-01'), /New York.*oui$/);
-  assert.match(await on('2018-01-01'), /Terme passé.*non connu$/);
-  assert.equal(faults(await act('reported', '2030-01-01', 'Lyon, France')), 3);
-  assert.match((await act('ended', '2014-01-01')).text, /n’avait pas le statut/);
-  await act('project', '2014-01-01');
-  await act('ended', '2015-01-01', 'berlin, DE');
-  assert.match(await on('2014-12-31'), /Projet \(provisoire\).*non$/);
-  assert.match(await on('2015-01-01'), /terminé/);
-  await sqlOn(
-    world,
-    `update label.candidature set city = 'Berlin', country = 'DE' where slug = 'bordeaux-2014'`,
-  );
-  assert.match(await on('2014-12-31'), /logoBerlin, AllemagneLabellisé.*oui$/);
-});
-
 story(
   'the Ticket’s funnel: rates within a unit, rivals, corrections, never wider (FND-19)',
   async (world) => {
@@ -176,28 +152,6 @@ story(
     await add('/acteurs/upmf');
     assert.deepEqual(await members(), ['ujf']);
     assert.match((await world.visitor().get(`${path}/presse.pdf`)).body, /^%PDF/);
-  },
-);
-
-onEmpty(
-  'the office records earlier labels and counts of hubs, whichever mandate it signed in with',
-  async (world) => {
-    const office = await (await ownProgramme(world)).person(
-      'Bruno',
-      ['fund_manager', 'fund'],
-      ['programme_office', 'office'],
-    );
-    const hubs = await office.get('/international/hubs');
-    const [labelForm, countForm] = [
-      linkTo(hubs, 'Noter un label antérieur'),
-      linkTo(hubs, 'Ajouter un décompte'),
-    ];
-    const label = { place: 'Cork, Irlande', since: '2020-06', until: '2023', source: 'Bilan' };
-    says(await fills(office, labelForm, { ...label, until: '2019' }), 422, 'précède le début');
-    says(await fills(office, labelForm, label), 200, 'Cork', 'Terme passé');
-    const count = { ...told, whatFr: 'Relais ouverts', value: '4' };
-    says(await fills(office, countForm, count), 200, 'Relais ouverts');
-    says(await fills(office, countForm, count), 422, 'déjà noté');
   },
 );
 

@@ -19,7 +19,7 @@ export const ways = {
   async recordAct(ctx: Ctx, one: Posting): Promise<string> {
     const sent = { form: formOf(new URLSearchParams({ cents: `${one.cents}` })), files: [], once: one.key };
     const deed = { event: 'test.played', subject: 'funding/test', postings: [one] };
-    const done = await recordAct(orderersHand(ctx), sent, async () => ok(deed));
+    const done = await recordAct(orderersHand(ctx), 'books.keep', sent, async () => ok(deed));
     return `${done.ok ? done.value.entries[0]?.id : done.refusals[0]?.code}`;
   },
   /** A bare insert and its seal: no lock, no rule of the program, the database alone. */

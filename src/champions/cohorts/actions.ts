@@ -54,7 +54,7 @@ export function publishCohort(
   const { id, slug, selected, undecided, examined, hash, figureId } = cohort;
   const data = { owner: owner.id, slug, ruleSet: ruleSet.id, ruleVersion, selected, hash };
   const event = { event: 'cohort.published', subject: `champions/cohort/${id}`, data };
-  return recordForm(ctx, { sent, read, value: cohort }, event, async (tx) => {
+  return recordForm(ctx, 'champions.select', { sent, read, value: cohort }, event, async (tx) => {
     await recordCount(ctx, tx, cohort);
     await sql`insert into champions.cohort (id, slug, rule_set_id, version, title, published_at, selected, undecided, examined, hash, figure_id)
       values (${id}, ${slug}, ${ruleSet.id}, ${ruleVersion}, ${JSON.stringify(title)}::jsonb, ${at},
@@ -99,7 +99,7 @@ export function withdrawCohort(ctx: Ctx, cohort: Cohort, sent: Sent): Saved<null
   const read = new FormReader<Refusal>(sent.form);
   const [reason, at] = [read.text('reason', 500), ctx.now()];
   const event = { event: 'cohort.withdrawn', subject: `champions/cohort/${cohort.id}` };
-  return recordForm(ctx, { sent, read, value: null }, event, async (tx) => {
+  return recordForm(ctx, 'champions.select', { sent, read, value: null }, event, async (tx) => {
     await sql`insert into champions.cohort_withdrawal (cohort_id, reason, withdrawn_at) values (${cohort.id}, ${reason}, ${at})`.execute(
       tx,
     );

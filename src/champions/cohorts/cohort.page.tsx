@@ -9,10 +9,11 @@ import { csvDownload, json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { actorSirens } from '#register/public.ts';
 import { type Cohort, type CohortWithMembers, cohortPath } from '../core/cohort.rules.ts';
-import { championsPage } from '../core/layout.page.tsx';
 import { cohortsPath } from '../core/paths.rules.ts';
 import { championsPermissions } from '../core/permissions.ts';
 import { rulesOfCohort } from '../rule-sets/queries.ts';
@@ -33,18 +34,22 @@ export const showCohort: Screen = async (visit) => {
   const w = inLang(cohortWords, lang);
   const cohort = await loadCohort(visit);
   const head = {
-    kicker: cohort.owner.name,
+    heading: { kicker: cohort.owner.name },
     title: cohort.title[lang],
     crumbs: [{ path: cohortsPath, label: w.cohorts }],
   };
   if (cohort.withdrawn !== null)
-    return championsPage(visit, { ...head, lead: w.withdrawn + w.colon + cohort.withdrawn, body: null });
+    return page(visit, {
+      ...head,
+      heading: { ...head.heading, lead: w.withdrawn + w.colon + cohort.withdrawn },
+      body: null,
+    });
   const [cited] = await findFigures(ctx, [cohort.figureId]);
   const isOwn = mayWithAny(visit.viewer, championsPermissions, 'champions.select', cohort.owner.id);
-  return championsPage(visit, {
+  return page(visit, {
     ...head,
     actions: [
-      { path: `${cohortPath(cohort)}/verification`, label: w.recompute },
+      { path: `${cohortPath(cohort)}/verification`, label: w.recompute, main: true },
       { path: `/attestations/cohortes/${cohort.slug}`, label: w.credentials },
       isOwn && { path: `${cohortPath(cohort)}/retrait`, label: w.withdrawCohort },
     ],
@@ -95,20 +100,19 @@ export const showRecomputation: Screen = async (visit) => {
   const w = inLang(cohortWords, visit.lang);
   const cohort = await loadCohort(visit);
   const { sameHash, sameResult, formulaVersion } = await recompute(visit.ctx, cohort);
-  return championsPage(visit, {
-    kicker: cohort.title[visit.lang],
+  return page(visit, {
     title: w.recompute,
-    lead: w.recomputeLead,
+    heading: { kicker: cohort.title[visit.lang], lead: w.recomputeLead },
     crumbs: [
       { path: cohortsPath, label: w.cohorts },
       { path: cohortPath(cohort), label: cohort.title[visit.lang] },
     ],
     body: (
       <>
-        <div class="notice" data-kind={sameHash && sameResult ? 'success' : 'error'}>
+        <Notice kind={sameHash && sameResult ? 'success' : 'error'}>
           <p>{sameResult ? w.sameResult : w.otherResult}</p>
           <p>{sameHash ? w.sameHash : w.otherHash}</p>
-        </div>
+        </Notice>
         <dl class="facts">
           <Fact term={w.version}>{cohort.ruleVersion}</Fact>
           <Fact term={w.formulas}>{formulaVersion}</Fact>

@@ -4,9 +4,9 @@ import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { actorNames, actorOwner, findClaim, isClaimConfirmed } from '#register/public.ts';
 import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
-import { championsPage } from '../core/layout.page.tsx';
 import { ruleSetCrumbs } from '../rule-sets/forms.page.ts';
 import { loadExamined } from '../selection/assessment.page.ts';
 import { TraceView } from '../selection/trace.component.tsx';
@@ -25,15 +25,14 @@ export const showCompany: Screen = async (visit) => {
   );
   const cohort = cohorts.find((one) => one.slug === visit.url.searchParams.get('promotion'));
   const trace = cohort ? await frozenTrace(ctx, cohort, slug) : traceOf(run, decision);
-  return championsPage(visit, {
-    kicker: (cohort ?? ruleSet.content).title[lang],
+  return page(visit, {
     title: name,
-    lead: cohort ? w.frozenLead : w.currentLead,
+    heading: { kicker: (cohort ?? ruleSet.content).title[lang], lead: cohort ? w.frozenLead : w.currentLead },
     crumbs: ruleSetCrumbs(ruleSet, lang),
     actions: [
       cohort
-        ? { path, label: w.currentResult }
-        : assessed.length > 0 && { path: `${path}/appreciation`, label: w.assess },
+        ? { path, label: w.currentResult, main: true }
+        : assessed.length > 0 && { path: `${path}/appreciation`, label: w.assess, main: true },
       { path: `/acteurs/${slug}`, label: w.profile },
     ],
     body: (
@@ -63,11 +62,13 @@ export const showOwnResult: Screen = async (visit) => {
   const cohort = cohorts.find((one) => one.slug === visit.url.searchParams.get('promotion')) ?? cohorts[0];
   const isConfirmed = await isClaimConfirmed(ctx.db, claim.id);
   const result = cohort && (await (isConfirmed ? ownTrace : publicResult)(visit, cohort, slug));
-  return championsPage(visit, {
-    kicker: (await actorNames(ctx, [slug])).get(slug) ?? slug,
+  return page(visit, {
     title: w.yourResult,
-    lead: cohort ? w[isConfirmed ? 'yourResultLead' : 'publicResultLead'] : w.noCohort,
-    actions: [{ path: claimPath, label: w.backToProfile }],
+    heading: {
+      kicker: (await actorNames(ctx, [slug])).get(slug) ?? slug,
+      lead: cohort ? w[isConfirmed ? 'yourResultLead' : 'publicResultLead'] : w.noCohort,
+    },
+    actions: [{ path: claimPath, label: w.backToProfile, main: true }],
     headers: { 'cache-control': 'private, no-store', 'x-robots-tag': 'noindex' },
     body: cohort && (
       <>

@@ -1,9 +1,8 @@
-import type { ComponentChildren } from 'preact';
 import type { Lang } from '#kit/base/i18n.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { type Crumb, page } from '#kit/ui/page.tsx';
+import type { Crumb } from '#kit/ui/page.tsx';
 import type { Owner } from './cohort.rules.ts';
 import { words } from './messages.ts';
 import { toolPaths } from './paths.rules.ts';
@@ -25,50 +24,4 @@ export function ownerOf({ viewer }: Visit): Owner {
 
 export function toolCrumb({ kind }: Owner, lang: Lang): Crumb {
   return { path: toolPaths[kind], label: words.tool[lang] };
-}
-
-interface ChampionsPage {
-  readonly title: string;
-  readonly kicker?: string;
-  readonly lead?: string;
-  readonly crumbs?: readonly Crumb[];
-  /** The first one is the main button. */
-  readonly actions?: readonly (Crumb | false)[];
-  readonly status?: number;
-  readonly headers?: Readonly<Record<string, string>>;
-  readonly body: ComponentChildren;
-}
-
-export function championsPage(
-  visit: Visit,
-  { kicker, lead, actions = [], body, ...rest }: ChampionsPage,
-): Response {
-  const buttons = actions.filter((one) => one !== false);
-  return page(visit, {
-    ...rest,
-    body: (
-      <>
-        <header class="page-head">
-          {kicker && <p class="page-kicker">{kicker}</p>}
-          <h1>{rest.title}</h1>
-          {lead && <p class="lead">{lead}</p>}
-          {buttons.length > 0 && (
-            <div class="page-actions">
-              {buttons.map(({ path, label }, index) => (
-                <a
-                  key={path}
-                  class="button"
-                  data-kind={index > 0 ? 'secondary' : undefined}
-                  href={visit.href(path)}
-                >
-                  {label}
-                </a>
-              ))}
-            </div>
-          )}
-        </header>
-        {body}
-      </>
-    ),
-  });
 }

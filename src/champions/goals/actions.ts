@@ -37,7 +37,7 @@ export function addGoal(ctx: Ctx, owner: Owner, sent: Sent, lang: Lang, id = new
     subject: `champions/goal/${id}`,
     data: { owner: owner.id, ...goal },
   };
-  return recordForm(ctx, { sent, read, value: null }, event, (tx) =>
+  return recordForm(ctx, 'champions.territory', { sent, read, value: null }, event, (tx) =>
     sql`insert into champions.goal (id, owner_id, content, added_at)
       values (${id}, ${owner.id}, ${JSON.stringify(goal)}::jsonb, ${ctx.now()})`.execute(tx),
   );
@@ -47,6 +47,7 @@ export function withdrawGoal(ctx: Ctx, { id }: Goal, sent: Sent): Saved<null> {
   const read = new FormReader<Refusal>(sent.form);
   return recordForm(
     ctx,
+    'champions.territory',
     { sent, read, value: null },
     { event: 'goal.withdrawn', subject: `champions/goal/${id}` },
     (tx) =>

@@ -2,10 +2,11 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { CohortTable } from '../cohorts/cohorts.component.tsx';
 import { cohortsOfOwner, listCohorts } from '../cohorts/queries.ts';
-import { championsPage, ownerActing, ownerOf } from '../core/layout.page.tsx';
+import { ownerActing, ownerOf } from '../core/layout.page.tsx';
 import { cohortsPath, editionsPath, goalsPath, ruleSetPath, toolPaths } from '../core/paths.rules.ts';
 import { GoalSection } from '../goals/goals.component.tsx';
 import { followGoals } from '../goals/queries.ts';
@@ -43,12 +44,11 @@ export const showTool: Screen = async (visit) => {
   const [w, owner] = [inLang(overviewWords, lang), ownerOf(visit)];
   const isTerritory = owner.kind === 'territory';
   const goals = isTerritory ? await followGoals(ctx) : [];
-  return championsPage(visit, {
-    kicker: owner.name,
+  return page(visit, {
     title: w.tool,
-    lead: w.toolLead,
+    heading: { kicker: owner.name, lead: w.toolLead },
     actions: [
-      { path: `${toolPaths[owner.kind]}/nouvelle`, label: w.create },
+      { path: `${toolPaths[owner.kind]}/nouvelle`, label: w.create, main: true },
       { path: editionsPath, label: w.fromEdition },
       isTerritory && { path: `${goalsPath}/nouveau`, label: w.addGoal },
     ],
@@ -84,9 +84,9 @@ export const showTool: Screen = async (visit) => {
 /** GET /champions/cohortes */
 export const showCohorts: Screen = async (visit) => {
   const w = inLang(overviewWords, visit.lang);
-  return championsPage(visit, {
+  return page(visit, {
     title: w.cohorts,
-    lead: w.publicLead,
+    heading: { lead: w.publicLead },
     body: (
       <>
         <CohortTable visit={visit} cohorts={await listCohorts(visit.ctx)} />

@@ -72,7 +72,7 @@ function saveVersion(ctx: Ctx, ruleSet: RuleSet, sent: Sent, read: FormReader<Re
     subject: `champions/rule-set/${id}`,
     data: { owner: owner.id, version },
   };
-  return recordForm(ctx, { sent, read, value: ruleSet }, event, async (tx) => {
+  return recordForm(ctx, 'champions.select', { sent, read, value: ruleSet }, event, async (tx) => {
     if (version === 1)
       await sql`insert into champions.rule_set (id, owner_id) values (${id}, ${owner.id})`.execute(tx);
     await sql`insert into champions.rule_version (rule_set_id, version, content, saved_at)

@@ -4,7 +4,7 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { championsPage } from '../core/layout.page.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { editionsPath, toolPaths } from '../core/paths.rules.ts';
 import { championsPermissions } from '../core/permissions.ts';
 import { valueText } from '../metrics/messages.ts';
@@ -16,9 +16,9 @@ import { RulesSection, SourceText } from './rules.component.tsx';
 /** GET /champions/editions */
 export const showEditions: Screen = async (visit) => {
   const w = inLang(ruleWords, visit.lang);
-  return championsPage(visit, {
+  return page(visit, {
     title: w.editions,
-    lead: w.editionsLead,
+    heading: { lead: w.editionsLead },
     body: (
       <DataTable
         caption={w.editions}
@@ -45,13 +45,13 @@ export const showEdition: Screen = async (visit) => {
     ['territory', w.start],
     ['programme', w.startForProgramme],
   ] as const;
-  return championsPage(visit, {
+  return page(visit, {
     title: edition.title[lang],
-    lead: w.editionsLead,
+    heading: { lead: w.editionsLead },
     crumbs: [{ path: editionsPath, label: w.editions }],
     actions: starts
       .filter(([kind]) => mayWithAny(viewer, championsPermissions, `champions.${kind}`))
-      .map(([kind, label]) => ({ path: `${toolPaths[kind]}/editions/${edition.id}`, label })),
+      .map(([kind, label]) => ({ path: `${toolPaths[kind]}/editions/${edition.id}`, label, main: true })),
     body: (
       <>
         <RulesSection visit={visit} rules={edition} />

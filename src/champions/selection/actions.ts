@@ -20,7 +20,7 @@ export function assessCompany(ctx: Ctx, owner: Owner, actorId: string, sent: Sen
   const basis = read.text('basis', 500);
   // The journal is public: it names neither the company nor the answers.
   const event = { event: 'company.assessed', subject: `champions/assessments/${owner.id}` };
-  return recordForm(ctx, { sent, read, value: null }, event, async (tx) => {
+  return recordForm(ctx, 'champions.select', { sent, read, value: null }, event, async (tx) => {
     for (const { key, answer } of given)
       await sql`insert into champions.assessment (owner_id, actor_id, criterion, answer, basis, assessed_at)
         values (${owner.id}, ${actorId}, ${key}, ${answer}, ${basis}, ${ctx.now()})`.execute(tx);
@@ -39,7 +39,7 @@ export function chooseSirenHolder(
   if (sent.form.text('among') !== among.join()) read.object(null, 'HOLDERS_CHANGED');
   const counted = choice === 'all' ? among : [choice];
   const event = { event: 'shared_siren.chosen', subject: `champions/siren-choices/${owner.id}` };
-  return recordForm(ctx, { sent, read, value: null }, event, (tx) =>
+  return recordForm(ctx, 'champions.programme', { sent, read, value: null }, event, (tx) =>
     sql`insert into champions.siren_choice (owner_id, siren, among, counted, chosen_at)
       values (${owner.id}, ${siren}, ${among}::uuid[], ${counted}::uuid[], ${ctx.now()})`.execute(tx),
   );

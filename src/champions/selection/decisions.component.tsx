@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import type { Decision } from '../evaluator/select.rules.ts';
 import { reasonText, selectionWords, verdictNames } from './messages.ts';
@@ -51,8 +52,9 @@ export function SameSirenNotice({ run, lang }: { run: CurrentRun; lang: Lang }):
   if (twice.length === 0) return null;
   const names = twice.slice(0, 10).map(([, all]) => all.map((one) => one.name).join(' / '));
   return (
-    <div class="notice" data-kind="warning">
-      <p>{`${selectionWords.sameSiren[lang]}${names.join(', ')}${twice.length > 10 ? '…' : '.'}`}</p>
-    </div>
+    <Notice
+      kind="warning"
+      text={`${selectionWords.sameSiren[lang]}${names.join(', ')}${twice.length > 10 ? '…' : '.'}`}
+    />
   );
 }

@@ -8,8 +8,10 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import { formOf } from '#kit/http/form.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { championsPage, toolCrumb } from '../core/layout.page.tsx';
+import { toolCrumb } from '../core/layout.page.tsx';
 import { editionsPath, ruleSetPath } from '../core/paths.rules.ts';
 import { loadRuleSet } from '../rule-sets/forms.page.ts';
 import { findEdition } from '../rule-sets/queries.ts';
@@ -32,23 +34,21 @@ export const showSelection: Screen = async (visit) => {
   const [path, hasTracks] = [ruleSetPath(ruleSet), content.tracks.length > 0];
   const edition = await findEdition(content.edition);
   const run = hasTracks ? await currentRun(visit.ctx, ruleSet) : null;
-  return championsPage(visit, {
-    kicker: ruleSet.owner.name,
+  return page(visit, {
     title: content.title[lang],
+    heading: { kicker: ruleSet.owner.name },
     crumbs: [toolCrumb(ruleSet.owner, lang)],
     actions: [
       hasTracks
-        ? { path: `${path}/publication`, label: w.publish }
-        : { path: `${path}/voies/nouvelle`, label: w.addTrack },
+        ? { path: `${path}/publication`, label: w.publish, main: true }
+        : { path: `${path}/voies/nouvelle`, label: w.addTrack, main: true },
       hasTracks && { path: `${path}/simulation`, label: w.whatIf },
       { path: `${path}/modification`, label: w.editHeading },
     ],
     body: (
       <>
         {(!hasTracks || isIncomplete(content)) && (
-          <div class="notice" data-kind="info">
-            <p>{hasTracks ? w.toComplete : w.noTrack}</p>
-          </div>
+          <Notice kind="info" text={hasTracks ? w.toComplete : w.noTrack} />
         )}
         {run && <SharedSirenNotice visit={visit} shared={run.sharedSirens} path={path} />}
         {run && <SameSirenNotice run={run} lang={lang} />}

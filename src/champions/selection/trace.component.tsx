@@ -3,6 +3,7 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { factText } from '../metrics/messages.ts';
 import { criterionText } from '../rule-sets/messages.ts';
 import {
@@ -22,11 +23,11 @@ export function TraceView({ trace, lang }: { trace: Trace; lang: Lang }): VNode 
   const w = inLang(selectionWords, lang);
   return (
     <>
-      <div class="notice" data-kind={noticeKinds[trace.verdict]}>
+      <Notice kind={noticeKinds[trace.verdict]}>
         <p>
           <strong>{verdictNames[trace.verdict][lang]}.</strong> {reasonText(trace, lang)}
         </p>
-      </div>
+      </Notice>
       {trace.eligibility.length > 0 && (
         <section>
           <h2>{w.eligibility}</h2>

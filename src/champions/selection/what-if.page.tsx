@@ -8,7 +8,7 @@ import { formOf } from '#kit/http/form.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
-import { championsPage } from '../core/layout.page.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { type Refusal, refusals } from '../core/messages.ts';
 import { ruleSetPath } from '../core/paths.rules.ts';
 import { changesBetween } from '../evaluator/select.rules.ts';
@@ -40,10 +40,9 @@ export const showWhatIf: Screen = async (visit) => {
   const before = asked.ok && visit.url.search !== '' ? await currentRun(visit.ctx, ruleSet) : null;
   const run = asked.ok && before && { ...before, ...runAgain(before, before.contenders, asked.value) };
   const changes = before && run && changesBetween(before.contenders, run.decisions);
-  return championsPage(visit, {
-    kicker: ruleSet.content.title[lang],
+  return page(visit, {
     title: w.whatIf,
-    lead: w.whatIfLead,
+    heading: { kicker: ruleSet.content.title[lang], lead: w.whatIfLead },
     crumbs: ruleSetCrumbs(ruleSet, lang),
     status: asked.ok ? 200 : 422,
     body: (

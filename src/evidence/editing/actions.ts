@@ -1,5 +1,5 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
+import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import type { Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -7,6 +7,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import type { Figure, Indicator, Source } from '../core/figure.rules.ts';
 import {
   describesSource,
@@ -17,7 +18,8 @@ import {
   readIndicator,
   readSource,
 } from '../core/forms.rules.ts';
-import { indicatorSlug, type Owner } from '../core/owner.rules.ts';
+import { indicatorSlug, type Owner, type OwnerKind } from '../core/owner.rules.ts';
+import { editVerbs, evidencePermissions } from '../core/permissions.ts';
 import type { EvidenceTables } from '../core/tables.ts';
 import { addEvent } from '../events/writes.ts';
 import { addIndicator, updateIndicator } from '../figures/writes.ts';
@@ -37,32 +39,31 @@ interface Preset {
 }
 
 const constraints: Readonly<Record<string, Refused>> = {
-  [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
   indicator_slug: { field: 'nameFr', code: 'INDICATOR_EXISTS' },
   event_withdrawn_once: { field: null, code: 'NO_LONGER_IN_FORCE' },
 };
 
 /** Runs `work` in a journalled transaction if the form has no fault. A fault that `work` adds to `read` rolls it back. */
-export async function recordEntry(
+async function recordEntry(
   ctx: Ctx,
+  kind: OwnerKind,
   { sent, read, id }: { sent: Sent; read: EntryReader; id: string },
   event: JournalEvent,
   work: (tx: Tx) => Promise<unknown>,
 ): Saved {
   const checked = read.result(id);
   if (!checked.ok) return checked;
-  // A form sent again with other answers, after the Back button, is a new entry.
-  const key = sha256(JSON.stringify([sent.once, sent.form.values]));
-  return record(
-    ctx,
-    event,
-    async (tx) => {
-      await claimOnce(tx, key, ctx.now());
+  return runAction<string, Refused>(ctx, {
+    allowed: those(evidencePermissions, editVerbs[kind]),
+    // A form sent again with other answers, after the Back button, is a new entry.
+    once: sha256(JSON.stringify([sent.once, sent.form.values])),
+    work: async (tx) => {
       await work(tx);
       return read.result(id);
     },
+    events: event,
     constraints,
-  );
+  });
 }
 
 export function authorOf({ author }: Ctx): string {
@@ -88,7 +89,7 @@ export function saveSource(
       before: before && { title: before.title, url: before.url, published: before.published },
     },
   };
-  return recordEntry(ctx, { sent, read, id }, event, (tx) =>
+  return recordEntry(ctx, owner.kind, { sent, read, id }, event, (tx) =>
     before
       ? updateSource(tx, id, entry)
       : addSource(tx, { ...entry, id, key: preset.key ?? id, ownerId: owner.id }),
@@ -114,7 +115,7 @@ export function saveIndicator(
       before: before && { name: before.name, definition: before.definition, unit: before.unit },
     },
   };
-  return recordEntry(ctx, { sent, read, id }, event, (tx) =>
+  return recordEntry(ctx, owner.kind, { sent, read, id }, event, (tx) =>
     before
       ? updateIndicator(tx, id, entry)
       : addIndicator(tx, {
@@ -171,7 +172,7 @@ export function saveFigure(
     subject: `evidence/figure/${id}`,
     data: { owner: owner.id, indicator: indicatorId, source: sourceId, replaces },
   };
-  return recordEntry(ctx, { sent, read, id }, event, async (tx) => {
+  return recordEntry(ctx, owner.kind, { sent, read, id }, event, async (tx) => {
     const place = replaces ? await lockInForce(tx, replaces) : { rank: preset.rank ?? 1000 };
     if (!place) return read.object(null, 'NO_LONGER_IN_FORCE');
     const ownerId = owner.id;
@@ -197,7 +198,7 @@ export function saveFigure(
 }
 
 /** Takes a figure out of pages, exports and choices. Its indicator's page keeps it, with the reason. */
-export function withdrawFigure(ctx: Ctx, id: string, sent: Sent): Saved {
+export function withdrawFigure(ctx: Ctx, owner: Owner, id: string, sent: Sent): Saved {
   const read = new FormReader<EntryRefusal>(sent.form);
   const row = {
     figure_id: id,
@@ -206,7 +207,7 @@ export function withdrawFigure(ctx: Ctx, id: string, sent: Sent): Saved {
     withdrawn_by: authorOf(ctx),
   };
   const event = { event: 'figure.withdrawn', subject: `evidence/figure/${id}` };
-  return recordEntry(ctx, { sent, read, id }, event, async (tx) => {
+  return recordEntry(ctx, owner.kind, { sent, read, id }, event, async (tx) => {
     if (!(await lockInForce(tx, id))) return read.object(null, 'NO_LONGER_IN_FORCE');
     await tx.withTables<EvidenceTables>().insertInto('evidence.figure_withdrawal').values(row).execute();
   });
@@ -256,7 +257,7 @@ export function saveEvent(
     subject: `evidence/event/${id}`,
     data: { owner: owner.id, replaces: before?.id ?? null },
   };
-  return recordEntry(ctx, { sent, read, id }, event, async (tx) => {
+  return recordEntry(ctx, owner.kind, { sent, read, id }, event, async (tx) => {
     if (before) await addWithdrawal(ctx, tx, before.id);
     if (source) {
       const sourceId = newId(ctx.now());
@@ -284,7 +285,7 @@ export function saveEvent(
 export function withdrawEvent(ctx: Ctx, id: string, sent: Sent): Saved {
   const read = new FormReader<EntryRefusal>(sent.form);
   const event = { event: 'event.withdrawn', subject: `evidence/event/${id}` };
-  return recordEntry(ctx, { sent, read, id }, event, (tx) => addWithdrawal(ctx, tx, id));
+  return recordEntry(ctx, 'territory', { sent, read, id }, event, (tx) => addWithdrawal(ctx, tx, id));
 }
 
 async function addWithdrawal(ctx: Ctx, tx: Tx, id: string): Promise<void> {

@@ -128,7 +128,7 @@ export const figureWithdrawal: ActScreens = actScreens({
       questions: [{ kind: 'text', name: 'reason', label: w.reason }],
     };
   },
-  act: ({ ctx }, { figure }, sent) => withdrawFigure(ctx, figure.id, sent),
+  act: ({ ctx }, { owner, figure }, sent) => withdrawFigure(ctx, owner, figure.id, sent),
   refusals: entryRefusals,
 });
 

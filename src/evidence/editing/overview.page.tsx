@@ -75,33 +75,19 @@ export const manageFigures: Screen = async (visit) => {
   const w = inLang(entryWords, visit.lang);
   const owned = await loadOwned(visit);
   const { kind, name } = owned.owner;
-  const base = visit.href(managePaths[kind]);
+  const base = managePaths[kind];
   return page(visit, {
     title: w[kind],
     crumbs: [{ path: '/chiffres', label: figurePageWords.title[visit.lang] }],
+    heading: { kicker: name, lead: w.manageLead },
+    actions: [
+      { path: `${base}/nouveau`, label: w.addFigure, main: true },
+      { path: `${base}/indicateurs/nouveau`, label: w.addIndicator },
+      { path: `${base}/sources/nouvelle`, label: w.addSource },
+      kind === 'territory' && { path: `${base}/evenements/nouveau`, label: w.addEvent },
+    ],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{name}</p>
-          <h1>{w[kind]}</h1>
-          <p class="lead">{w.manageLead}</p>
-          <div class="page-actions">
-            <a class="button" href={`${base}/nouveau`}>
-              {w.addFigure}
-            </a>
-            <a class="button" data-kind="secondary" href={`${base}/indicateurs/nouveau`}>
-              {w.addIndicator}
-            </a>
-            <a class="button" data-kind="secondary" href={`${base}/sources/nouvelle`}>
-              {w.addSource}
-            </a>
-            {kind === 'territory' && (
-              <a class="button" data-kind="secondary" href={`${base}/evenements/nouveau`}>
-                {w.addEvent}
-              </a>
-            )}
-          </div>
-        </header>
         <Figures visit={visit} owned={owned} />
         <OtherRecords visit={visit} owned={owned} />
       </>

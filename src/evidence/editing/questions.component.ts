@@ -21,7 +21,7 @@ export function sourceQuestions(lang: Lang): Question[] {
     { kind: 'text', name: 'sourceTitleFr', label: w.sourceTitle },
     { kind: 'text', name: 'sourcePublisher', label: w.sourcePublisher },
     { kind: 'text', name: 'sourceUrl', label: w.sourceUrl, hint: w.sourceUrlHint, optional },
-    { kind: 'text', name: 'sourcePublished', label: w.sourcePublished, hint: w.dateHint, optional },
+    { kind: 'date', name: 'sourcePublished', label: w.sourcePublished, hint: w.dateHint, optional },
   ];
 }
 
@@ -54,7 +54,7 @@ export function figureQuestions(lang: Lang, sources: readonly Source[]): Questio
   ];
   return [
     { kind: 'number', name: 'value', label: w.value, hint: w.valueHint },
-    { kind: 'text', name: 'asOf', label: w.asOf, hint: w.dateHint },
+    { kind: 'date', name: 'asOf', label: w.asOf, hint: w.dateHint },
     { kind: 'text', name: 'perimeterFr', label: w.perimeter, hint: w.perimeterHint },
     ...(sources.length > 0 ? [sourceChoice(lang, sources)] : []),
     { kind: 'group', name: 'newSource', label: w.newSource, questions: sourceQuestions(lang) },
@@ -72,7 +72,7 @@ export function eventQuestions(lang: Lang, sources: readonly Source[]): Question
     questions: [sourceChoice(lang, sources)],
   };
   const details: Question[] = [
-    { kind: 'text', name: 'notBefore', label: w.notBefore, hint: w.dateHint, optional },
+    { kind: 'date', name: 'notBefore', label: w.notBefore, hint: w.dateHint, optional },
     { kind: 'text', name: 'notAfter', label: w.notAfter, optional },
     { kind: 'text', name: 'dateWordsFr', label: w.dateWords, optional },
     markChoice(lang, 'dateMark'),
@@ -80,7 +80,7 @@ export function eventQuestions(lang: Lang, sources: readonly Source[]): Question
   ];
   return [
     { kind: 'text', name: 'titleFr', label: w.title },
-    { kind: 'text', name: 'at', label: w.at, hint: w.dateHint, optional },
+    { kind: 'date', name: 'at', label: w.at, hint: w.dateHint, optional },
     { kind: 'long', name: 'textFr', label: w.text, optional },
     ...(sources.length > 0 ? [cited] : []),
     { kind: 'group', name: 'newSource', label: w.newSource, questions: sourceQuestions(lang) },

@@ -20,21 +20,14 @@ export const showFigures: Screen = async (visit) => {
   return page(visit, {
     title: w.title,
     description: w.description,
+    heading: { kicker: w.title, text: w.headline, lead: w.lead, details: <ManageLinks visit={visit} /> },
+    actions: [
+      { path: '/sources', label: w.sources },
+      { path: '/chiffres.csv', label: w.csv },
+      { path: '/chiffres.json', label: w.json },
+    ],
     body: (
       <>
-        <header class="page-head">
-          <p class="page-kicker">{w.title}</p>
-          <h1>{w.headline}</h1>
-          <p class="lead">{w.lead}</p>
-          <div class="page-actions">
-            <a class="button" data-kind="secondary" href={visit.href('/sources')}>
-              {w.sources}
-            </a>
-            <a href={visit.href('/chiffres.csv')}>{w.csv}</a>
-            <a href={visit.href('/chiffres.json')}>{w.json}</a>
-          </div>
-          <ManageLinks visit={visit} />
-        </header>
         <MarksKey visit={visit} />
         {all.length === 0 && (
           <div class="empty">

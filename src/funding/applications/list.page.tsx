@@ -4,10 +4,12 @@ import { mayWithAny } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { CallBadge, CallRules, callCrumbs, lastDaySaid, Tracks } from '../calls/call.component.tsx';
 import { callWords, purposeNames } from '../calls/messages.ts';
-import { fundingPage } from '../core/layout.component.tsx';
+import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { findCall, readCalls } from '../ledger/envelopes.queries.ts';
 import { callState } from '../model/call.rules.ts';
@@ -20,9 +22,10 @@ import { readAwards } from './queries.ts';
 export const showCalls: Screen = async (visit) => {
   const { lang } = visit;
   const [w, names] = [inLang(callWords, lang), inLang(fundingWords, lang)];
-  return fundingPage(visit, {
+  return page(visit, {
     title: names.calls,
-    lead: w.lead,
+    heading: { lead: w.lead },
+    tabs: fundingTabs(visit),
     body: (
       <DataTable
         caption={w.published}
@@ -48,15 +51,14 @@ export const showCall: Screen = async (visit) => {
   const awards = await readAwards(ctx, (one) => one.id === call.id);
   const isOpen = callState(call, hand.today) === 'open';
   const isVisitor = viewer.personId === null;
-  return fundingPage(visit, {
+  return page(visit, {
     title: call.title[lang],
-    kicker: purposeNames[call.purpose][lang],
+    heading: { kicker: purposeNames[call.purpose][lang], lead: isOpen && isVisitor && w.access },
     crumbs: callCrumbs(lang),
-    standing: call.envelope.standing,
-    ...(isOpen && isVisitor && { lead: w.access }),
+    notice: rehearsalNotice(call.envelope.standing, visit.lang),
     actions: [
       ...(isOpen && (isVisitor || mayWithAny(viewer, fundingPermissions, 'funding.apply'))
-        ? [{ path: `${callPath(call)}/demande`, label: w.apply }]
+        ? [{ path: `${callPath(call)}/demande`, label: w.apply, main: true }]
         : []),
       ...(callState(call, hand.today) !== 'closed' &&
       withAnyMandate(hand, (one) => manages(one, call.envelope))
@@ -67,9 +69,7 @@ export const showCall: Screen = async (visit) => {
       <>
         {visit.url.searchParams.has('invitation') && (
           <>
-            <div class="notice" data-kind="success" role="status">
-              <p>{visit.site.mail === 'none' ? w.accountOpened : w.invited}</p>
-            </div>
+            <Notice kind="success" text={visit.site.mail === 'none' ? w.accountOpened : w.invited} />
             <MailNotice visit={visit} />
           </>
         )}

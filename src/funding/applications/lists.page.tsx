@@ -4,8 +4,9 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { callWords } from '../calls/messages.ts';
-import { fundingPage } from '../core/layout.component.tsx';
+import { fundingTabs } from '../core/layout.component.tsx';
 import { fundingWords, totalNames } from '../core/messages.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
@@ -161,12 +162,22 @@ function columnsOf(
 export const showApplications: Screen = async (visit) => {
   const w = inLang(applicationWords, visit.lang);
   const body = await listView(visit, await applicationsList(visit));
-  return fundingPage(visit, { title: w.list, lead: w.listLead, body });
+  return page(visit, {
+    title: w.list,
+    heading: { lead: w.listLead },
+    tabs: fundingTabs(visit),
+    body,
+  });
 };
 
 /** GET /financements/aides */
 export const showAwards: Screen = async (visit) => {
   const w = inLang(applicationWords, visit.lang);
   const body = await listView(visit, await awardsList(visit));
-  return fundingPage(visit, { title: w.awards, lead: w.awardsLead, body });
+  return page(visit, {
+    title: w.awards,
+    heading: { lead: w.awardsLead },
+    tabs: fundingTabs(visit),
+    body,
+  });
 };

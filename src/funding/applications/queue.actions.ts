@@ -1,4 +1,5 @@
 import type { Insertable } from 'kysely';
+import { contentHash } from '#journal/action.ts';
 import { onceConstraint } from '#journal/once.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { type Accepted, recordTogether } from '#journal/record-together.ts';
@@ -9,7 +10,7 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { Objection } from '#kit/http/objection.ts';
 import { type Books, bookEntries, type LedgerRefusal, ledgerConstraints } from '../ledger/booking.rules.ts';
 import { holdEnvelopes, readBooks } from '../ledger/locking.queries.ts';
-import { insertEntries, printOf } from '../ledger/record.actions.ts';
+import { insertEntries } from '../ledger/record.actions.ts';
 import type { Application } from '../model/application.rules.ts';
 import { entryEvent, type SignedPosting } from '../model/entry.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
@@ -80,7 +81,7 @@ export function enqueueForApplication<Code extends string>(
     key: application.call.envelope.id,
     apart: sirenOf(application),
     once: sent.once,
-    print: printOf(sent),
+    print: contentHash(sent),
     asked: { application, plan },
   }) as Answer<Code>;
 }

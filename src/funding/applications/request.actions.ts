@@ -24,7 +24,7 @@ export async function fileApplication(
 ) {
   const organisationId = hand.viewer.acting?.organisationId;
   if (!organisationId || !may(hand.viewer, fundingPermissions, 'funding.apply')) throw new Stop('FORBIDDEN');
-  const done = await recordAct(hand, sent, async (tx) => {
+  const done = await recordAct(hand, 'funding.apply', sent, async (tx) => {
     const typed = readRequest(sent.form, call, hand.today);
     if (!typed.ok) return typed;
     const { askedCents, costCents, deMinimisCents, answers, ...said } = typed.value;

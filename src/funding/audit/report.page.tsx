@@ -7,10 +7,12 @@ import { download } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { duesOf } from '../applications/deadlines.rules.ts';
 import { awardEffects, effectDefinitions } from '../awards/effects.component.ts';
-import { fundingPage } from '../core/layout.component.tsx';
+import { fundingTabs } from '../core/layout.component.tsx';
 import { fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
 import { readLook, spendingTotals } from '../ledger/breakdown.rules.ts';
 import { entryName } from '../ledger/entries.component.tsx';
@@ -150,22 +152,19 @@ export const showAudit: Screen = async (visit) => {
   const { rows, links } = paged(visit, audit.awards, { label: w.whom, size: 20 });
   const { title, subtitle, meta, blocks } = auditDocument(visit, audit, rows);
   const cut = blocks.findIndex((one) => one.kind === 'heading' && one.level === 1 && one.text === w.late);
-  return fundingPage(visit, {
+  return page(visit, {
     title,
+    tabs: fundingTabs(visit),
     status: look.status,
     actions: [
-      { path: look.to(`${fundingPath}/rapport.pdf`), label: w.pdf },
+      { path: look.to(`${fundingPath}/rapport.pdf`), label: w.pdf, main: true },
       { path: `${fundingPath}/verification`, label: w.verify },
     ],
     body: (
       <>
         <LookForm visit={visit} look={look} position={audit} />
         <h2>{subtitle}</h2>
-        {links && (
-          <p class="notice" data-kind="info">
-            {w.inPages}
-          </p>
-        )}
+        {links && <Notice kind="info" text={w.inPages} />}
         <DocumentBlocks blocks={[{ kind: 'facts', rows: meta }, ...blocks.slice(0, cut)]} />
         {links}
         <DocumentBlocks blocks={blocks.slice(cut)} />

@@ -2,7 +2,9 @@ import { VerificationDate, verificationFor } from '#journal/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen } from '#kit/http/visit.ts';
-import { fundingCrumb, fundingPage } from '../core/layout.component.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { fundingCrumb } from '../core/layout.component.tsx';
 import { checkWords, proofWords, sayFault } from './messages.ts';
 import { booksVerification } from './verification.queries.ts';
 
@@ -13,21 +15,19 @@ export const showBooksVerification: Screen = async (visit) => {
   if (visit.url.searchParams.get('format') === 'json') return json(verdict, verdict.intact ? 200 : 409);
   const { lang } = visit;
   const w = inLang(proofWords, lang);
-  return fundingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
+    heading: { lead: w.lead },
     crumbs: [fundingCrumb(lang)],
     body: (
       <>
         {verdict.intact ? (
-          <div class="notice" data-kind="success" role="status">
-            <p>{w.intact(verdict.entries)}</p>
-          </div>
+          <Notice kind="success" text={w.intact(verdict.entries)} />
         ) : (
-          <div class="notice" data-kind="error" role="alert">
+          <Notice kind="error">
             <p>{sayFault(verdict, lang)}</p>
             <p>{w.advice}</p>
-          </div>
+          </Notice>
         )}
         <VerificationDate visit={visit} verification={verification} path="/financements/verification" />
         <section>

@@ -9,7 +9,8 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
-import type { Crumb } from '#kit/ui/page.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { type Crumb, page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { hasLapsed } from '../applications/deadlines.rules.ts';
 import { expectedNow, Pieces, type Reading, StateBadge } from '../applications/list.component.tsx';
@@ -17,7 +18,7 @@ import { applicationWords, stepTitles } from '../applications/messages.ts';
 import { findApplication } from '../applications/queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { committeeOf, isKeptOut } from '../committee/queries.ts';
-import { fundingPage, ObstacleNotice } from '../core/layout.component.tsx';
+import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, totalNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { EntryTable } from '../ledger/entries.component.tsx';
@@ -154,12 +155,12 @@ export const showApplication: Screen = async (visit) => {
   const hasConflict =
     isInterested(hand, application) &&
     withAnyMandate(hand, (one) => keepsBooks(one) || manages(one, application.call.envelope));
-  return fundingPage(visit, {
+  return page(visit, {
     title: application.title,
-    kicker: `${instrumentNames[application.instrument][lang]}, ${application.beneficiary}`,
+    heading: { kicker: `${instrumentNames[application.instrument][lang]}, ${application.beneficiary}` },
     crumbs: callCrumbs(lang, application.call),
-    standing: application.call.envelope.standing,
-    actions: actionsOf(reading, obstacle === null),
+    notice: rehearsalNotice(application.call.envelope.standing, visit.lang),
+    actions: actionsOf(reading, obstacle === null).map((one, rank) => ({ ...one, main: rank === 0 })),
     body: (
       <>
         <p class="row">
@@ -171,8 +172,8 @@ export const showApplication: Screen = async (visit) => {
           )}
           <span>{expected.map((one) => one.text).join(' ')}</span>
         </p>
-        {hasConflict && <ObstacleNotice text={conflictOfInterest(application.organisationName)[lang]} />}
-        {obstacle && <ObstacleNotice text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
+        {hasConflict && <Notice kind="info" text={conflictOfInterest(application.organisationName)[lang]} />}
+        {obstacle && <Notice kind="info" text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
         {award && <TotalFigures lang={lang} totals={awardTotals(award)} of="award" />}
         {award && <p class="muted">{ledgerSource(actionContextOf(visit).today, lang)}</p>}
         {award && <AwardThread visit={visit} award={award} />}

@@ -28,6 +28,7 @@ export async function publishCall(hand: ActionContext, envelope: Envelope, sent:
   const [id, slug] = [newId(at), slugOf(title.fr)];
   const done = await recordAct<'NAME_TAKEN'>(
     hand,
+    'envelope.manage',
     sent,
     async (tx) => {
       await tx
@@ -65,7 +66,7 @@ export async function inviteApplicant(hand: ActionContext, call: Call, sent: Sen
   const typed = read.result(null);
   if (!typed.ok) return typed;
   const at = hand.ctx.now();
-  return recordAct(hand, sent, async (tx) => {
+  return recordAct(hand, 'envelope.manage', sent, async (tx) => {
     const organisationId = await enterOrganisation(
       tx,
       { slug: `demandeur-${newId(at)}`, name: organisation, kind: 'applicant' },

@@ -27,6 +27,7 @@ export async function putOnSitting(outside: ActionContext, envelope: Envelope, s
   const at = outside.ctx.now();
   return recordAct<CommitteeRefusal | FieldRefusal>(
     outside,
+    'envelope.manage',
     sent,
     async (tx) => {
       await holdEnvelopes(tx, [envelope.id]);

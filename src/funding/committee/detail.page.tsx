@@ -10,9 +10,11 @@ import { worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { hiddenFromDemo, type PersonCard, personCards } from '#people/public.ts';
-import { fundingCrumb, fundingPage, ObstacleNotice } from '../core/layout.component.tsx';
+import { fundingCrumb, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { findEnvelope, readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { committeePath, mayConstitute, minutesPath } from '../model/committee.rules.ts';
@@ -174,14 +176,19 @@ export const showCommittee: Screen = async (visit) => {
   const envelope = found(await findEnvelope(ctx, visit.params['slug']));
   const committee = await committeeOf(ctx, envelope);
   const [path, crumbs] = [committeePath(envelope), committeeCrumbs(envelope, lang).slice(0, -1)];
-  const head = { title: w.title, lead: w.lead, standing: envelope.standing, crumbs };
+  const head = {
+    title: w.title,
+    heading: { lead: w.lead },
+    notice: rehearsalNotice(envelope.standing, lang),
+    crumbs,
+  };
   const obstacle = await namingObstacle(hand, envelope);
   const isOperator = withAnyMandate(hand, keepsBooks) && !obstacle;
-  const notice = obstacle && <ObstacleNotice text={obstacle[lang]} />;
+  const notice = obstacle && <Notice kind="info" text={obstacle[lang]} />;
   if (!committee)
-    return fundingPage(visit, {
+    return page(visit, {
       ...head,
-      actions: isOperator ? [{ path: `${path}/constitution`, label: w.constitute }] : [],
+      actions: isOperator ? [{ path: `${path}/constitution`, label: w.constitute, main: true }] : [],
       body: (
         <>
           <p>{committeeRefusals.NO_COMMITTEE[lang]}</p>
@@ -202,7 +209,7 @@ export const showCommittee: Screen = async (visit) => {
     withAnyMandate(hand, (one) => manages(one, envelope)) && files.some((one) => one.hearing === 'waiting');
   const mayName = isOperator && (await unnamedMembers(ctx, committee)).length > 0;
   const naming = [
-    ...(mayName ? [{ path: `${path}/nomination`, label: w.nameMember }] : []),
+    ...(mayName ? [{ path: `${path}/nomination`, label: w.nameMember, main: true }] : []),
     ...(isOperator && members.some((one) => one.act !== null)
       ? [{ path: `${path}/revocation`, label: w.revoke }]
       : []),
@@ -212,9 +219,9 @@ export const showCommittee: Screen = async (visit) => {
     worded(committeeWords.quorumIs, { text: statutesSay.quorum[quorum.value][lang] }, lang),
     w.counting,
   ];
-  return fundingPage(visit, {
+  return page(visit, {
     ...head,
-    actions: refers ? [{ path: `${path}/seance`, label: w.refer }] : naming,
+    actions: refers ? [{ path: `${path}/seance`, label: w.refer, main: true }] : naming,
     body: (
       <>
         {notice}
@@ -243,10 +250,10 @@ export const showCommitteeMinutes: Screen = async (visit) => {
     visit,
     members.map((one) => one.personId),
   );
-  return fundingPage(visit, {
+  return page(visit, {
     title: committeeWords.minutes[lang],
-    lead: minutesStateNames[state][lang],
-    standing: envelope.standing,
+    heading: { lead: minutesStateNames[state][lang] },
+    notice: rehearsalNotice(envelope.standing, visit.lang),
     crumbs: committeeCrumbs(envelope, lang),
     body: (
       <>

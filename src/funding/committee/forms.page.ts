@@ -111,7 +111,7 @@ export const agendaForm = actScreens({
     );
     const meeting: Question[] = [
       { kind: 'day', name: 'day', label: w.day },
-      { kind: 'text', name: 'hour', label: w.hour },
+      { kind: 'hour', name: 'hour', label: w.hour },
       { kind: 'text', name: 'place', label: w.place },
     ];
     const hint = draft ? `${w.joinsDraft} ${w.counting}` : w.counting;
@@ -153,7 +153,7 @@ export const namingForm = actScreens({
       crumbs: committeeCrumbs(envelope, lang),
       closed: seated.length === 0 ? w.allNamed : null,
       questions: [
-        { kind: 'choice', name: 'person', label: w.member, choices },
+        { kind: 'picker', name: 'person', label: w.member, choices },
         { kind: 'text', name: 'capacity', label: w.capacity, hint: w.capacityHint },
         { kind: 'tick', name: 'presides', label: w.takesChair },
         { kind: 'text', name: 'act', label: w.namingAct },
@@ -189,7 +189,7 @@ export const revocationForm = actScreens({
       crumbs: committeeCrumbs(envelope, lang),
       closed: named.length === 0 ? w.noneNamed : null,
       questions: [
-        { kind: 'choice', name: 'person', label: w.member, choices },
+        { kind: 'picker', name: 'person', label: w.member, choices },
         { kind: 'text', name: 'act', label: w.revokingAct, hint: w.revokingHint },
       ],
     };

@@ -32,6 +32,7 @@ export async function constituteCommittee(
   const grantedBy = present(hand.viewer.acting, 'the operator acts under a mandate').id;
   return recordAct<CommitteeRefusal>(
     hand,
+    'books.keep',
     sent,
     async (tx) => {
       const db = tx.withTables<CommitteeTables>();
@@ -126,6 +127,7 @@ export async function nameMember(hand: ActionContext, envelope: Envelope, sent: 
   });
   return recordAct<CommitteeRefusal | FieldRefusal>(
     hand,
+    'books.keep',
     sent,
     async (tx) => {
       if (!typed.ok) return typed;
@@ -147,6 +149,7 @@ export async function revokeNaming(hand: ActionContext, envelope: Envelope, sent
   const typed = read.result({ envelope_id: envelope.id, person_id: personId, act: read.text('act', 200) });
   return recordAct<CommitteeRefusal | FieldRefusal>(
     hand,
+    'books.keep',
     sent,
     async (tx) => {
       if (!typed.ok) return typed;

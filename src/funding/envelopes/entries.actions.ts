@@ -1,3 +1,4 @@
+import { contentHash } from '#journal/action.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
@@ -12,7 +13,6 @@ import type { FundingRefusal } from '../core/refusals.messages.ts';
 import type { LedgerRefusal } from '../ledger/booking.rules.ts';
 import { selectEntries } from '../ledger/entries.queries.ts';
 import { envelopesOf, sign } from '../ledger/locking.queries.ts';
-import { printOf } from '../ledger/record.actions.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { contentOf, type Entry, irreversible, type Posting } from '../model/entry.rules.ts';
 import { keepsBooks, stopIfInterested } from '../model/rights.rules.ts';
@@ -69,7 +69,7 @@ export async function reverseEntry(hand: ActionContext, entry: Entry, sent: Sent
   return enqueueForEnvelopes(
     hand,
     envelopesOf([entry]),
-    { once: sent.once, print: printOf(sent) },
+    { once: sent.once, print: contentHash(sent) },
     await plan(null),
   );
 }

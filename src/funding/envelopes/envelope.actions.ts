@@ -43,6 +43,7 @@ export async function openEnvelope(hand: ActionContext, sent: Sent) {
   const [id, slug] = [newId(at), slugOf(name.fr)];
   const done = await recordAct<'NAME_TAKEN'>(
     hand,
+    'books.keep',
     sent,
     async (tx) => {
       const db = tx.withTables<FundingTables>();
@@ -91,7 +92,7 @@ export async function entrustEnvelope(hand: ActionContext, envelope: Envelope, s
   const { id } = envelope;
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
   const managers = (await whoMayManage(hand.ctx)).map((one) => one.id);
-  return recordAct(hand, sent, async (tx) => {
+  return recordAct(hand, 'books.keep', sent, async (tx) => {
     const read = new FormReader<'DAY_BEFORE'>(sent.form);
     const data = {
       organisation_id: read.choice('manager', managers),
@@ -121,6 +122,7 @@ export async function closePeriod(hand: ActionContext, { id }: Envelope, sent: S
   if (!typed.ok) return typed;
   return recordAct<'ALREADY_CLOSED'>(
     hand,
+    'books.keep',
     sent,
     async (tx) => {
       await tx.withTables<FundingTables>().insertInto('funding.closing').values(typed.value).execute();

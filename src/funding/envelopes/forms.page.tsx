@@ -23,7 +23,7 @@ const said = (lang: Lang) => ({ w: inLang(envelopeFormWords, lang), ask: entryQu
 
 async function managerQuestion({ ctx, lang }: Visit) {
   const choices = (await whoMayManage(ctx)).map((one) => ({ value: one.id, label: one.name }));
-  return { kind: 'choice', name: 'manager', label: fundingWords.manager[lang], choices } satisfies Question;
+  return { kind: 'picker', name: 'manager', label: fundingWords.manager[lang], choices } satisfies Question;
 }
 
 async function load(visit: Visit) {

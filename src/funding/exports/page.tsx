@@ -4,8 +4,9 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { download, json, jsonText } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { fundingPage } from '../core/layout.component.tsx';
+import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { accountNames, fundingWords, kindNames } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { booksShown, standings } from '../model/envelope.rules.ts';
@@ -36,10 +37,11 @@ export async function showExports(visit: Visit): Promise<Response> {
   const books = await readExportBooks(ctx, { standing }, visit.site.publicUrl);
   const years = await readLedgerYears(ctx, books);
   const other = standing === 'real' ? 'repetition' : 'reels';
-  return fundingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
-    standing,
+    heading: { lead: w.lead },
+    tabs: fundingTabs(visit),
+    notice: rehearsalNotice(standing, visit.lang),
     body: (
       <>
         {envelopes.some((one) => one.standing === 'rehearsal') && (
@@ -152,7 +154,13 @@ export async function downloadExport(visit: Visit): Promise<Response> {
 function refused(visit: Visit, error: keyof typeof exportRefusals, status: number): Response {
   const message = exportRefusals[error][visit.lang];
   if (visit.path.endsWith('.json')) return json({ error, message }, status);
-  return fundingPage(visit, { title: exportWords.noFile[visit.lang], lead: message, status, body: null });
+  return page(visit, {
+    title: exportWords.noFile[visit.lang],
+    heading: { lead: message },
+    tabs: fundingTabs(visit),
+    status,
+    body: null,
+  });
 }
 
 /** The files that exist today, and the books that are shown unasked. */

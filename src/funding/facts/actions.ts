@@ -40,6 +40,7 @@ export function addFactSheets(hand: ActionContext, sent: Sent, sheets: readonly 
   }));
   return recordAct<Refusal>(
     hand,
+    'facts.write',
     sent,
     async (tx) => {
       await tx.withTables<FactTables>().insertInto('funding.fact_sheet').values(rows).execute();
@@ -81,6 +82,7 @@ function revise(
 ): Written {
   return recordAct<Refusal>(
     hand,
+    'facts.write',
     sent,
     async (tx) => {
       if (!sheet.ok) return sheet;

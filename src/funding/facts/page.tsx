@@ -6,8 +6,8 @@ import { actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import type { Crumb } from '#kit/ui/page.tsx';
-import { fundingCrumb, fundingPage } from '../core/layout.component.tsx';
+import { type Crumb, page } from '#kit/ui/page.tsx';
+import { fundingCrumb } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { readLook } from '../ledger/breakdown.rules.ts';
@@ -26,12 +26,14 @@ export const showFacts: Screen = async (visit) => {
   const look = readLook(visit);
   const mayWrite = mayWithAny(visit.viewer, fundingPermissions, 'facts.write');
   const sheets = (await listFactSheets(visit.ctx)).filter((one) => mayWrite || one.facts.length > 0);
-  return fundingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: sheets.length > 0 ? w.lead : w.none,
+    heading: { lead: sheets.length > 0 ? w.lead : w.none },
     crumbs: [fundingCrumb(visit.lang)],
     status: look.status,
-    actions: mayWrite ? [{ path: `${factsPath}/nouvelle`, label: factFormWords.create[visit.lang] }] : [],
+    actions: mayWrite
+      ? [{ path: `${factsPath}/nouvelle`, label: factFormWords.create[visit.lang], main: true }]
+      : [],
     body: sheets.length > 0 && (
       <>
         <LookForm visit={visit} look={look} label={w.whoManaged} />
@@ -82,7 +84,7 @@ async function load({ ctx, params }: Visit): Promise<CurrentFactSheet> {
 
 function factQuestions(lang: Lang): Question[] {
   const w = inLang(factFormWords, lang);
-  const date = { kind: 'text', hint: factRefusals.DATE_INVALID[lang], optional: true } as const;
+  const date = { kind: 'date', hint: factRefusals.DATE_INVALID[lang], optional: true } as const;
   return [
     {
       kind: 'choice',

@@ -28,7 +28,7 @@ export async function recordInKind(hand: ActionContext, awards: readonly Award[]
   const at = hand.ctx.now();
   const row = { ...typed.value, id: newId(at), at };
   const subject = inKindSubject(row.id);
-  const done = await recordAct(hand, sent, async (tx) => {
+  const done = await recordAct(hand, 'books.keep', sent, async (tx) => {
     await tx.withTables<InKindTables>().insertInto('funding.in_kind').values(row).execute();
     const kept = { subject, slot: 'evidence', at, addedBy: `person/${hand.viewer.personId}` };
     for (const { name: filename, size: bytes, sha256, type } of sent.files)
@@ -90,6 +90,7 @@ export async function reverseInKind(hand: ActionContext, { id }: InKind, sent: S
   if (!typed.ok) return typed;
   return recordAct<'IN_KIND_REVERSED'>(
     hand,
+    'books.keep',
     sent,
     async (tx) => {
       await tx

@@ -20,8 +20,9 @@ import { worded } from '#kit/http/objection.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { readAwards } from '../applications/queries.ts';
-import { fundingCrumb, fundingPage } from '../core/layout.component.tsx';
+import { fundingCrumb, fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
@@ -141,12 +142,13 @@ export const showInKind: Screen = async (visit) => {
   const promises = (await listCommitments(ctx)).filter(
     ({ kind, now }) => now.amountCents === null && (kind === 'cash' || kind === 'in_kind'),
   );
-  return fundingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
-    standing,
+    heading: { lead: w.lead },
+    tabs: fundingTabs(visit),
+    notice: rehearsalNotice(standing, visit.lang),
     actions: withAnyMandate(actionContextOf(visit), keepsBooks)
-      ? [{ path: `${inKindPath}/nouveau`, label: w.add }]
+      ? [{ path: `${inKindPath}/nouveau`, label: w.add, main: true }]
       : [],
     body: (
       <>

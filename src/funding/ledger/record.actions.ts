@@ -1,7 +1,6 @@
 import { sql } from 'kysely';
-import { claimEachOnce, keysOf, servedAnotherForm } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
-import { sha256 } from '#kit/base/ids.ts';
+import { contentHash, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { prepared } from '#kit/db/connection.ts';
@@ -10,7 +9,9 @@ import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
 import { entryEvent, type Posting, type SignedPosting } from '../model/entry.rules.ts';
+import { fundingPermissions } from '../model/rights.rules.ts';
 import { bookEntries, type LedgerRefusal, ledgerConstraints } from './booking.rules.ts';
 import { envelopesOf, holdEnvelopes, readBooks, sign } from './locking.queries.ts';
 
@@ -21,41 +22,37 @@ export interface Deed extends JournalEvent {
   readonly also?: readonly JournalEvent[];
 }
 
-/** The hash of what a submission says. */
-export function printOf({ form, files }: Sent): string {
-  return sha256(JSON.stringify([form.values, files.map((one) => one.sha256)]));
+interface Recorded {
+  readonly deed: Deed;
+  readonly entries: SignedPosting[];
 }
 
 /**
- * A transaction of its own for an act outside the envelope's line, its entries and their rows in the journal. A submission is carried out once: sent again it is
- * `ALREADY_DONE`, and `KEY_REUSED` when it says something else (L6).
+ * Runs an action in its own transaction, outside the envelope's queue, and posts the ledger entries that it returns.
+ * Sent again it is `ALREADY_DONE`, or `KEY_REUSED` if its content differs.
  */
 export function recordAct<Code extends string = never>(
   hand: ActionContext,
+  permission: keyof typeof fundingPermissions,
   sent: Sent,
   work: (tx: Tx) => Promise<Result<Deed, Objection<Code>>>,
   constraints: Readonly<Record<string, Objection<Code>>> = {},
-) {
+): Promise<Result<Recorded, Objection<Code | LedgerRefusal | FieldRefusal>>> {
   const { once } = sent;
-  const keys = keysOf({ once, print: printOf(sent) });
-  return record<{ deed: Deed; entries: SignedPosting[] }, Objection<Code | LedgerRefusal | FieldRefusal>>(
-    hand.ctx,
-    ({ deed, entries }) => [deed, ...(deed.also ?? []), ...entries.map(entryEvent)],
-    async (tx) => {
-      const free = await claimEachOnce(tx, new Map(keys.map((key) => [key, hand.ctx.now()])));
-      if (!free.has(once))
-        return refuse({
-          field: null,
-          code: free.size > 0 || (await servedAnotherForm(tx, once)) ? 'KEY_REUSED' : 'ALREADY_DONE',
-        });
+  return runAction<Recorded, Objection<Code | LedgerRefusal | FieldRefusal>>(hand.ctx, {
+    allowed: those(fundingPermissions, permission),
+    once,
+    content: contentHash(sent),
+    work: async (tx) => {
       const done = await work(tx);
       if (!done.ok) return done;
       const postings = (done.value.postings ?? []).map((one, rank) => ({ ...one, key: `${once}/${rank}` }));
       const written = await writeEntries(tx, hand, postings);
       return written.ok ? ok({ deed: done.value, entries: written.value }) : written;
     },
-    { ...ledgerConstraints, ...constraints },
-  );
+    events: ({ deed, entries }) => [deed, ...(deed.also ?? []), ...entries.map(entryEvent)],
+    constraints: { ...ledgerConstraints, ...constraints },
+  });
 }
 
 /** One statement, however many they are: the ledger's trigger runs once. */

@@ -7,8 +7,10 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { findApplication } from '../applications/queries.ts';
-import { fundingCrumb, fundingPage, ObstacleNotice } from '../core/layout.component.tsx';
+import { fundingCrumb, rehearsalNotice } from '../core/layout.component.tsx';
 import { accountNames, axisNames, fundingWords } from '../core/messages.ts';
 import { readLook } from '../ledger/breakdown.rules.ts';
 import { DebitCreditTable, EntryTable, entryName } from '../ledger/entries.component.tsx';
@@ -42,13 +44,15 @@ export const showEnvelope: Screen = async (visit) => {
     ...(withAnyMandate(hand, (one) => manages(one, envelope)) ? (['appel'] as const) : []),
     'comite' as const,
   ];
-  return fundingPage(visit, {
+  return page(visit, {
     title: envelope.name[lang],
-    kicker: `${axisNames[envelope.axis][lang]} · ${fundingWords.envelope[lang]} ${envelope.year ?? w.years}`,
+    heading: {
+      kicker: `${axisNames[envelope.axis][lang]} · ${fundingWords.envelope[lang]} ${envelope.year ?? w.years}`,
+    },
     crumbs: [fundingCrumb(lang)],
-    standing: envelope.standing,
+    notice: rehearsalNotice(envelope.standing, visit.lang),
     status: look.status,
-    actions: nouns.map((noun) => ({ path: `${path}/${noun}`, label: w[noun] })),
+    actions: nouns.map((noun, rank) => ({ path: `${path}/${noun}`, label: w[noun], main: rank === 0 })),
     body: (
       <>
         <LookForm visit={visit} look={look} />
@@ -146,16 +150,18 @@ export const showEntry: Screen = async (visit) => {
   }));
   const isReversible = withAnyMandate(hand, keepsBooks) && !irreversible(entry);
   const obstacle = isReversible ? await reversalObstacle(hand, entry, award) : null;
-  return fundingPage(visit, {
+  return page(visit, {
     title: `${w.entry} ${w.numbered(entry.seq)}`,
-    lead: `${entryName(entry, lang)} · ${formatAmount(signedCents(entry), lang)}`,
+    heading: { lead: `${entryName(entry, lang)} · ${formatAmount(signedCents(entry), lang)}` },
     crumbs: [fundingCrumb(lang), { path: envelopePath(envelope), label: envelope.name[lang] }],
-    standing: envelope.standing,
+    notice: rehearsalNotice(envelope.standing, visit.lang),
     actions:
-      isReversible && !obstacle ? [{ path: `${entryPath(entry.id)}/contrepassation`, label: w.reverse }] : [],
+      isReversible && !obstacle
+        ? [{ path: `${entryPath(entry.id)}/contrepassation`, label: w.reverse, main: true }]
+        : [],
     body: (
       <>
-        {obstacle && <ObstacleNotice text={obstacle[lang]} />}
+        {obstacle && <Notice kind="info" text={obstacle[lang]} />}
         <dl class="facts">
           <Fact term={w.act}>{entry.act}</Fact>
           <Fact term={w.countsOn}>{formatPartialDate(entry.day, lang)}</Fact>

@@ -95,3 +95,15 @@ story('a manager writes to the beneficiaries from each list, once an address', a
     assert.match(form.text, new RegExp(`${addresses.length} destinataire`));
   }
 });
+
+story('the awards list is the current tab of the menu for everybody who may read it', async (world) => {
+  for (const who of ['operator', 'fund-manager', 'programme-office', 'beneficiary']) {
+    const { root } = await (await world.enter(`mandate/${who}`)).get(awards);
+    const current = root.querySelectorAll('a[aria-current="page"]').map((one) => one.getAttribute('href'));
+    assert.ok(
+      current.some((href) => href?.endsWith(awards)),
+      `${who}: ${current}`,
+    );
+    assert.ok(!current.some((href) => href?.endsWith('/financements')), who);
+  }
+});

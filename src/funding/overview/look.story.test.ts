@@ -93,7 +93,7 @@ story('an envelope pages its entries, transfers in included, each once', async (
   const transfer = { kind: 'authorisation_transfer', cents: 1n, day: hand.today, act: 'Avenant' } as const;
   const postings = Array(60).fill({ ...transfer, envelopeId: from, counterpartId: to });
   played(
-    await recordAct(hand, stage.sent({}), async () =>
+    await recordAct(hand, 'books.keep', stage.sent({}), async () =>
       ok({ event: 'test.done', subject: 'funding/test', postings }),
     ),
   );

@@ -4,8 +4,9 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload, json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
 import { readPosition } from '../audit/report.queries.ts';
-import { fundingPage, RehearsalNotice } from '../core/layout.component.tsx';
+import { fundingTabs, RehearsalNotice } from '../core/layout.component.tsx';
 import { axisNames, fundingWords, totalMeanings, totalNames } from '../core/messages.ts';
 import { listFactSheets } from '../facts/queries.ts';
 import { AnnouncedCards } from '../facts/sheets.component.tsx';
@@ -86,12 +87,13 @@ export const showOverview: Screen = async (visit) => {
   const look = readLook(visit);
   const position = await readPosition(ctx, look);
   const shown = { visit, look, position };
-  return fundingPage(visit, {
+  return page(visit, {
     title: fundingWords.funding[lang],
-    lead: w.lead,
+    heading: { lead: w.lead },
+    tabs: fundingTabs(visit),
     status: look.status,
     actions: withAnyMandate(actionContextOf(visit), keepsBooks)
-      ? [{ path: `${fundingPath}/enveloppes/nouvelle`, label: w.open }]
+      ? [{ path: `${fundingPath}/enveloppes/nouvelle`, label: w.open, main: true }]
       : [],
     body: (
       <>

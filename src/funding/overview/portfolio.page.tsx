@@ -7,10 +7,11 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { PdfFact } from '#kit/pdf/pdf-document.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { readPosition } from '../audit/report.queries.ts';
 import { awardEffects, effectDefinitions } from '../awards/effects.component.ts';
-import { fundingPage } from '../core/layout.component.tsx';
+import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, totalNames } from '../core/messages.ts';
 import { readLook } from '../ledger/breakdown.rules.ts';
 import { amountColumn, LookForm, ledgerSource } from '../ledger/position.component.tsx';
@@ -34,10 +35,11 @@ export const showPortfolio: Screen = async (visit) => {
   const sum = links ? w.totalOfAll(formatNumber(held.length, lang)) : fundingWords.total[lang];
   const total = { name: <span>{sum}</span>, ...holdingTotals(held) };
   const link = (one: Award) => <a href={visit.href(applicationPath(one.id))}>{one.beneficiary}</a>;
-  return fundingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
-    standing: position.standing,
+    heading: { lead: w.lead },
+    tabs: fundingTabs(visit),
+    notice: rehearsalNotice(position.standing, visit.lang),
     status: look.status,
     body: (
       <>

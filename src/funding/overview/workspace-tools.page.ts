@@ -30,7 +30,7 @@ const tools: readonly (readonly [Verb, Tool])[] = [
   ['books.keep', shortcut(`${fundingPath}/enveloppes/nouvelle`, envelopeFormWords.open)],
   ['payments.list', under('envelopes', fundingPath, w.envelopes)],
   ['applications.list', under('applications', applicationsPath, w.applications)],
-  ['payments.list', under('applications', awardsPath, applicationWords.awards)],
+  ['applications.list', under('applications', awardsPath, applicationWords.awards)],
   ['applications.list', under('fundingCalls', callsPath, w.calls)],
   ['payments.list', under('payments', paymentsPath, w.payments)],
   ['books.audit', under('payments', statementsPath, w.statements)],

@@ -8,12 +8,12 @@ import { worded } from '#kit/http/objection.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
-import type { Crumb } from '#kit/ui/page.tsx';
+import { type Crumb, page } from '#kit/ui/page.tsx';
 import { applicationWords } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { readAwards } from '../applications/queries.ts';
 import { applicantRecipients } from '../applications/recipients.component.ts';
-import { fundingPage } from '../core/layout.component.tsx';
+import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
@@ -61,10 +61,11 @@ export const showPayments: Screen = async (visit) => {
     actions.push({ path: inBooks(statementsPath, standing), label: statementWords.statements[lang] });
   const other = envelopes.find((one) => one.standing !== standing)?.standing;
   if (other) actions.push({ path: inBooks(paymentsPath, other), label: w[other] });
-  return fundingPage(visit, {
+  return page(visit, {
     title: w.payments,
-    lead: worded(paymentWords.lead, { day: actionContextOf(visit).today }, lang),
-    standing,
+    heading: { lead: worded(paymentWords.lead, { day: actionContextOf(visit).today }, lang) },
+    tabs: fundingTabs(visit),
+    notice: rehearsalNotice(standing, visit.lang),
     actions,
     body: await listView(visit, await paymentsList(visit, books)),
   });

@@ -161,6 +161,7 @@ export function paymentOf(order: Order, day: string, bankReference: string) {
 export function sendOrders(hand: ActionContext, envelope: Envelope, sent: Sent) {
   return recordAct<BankRefusal>(
     hand,
+    'orders.answer',
     sent,
     async (tx) => {
       await holdEnvelopes(tx, [envelope.id]);

@@ -10,6 +10,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { hiddenFromDemo, personName } from '#people/public.ts';
 import { readOrders } from '../applications/orders.queries.ts';
@@ -81,11 +82,7 @@ function about(
           ))}
           {facts}
         </dl>
-        {change && (
-          <div class="notice" data-kind="warning">
-            <p>{worded(paymentWords.changed, change, lang)}</p>
-          </div>
-        )}
+        {change && <Notice kind="warning" text={worded(paymentWords.changed, change, lang)} />}
       </>
     ),
   };

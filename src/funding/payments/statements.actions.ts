@@ -54,6 +54,7 @@ export async function recordStatements(
     await hand.ctx.files.put(hash, bytes, originals[format].mediaType);
   const done = await recordAct<BankRefusal>(
     hand,
+    'books.keep',
     sent,
     async (tx) => {
       await holdEnvelopes(
@@ -145,6 +146,7 @@ export async function explainLine(hand: ActionContext, line: ReconciledLine, sen
   if (!typed.ok) return typed;
   return recordAct<'NOTHING_TO_EXPLAIN'>(
     hand,
+    'books.keep',
     sent,
     async (tx) => {
       await tx.withTables<BankTables>().insertInto('funding.explanation').values(typed.value).execute();

@@ -9,7 +9,8 @@ import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
-import { fundingPage } from '../core/layout.component.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { booksShown, type Standing } from '../model/envelope.rules.ts';
@@ -46,13 +47,13 @@ export const showStatements: Screen = async (visit) => {
     const matched = `${own.filter(({ finding }) => finding === 'matched').length} / ${own.length}`;
     return { ...one, matched, hasGap: gaps.has(one.id), overlaps: own.some((line) => line.repeats) };
   });
-  return fundingPage(visit, {
+  return page(visit, {
     title: w.statements,
-    lead: w.lead,
+    heading: { lead: w.lead },
     crumbs: paymentCrumbs(lang, standing),
-    standing,
+    notice: rehearsalNotice(standing, visit.lang),
     actions: withAnyMandate(actionContextOf(visit), keepsBooks)
-      ? [{ path: inBooks(`${statementsPath}/depot`, standing), label: w.upload }]
+      ? [{ path: inBooks(`${statementsPath}/depot`, standing), label: w.upload, main: true }]
       : [],
     body: (
       <>
@@ -89,12 +90,12 @@ export const showStatement: Screen = async (visit) => {
   const { id, reference, standing, iban, opening, closing, closesOn } = await statementOf(visit);
   const lines = (await reconciledLines(visit.ctx, standing)).filter((one) => one.statementId === id);
   const said = { text: formatIban(iban), amount: opening, limit: closing, day: closesOn };
-  return fundingPage(visit, {
+  return page(visit, {
     title: `${w.statement} ${reference}`,
-    lead: worded(statementWords.summary, said, visit.lang),
+    heading: { lead: worded(statementWords.summary, said, visit.lang) },
     crumbs: crumbsOf(visit.lang, standing),
-    standing,
-    actions: [{ path: `${statementsPath}/${id}/original`, label: w.original }],
+    notice: rehearsalNotice(standing, visit.lang),
+    actions: [{ path: `${statementsPath}/${id}/original`, label: w.original, main: true }],
     body: <BankLines visit={visit} caption={w.lines} lines={lines} />,
   });
 };

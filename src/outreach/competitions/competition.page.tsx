@@ -1,4 +1,4 @@
-import { fundingPage } from '#funding/parts.tsx';
+import { rehearsalNotice } from '#funding/parts.tsx';
 import { callPath, measuresOf } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
@@ -9,6 +9,7 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
 import { competitionPath, mayWrite, writes } from '../core/access.rules.ts';
 import { AwardTable, CostTable, cited, crumbsOf } from '../core/display.component.tsx';
 import { handForTie, sourceQuestions, tieQuestion } from '../core/forms.page.ts';
@@ -95,13 +96,12 @@ export const showCompetition: Screen = async (visit) => {
   const { lang } = visit;
   const [hand, w] = [actionContextOf(visit), inLang(competitionWords, lang)];
   const { name, standing, call, awards, counts } = found(await findCompetition(hand, visit.params['slug']));
-  return fundingPage(visit, {
+  return page(visit, {
     title: name[lang],
-    kicker: w.one,
-    lead: w.lead,
-    standing,
+    heading: { kicker: w.one, lead: w.lead },
+    notice: rehearsalNotice(standing, visit.lang),
     crumbs: crumbsOf(lang),
-    actions: mayWrite(hand, call) ? [{ path: `${visit.path}/decompte`, label: w.count }] : [],
+    actions: mayWrite(hand, call) ? [{ path: `${visit.path}/decompte`, label: w.count, main: true }] : [],
     body: (
       <>
         <Funnel lang={lang} counts={counts} />
@@ -155,7 +155,7 @@ export const countForm = actScreens({
         { kind: 'choice', name: 'stage', label: w.stage, choices: choicesOf(inLang(stageNames, lang)) },
         { kind: 'number', name: 'value', label: w.number },
         { kind: 'choice', name: 'unit', label: w.unit, choices: choicesOf(inLang(unitNames, lang)) },
-        { kind: 'text', name: 'asOf', label: w.date, hint: refusals.DATE_INVALID[lang] },
+        { kind: 'date', name: 'asOf', label: w.date, hint: refusals.DATE_INVALID[lang] },
         ...sourceQuestions(lang),
         { kind: 'choice', name: 'replaces', label: w.replaces, optional: true, choices },
       ],

@@ -1,41 +1,47 @@
-import { claimOnce, onceConstraint } from '#journal/once.ts';
-import { type JournalEvent, record } from '#journal/record.ts';
-import { sha256 } from '#kit/base/ids.ts';
+import { keyWithContent, runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
+import type { Result } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import type { FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
+import { outreachPermissions } from './access.rules.ts';
 import type { Refusal } from './messages.ts';
 import type { OutreachTables } from './tables.ts';
 
-const constraints: Readonly<Record<string, Objection<Refusal | FieldRefusal>>> = {
-  [onceConstraint]: { field: null, code: 'ALREADY_DONE' },
+export type Refused = Objection<Refusal | FieldRefusal>;
+
+const constraints: Readonly<Record<string, Refused>> = {
   competition_slug: { field: 'nameFr', code: 'NAME_TAKEN' },
   mission_slug: { field: 'nameFr', code: 'NAME_TAKEN' },
-  hub_count_pkey: { field: 'whatFr', code: 'COUNT_KNOWN' },
   competition_call: { field: 'tie', code: 'CALL_TAKEN' },
   funnel_narrows: { field: 'value', code: 'FUNNEL_WIDENS' },
   count_corrected_once: { field: 'replaces', code: 'CHANGED_MEANWHILE' },
   delegate_turn_once: { field: 'actor', code: 'CHANGED_MEANWHILE' },
 };
 
-/** An act on a hub, a competition or a mission, as its event says. */
-type Deed = Omit<JournalEvent, 'subject'> & { readonly slug: string };
+/** The journal event, with the slug of its competition or mission. */
+type OutreachEvent = Omit<JournalEvent, 'subject'> & { readonly slug: string };
 
-/** Writes what was read without fault. The key is claimed first: a form sent again is not refused for what it did itself. */
+/** Saves a form about a competition or a mission, if it has no fault. */
 export function writeAct(
   { ctx }: ActionContext,
-  { form, once }: Sent,
+  sent: Sent,
   read: FormReader<Refusal>,
-  { slug, ...deed }: Deed,
+  { slug, ...event }: OutreachEvent,
   write: (tx: Tx<OutreachTables>) => Promise<unknown>,
-) {
-  const work = async (tx: Tx) => {
-    await claimOnce(tx, `${once}/${sha256(JSON.stringify(form.values))}`, ctx.now());
-    const result = read.result({ slug });
-    if (result.ok) await write(tx.withTables<OutreachTables>());
-    return result;
-  };
-  return record(ctx, { ...deed, subject: `outreach/${deed.event.split('.')[0]}/${slug}` }, work, constraints);
+): Promise<Result<{ slug: string }, Refused>> {
+  return runAction<{ slug: string }, Refused>(ctx, {
+    allowed: those(outreachPermissions, 'outreach.write'),
+    once: keyWithContent(sent),
+    work: async (tx) => {
+      const result = read.result({ slug });
+      if (result.ok) await write(tx.withTables<OutreachTables>());
+      return result;
+    },
+    events: { ...event, subject: `outreach/${event.event.split('.')[0]}/${slug}` },
+    constraints,
+  });
 }

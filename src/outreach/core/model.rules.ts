@@ -14,7 +14,7 @@ export interface HubAct extends PlaceAbroad {
   readonly source: Source;
 }
 
-/** The right to the logo that each status gives (F4.7, FND-20). Of two statuses of one city, the first here prevails. */
+/** The right to the logo that each status gives. Of two statuses of one city, the first here prevails. */
 export const logoRights = {
   held: 'yes',
   suspended: 'no',
@@ -31,7 +31,7 @@ export interface Hub extends Omit<HubAct, 'status' | 'since' | 'source'> {
   readonly source: Source | LabelRow;
 }
 
-/** Each city once, as it stood on a day (FND-21). `labels`: the registry of that day; `acts`: from the oldest. */
+/** Each city once, as it stood on a day. `labels`: the registry of that day; `acts`: from the oldest. */
 export function hubsOn(labels: readonly LabelRow[], acts: readonly HubAct[], day: string): Hub[] {
   const labelled = labels.flatMap((source): Hub[] => {
     const { abroad, standing } = source;

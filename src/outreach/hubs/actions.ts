@@ -1,61 +1,89 @@
+import { keyWithContent, runAction } from '#journal/action.ts';
+import type { Result } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { those } from '#kit/http/route-line.ts';
 import { isSameCity } from '#label/public.ts';
-import { writeAct } from '../core/actions.ts';
+import { outreachPermissions } from '../core/access.rules.ts';
+import type { Refused } from '../core/actions.ts';
 import { readPartialDate, readPlace, readSource } from '../core/fields.rules.ts';
 import type { Refusal } from '../core/messages.ts';
-import { hubsOn } from '../core/model.rules.ts';
+import { type HubAct, hubsOn } from '../core/model.rules.ts';
+import type { OutreachTables } from '../core/tables.ts';
 import { readHubActs } from './queries.ts';
 
-/** Gives the provisional status « projet » (F4.4), or ends it. */
-export async function recordHubStatus(hand: ActionContext, sent: Sent) {
+type Saved = Promise<Result<null, Refused>>;
+
+/** Records how many hubs a source counts. */
+export function recordHubCount({ ctx, today }: ActionContext, sent: Sent): Saved {
+  const read = new FormReader<Refusal>(sent.form);
+  const row = {
+    what: JSON.stringify(read.said('what')),
+    value: read.count('value'),
+    as_of: readPartialDate(read, 'asOf', today),
+    source: JSON.stringify(readSource(read)),
+  };
+  return runAction<null, Refused>(ctx, {
+    allowed: those(outreachPermissions, 'outreach.steer'),
+    once: keyWithContent(sent),
+    work: async (tx) => {
+      const result = read.result(null);
+      if (result.ok)
+        await tx.withTables<OutreachTables>().insertInto('outreach.hub_count').values(row).execute();
+      return result;
+    },
+    events: { event: 'hub.counted', subject: 'outreach/hub/all', data: row },
+    constraints: { hub_count_pkey: { field: 'whatFr', code: 'COUNT_KNOWN' } },
+  });
+}
+
+/** Gives a city the provisional status « projet », or ends it. */
+export async function recordHubStatus({ ctx, today }: ActionContext, sent: Sent): Saved {
   const read = new FormReader<Refusal>(sent.form);
   const place = readPlace(read);
   const status = read.choice('status', ['project', 'ended']);
-  const [since, until] = [
-    read.day('since', hand.today),
-    status === 'ended' ? null : read.optional('day', 'until'),
-  ];
+  const since = read.day('since', today);
+  const until = status === 'ended' ? null : read.optional('day', 'until');
   if (read.sound('since') && until !== null && until < since)
     read.object('until', 'TOO_EARLY', { day: since });
   if (status === 'ended' && read.sound('place', 'since')) {
-    const hub = hubsOn([], await readHubActs(hand.ctx), since).find((one) => isSameCity(one, place));
+    const hub = hubsOn([], await readHubActs(ctx), since).find((one) => isSameCity(one, place));
     if (hub?.status !== 'project') read.object('status', 'NOT_A_PROJECT', { day: since });
   }
-  const data = { ...place, status, since, until, source: JSON.stringify(readSource(read)) };
-  const deed = { event: 'hub.recorded', slug: slugOf(`${place.country} ${place.city}`), data };
-  return writeAct(hand, sent, read, deed, (tx) => tx.insertInto('outreach.hub_act').values(data).execute());
+  return saveStatus(ctx, sent, read, { ...place, status, since, until, source: readSource(read) });
 }
 
-/** Records a label that a source reports and the registry does not hold. It needs a term: no act here ends it. */
-export function recordReportedLabel(hand: ActionContext, sent: Sent): ReturnType<typeof writeAct> {
+/** Records a label that a source reports and the registry does not hold. Its end date is required, as no form ends it. */
+export function recordReportedLabel({ ctx, today }: ActionContext, sent: Sent): Saved {
   const read = new FormReader<Refusal>(sent.form);
   const place = readPlace(read);
-  const [since, until] = [readPartialDate(read, 'since', hand.today), readPartialDate(read, 'until')];
+  const since = readPartialDate(read, 'since', today);
+  const until = readPartialDate(read, 'until');
   if (read.sound('since') && until < since) read.object('until', 'TOO_EARLY', { day: since });
-  const data = {
+  return saveStatus(ctx, sent, read, {
     ...place,
-    status: 'reported' as const,
+    status: 'reported',
     since,
     until,
-    source: JSON.stringify(readSource(read)),
-  };
-  const event = { event: 'hub.recorded', slug: slugOf(`${place.country} ${place.city}`), data };
-  return writeAct(hand, sent, read, event, (tx) => tx.insertInto('outreach.hub_act').values(data).execute());
+    source: readSource(read),
+  });
 }
 
-/** Records how many hubs a source counts. */
-export function recordHubCount(hand: ActionContext, sent: Sent): ReturnType<typeof writeAct> {
-  const read = new FormReader<Refusal>(sent.form);
-  const data = {
-    what: JSON.stringify(read.said('what')),
-    value: read.count('value'),
-    as_of: readPartialDate(read, 'asOf', hand.today),
-    source: JSON.stringify(readSource(read)),
-  };
-  return writeAct(hand, sent, read, { event: 'hub.counted', slug: 'all', data }, (tx) =>
-    tx.insertInto('outreach.hub_count').values(data).execute(),
-  );
+function saveStatus(ctx: Ctx, sent: Sent, read: FormReader<Refusal>, status: HubAct): Saved {
+  const row = { ...status, source: JSON.stringify(status.source) };
+  const slug = slugOf(`${status.country} ${status.city}`);
+  return runAction<null, Refused>(ctx, {
+    allowed: those(outreachPermissions, 'outreach.steer'),
+    once: keyWithContent(sent),
+    work: async (tx) => {
+      const result = read.result(null);
+      if (result.ok)
+        await tx.withTables<OutreachTables>().insertInto('outreach.hub_act').values(row).execute();
+      return result;
+    },
+    events: { event: 'hub.recorded', subject: `outreach/hub/${slug}`, data: row },
+  });
 }

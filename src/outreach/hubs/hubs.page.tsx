@@ -1,4 +1,3 @@
-import { fundingPage } from '#funding/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -7,6 +6,7 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { DayChoice, dayAsked } from '#label/parts.tsx';
 import { labelsOn, placeSaid } from '#label/public.ts';
 import { hubsPath, mayWrite } from '../core/access.rules.ts';
@@ -18,14 +18,16 @@ import { recordHubCount, recordHubStatus, recordReportedLabel } from './actions.
 import { hubWords, statusNames } from './messages.ts';
 import { readHubActs, readHubCounts } from './queries.ts';
 
-const all = { ...words, ...hubWords };
+const texts = { ...words, ...hubWords };
 
 /** GET /international/hubs?au=2016-03-01 */
 export const showHubs: Screen = async (visit) => {
   const { ctx, lang } = visit;
-  const [hand, w, asked] = [actionContextOf(visit), inLang(all, lang), dayAsked(visit)];
-  const day = asked ?? hand.today;
-  const acts = await readHubActs(ctx);
+  const w = inLang(texts, lang);
+  const context = actionContextOf(visit);
+  const asked = dayAsked(visit);
+  const day = asked ?? context.today;
+  const history = await readHubActs(ctx);
   const columns: Column<Hub | HubAct>[] = [
     { head: w.place, cell: (one) => placeSaid(one, lang) },
     { head: w.status, cell: (one) => statusNames[one.status][lang] },
@@ -41,13 +43,13 @@ export const showHubs: Screen = async (visit) => {
         ),
     },
   ];
-  return fundingPage(visit, {
+  return page(visit, {
     title: w.title,
-    lead: w.lead,
+    heading: { lead: w.lead },
     crumbs: crumbsOf(lang),
-    actions: mayWrite(hand)
+    actions: mayWrite(context)
       ? [
-          { path: `${hubsPath}/statut`, label: w.record },
+          { path: `${hubsPath}/statut`, label: w.record, main: true },
           { path: `${hubsPath}/label-anterieur`, label: w.report },
           { path: `${hubsPath}/decompte`, label: w.count },
         ]
@@ -56,7 +58,7 @@ export const showHubs: Screen = async (visit) => {
       <>
         <DayChoice visit={visit} path={hubsPath} asked={asked} />
         <DataTable<Hub>
-          caption={worded(all.on, { day }, lang)}
+          caption={worded(texts.on, { day }, lang)}
           note={w.note}
           empty={w.none}
           rows={hubsOn(await labelsOn(ctx, day), acts, day)}
@@ -73,16 +75,16 @@ export const showHubs: Screen = async (visit) => {
             { head: w.source, cell: (one) => cited(one.source, lang) },
           ]}
         />
-        <DataTable caption={w.acts} rows={acts} columns={columns} />
+        <DataTable caption={w.acts} rows={history} columns={columns} />
       </>
     ),
   });
 };
 
-export const hubForm = actScreens({
+export const hubStatusForm = actScreens({
   load: async () => null,
   page: ({ lang }) => {
-    const w = inLang(all, lang);
+    const w = inLang(texts, lang);
     const choices = choicesOf(inLang(statusNames, lang), ['project', 'ended']);
     return {
       title: w.record,
@@ -104,13 +106,13 @@ export const hubForm = actScreens({
 export const reportedLabelForm = actScreens({
   load: async () => null,
   page: ({ lang }) => ({
-    title: all.report[lang],
-    lead: all.reportLead[lang],
-    crumbs: crumbsOf(lang, { path: hubsPath, label: all.title[lang] }),
+    title: texts.report[lang],
+    lead: texts.reportLead[lang],
+    crumbs: crumbsOf(lang, { path: hubsPath, label: texts.title[lang] }),
     questions: [
       placeQuestion(lang),
-      partialDateQuestion('since', all.since, lang),
-      partialDateQuestion('until', all.until, lang),
+      partialDateQuestion('since', texts.since, lang),
+      partialDateQuestion('until', texts.until, lang),
       ...sourceQuestions(lang),
     ],
   }),
@@ -121,13 +123,13 @@ export const reportedLabelForm = actScreens({
 export const hubCountForm = actScreens({
   load: async () => null,
   page: ({ lang }) => ({
-    title: all.count[lang],
-    lead: all.countsNote[lang],
-    crumbs: crumbsOf(lang, { path: hubsPath, label: all.title[lang] }),
+    title: texts.count[lang],
+    lead: texts.countsNote[lang],
+    crumbs: crumbsOf(lang, { path: hubsPath, label: texts.title[lang] }),
     questions: [
-      { kind: 'said', name: 'what', label: all.counted[lang] },
-      { kind: 'number', name: 'value', label: all.number[lang] },
-      partialDateQuestion('asOf', all.date, lang),
+      { kind: 'said', name: 'what', label: texts.counted[lang] },
+      { kind: 'number', name: 'value', label: texts.number[lang] },
+      partialDateQuestion('asOf', texts.date, lang),
       ...sourceQuestions(lang),
     ],
   }),

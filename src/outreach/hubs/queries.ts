@@ -1,7 +1,19 @@
+import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import type { PartialDate } from '#kit/dates/partial-date.ts';
+import type { Source } from '../core/fields.rules.ts';
+import type { HubAct } from '../core/model.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
 
-export function readHubActs({ db }: Ctx) {
+export interface HubCount {
+  readonly what: Said;
+  readonly value: number;
+  readonly as_of: PartialDate;
+  readonly source: Source;
+}
+
+/** Every recorded status, oldest first. */
+export function readHubActs({ db }: Ctx): Promise<HubAct[]> {
   return db
     .withTables<OutreachTables>()
     .selectFrom('outreach.hub_act')
@@ -11,7 +23,7 @@ export function readHubActs({ db }: Ctx) {
     .execute();
 }
 
-export function readHubCounts({ db }: Ctx) {
+export function readHubCounts({ db }: Ctx): Promise<HubCount[]> {
   return db
     .withTables<OutreachTables>()
     .selectFrom('outreach.hub_count')

@@ -1,14 +1,13 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
-import { hubCountForm, hubForm, reportedLabelForm, showHubs } from './hubs.page.tsx';
+import { hubCountForm, hubStatusForm, reportedLabelForm, showHubs } from './hubs.page.tsx';
 
-const steady = { steady: true } as const;
 const office = those(outreachPermissions, 'outreach.steer');
 
 export const hubsRoutes: readonly Route[] = [
-  at('GET', '/international/hubs', everybody(), showHubs, steady),
-  ...form('/international/hubs/statut', office, hubForm),
+  at('GET', '/international/hubs', everybody(), showHubs, { steady: true }),
+  ...form('/international/hubs/statut', office, hubStatusForm),
   ...form('/international/hubs/label-anterieur', office, reportedLabelForm),
   ...form('/international/hubs/decompte', office, hubCountForm),
 ];

@@ -61,7 +61,8 @@ export function joinFromCohort(
       (member) => read.has(`actor-${member.slug}`) && !turns.some((one) => one.goes?.slug === member.slug),
     )
     .map(({ slug: actor }) => ({
-      ...{ mission: slug, actor },
+      mission: slug,
+      actor,
       turn: (turns.find((one) => one.actor === actor)?.turn ?? 0) + 1,
     }));
   if (rows.length === 0) read.object(null, 'NOBODY_TICKED');

@@ -1,5 +1,5 @@
 import { findCohort, listCohorts } from '#champions/public.ts';
-import { fundingPage } from '#funding/parts.tsx';
+import { rehearsalNotice } from '#funding/parts.tsx';
 import { measures, measuresOf } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
@@ -9,6 +9,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { placeSaid } from '#label/public.ts';
 import { kinds } from '#register/public.ts';
@@ -48,13 +49,16 @@ export const showMission: Screen = async (visit) => {
     ...(mayWrite(actionContextOf(visit), award?.call) && forms),
     presse: pressWords.title[lang],
   };
-  return fundingPage(visit, {
+  return page(visit, {
     title: mission.name[lang],
-    kicker: w.one,
-    lead: whereAndWhen(mission, lang),
-    standing,
+    heading: { kicker: w.one, lead: whereAndWhen(mission, lang) },
+    notice: rehearsalNotice(standing, visit.lang),
     crumbs: crumbsOf(lang),
-    actions: Object.entries(links).map(([noun, label]) => ({ path: `${visit.path}/${noun}`, label })),
+    actions: Object.entries(links).map(([noun, label], rank) => ({
+      path: `${visit.path}/${noun}`,
+      label,
+      main: rank === 0,
+    })),
     body: (
       <>
         <DataTable
@@ -203,7 +207,7 @@ export const leaveForm = formOn(leaveMission, (lang, mission) => {
     title: all.leave[lang],
     lead: all.delegationLead[lang],
     closed: choices.length === 0 ? all.nobody[lang] : null,
-    questions: [{ kind: 'choice', name: 'actor', label: all.actor[lang], choices }],
+    questions: [{ kind: 'picker', name: 'actor', label: all.actor[lang], choices }],
   };
 });
 

@@ -1,7 +1,6 @@
 import type { JSX } from 'preact';
 import { type Cohort, cohortPath, findCohort, listCohorts } from '#champions/public.ts';
 import { DocumentBlocks } from '#council/parts.tsx';
-import { fundingPage } from '#funding/parts.tsx';
 import { addressIn, inLang, type Lang, languages } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
@@ -13,6 +12,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { codesOf, domains, figureSaid, kinds, periodSaid, sumSaid } from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
@@ -244,9 +244,9 @@ function CohortPicker({ visit, cohorts, facts: { cohort, portraits } }: PickerPr
 export const showPressKit: Screen = async (visit) => {
   const { lang } = visit;
   const { mission, kit, query, others, cohorts, facts } = await load(visit);
-  return fundingPage(visit, {
+  return page(visit, {
     title: kit.title,
-    lead: kit.footer,
+    heading: { lead: kit.footer },
     crumbs: crumbsOf(lang, ...(mission ? [{ path: missionPath(mission), label: mission.name[lang] }] : [])),
     body: (
       <>

@@ -1,4 +1,4 @@
-import { fundingPage, RehearsalNotice } from '#funding/parts.tsx';
+import { fundingTabs, RehearsalNotice } from '#funding/parts.tsx';
 import {
   booksShown,
   callPath,
@@ -16,6 +16,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { type Link, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { competitionWords } from '../competitions/messages.ts';
 import { competitionTies, listCompetitions } from '../competitions/queries.ts';
 import {
@@ -62,11 +63,12 @@ export const showAbroad: Screen = async (visit) => {
     path: missionPath(one),
     note: whereAndWhen(one, lang),
   }));
-  return fundingPage(visit, {
+  return page(visit, {
     title: w.abroad,
-    lead: w.lead,
+    heading: { lead: w.lead },
+    tabs: fundingTabs(visit),
     actions: [
-      ...(await creationForms(hand)).map(({ path, label }) => ({ path, label: label[lang] })),
+      ...(await creationForms(hand)).map(({ path, label }) => ({ path, label: label[lang], main: true })),
       { path: `${abroadPath}/presse`, label: pressWords.title[lang] },
       { path: hubsPath, label: hubWords.title[lang] },
     ],
