@@ -180,7 +180,7 @@ async function inFunding(as: Site): Promise<SeenPage[]> {
 async function fundCommittee(as: Site): Promise<SeenPage[]> {
   const [manager, operator] = [as('fund_manager'), as('operator')];
   const terms = (await manager.get(`/financements/dossiers/${proposed}/proposition`)).form(
-    'Proposer des termes',
+    'Proposer des conditions',
   );
   await manager.post(terms.action, {
     ...{

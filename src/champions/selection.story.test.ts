@@ -132,7 +132,7 @@ onPeople(
     assert.match(shown.text, /Version des règles ?2.*Places : 2\./);
     assert.match(
       (await follow(visitor, shown, 'Recalculer')).text,
-      /redonne la liste publiée.*ont l’empreinte publiée.*Version des formules ?1/,
+      /identique à la liste publiée.*correspondent à l’empreinte publiée.*Version des formules ?1/,
     );
     const [published] = JSON.parse((await visitor.get('/champions/cohortes.json')).body).cohorts;
     assert.deepEqual([published.selected, published.undecided, published.examined], [2, 1, 5]);
@@ -153,7 +153,7 @@ onPeople(
     await sqlOn(world, `update champions.snapshot set content = replace(content, '"8000000"', '"80000000"')`);
     assert.match(
       (await visitor.get(`${cohort.path}/verification`)).text,
-      /ne redonne pas la liste.*l’empreinte diffère/,
+      /différent de la liste.*l’empreinte diffère/,
     );
 
     const withdrawn = await lead.submit(
@@ -271,7 +271,7 @@ onPeople(
       endYear: '2015',
       url: 'javascript:1',
     });
-    assert.match(refused.text, /doit suivre l’année de départ.*en http:/);
+    assert.match(refused.text, /postérieure à l’année de départ.*par http:/);
     const tool = await saveForm(lead, '/champions/objectifs/nouveau', { ...goal, endYear: '2025' });
     assert.match(tool.text, /Effectif : plus de 1 000.*Plan 2015.*Résultat non connu/);
     await publishCohort(lead, await writeRules(lead, 'Trois', { ...byTurnover, places: '3' }));
@@ -362,7 +362,7 @@ onPeople(
     const claimed = await openLink(visitor, 'beta', 'direction@beta.example');
     await confirmClaimant(lead, 'direction@beta.example');
     const own = await follow(visitor, claimed, 'Voir votre résultat');
-    assert.match(own.text, /Classée après la dernière place : Principale\..*Le rang n’est pas montré/);
+    assert.match(own.text, /Classée après la dernière place : Principale\..*Le rang est masqué/);
     const pages = [own, rules];
     for (const path of [
       '/entreprises/alpha',

@@ -19,7 +19,7 @@ story('a citizen opens a figure and reads its definition, perimeter, source and 
 
 story('figures that disagree stand side by side, none averaged, none picked', async (world) => {
   const page = await world.visitor().get('/chiffres');
-  assert.match(page.text, /Entreprises du numérique : 3 valeurs, aucune écartée/);
+  assert.match(page.text, /Entreprises du numérique : 3 valeurs différentes/);
   const jobs = page.root.querySelectorAll('.rivals').find((one) => one.text.includes('Emplois du numérique'));
   const numbers = jobs?.querySelectorAll('.figure-number').map((one) => one.text.replace(/\s/g, ''));
   assert.deepEqual(numbers, ['30000', '40000', '40000', '15000', '20000', '20000', '50000']);
@@ -37,8 +37,8 @@ story('what is not known is said with its reason, and never 0', async (world) =>
 story('the area of the totem is never printed alone: its page was not recorded', async (world) => {
   const page = await world.visitor().get('/chiffres/surface-du-totem');
   for (const area of ['650', '700', '2 000']) assert.match(page.text, new RegExp(`${area} m²`));
-  assert.match(page.text, /La page source d’une valeur au moins n’est pas consignée/);
-  assert.match(page.text, /source non consignée/);
+  assert.match(page.text, /La page source d’au moins une valeur n’est pas renseignée/);
+  assert.match(page.text, /source non renseignée/);
 });
 
 story(
@@ -103,10 +103,10 @@ story('every source is listed with what rests on it, in both languages', async (
   const citizen = world.visitor();
   const french = await citizen.get('/sources');
   assert.match(french.text, /31 sources/);
-  assert.match(french.text, /Place Gre’net.*page non consignée/s);
+  assert.match(french.text, /Place Gre’net.*page non renseignée/s);
   const english = await citizen.get('/en/sources');
-  assert.match(english.text, /The sources/);
-  assert.match(english.text, /page not recorded/);
+  assert.match(english.text, /The sources of the figures/);
+  assert.match(english.text, /page not provided/);
 });
 
 story('an indicator nobody defined is not found', async (world) => {
@@ -116,7 +116,7 @@ story('an indicator nobody defined is not found', async (world) => {
 
 onEmpty('an instance of one’s own starts without any figure, and says how one comes', async (world) => {
   const citizen = world.visitor();
-  assert.match((await citizen.get('/chiffres')).text, /Aucun chiffre encore/);
-  assert.match((await citizen.get('/engagements')).text, /Aucun engagement encore/);
-  assert.match((await citizen.get('/sources')).text, /Aucune source encore/);
+  assert.match((await citizen.get('/chiffres')).text, /Aucun chiffre pour l’instant/);
+  assert.match((await citizen.get('/engagements')).text, /Aucun engagement pour l’instant/);
+  assert.match((await citizen.get('/sources')).text, /Aucune source pour l’instant/);
 });

@@ -138,7 +138,7 @@ story(
       [21],
     );
     const page = await world.visitor().get('/chiffres/startups-du-tarmac');
-    assert.match(page.text, /Valeurs corrigées depuis.*21/s);
+    assert.match(page.text, /Anciennes valeurs, corrigées.*21/s);
   },
 );
 

@@ -75,7 +75,7 @@ story('an accelerator’s page shows its awards beside the public facts of its c
     before,
     /at least €500,000 \(2015–2019\), amounts known for 1 of 2\. In a published cohort: 1\./,
   );
-  assert.match(before, /do not show that the public money.*Joined: 2008 .*Trial cohort/);
+  assert.match(before, /do not prove that the companies’ results.*Joined: 2008 .*Trial cohort/);
   await addRound(world, 'docea-power', '2012', 7_777_777, true);
   assert.equal(await read('grain-incubateur'), before);
 

@@ -169,7 +169,7 @@ onEmpty(
     };
     const mission = await fills(office, linkTo(await office.get('/international'), 'Annoncer'), plan);
     says(mission, 200, 'Ajouter à la délégation');
-    assert.doesNotMatch(mission.text, /Retirer de la délégation|Noter des résultats/);
+    assert.doesNotMatch(mission.text, /Retirer de la délégation|Saisir des résultats/);
     const manager = await person('Fanny', ['fund_manager', 'agency']);
     assert.doesNotMatch((await manager.get('/international')).text, /Annoncer|Créer un concours/);
     for (const noun of ['modification', 'ajout', 'retrait', 'resultats'])

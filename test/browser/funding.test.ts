@@ -73,7 +73,7 @@ async function sends({ page }: Walker): Promise<void> {
 async function reportIsAccepted(name: string, fields: Record<string, string>): Promise<void> {
   await begins(applicant, file, 'Remettre un rapport');
   if (name === 'lancement') await look(applicant, 'rapport');
-  await answers(applicant, { 'Ce qui a été fait': `Rapport de ${name}.`, ...fields });
+  await answers(applicant, { 'Actions réalisées': `Rapport de ${name}.`, ...fields });
   await applicant.page
     .getByLabel('Justificatifs')
     .setInputFiles({ name: `${name}.pdf`, mimeType: 'application/pdf', buffer: smallPdf() });
@@ -111,7 +111,7 @@ test('an envelope is opened, a call published, an application examined, voted on
     IBAN: 'FR76 1234',
   });
   await operator.presses('Ouvrir une enveloppe');
-  await operator.reads('aucune autre devise', 'cet IBAN est fausse');
+  await operator.reads('aucune autre devise', 'Cet IBAN n’est pas valide');
   await look(operator, 'enveloppe-refusee');
   await answers(operator, { Montant: '2 000 000', IBAN: rehearsalIbans[0] });
   await sends(operator);
@@ -157,7 +157,7 @@ test('an envelope is opened, a call published, an application examined, voted on
   await sends(applicant);
   file = new URL(applicant.page.url()).pathname;
 
-  await begins(manager, file, 'Proposer des termes');
+  await begins(manager, file, 'Proposer des conditions');
   await answers(manager, { Montant: '700 000', Prévue: '2026-12-15', Condition: 'Pacte signé' }, 'Tranche 1');
   await manager.unfolds('Ajouter une tranche');
   await answers(

@@ -11,7 +11,7 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
   const citizen = await street.passerBy();
   await citizen.opens('/');
   await citizen.heading('Pourquoi Digital Grenoble ?');
-  const rivals = citizen.part('Emplois du numérique : 7 valeurs, aucune écartée');
+  const rivals = citizen.part('Emplois du numérique : 7 valeurs différentes');
   assert.match(await wordsOf(rivals), /30 000 emplois.*40 000 emplois.*15 000 emplois/);
   await citizen.unfolds('D’où vient ce chiffre', rivals);
   const proof = await wordsOf(rivals.locator('details[open]'));

@@ -33,7 +33,7 @@ export function criteriaFields(...lines: string[]): Fields {
 /** Writes a rule set of one track for the year 2025, from « Mon espace ». Answers its page. */
 export async function writeRules(visitor: Visitor, title: string, track: Fields): Promise<SeenPage> {
   const tool = await visitor.get(menuLink(await visitor.get('/mon-espace'), 'Champions'));
-  const form = await follow(visitor, tool, 'Écrire des règles');
+  const form = await follow(visitor, tool, 'Créer des règles');
   const empty = await saveForm(visitor, form.path, { titleFr: title, asOf: '2025-12-31', year: '2025' });
   const page = await saveForm(visitor, (await follow(visitor, empty, 'Ajouter une voie')).path, {
     titleFr: 'Principale',

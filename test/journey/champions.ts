@@ -48,7 +48,7 @@ export async function publishCohort(journey: Cast): Promise<void> {
   await anna.submit('Importer ces données');
 
   await anna.goTo('Champions', 'Sélection des champions');
-  await anna.follow('Écrire des règles');
+  await anna.follow('Créer des règles');
   await anna.submit('Enregistrer', {
     'Titre, en français': cohortTitle,
     'Date de référence': '2025-12-31',

@@ -33,7 +33,7 @@ export async function payAward(journey: Journey): Promise<void> {
     'J’atteste': true,
   });
   anna.sees(/Conflit d’intérêts.*Armor Numérique/);
-  await doTask(bruno, 'Proposer des termes', {
+  await doTask(bruno, 'Proposer des conditions', {
     'Le territoire est labellisé': true,
     'Tranche 1 > Montant': '12 000',
     'Tranche 1 > Prévue le': journey.day(30),
@@ -46,7 +46,7 @@ export async function payAward(journey: Journey): Promise<void> {
   });
   await doTask(anna, 'Accepter l’attribution', { IBAN: applicant.IBAN, 'J’accepte': true });
   await doTask(anna, 'Remettre un rapport', {
-    'Ce qui a été fait': 'Les dix ateliers ont eu lieu.',
+    'Actions réalisées': 'Les dix ateliers ont eu lieu.',
     'Dépensé depuis le début': '30 000',
     Justificatifs: {
       name: 'depenses.csv',
@@ -55,7 +55,10 @@ export async function payAward(journey: Journey): Promise<void> {
     },
   });
   await fromWorkspace(bruno, 'Examiner le rapport :');
-  await bruno.submit('Conclure', { 'Le rapport est': /accepté/i, Motifs: 'Dépenses justifiées.' });
+  await bruno.submit('Enregistrer la décision', {
+    'Le rapport est': /accepté/i,
+    Motifs: 'Dépenses justifiées.',
+  });
   await doTask(bruno, 'Préparer l’ordre');
   await doTask(chloe, 'Approuver l’ordre');
   await chloe.follow('Confirmer le paiement');
@@ -82,7 +85,7 @@ async function openCall(journey: Journey, operator: User, manager: User): Promis
   });
   await doTask(manager, 'Publier un appel', {
     Titre: 'Projets des territoires',
-    'Ce que l’appel finance': 'Projets des communautés',
+    'Objet de l’appel': 'Projets des communautés',
     'Dernier jour': journey.day(60),
     Subvention: true,
     Énoncé: 'Le territoire est labellisé',

@@ -161,7 +161,7 @@ story('a figure made confidential after a cohort leaves every frozen or cached c
   assert.deepEqual(await showing(), []);
   assert.match(
     (await visitor.get('/champions/cohortes/promotion-figee/verification')).text,
-    /redonne la liste/,
+    /identique à la liste/,
   );
 });
 

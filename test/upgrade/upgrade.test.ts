@@ -90,7 +90,7 @@ for (const name of readdirSync(fixtures).filter((one) => one.endsWith('.json.br'
         for (const { slug } of cohorts)
           assert.match(
             (await visitor.get(`/champions/cohortes/${slug}/verification`)).text,
-            /redonne la liste publiée.*ont l’empreinte publiée/,
+            /identique à la liste publiée.*correspondent à l’empreinte publiée/,
           );
         const credentials = snapshot.answers.filter(({ path }) => path.endsWith('/attestation.json'));
         assert.ok(credentials.length >= 2);

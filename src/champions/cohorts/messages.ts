@@ -1,3 +1,4 @@
+import { de } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
@@ -19,7 +20,7 @@ export function figureTexts({ title, owner, ruleVersion, examined, undecided }: 
 } {
   const scope: Said =
     owner.kind === 'territory'
-      ? { fr: `registre de ${owner.name}`, en: `register of ${owner.name}` }
+      ? { fr: `registre ${de(owner.name)}`, en: `register of ${owner.name}` }
       : { fr: 'registres de tous les territoires', en: 'registers of all territories' };
   return {
     perimeter: {
@@ -41,83 +42,83 @@ export const cohortWords = {
   publisher: { fr: 'Publiée par', en: 'Published by' },
   publishedOn: { fr: 'Publiée le', en: 'Published on' },
   publishLead: {
-    fr: 'Les règles, les noms des entreprises retenues et leur nombre deviennent publics, et ne changent plus. Les données et les motifs restent privés ; chaque entreprise lit les siens par son lien personnel.',
-    en: 'The rules, the names of the admitted companies and their count become public, and no longer change. Facts and reasons stay private; each company reads its own through its personal link.',
+    fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Les données et les motifs restent privés. Chaque entreprise peut consulter les siens avec son lien personnel.',
+    en: 'The rules and the names and number of selected companies become public and cannot be changed. Data and reasons stay private. Each company can see its own through its personal link.',
   },
   undecidedLeftOut: {
     fr: 'Entreprises indécises, qui ne seront pas retenues : ',
-    en: 'Undecided companies, which will not be in: ',
+    en: 'Undecided companies, which will not be selected: ',
   },
-  members: { fr: 'Entreprises retenues', en: 'Admitted companies' },
+  members: { fr: 'Entreprises retenues', en: 'Selected companies' },
   membersNote: {
-    fr: 'Par ordre alphabétique. Une entreprise qui a quitté le registre n’est plus nommée.',
-    en: 'In alphabetical order. A company that has left the register is no longer named.',
+    fr: 'Par ordre alphabétique. Une entreprise qui a quitté l’annuaire n’est plus nommée.',
+    en: 'In alphabetical order. A company that has left the directory is no longer named.',
   },
-  hash: { fr: 'Empreinte SHA-256', en: 'SHA-256 hash' },
+  hash: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
   figure: { fr: 'Chiffre à citer', en: 'Figure to cite' },
-  figureLink: { fr: 'Définition, périmètre et source', en: 'Definition, perimeter and source' },
+  figureLink: { fr: 'Définition, périmètre et source', en: 'Definition, scope and source' },
   citeHint: {
-    fr: 'Pour citer ce chiffre dans un dossier, ouvrez un indicateur de la candidature : il figure parmi les chiffres du territoire.',
-    en: 'To cite this figure in a dossier, open one of the candidature’s indicators: it is among the territory’s figures.',
+    fr: 'Pour citer ce chiffre, ouvrez un indicateur de votre candidature et choisissez-le parmi les chiffres du territoire.',
+    en: 'To cite this figure, open an indicator in your application and choose it from the territory’s figures.',
   },
-  candidatures: { fr: 'Candidatures', en: 'Candidatures' },
-  credentials: { fr: 'Attestations des entreprises', en: 'The companies’ credentials' },
-  recompute: { fr: 'Recalculer', en: 'Recompute' },
+  candidatures: { fr: 'Candidatures', en: 'Applications' },
+  credentials: { fr: 'Attestations des entreprises', en: 'Company certificates' },
+  recompute: { fr: 'Recalculer', en: 'Recalculate' },
   recomputeLead: {
-    fr: 'Le serveur applique de nouveau les règles figées aux données figées. Ces données ne sont pas publiées, car certaines peuvent être confidentielles.',
-    en: 'The server applies the frozen rules to the frozen facts again. These facts are not published, since some may be confidential.',
+    fr: 'Le résultat est recalculé avec les règles et les données enregistrées à la publication. Ces données ne sont pas publiées, car certaines peuvent être confidentielles.',
+    en: 'The result is recalculated from the rules and data saved at publication. This data is not published, as some of it may be confidential.',
   },
   sameResult: {
-    fr: 'Le calcul redonne la liste publiée.',
-    en: 'The computation gives the published list again.',
+    fr: 'Le résultat est identique à la liste publiée.',
+    en: 'The result matches the published list.',
   },
   otherResult: {
-    fr: 'Le calcul ne redonne pas la liste publiée.',
-    en: 'The computation does not give the published list.',
+    fr: 'Le résultat est différent de la liste publiée.',
+    en: 'The result does not match the published list.',
   },
   sameHash: {
-    fr: 'Les règles, les données et la liste ont l’empreinte publiée.',
-    en: 'The rules, the facts and the list have the published hash.',
+    fr: 'Les règles, les données et la liste correspondent à l’empreinte publiée.',
+    en: 'The rules, data and list match the published checksum.',
   },
   otherHash: {
     fr: 'Les règles, les données ou la liste ont été altérées : l’empreinte diffère.',
-    en: 'The rules, the facts or the list were altered: the hash differs.',
+    en: 'The rules, data or list were altered: the checksum is different.',
   },
   formulas: { fr: 'Version des formules', en: 'Formula version' },
   withdrawCohort: { fr: 'Retirer la promotion', en: 'Withdraw the cohort' },
   withdrawLead: {
-    fr: 'La promotion et son chiffre quittent le site. Son adresse reste, avec le motif.',
-    en: 'The cohort and its figure leave the site. Its address stays, with the reason.',
+    fr: 'La promotion et son chiffre ne seront plus publiés. Sa page affichera le motif du retrait.',
+    en: 'The cohort and its figure will no longer be published. Its page will show the reason.',
   },
   withdrawn: { fr: 'Promotion retirée', en: 'Cohort withdrawn' },
   yourResult: { fr: 'Votre résultat dans les sélections', en: 'Your result in the selections' },
   yourResultLead: {
-    fr: 'Votre évaluation au jour de la publication, telle que l’équipe la lit.',
-    en: 'Your evaluation on the day of publication, as the team reads it.',
+    fr: 'Votre évaluation à la date de publication. L’équipe voit les mêmes informations.',
+    en: 'Your evaluation on the publication date. The team sees the same information.',
   },
   publicResultLead: {
-    fr: 'Ce que la promotion publiée dit de cette entreprise.',
-    en: 'What the published cohort says of this company.',
+    fr: 'Résultat de cette entreprise dans la promotion publiée.',
+    en: 'This company’s result in the published cohort.',
   },
   admittedBy: {
     fr: 'Cette entreprise est retenue. Voie d’entrée : ',
-    en: 'This company is in. Admitting track: ',
+    en: 'This company is selected. Track: ',
   },
   notAdmitted: {
     fr: 'Cette entreprise ne figure pas parmi les entreprises retenues.',
-    en: 'This company is not among the admitted companies.',
+    en: 'This company is not among the selected companies.',
   },
   askConfirmation: {
-    fr: 'Le détail de l’évaluation est réservé à l’entreprise. Contactez l’équipe du territoire pour qu’elle confirme votre adresse, puis rouvrez ce lien. Envoyer une correction de la fiche ferme le lien.',
-    en: 'The details of the evaluation are for the company only. Contact the territory’s team so that it confirms your address, then open this link again. Sending a correction of the profile closes the link.',
+    fr: 'Le détail de l’évaluation est réservé à l’entreprise. Contactez l’équipe du territoire pour qu’elle confirme votre adresse, puis rouvrez ce lien. Le lien expire dès que vous envoyez une correction de la fiche.',
+    en: 'Only the company can see the details of the evaluation. Ask the territory’s team to confirm your address, then open this link again. The link expires once you send a correction to the profile.',
   },
   currentLead: {
-    fr: 'Évaluation d’après les règles et le registre d’aujourd’hui.',
-    en: 'Evaluation under today’s rules and register.',
+    fr: 'Évaluation d’après les règles et les données actuelles.',
+    en: 'Evaluation based on the current rules and data.',
   },
   frozenLead: {
-    fr: 'Évaluation au jour de la publication, telle que l’entreprise la lit.',
-    en: 'Evaluation on the day of publication, as the company reads it.',
+    fr: 'Évaluation à la date de publication. L’entreprise voit les mêmes informations.',
+    en: 'Evaluation on the publication date. The company sees the same information.',
   },
   currentResult: { fr: 'Voir le résultat actuel', en: 'See the current result' },
   resultIn: { fr: 'Résultat dans chaque promotion', en: 'Result in each cohort' },

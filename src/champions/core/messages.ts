@@ -1,5 +1,5 @@
 export const words = {
-  tool: { fr: 'Sélection des champions', en: 'Selecting champions' },
+  tool: { fr: 'Sélection des champions', en: 'Champion selection' },
   cohorts: { fr: 'Promotions et objectifs', en: 'Cohorts and goals' },
   editions: { fr: 'Éditions nationales', en: 'National editions' },
   title: { fr: 'Titre', en: 'Title' },
@@ -24,33 +24,36 @@ export const refusals = {
   },
   UNKNOWN_FACT: {
     fr: 'La donnée « {text} » n’existe pas. Choisissez dans la liste.',
-    en: 'There is no fact named “{text}”. Choose from the list.',
+    en: 'There is no data field named “{text}”. Choose one from the list.',
   },
   PERIOD_INVALID: {
-    fr: 'Donnez un nombre d’années (1 à 30) ou une année de départ, comme 2023.',
-    en: 'Give a number of years (1 to 30) or a starting year, such as 2023.',
+    fr: 'Saisissez un nombre d’années (1 à 30) ou une année de départ, comme 2023.',
+    en: 'Enter a number of years (1 to 30) or a starting year, such as 2023.',
   },
-  PERIOD_UNUSED: { fr: 'Cette donnée ne prend pas de période.', en: 'This fact takes no period.' },
+  PERIOD_UNUSED: {
+    fr: 'Laissez la période vide pour cette donnée.',
+    en: 'Leave the period blank for this data field.',
+  },
   NUMBER_INVALID: {
-    fr: 'Écrivez un nombre à six décimales au plus, par exemple 25, 1 500 000 ou 1,5 M.',
-    en: 'Write a number with at most six decimals, for example 25, 1,500,000 or 1.5 M.',
+    fr: 'Saisissez un nombre à six décimales au plus, par exemple 25, 1 500 000 ou 1,5 M.',
+    en: 'Enter a number with at most six decimals, for example 25, 1,500,000 or 1.5 M.',
   },
   WRONG_UNIT: {
-    fr: 'Cette unité n’est pas celle de la donnée choisie. Aucune devise n’est convertie.',
-    en: 'This is not the unit of the chosen fact. No currency is converted.',
+    fr: 'Utilisez l’unité de la donnée choisie. Les devises ne sont pas converties.',
+    en: 'Use the unit of the chosen data field. Currencies are not converted.',
   },
-  YES_OR_NO: { fr: 'Écrivez oui ou non.', en: 'Write yes or no.' },
+  YES_OR_NO: { fr: 'Saisissez oui ou non.', en: 'Enter yes or no.' },
   EQUALS_ONLY: {
     fr: 'Pour un oui ou un non, choisissez « égal à ».',
     en: 'For a yes or no, choose “equal to”.',
   },
   SOURCES_DIFFER: {
-    fr: 'Deux seuils concurrents demandent chacun sa source.',
-    en: 'Two conflicting thresholds each need a source of their own.',
+    fr: 'Indiquez une source différente pour chacun des deux seuils.',
+    en: 'Enter a different source for each of the two thresholds.',
   },
   NEEDS_RANKING: {
     fr: 'Choisissez d’abord la donnée qui classe les entreprises.',
-    en: 'First choose the fact that ranks the companies.',
+    en: 'First choose the data field to rank companies by.',
   },
   YEAR_AFTER_DATE: {
     fr: 'L’exercice ne peut pas être postérieur à la date de référence.',
@@ -63,26 +66,26 @@ export const refusals = {
     en: 'The selection has changed since this page was shown. Check the list, then publish again.',
   },
   HOLDERS_CHANGED: {
-    fr: 'Les territoires qui donnent ce SIREN ont changé. Vérifiez la liste, puis choisissez de nouveau.',
-    en: 'The territories that give this SIREN have changed. Check the list, then choose again.',
+    fr: 'La liste des territoires qui utilisent ce SIREN a changé. Vérifiez-la, puis choisissez de nouveau.',
+    en: 'The list of territories using this SIREN has changed. Check it, then choose again.',
   },
   NOBODY_SELECTED: {
     fr: 'Aucune entreprise n’est retenue : il n’y a rien à publier.',
-    en: 'No company is in: there is nothing to publish.',
+    en: 'No company is selected, so there is nothing to publish.',
   },
   DATE_TO_COME: {
-    fr: 'La date de référence ({day}) n’est pas encore arrivée.',
-    en: 'The reference date ({day}) has not come yet.',
+    fr: 'La date de référence ({day}) est dans le futur.',
+    en: 'The reference date ({day}) is in the future.',
   },
   TITLE_TAKEN: { fr: 'Une promotion porte déjà ce titre.', en: 'A cohort already has this title.' },
   ALREADY_WITHDRAWN: { fr: 'Le retrait est déjà enregistré.', en: 'The withdrawal is already recorded.' },
   DEADLINE_TOO_EARLY: {
-    fr: 'L’échéance doit suivre l’année de départ.',
-    en: 'The deadline must follow the starting year.',
+    fr: 'L’échéance doit être postérieure à l’année de départ.',
+    en: 'The deadline must be after the starting year.',
   },
   URL_INVALID: {
-    fr: 'Donnez une adresse en http:// ou https://.',
-    en: 'Give an address in http:// or https://.',
+    fr: 'Saisissez une adresse qui commence par http:// ou https://.',
+    en: 'Enter an address that starts with http:// or https://.',
   },
 } as const;
 

@@ -4,8 +4,8 @@ export const goalWords = {
   ...cohortWords,
   addGoal: { fr: 'Fixer un objectif', en: 'Set a goal' },
   goalLead: {
-    fr: 'L’objectif est public. Il est suivi à chaque promotion que le territoire publie.',
-    en: 'The goal is public. It is followed at each cohort that the territory publishes.',
+    fr: 'L’objectif est public. Son suivi est mis à jour à chaque promotion publiée par le territoire.',
+    en: 'The goal is public. Progress is updated each time the territory publishes a cohort.',
   },
   goal: { fr: 'Objectif', en: 'Goal' },
   target: { fr: 'Nombre d’entreprises visé', en: 'Target number of companies' },
@@ -16,17 +16,17 @@ export const goalWords = {
   withdrawGoal: { fr: 'Retirer l’objectif', en: 'Withdraw the goal' },
   progress: { fr: 'Suivi', en: 'Progress' },
   progressNote: {
-    fr: 'Entreprises de la promotion qui passent le seuil, d’après leurs chiffres publics. Celles dont on sait qu’elles le passaient déjà l’année de départ ne comptent pas.',
-    en: 'Companies of the cohort that pass the threshold, by their public figures. Those known to have passed it in the starting year do not count.',
+    fr: 'Entreprises de la promotion qui atteignent le seuil, d’après leurs chiffres publics. Celles dont on sait qu’elles l’atteignaient déjà l’année de départ ne sont pas comptées.',
+    en: 'Companies in the cohort that meet the threshold, based on their public figures. Those known to have met it in the starting year are not counted.',
   },
   noProgress: {
     fr: 'Résultat non connu : aucune promotion depuis l’année de départ.',
     en: 'Result not known: no cohort since the starting year.',
   },
-  reached: { fr: 'Passent le seuil', en: 'Past the threshold' },
+  reached: { fr: 'Seuil atteint', en: 'Threshold met' },
   noFigure: { fr: 'Sans chiffre public', en: 'No public figure' },
   achieved: { fr: 'Atteint', en: 'Reached' },
-  late: { fr: 'Atteint, constaté après l’échéance', en: 'Reached, as seen after the deadline' },
+  late: { fr: 'Atteint, constaté après l’échéance', en: 'Reached, recorded after the deadline' },
   notAchieved: { fr: 'Non atteint', en: 'Not reached' },
   notShown: { fr: 'Non établi', en: 'Not established' },
 } as const;

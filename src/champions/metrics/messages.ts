@@ -13,8 +13,8 @@ export const operatorNames: Readonly<Record<Operator, Said>> = {
 };
 
 const gaps: Readonly<Record<Gap, Said>> = {
-  not_recorded: { fr: 'absent du registre', en: 'not in the register' },
-  not_assessed: { fr: 'pas encore apprécié', en: 'not assessed yet' },
+  not_recorded: { fr: 'absent de l’annuaire', en: 'not in the directory' },
+  not_assessed: { fr: 'pas encore évalué', en: 'not assessed yet' },
   missing_year: { fr: 'l’exercice {year} manque', en: 'the year {year} is missing' },
   zero_base: {
     fr: 'pas de taux de croissance à partir d’un chiffre d’affaires nul en {year}',
@@ -26,7 +26,7 @@ const gaps: Readonly<Record<Gap, Said>> = {
   },
   undisclosed: { fr: 'un montant n’est pas divulgué', en: 'an amount is undisclosed' },
   imprecise_date: { fr: 'une date n’est pas assez précise', en: 'a date is not precise enough' },
-  stale: { fr: 'la dernière valeur est périmée', en: 'the latest value is stale' },
+  stale: { fr: 'la dernière valeur est trop ancienne', en: 'the latest value is too old' },
 };
 
 export function gapText({ gap, year }: Measure, lang: Lang): string {

@@ -11,36 +11,36 @@ export const selectionWords = {
   reason: { fr: 'Motif', en: 'Reason' },
   companies: { fr: 'Entreprises examinées', en: 'Companies examined' },
   companiesNote: {
-    fr: 'Les startups, PME et grandes entreprises du registre, et tout acteur qui a des données d’entreprise, en activité à la date de référence.',
-    en: 'The register’s startups, SMEs and large companies, and any actor with company facts, active on the reference date.',
+    fr: 'Les startups, PME et grandes entreprises de l’annuaire, et tout acteur qui a des données d’entreprise, en activité à la date de référence.',
+    en: 'Startups, SMEs, large companies and any other organisation in the directory with company data, active on the reference date.',
   },
   noCompany: { fr: 'Aucune entreprise ne correspond.', en: 'No company matches.' },
   noTrack: {
     fr: 'Ajoutez une voie pour retenir des entreprises.',
-    en: 'Add a track to admit companies.',
+    en: 'Add a track to select companies.',
   },
   toComplete: {
     fr: 'Des seuils ou des nombres de places sont non connus ou dépendent de la source : les entreprises concernées restent indécises. Complétez les règles, ou essayez des valeurs dans une simulation.',
-    en: 'Some thresholds or numbers of places are not known or depend on the source: the companies concerned stay undecided. Complete the rules, or try values in a what-if.',
+    en: 'Some thresholds or numbers of places are not known or depend on the source, so the companies concerned stay undecided. Complete the rules, or try values in a simulation.',
   },
   sameSiren: {
-    fr: 'Des entreprises retenues ont le même SIREN. Fusionnez-les dans le registre, sinon elles compteront deux fois : ',
-    en: 'Some admitted companies share a SIREN. Merge them in the register, or they will count twice: ',
+    fr: 'Des entreprises retenues ont le même SIREN. Fusionnez-les dans l’annuaire, sinon elles compteront deux fois : ',
+    en: 'Some selected companies share a SIREN. Merge them in the directory, or they will count twice: ',
   },
   publish: { fr: 'Publier la promotion', en: 'Publish the cohort' },
   whatIf: { fr: 'Simuler d’autres seuils', en: 'Try other thresholds' },
   whatIfLead: {
-    fr: 'Voyez qui entre et qui sort. Un champ vide garde la règle actuelle. Rien n’est enregistré.',
-    en: 'See who enters and who leaves. A blank field keeps the current rule. Nothing is stored.',
+    fr: 'Voyez quelles entreprises seraient ajoutées ou retirées. Laissez un champ vide pour garder la règle actuelle. Rien n’est enregistré.',
+    en: 'See which companies would be added or removed. Leave a field blank to keep the current rule. Nothing is saved.',
   },
   simulate: { fr: 'Simuler', en: 'Show the changes' },
   accordingTo: {
-    fr: 'Seuils concurrents : suivre la source',
-    en: 'Conflicting thresholds: follow the source',
+    fr: 'Source à utiliser si les seuils diffèrent',
+    en: 'Source to use when thresholds differ',
   },
-  entrants: { fr: 'Entrent', en: 'Entering' },
-  leavers: { fr: 'Sortent', en: 'Leaving' },
-  unchanged: { fr: 'Restent retenues', en: 'Staying in' },
+  entrants: { fr: 'Entreprises ajoutées', en: 'Added' },
+  leavers: { fr: 'Entreprises retirées', en: 'Removed' },
+  unchanged: { fr: 'Restent retenues', en: 'Still selected' },
   search: { fr: 'Nom de l’entreprise', en: 'Company name' },
   filter: { fr: 'Filtrer', en: 'Filter' },
   all: { fr: 'Tous', en: 'All' },
@@ -50,51 +50,51 @@ export const selectionWords = {
   emptyPlace: { fr: 'une place restée vide', en: 'an empty place' },
   confidential: { fr: 'confidentiel', en: 'confidential' },
   secretRank: {
-    fr: 'Le rang n’est pas montré : un chiffre confidentiel entre dans ce classement.',
-    en: 'The rank is not shown: a confidential figure takes part in this ranking.',
+    fr: 'Le rang est masqué, car ce classement utilise un chiffre confidentiel.',
+    en: 'The rank is hidden because this ranking uses a confidential figure.',
   },
   rank: { fr: 'Rang', en: 'Rank' },
-  distance: { fr: 'Écart', en: 'Distance' },
-  toLastPlace: { fr: 'Écart avec la dernière place', en: 'Distance to the last place' },
+  distance: { fr: 'Écart', en: 'Gap' },
+  toLastPlace: { fr: 'Écart avec la dernière place', en: 'Gap to the last place' },
   onThreshold: { fr: 'égal au seuil, qui est exclu', en: 'equal to the threshold, which is excluded' },
   met: { fr: 'Remplie', en: 'Met' },
   unmet: { fr: 'Non remplie', en: 'Not met' },
   open: { fr: 'Indécise', en: 'Undecided' },
   profile: { fr: 'Fiche de l’entreprise', en: 'Company profile' },
-  assess: { fr: 'Apprécier les critères', en: 'Assess the criteria' },
+  assess: { fr: 'Évaluer les critères', en: 'Assess the criteria' },
   assessLead: {
-    fr: 'Le registre ne mesure pas ces critères. Vos réponses valent pour toutes vos sélections.',
-    en: 'The register does not measure these criteria. Your answers apply to all your selections.',
+    fr: 'Ces critères ne peuvent pas être calculés automatiquement. Vos réponses s’appliquent à toutes vos sélections.',
+    en: 'These criteria cannot be calculated automatically. Your answers apply to all your selections.',
   },
   nothingToAssess: {
-    fr: 'Ces règles n’ont aucun critère à apprécier.',
+    fr: 'Ces règles n’ont aucun critère à évaluer.',
     en: 'These rules have no criterion to assess.',
   },
   keep: { fr: 'Ne pas changer', en: 'Leave unchanged' },
-  basis: { fr: 'Justification', en: 'Basis' },
+  basis: { fr: 'Justification', en: 'Justification' },
   basisHint: {
-    fr: 'La pièce ou la réunion qui fonde la réponse. L’entreprise la lira après la publication.',
-    en: 'The document or meeting behind the answer. The company will read it after publication.',
+    fr: 'Le document ou la réunion qui justifie la réponse. L’entreprise pourra lire ce texte après la publication.',
+    en: 'The document or meeting that supports the answer. The company can read this after publication.',
   },
 } as const;
 
 export const verdictNames: Readonly<Record<Verdict, Said>> = {
-  in: { fr: 'Retenue', en: 'In' },
+  in: { fr: 'Retenue', en: 'Selected' },
   undecided: { fr: 'Indécise', en: 'Undecided' },
-  out: { fr: 'Non retenue', en: 'Out' },
+  out: { fr: 'Non retenue', en: 'Not selected' },
 };
 
 export const verdictCounts: Readonly<Record<Verdict, Said>> = {
-  in: { fr: 'Retenues', en: 'In' },
+  in: { fr: 'Retenues', en: 'Selected' },
   undecided: { fr: 'Indécises', en: 'Undecided' },
-  out: { fr: 'Non retenues', en: 'Out' },
+  out: { fr: 'Non retenues', en: 'Not selected' },
 };
 
 const reasons: Readonly<Record<Reason, Said>> = {
-  admitted: { fr: 'Voie d’entrée', en: 'Admitting track' },
+  admitted: { fr: 'Voie d’entrée', en: 'Selected through track' },
   promoted: { fr: 'Repêchée au titre du minimum par région', en: 'Promoted under the regional minimum' },
   tied: { fr: 'Ex æquo à la dernière place', en: 'Tied at the last place' },
-  missing_facts: { fr: 'Donnée manquante', en: 'Missing fact' },
+  missing_facts: { fr: 'Donnée manquante', en: 'Missing data' },
   depends_on_source: { fr: 'Dépend de la source', en: 'Depends on the source' },
   threshold_unknown: { fr: 'Règle à compléter', en: 'Rule to be completed' },
   places_unknown: { fr: 'Nombre de places non connu', en: 'Number of places not known' },
@@ -103,7 +103,7 @@ const reasons: Readonly<Record<Reason, Said>> = {
   outranked: { fr: 'Classée après la dernière place', en: 'Ranked below the last place' },
   requirements_unmet: {
     fr: 'Ne remplit les conditions d’aucune voie',
-    en: 'Meets the conditions of no track',
+    en: 'Does not meet the conditions of any track',
   },
 };
 

@@ -2,25 +2,25 @@ import { words } from '../core/messages.ts';
 
 export const sharedSirenWords = {
   ...words,
-  sharedSirens: { fr: 'SIREN donnés par plusieurs territoires', en: 'SIRENs given by several territories' },
+  sharedSirens: { fr: 'SIREN utilisés par plusieurs territoires', en: 'SIRENs used by several territories' },
   warning: {
-    fr: 'Plusieurs territoires donnent le même SIREN à une entreprise. Tant que vous n’avez pas choisi, votre choix précédent s’applique ou, à défaut, seule compte la fiche qui a eu ce SIREN la première.',
-    en: 'Several territories give the same SIREN to a company. Until you choose, your earlier choice applies or, without one, only the profile that had this SIREN first counts.',
+    fr: 'Plusieurs territoires ont une fiche avec le même SIREN. En attendant votre choix, le choix précédent s’applique. S’il n’y en a pas, seule la première fiche enregistrée avec ce SIREN est comptée.',
+    en: 'Several territories have a profile with the same SIREN. Until you choose, your previous choice applies. If there is none, only the first profile saved with this SIREN is counted.',
   },
   toChooseCount: { fr: 'SIREN à examiner : ', en: 'SIRENs to review: ' },
   counted: { fr: 'Compte dans la sélection', en: 'Counts in the selection' },
   leftOut: { fr: 'Ne compte pas', en: 'Does not count' },
-  state: { fr: 'État', en: 'State' },
+  state: { fr: 'État', en: 'Status' },
   settled: { fr: 'Choisi', en: 'Chosen' },
   toChoose: { fr: 'À choisir', en: 'To be chosen' },
-  choose: { fr: 'Choisir la fiche qui compte', en: 'Choose the profile that counts' },
+  choose: { fr: 'Choisir la fiche à retenir', en: 'Choose the profile to use' },
   chooseLead: {
-    fr: 'Votre choix vaut pour toutes vos sélections, et vous pouvez le modifier. Il ne change ni les registres ni les promotions publiées.',
-    en: 'Your choice applies to all your selections, and you can change it. It changes neither the registers nor the published cohorts.',
+    fr: 'Votre choix s’applique à toutes vos sélections et reste modifiable. Les annuaires et les promotions publiées ne changent pas.',
+    en: 'Your choice applies to all your selections and can be changed. Directories and published cohorts are not affected.',
   },
   territory: { fr: 'Territoire', en: 'Territory' },
   since: { fr: 'SIREN saisi le', en: 'SIREN entered on' },
-  question: { fr: 'Fiche qui compte', en: 'Profile that counts' },
+  question: { fr: 'Fiche à retenir', en: 'Profile to use' },
   all: {
     fr: 'Toutes : ce sont des entreprises différentes',
     en: 'All of them: they are different companies',

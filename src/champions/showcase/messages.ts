@@ -28,8 +28,8 @@ export const showcaseWords = {
   },
   trends: { fr: 'Croissance et financement', en: 'Growth and funding' },
   coverage: {
-    fr: 'Sous chaque année, le nombre d’entreprises dont un chiffre est public. Il varie : une barre plus haute n’est pas toujours une hausse.',
-    en: 'Under each year, how many companies have a public figure. It varies, so a taller bar is not always growth.',
+    fr: 'Le nombre d’entreprises ayant un chiffre public est indiqué sous chaque année. Comme il varie, une barre plus haute ne signifie pas toujours une hausse.',
+    en: 'The number of companies with a public figure is shown under each year. As it varies, a taller bar does not always mean growth.',
   },
   asTable: { fr: 'Tableau et sources', en: 'Table and sources' },
   year: { fr: 'Année', en: 'Year' },
@@ -44,7 +44,7 @@ export const showcaseWords = {
   domain: { fr: 'Secteur', en: 'Sector' },
   commune: { fr: 'Commune', en: 'Town' },
   country: { fr: 'Bureau à l’étranger', en: 'Office abroad' },
-  any: { fr: 'Peu importe', en: 'Any' },
+  any: { fr: 'Indifférent', en: 'Any' },
   sort: { fr: 'Trier par', en: 'Sort by' },
   name: { fr: 'Nom', en: 'Name' },
   growth: { fr: 'Croissance', en: 'Growth' },
@@ -63,9 +63,9 @@ export const showcaseWords = {
   sheet: { fr: 'Fiche PDF', en: 'PDF factsheet' },
   method: {
     fr: (owner: string, day: string, published: string, version: number) =>
-      `${owner} a appliqué la version ${version} de sa règle aux faits du ${day}, et publié le résultat le ${published}. La liste est figée ; les chiffres sont ceux du registre aujourd’hui.`,
+      `${owner} a appliqué la version ${version} de sa règle aux données du ${day} et publié le résultat le ${published}. La liste ne change plus. Les chiffres affichés sont les chiffres actuels.`,
     en: (owner: string, day: string, published: string, version: number) =>
-      `${owner} applied version ${version} of its rule to the facts as of ${day}, and published the result on ${published}. The list is frozen; the figures are those of the register today.`,
+      `${owner} applied version ${version} of its rule to the data as of ${day} and published the result on ${published}. The list is final. The figures shown are the current ones.`,
   },
   fullRule: { fr: 'Voir le résultat publié', en: 'See the published result' },
   reading: { fr: 'Lire les chiffres', en: 'Reading the figures' },

@@ -6,14 +6,14 @@ export const entryWords = {
   territory: { fr: 'Gérer les chiffres et la chronologie', en: 'Manage figures and the timeline' },
   programme: { fr: 'Gérer les chiffres du programme', en: 'Manage the programme’s figures' },
   manageLead: {
-    fr: 'Un indicateur dit ce qui est compté. Un chiffre en donne une valeur, avec son périmètre, sa date et sa source.',
-    en: 'An indicator says what is counted. A figure gives one value of it, with its perimeter, date and source.',
+    fr: 'Un indicateur définit ce qui est mesuré. Chaque chiffre est une valeur de cet indicateur, avec son périmètre, sa date et sa source.',
+    en: 'An indicator defines what is measured. Each figure is one value of that indicator, with its scope, date and source.',
   },
   figures: { fr: 'Chiffres', en: 'Figures' },
   indicators: { fr: 'Indicateurs', en: 'Indicators' },
   sources: { fr: 'Sources', en: 'Sources' },
   events: { fr: 'Chronologie', en: 'Timeline' },
-  noFigure: { fr: 'Aucun chiffre encore.', en: 'No figure yet.' },
+  noFigure: { fr: 'Aucun chiffre pour l’instant.', en: 'No figures yet.' },
   actions: { fr: 'Actions', en: 'Actions' },
   edit: { fr: 'Modifier', en: 'Edit' },
   correct: { fr: 'Corriger', en: 'Correct' },
@@ -28,13 +28,13 @@ export const entryWords = {
   saveFigure: { fr: 'Enregistrer le chiffre', en: 'Save the figure' },
   correctFigure: { fr: 'Corriger un chiffre', en: 'Correct a figure' },
   correctLead: {
-    fr: 'L’ancienne valeur reste lisible sur la page de l’indicateur. Un dossier déjà déposé ne change pas.',
-    en: 'The earlier value stays on the indicator’s page. A dossier already filed does not change.',
+    fr: 'L’ancienne valeur reste visible sur la page de l’indicateur. Les candidatures déjà déposées ne changent pas.',
+    en: 'The previous value stays on the indicator’s page. Applications already submitted do not change.',
   },
   withdrawFigure: { fr: 'Retirer le chiffre', en: 'Withdraw the figure' },
   withdrawLead: {
-    fr: 'Il quitte les listes et les exports. La page de l’indicateur le garde, avec votre motif. Un dossier déjà déposé ne change pas.',
-    en: 'It leaves lists and exports. The indicator’s page keeps it, with your reason. A dossier already filed does not change.',
+    fr: 'Le chiffre est retiré des listes et des exports. Il reste visible sur la page de l’indicateur, avec votre motif. Les candidatures déjà déposées ne changent pas.',
+    en: 'The figure is removed from lists and exports. It stays on the indicator’s page with your reason. Applications already submitted do not change.',
   },
   reason: { fr: 'Motif du retrait', en: 'Reason for the withdrawal' },
   addIndicator: { fr: 'Ajouter un indicateur', en: 'Add an indicator' },
@@ -52,8 +52,8 @@ export const entryWords = {
   addEvent: { fr: 'Ajouter un événement', en: 'Add an event' },
   editEvent: { fr: 'Modifier un événement', en: 'Edit an event' },
   eventLead: {
-    fr: 'Il paraît dans la chronologie de la page d’accueil du territoire.',
-    en: 'It appears in the timeline of the territory’s home page.',
+    fr: 'L’événement s’affiche dans la chronologie, sur la page d’accueil du territoire.',
+    en: 'The event appears in the timeline on the territory’s home page.',
   },
   withdrawEvent: { fr: 'Retirer l’événement', en: 'Withdraw the event' },
   indicator: { fr: 'Indicateur', en: 'Indicator' },
@@ -66,7 +66,7 @@ export const entryWords = {
     en: 'What is counted, and what is not.',
   },
   unit: { fr: 'Unité', en: 'Unit' },
-  unitHint: { fr: 'Par exemple : emplois, m², €.', en: 'For example: emplois, m², €.' },
+  unitHint: { fr: 'Par exemple : emplois, m², €.', en: 'For example: jobs, m², €.' },
   rivals: { fr: 'Les sources se contredisent sur cet indicateur', en: 'Sources disagree on this indicator' },
   indicatorNote: { fr: 'Remarque sur l’indicateur', en: 'Note on the indicator' },
   source: { fr: 'Source', en: 'Source' },
@@ -97,7 +97,7 @@ export const entryWords = {
     en: 'A year, a month or a day: 2025, 06/2025 or 30/06/2025.',
   },
   dateUnknown: { fr: 'La source ne date pas ce chiffre', en: 'The source does not date this figure' },
-  perimeter: { fr: 'Périmètre', en: 'Perimeter' },
+  perimeter: { fr: 'Périmètre', en: 'Scope' },
   perimeterHint: {
     fr: 'La zone ou la population que le chiffre couvre.',
     en: 'The area or population that the figure covers.',
@@ -111,10 +111,10 @@ export const entryWords = {
   ownUnit: { fr: 'Autre unité employée par la source', en: 'Other unit used by the source' },
   mark: { fr: 'Fiabilité', en: 'Reliability' },
   markHint: {
-    fr: 'Par défaut : lu dans la source citée. Seul ce qui est « non établi » peut se passer de source.',
-    en: 'By default: read in the cited source. Only what is “not established” may go without a source.',
+    fr: 'Par défaut : lu dans la source citée. La source est obligatoire, sauf si vous choisissez « non établi ».',
+    en: 'Default: read in the cited source. A source is required unless you choose “not established”.',
   },
-  standing: { fr: 'Place parmi des chiffres contradictoires', en: 'Standing among conflicting figures' },
+  standing: { fr: 'Si les sources divergent, cette valeur est', en: 'If sources disagree, this value is' },
   note: { fr: 'Remarque sur le chiffre', en: 'Note on the figure' },
   title: { fr: 'Événement', en: 'Event' },
   text: { fr: 'Description', en: 'Description' },
@@ -125,39 +125,39 @@ export const entryWords = {
   dateMark: { fr: 'Certitude de la date', en: 'Certainty of the date' },
   english: { fr: 'Version anglaise', en: 'English version' },
   englishHint: {
-    fr: 'Un champ laissé vide reprend le texte français.',
-    en: 'A field left blank uses the French text.',
+    fr: 'Si un champ est vide, le texte français est utilisé.',
+    en: 'If a field is blank, the French text is used.',
   },
   inEnglish: { fr: 'En anglais :', en: 'In English:' },
 } as const;
 
 export const entryRefusals: Readonly<Record<EntryRefusal, Said>> = {
   DATE_INVALID: {
-    fr: 'Écrivez une date qui existe : 2025, 06/2025 ou 30/06/2025.',
-    en: 'Enter a date that exists: 2025, 06/2025 or 30/06/2025.',
+    fr: 'Saisissez une date valide, par exemple 2025, 06/2025 ou 30/06/2025.',
+    en: 'Enter a valid date, for example 2025, 06/2025 or 30/06/2025.',
   },
   DATE_OR_BOUNDS: {
-    fr: 'Donnez une date ou des bornes, pas les deux.',
-    en: 'Give a date or bounds, not both.',
+    fr: 'Saisissez soit une date, soit une période.',
+    en: 'Enter either a date or a period.',
   },
   BOUNDS_REVERSED: {
     fr: 'Cette date précède la date au plus tôt.',
     en: 'This date is before the earliest date.',
   },
   NUMBER_INVALID: {
-    fr: 'Écrivez un nombre sans unité, de quinze chiffres dont six décimales au plus : 1250 ou 12,5.',
+    fr: 'Saisissez un nombre sans unité, de quinze chiffres dont six décimales au plus : 1250 ou 12,5.',
     en: 'Enter a number without a unit, with at most fifteen digits and six decimals: 1250 or 12.5.',
   },
   NUMBER_AMBIGUOUS: {
-    fr: 'Milliers ou décimales ? Écrivez les milliers sans séparateur (1250), ou ajoutez un zéro aux décimales (1,2500).',
-    en: 'Thousands or decimals? Write thousands without a separator (1250), or add a zero to the decimals (1.2500).',
+    fr: 'Milliers ou décimales ? Saisissez les milliers sans séparateur (1250), ou ajoutez un zéro aux décimales (1,2500).',
+    en: 'Thousands or decimals? Enter thousands without a separator (1250), or add a zero to the decimals (1.2500).',
   },
   ONE_VALUE: {
-    fr: 'Donnez soit un nombre, soit un texte, soit la raison pour laquelle le nombre n’est pas connu.',
-    en: 'Give one of: a number, a text, or the reason why the number is not known.',
+    fr: 'Saisissez soit un nombre, soit un texte, soit la raison pour laquelle le nombre n’est pas connu.',
+    en: 'Enter one of: a number, a text, or the reason why the number is not known.',
   },
   URL_INVALID: {
-    fr: 'Écrivez une adresse qui commence par https:// ou http://, ou laissez vide pour un document interne.',
+    fr: 'Saisissez une adresse qui commence par https:// ou http://, ou laissez vide pour un document interne.',
     en: 'Enter an address that starts with https:// or http://, or leave it blank for an internal document.',
   },
   CHOSEN_AND_NEW: {
@@ -169,7 +169,7 @@ export const entryRefusals: Readonly<Record<EntryRefusal, Said>> = {
     en: 'You already have an indicator of this name: use it, or give another name.',
   },
   NO_LONGER_IN_FORCE: {
-    fr: 'Quelqu’un l’a déjà corrigé ou retiré.',
-    en: 'Somebody has already corrected or withdrawn it.',
+    fr: 'Cet élément a déjà été corrigé ou retiré.',
+    en: 'This item has already been corrected or withdrawn.',
   },
 };

@@ -61,7 +61,7 @@ onPeople('a refused figure names the cause, keeps what was typed and writes noth
     [{ Valeur: '1,250' }, /Milliers ou décimales/],
     [{ Valeur: '' }, /soit un nombre, soit un texte/],
     [{ 'Texte à la place': 'dix' }, /soit un nombre, soit un texte/],
-    [{ 'Date du chiffre': '30/02/2025' }, /une date qui existe/],
+    [{ 'Date du chiffre': '30/02/2025' }, /une date valide/],
     [{ 'Date du chiffre': '' }, /Date du chiffre —/],
     [{ 'Titre du document': '' }, /Titre du document —/],
     [{ 'Adresse web': 'javascript:alert(1)' }, /commence par https/],
@@ -86,12 +86,12 @@ onPeople('a figure is corrected or withdrawn once, and its indicator’s page ke
   assert.equal((await lead.post(`${first}/retrait`, { reason: 'Trop tard' })).status, 422);
   const stale = await lead.get(second);
   await lead.submit(await lead.get(`${second}/retrait`), 'Retirer le chiffre', { Motif: 'Doublons' });
-  assert.match((await lead.submit(stale, save, { Valeur: '7' })).text, /déjà corrigé ou retiré/);
+  assert.match((await lead.submit(stale, save, { Valeur: '7' })).text, /déjà été corrigé ou retiré/);
   assert.deepEqual(await allFigures(world.ctx), []);
   assert.equal((await findFigures(world.ctx, [second.slice(-36)]))[0]?.figure.withdrawn, 'Doublons');
   assert.match(
     (await lead.get('/chiffres/emplois')).text,
-    /corrigées depuis 1 250,5.*retirées 1 300.*Doublons/,
+    /valeurs, corrigées 1 250,5.*retirées 1 300.*Doublons/,
   );
 });
 

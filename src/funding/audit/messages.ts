@@ -5,117 +5,121 @@ import type { BooksFault } from './faults.rules.ts';
 
 export const auditWords = {
   inPages: {
-    fr: 'Les aides sont détaillées sur plusieurs pages. Les totaux et les constats portent sur toutes, et le PDF les contient toutes.',
-    en: 'The awards are detailed over several pages. The totals and findings cover them all, and the PDF holds them all.',
+    fr: 'Les aides sont réparties sur plusieurs pages. Les totaux, les constats et le PDF portent sur l’ensemble des aides.',
+    en: 'The awards are listed over several pages. The totals, findings and PDF cover all awards.',
   },
-  title: { fr: 'Rapport pour le contrôle', en: 'Report for the auditor' },
+  title: { fr: 'Rapport pour le contrôle', en: 'Audit report' },
   subtitle: { fr: (day: string) => `Situation au ${day}`, en: (day: string) => `As of ${day}` },
   pdf: { fr: 'Télécharger le PDF', en: 'Download the PDF' },
-  verify: { fr: 'Vérifier les comptes', en: 'Verify the books' },
-  drawn: { fr: 'Établi le', en: 'Drawn up on' },
-  sums: { fr: 'Ce qui a été engagé et payé', en: 'What was committed and paid' },
+  verify: { fr: 'Vérifier les comptes', en: 'Verify the accounts' },
+  drawn: { fr: 'Établi le', en: 'Generated on' },
+  sums: { fr: 'Montants engagés et payés', en: 'Amounts committed and paid' },
   funded: { fr: 'Ouverts', en: 'Opened' },
   credits: { fr: 'Disponibles', en: 'Available' },
-  whom: { fr: 'À qui, sur quel acte, avec quel effet', en: 'To whom, on which act, with what effect' },
+  whom: { fr: 'Bénéficiaires, décisions et résultats', en: 'Beneficiaries, decisions and results' },
   decision: { fr: 'Décision', en: 'Decision' },
   vote: { fr: 'Vote', en: 'Vote' },
-  noVote: { fr: 'L’appel ne demandait pas de comité.', en: 'The call asked for no committee.' },
+  noVote: { fr: 'L’appel ne demandait pas de comité.', en: 'The call did not require a committee.' },
   noPayment: { fr: 'Aucun paiement.', en: 'No payment.' },
-  late: { fr: 'Retards', en: 'What is late' },
-  noLate: { fr: 'Aucun retard à cette date.', en: 'Nothing was late on that day.' },
+  late: { fr: 'Retards', en: 'Overdue items' },
+  noLate: { fr: 'Aucun retard à cette date.', en: 'Nothing was overdue on that date.' },
   agreement: { fr: 'convention à accepter', en: 'agreement to accept' },
-  tranche: { fr: 'rapport de la tranche', en: 'report for tranche' },
+  tranche: { fr: 'rapport de la tranche', en: 'report for instalment' },
   final: { fr: 'rapport final', en: 'final report' },
   dueOn: { fr: (day: string) => `échéance du ${day}`, en: (day: string) => `due on ${day}` },
   reversals: { fr: 'Contre-passations', en: 'Reversals' },
   noReversal: { fr: 'Aucune écriture contre-passée.', en: 'No entry was reversed.' },
-  closings: { fr: 'Clôtures', en: 'Closings' },
+  closings: { fr: 'Clôtures', en: 'Closed periods' },
   noClosing: { fr: 'Aucune période close.', en: 'No period was closed.' },
   through: {
     fr: (day: string) => `comptes clos jusqu’au ${day}`,
-    en: (day: string) => `books closed through ${day}`,
+    en: (day: string) => `accounts closed through ${day}`,
   },
   stillOpen: {
-    fr: 'Tant qu’une période n’est pas close, une écriture peut encore y prendre effet.',
-    en: 'Until a period is closed, an entry may still be dated within it.',
+    fr: 'Des écritures peuvent être ajoutées à une période tant qu’elle n’est pas close.',
+    en: 'Entries can be added to a period until it is closed.',
   },
   proof: { fr: 'Preuve', en: 'Proof' },
   head: {
     fr: 'Empreinte du journal à l’établissement du rapport',
-    en: 'Hash of the journal when the report was drawn up',
+    en: 'Checksum of the audit log when the report was generated',
   },
   moved: {
-    fr: 'Des actes ont été enregistrés pendant l’établissement de ce rapport : demandez-le de nouveau avant de le citer.',
-    en: 'Acts were recorded while this report was being drawn up: ask for it again before citing it.',
+    fr: 'Des opérations ont été enregistrées pendant la création de ce rapport. Générez-le de nouveau avant de le citer.',
+    en: 'Changes were recorded while this report was being generated. Generate it again before citing it.',
   },
   check: {
     fr: (url: string) => `Pour refaire les calculs depuis la première écriture : ${url}`,
-    en: (url: string) => `To redo the sums from the first entry: ${url}`,
+    en: (url: string) => `To recalculate from the first entry: ${url}`,
   },
 } as const;
 
 export const proofWords = {
-  title: { fr: 'Vérifier les comptes', en: 'Verify the books' },
+  title: { fr: 'Vérifier les comptes', en: 'Verify the accounts' },
   lead: {
-    fr: 'La vérification recalcule tout depuis la première écriture, dans chaque enveloppe, réelle ou de répétition.',
-    en: 'A verification recomputes everything from the first entry, in each envelope, real or rehearsal.',
+    fr: 'La vérification recalcule toutes les enveloppes, réelles ou de répétition, depuis la première écriture.',
+    en: 'The check recalculates every budget, real or rehearsal, from the first entry.',
   },
   intact: {
     fr: (count: number) => `Comptes intacts : ${formatNumber(count, 'fr')} écriture${count > 1 ? 's' : ''}.`,
-    en: (count: number) => `Books intact: ${formatNumber(count, 'en')} ${count === 1 ? 'entry' : 'entries'}.`,
+    en: (count: number) =>
+      `Accounts intact: ${formatNumber(count, 'en')} ${count === 1 ? 'entry' : 'entries'}.`,
   },
-  broken: { fr: 'Les comptes sont faux.', en: 'The books are wrong.' },
+  broken: { fr: 'Les comptes présentent une anomalie.', en: 'The accounts contain an error.' },
   advice: {
     fr: 'Suspendez les paiements et faites comparer la base à sa dernière sauvegarde.',
     en: 'Suspend payments and have the database compared with its last backup.',
   },
-  checked: { fr: 'Ce qui est contrôlé', en: 'What is checked' },
+  checked: { fr: 'Contrôles effectués', en: 'Checks performed' },
   journal: {
-    fr: 'Vérifier aussi le journal, qui garde les empreintes',
-    en: 'Also verify the journal, which keeps the fingerprints',
+    fr: 'Vérifier aussi le journal, qui contient les empreintes',
+    en: 'Also verify the audit log, which holds the checksums',
   },
 } as const;
 
 export const checkWords: readonly Said[] = [
   {
-    fr: 'Chaque sorte d’écriture débite et crédite les comptes prévus.',
-    en: 'Each kind of entry debits and credits the intended accounts.',
+    fr: 'Chaque type d’écriture débite et crédite les comptes prévus.',
+    en: 'Each type of entry debits and credits the correct accounts.',
   },
   {
     fr: 'Chaque écriture correspond à son empreinte dans le journal, et aucune ne manque.',
-    en: 'Each entry matches its fingerprint in the journal, and none is missing.',
+    en: 'Each entry matches its checksum in the audit log, and none is missing.',
   },
-  { fr: 'Aucun compte n’a fini une journée à découvert.', en: 'No account ended any day overdrawn.' },
   {
-    fr: 'Les soldes enregistrés sont ceux que donnent les écritures.',
-    en: 'The stored balances are those that the entries give.',
+    fr: 'Aucun compte n’est à découvert en fin de journée.',
+    en: 'No account is overdrawn at the end of any day.',
+  },
+  {
+    fr: 'Les soldes enregistrés correspondent aux écritures.',
+    en: 'The stored balances match the entries.',
   },
   {
     fr: 'Chaque paiement a été approuvé par une seconde personne, et fait une seule fois.',
     en: 'Each payment was approved by a second person, and made only once.',
   },
   {
-    fr: 'Les soldes des périodes closes n’ont pas bougé.',
-    en: 'The balances of closed periods have not moved.',
+    fr: 'Les soldes des périodes closes n’ont pas changé.',
+    en: 'The balances of closed periods have not changed.',
   },
   {
     fr: 'Les enveloppes, les appels, les demandes, les conditions, les décisions, les comptes bancaires, les approbations, les fichiers de virements, les relevés et les clôtures correspondent à leurs empreintes, et aucun ne manque.',
-    en: 'Envelopes, calls, applications, terms, decisions, bank accounts, approvals, transfer files, statements and closings match their fingerprints, and none is missing.',
+    en: 'Budgets, calls, applications, terms, decisions, bank accounts, approvals, transfer files, statements and closings match their checksums, and none is missing.',
   },
   {
-    fr: 'Il en va de même des apports en nature. Chacun a son justificatif et, s’il a une valeur, sa méthode d’estimation.',
-    en: 'So do contributions in kind. Each has its evidence and, if it has a value, its valuation method.',
+    fr: 'Les apports en nature correspondent à leurs empreintes, et aucun ne manque. Chacun a un justificatif et, s’il a une valeur, une méthode d’estimation.',
+    en: 'In-kind contributions match their checksums, and none is missing. Each has supporting evidence and, if it has a value, a valuation method.',
   },
 ];
 
 const faultWords: Record<BooksFault['fault'], Said> = {
   MOVES_DIFFER: {
-    fr: 'Les écritures « {text} » ne touchent plus les comptes prévus.',
-    en: 'Entries of kind “{text}” no longer move the intended accounts.',
+    fr: 'Les écritures « {text} » n’utilisent plus les comptes prévus.',
+    en: 'Entries of type “{text}” no longer use the correct accounts.',
   },
   ENTRY_UNSEALED: {
     fr: 'L’écriture {text} n’a pas d’empreinte dans le journal.',
-    en: 'Entry {text} has no fingerprint in the journal.',
+    en: 'Entry {text} has no checksum in the audit log.',
   },
   ENTRY_ALTERED: { fr: 'L’écriture {text} a été modifiée.', en: 'Entry {text} was altered.' },
   ENTRY_MISSING: { fr: 'L’écriture {text} a disparu.', en: 'Entry {text} has disappeared.' },
@@ -124,12 +128,12 @@ const faultWords: Record<BooksFault['fault'], Said> = {
     en: 'Account {text} is overdrawn on {day}.',
   },
   BALANCE_DIFFERS: {
-    fr: 'Le solde du compte {text} n’est pas celui de ses écritures.',
-    en: 'The balance of account {text} is not that of its entries.',
+    fr: 'Le solde du compte {text} ne correspond pas à ses écritures.',
+    en: 'The balance of account {text} does not match its entries.',
   },
   TURNOVER_DIFFERS: {
-    fr: 'Les mouvements du compte {text} s’écartent de ses écritures à partir du {day}.',
-    en: 'The turnover of account {text} departs from its entries from {day}.',
+    fr: 'Les mouvements du compte {text} ne correspondent pas à ses écritures à partir du {day}.',
+    en: 'The movements on account {text} do not match its entries from {day}.',
   },
   NOT_APPROVED: {
     fr: 'Le paiement {text} n’a pas été approuvé par une seconde personne.',
@@ -137,25 +141,25 @@ const faultWords: Record<BooksFault['fault'], Said> = {
   },
   SETTLED_TWICE: { fr: 'L’ordre {text} a été soldé deux fois.', en: 'Order {text} was settled twice.' },
   CLOSING_DIFFERS: {
-    fr: 'La clôture de l’enveloppe {text} au {day} n’est pas celle du journal.',
-    en: 'The closing of envelope {text} on {day} is not the one in the journal.',
+    fr: 'La clôture de l’enveloppe {text} au {day} ne correspond pas au journal.',
+    en: 'The closing of budget {text} on {day} does not match the audit log.',
   },
   IN_KIND_UNSOUND: {
-    fr: 'L’apport en nature {text} est incomplet, ou lié à une aide qui n’est pas la sienne.',
-    en: 'Contribution in kind {text} is incomplete, or tied to an award that is not its own.',
+    fr: 'L’apport en nature {text} est incomplet ou lié à la mauvaise aide.',
+    en: 'In-kind contribution {text} is incomplete or linked to the wrong award.',
   },
   ROW_UNSEALED: {
     fr: '{text} n’a pas d’empreinte dans le journal.',
-    en: '{text} has no fingerprint in the journal.',
+    en: '{text} has no checksum in the audit log.',
   },
   ROW_ALTERED: {
     fr: '{text} ne correspond plus à son empreinte.',
-    en: '{text} no longer matches its fingerprint.',
+    en: '{text} no longer matches its checksum.',
   },
   ROW_MISSING: { fr: '{text} a disparu.', en: '{text} has disappeared.' },
   SENDING_DIFFERS: {
-    fr: 'L’envoi de l’ordre {text} à la banque n’est pas celui du journal.',
-    en: 'The sending of order {text} to the bank is not the one in the journal.',
+    fr: 'L’envoi de l’ordre {text} à la banque ne correspond pas au journal.',
+    en: 'The record of sending order {text} to the bank does not match the audit log.',
   },
   PIECES_DIFFER: {
     fr: 'Les justificatifs de l’apport en nature {text} ne sont plus ceux qui ont été déposés.',
@@ -164,7 +168,7 @@ const faultWords: Record<BooksFault['fault'], Said> = {
 };
 
 const rowWords: Readonly<Record<string, Said>> = {
-  envelope: { fr: 'L’enveloppe', en: 'Envelope' },
+  envelope: { fr: 'L’enveloppe', en: 'Budget' },
   application: { fr: 'La demande', en: 'Application' },
   bank_account: { fr: 'Le compte bancaire', en: 'Bank account' },
   approval: { fr: 'L’approbation de l’ordre', en: 'The approval of order' },

@@ -82,11 +82,11 @@ onPeople(
     await runSql(ctx, 'delete from funding.approval');
     assert.match(
       (await visitor().get(`/en${path}`)).text,
-      /Books intact: 7 entries\. Verified on .*2026.*, up to row no\. \d+ of the journal\. It says nothing about/,
+      /Accounts intact: 7 entries\. Verified on .*2026.*, up to row no\. \d+ of the journal\. It says nothing about/,
     );
     assert.match(
       (await visitor().get(`/en${path}?maintenant=1`)).text,
-      /The books are wrong\. Payment \S+ was not approved/,
+      /The accounts contain an error\. Payment \S+ was not approved/,
     );
     const answer = await visitor().raw(`${path}?format=json`);
     assert.deepEqual(

@@ -33,7 +33,7 @@ story(
     says(
       page,
       422,
-      'Aucun financement sans SIREN',
+      'obligatoire pour tout financement',
       'plafonné à 20 000 €',
       '60 % du coût, soit 18 000 €',
       '300 000,01 €',
@@ -99,7 +99,7 @@ story('above 23,000 € the signed agreement is wanted, and an IBAN must have it
   says(
     await fills(applicant, above, { ...good, iban: good.iban.replace('000', '001') }),
     422,
-    'cet IBAN est fausse',
+    'Cet IBAN n’est pas valide',
     'joignez la convention signée',
   );
   const wrongFile = await fills(applicant, above, good, 'convention.exe');
@@ -122,7 +122,7 @@ story(
     says(
       await fills(applicant, `${file}/rapport`, { said: 'Fait.' }),
       422,
-      'ce qui a été dépensé',
+      'Saisissez le montant dépensé',
       'Joignez les justificatifs',
     );
     await report('15 000');
@@ -134,7 +134,7 @@ story(
     says(
       await fills(manager, `${file}/examen`, { outcome: 'returned', reasons: 'Une facture est en double.' }),
       200,
-      'À reprendre',
+      'À corriger',
       'Liquidé 6 000 €',
     );
     const figures = async () => (await world.visitor().get('/chiffres/financement-contacts-repetition')).text;
@@ -145,7 +145,7 @@ story(
       'Engagé 6 000 €',
     );
     await report('9 000');
-    says(await fills(manager, `${file}/examen`, accepted), 200, '600 € versés au-delà');
+    says(await fills(manager, `${file}/examen`, accepted), 200, 'à rembourser : 600 €');
     assert.match(await figures(), /137/);
     const repaid = await fills(manager, `${file}/retour`, {
       amount: '600',

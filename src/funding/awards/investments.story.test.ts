@@ -32,7 +32,7 @@ story(
       422,
       'un instrument',
       'inférieur au plancher',
-      'Pas avant le',
+      'ou une date ultérieure',
     );
     says(
       await fills(manager, `${envelope}/appel`, {
@@ -107,7 +107,7 @@ story(
     const manager = await world.enter('mandate/fund-manager');
     const back = `${fileOf('equity')}/retour`;
     const sale = { kind: 'sale', amount: '180 000', cost: '100 000', bankReference: 'V1', act };
-    says(await fills(manager, back, { ...sale, day: '2025-11-01' }), 422, 'n’était pas disponible');
+    says(await fills(manager, back, { ...sale, day: '2025-11-01' }), 422, 'Le solde est insuffisant');
     says(await fills(manager, back, sale), 200, 'Produit de cession', 'Payé 250 000 €');
     says(await fills(manager, back, sale), 422, 'déjà enregistré');
     says(
@@ -152,7 +152,7 @@ story(
     says(
       await operator.post(`/financements/ecritures/${reversal}/contrepassation`, again),
       422,
-      'ne se contre-passe pas',
+      'ne peut pas être contre-passé',
     );
     says(await fills(operator, `${envelope}/cloture`, again), 422, 'déjà terminé');
     await fills(operator, `${envelope}/cloture`, { day: '2026-10-31', act });

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { de } from '#kit/base/grammar.ts';
 import { addressIn, languages } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present } from '#kit/base/result.ts';
@@ -82,7 +83,7 @@ export async function inviteApplicant(hand: ActionContext, call: Call, sent: Sen
     const body = languages
       .map(
         (lang) =>
-          `${worded(mailWords.invited, { text: organisation }, lang)}\n${hand.publicUrl}${addressIn(lang, `${callPath(call)}/demande`)}`,
+          `${worded(mailWords.invited, { text: lang === 'fr' ? de(organisation) : organisation }, lang)}\n${hand.publicUrl}${addressIn(lang, `${callPath(call)}/demande`)}`,
       )
       .join('\n\n');
     await addMessage(tx, { recipient: email, subject: call.title.fr, body }, at);

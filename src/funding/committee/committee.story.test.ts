@@ -94,7 +94,7 @@ story('the operator alone constitutes the committee, once; both forms say every 
   const page = await manager.get(`${path}/seance`);
   const refer = () =>
     manager.submit(page, 'Inscrire à l’ordre du jour', { Jour: '2020-01-01', Heure: '25h' });
-  assert.match((await refer()).text, /La présidence a un mandat.*est passé.*Écrivez une heure.*à remplir/);
+  assert.match((await refer()).text, /qui préside a un rôle.*est passé.*Saisissez une heure.*à remplir/);
   await propose(world, '110 000');
   assert.match((await refer()).text, /a changé entre-temps/);
 });

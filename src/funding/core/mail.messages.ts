@@ -1,23 +1,24 @@
 export const mailWords = {
+  /** In French, `text` starts with « de » or « d’ ». */
   invited: {
-    fr: 'Vous pouvez déposer une demande au nom de {text}. Connectez-vous avec cette adresse électronique.',
+    fr: 'Vous pouvez déposer une demande au nom {text}. Connectez-vous avec cette adresse électronique.',
     en: 'You may apply on behalf of {text}. Sign in with this e-mail address.',
   },
   filed: {
     fr: 'Une demande de {amount} a été déposée le {day}.',
-    en: 'An application for {amount} was filed on {day}.',
+    en: 'An application for {amount} was submitted on {day}.',
   },
   awarded: {
-    fr: '{amount} vous sont attribués. Il vous reste à accepter et à indiquer votre compte.',
-    en: 'You are awarded {amount}. It remains for you to accept and to give your account.',
+    fr: 'Une aide de {amount} vous est attribuée. Acceptez-la et indiquez votre compte bancaire.',
+    en: 'You have been awarded {amount}. Please accept the award and enter your bank account.',
   },
   awardedUntil: {
-    fr: '{amount} vous sont attribués. Acceptez d’ici le {day} : ensuite, l’attribution est caduque.',
-    en: 'You are awarded {amount}. Accept by {day}: after that, the award lapses.',
+    fr: 'Une aide de {amount} vous est attribuée. Acceptez-la d’ici le {day}, sinon l’attribution sera caduque.',
+    en: 'You have been awarded {amount}. Please accept by {day}, or the award will lapse.',
   },
   refused: {
     fr: 'La demande n’est pas retenue. Motifs : {text}',
-    en: 'The application is not granted. Reasons: {text}',
+    en: 'The application was not successful. Reasons: {text}',
   },
   withdrawn: {
     fr: 'La demande est retirée. Motifs : {text}',
@@ -28,9 +29,9 @@ export const mailWords = {
     fr: 'Le compte à créditer a changé ; il finit par {text}. Si vous ne vous y attendiez pas, vérifiez par téléphone.',
     en: 'The account to be credited has changed; it ends in {text}. If you did not expect this, check by telephone.',
   },
-  reported: { fr: 'Un rapport attend votre examen.', en: 'A report waits for your review.' },
+  reported: { fr: 'Un rapport attend votre examen.', en: 'A report is waiting for your review.' },
   accepted: { fr: 'Votre rapport est accepté. {text}', en: 'Your report is accepted. {text}' },
-  returned: { fr: 'Votre rapport est à reprendre. {text}', en: 'Your report needs more work. {text}' },
+  returned: { fr: 'Votre rapport est à corriger. {text}', en: 'Your report needs changes. {text}' },
   decommitted: {
     fr: '{amount} ne seront pas versés. Motif : {text}',
     en: '{amount} will not be paid. Reason: {text}',
@@ -50,11 +51,11 @@ export const reminderWords = {
   tranche: {
     soon: {
       fr: 'Le rapport de la tranche {text} est attendu d’ici le {day}.',
-      en: 'The report for tranche {text} is due by {day}.',
+      en: 'The report for instalment {text} is due by {day}.',
     },
     late: {
       fr: 'Le rapport de la tranche {text} manque depuis le {day}.',
-      en: 'The report for tranche {text} has been missing since {day}.',
+      en: 'The report for instalment {text} has been missing since {day}.',
     },
   },
   final: {

@@ -1,13 +1,13 @@
 /** The names that every page of the module shares. */
 export const fundingWords = {
-  funding: { fr: 'Les financements', en: 'The funding' },
+  funding: { fr: 'Les financements', en: 'Funding' },
   rehearsal: {
     fr: 'Répétition : ces comptes, leurs bénéficiaires et leurs montants sont fictifs.',
-    en: 'Rehearsal: these books, their beneficiaries and their amounts are fictitious.',
+    en: 'Rehearsal: these accounts, their beneficiaries and their amounts are fictitious.',
   },
   unknown: { fr: 'non connu', en: 'not known' },
-  envelope: { fr: 'Enveloppe', en: 'Envelope' },
-  axis: { fr: 'Axe', en: 'Axis' },
+  envelope: { fr: 'Enveloppe', en: 'Budget' },
+  axis: { fr: 'Axe', en: 'Priority area' },
   year: { fr: 'Année', en: 'Year' },
   manager: { fr: 'Gestionnaire', en: 'Manager' },
   call: { fr: 'Appel', en: 'Call' },
@@ -16,15 +16,15 @@ export const fundingWords = {
   beneficiary: { fr: 'Bénéficiaire', en: 'Beneficiary' },
   territory: { fr: 'Territoire', en: 'Territory' },
   instrument: { fr: 'Instrument', en: 'Instrument' },
-  tranche: { fr: 'Tranche', en: 'Tranche' },
-  state: { fr: 'État', en: 'State' },
+  tranche: { fr: 'Tranche', en: 'Instalment' },
+  state: { fr: 'État', en: 'Status' },
   amount: { fr: 'Montant', en: 'Amount' },
   euros: { fr: 'Montant, en euros', en: 'Amount, in euros' },
   day: { fr: 'Date', en: 'Date' },
-  act: { fr: 'Acte ou motif', en: 'Act or reason' },
+  act: { fr: 'Acte ou motif', en: 'Decision or reason' },
   actHint: {
-    fr: 'La référence de la décision ou de la convention. Tout le monde la lira.',
-    en: 'The reference of the decision or the agreement. Everybody will read it.',
+    fr: 'La référence de la décision ou de la convention. Ce texte est public.',
+    en: 'The reference of the decision or agreement. This text is public.',
   },
   bankReference: { fr: 'Référence bancaire', en: 'Bank reference' },
   total: { fr: 'Total', en: 'Total' },
@@ -43,18 +43,21 @@ export const totalNames = {
 } as const;
 
 export const totalMeanings = {
-  authorised: { fr: 'Ce que des actes permettent d’engager.', en: 'What acts allow to be committed.' },
+  authorised: {
+    fr: 'Montant qui peut être engagé, selon les actes.',
+    en: 'Amount that may be committed under official decisions.',
+  },
   committed: {
     fr: 'Attribué par décision, annulations déduites.',
     en: 'Awarded by decision, less cancellations.',
   },
   payable: {
-    fr: 'Dû sur un rapport accepté, déjà payé ou non.',
-    en: 'Owed on an accepted report, whether paid yet or not.',
+    fr: 'Montant dû après acceptation d’un rapport, payé ou non.',
+    en: 'Amount owed once a report is accepted, whether paid or not.',
   },
   paid: {
-    fr: 'Sorti du compte, référence bancaire à l’appui.',
-    en: 'Gone from the account, with a bank reference.',
+    fr: 'Montant versé, avec une référence bancaire.',
+    en: 'Amount paid out, with a bank reference.',
   },
 } as const;
 
@@ -82,7 +85,7 @@ export const kindNames = {
   decommitment: { fr: 'Dégagement', en: 'Decommitment' },
   validation: { fr: 'Liquidation', en: 'Validation' },
   order: { fr: 'Ordre de paiement', en: 'Payment order' },
-  void: { fr: 'Annulation d’un ordre', en: 'Order voided' },
+  void: { fr: 'Annulation d’un ordre', en: 'Order cancelled' },
   payment: { fr: 'Paiement', en: 'Payment' },
   repayment: { fr: 'Remboursement', en: 'Repayment' },
   interest: { fr: 'Intérêts ou dividendes', en: 'Interest or dividends' },

@@ -6,94 +6,94 @@ export type FundingRefusal = keyof typeof fundingRefusals | FieldRefusal;
 export const fundingRefusals = {
   OVER_ENVELOPE: {
     fr: 'Il faudrait {amount} d’autorisations d’engagement ; il en reste {limit} dans l’enveloppe.',
-    en: 'This needs {amount} of commitment authorisations; the envelope has {limit} left.',
+    en: 'This needs {amount} of commitment authorisations; the budget has {limit} left.',
   },
   OVER_CREDITS: {
     fr: 'Il faudrait {amount} de crédits de paiement ; il en reste {limit} dans l’enveloppe.',
-    en: 'This needs {amount} of payment appropriations; the envelope has {limit} left.',
+    en: 'This needs {amount} of payment appropriations; the budget has {limit} left.',
   },
   OVER_BALANCE: {
-    fr: 'L’opération porte sur {amount} ; il ne reste que {limit} à ce stade.',
-    en: 'The operation is for {amount}; only {limit} is left at this stage.',
+    fr: 'Cette opération porte sur {amount}, mais il ne reste que {limit}.',
+    en: 'This transaction is for {amount}, but only {limit} is left.',
   },
   OVER_TRANCHE: {
-    fr: 'Cela engagerait plus que la tranche décidée.',
-    en: 'This would commit more than the tranche that was decided.',
+    fr: 'Ce montant dépasse celui de la tranche décidée.',
+    en: 'This amount exceeds the approved instalment.',
   },
   OVERDRAWN_THAT_DAY: {
-    fr: 'À cette date, ou depuis, la somme n’était pas disponible.',
-    en: 'On that day, or since, the sum was not available.',
+    fr: 'Le solde est insuffisant à cette date ou à une date ultérieure.',
+    en: 'The balance is too low on this date or a later one.',
   },
   PERIOD_CLOSED: {
-    fr: 'Les comptes sont clos jusqu’au {day} inclus. Datez l’écriture d’un jour ouvert.',
-    en: 'The books are closed through {day}. Date the entry on an open day.',
+    fr: 'Les comptes sont clos jusqu’au {day} inclus. Choisissez une date ultérieure.',
+    en: 'The accounts are closed through {day}. Choose a later date.',
   },
   ALREADY_CLOSED: {
     fr: 'Ce jour est déjà dans une période close.',
     en: 'This day is already in a closed period.',
   },
-  DAY_NOT_OVER: { fr: 'On ne clôt qu’un jour déjà terminé.', en: 'Only a day that is over can be closed.' },
-  DAY_BEFORE: { fr: 'Pas avant le {day}.', en: 'Not before {day}.' },
+  DAY_NOT_OVER: { fr: 'Choisissez une date antérieure à aujourd’hui.', en: 'Choose a date before today.' },
+  DAY_BEFORE: { fr: 'Choisissez le {day} ou une date ultérieure.', en: 'Choose {day} or a later date.' },
   BEFORE_ITS_CAUSE: {
-    fr: 'Cette date précède l’écriture à laquelle elle répond.',
-    en: 'This date is before the entry that it answers.',
+    fr: 'Cette date est antérieure à l’écriture d’origine.',
+    en: 'This date is before the original entry.',
   },
   ALREADY_REVERSED: { fr: 'Cette écriture est déjà contre-passée.', en: 'This entry is already reversed.' },
   REVERSAL_OF_REVERSAL: {
-    fr: 'Une contre-passation ne se contre-passe pas : refaites l’opération d’origine.',
-    en: 'A reversal cannot be reversed: carry out the original operation again.',
+    fr: 'Une contre-passation ne peut pas être contre-passée. Saisissez de nouveau l’opération d’origine.',
+    en: 'A reversal cannot be reversed. Enter the original transaction again.',
   },
   ORDER_IS_VOIDED: {
-    fr: 'Un ordre de paiement ne se contre-passe pas : il s’annule, ou se prépare de nouveau.',
-    en: 'A payment order is not reversed: it is voided, or prepared anew.',
+    fr: 'Un ordre de paiement ne peut pas être contre-passé. Annulez-le ou préparez-en un nouveau.',
+    en: 'A payment order cannot be reversed. Cancel it or prepare a new one.',
   },
-  ORDER_SETTLED: { fr: 'Cet ordre est déjà payé ou annulé.', en: 'This order is already paid or voided.' },
+  ORDER_SETTLED: { fr: 'Cet ordre est déjà payé ou annulé.', en: 'This order is already paid or cancelled.' },
   FOUR_EYES: {
-    fr: 'Un paiement est approuvé par une autre personne que celle qui l’a préparé ou qui a donné le compte.',
-    en: 'A payment is approved by somebody other than whoever prepared it or gave the account.',
+    fr: 'Le paiement doit être approuvé par une autre personne que celle qui l’a préparé ou qui a saisi le compte.',
+    en: 'The payment must be approved by someone who did not prepare it or enter the bank account.',
   },
   CONDITION_NOT_MET: {
     fr: 'La condition de cette tranche n’est pas remplie : il faut d’abord un rapport accepté.',
-    en: 'The condition of this tranche is not met: a report must be accepted first.',
+    en: 'The condition of this instalment is not met: a report must be accepted first.',
   },
   OTHER_BOOKS: {
-    fr: 'Rien ne passe entre une répétition et des comptes réels.',
-    en: 'Nothing passes between a rehearsal and real books.',
+    fr: 'Les transferts entre comptes de répétition et comptes réels sont impossibles.',
+    en: 'You cannot transfer between rehearsal and real accounts.',
   },
   BUSY: {
-    fr: 'Trop d’écritures attendent. Rien n’est enregistré : réessayez.',
-    en: 'Too many entries are waiting. Nothing is recorded: try again.',
+    fr: 'Trop d’écritures sont en attente. Rien n’a été enregistré. Réessayez.',
+    en: 'Too many entries are waiting. Nothing was saved. Try again.',
   },
   NAME_TAKEN: {
     fr: 'Ce nom est déjà pris. Ajoutez l’année, par exemple.',
     en: 'This name is taken. Add the year, for example.',
   },
   EMAIL_INVALID: {
-    fr: 'Écrivez une adresse de la forme nom@exemple.fr.',
-    en: 'Write an address such as name@example.org.',
+    fr: 'Saisissez une adresse de la forme nom@exemple.fr.',
+    en: 'Enter an address such as name@example.org.',
   },
   DEMO_ADDRESS: {
     fr: 'En démonstration, utilisez une adresse en .invalid.',
     en: 'In a demo, use an address that ends in .invalid.',
   },
   IBAN_INVALID: {
-    fr: 'La clé ou la longueur de cet IBAN est fausse. Recopiez-le du relevé d’identité bancaire.',
-    en: 'The key or the length of this IBAN is wrong. Copy it from the bank’s document.',
+    fr: 'Cet IBAN n’est pas valide (clé ou longueur). Vérifiez-le sur le relevé d’identité bancaire.',
+    en: 'This IBAN has the wrong check digits or length. Check it against your bank details.',
   },
   SIRET_REQUIRED: {
-    fr: 'Aucun financement sans SIREN : donnez le SIRET, qui commence par lui.',
-    en: 'No funding without a SIREN: give the SIRET, which begins with it.',
+    fr: 'Saisissez le SIRET. Il est obligatoire pour tout financement.',
+    en: 'Enter the SIRET. It is required for any funding.',
   },
   SIREN_ALONE: {
     fr: 'C’est le SIREN : ajoutez les cinq chiffres de l’établissement.',
     en: 'This is the SIREN: add the five digits of the establishment.',
   },
   SIRET_INVALID: {
-    fr: 'Ce n’est pas un SIRET : il faut 14 chiffres, et que leur clé soit juste.',
-    en: 'This is not a SIRET: it takes 14 digits, and their key must be right.',
+    fr: 'Ce SIRET n’est pas valide. Vérifiez ses 14 chiffres.',
+    en: 'This SIRET is not valid. Check its 14 digits.',
   },
   NO_INSTRUMENT: { fr: 'Cochez au moins un instrument.', en: 'Tick at least one instrument.' },
-  CAP_UNDER_FLOOR: { fr: 'Le plafond est inférieur au plancher.', en: 'The cap is below the floor.' },
+  CAP_UNDER_FLOOR: { fr: 'Le plafond est inférieur au plancher.', en: 'The maximum is below the minimum.' },
   CALL_NOT_OPEN: { fr: 'Cet appel n’est pas ouvert aujourd’hui.', en: 'This call is not open today.' },
   OVER_CAP: {
     fr: '{amount} pour ce bénéficiaire : le volet « {text} » est plafonné à {limit}.',
@@ -101,11 +101,11 @@ export const fundingRefusals = {
   },
   UNDER_FLOOR: {
     fr: '{amount} demandés : le volet « {text} » commence à {limit}.',
-    en: '{amount} asked: the track “{text}” starts at {limit}.',
+    en: '{amount} requested: the minimum for the track “{text}” is {limit}.',
   },
   OVER_COST_SHARE: {
     fr: '{amount} demandés : l’appel finance au plus {share} du coût, soit {limit}.',
-    en: '{amount} asked: the call funds at most {share} of the cost, that is {limit}.',
+    en: '{amount} requested: the call funds at most {share} of the cost, which is {limit}.',
   },
   OVER_SPENT_SHARE: {
     fr: '{amount} à payer : l’appel finance au plus {share} des dépenses justifiées, ce qui laisse {limit}.',
@@ -116,25 +116,25 @@ export const fundingRefusals = {
     en: 'De minimis aid would reach {amount} over three years; the ceiling is {limit} (Regulation (EU) {text}, art. 3).',
   },
   OVER_ASKED: {
-    fr: 'Les tranches font {amount} ; la demande est de {limit}.',
-    en: 'The tranches add up to {amount}; the application is for {limit}.',
+    fr: 'Le total des tranches est de {amount} ; la demande est de {limit}.',
+    en: 'The instalments add up to {amount}; the application is for {limit}.',
   },
-  NOT_ATTESTED: { fr: 'Cochez cette case pour continuer.', en: 'Tick this box to go on.' },
+  NOT_ATTESTED: { fr: 'Cochez cette case pour continuer.', en: 'Tick this box to continue.' },
   DIRECT_INVESTMENT: {
     fr: 'Cet appel finance des accélérateurs, pas les start-up qu’ils accompagnent.',
     en: 'This call funds accelerators, not the startups that they support.',
   },
   NOT_ELIGIBLE: {
-    fr: 'Si cette condition n’est pas remplie, refusez la demande en le disant.',
-    en: 'If this condition is not met, refuse the application and say so.',
+    fr: 'Si cette condition n’est pas remplie, refusez la demande en indiquant ce motif.',
+    en: 'If this condition is not met, refuse the application and give this as the reason.',
   },
   NOT_MINORITY: {
-    fr: 'L’appel veut que le fonds détienne moins de {share} du capital, participations antérieures comprises.',
-    en: 'The call wants the fund to hold less than {share} of the capital, earlier stakes included.',
+    fr: 'L’appel exige que le fonds détienne moins de {share} du capital, participations antérieures comprises.',
+    en: 'The call requires the fund to hold less than {share} of the capital, including earlier stakes.',
   },
   SEAT_REQUIRED: {
     fr: 'L’appel exige un siège dans la gouvernance.',
-    en: 'The call requires a seat in the governance.',
+    en: 'The call requires a seat on a governing body.',
   },
   PARI_PASSU_REQUIRED: {
     fr: 'L’appel exige les mêmes conditions que les investisseurs privés.',
@@ -146,25 +146,25 @@ export const fundingRefusals = {
   },
   ...voidVotes,
   NO_VOTE: {
-    fr: 'Le comité d’engagement n’a pas approuvé ces termes.',
+    fr: 'Le comité d’engagement n’a pas approuvé ces conditions.',
     en: 'The investment committee has not approved these terms.',
   },
   NOT_NOW: {
-    fr: 'Ce n’est pas possible au point où en est le dossier.',
-    en: 'This is not possible where the application now stands.',
+    fr: 'Cette action n’est pas possible à cette étape du dossier.',
+    en: 'This action is not available at this stage of the application.',
   },
   CHANGED_MEANWHILE: {
-    fr: 'Le dossier a changé pendant que vous écriviez. Relisez-le, puis renvoyez.',
-    en: 'The application changed while you were writing. Read it again, then send.',
+    fr: 'Le dossier a changé pendant votre saisie. Vérifiez-le, puis renvoyez le formulaire.',
+    en: 'The application changed while you were editing. Check it, then send the form again.',
   },
   TOO_LATE: { fr: 'Le délai pour accepter a pris fin le {day}.', en: 'The time to accept ended on {day}.' },
   AGREEMENT_REQUIRED: {
     fr: 'Vos subventions de l’année franchissent le seuil de {limit} : joignez la convention signée (loi 2000-321, art. 10).',
-    en: 'Your grants of the year reach the threshold of {limit}: attach the signed agreement (law 2000-321, art. 10).',
+    en: 'Your grants for the year reach the threshold of {limit}: attach the signed agreement (law 2000-321, art. 10).',
   },
   SPENT_REQUIRED: {
-    fr: 'Ce rapport doit dire ce qui a été dépensé.',
-    en: 'This report must say what was spent.',
+    fr: 'Saisissez le montant dépensé.',
+    en: 'Enter the amount spent.',
   },
   RECEIPTS_REQUIRED: {
     fr: 'Joignez les justificatifs des dépenses.',

@@ -1,14 +1,14 @@
 export const factWords = {
-  title: { fr: 'Ce que l’on sait de l’argent du programme', en: 'What is known of the programme’s money' },
+  title: { fr: 'Financements annoncés du programme', en: 'Announced programme funding' },
   lead: {
-    fr: 'Totem ne tient pas ces comptes : voici ce qu’en disent les sources publiques. Aucun de ces montants n’entre dans un total.',
-    en: 'Totem does not keep these books: here is what public sources say of them. None of these amounts enters a total.',
+    fr: 'Ces montants proviennent de sources publiques. Ils ne sont pas gérés dans Totem et ne sont inclus dans aucun total.',
+    en: 'These amounts come from public sources. They are not managed in Totem and are not included in any total.',
   },
-  announced: { fr: 'Ce que le programme a annoncé', en: 'What the programme announced' },
-  more: { fr: 'Tous les faits et leurs sources', en: 'All the facts and their sources' },
-  none: { fr: 'Aucun fait publié n’est enregistré ici.', en: 'No published fact is recorded here.' },
+  announced: { fr: 'Annonces du programme', en: 'Programme announcements' },
+  more: { fr: 'Toutes les informations et leurs sources', en: 'All information and sources' },
+  none: { fr: 'Aucune information enregistrée.', en: 'No information recorded.' },
   about: { fr: 'Sujet', en: 'Subject' },
-  value: { fr: 'Ce que l’on sait', en: 'What is known' },
+  value: { fr: 'Information', en: 'Information' },
   sources: { fr: 'Sources', en: 'Sources' },
   noSource: { fr: 'aucune trouvée', en: 'none found' },
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
@@ -19,13 +19,13 @@ export const factWords = {
   whoManaged: { fr: 'Gestionnaires au', en: 'Managers on' },
   funnel: {
     fr: 'Les concours, des candidats aux lauréats',
-    en: 'Competitions, from candidates to laureates',
+    en: 'Competitions, from candidates to winners',
   },
 } as const;
 
 export const topicNames = {
   amount: { fr: 'Montant annoncé', en: 'Amount announced' },
-  legalBase: { fr: 'Base légale', en: 'Legal base' },
+  legalBase: { fr: 'Base légale', en: 'Legal basis' },
   operator: { fr: 'Opérateur', en: 'Operator' },
   manager: { fr: 'Gestionnaire', en: 'Manager' },
   announced: { fr: 'Annonce', en: 'Announced' },
@@ -36,42 +36,42 @@ export const topicNames = {
   committed: { fr: 'Engagé', en: 'Committed' },
   paid: { fr: 'Payé', en: 'Paid' },
   window: { fr: 'Ouverture de l’appel', en: 'Opening of the call' },
-  rule: { fr: 'Place du fonds', en: 'The fund’s position' },
-  eligible: { fr: 'Pour qui', en: 'For whom' },
+  rule: { fr: 'Rôle du fonds', en: 'Role of the fund' },
+  eligible: { fr: 'Bénéficiaires éligibles', en: 'Who is eligible' },
   cap: { fr: 'Plafond', en: 'Cap' },
   privateShare: { fr: 'Part privée minimale', en: 'Minimum private share' },
   pariPassu: { fr: 'Pari passu', en: 'Pari passu' },
-  public: { fr: 'Apport public', en: 'Public ticket' },
-  private: { fr: 'Apport privé', en: 'Private ticket' },
-  round: { fr: 'Tour de table', en: 'Whole round' },
+  public: { fr: 'Apport public', en: 'Public contribution' },
+  private: { fr: 'Apport privé', en: 'Private contribution' },
+  round: { fr: 'Tour de table', en: 'Total round' },
   results: { fr: 'Résultats déclarés', en: 'Results declared' },
   costShare: { fr: 'Part du coût financée', en: 'Share of the cost funded' },
-  laureates: { fr: 'Lauréats', en: 'Laureates' },
+  laureates: { fr: 'Lauréats', en: 'Winners' },
 } as const;
 
 export const factFormWords = {
-  create: { fr: 'Créer une fiche', en: 'Create a sheet' },
+  create: { fr: 'Créer une fiche', en: 'Create a factsheet' },
   createLead: {
-    fr: 'Une fiche réunit ce que des sources disent d’un financement dont les comptes sont tenus ailleurs. Tout y est public. Donnez son premier fait.',
-    en: 'A sheet gathers what sources say of funding whose books are kept elsewhere. All of it is public. Give its first fact.',
+    fr: 'Une fiche regroupe les informations publiées sur un financement géré hors de Totem. Elle est publique. Saisissez une première information.',
+    en: 'A factsheet lists published information about funding managed outside Totem. It is public. Enter its first item.',
   },
-  add: { fr: 'Ajouter un fait', en: 'Add a fact' },
-  edit: { fr: 'Modifier la fiche', en: 'Edit the sheet' },
-  withdraw: { fr: 'Faits à retirer', en: 'Facts to withdraw' },
+  add: { fr: 'Ajouter une information', en: 'Add an item' },
+  edit: { fr: 'Modifier la fiche', en: 'Edit the factsheet' },
+  withdraw: { fr: 'Informations à retirer', en: 'Items to remove' },
   withdrawHint: {
-    fr: 'Pour corriger un fait, retirez-le puis ajoutez-le de nouveau. Une fiche sans fait n’est plus publiée.',
-    en: 'To correct a fact, withdraw it and add it again. A sheet without facts is no longer published.',
+    fr: 'Pour corriger une information, retirez-la puis ajoutez-la de nouveau. Une fiche vide n’est plus publiée.',
+    en: 'To correct an item, remove it and add it again. An empty factsheet is no longer published.',
   },
-  name: { fr: 'Nom de la fiche', en: 'Name of the sheet' },
-  kind: { fr: 'Ce que la fiche décrit', en: 'What the sheet describes' },
+  name: { fr: 'Nom de la fiche', en: 'Factsheet name' },
+  kind: { fr: 'Objet de la fiche', en: 'Subject of the factsheet' },
   euros: { fr: 'Montant, en euros entiers', en: 'Amount, in whole euros' },
-  day: { fr: 'Date du fait', en: 'Date of the fact' },
+  day: { fr: 'Date de l’information', en: 'Date of the item' },
   text: { fr: 'Précision', en: 'Details' },
   textHint: {
     fr: 'Un nom, une règle, ou ce que le montant couvre.',
     en: 'A name, a rule, or what the amount covers.',
   },
-  mark: { fr: 'Ce fait est', en: 'This fact is' },
+  mark: { fr: 'Fiabilité', en: 'Reliability' },
   source: { fr: 'Source', en: 'Source' },
   moreSources: { fr: 'Ajouter une source', en: 'Add a source' },
   publisher: { fr: 'Auteur ou éditeur', en: 'Author or publisher' },
@@ -81,7 +81,7 @@ export const factFormWords = {
 } as const;
 
 export const sheetKindNames = {
-  envelope: { fr: 'Une enveloppe', en: 'An envelope' },
+  envelope: { fr: 'Une enveloppe', en: 'A budget' },
   scheme: { fr: 'Un dispositif', en: 'A scheme' },
   deal: { fr: 'Un investissement', en: 'An investment' },
   call: { fr: 'Un appel', en: 'A call' },
@@ -95,25 +95,28 @@ export const markNames = {
 } as const;
 
 export const factRefusals = {
-  DATE_INVALID: { fr: 'Écrivez 2025, 2025-01 ou 2025-01-16.', en: 'Write 2025, 2025-01 or 2025-01-16.' },
+  DATE_INVALID: {
+    fr: 'Saisissez une année, un mois ou un jour : 2025, 01/2025 ou 16/01/2025.',
+    en: 'Enter a year, a month or a day: 2025, 01/2025 or 16/01/2025.',
+  },
   URL_INVALID: {
-    fr: 'Écrivez une adresse qui commence par https://.',
-    en: 'Write an address that begins with https://.',
+    fr: 'Saisissez une adresse qui commence par https://.',
+    en: 'Enter an address that starts with https://.',
   },
   SOURCE_REQUIRED: {
-    fr: 'Citez une source. Seul un fait non établi et sans montant peut s’en passer.',
-    en: 'Cite a source. Only a fact that is not established and has no amount may go without.',
+    fr: 'Citez une source. Elle est obligatoire, sauf pour une information non établie et sans montant.',
+    en: 'Cite a source. It is required unless the item is not established and has no amount.',
   },
   FACT_EMPTY: {
-    fr: 'Donnez un montant, une date ou une précision.',
-    en: 'Give an amount, a date or details.',
+    fr: 'Saisissez un montant, une date ou une précision.',
+    en: 'Enter an amount, a date or details.',
   },
   FACT_UNDATED: {
-    fr: 'Un montant doit être daté : donnez la date du fait ou celle de sa source.',
-    en: 'An amount needs a date: give that of the fact or of its source.',
+    fr: 'Un montant doit être daté. Saisissez la date de l’information ou celle de sa source.',
+    en: 'An amount needs a date. Enter the date of the item or of its source.',
   },
   SHEET_CHANGED: {
-    fr: 'La fiche a changé entre-temps. Relisez-la, puis renvoyez.',
-    en: 'The sheet has changed meanwhile. Read it again, then send.',
+    fr: 'La fiche a changé entre-temps. Vérifiez-la, puis renvoyez le formulaire.',
+    en: 'The factsheet has changed. Check it, then send the form again.',
   },
 } as const;

@@ -1,36 +1,35 @@
 export const lookWords = {
   lead: {
-    fr: 'Ce qui a été engagé, ce qui a été payé, à qui et sur quel acte.',
-    en: 'What was committed, what was paid, to whom and on which act.',
+    fr: 'Les montants engagés et payés, leurs bénéficiaires et les décisions correspondantes.',
+    en: 'Amounts committed and paid, with their beneficiaries and decisions.',
   },
-  open: { fr: 'Ouvrir une enveloppe', en: 'Open an envelope' },
-  kept: { fr: 'Les comptes tenus ici', en: 'The books kept here' },
-  emptyTitle: { fr: 'Aucune enveloppe dans ces comptes', en: 'No envelope in these books' },
+  open: { fr: 'Ouvrir une enveloppe', en: 'Create a budget' },
+  kept: { fr: 'Comptes gérés dans Totem', en: 'Accounts managed in Totem' },
+  emptyTitle: { fr: 'Aucune enveloppe dans ces comptes', en: 'No budget in these accounts' },
   emptyHint: {
-    fr: 'Une enveloppe est une somme qu’un acte autorise à dépenser. L’opérateur l’ouvre et la confie à un gestionnaire, qui publie un appel. Chaque aide attribuée, puis chaque paiement, paraît alors ici.',
-    en: 'An envelope is a sum that an act allows to be spent. The operator opens it and entrusts it to a manager, who publishes a call. Each award, then each payment, appears here.',
+    fr: 'Une enveloppe est un budget autorisé par un acte. L’opérateur l’ouvre et la confie à un gestionnaire, qui publie un appel. Les aides attribuées et les paiements s’affichent ensuite ici.',
+    en: 'The operator creates a budget and assigns it to a manager, who publishes a call. Awards and payments then appear here.',
   },
   asOf: { fr: 'Situation au', en: 'As of' },
   show: { fr: 'Afficher', en: 'Show' },
-  real: { fr: 'Voir les comptes réels', en: 'See the real books' },
+  real: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
   rehearsal: { fr: 'Voir la répétition', en: 'See the rehearsal' },
   BAD_DAY: {
-    fr: 'Donnez un jour qui existe, aujourd’hui au plus tard, par exemple 2025-12-31.',
-    en: 'Give a day that exists, today at the latest, for instance 2025-12-31.',
+    fr: 'Saisissez une date valide, au plus tard aujourd’hui, par exemple 31/12/2025.',
+    en: 'Enter a valid date no later than today, for example 31/12/2025.',
   },
   BAD_GROUPING: {
     fr: 'Regroupez par axe, territoire, annee, beneficiaire ou gestionnaire.',
     en: 'Group by axe, territoire, annee, beneficiaire or gestionnaire.',
   },
   source: {
-    fr: (day: string) => `Source : le grand livre de Totem, cumuls au soir du ${day}, par date d’effet.`,
-    en: (day: string) =>
-      `Source: Totem’s ledger, cumulated to the end of ${day}, by the day each entry counts on.`,
+    fr: (day: string) => `Source : grand livre de Totem, cumuls au ${day} inclus, par date d’effet.`,
+    en: (day: string) => `Source: Totem’s ledger, totals up to and including ${day}, by effective date.`,
   },
-  flow: { fr: 'De l’enveloppe au paiement', en: 'From envelope to payment' },
+  flow: { fr: 'De l’enveloppe au paiement', en: 'From budget to payment' },
   flowNote: {
-    fr: 'L’épaisseur d’un ruban suit son montant. Chaque enveloppe a sa propre échelle.',
-    en: 'A ribbon is as thick as its amount. Each envelope has its own scale.',
+    fr: 'L’épaisseur de chaque bande est proportionnelle au montant. Chaque enveloppe a sa propre échelle.',
+    en: 'The width of each band is proportional to the amount. Each budget has its own scale.',
   },
   authorised: { fr: (sum: string) => `${sum} autorisés`, en: (sum: string) => `${sum} authorised` },
   ofWhich: {
@@ -39,7 +38,7 @@ export const lookWords = {
   },
   others: { fr: (count: number) => `${count} autres aides`, en: (count: number) => `${count} other awards` },
   unpaid: { fr: 'Reste à payer', en: 'Left to pay' },
-  where: { fr: 'Où va l’argent', en: 'Where the money goes' },
+  where: { fr: 'Répartition des aides', en: 'Breakdown of awards' },
   groupBy: { fr: 'Regrouper par', en: 'Group by' },
   by: {
     fr: (what: string) => `Aides par ${what.toLowerCase()}`,
@@ -51,10 +50,10 @@ export const lookWords = {
     fr: (format: string) => `Ce tableau en ${format}`,
     en: (format: string) => `This table as ${format}`,
   },
-  promise: { fr: 'Promesse et réalité', en: 'Promise and reality' },
+  promise: { fr: 'Paiements prévus et réalisés', en: 'Planned and actual payments' },
   promiseNote: {
     fr: 'Échu : les tranches dont la date prévue est atteinte, hors annulations et garanties non appelées.',
-    en: 'Fallen due: the tranches whose planned day has come, less cancellations and guarantees not called.',
+    en: 'Due: instalments whose planned date has been reached, excluding cancellations and guarantees not called.',
   },
   promised: { fr: 'Annoncé', en: 'Announced' },
   promisedFor: { fr: 'Premier paiement promis', en: 'First payment promised' },
@@ -64,12 +63,12 @@ export const lookWords = {
     fr: (days: number) => `${days} jour${days > 1 ? 's' : ''} de retard`,
     en: (days: number) => `${days} day${days > 1 ? 's' : ''} late`,
   },
-  due: { fr: 'Échu', en: 'Fallen due' },
+  due: { fr: 'Échu', en: 'Due' },
   duePaid: { fr: 'Dont payé', en: 'Of which paid' },
 } as const;
 
 export const groupingNames = {
-  axe: { fr: 'Axe', en: 'Axis' },
+  axe: { fr: 'Axe', en: 'Priority area' },
   territoire: { fr: 'Territoire', en: 'Territory' },
   annee: { fr: 'Année de décision', en: 'Year of decision' },
   beneficiaire: { fr: 'Bénéficiaire', en: 'Beneficiary' },
@@ -77,18 +76,18 @@ export const groupingNames = {
 } as const;
 
 export const envelopePageWords = {
-  dotation: { fr: 'Doter ou transférer', en: 'Endow or transfer' },
+  dotation: { fr: 'Doter ou transférer', en: 'Add or transfer funds' },
   cloture: { fr: 'Clore une période', en: 'Close a period' },
   gestion: { fr: 'Changer de gestionnaire', en: 'Change the manager' },
   appel: { fr: 'Publier un appel', en: 'Publish a call' },
   comite: { fr: 'Comité d’engagement', en: 'Investment committee' },
-  years: { fr: 'pluriannuelle', en: 'over several years' },
+  years: { fr: 'pluriannuelle', en: 'multi-year' },
   funder: { fr: 'Financeur', en: 'Funder' },
   managerSince: {
     fr: (day: string) => `Gestionnaire à partir du ${day}`,
     en: (day: string) => `Manager from ${day}`,
   },
-  closed: { fr: 'Comptes clos jusqu’au', en: 'Books closed through' },
+  closed: { fr: 'Comptes clos jusqu’au', en: 'Accounts closed through' },
   neverClosed: { fr: 'Aucune période close', en: 'No period closed' },
   noCall: { fr: 'Aucun appel publié', en: 'No call published' },
   balance: { fr: 'Balance des comptes', en: 'Trial balance' },
@@ -105,16 +104,16 @@ export const portfolioWords = {
     fr: (count: string) => `Total des ${count} lignes`,
     en: (count: string) => `Total of all ${count} rows`,
   },
-  title: { fr: 'Le portefeuille', en: 'The portfolio' },
+  title: { fr: 'Le portefeuille', en: 'Portfolio' },
   lead: {
-    fr: 'Participations, prêts, avances et garanties : l’argent qui doit revenir, et ce qu’il a produit.',
-    en: 'Holdings, loans, advances and guarantees: the money that is meant to come back, and what it produced.',
+    fr: 'Participations, prêts, avances et garanties : montants à récupérer et résultats.',
+    en: 'Equity, loans, advances and guarantees: amounts to recover and results.',
   },
   none: {
-    fr: 'Rien en portefeuille à cette date. Toute aide autre qu’une subvention y entre dès son attribution.',
-    en: 'Nothing in the portfolio on that day. Any award other than a grant enters it once decided.',
+    fr: 'Le portefeuille est vide à cette date. Les aides autres que les subventions y figurent dès leur attribution.',
+    en: 'The portfolio is empty on this date. Awards other than grants appear here once decided.',
   },
-  holdings: { fr: 'Lignes du portefeuille', en: 'Lines of the portfolio' },
+  holdings: { fr: 'Lignes du portefeuille', en: 'Portfolio holdings' },
   note: {
     fr: 'Encours : payé, moins ce qui est remboursé, cédé ou perdu. Plus-value : prix de cession moins coût des titres cédés.',
     en: 'Outstanding: paid, less what was repaid, sold or lost. Gain: price of a sale less the cost of the shares sold.',
@@ -129,8 +128,8 @@ export const portfolioWords = {
     en: (sum: string) => `${sum} private for €1 public`,
   },
   partial: {
-    fr: '(partiel : tous les apports ne sont pas connus)',
-    en: '(partial: not every ticket is known)',
+    fr: '(partiel : certains apports ne sont pas connus)',
+    en: '(partial: some contributions are not known)',
   },
   valuation: { fr: 'Valorisation (non publique)', en: 'Valuation (not public)' },
   reported: { fr: (day: string) => `rapport du ${day}`, en: (day: string) => `report of ${day}` },

@@ -26,19 +26,19 @@ export function mayConstitute(hand: ActionContext, envelope: Envelope): boolean 
 
 export const voidVotes = {
   VOTE_INTRUDED: {
-    fr: 'Le dernier vote n’approuve rien : une personne que l’opérateur n’avait pas nommée ou avait révoquée, ou qui gère l’enveloppe, a siégé ou détenait la présidence.',
-    en: 'The last vote approves nothing: somebody the operator had not named or had revoked, or who manages the envelope, sat or held the chair.',
+    fr: 'Le dernier vote n’est pas valable : une personne non nommée par l’opérateur, révoquée ou gestionnaire de l’enveloppe a siégé ou présidé.',
+    en: 'The last vote is not valid: someone who was not appointed by the operator, was removed or manages the budget took part or was chair.',
   },
   VOTE_INQUORATE: {
-    fr: 'Le dernier vote n’approuve rien : trop peu de membres nommés par l’opérateur ont voté eux-mêmes. Les pouvoirs, les mains levées et les bulletins secrets ne comptent pas.',
-    en: 'The last vote approves nothing: too few of the members named by the operator voted themselves. Proxies, shows of hands and secret ballots do not count.',
+    fr: 'Le dernier vote n’est pas valable : trop peu de membres nommés par l’opérateur ont voté eux-mêmes. Les pouvoirs, les mains levées et les bulletins secrets ne comptent pas.',
+    en: 'The last vote is not valid: too few of the members appointed by the operator voted themselves. Proxies, shows of hands and secret ballots do not count.',
   },
   VOTE_SHORT: {
-    fr: 'Le dernier vote n’approuve rien : il n’a pas la majorité parmi les membres nommés par l’opérateur. Qui n’a pas voté lui-même compte contre, et une présidence choisie par le secrétariat ne départage pas.',
-    en: 'The last vote approves nothing: it has no majority among the members named by the operator. Whoever did not vote themselves counts against, and a chair chosen by the secretariat breaks no tie.',
+    fr: 'Le dernier vote n’est pas valable : il n’a pas la majorité parmi les membres nommés par l’opérateur. Un membre qui n’a pas voté lui-même est compté contre. Une présidence choisie par le secrétariat n’a pas de voix prépondérante.',
+    en: 'The last vote is not valid: it has no majority among the members appointed by the operator. A member who did not vote themselves is counted against. A chair chosen by the secretariat has no casting vote.',
   },
   VOTE_INTERESTED: {
-    fr: 'Le dernier vote n’approuve rien : un membre avait un mandat chez le demandeur et n’a pas été tenu à l’écart.',
-    en: 'The last vote approves nothing: a member held a mandate with the applicant and was not kept out.',
+    fr: 'Le dernier vote n’est pas valable : un membre avait un rôle chez le demandeur et ne s’est pas déporté.',
+    en: 'The last vote is not valid: a member had a role with the applicant and was not recused.',
   },
 } as const;

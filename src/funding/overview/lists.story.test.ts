@@ -97,7 +97,7 @@ story('a manager writes to the beneficiaries from each list, once an address', a
 });
 
 story('the awards list is the current tab of the menu for everybody who may read it', async (world) => {
-  for (const who of ['operator', 'fund-manager', 'programme-office', 'beneficiary']) {
+  for (const who of ['operator', 'fund-manager', 'programme-office', 'beneficiary-1']) {
     const { root } = await (await world.enter(`mandate/${who}`)).get(awards);
     const current = root.querySelectorAll('a[aria-current="page"]').map((one) => one.getAttribute('href'));
     assert.ok(

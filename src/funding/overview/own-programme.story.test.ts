@@ -208,7 +208,7 @@ onEmpty(
       organisation: ids.get('iroise') ?? '',
     });
     says(await other.get(second.path), 200, 'Retirer la demande');
-    says(await anna.get(second.path), 200, 'Proposer des termes');
+    says(await anna.get(second.path), 200, 'Proposer des conditions');
     says(await both.get('/financements/dossiers'), 200, 'Ateliers', 'Phares');
   },
 );

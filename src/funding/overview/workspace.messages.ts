@@ -7,7 +7,7 @@ export const toolWords = {
   statements: { fr: 'Relevés bancaires', en: 'Bank statements' },
   inKind: { fr: 'En nature', en: 'In kind' },
   report: { fr: 'Rapport', en: 'Report' },
-  verify: { fr: 'Vérification des comptes', en: 'Check the books' },
+  verify: { fr: 'Vérification des comptes', en: 'Check the accounts' },
   exports: { fr: 'Exports', en: 'Exports' },
   facts: { fr: 'Montants annoncés', en: 'Announced amounts' },
   pending: { fr: 'Demandes sans décision', en: 'Applications awaiting a decision' },
@@ -19,7 +19,10 @@ export const toolWords = {
 export const taskWords = {
   credits: { fr: 'Ouvrir des crédits de paiement', en: 'Add payment appropriations' },
   authorisations: { fr: 'Compléter les autorisations d’engagement', en: 'Add commitment authorisations' },
-  revise: { fr: 'Revoir les termes ou refuser la demande', en: 'Revise the terms or refuse the application' },
+  revise: {
+    fr: 'Revoir les conditions ou refuser la demande',
+    en: 'Revise the terms or refuse the application',
+  },
   late: { fr: 'Suivre un rapport en retard', en: 'Follow up a late report' },
   repay: { fr: 'Rembourser le trop-perçu', en: 'Repay the overpayment' },
   unexplained: {

@@ -32,7 +32,7 @@ onPeople('orders leave in one file, and the bank’s statement pays each of them
     ...bank,
     lines: [bank.lines, { cents: 110_000n, reference: 'RETOUR-1' }, { cents: -350n }],
   };
-  assert.match((await upload(operator, camt053(statement))).text, /Aucun retour.*Aucun ordre.*2 \/ 4/);
+  assert.match((await upload(operator, camt053(statement))).text, /Aucun encaissement.*Aucun ordre.*2 \/ 4/);
   for (const [change, says] of [
     [{}, /déjà enregistré/],
     [{ version: '02', id: 'COPIE' }, /déjà enregistré/],
@@ -47,7 +47,7 @@ onPeople('orders leave in one file, and the bank’s statement pays each of them
     await stage.step(recordReturn, await stage.hand('fund-manager'), award.id, { ...back, kind, amount });
   const line = linkTo(await operator.get(statementsPath), 'Expliquer');
   const list = await operator.post(line, { said: 'Frais' });
-  assert.match(list.text, /Aucune ligne n’attend.*3 \/ 4/);
+  assert.match(list.text, /Aucune ligne à expliquer.*3 \/ 4/);
   assert.match((await operator.post(line, { said: 'Autre' })).text, /déjà rapprochée ou expliquée/);
 
   const [auditor, page] = [await world.enter('mandate/auditor'), linkTo(list, bank.id)];
@@ -100,10 +100,13 @@ onPeople('an order needs its condition, a second person, and the account that th
   assert.match((await manager.post(confirmation, {})).text, /déjà payé ou annulé/);
 
   await press(manager, prepare);
-  assert.match((await press(operator, approve, { 'J’ai vérifié': 'yes' })).text, /ne passe pas par fichier/);
+  assert.match(
+    (await press(operator, approve, { 'J’ai vérifié': 'yes' })).text,
+    /ne peut pas figurer dans un fichier/,
+  );
   assert.match(
     (await press(manager, confirm, { Date: stage.day(-1) })).text,
-    /Recopiez la référence.*Pas avant/,
+    /Recopiez la référence.*ou une date ultérieure/,
   );
   await press(manager, confirm, { Référence: 'VIR 7' });
   const lines = [{ cents: -900_050n, reference: 'VIR7' }];
@@ -153,7 +156,7 @@ onPeople('a debit that cannot be posted stays in sight and pays nothing', async 
     ),
   );
   const returned = camt053({ ...bank, day: hand.today, lines: [{ ...debit, cents: 900_050n }] });
-  assert.match((await upload(operator, returned)).text, /est revenu.*un relevé manque/);
+  assert.match((await upload(operator, returned)).text, /a été retourné.*un relevé manque/);
   assert.deepEqual(await paid(), [0n, 0n]);
 });
 

@@ -1,23 +1,23 @@
-import { formatNumber } from '#kit/base/numbers.ts';
+import { counted } from '#kit/base/grammar.ts';
 import { type FundingRefusal, fundingRefusals } from '../core/refusals.messages.ts';
 
 export const paymentWords = {
   payments: { fr: 'Les paiements', en: 'Payments' },
   lead: {
-    fr: 'Une personne prépare, une autre approuve, la banque confirme. D’après le grand livre au {day}, pour les enveloppes que vous suivez.',
-    en: 'One person prepares, another approves, the bank confirms. From the ledger on {day}, for the envelopes that you oversee.',
+    fr: 'Paiements de vos enveloppes au {day}, d’après le grand livre. Chaque ordre est préparé par une personne, approuvé par une autre, puis confirmé par la banque.',
+    en: 'Payments from your budgets as of {day}, according to the ledger. Each order is prepared by one person, approved by another, then confirmed by the bank.',
   },
-  real: { fr: 'Voir les comptes réels', en: 'See the real books' },
+  real: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
   rehearsal: { fr: 'Voir la répétition', en: 'See the rehearsal' },
-  payable: { fr: 'Tranches à payer', en: 'Tranches to pay' },
+  payable: { fr: 'Tranches à payer', en: 'Instalments to pay' },
   none: { fr: 'Aucun paiement pour l’instant', en: 'No payments yet' },
   noneHint: {
     fr: 'Une tranche apparaît ici dès que sa condition de versement est remplie.',
-    en: 'A tranche appears here as soon as its condition for payment is met.',
+    en: 'An instalment appears here as soon as its condition for payment is met.',
   },
   count: {
-    fr: (count: number) => `${formatNumber(count, 'fr')} ${count > 1 ? 'paiements' : 'paiement'}`,
-    en: (count: number) => `${formatNumber(count, 'en')} ${count === 1 ? 'payment' : 'payments'}`,
+    fr: (count: number) => counted(count, 'fr', 'paiement'),
+    en: (count: number) => counted(count, 'en', 'payment'),
   },
   since: { fr: 'Depuis le', en: 'Since' },
   toApprove: { fr: 'Ordres à approuver', en: 'Orders to approve' },
@@ -25,23 +25,23 @@ export const paymentWords = {
   atBank: { fr: 'En attente de la banque', en: 'Waiting for the bank' },
   atBankNote: {
     fr: 'Remettez chaque fichier à la banque une seule fois.',
-    en: 'Hand each file to the bank once only.',
+    en: 'Send each file to the bank only once.',
   },
-  settled: { fr: 'Ordres payés ou annulés', en: 'Orders paid or voided' },
-  next: { fr: 'Suite', en: 'Next' },
+  settled: { fr: 'Ordres payés ou annulés', en: 'Orders paid or cancelled' },
+  next: { fr: 'Prochaine étape', en: 'Next step' },
   account: { fr: 'Compte à créditer', en: 'Account to credit' },
   preparedBy: { fr: 'Préparé par', en: 'Prepared by' },
   approvedBy: { fr: 'Approuvé par', en: 'Approved by' },
   endToEnd: { fr: 'Référence de bout en bout', en: 'End-to-end reference' },
   prepare: { fr: 'Préparer l’ordre', en: 'Prepare the order' },
   prepareLead: {
-    fr: 'Les crédits de paiement sont réservés. Rien ne part avant qu’une autre personne approuve.',
-    en: 'The payment appropriations are held. Nothing leaves until somebody else approves.',
+    fr: 'Les crédits de paiement sont réservés. Une autre personne doit approuver l’ordre avant son envoi.',
+    en: 'The payment appropriations are reserved. Another person must approve the order before it is sent.',
   },
   approve: { fr: 'Approuver l’ordre', en: 'Approve the order' },
   approveLead: {
-    fr: 'Vous approuvez ce montant, pour ce compte et aucun autre.',
-    en: 'You approve this amount, for this account and no other.',
+    fr: 'Votre approbation ne vaut que pour ce montant et ce compte.',
+    en: 'Your approval applies only to this amount and this account.',
   },
   changed: {
     fr: 'Le compte du bénéficiaire a changé le {day}. Le précédent était {text}.',
@@ -49,41 +49,41 @@ export const paymentWords = {
   },
   checked: {
     fr: 'J’ai vérifié ce compte auprès du bénéficiaire, à un numéro que je connaissais déjà',
-    en: 'I checked this account with the beneficiary, on a number that I already knew',
+    en: 'I checked this account with the beneficiary, using a phone number I already had',
   },
   confirm: { fr: 'Confirmer le paiement', en: 'Confirm the payment' },
   confirmLead: {
     fr: 'La banque a exécuté ce virement : recopiez sa référence. Un relevé déposé ensuite ne le comptera pas deux fois.',
     en: 'The bank has made this transfer: copy its reference. A statement uploaded later will not count it twice.',
   },
-  void: { fr: 'Annuler l’ordre', en: 'Void the order' },
+  void: { fr: 'Annuler l’ordre', en: 'Cancel the order' },
   voidLead: {
-    fr: 'La tranche redevient à payer. Annuler ici n’arrête rien à la banque.',
-    en: 'The tranche is payable again. Voiding here stops nothing at the bank.',
+    fr: 'La tranche sera de nouveau à payer. Cette annulation n’arrête pas un virement déjà transmis à la banque.',
+    en: 'The instalment will be payable again. This does not stop a transfer already sent to the bank.',
   },
   reason: { fr: 'Motif', en: 'Reason' },
   reasonHint: {
-    fr: 'Tout le monde le lira : n’y mettez aucun numéro de compte.',
-    en: 'Everybody will read it: put no account number in it.',
+    fr: 'Ce texte est public. N’y indiquez aucun numéro de compte.',
+    en: 'This text is public. Do not include any account number.',
   },
   notExecuted: {
-    fr: 'J’atteste que la banque n’a pas exécuté ce virement et ne l’exécutera pas, ou qu’il est revenu',
-    en: 'I attest that the bank has not made this transfer and will not, or that it came back',
+    fr: 'J’atteste que la banque n’a pas exécuté ce virement et ne l’exécutera pas, ou qu’il a été retourné',
+    en: 'I confirm that the bank has not made this transfer and will not make it, or that it was returned',
   },
   send: { fr: 'Créer le fichier de virements', en: 'Create the transfer file' },
   sendLead: {
     fr: 'Un fichier SEPA (pain.001.001.09) de {amount}, à débiter du compte {text}. Vous le remettrez vous-même à la banque.',
-    en: 'A SEPA file (pain.001.001.09) for {amount}, to be debited from account {text}. You will hand it to the bank yourself.',
+    en: 'A SEPA file (pain.001.001.09) for {amount}, to be debited from account {text}. You will need to send it to the bank yourself.',
   },
   download: { fr: 'Télécharger le fichier', en: 'Download the file' },
-  archive: { fr: 'Pour mémoire, le fichier', en: 'For the record, the file' },
+  archive: { fr: 'Fichier archivé', en: 'Archived file' },
   stale: {
     fr: 'Ce fichier contient un ordre payé, annulé ou dont le compte a changé : ne le remettez plus à la banque.',
-    en: 'This file holds an order that is paid, voided or whose account has changed: do not hand it to the bank now.',
+    en: 'This file contains an order that is paid or cancelled, or whose account has changed. Do not send it to the bank.',
   },
   byHand: {
-    fr: 'Ce compte ou ce montant ne passe pas par fichier : faites le virement à la banque.',
-    en: 'This account or amount cannot go by file: make the transfer at the bank.',
+    fr: 'Ce compte ou ce montant ne peut pas figurer dans un fichier de virements. Faites le virement directement auprès de la banque.',
+    en: 'This account or amount cannot be included in a transfer file. Make the transfer directly with the bank.',
   },
   news: {
     fr: '{amount} vous ont été virés, sur le compte qui finit par {text}.',
@@ -98,7 +98,7 @@ export const paymentStateNames = {
   blocked: { fr: 'Bloqué', en: 'Blocked' },
   sent: { fr: 'Envoyé à la banque', en: 'Sent to the bank' },
   paid: { fr: 'Payé', en: 'Paid' },
-  voided: { fr: 'Annulé', en: 'Voided' },
+  voided: { fr: 'Annulé', en: 'Cancelled' },
 } as const;
 
 export const orderStateWords = {
@@ -106,11 +106,11 @@ export const orderStateWords = {
   approved: { fr: 'Approuvé le {day}', en: 'Approved on {day}' },
   blocked: {
     fr: 'Bloqué : le compte a changé depuis l’approbation. Annulez l’ordre, puis préparez-le de nouveau.',
-    en: 'Blocked: the account has changed since the approval. Void the order, then prepare it again.',
+    en: 'Blocked: the account has changed since the approval. Cancel the order, then prepare it again.',
   },
   sent: { fr: 'Dans un fichier de virements', en: 'In a transfer file' },
   paid: { fr: 'Payé le {day}, référence {text}', en: 'Paid on {day}, reference {text}' },
-  voided: { fr: 'Annulé le {day} : {text}', en: 'Voided on {day}: {text}' },
+  voided: { fr: 'Annulé le {day} : {text}', en: 'Cancelled on {day}: {text}' },
 } as const;
 
 const askTheBank = {
@@ -124,7 +124,7 @@ export const bankRefusals = {
   ...fundingRefusals,
   ALREADY_ORDERED: {
     fr: 'Cette tranche a déjà son ordre de paiement.',
-    en: 'This tranche already has its payment order.',
+    en: 'This instalment already has its payment order.',
   },
   ALREADY_APPROVED: { fr: 'Cet ordre est déjà approuvé.', en: 'This order is already approved.' },
   NOT_APPROVED: {
@@ -132,25 +132,25 @@ export const bankRefusals = {
     en: 'A second person must approve this order first.',
   },
   MAY_BE_EXECUTED: {
-    fr: 'Cet ordre est dans un fichier de virements. Sans cette assurance, la tranche pourrait être payée deux fois.',
-    en: 'This order is in a transfer file. Without this assurance, the tranche could be paid twice.',
+    fr: 'Cet ordre est dans un fichier de virements. Cochez l’attestation pour éviter que la tranche soit payée deux fois.',
+    en: 'This order is in a transfer file. Tick the confirmation so that the instalment is not paid twice.',
   },
   WAS_DEBITED: {
     fr: 'Un relevé montre cet ordre débité le {day}. L’opérateur doit d’abord expliquer ce débit.',
     en: 'A statement shows this order debited on {day}. The operator must explain that debit first.',
   },
-  NOTHING_TO_SEND: { fr: 'Aucun ordre n’est prêt à partir.', en: 'No order is ready to go.' },
+  NOTHING_TO_SEND: { fr: 'Aucun ordre n’est prêt à être envoyé.', en: 'No order is ready to send.' },
   ORDERS_CHANGED: {
-    fr: 'La liste des ordres a changé. Relisez-la, puis renvoyez.',
-    en: 'The list of orders has changed. Read it again, then send.',
+    fr: 'La liste des ordres a changé. Vérifiez-la, puis renvoyez le formulaire.',
+    en: 'The list of orders has changed. Check it, then send the form again.',
   },
   NOT_XML: {
-    fr: 'Ce fichier est abîmé, ou n’est pas du XML. Téléchargez-le de nouveau à la banque.',
+    fr: 'Ce fichier est endommagé, ou n’est pas du XML. Téléchargez-le de nouveau à la banque.',
     en: 'This file is damaged, or is not XML. Download it from the bank again.',
   },
   HAS_DOCTYPE: {
-    fr: 'Ce fichier déclare un DOCTYPE, ce qu’aucun relevé ne fait.',
-    en: 'This file declares a DOCTYPE, which no statement does.',
+    fr: 'Ce fichier contient un DOCTYPE, ce qui n’est pas accepté dans un relevé.',
+    en: 'This file contains a DOCTYPE, which is not allowed in a statement.',
   },
   NOT_CAMT: {
     fr: `Ce n’est pas un relevé camt.053, de version 02 ou suivante. ${askTheBank.fr}`,
@@ -177,7 +177,7 @@ export const bankRefusals = {
     en: 'The file ends before the closing balance. Download it from the bank again.',
   },
   ZIP_DAMAGED: {
-    fr: 'Cette archive zip est abîmée. Téléchargez-la de nouveau à la banque.',
+    fr: 'Cette archive zip est endommagée. Téléchargez-la de nouveau à la banque.',
     en: 'This zip archive is damaged. Download it from the bank again.',
   },
   ZIP_ENCRYPTED: {
@@ -190,27 +190,27 @@ export const bankRefusals = {
   },
   ZIP_NESTED: {
     fr: 'Cette archive en contient une autre. Ouvrez-la, puis déposez ce qu’elle contient.',
-    en: 'This archive holds another one. Open it, then upload what it holds.',
+    en: 'This archive contains another one. Open it, then upload what it contains.',
   },
   ZIP_WITHOUT_STATEMENT: {
     fr: `Cette archive ne contient aucun relevé que Totem sait lire. ${askTheBank.fr}`,
-    en: `This archive holds no statement that Totem can read. ${askTheBank.en}`,
+    en: `This archive contains no statement that Totem can read. ${askTheBank.en}`,
   },
   ZIP_FILE_REFUSED: {
     fr: 'Le fichier en cause est « {text} ». Aucun relevé de l’archive n’a été enregistré.',
     en: 'The file at fault is “{text}”. No statement of the archive was recorded.',
   },
   UNREADABLE: {
-    fr: 'L’élément {text} manque ou ne se lit pas.',
+    fr: 'L’élément {text} est manquant ou illisible.',
     en: 'The element {text} is missing or cannot be read.',
   },
   OUT_OF_BALANCE: {
     fr: 'Relevé {text} : le solde d’ouverture et les lignes font {amount}, mais le solde de clôture est de {limit}.',
-    en: 'Statement {text}: the opening balance and the lines make {amount}, but the closing balance is {limit}.',
+    en: 'Statement {text}: the opening balance and the lines add up to {amount}, but the closing balance is {limit}.',
   },
   ACCOUNT_UNKNOWN: {
-    fr: 'Le compte {text} n’est celui d’aucune enveloppe de ces comptes.',
-    en: 'The account {text} belongs to no envelope of these books.',
+    fr: 'Le compte {text} ne correspond à aucune enveloppe de ces comptes.',
+    en: 'Account {text} does not match any budget in these accounts.',
   },
   BOOKED_AHEAD: {
     fr: 'Une ligne est datée du {day} : déposez ce relevé à partir de ce jour.',
@@ -233,13 +233,13 @@ export const bankRefusals = {
 export const statementWords = {
   statements: { fr: 'Les relevés bancaires', en: 'Bank statements' },
   lead: {
-    fr: 'Ce que dit la banque, rapproché du grand livre d’aujourd’hui. Une ligne sans écriture reste ici jusqu’à ce qu’elle soit expliquée.',
-    en: 'What the bank says, matched with today’s ledger. A line without an entry stays here until it is explained.',
+    fr: 'Les relevés sont rapprochés du grand livre actuel. Les lignes sans écriture correspondante restent affichées jusqu’à leur explication.',
+    en: 'Statements are matched against the current ledger. Lines with no matching entry are listed until they are explained.',
   },
   upload: { fr: 'Déposer un relevé', en: 'Upload a statement' },
   uploadLead: {
     fr: 'Chaque débit qui porte la référence et le montant d’un ordre approuvé devient un paiement.',
-    en: 'Each debit that bears the reference and the amount of an approved order becomes a payment.',
+    en: 'Each debit with the reference and amount of an approved order is recorded as a payment.',
   },
   file: { fr: 'Relevé camt.053 ou CFONB 120', en: 'camt.053 statement or CFONB 120 statement' },
   fileHint: {
@@ -248,7 +248,7 @@ export const statementWords = {
   },
   reconcile: { fr: 'Déposer et rapprocher', en: 'Upload and reconcile' },
   open: { fr: 'Lignes à expliquer', en: 'Lines to explain' },
-  noneOpen: { fr: 'Aucune ligne n’attend d’explication.', en: 'No line is waiting for an explanation.' },
+  noneOpen: { fr: 'Aucune ligne à expliquer.', en: 'No lines to explain.' },
   recorded: { fr: 'Relevés enregistrés', en: 'Statements recorded' },
   none: { fr: 'Aucun relevé n’a été déposé.', en: 'No statement has been uploaded.' },
   statement: { fr: 'Relevé', en: 'Statement' },
@@ -256,8 +256,8 @@ export const statementWords = {
   opening: { fr: 'Solde d’ouverture', en: 'Opening balance' },
   closing: { fr: 'Solde de clôture', en: 'Closing balance' },
   gap: {
-    fr: 'Ne reprend pas le solde du précédent : un relevé manque peut-être.',
-    en: 'Does not take up the previous balance: a statement may be missing.',
+    fr: 'Le solde d’ouverture diffère du solde précédent : un relevé manque peut-être.',
+    en: 'The opening balance differs from the previous balance: a statement may be missing.',
   },
   overlaps: {
     fr: 'Recouvre un autre relevé : les mouvements communs sont comptés une fois.',
@@ -273,16 +273,16 @@ export const statementWords = {
   original: { fr: 'Télécharger l’original', en: 'Download the original' },
   lines: { fr: 'Lignes du relevé', en: 'Lines of the statement' },
   linesNote: {
-    fr: 'Comptabilisées par la banque ; un montant négatif a quitté le compte.',
-    en: 'Booked by the bank; a negative amount left the account.',
+    fr: 'Opérations comptabilisées par la banque. Un montant négatif est un débit.',
+    en: 'Transactions booked by the bank. A negative amount is a debit.',
   },
-  label: { fr: 'Libellé et référence', en: 'Wording and reference' },
+  label: { fr: 'Libellé et référence', en: 'Description and reference' },
   finding: { fr: 'Constat', en: 'Finding' },
   entry: { fr: 'Voir l’écriture', en: 'See the entry' },
   explain: { fr: 'Expliquer la ligne', en: 'Explain the line' },
   explainLead: {
-    fr: 'L’explication est définitive et ne change rien aux comptes. Les auditeurs la liront.',
-    en: 'The explanation is final and changes nothing in the books. The auditors will read it.',
+    fr: 'L’explication est définitive et ne modifie pas les comptes. Elle est visible par les auditeurs.',
+    en: 'The explanation is final and does not change the accounts. Auditors can see it.',
   },
   explanation: { fr: 'Explication', en: 'Explanation' },
   explained: { fr: 'Expliquée : {text}', en: 'Explained: {text}' },
@@ -290,29 +290,32 @@ export const statementWords = {
 
 export const findingWords = {
   matched: { fr: 'Rapprochée.', en: 'Matched.' },
-  unposted: { fr: 'Débité, sans paiement dans les comptes.', en: 'Debited, with no payment in the books.' },
-  unknownDebit: { fr: 'Aucun ordre ne répond à ce débit.', en: 'No order answers this debit.' },
+  unposted: {
+    fr: 'Débité, sans paiement dans les comptes.',
+    en: 'Debited, with no payment in the accounts.',
+  },
+  unknownDebit: { fr: 'Aucun ordre ne correspond à ce débit.', en: 'No order matches this debit.' },
   unknownCredit: {
-    fr: 'Aucun retour enregistré ne répond à ce crédit.',
-    en: 'No recorded return answers this credit.',
+    fr: 'Aucun encaissement enregistré ne correspond à ce crédit.',
+    en: 'No recorded receipt matches this credit.',
   },
   cameBack: {
-    fr: 'Le virement est revenu : son paiement est à contre-passer, puis son ordre à annuler.',
-    en: 'The transfer came back: its payment is to be reversed, then its order voided.',
+    fr: 'Le virement a été retourné. Contre-passez le paiement, puis annulez l’ordre.',
+    en: 'The transfer was returned. Reverse the payment, then cancel the order.',
   },
   otherAmount: {
     fr: 'La référence est connue, mais le montant diffère.',
     en: 'The reference is known, but the amount differs.',
   },
   twice: { fr: 'Une autre ligne débite déjà cet ordre.', en: 'Another line already debits this order.' },
-  voided: { fr: 'La banque a exécuté un ordre annulé.', en: 'The bank executed a voided order.' },
+  voided: { fr: 'La banque a exécuté un ordre annulé.', en: 'The bank executed a cancelled order.' },
   notApproved: { fr: 'Personne n’a approuvé cet ordre.', en: 'Nobody approved this order.' },
   tooEarly: {
     fr: 'Ce débit précède l’approbation de l’ordre, ou la contre-passation de son paiement.',
     en: 'This debit is earlier than the order’s approval, or the reversal of its payment.',
   },
   closed: {
-    fr: 'Ce jour est dans une période close : le paiement est à confirmer à un jour ouvert.',
-    en: 'This day is in a closed period: the payment is to be confirmed on an open day.',
+    fr: 'Cette date est dans une période close. Confirmez le paiement à une date ultérieure.',
+    en: 'This date is in a closed period. Confirm the payment with a later date.',
   },
 } as const;

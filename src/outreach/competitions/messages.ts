@@ -4,23 +4,23 @@ export const competitionWords = {
   none: { fr: 'Aucun concours pour l’instant.', en: 'No competition yet.' },
   create: { fr: 'Créer un concours', en: 'Create a competition' },
   createLead: {
-    fr: 'Une édition d’un concours. Si un appel la finance, ses lauréats et ses euros seront lus dans le grand livre.',
-    en: 'One edition of a competition. If a call funds it, its laureates and euros will be read from the ledger.',
+    fr: 'Créez une édition d’un concours. Si un appel la finance, les lauréats et les montants sont repris du grand livre.',
+    en: 'Create one edition of a competition. If a call funds it, the winners and amounts are taken from the ledger.',
   },
   lead: {
-    fr: 'Chaque étape de cette édition, à la même échelle. Un taux ne se calcule que dans une même unité : jamais entre des personnes et des projets.',
-    en: 'Each stage of this edition, on one scale. A rate is only computed within one unit: never between people and projects.',
+    fr: 'Les étapes de cette édition, à la même échelle. Les taux ne sont calculés qu’entre des nombres de même unité (personnes ou projets, par exemple).',
+    en: 'The stages of this edition, on the same scale. Rates are only calculated between counts in the same unit, such as people or projects.',
   },
   count: { fr: 'Ajouter un décompte', en: 'Add a count' },
   countLead: {
-    fr: 'Deux sources qui se contredisent restent côte à côte. Un décompte corrigé reste lisible, barré.',
-    en: 'Two sources that disagree stay side by side. A corrected count stays readable, struck out.',
+    fr: 'Si deux sources se contredisent, les deux décomptes sont affichés. Un décompte corrigé reste visible, barré.',
+    en: 'If two sources disagree, both counts are shown. A corrected count stays visible, struck through.',
   },
-  soFar: { fr: 'Les décomptes déjà notés', en: 'The counts noted so far' },
+  soFar: { fr: 'Décomptes enregistrés', en: 'Recorded counts' },
   stage: { fr: 'Étape', en: 'Stage' },
   unit: { fr: 'Unité', en: 'Unit' },
   replaces: { fr: 'Décompte à corriger', en: 'Count to correct' },
-  corrected: { fr: 'corrigé depuis', en: 'corrected since' },
+  corrected: { fr: 'corrigé depuis', en: 'since corrected' },
   rival: { fr: 'les sources divergent', en: 'sources disagree' },
   rate: { fr: '{share} de {text}', en: '{share} of {text}' },
 } as const;
@@ -28,15 +28,15 @@ export const competitionWords = {
 export const stageNames = {
   expressions: { fr: 'Manifestations d’intérêt', en: 'Expressions of interest' },
   candidates: { fr: 'Candidats', en: 'Candidates' },
-  laureates: { fr: 'Lauréats', en: 'Laureates' },
+  laureates: { fr: 'Lauréats', en: 'Winners' },
   mid_term: { fr: 'Évaluation à mi-parcours', en: 'Mid-term evaluation' },
 } as const;
 
 export const stageMeanings = {
-  expressions: { fr: 'Se sont fait connaître.', en: 'Made themselves known.' },
-  candidates: { fr: 'Ont déposé un dossier.', en: 'Filed an application.' },
+  expressions: { fr: 'Ont manifesté leur intérêt.', en: 'Expressed an interest.' },
+  candidates: { fr: 'Ont déposé un dossier.', en: 'Submitted an application.' },
   laureates: { fr: 'Ont été retenus.', en: 'Were selected.' },
-  mid_term: { fr: 'Poursuivent après l’évaluation.', en: 'Carry on after the evaluation.' },
+  mid_term: { fr: 'Poursuivent après l’évaluation.', en: 'Continued after the evaluation.' },
 } as const;
 
 export const unitNames = {

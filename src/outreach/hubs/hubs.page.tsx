@@ -61,7 +61,7 @@ export const showHubs: Screen = async (visit) => {
           caption={worded(texts.on, { day }, lang)}
           note={w.note}
           empty={w.none}
-          rows={hubsOn(await labelsOn(ctx, day), acts, day)}
+          rows={hubsOn(await labelsOn(ctx, day), history, day)}
           columns={[...columns, { head: w.logo, cell: (one) => w[logoRights[one.status]] }]}
         />
         <DataTable
