@@ -60,7 +60,10 @@ onPeople('the team writes rules in forms and reads each company’s reason', asy
     criteriaFields('luck > 1', 'raised > 5 M$', 'growth > 5'),
   );
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /« luck » n’existe pas.*Aucune devise n’est convertie.*Condition 3, Période/);
+  assert.match(
+    refused.text,
+    /« luck » n’existe pas.*Les devises ne sont pas converties.*Condition 3, Période/,
+  );
   assert.equal(refused.form('Enregistrer').fields['criterion-2-value'], '5 M$');
   const stale = (await lead.get(eligibility)).form('Enregistrer');
   const assessed = await saveForm(lead, eligibility, criteriaFields('innovative = oui'));

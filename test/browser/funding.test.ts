@@ -117,7 +117,7 @@ test('an envelope is opened, a call published, an application examined, voted on
   await sends(operator);
   await begins(operator, envelope, 'Doter ou transférer');
   await answers(operator, {
-    'Ce que': ['Crédits de paiement'],
+    'Type de dotation': ['Crédits de paiement'],
     Montant: '1 500 000',
     Acte: 'Convention n° 2',
   });
@@ -133,7 +133,7 @@ test('an envelope is opened, a call published, an application examined, voted on
   await answers(manager, {
     'Titre, en français': 'Appel 2027',
     'Titre, en anglais': 'Call 2027',
-    'Ce que': ['Programmes d’accélération'],
+    'Objet de l’appel': ['Programmes d’accélération'],
     'Prise de participation': true,
     'Énoncé, en français': 'Une équipe expérimentée',
     'Énoncé, en anglais': 'An experienced team',

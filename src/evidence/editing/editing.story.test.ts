@@ -103,7 +103,10 @@ onPeople('events are listed by date, whatever the order of entry, and can be wit
   await add({ titleFr: 'Ouverture', at: '2025' });
   const list = await add({ titleFr: 'Fondation', at: '03/2021' });
   assert.match((await add({ titleFr: 'X', notBefore: '2025', notAfter: '2024' })).text, /précède la date/);
-  assert.match((await add({ titleFr: 'X', at: '2025', notAfter: '2026' })).text, /pas les deux/);
+  assert.match(
+    (await add({ titleFr: 'X', at: '2025', notAfter: '2026' })).text,
+    /soit une date, soit une période/,
+  );
   assert.deepEqual(await titles(), ['Fondation', 'Ouverture']);
   await lead.submit(await lead.get(links(list, 'Retirer')[0] ?? ''), 'Retirer l’événement');
   assert.deepEqual(await titles(), ['Ouverture']);

@@ -194,7 +194,7 @@ story('a missing report heads the list, and the public sees it too', async (worl
   says(
     await world.visitor().get(`/en${fileOf('equity')}`),
     200,
-    'tranche 2 has been missing since 27 May 2026',
+    'instalment 2 has been missing since 27 May 2026',
   );
 });
 

@@ -154,7 +154,7 @@ story(
       422,
       'ne peut pas être contre-passé',
     );
-    says(await fills(operator, `${envelope}/cloture`, again), 422, 'déjà terminé');
+    says(await fills(operator, `${envelope}/cloture`, again), 422, 'antérieure à aujourd’hui');
     await fills(operator, `${envelope}/cloture`, { day: '2026-10-31', act });
     says(await transfer({ amount: '1', day: '2026-10-31' }), 422, 'clos jusqu’au 31 octobre 2026');
   },

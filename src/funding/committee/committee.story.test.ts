@@ -102,7 +102,7 @@ story('the operator alone constitutes the committee, once; both forms say every 
 story('new terms join the sitting being prepared, once', async (world) => {
   await constituteCommittee(world, slug);
   const manager = await world.enter('mandate/fund-manager');
-  for (const fields of [{ Jour: '2026-12-10', Heure: '9h', Lieu: 'Salle 1' }, {}] as Fields[]) {
+  for (const fields of [{ Jour: '10/12/2026', Heure: '9h', Lieu: 'Salle 1' }, {}] as Fields[]) {
     await propose(world, '100 000');
     const page = await manager.get(`${path}/seance`);
     await manager.submit(page, 'Inscrire à l’ordre du jour', fields);

@@ -97,9 +97,11 @@ export const agendaForm = actScreens({
   load: async (visit) => {
     const { envelope, committee } = await load(visit, manages);
     const files = committee ? await committeeFiles(actionContextOf(visit), envelope, committee) : [];
-    return { envelope, committee, files: files.filter((one) => one.hearing === 'waiting') };
+    // A form sent twice finds the meeting that it created. Its date and time must still be read the same way.
+    const sentMeeting = visit.request.method === 'POST' && (await visit.form()).text('day') !== '';
+    return { envelope, committee, sentMeeting, files: files.filter((one) => one.hearing === 'waiting') };
   },
-  page: ({ lang }, { envelope, committee, files }) => {
+  page: ({ lang }, { envelope, committee, sentMeeting, files }) => {
     const w = inLang(committeeWords, lang);
     const draft = draftOf(committee);
     const questions = files.map(
@@ -125,7 +127,7 @@ export const agendaForm = actScreens({
       values: { hour: '14:30', ...Object.fromEntries(questions.map((one) => [one.name, 'yes'])) },
       questions: [
         { kind: 'group', name: 'agenda', label: w.files, hint, questions },
-        ...(draft ? [] : meeting),
+        ...(draft && !sentMeeting ? [] : meeting),
       ],
     };
   },

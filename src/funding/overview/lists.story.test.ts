@@ -99,7 +99,9 @@ story('a manager writes to the beneficiaries from each list, once an address', a
 story('the awards list is the current tab of the menu for everybody who may read it', async (world) => {
   for (const who of ['operator', 'fund-manager', 'programme-office', 'beneficiary-1']) {
     const { root } = await (await world.enter(`mandate/${who}`)).get(awards);
-    const current = root.querySelectorAll('a[aria-current="page"]').map((one) => one.getAttribute('href'));
+    const current = root
+      .querySelectorAll('.shell-tabs a[aria-current]')
+      .map((one) => one.getAttribute('href'));
     assert.ok(
       current.some((href) => href?.endsWith(awards)),
       `${who}: ${current}`,

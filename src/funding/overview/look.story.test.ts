@@ -138,7 +138,7 @@ onEmpty(
       for (const day of ['2026-02-30', '0000-01-01', '2999-01-01', 'hier']) {
         const page = await get(`${path}?au=${day}&par=couleur`);
         assert.equal(page.status, 400);
-        assert.match(page.text, /Donnez un jour.*Regroupez/);
+        assert.match(page.text, /Saisissez une date valide.*Regroupez/);
       }
   },
 );

@@ -233,7 +233,7 @@ onEmpty('the office publishes sourced facts, then withdraws one', async (world) 
   says(
     await fills(office, create, { ...sourced, day: '2026-13', 'source-1-url': 'javascript:1' }),
     422,
-    'Écrivez 2025',
+    'Date de l’information — Saisissez une année',
     'https://',
   );
   const list = await sends(office, create, sourced);
@@ -246,7 +246,7 @@ onEmpty('the office publishes sourced facts, then withdraws one', async (world) 
     'Région, Budget, March 2026',
   );
   const edit = linkTo(list, 'Modifier la fiche');
-  await sends(office, linkTo(list, 'Ajouter un fait'), { about: 'paid', mark: '?' });
+  await sends(office, linkTo(list, 'Ajouter une information'), { about: 'paid', mark: '?' });
   says(await fills(office, edit, { seen: '0' }), 422, 'a changé entre-temps');
   const { text } = await office.submit(await office.get(edit), 'Modifier la fiche', {
     'Montant annoncé': 'yes',
