@@ -243,7 +243,7 @@ test('CHP-11 39.90 % held passes and 39.91 % fails; 2023 adds rounds, debt and t
   assert.equal(trace(in2023, company(...mixed, stated('held_share', 3990))).verdict, 'in');
   assert.match(
     reasonText(trace(in2023, company(...mixed, stated('held_share', 3991))), 'en'),
-    /^Not eligible: .*39.9% \(distance: 0.01\spt\)/,
+    /^Not eligible: .*39.9% \(gap: 0.01\spt\)/,
   );
   assert.equal(trace(in2023, company(...mixed.slice(1))).verdict, 'out');
   assert.equal(trace(in2025, company(...mixed)).verdict, 'out');
