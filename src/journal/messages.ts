@@ -11,13 +11,13 @@ export const journalWords = {
     en: (rows: string) => `Chain intact: ${rows} rows recomputed.`,
   },
   broken: {
-    fr: (seq: string) => `Chaîne rompue : la première ligne fausse est la n° ${seq}.`,
-    en: (seq: string) => `Chain broken: the first false row is no. ${seq}.`,
+    fr: (seq: string) => `Journal altéré : la première anomalie est à la ligne n° ${seq}.`,
+    en: (seq: string) => `Audit log altered: the first error is at entry no. ${seq}.`,
   },
   head: { fr: 'Empreinte de la dernière ligne', en: 'Checksum of the last entry' },
   keepIt: {
-    fr: 'Garder un point de contrôle signé, ou en vérifier un',
-    en: 'Keep a signed checkpoint, or check one',
+    fr: 'Télécharger ou vérifier un point de contrôle signé',
+    en: 'Download or verify a signed checkpoint',
   },
   rank: { fr: 'N°', en: 'No.' },
   when: { fr: 'Date', en: 'Date' },
@@ -43,14 +43,17 @@ export const journalWords = {
     fr: (subject: string) => `Actions sur ${subject}`,
     en: (subject: string) => `Actions on ${subject}`,
   },
-  MISSING_ROW: { fr: 'une ligne manque ou n’est pas à son rang', en: 'a row is missing or out of rank' },
+  MISSING_ROW: { fr: 'une ligne manque ou n’est pas à sa place', en: 'an entry is missing or out of order' },
   PREVIOUS_DIFFERS: {
     fr: 'la ligne ne porte pas l’empreinte de la précédente',
-    en: 'the row does not carry the fingerprint of the one before',
+    en: 'the entry does not contain the checksum of the previous one',
   },
   HASH_DIFFERS: {
     fr: 'le contenu ne correspond plus à l’empreinte',
-    en: 'the content no longer matches the fingerprint',
+    en: 'the content no longer matches the checksum',
   },
-  HEAD_DIFFERS: { fr: 'la fin du journal a été coupée', en: 'the end of the journal was cut off' },
+  HEAD_DIFFERS: {
+    fr: 'les dernières lignes du journal sont manquantes',
+    en: 'the last entries of the audit log are missing',
+  },
 } as const;

@@ -79,7 +79,7 @@ interface Turn<Act, Fated> {
 
 const keyReused = {
   fr: 'Cet envoi porte la clé d’un autre formulaire. Rien n’a été enregistré ; rechargez la page et recommencez.',
-  en: 'This submission carries the key of another form. Nothing was saved; reload the page and try again.',
+  en: 'This submission does not match this form. Nothing was saved; reload the page and try again.',
 };
 
 /** The line lives in memory: beyond this, who comes is told to try again. */

@@ -48,7 +48,7 @@ export const verificationWords = {
     en: (at: string, upTo: string) => `Verified on ${at}, up to row no. ${upTo} of the journal.`,
   },
   since: {
-    fr: 'Elle ne dit rien de ce qui a été écrit ou modifié depuis.',
+    fr: 'Les ajouts et modifications faits depuis n’ont pas été vérifiés.',
     en: 'It says nothing about what was written or altered since.',
   },
   again: { fr: 'Vérifier maintenant', en: 'Verify now' },

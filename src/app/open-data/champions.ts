@@ -5,7 +5,7 @@ export const championsDataFiles: readonly OpenDataset[] = [
   {
     address: '/champions/cohortes.csv',
     file: 'promotions-champions.csv',
-    title: { fr: 'Les promotions de champions (CSV)', en: 'The cohorts of champions (CSV)' },
+    title: { fr: 'Les promotions de champions (CSV)', en: 'Champion cohorts (CSV)' },
     format: 'CSV',
     standard: null,
     licence: openLicence,
@@ -15,7 +15,10 @@ export const championsDataFiles: readonly OpenDataset[] = [
     },
     lacks: [
       { fr: 'les rangs et les chiffres des entreprises', en: 'the companies’ ranks and figures' },
-      { fr: 'les entreprises non retenues ou indécises', en: 'companies that are out or undecided' },
+      {
+        fr: 'les entreprises non retenues ou indécises',
+        en: 'companies that are not selected or are undecided',
+      },
     ],
     subjects: ['champions/cohort'],
   },

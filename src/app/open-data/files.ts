@@ -11,7 +11,7 @@ const scdl: Link = {
 
 const noBallot = {
   fr: 'le résultat, le mode de scrutin, la voix prépondérante, les groupes, les pouvoirs, les membres qui ne prennent pas part au vote, les bulletins blancs et nuls, le quorum, les durées, les noms et les engagements, pour lesquels le standard n’a pas de champ',
-  en: 'the result, the kind of ballot, the casting vote, groups, proxies, members not taking part in the vote, blank and null papers, the quorum, durations, names and commitments, for which the standard has no field',
+  en: 'the result, the voting method, the casting vote, groups, proxies, members not taking part in the vote, blank and spoilt ballots, the quorum, durations, names and commitments, for which the standard has no field',
 };
 
 /**
@@ -27,13 +27,13 @@ export const openDataFiles: readonly OpenDataset[] = [
     standard: null,
     licence: openLicence,
     holds: {
-      fr: 'Chaque chiffre avec sa définition, son périmètre, sa date et sa source ; les valeurs rivales sur des lignes différentes.',
-      en: 'Each figure with its definition, perimeter, date and source; rival values on different lines.',
+      fr: 'Chaque chiffre avec sa définition, son périmètre, sa date et sa source. Si les sources diffèrent, chaque valeur a sa ligne.',
+      en: 'Each figure with its definition, scope, date and source. When sources differ, each value has its own row.',
     },
     lacks: [
       {
-        fr: 'une valeur retenue : aucune moyenne n’est faite, aucune valeur n’est choisie',
-        en: 'a value picked out: no average is made, no value is chosen',
+        fr: 'une valeur unique quand les sources diffèrent : aucune moyenne n’est calculée, aucune valeur n’est choisie',
+        en: 'a single value when sources differ: no average is calculated and no value is preferred',
       },
       { fr: 'les séries complètes des sources citées', en: 'the full series of the sources cited' },
     ],
@@ -52,8 +52,8 @@ export const openDataFiles: readonly OpenDataset[] = [
     },
     lacks: [
       {
-        fr: 'une valeur retenue : aucune moyenne n’est faite, aucune valeur n’est choisie',
-        en: 'a value picked out: no average is made, no value is chosen',
+        fr: 'une valeur unique quand les sources diffèrent : aucune moyenne n’est calculée, aucune valeur n’est choisie',
+        en: 'a single value when sources differ: no average is calculated and no value is preferred',
       },
     ],
     subjects: ['evidence'],
@@ -69,7 +69,7 @@ export const openDataFiles: readonly OpenDataset[] = [
     licence: openLicence,
     holds: {
       fr: 'Une ligne par délibération dont la date, le numéro, la matière et le SIRET de l’assemblée sont connus.',
-      en: 'A row for each deliberation whose date, number, matter and SIRET of the assembly are known.',
+      en: 'One row per resolution whose date, number, subject and assembly SIRET are known.',
     },
     lacks: [
       noBallot,
@@ -89,10 +89,10 @@ export const openDataFiles: readonly OpenDataset[] = [
     standard: scdl,
     licence: openLicence,
     holds: {
-      fr: 'Les votes fictifs des répétitions, au même format : pour s’exercer. L’objet de chaque ligne le dit.',
-      en: 'The fictitious votes of rehearsals, in the same format: for practice. The object of each row says so.',
+      fr: 'Les votes fictifs des répétitions, au même format, pour s’exercer. L’objet de chaque ligne précise qu’il s’agit d’une répétition.',
+      en: 'Fictitious votes from practice runs, in the same format. The subject of each row marks it as fictitious.',
     },
-    lacks: [{ fr: 'les actes réels', en: 'real acts' }, noBallot],
+    lacks: [{ fr: 'les actes réels', en: 'real resolutions' }, noBallot],
     subjects: ['council/deliberation', 'council/assembly'],
     leftOut: (ctx) => missingFromScdl(ctx, 'rehearsals'),
   },
@@ -114,24 +114,24 @@ export const openDataFiles: readonly OpenDataset[] = [
     address: '/conseil/formats.json',
     file: 'formats.json',
     title: {
-      fr: 'Chaque délibération et chaque séance, standard par standard',
-      en: 'Each deliberation and sitting, standard by standard',
+      fr: 'Délibérations et séances dans les formats standard',
+      en: 'Resolutions and meetings in standard formats',
     },
     format: 'JSON',
     standard: null,
     licence: openLicence,
     holds: {
-      fr: 'La liste des fichiers de chaque délibération et de chaque séance, en Popolo, Open Civic Data et Akoma Ntoso, et des votes à recompter ; « totem export » les écrit tous.',
+      fr: 'La liste des fichiers de chaque délibération et de chaque séance (Popolo, Open Civic Data, Akoma Ntoso) et des fichiers de recomptage des votes. La commande « totem export » les exporte tous.',
       en: 'The list of the files of each deliberation and sitting, in Popolo, Open Civic Data and Akoma Ntoso, and of the votes to count again; "totem export" writes them all.',
     },
     lacks: [
       {
-        fr: 'les bulletins d’un scrutin secret, dont personne n’a le nom ; les pouvoirs, sans champ dans ces standards, sont dits en toutes lettres',
-        en: 'the ballots of a secret vote, which nobody’s name goes with; proxies, which have no field in these standards, are said in words',
+        fr: 'les bulletins d’un scrutin secret, qui sont anonymes ; les pouvoirs n’ont pas de champ dans ces standards et sont indiqués en texte libre',
+        en: 'the ballots of a secret vote, which are anonymous; proxies have no field in these standards and are given as free text',
       },
       {
         fr: 'le message @CTES, que seul le secrétariat de l’assemblée prépare',
-        en: 'the @CTES message, which the secretariat of the assembly alone prepares',
+        en: 'the @CTES message, which only the assembly’s secretariat can prepare',
       },
     ],
     subjects: ['council/deliberation', 'council/assembly', 'council/sitting'],

@@ -34,16 +34,16 @@ export const fundingDataFiles: readonly OpenDataset[] = [
     ...shared,
     address: `${exportsPath}.json`,
     file: 'financements.json',
-    title: { fr: 'Les financements, standard par standard', en: 'The funding, standard by standard' },
+    title: { fr: 'Financements dans les formats standard', en: 'Funding in standard formats' },
     format: 'JSON',
     standard: null,
     holds: {
-      fr: 'La liste des fichiers SCDL, 360Giving, IATI et FEC, pour les comptes réels et pour la répétition ; « totem export » les écrit tous.',
-      en: 'The list of the SCDL, 360Giving, IATI and FEC files, for the real books and for the rehearsal; "totem export" writes them all.',
+      fr: 'La liste des fichiers SCDL, 360Giving, IATI et FEC, pour les comptes réels et pour la répétition. La commande « totem export » les exporte tous.',
+      en: 'The list of SCDL, 360Giving, IATI and FEC files, for the real accounts and the practice run. The command "totem export" exports them all.',
     },
     lacks: [
       {
-        fr: 'les fichiers 360Giving et IATI de comptes sans attribution : ces standards n’admettent pas de fichier vide',
+        fr: 'les fichiers 360Giving et IATI des comptes sans aide attribuée : ces standards n’acceptent pas de fichier vide',
         en: 'the 360Giving and IATI files of books without an award: these standards allow no empty file',
       },
     ],

@@ -18,13 +18,13 @@ const parquet: Link = {
 };
 
 const notACensus = {
-  fr: 'un recensement : seules y sont des organisations dont le lien avec le territoire a été lu dans une source',
+  fr: 'une liste exhaustive : seules figurent les organisations dont une source indique le lien avec le territoire',
   en: 'a census: only organisations whose link with the territory was read in a source are in it',
 };
-const noPerson = { fr: 'les personnes : aucune n’y est nommée', en: 'people: none is named in it' };
+const noPerson = { fr: 'les noms de personnes', en: 'people’s names' };
 const untold = {
-  fr: 'les liens qu’aucune source lue ne dit : leur absence ne prouve rien',
-  en: 'links that no source read tells of: their absence proves nothing',
+  fr: 'les liens absents des sources consultées : d’autres liens peuvent exister',
+  en: 'relationships not found in the sources consulted: others may exist',
 };
 
 /** The open data of the register: what serves each file, and what its reader must know. */
@@ -32,14 +32,14 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs.csv',
     file: 'acteurs.csv',
-    title: { fr: 'Les acteurs (CSV)', en: 'The actors (CSV)' },
+    title: { fr: 'Les acteurs (CSV)', en: 'Organisations (CSV)' },
     format: 'CSV',
     standard: tableSchema,
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
-      fr: 'Les organisations de l’écosystème, une par ligne, avec la source qui nomme chacune et la licence que cette source demande de citer.',
-      en: 'The organisations of the ecosystem, one a line, with the source that names each and the licence that this source asks to quote.',
+      fr: 'Les organisations de l’écosystème, une par ligne, avec leur source et la licence à citer.',
+      en: 'The ecosystem’s organisations, one per row, each with its source and the licence to cite.',
     },
     lacks: [notACensus, noPerson],
     subjects: ['register'],
@@ -47,14 +47,14 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs.json',
     file: 'acteurs.json',
-    title: { fr: 'Les acteurs (JSON)', en: 'The actors (JSON)' },
+    title: { fr: 'Les acteurs (JSON)', en: 'Organisations (JSON)' },
     format: 'JSON',
     standard: null,
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
-      fr: 'Les mêmes organisations, avec leurs relations et les attributions à reprendre.',
-      en: 'The same organisations, with their relations and the attributions to repeat.',
+      fr: 'Les mêmes organisations, avec leurs relations et les mentions de source à citer.',
+      en: 'The same organisations, with their relationships and the source credits to include.',
     },
     lacks: [notACensus, noPerson],
     subjects: ['register'],
@@ -62,7 +62,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs.geojson',
     file: 'acteurs.geojson',
-    title: { fr: 'Les acteurs (GeoJSON)', en: 'The actors (GeoJSON)' },
+    title: { fr: 'Les acteurs (GeoJSON)', en: 'Organisations (GeoJSON)' },
     format: 'GeoJSON',
     standard: geoJson,
     versions: '/donnees/registre',
@@ -73,12 +73,12 @@ export const registerDataFiles: readonly OpenDataset[] = [
     },
     lacks: [
       {
-        fr: 'les points des communes tant qu’aucun contour n’est importé : la géométrie est alors nulle, et rien n’est deviné',
-        en: 'the points of towns as long as no outline was imported: the geometry is then null, and nothing is guessed',
+        fr: 'les coordonnées des communes, tant que leurs contours ne sont pas importés : la géométrie est alors vide',
+        en: 'town coordinates, until town boundaries are imported: the geometry is null until then',
       },
       {
-        fr: 'les adresses : le registre s’arrête à la commune',
-        en: 'addresses: the register stops at the town',
+        fr: 'les adresses : seule la commune est indiquée',
+        en: 'street addresses: only the town is given',
       },
     ],
     subjects: ['register'],
@@ -86,7 +86,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs.parquet',
     file: 'acteurs.parquet',
-    title: { fr: 'Les acteurs (Parquet)', en: 'The actors (Parquet)' },
+    title: { fr: 'Les acteurs (Parquet)', en: 'Organisations (Parquet)' },
     format: 'Parquet',
     standard: parquet,
     versions: '/donnees/registre',
@@ -101,14 +101,14 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs.schema.json',
     file: 'acteurs.schema.json',
-    title: { fr: 'Schéma des acteurs', en: 'Schema of the actors' },
+    title: { fr: 'Schéma des acteurs', en: 'Schema of the organisations file' },
     format: 'JSON',
     standard: tableSchema,
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
-      fr: 'Ce que chaque colonne de acteurs.csv contient et promet.',
-      en: 'What each column of acteurs.csv holds and promises.',
+      fr: 'Le contenu et le format de chaque colonne d’acteurs.csv.',
+      en: 'The content and format of each column in acteurs.csv.',
     },
     lacks: [{ fr: 'les données elles-mêmes', en: 'the data themselves' }],
     subjects: ['register'],
@@ -116,14 +116,14 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/relations.csv',
     file: 'relations.csv',
-    title: { fr: 'Les relations entre acteurs', en: 'The relations between actors' },
+    title: { fr: 'Les relations entre acteurs', en: 'Relationships between organisations' },
     format: 'CSV',
     standard: tableSchema,
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
       fr: 'Qui est lié à qui, de quelle manière, depuis quand, selon quelle source.',
-      en: 'Who is linked to whom, how, since when, according to which source.',
+      en: 'Which organisations are linked, how and since when, with the source.',
     },
     lacks: [untold],
     subjects: ['register'],
@@ -131,14 +131,14 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/relations.json',
     file: 'relations.json',
-    title: { fr: 'Les relations (JSON)', en: 'The relations (JSON)' },
+    title: { fr: 'Les relations (JSON)', en: 'Relationships (JSON)' },
     format: 'JSON',
     standard: null,
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
-      fr: 'Les mêmes relations, avec leurs sources et les attributions à reprendre.',
-      en: 'The same relations, with their sources and the attributions to repeat.',
+      fr: 'Les mêmes relations, avec leurs sources et les mentions à citer.',
+      en: 'The same relationships, with their sources and the credits to include.',
     },
     lacks: [untold],
     subjects: ['register'],
@@ -146,7 +146,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/relations.parquet',
     file: 'relations.parquet',
-    title: { fr: 'Les relations (Parquet)', en: 'The relations (Parquet)' },
+    title: { fr: 'Les relations (Parquet)', en: 'Relationships (Parquet)' },
     format: 'Parquet',
     standard: parquet,
     versions: '/donnees/registre',
@@ -161,14 +161,14 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/relations.schema.json',
     file: 'relations.schema.json',
-    title: { fr: 'Schéma des relations', en: 'Schema of the relations' },
+    title: { fr: 'Schéma des relations', en: 'Schema of the relationships file' },
     format: 'JSON',
     standard: tableSchema,
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
-      fr: 'Ce que chaque colonne de relations.csv contient et promet.',
-      en: 'What each column of relations.csv holds and promises.',
+      fr: 'Le contenu et le format de chaque colonne de relations.csv.',
+      en: 'The content and format of each column in relations.csv.',
     },
     lacks: [{ fr: 'les données elles-mêmes', en: 'the data themselves' }],
     subjects: ['register'],
@@ -176,19 +176,19 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs/chiffres.csv',
     file: 'acteurs-chiffres.csv',
-    title: { fr: 'Les chiffres des acteurs (CSV)', en: 'The figures of the actors (CSV)' },
+    title: { fr: 'Les chiffres des acteurs (CSV)', en: 'Figures by organisation (CSV)' },
     format: 'CSV',
     standard: tableSchema,
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
-      fr: 'Par organisation et par année, ce que des sources disent, avec la définition de ce qui est compté ; les valeurs rivales sont des lignes, et une colonne dit laquelle est affichée.',
-      en: 'By organisation and by year, what sources say, with the definition of what is counted; rival values are lines, and a column says which is shown.',
+      fr: 'Les chiffres par organisation et par année, avec leur source et leur définition. Si les sources diffèrent, chaque valeur a sa ligne et une colonne indique celle qui est affichée.',
+      en: 'Figures by organisation and year, with their source and definition. When sources differ, each value has its own row and a column marks the one displayed.',
     },
     lacks: [
       {
-        fr: 'ce qu’aucune source lue ne dit : une absence n’est pas un zéro',
-        en: 'what no source read tells: an absence is not a zero',
+        fr: 'les chiffres absents des sources consultées : un chiffre manquant ne signifie pas zéro',
+        en: 'figures not found in the sources consulted: a missing figure does not mean zero',
       },
     ],
     subjects: ['register'],
@@ -196,19 +196,19 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs/chiffres.json',
     file: 'acteurs-chiffres.json',
-    title: { fr: 'Les chiffres des acteurs (JSON)', en: 'The figures of the actors (JSON)' },
+    title: { fr: 'Les chiffres des acteurs (JSON)', en: 'Figures by organisation (JSON)' },
     format: 'JSON',
     standard: null,
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
-      fr: 'Les mêmes chiffres, avec les définitions dans les deux langues et les attributions à reprendre.',
-      en: 'The same figures, with the definitions in both languages and the attributions to repeat.',
+      fr: 'Les mêmes chiffres, avec les définitions dans les deux langues et les mentions de source à citer.',
+      en: 'The same figures, with definitions in both languages and the source credits to include.',
     },
     lacks: [
       {
-        fr: 'ce qu’aucune source lue ne dit : une absence n’est pas un zéro',
-        en: 'what no source read tells: an absence is not a zero',
+        fr: 'les chiffres absents des sources consultées : un chiffre manquant ne signifie pas zéro',
+        en: 'figures not found in the sources consulted: a missing figure does not mean zero',
       },
     ],
     subjects: ['register'],
@@ -216,14 +216,14 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs/chiffres.schema.json',
     file: 'acteurs-chiffres.schema.json',
-    title: { fr: 'Schéma des chiffres des acteurs', en: 'Schema of the figures of the actors' },
+    title: { fr: 'Schéma des chiffres des acteurs', en: 'Schema of the figures by organisation' },
     format: 'JSON',
     standard: tableSchema,
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
-      fr: 'Ce que chaque colonne d’acteurs-chiffres.csv contient et promet.',
-      en: 'What each column of acteurs-chiffres.csv holds and promises.',
+      fr: 'Le contenu et le format de chaque colonne d’acteurs-chiffres.csv.',
+      en: 'The content and format of each column in acteurs-chiffres.csv.',
     },
     lacks: [{ fr: 'les données elles-mêmes', en: 'the data themselves' }],
     subjects: ['register'],
@@ -231,21 +231,21 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs/faits-entreprises.csv',
     file: 'faits-entreprises.csv',
-    title: { fr: 'Les faits des entreprises', en: 'Company facts' },
+    title: { fr: 'Levées de fonds et chiffres des entreprises', en: 'Company funding and figures' },
     format: 'CSV',
     standard: tableSchema,
     licence: openLicence,
     holds: {
-      fr: 'Levées de fonds, subventions, sorties, comptes et bureaux à l’étranger, avec leur source. Une colonne écarte les doublons des totaux.',
-      en: 'Rounds, grants, exits, accounts and offices abroad, with their source. A column keeps duplicates out of totals.',
+      fr: 'Levées de fonds, subventions, sorties, comptes et bureaux à l’étranger, avec leur source. Une colonne signale les doublons à exclure des totaux.',
+      en: 'Funding rounds, grants, exits, accounts and offices abroad, with their source. A column marks the duplicates to leave out of totals.',
     },
-    lacks: [{ fr: 'les faits confidentiels', en: 'confidential facts' }],
+    lacks: [{ fr: 'les données confidentielles', en: 'confidential data' }],
     subjects: ['register'],
   },
   {
     address: '/acteurs/faits-entreprises.schema.json',
     file: 'faits-entreprises.schema.json',
-    title: { fr: 'Schéma des faits des entreprises', en: 'Schema of company facts' },
+    title: { fr: 'Schéma des faits des entreprises', en: 'Schema of company funding and figures' },
     format: 'JSON',
     standard: tableSchema,
     licence: openLicence,
@@ -265,7 +265,7 @@ export const registerDataFiles: readonly OpenDataset[] = [
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
-      fr: 'Le sens de chaque colonne des fichiers d’acteurs, leurs sources, les attributions à reprendre.',
+      fr: 'La description de chaque colonne des fichiers d’acteurs, leurs sources et les mentions à citer.',
       en: 'The meaning of each column of the files of actors, their sources, the attributions to repeat.',
     },
     lacks: [{ fr: 'les données elles-mêmes', en: 'the data themselves' }],

@@ -110,7 +110,7 @@ export const cohortWords = {
   },
   askConfirmation: {
     fr: 'Le détail de l’évaluation est réservé à l’entreprise. Contactez l’équipe du territoire pour qu’elle confirme votre adresse, puis rouvrez ce lien. Le lien expire dès que vous envoyez une correction de la fiche.',
-    en: 'Only the company can see the details of the evaluation. Ask the territory’s team to confirm your address, then open this link again. The link expires once you send a correction to the profile.',
+    en: 'Only the company can see the details of the evaluation. Ask the territory’s team to confirm your e-mail address, then open this link again. The link expires once you send a correction to the profile.',
   },
   currentLead: {
     fr: 'Évaluation d’après les règles et les données actuelles.',

@@ -60,7 +60,7 @@ export const refusals = {
     en: 'The financial year cannot be later than the reference date.',
   },
   NO_ANSWER: { fr: 'Répondez à un critère au moins.', en: 'Answer at least one criterion.' },
-  TOO_MANY_TRACKS: { fr: '{text} voies au plus.', en: '{text} tracks at most.' },
+  TOO_MANY_TRACKS: { fr: 'Vous pouvez créer {text} voies au plus.', en: 'You can have up to {text} tracks.' },
   RESULT_CHANGED: {
     fr: 'La sélection a changé depuis l’affichage de cette page. Vérifiez la liste, puis publiez de nouveau.',
     en: 'The selection has changed since this page was shown. Check the list, then publish again.',
@@ -84,8 +84,8 @@ export const refusals = {
     en: 'The deadline must be after the starting year.',
   },
   URL_INVALID: {
-    fr: 'Saisissez une adresse qui commence par http:// ou https://.',
-    en: 'Enter an address that starts with http:// or https://.',
+    fr: 'Saisissez un lien qui commence par http:// ou https://.',
+    en: 'Enter a link that starts with http:// or https://.',
   },
 } as const;
 

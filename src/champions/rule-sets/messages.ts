@@ -46,8 +46,8 @@ export const ruleWords = {
   fact: { fr: 'Donnée', en: 'Data field' },
   period: { fr: 'Période', en: 'Period' },
   periodHint: {
-    fr: 'Croissance : un nombre d’exercices. Levées et cumuls : un nombre d’années ou une année de départ.',
-    en: 'Growth: a number of financial years. Rounds and totals: a number of years or a starting year.',
+    fr: 'Pour une croissance, saisissez un nombre d’exercices. Pour des levées ou un cumul, saisissez un nombre d’années ou une année de départ.',
+    en: 'For growth, enter a number of financial years. For funding rounds and totals, enter a number of years or a starting year.',
   },
   operator: { fr: 'Comparaison', en: 'Comparison' },
   threshold: { fr: 'Seuil', en: 'Threshold' },
@@ -80,7 +80,7 @@ export const ruleWords = {
     fr: 'Sans départage, les entreprises ex æquo à la dernière place restent indécises et ces places ne sont pas attribuées.',
     en: 'Without a tie-break, companies tied for the last place stay undecided and those places are not filled.',
   },
-  tiePeriod: { fr: 'Période du départage', en: 'Period of the tie-break' },
+  tiePeriod: { fr: 'Période du départage', en: 'Tie-break period' },
   lowest: { fr: 'La plus petite valeur l’emporte', en: 'The lowest value wins' },
   minimum: { fr: 'Minimum par région', en: 'Minimum per region' },
   minimumHint: {

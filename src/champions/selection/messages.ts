@@ -45,7 +45,7 @@ export const selectionWords = {
   filter: { fr: 'Filtrer', en: 'Filter' },
   all: { fr: 'Tous', en: 'All' },
   promotions: { fr: 'Effet du minimum par région', en: 'Effect of the regional minimum' },
-  promoted: { fr: 'Entreprise repêchée', en: 'Company promoted' },
+  promoted: { fr: 'Entreprise repêchée', en: 'Company added' },
   displaced: { fr: 'À la place de', en: 'In place of' },
   emptyPlace: { fr: 'une place restée vide', en: 'an empty place' },
   confidential: { fr: 'confidentiel', en: 'confidential' },
@@ -56,7 +56,7 @@ export const selectionWords = {
   rank: { fr: 'Rang', en: 'Rank' },
   distance: { fr: 'Écart', en: 'Gap' },
   toLastPlace: { fr: 'Écart avec la dernière place', en: 'Gap to the last place' },
-  onThreshold: { fr: 'égal au seuil, qui est exclu', en: 'equal to the threshold, which is excluded' },
+  onThreshold: { fr: 'égal au seuil, sans le franchir', en: 'equal to the threshold, which is not enough' },
   met: { fr: 'Remplie', en: 'Met' },
   unmet: { fr: 'Non remplie', en: 'Not met' },
   open: { fr: 'Indécise', en: 'Undecided' },
@@ -92,8 +92,8 @@ export const verdictCounts: Readonly<Record<Verdict, Said>> = {
 
 const reasons: Readonly<Record<Reason, Said>> = {
   admitted: { fr: 'Voie d’entrée', en: 'Selected through track' },
-  promoted: { fr: 'Repêchée au titre du minimum par région', en: 'Promoted under the regional minimum' },
-  tied: { fr: 'Ex æquo à la dernière place', en: 'Tied at the last place' },
+  promoted: { fr: 'Repêchée au titre du minimum par région', en: 'Selected to meet the regional minimum' },
+  tied: { fr: 'Ex æquo à la dernière place', en: 'Tied for the last place' },
   missing_facts: { fr: 'Donnée manquante', en: 'Missing data' },
   depends_on_source: { fr: 'Dépend de la source', en: 'Depends on the source' },
   threshold_unknown: { fr: 'Règle à compléter', en: 'Rule to be completed' },

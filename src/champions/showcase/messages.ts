@@ -14,7 +14,7 @@ export const showcaseWords = {
     en: (count: string) => `of ${count} assessed`,
   },
   knownFor: {
-    fr: (count: number, all: number) => `connu pour ${count}\u00a0sur\u00a0${all}`,
+    fr: (count: number, all: number) => `chiffre connu pour ${count}\u00a0sur\u00a0${all}`,
     en: (count: number, all: number) => `known for ${count}\u00a0of\u00a0${all}`,
   },
   raisedToDate: { fr: 'Fonds levés à ce jour', en: 'Funds raised to date' },
@@ -51,7 +51,7 @@ export const showcaseWords = {
   apply: { fr: 'Filtrer', en: 'Filter' },
   clear: { fr: 'Voir toute la promotion', en: 'See the whole cohort' },
   noMatch: { fr: 'Aucune entreprise ne répond à ces filtres.', en: 'No company matches these filters.' },
-  noMember: { fr: 'Cette promotion ne compte aucune entreprise.', en: 'This cohort has no company.' },
+  noMember: { fr: 'Cette promotion ne compte aucune entreprise.', en: 'This cohort has no companies.' },
   founded: { fr: (year: string) => `depuis ${year}`, en: (year: string) => `since ${year}` },
   closed: { fr: (year: string) => `activité terminée en ${year}`, en: (year: string) => `closed in ${year}` },
   abroad: { fr: 'À l’étranger', en: 'Offices abroad' },
@@ -70,7 +70,7 @@ export const showcaseWords = {
   fullRule: { fr: 'Voir le résultat publié', en: 'See the published result' },
   reading: { fr: 'Lire les chiffres', en: 'Reading the figures' },
   definitions: {
-    fr: 'Les fonds levés additionnent les levées publiées, hors subventions et dette. « ≥ » signale un montant non communiqué ou dans une autre devise : rien n’est converti. La croissance d’un total compare les entreprises connues les deux années. Un chiffre « non connu » est absent ou non public, et ne compte dans aucun total.',
+    fr: 'Les fonds levés additionnent les levées publiées, hors subventions et dette. « ≥ » signale un montant non communiqué ou dans une autre devise : rien n’est converti. La croissance d’un total porte sur les entreprises dont le chiffre est connu pour les deux années. Un chiffre « non connu » est absent ou non public, et ne compte dans aucun total.',
     en: 'Funds raised add up the published rounds, without grants or debt. “≥” marks an amount that is undisclosed or in another currency: nothing is converted. The growth of a total compares the companies known in both years. A figure that is “not known” is missing or not public, and counts in no total.',
   },
   reuse: { fr: 'Pour la presse et les partenaires', en: 'For press and partners' },
@@ -82,7 +82,10 @@ export const showcaseWords = {
     fr: 'Code pour afficher cette liste sur votre site',
     en: 'Code to show this list on your website',
   },
-  whole: { fr: 'Voir la vitrine, sa règle et ses sources', en: 'See the showcase, its rule and its sources' },
+  whole: {
+    fr: 'Voir la sélection, ses règles et ses sources',
+    en: 'See the selection, its rules and its sources',
+  },
   emptyTitle: { fr: 'Aucune promotion n’est encore publiée', en: 'No cohort has been published yet' },
   emptyWhy: {
     fr: 'Les entreprises paraîtront ici dès qu’une sélection sera publiée. En attendant, l’annuaire présente tous les acteurs du territoire.',
@@ -99,7 +102,7 @@ export const showcaseWords = {
   stage: { fr: 'Tour', en: 'Stage' },
   amount: { fr: 'Montant', en: 'Amount' },
   investors: { fr: 'Investisseurs', en: 'Investors' },
-  readOn: { fr: (day: string) => `lu le ${day}`, en: (day: string) => `read on ${day}` },
+  readOn: { fr: (day: string) => `consulté le ${day}`, en: (day: string) => `accessed on ${day}` },
   sheetFooter: {
     fr: (day: string, url: string) =>
       `Chiffres publics au ${day}. Fiche à jour et toutes les sources : ${url}`,

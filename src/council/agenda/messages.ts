@@ -188,8 +188,8 @@ export const preparationWords = {
   },
   NATURE_UNKNOWN: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
   BUDGET_ONLY: {
-    fr: 'Cette date ne vaut que pour un budget primitif : choisissez ce délai particulier, ou effacez-la.',
-    en: 'This date applies only to an initial budget: choose that special notice, or clear the date.',
+    fr: 'Cette date ne concerne que le budget primitif. Choisissez « Budget primitif » comme délai particulier, ou effacez la date.',
+    en: 'This date applies only to an initial budget. Choose “Initial budget” as the special notice period, or clear the date.',
   },
   BUDGET_SENT_LATER: {
     fr: 'Cette date est dans le futur. Saisissez-la une fois le projet de budget envoyé.',
@@ -216,7 +216,7 @@ export const preparationWords = {
     fr: 'Quelqu’un d’autre a enregistré cette note entre-temps. Votre texte est gardé ci-dessous : comparez, puis enregistrez de nouveau.',
     en: 'Somebody else saved this note in the meantime. Your text is kept below: compare, then save again.',
   },
-  PIECE_WITHDRAWN: { fr: 'Cette pièce est déjà retirée.', en: 'This attachment is already withdrawn.' },
+  PIECE_WITHDRAWN: { fr: 'Cette pièce est déjà retirée.', en: 'This attachment has already been removed.' },
   FOLLOWS_SECOND_ONLY: {
     fr: 'Une seconde convocation se prépare depuis la séance sans quorum, et son type n’est pas modifiable (L2121-17 CGCT).',
     en: 'Prepare a second notice from the meeting that had no quorum. Its type cannot be changed (L2121-17 CGCT).',
@@ -231,7 +231,7 @@ export const preparationWords = {
   },
   NOTHING_LEFT: {
     fr: 'Aucun point n’est resté sans quorum dans cette séance (L2121-17 CGCT).',
-    en: 'No item was left without quorum in this meeting (L2121-17 CGCT).',
+    en: 'No item from this meeting needs to be carried over for lack of a quorum (L2121-17 CGCT).',
   },
   ADDRESS_TAKEN: {
     fr: 'Une autre séance vient d’être créée à la même seconde : enregistrez de nouveau.',

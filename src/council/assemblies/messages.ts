@@ -14,8 +14,8 @@ export const assemblyWords = {
   },
   sittings: { fr: 'Les séances', en: 'Meetings' },
   sittingsHint: {
-    fr: 'Suivre une séance en direct, ou la répétition d’une séance.',
-    en: 'Follow a meeting or a rehearsal live.',
+    fr: 'Suivre en direct une séance ou une répétition.',
+    en: 'Follow a meeting or a practice run live.',
   },
   deliberations: { fr: 'Les délibérations', en: 'Resolutions' },
   deliberationsHint: {
@@ -38,7 +38,7 @@ export const assemblyWords = {
     fr: 'Aucune source sur les groupes n’est enregistrée.',
     en: 'No source about the groups has been recorded.',
   },
-  asOf: { fr: (day: string) => `Au ${day}`, en: (day: string) => `On ${day}` },
+  asOf: { fr: (day: string) => `Au ${day}`, en: (day: string) => `As of ${day}` },
   noDate: { fr: 'Jour non connu', en: 'Date not known' },
   groupCount: {
     fr: (count: number) => counted(count, 'fr', 'groupe'),
@@ -60,7 +60,7 @@ export const assemblyWords = {
     en: (name: string, seats: number, day: string) => `${name} (${counted(seats, 'en', 'seat')} on ${day})`,
   },
   group: { fr: 'Groupe', en: 'Group' },
-  leaning: { fr: 'Tendance, selon la source', en: 'Leaning, according to the source' },
+  leaning: { fr: 'Tendance, selon la source', en: 'Political leaning, according to the source' },
   seats: { fr: 'Sièges', en: 'Seats' },
   seatsAsOf: { fr: (day: string) => `Sièges au ${day}`, en: (day: string) => `Seats on ${day}` },
   takenToBe: { fr: 'Groupe correspondant', en: 'Matching group' },

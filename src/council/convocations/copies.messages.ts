@@ -13,8 +13,8 @@ export const copyWords = {
     fr: 'Collez une colonne de tableur ou une liste. Chaque adresse reçoit son propre message, avec l’ordre du jour et le lien vers les notes.',
     en: 'Paste a spreadsheet column or a list. Each address gets its own message, with the agenda and the link to the notes.',
   },
-  sentOn: { fr: 'Ou copie déjà envoyée le', en: 'Or copy already sent on' },
-  button: { fr: 'Envoyer ou noter la copie', en: 'Send or record the copy' },
+  sentOn: { fr: 'Ou copie déjà envoyée le', en: 'Or date sent, if the copy has already gone out' },
+  button: { fr: 'Envoyer ou noter la copie', en: 'Send the copy or save the date' },
   notYet: { fr: 'Aucun envoi enregistré.', en: 'Not recorded as sent.' },
   sent: { fr: (day: string) => `Envoyée le ${day}.`, en: (day: string) => `Sent on ${day}.` },
 } as const;

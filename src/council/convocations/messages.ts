@@ -15,13 +15,14 @@ export const convocationWords = {
   sittingOn: { fr: 'Séance', en: 'Meeting' },
   clearDays: { fr: 'Jours francs', en: 'Clear days' },
   daysOf: {
-    fr: (days: number, required: number) => `${days} pour ${required} exigé${required > 1 ? 's' : ''}`,
+    fr: (days: number, required: number) =>
+      `${days} (minimum exigé : ${required} jour${required > 1 ? 's' : ''})`,
     en: (days: number, required: number) => `${days} (${required} required)`,
   },
   lastSending: { fr: 'Dernier jour d’envoi', en: 'Last day to send' },
   article: { fr: 'Texte', en: 'Legal basis' },
   inferred: { fr: 'déduit, à confirmer', en: 'inferred, to be confirmed' },
-  profile: { fr: 'Régime', en: 'Applicable rules' },
+  profile: { fr: 'Règles applicables', en: 'Applicable rules' },
   howCounted: {
     fr: 'Ni le jour de l’envoi ni celui de la séance ne comptent ; samedis, dimanches et jours fériés comptent.',
     en: 'The day the notice is sent and the day of the meeting do not count. Weekends and public holidays do.',
@@ -98,14 +99,14 @@ export const convocationWords = {
   erased: { fr: 'nom effacé', en: 'name erased' },
   sending: { fr: 'Envoi', en: 'Sent' },
   delivery: { fr: 'Remise', en: 'Delivery' },
-  reading: { fr: 'Première lecture', en: 'Read confirmation' },
+  reading: { fr: 'Confirmation de lecture', en: 'Read confirmation' },
   reply: { fr: 'Réponse', en: 'Reply' },
   email: { fr: 'courriel', en: 'e-mail' },
   writing: { fr: 'à remettre par écrit', en: 'to deliver on paper' },
   waiting: { fr: 'En attente d’envoi', en: 'Waiting to be sent' },
   sendingNow: {
-    fr: 'Envoi non confirmé : remettez-la aussi par écrit',
-    en: 'Sending not confirmed: also deliver it on paper',
+    fr: 'Envoi non confirmé : remettez aussi le document sur papier',
+    en: 'Sending not confirmed: also deliver a paper copy',
   },
   sent: {
     fr: (at: string) => `Accepté par le serveur de courriel le ${at}`,
@@ -151,8 +152,14 @@ export const convocationWords = {
     fr: (required: number) => `Quorum : ${required}.`,
     en: (required: number) => `Quorum: ${required}.`,
   },
-  expectedYes: { fr: 'Il serait atteint.', en: 'It would be reached.' },
-  expectedNo: { fr: 'Il ne serait pas atteint.', en: 'It would not be reached.' },
+  expectedYes: {
+    fr: 'D’après les réponses, il serait atteint.',
+    en: 'Based on the replies, it would be reached.',
+  },
+  expectedNo: {
+    fr: 'D’après les réponses, il ne serait pas atteint.',
+    en: 'Based on the replies, it would not be reached.',
+  },
   onTheSpot: {
     fr: 'Ces réponses sont indicatives. Le quorum est constaté en séance, sans compter les pouvoirs (L2121-17 CGCT).',
     en: 'These replies are only a guide. The quorum is counted at the meeting, without proxies (L2121-17 CGCT).',
@@ -212,7 +219,7 @@ export const convocationWords = {
   when: { fr: 'Date', en: 'Date' },
   reason: { fr: 'Motif de l’urgence', en: 'Reason for the urgency' },
   follows: { fr: 'Fait suite à', en: 'Follows' },
-  followsLink: { fr: 'la séance restée sans quorum', en: 'the meeting left without quorum' },
+  followsLink: { fr: 'la séance restée sans quorum', en: 'the meeting that had no quorum' },
   ruling: { fr: 'Décision sur l’urgence', en: 'Decision on the urgency' },
   accepted: { fr: 'Urgence acceptée', en: 'Urgency accepted' },
   postponed_in_part: { fr: 'Discussion renvoyée en partie', en: 'Some items postponed' },
@@ -236,7 +243,7 @@ export const convocationWords = {
   registerNone: { fr: 'Aucune convocation', en: 'No meeting notice' },
   registerNoneHint: {
     fr: 'Les convocations apparaissent ici dès leur envoi, sauf celles des répétitions.',
-    en: 'Meeting notices appear here once they are sent. Rehearsals are not listed.',
+    en: 'Meeting notices appear here once they are sent. Practice runs are not listed.',
   },
   number: { fr: 'N°', en: 'No.' },
   sentOn: { fr: 'Envoyée', en: 'Sent' },
@@ -245,7 +252,7 @@ export const convocationWords = {
     fr: (items: number) =>
       `${items} point${items > 1 ? 's sont restés' : ' est resté'} sans quorum : le conseil peut être convoqué de nouveau, à trois jours francs au moins, sans condition de quorum pour ${items > 1 ? 'eux' : 'lui'} (L2121-17 CGCT).`,
     en: (items: number) =>
-      `${items} item${items === 1 ? ' was' : 's were'} left without quorum: with a second notice of at least three clear days, no quorum is needed for ${items === 1 ? 'it' : 'them'} (L2121-17 CGCT).`,
+      `${items} item${items === 1 ? ' was' : 's were'} not decided for lack of a quorum. With a second notice of at least three clear days, no quorum is needed for ${items === 1 ? 'it' : 'them'} (L2121-17 CGCT).`,
   },
   notNeeded: {
     fr: 'Seconde convocation : aucun quorum n’est exigé pour les points repris (L2121-17 al. 2 CGCT). Il reste exigé pour tout point nouveau.',

@@ -12,7 +12,7 @@ const sentences: Readonly<Record<NoticeWarning['code'], Said<Sentence>>> = {
     fr: (rank, sent, last) =>
       `Point ${rank} : le projet de budget devait être communiqué le ${last} au plus tard, et ne l’est que le ${sent}. La délibération pourrait être annulée.`,
     en: (rank, sent, last) =>
-      `Item ${rank}: the draft budget was due by ${last}, and is only sent on ${sent}. The resolution could be annulled.`,
+      `Item ${rank}: the draft budget had to be sent by ${last} (sending date: ${sent}). The resolution could be annulled.`,
   },
   INSTALLATION_LATE: {
     fr: (rank, sent, last) =>

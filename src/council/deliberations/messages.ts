@@ -8,7 +8,7 @@ export const deliberationWords = {
   deliberations: { fr: 'Délibérations', en: 'Resolutions' },
   listLead: {
     fr: 'Les décisions de l’assemblée : délibérations connues par des sources et délibérations votées dans Totem, répétitions comprises.',
-    en: 'The assembly’s decisions: resolutions known from sources and those voted on in Totem, including rehearsals.',
+    en: 'The assembly’s decisions: resolutions known from sources and those voted on in Totem, including practice runs.',
   },
   none: { fr: 'Aucune délibération pour l’instant', en: 'No resolutions yet' },
   noneHint: {
@@ -18,7 +18,7 @@ export const deliberationWords = {
   historical: { fr: 'Délibération connue par récit', en: 'Resolution reported by a source' },
   rehearsal: {
     fr: 'Répétition : exemple, sans valeur juridique',
-    en: 'Rehearsal: example with no legal effect',
+    en: 'Practice run: example with no legal effect',
   },
   real: { fr: 'Délibération', en: 'Resolution' },
   read: { fr: 'Lire la délibération', en: 'Read the resolution' },
@@ -137,7 +137,7 @@ export const deliberationWords = {
     en: 'All resolutions, including incomplete ones (JSON)',
   },
   csvFile: { fr: 'Fichier SCDL (CSV)', en: 'SCDL file (CSV)' },
-  csvRehearsal: { fr: 'Répétitions au format SCDL (CSV)', en: 'Rehearsals in SCDL format (CSV)' },
+  csvRehearsal: { fr: 'Répétitions au format SCDL (CSV)', en: 'Practice runs in SCDL format (CSV)' },
   csvEmpty: {
     fr: 'Le fichier SCDL n’a pas de ligne pour l’instant. Le standard exige une date, un numéro, une matière et un SIRET. Les champs manquants sont indiqués sous chaque délibération.',
     en: 'The SCDL file is empty for now. The standard requires a date, a number, a subject and a SIRET. Missing fields are listed under each resolution.',
@@ -245,7 +245,7 @@ export const deliberationFormWords = {
     fr: 'Par exemple : registre des délibérations, ou avis de situation Sirene.',
     en: 'For example: register of resolutions, or Sirene status notice.',
   },
-  sourceUrl: { fr: 'Adresse de ce document', en: 'Address of this document' },
+  sourceUrl: { fr: 'Adresse de ce document', en: 'Link to this document' },
   optional: { fr: '(facultatif)', en: '(optional)' },
   save: { fr: 'Enregistrer', en: 'Save' },
   completeTitle: { fr: 'Compléter d’après une source', en: 'Complete from a source' },
@@ -286,8 +286,8 @@ export const deliberationFormWords = {
   SIRET_REQUIRED: { fr: 'Saisissez le SIRET.', en: 'Enter the SIRET.' },
   TOO_LONG: { fr: 'C’est trop long.', en: 'This is too long.' },
   URL_INVALID: {
-    fr: 'Saisissez une adresse qui commence par https:// ou http://.',
-    en: 'Enter an address that starts with https:// or http://.',
+    fr: 'Saisissez un lien qui commence par https:// ou http://.',
+    en: 'Enter a link that starts with https:// or http://.',
   },
   NUMBER_EMPTY: { fr: 'Saisissez le numéro de la délibération.', en: 'Enter the resolution number.' },
   NUMBER_OVER_15_CHARACTERS: {
@@ -333,11 +333,11 @@ export const deliberationFormWords = {
     en: 'There are more members present than in office.',
   },
   REPRESENTED_OVER_PRESENT: {
-    fr: 'Il y a plus de pouvoirs que de présents pour les porter : un seul chacun (L2121-20 CGCT).',
-    en: 'There are more proxies than members present to hold them: one each (L2121-20 CGCT).',
+    fr: 'Il y a plus de pouvoirs que de membres présents. Chaque membre ne peut détenir qu’un pouvoir (L2121-20 CGCT).',
+    en: 'There are more proxies than members present. Each member can hold only one proxy (L2121-20 CGCT).',
   },
   VOTERS_OVER_PRESENT: {
-    fr: 'Les voix dépassent le nombre de ceux qui pouvaient voter.',
+    fr: 'Il y a plus de voix que de membres pouvant voter.',
     en: 'There are more votes than members who could vote.',
   },
   CHANGED_MEANWHILE: {

@@ -85,17 +85,17 @@ function* refusalsOf(act: ActRecord, given: Transmission): Generator<ActesRefusa
 export const actesRefusalWords: Readonly<Record<ActesRefusal, Said>> = {
   NUMBER_MISSING: {
     fr: 'le numéro de la délibération n’est pas connu',
-    en: 'the number of the deliberation is not known',
+    en: 'the resolution number is not known',
   },
   NUMBER_EMPTY: {
     fr: 'le numéro n’a ni lettre ni chiffre',
-    en: 'the number has neither letter nor digit',
+    en: 'the number must contain a letter or a digit',
   },
   NUMBER_OVER_15_CHARACTERS: {
     fr: 'le numéro dépasse quinze caractères : @CTES le refuse, et le couper en ferait celui d’un autre acte',
-    en: 'the number is over fifteen characters: @CTES refuses it, and cutting it would make it that of another act',
+    en: 'the number is longer than the 15 characters that @CTES accepts',
   },
-  MATTER_MISSING: { fr: 'la matière n’a pas été choisie', en: 'the matter has not been chosen' },
+  MATTER_MISSING: { fr: 'la matière n’a pas été choisie', en: 'no subject category has been chosen' },
   SIREN_MISSING: {
     fr: 'le SIREN de l’assemblée n’est pas connu',
     en: 'the SIREN of the assembly is not known',
@@ -106,14 +106,14 @@ export const actesRefusalWords: Readonly<Record<ActesRefusal, Said>> = {
   },
   DEPARTMENT_INVALID: {
     fr: 'le département manque, ou ne s’écrit pas avec trois caractères',
-    en: 'the department is missing, or is not three characters',
+    en: 'the département code is missing or is not three characters long',
   },
   CLASSIFICATION_DATE_INVALID: {
-    fr: 'la date de la classification manque, ou n’est pas une date',
-    en: 'the date of the classification is missing, or is no date',
+    fr: 'la date de la classification manque ou n’est pas valide',
+    en: 'the classification date is missing or not valid',
   },
   NOT_ADOPTED: {
     fr: 'le projet n’a pas été adopté : il n’y a pas d’acte à transmettre',
-    en: 'the draft was not adopted: there is no act to transmit',
+    en: 'the draft was not adopted, so there is no resolution to send',
   },
 };

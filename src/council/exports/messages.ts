@@ -16,12 +16,12 @@ export const exportWords = {
   actes: { fr: 'Message @CTES', en: '@CTES message' },
   council: { fr: 'Le conseil', en: 'The council' },
   deliberations: { fr: 'Délibérations', en: 'Resolutions' },
-  actesTitle: { fr: 'Message @CTES de la délibération', en: '@CTES message of the resolution' },
+  actesTitle: { fr: 'Message @CTES de la délibération', en: '@CTES message for the resolution' },
   actesLead: {
     fr: 'Le fichier XML que la plateforme de télétransmission envoie à la préfecture avec l’extrait (actes v1.1). L’enveloppe et l’archive sont faites par la plateforme, pas ici.',
-    en: 'The XML file that the transmission platform sends to the préfecture with the extract (actes v1.1). The envelope and the archive are made by the platform, not here.',
+    en: 'The XML file that your transmission platform sends to the préfecture with the extract (actes v1.1). The platform creates the envelope and the archive.',
   },
-  department: { fr: 'Département', en: 'Department' },
+  department: { fr: 'Département', en: 'Département code' },
   departmentHint: {
     fr: 'Trois caractères, par exemple 001 ou 02A. Ils figurent dans le nom des fichiers.',
     en: 'Three characters, such as 001 or 02A. They are used in file names.',
@@ -31,7 +31,7 @@ export const exportWords = {
     fr: 'La date de la dernière nomenclature envoyée par la préfecture à la plateforme.',
     en: 'The date of the latest classification the préfecture sent to the platform.',
   },
-  enterSiret: { fr: 'Entrer le SIRET', en: 'Enter the SIRET' },
+  enterSiret: { fr: 'Saisir le SIRET', en: 'Enter the SIRET' },
   prepare: { fr: 'Préparer le message', en: 'Prepare the message' },
   actesRefused: { fr: 'Pas de message pour l’instant', en: 'No message yet' },
   actesReady: { fr: 'Le message est prêt', en: 'The message is ready' },
@@ -46,7 +46,7 @@ export const exportWords = {
   },
   actesRehearsal: {
     fr: 'Répétition, sans valeur juridique : à ne pas envoyer. L’objet du message le précise.',
-    en: 'This is a rehearsal with no legal value. Do not send it. The message’s subject says so too.',
+    en: 'This is a practice run with no legal effect. Do not send it. The message’s subject says so too.',
   },
   actesLimits: {
     fr: 'Le message suit le schéma de 2004, sans l’élément DocumentPapier des envois récents. @CTES ne contient aucun nombre de voix.',

@@ -37,7 +37,9 @@ export const videoRuleWords: {
   semester: {
     title: { fr: 'Se réunir en un seul lieu', en: 'Meeting in one place' },
     value: (value) =>
-      value === 'not_asked' ? { fr: 'sans fréquence', en: 'no minimum frequency' } : semesterNames[value],
+      value === 'not_asked'
+        ? { fr: 'pas de fréquence minimale', en: 'no minimum frequency' }
+        : semesterNames[value],
   },
 };
 
@@ -62,7 +64,7 @@ const members = (count: number): Said => ({
   en: `${count} member${count === 1 ? '' : 's'}`,
 });
 const oneIn = (count: number): Said => ({
-  fr: `1 membre présent sur ${count}, arrondi au-dessus`,
+  fr: `1 membre présent sur ${count}, arrondi à l’entier supérieur`,
   en: `1 member present in ${count}, rounded up`,
 });
 
@@ -78,11 +80,14 @@ const shares: Readonly<Record<ProfileRules['quorum']['value'], Said>> = {
 export const ruleWords: RuleWords = {
   quorum: { title: { fr: 'Quorum', en: 'Quorum' }, value: (share) => shares[share] },
   secondConvocation: {
-    title: { fr: 'Séance convoquée de nouveau', en: 'Meeting convened again' },
+    title: { fr: 'Séance convoquée de nouveau', en: 'Reconvened meeting' },
     value: () => ({ fr: 'sans quorum', en: 'without quorum' }),
   },
   interestedHalf: {
-    title: { fr: 'La moitié des membres intéressés', en: 'Half of the members have an interest' },
+    title: {
+      fr: 'La moitié des membres intéressés',
+      en: 'If half of the members have a conflict of interest',
+    },
     value: (value) =>
       value === 'quorum'
         ? { fr: 'le quorum reste exigé', en: 'the quorum is still required' }
@@ -134,7 +139,7 @@ export const ruleWords: RuleWords = {
     value: (of) =>
       of === 'all'
         ? { fr: 'des suffrages exprimés', en: 'of the votes cast' }
-        : { fr: 'de tous, et de chaque collège', en: 'of all, and of each college' },
+        : { fr: 'de tous, et de chaque collège', en: 'overall and in each voting group' },
   },
   castingVote: { title: { fr: 'Voix prépondérante', en: 'Casting vote' }, value: yesNo },
   secretTie: { title: { fr: 'Égalité au scrutin secret', en: 'Tie in a secret ballot' }, value: notAdopted },
@@ -143,7 +148,7 @@ export const ruleWords: RuleWords = {
     value: (value) =>
       value === 'adopted'
         ? { fr: 'adoptés', en: 'adopted' }
-        : { fr: 'comme tout autre vote', en: 'as any other vote' },
+        : { fr: 'comme tout autre vote', en: 'like any other vote' },
   },
   silentChairTie: {
     title: { fr: 'Égalité sans vote du président', en: 'Tie when the chair did not vote' },
@@ -205,7 +210,7 @@ export const ruleSections: readonly { readonly title: Said; readonly rules: read
 export const markWords: Readonly<Record<LawMark, Said>> = {
   L: { fr: 'lu dans le texte', en: 'read in the text' },
   S: { fr: 'source secondaire', en: 'secondary source' },
-  D: { fr: 'déclaré d’après les statuts', en: 'declared from the statutes' },
+  D: { fr: 'déclaré d’après les statuts', en: 'as declared from the articles of association' },
   I: { fr: 'inférence, à confirmer', en: 'inference, to be confirmed' },
 };
 
@@ -229,9 +234,9 @@ export const profileWords = {
   regime: { fr: 'Régime', en: 'Legal framework' },
   noAssembly: {
     fr: 'Aucune assemblée n’est décrite : voici le droit commun des métropoles et communautés.',
-    en: 'No assembly has been set up. These are the general rules for métropoles and communities.',
+    en: 'No assembly has been set up. These are the general rules for métropoles and other intermunicipal bodies.',
   },
-  theCommonLaw: { fr: 'une métropole ou une communauté', en: 'a métropole or a community' },
+  theCommonLaw: { fr: 'une métropole ou une communauté', en: 'a métropole or other intermunicipal body' },
   inferred: {
     fr: (count: number) =>
       count > 1
@@ -241,7 +246,7 @@ export const profileWords = {
       `${count} of these rules ${count === 1 ? 'is an inference' : 'are inferences'}: the laws we consulted do not cover ${count === 1 ? 'it' : 'them'}. ${count === 1 ? 'It is' : 'They are'} marked and explained.`,
   },
   convene: { fr: 'Convoquer', en: 'Convening' },
-  recall: { fr: 'Rappel de l’absence de quorum', en: 'Reminder that no quorum is required' },
+  recall: { fr: 'Rappel que le quorum n’est plus exigé', en: 'Reminder that no quorum is required' },
   must: { fr: 'obligatoire', en: 'mandatory' },
   notAsked: { fr: 'non exigé', en: 'not required' },
   clearDays: {
@@ -254,15 +259,18 @@ export const profileWords = {
     fr: 'La commande « totem council check » applique toujours le droit commun des EPCI : chacun peut y vérifier les calculs.',
     en: 'The command "totem council check" always applies the general law for an EPCI. Anyone can use it to check the calculations.',
   },
-  statutes: { fr: 'Association : ce que disent les statuts', en: 'Association: what the statutes say' },
+  statutes: {
+    fr: 'Association : ce que disent les statuts',
+    en: 'Association: rules from the articles of association',
+  },
   statutesHint: {
     fr: 'Pour une association seulement. Si vous ne renseignez pas une règle, Totem applique une règle par défaut, signalée sur la page des règles. Créez ensuite un groupe pour chaque collège.',
-    en: 'For associations only. If you leave a rule blank, Totem applies a default and marks it on the rules page. Then create a group for each college.',
+    en: 'For associations only. If you leave a rule blank, Totem applies a default and marks it on the rules page. Then create a group for each category of members (collège).',
   },
   undeclared: { fr: 'Non déclaré', en: 'Not declared' },
-  statutesArticle: { fr: 'Articles des statuts', en: 'Articles of the statutes' },
+  statutesArticle: { fr: 'Articles des statuts', en: 'Relevant articles of association' },
   statutesArticleHint: {
     fr: 'Par exemple : articles 9 et 11 des statuts. Ils sont cités à côté de chaque décision.',
-    en: 'For example: articles 9 and 11 of the statutes. They are cited beside each decision.',
+    en: 'For example: articles 9 and 11 of the articles of association. They are cited beside each decision.',
   },
 } as const;

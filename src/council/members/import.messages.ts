@@ -14,8 +14,8 @@ export const columnHints: Readonly<Record<MemberColumn, Said>> = {
   number: { fr: '1, 2, 3…', en: '1, 2, 3…' },
   name: { fr: 'prénom et nom', en: 'first name and surname' },
   group: {
-    fr: 'un groupe inconnu sera proposé à la création',
-    en: 'an unknown group will be offered for creation',
+    fr: 'si le groupe n’existe pas, vous pourrez le créer',
+    en: 'if the group does not exist, you can create it',
   },
   starts: { fr: '12/04/2026 ou 2026-04-12', en: '12/04/2026 or 2026-04-12' },
   email: { fr: 'vide si elle n’est pas connue', en: 'blank if not known' },
@@ -30,7 +30,7 @@ export const membersImportWords = {
   },
   rehearsalOnly: {
     fr: 'Cette assemblée est une répétition : vous ne pouvez pas y importer de membres. L’import est réservé aux assemblées réelles.',
-    en: 'This is a rehearsal assembly. You can only import members into a real assembly.',
+    en: 'This is a practice assembly. You can only import members into a real assembly.',
   },
   columnsTitle: { fr: 'Les colonnes', en: 'Columns' },
   columnsHint: {
@@ -38,7 +38,7 @@ export const membersImportWords = {
     en: 'Columns can be in any order. Accents and capitals in headings do not matter. First names can have their own column. Files from the Répertoire national des élus work as they are.',
   },
   column: { fr: 'Colonne', en: 'Column' },
-  whatToWrite: { fr: 'Ce qu’on y écrit', en: 'What goes there' },
+  whatToWrite: { fr: 'Contenu attendu', en: 'What to enter' },
   template: { fr: 'Télécharger un modèle (CSV)', en: 'Download a template (CSV)' },
   templateName: { fr: 'Membre 1 (exemple à remplacer)', en: 'Membre 1 (exemple à remplacer)' },
   templateGroup: { fr: 'Groupe 1 (exemple à remplacer)', en: 'Groupe 1 (exemple à remplacer)' },
@@ -48,8 +48,8 @@ export const membersImportWords = {
     en: 'CSV, TSV, XLSX, ODS or zip. At most 100 MB and 1,000 members.',
   },
   assembly: {
-    fr: 'Assemblée à lire dans le Répertoire national des élus',
-    en: 'Assembly to read from the Répertoire national des élus',
+    fr: 'Assemblée à importer du Répertoire national des élus',
+    en: 'Assembly to import from the Répertoire national des élus',
   },
   assemblyHint: {
     fr: 'Pour un fichier national ou départemental : le code INSEE de la commune, le SIREN de l’intercommunalité, ou son nom.',
@@ -60,8 +60,8 @@ export const membersImportWords = {
     en: 'The file contains several assemblies. Select yours, then choose the file again.',
   },
   ASSEMBLY_NOT_IN_FILE: {
-    fr: 'Cette assemblée n’est pas dans le fichier. Corrigez-la, et choisissez de nouveau le fichier.',
-    en: 'This assembly is not in the file. Correct it, and choose the file again.',
+    fr: 'Cette assemblée n’est pas dans le fichier. Vérifiez son nom ou son code, puis choisissez de nouveau le fichier.',
+    en: 'This assembly is not in the file. Check its name or code, then choose the file again.',
   },
   rneOf: {
     fr: (name: string) => `Répertoire national des élus : ${name}.`,
@@ -88,8 +88,8 @@ export const membersImportWords = {
     en: (name: string) => `Encoding detected: ${name}. Check the accents.`,
   },
   orderAssumed: {
-    fr: 'Les dates sont lues jour puis mois. Si c’est l’inverse, écrivez-les comme 2026-04-12.',
-    en: 'Dates are read as day then month. If it is the reverse, write them as 2026-04-12.',
+    fr: 'Les dates sont lues au format jour/mois. Si les vôtres sont au format mois/jour, écrivez-les ainsi : 2026-04-12.',
+    en: 'Dates are read as day/month. If yours are month/day, write them like this: 2026-04-12.',
   },
   setAside: {
     fr: (lines: string) => `Totaux, notes ou en-têtes répétés, laissés de côté : ligne ${lines}.`,
@@ -130,7 +130,7 @@ export const membersImportWords = {
   newGroupsTitle: { fr: 'Groupes à créer', en: 'Groups to create' },
   newGroupsHint: {
     fr: 'L’assemblée n’a pas ces groupes. Cochez ceux à créer ; si c’est une faute de frappe, corrigez plutôt le fichier.',
-    en: 'The assembly lacks these groups. Tick those to create; if it is a typing mistake, correct the file instead.',
+    en: 'These groups do not exist yet. Tick the ones to create. If a name is misspelt, correct the file instead.',
   },
   createGroup: { fr: (name: string) => `Créer « ${name} »`, en: (name: string) => `Create "${name}"` },
   groupToCreate: { fr: 'groupe à créer', en: 'group to create' },
@@ -165,8 +165,8 @@ export const membersImportWords = {
   FILE_COLUMN_TWICE: { fr: 'Colonne en double :', en: 'Duplicate column' },
   FILE_NO_ROWS: { fr: 'Il n’y a aucune ligne sous les en-têtes.', en: 'There is no row below the headings.' },
   FILE_TOO_LONG: {
-    fr: 'Plus de 1 000 membres, ou de 250 ko de texte.',
-    en: 'Over 1,000 members, or 250 kB of text.',
+    fr: 'Le fichier dépasse 1 000 membres ou 250 ko de texte.',
+    en: 'The file has more than 1,000 members or 250 kB of text.',
   },
   FILE_HAS_FAULTS: {
     fr: 'Des lignes sont à corriger : rien n’a été enregistré.',
@@ -185,19 +185,19 @@ export const membersImportWords = {
     en: 'One of these people already holds a seat: nothing was recorded.',
   },
   PERSON_SUBSTITUTES: {
-    fr: 'Une de ces personnes est suppléante d’un siège à cette date : mettez-y fin d’abord. Rien n’a été enregistré.',
+    fr: 'Une de ces personnes est suppléante d’un siège à cette date. Mettez d’abord fin à sa suppléance. Rien n’a été enregistré.',
     en: 'One of these people is a substitute on that date. End that appointment first. Nothing was saved.',
   },
   IMPORT_NOT_IN_REHEARSAL: {
     fr: 'Vous ne pouvez pas importer de membres dans une répétition.',
-    en: 'You cannot import members into a rehearsal.',
+    en: 'You cannot import members into a practice run.',
   },
   GARBLED: {
     fr: 'texte abîmé par une conversion (« Ã© » pour « é ») : repartez du fichier d’origine',
     en: 'text damaged by a conversion ("Ã©" for "é"): use the original file',
   },
   CELLS_BEYOND: {
-    fr: 'plus de cases que d’en-têtes : un séparateur en trop',
+    fr: 'plus de cellules que d’en-têtes : vérifiez s’il y a un séparateur en trop',
     en: 'more cells than headings: check for an extra separator',
   },
   NUMBER_INVALID: { fr: 'numéro de siège absent ou illisible', en: 'seat number missing or unreadable' },
@@ -205,17 +205,17 @@ export const membersImportWords = {
   SEAT_TWICE: { fr: 'siège déjà donné', en: 'seat listed twice' },
   SEAT_HELD: { fr: 'siège déjà occupé à cette date', en: 'seat already taken on that date' },
   NAME_REQUIRED: { fr: 'nom absent', en: 'name missing' },
-  NAME_TOO_LONG: { fr: 'nom de plus de 200 signes', en: 'name over 200 characters' },
+  NAME_TOO_LONG: { fr: 'nom de plus de 200 caractères', en: 'name over 200 characters' },
   PERSON_TWICE: {
-    fr: 'même personne : même nom, ou même adresse',
-    en: 'same person: same name, or same address',
+    fr: 'personne en double : même nom ou même adresse électronique',
+    en: 'person listed twice: same name or e-mail address',
   },
   PERSON_SITS_ALREADY: { fr: 'cette personne siège déjà', en: 'this person is already a member' },
   GROUP_REQUIRED: { fr: 'groupe absent', en: 'group missing' },
-  GROUP_TOO_LONG: { fr: 'groupe de plus de 120 signes', en: 'group over 120 characters' },
+  GROUP_TOO_LONG: { fr: 'nom de groupe de plus de 120 caractères', en: 'group name over 120 characters' },
   START_INVALID: {
-    fr: 'début absent ou illisible : écrire 12/04/2026 ou 2026-04-12',
-    en: 'start missing or unreadable: write 12/04/2026 or 2026-04-12',
+    fr: 'date de début absente ou illisible : écrivez 12/04/2026 ou 2026-04-12',
+    en: 'start date missing or not valid: use 12/04/2026 or 2026-04-12',
   },
   START_AMBIGUOUS: {
     fr: 'la colonne mêle jour/mois et mois/jour : écrire 2026-04-12',

@@ -36,7 +36,7 @@ export const memberWords = {
     en: (assembly: string) =>
       `Members of the assembly of ${assembly}, with their groups and terms of office.`,
   },
-  rehearsal: { fr: 'Répétition.', en: 'Rehearsal.' },
+  rehearsal: { fr: 'Répétition.', en: 'Practice run.' },
   rehearsalHint: {
     fr: 'Les groupes et les membres de cette assemblée sont fictifs.',
     en: 'The groups and members of this assembly are fictitious.',
@@ -46,11 +46,11 @@ export const memberWords = {
     fr: (seats: number) => (seats === 1 ? 'sur 1 siège' : `sur ${seats} sièges`),
     en: (seats: number) => (seats === 1 ? 'of 1 seat' : `of ${seats} seats`),
   },
-  onDay: { fr: (day: string) => `Au ${day}`, en: (day: string) => `On ${day}` },
+  onDay: { fr: (day: string) => `Au ${day}`, en: (day: string) => `As of ${day}` },
   vacantSeats: { fr: 'Sièges vacants', en: 'Vacant seats' },
   vacantUnit: { fr: (n: number) => (n > 1 ? 'vacants' : 'vacant'), en: () => 'vacant' },
   vacantEffect: {
-    fr: 'Un siège vacant baisse le nombre de membres en exercice, et le quorum avec lui.',
+    fr: 'Un siège vacant réduit le nombre de membres en exercice, et donc le quorum.',
     en: 'A vacant seat lowers the number of members in office, and so the quorum.',
   },
   vacantNone: { fr: 'Aucun siège n’est vacant.', en: 'No seat is vacant.' },
@@ -60,9 +60,9 @@ export const memberWords = {
   sitting: { fr: 'Membres actuels', en: 'Current members' },
   endsSoon: {
     fr: (day: string) => `jusqu’au ${day} (exclu)`,
-    en: (day: string) => `until ${day} (excluded)`,
+    en: (day: string) => `until the day before ${day}`,
   },
-  leavesOn: { fr: 'Ne siège plus à partir du', en: 'No longer sits from' },
+  leavesOn: { fr: 'Ne siège plus à partir du', en: 'No longer a member from' },
   count: {
     fr: (n: number) => (n > 1 ? `${n} membres` : `${n} membre`),
     en: (n: number) => (n === 1 ? '1 member' : `${n} members`),
@@ -76,7 +76,7 @@ export const memberWords = {
   ends: { fr: 'Fin le', en: 'No longer a member from' },
   beganBy: { fr: 'Motif d’arrivée', en: 'Reason for joining' },
   endedBy: { fr: 'Motif de départ', en: 'Reason for leaving' },
-  stillSits: { fr: 'siège toujours', en: 'still a member' },
+  stillSits: { fr: 'toujours en exercice', en: 'still a member' },
   toCome: { fr: (day: string) => `à partir du ${day}`, en: (day: string) => `from ${day}` },
   nameKept: { fr: 'nom non publié ici', en: 'name not published here' },
   nameErased: { fr: 'nom effacé', en: 'name erased' },
@@ -158,7 +158,7 @@ export const memberFormWords = {
   nameHint: { fr: 'Prénom et nom.', en: 'First name and surname.' },
   nameGiven: {
     fr: (name: string) => `En répétition, le nom est attribué automatiquement : « ${name} ».`,
-    en: (name: string) => `In a rehearsal, the name is set automatically: "${name}".`,
+    en: (name: string) => `In a practice run, the name is set automatically: "${name}".`,
   },
   email: { fr: 'Adresse électronique', en: 'E-mail' },
   emailHint: {
@@ -179,7 +179,7 @@ export const memberFormWords = {
     en: 'The day of the departure or later: in between, the seat is vacant.',
   },
   cause: { fr: 'Motif', en: 'Reason' },
-  ends: { fr: 'Ne siège plus à partir du', en: 'No longer sits from' },
+  ends: { fr: 'Ne siège plus à partir du', en: 'No longer a member from' },
   endsHint: {
     fr: 'Démission : le jour où le président la reçoit (L2121-4 du CGCT). Décès : le lendemain.',
     en: 'Resignation: the day the president receives it (L2121-4 CGCT). Death: the day after.',
@@ -188,18 +188,18 @@ export const memberFormWords = {
   groupName: { fr: 'Nom du groupe', en: 'Name of the group' },
   groupNameFictitious: {
     fr: 'Cette assemblée est une répétition : le nom finit par « (fictif) ».',
-    en: 'This assembly is a rehearsal: the name ends with "(fictif)".',
+    en: 'This is a practice assembly, so the name must end with "(fictif)".',
   },
   assemblyTitle: { fr: 'Créer l’assemblée', en: 'Create the assembly' },
   assemblyLead: {
     fr: 'L’assemblée délibérante de votre organisation. Elle commence vide : les groupes et les membres viennent ensuite.',
-    en: 'The deliberating assembly of your organisation. It starts empty: groups and members come next.',
+    en: 'Your organisation’s council or governing body. You will add its groups and members next.',
   },
   assemblyName: { fr: 'Nom de l’assemblée', en: 'Name of the assembly' },
   seats: { fr: 'Nombre de sièges', en: 'Number of seats' },
   seatsHint: {
-    fr: 'Vacants compris, tel que le fixe l’arrêté préfectoral qui la compose, ou les statuts.',
-    en: 'Vacant ones included, as set by the prefectural order composing it, or by the statutes.',
+    fr: 'Le nombre fixé par l’arrêté préfectoral ou par les statuts, sièges vacants compris.',
+    en: 'The number set by the prefectural order or the articles of association, including vacant seats.',
   },
   profile: { fr: 'Droit applicable', en: 'Applicable law' },
   common: {
@@ -215,7 +215,7 @@ export const memberFormWords = {
   create: { fr: 'Créer', en: 'Create' },
   STATUTES_ARTICLE_REQUIRED: {
     fr: 'Saisissez les articles des statuts concernés, en 200 caractères au plus.',
-    en: 'Enter the relevant articles of the statutes, in 200 characters or fewer.',
+    en: 'Enter the relevant articles of association, in 200 characters or fewer.',
   },
   STATUTES_FOR_ASSOCIATION: {
     fr: 'Ces clauses ne valent que pour une association : effacez-les, ou choisissez ce régime.',
@@ -234,7 +234,7 @@ export const memberFormWords = {
   },
   demoAddress: {
     fr: 'En démonstration, utilisez une adresse en .invalid.',
-    en: 'In the demo, use an address that ends in .invalid.',
+    en: 'In the demo, use an e-mail address that ends in .invalid.',
   },
   EMAIL_INVALID: {
     fr: 'Cette adresse électronique n’est pas complète.',
@@ -317,7 +317,7 @@ export const memberFormWords = {
   GROUP_NAME_TAKEN: { fr: 'Un groupe porte déjà ce nom.', en: 'A group already has this name.' },
   GROUP_NOT_FICTITIOUS: {
     fr: 'En répétition, le nom finit par « (fictif) ».',
-    en: 'In a rehearsal, the name ends with "(fictif)".',
+    en: 'In a practice run, the name must end with "(fictif)".',
   },
   ASSEMBLY_NAME_REQUIRED: { fr: 'Saisissez le nom de l’assemblée.', en: 'Enter the assembly’s name.' },
   SEATS_INVALID: { fr: 'Saisissez un nombre de 1 à 500.', en: 'Enter a number from 1 to 500.' },
@@ -327,7 +327,7 @@ export const memberFormWords = {
     en: 'Enter the document that sets this number.',
   },
   URL_INVALID: {
-    fr: 'Saisissez une adresse qui commence par https:// ou http://.',
+    fr: 'Saisissez un lien qui commence par https:// ou http://.',
     en: 'Enter a link that starts with https:// or http://.',
   },
   ASSEMBLY_EXISTS: {

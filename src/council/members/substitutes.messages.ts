@@ -11,7 +11,7 @@ export const substituteRefusalWords: Readonly<Record<SubstituteRefusal, Said>> =
   },
   SUBSTITUTE_UNKNOWN: {
     fr: 'Ce siège n’a pas de suppléant ce jour-là : nommez-le d’abord sur la page des membres.',
-    en: 'This seat has no substitute on that day: name one first on the page of the members.',
+    en: 'This seat has no substitute on that date. Appoint one first on the Members page.',
   },
   SUBSTITUTE_SITS: {
     fr: 'Le suppléant siège à cette place et vote. Pour reprendre la place, le titulaire doit faire noter son arrivée.',
@@ -60,13 +60,13 @@ export const substituteWords = {
   },
   nameGiven: {
     fr: (name: string) => `En répétition, le nom est attribué automatiquement : « ${name} ».`,
-    en: (name: string) => `In a rehearsal, the name is set automatically: "${name}".`,
+    en: (name: string) => `In a practice run, the name is set automatically: "${name}".`,
   },
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
   starts: { fr: 'Suppléant à partir du', en: 'Substitute from' },
   startsHint: {
     fr: 'Le jour où le titulaire est installé, ou plus tard.',
-    en: 'The day the member is installed, or later.',
+    en: 'The day the member takes office, or later.',
   },
   end: { fr: 'Mettre fin à la suppléance', en: 'End the appointment' },
   endLead: {
@@ -74,7 +74,7 @@ export const substituteWords = {
     en: 'The seat has no substitute from that date. Their past votes are kept.',
   },
   ends: { fr: 'N’est plus suppléant à partir du', en: 'No longer a substitute from' },
-  history: { fr: 'Les suppléants de ce siège', en: 'The substitutes of this seat' },
+  history: { fr: 'Les suppléants de ce siège', en: 'Substitutes for this seat' },
   stillNamed: { fr: 'toujours suppléant', en: 'still the substitute' },
   mailSubject: { fr: 'Vous êtes suppléant dans Totem', en: 'You are a substitute in Totem' },
   mailBody: {
@@ -135,7 +135,7 @@ export const substituteWords = {
     en: (hour: string) =>
       `Your substitute has been voting for you since ${hour}. If you are in the room, record your arrival to take your seat back.`,
   },
-  seatReceipt: { fr: 'Le vote de ce siège est enregistré', en: 'The vote of this seat is recorded' },
+  seatReceipt: { fr: 'Le vote de ce siège est enregistré', en: 'The vote for this seat has been recorded' },
   castBefore: {
     fr: 'Ce vote a été exprimé avant votre arrivée. Vous pouvez le remplacer.',
     en: 'This vote was cast before you arrived. You can replace it.',

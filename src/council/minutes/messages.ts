@@ -61,7 +61,7 @@ export const recordWords = {
   missing: { fr: 'Mentions obligatoires', en: 'Mandatory fields' },
   nothingMissing: {
     fr: 'Les douze mentions obligatoires y sont (L2121-15 CGCT).',
-    en: 'The twelve mandatory fields are there (L2121-15 CGCT).',
+    en: 'All twelve mandatory fields are complete (L2121-15 CGCT).',
   },
   missingCount: {
     fr: (count: number) => `Il manque ${count} mention${count > 1 ? 's' : ''} sur douze (L2121-15 CGCT).`,
@@ -73,12 +73,12 @@ export const recordWords = {
   written: { fr: 'écrit', en: 'written' },
   notWritten: { fr: 'à écrire', en: 'to be written' },
   noNeed: { fr: 'point non ouvert', en: 'item not opened' },
-  writeItem: { fr: (rank: number) => `Écrire le point ${rank}`, en: (rank: number) => `Write item ${rank}` },
+  writeItem: { fr: (rank: number) => `Rédiger le point ${rank}`, en: (rank: number) => `Write item ${rank}` },
   preview: { fr: 'Aperçu du projet', en: 'Preview of the draft' },
   settle: { fr: 'Arrêter le projet', en: 'Finalise the draft' },
   settleBlocked: {
-    fr: 'Possible une fois la séance levée et toutes les mentions réunies.',
-    en: 'Possible once the meeting is closed and every required field is there.',
+    fr: 'Disponible une fois la séance levée et toutes les mentions obligatoires renseignées.',
+    en: 'Available once the meeting is closed and all mandatory fields are complete.',
   },
   settleHint: {
     fr: 'Cette version sera conservée telle quelle et soumise à la prochaine séance. Vous pouvez en arrêter une autre jusqu’à l’adoption.',
@@ -220,7 +220,7 @@ export const fieldWords: Readonly<Record<MinutesField, Said>> = {
   PRESIDENT: { fr: 'le président', en: 'the president' },
   PRESENT: { fr: 'les membres présents', en: 'the members present' },
   REPRESENTED: {
-    fr: 'les membres représentés, avec le porteur et la date de l’écrit',
+    fr: 'les membres représentés, avec le mandataire et la date de chaque pouvoir',
     en: 'the members represented, with each proxy’s holder and date',
   },
   SECRETARIES: { fr: 'le ou les secrétaires', en: 'the secretary or secretaries' },
@@ -233,10 +233,10 @@ export const fieldWords: Readonly<Record<MinutesField, Said>> = {
   },
   REQUESTS: { fr: 'les demandes de scrutin particulier', en: 'the requests for a specific voting method' },
   BALLOTS: {
-    fr: 'les résultats des scrutins, avec les noms s’il est public',
-    en: 'the results of ballots, with names where public',
+    fr: 'les résultats des scrutins, avec le nom des votants pour un scrutin public',
+    en: 'the results of votes, with voters’ names for a public ballot',
   },
-  DISCUSSIONS: { fr: 'la teneur des discussions', en: 'the content of the discussions' },
+  DISCUSSIONS: { fr: 'la teneur des discussions', en: 'the summary of the discussions' },
 };
 
 export const fateWords: Readonly<Record<Examined, Said>> = {

@@ -13,10 +13,10 @@ export const councilWords = {
     fr: 'Le secrétariat de l’assemblée convoque les séances.',
     en: 'The council’s secretariat convenes the meetings.',
   },
-  rehearsal: { fr: 'Répétition, sièges fictifs', en: 'Rehearsal, fictitious seats' },
+  rehearsal: { fr: 'Répétition, sièges fictifs', en: 'Practice run, fictitious seats' },
   rehearsalNote: {
     fr: 'Séance de répétition : les sièges, les groupes et les votes sont fictifs.',
-    en: 'Rehearsal meeting: seats, groups and votes are fictitious.',
+    en: 'Practice meeting: seats, groups and votes are fictitious.',
   },
   realSitting: { fr: 'Séance', en: 'Meeting' },
   noDate: { fr: 'sans date : à lancer à tout moment', en: 'no date: start it at any time' },
@@ -62,12 +62,12 @@ export const councilWords = {
   outOf: { fr: (seats: number) => `sur ${seats}.`, en: (seats: number) => `of ${seats}.` },
   quorumReached: {
     fr: (required: number) => `Quorum atteint : ${required}.`,
-    en: (required: number) => `Quorum reached: ${required}.`,
+    en: (required: number) => `Quorum reached (${required} required).`,
   },
   quorumNone: { fr: 'Aucun quorum exigé.', en: 'No quorum required.' },
   quorumMissing: {
     fr: (required: number) => `Quorum non atteint : ${required}.`,
-    en: (required: number) => `Quorum not reached: ${required}.`,
+    en: (required: number) => `Quorum not reached (${required} required).`,
   },
   quorumFound: {
     fr: (hour: string, sentence: string) => `Constaté à ${hour} : ${sentence} (L2121-17 CGCT).`,
@@ -104,7 +104,7 @@ export const councilWords = {
   hallBetween: { fr: 'La séance est ouverte.', en: 'The meeting is open.' },
   hallFirst: { fr: 'À l’ordre du jour', en: 'On the agenda' },
   noJs: {
-    fr: 'Cette page se met à jour seule ; sans scripts, actualisez-la.',
-    en: 'This page updates itself; without scripts, refresh it.',
+    fr: 'Cette page se met à jour automatiquement. Si JavaScript est désactivé, actualisez-la.',
+    en: 'This page updates automatically. If JavaScript is turned off, refresh it.',
   },
 } as const;

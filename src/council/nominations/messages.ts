@@ -19,7 +19,7 @@ export const nominationWords = {
   post: { fr: 'Poste à pourvoir', en: 'Post to fill' },
   postHint: {
     fr: 'Tel qu’il sera lu, par exemple « Délégué au syndicat (fictif) ».',
-    en: 'As it will be read out, for instance “Delegate to the union (fictitious)”.',
+    en: 'As it will be read out, for instance “Delegate to the joint authority (fictitious)”.',
   },
   declare: { fr: 'Définir comme nomination', en: 'Mark as an appointment' },
   revoke: { fr: 'Ce n’est pas une nomination', en: 'Unmark as an appointment' },
@@ -28,7 +28,7 @@ export const nominationWords = {
   postUnknown: { fr: 'Poste non connu', en: 'Post not known' },
   candidates: { fr: 'Candidats', en: 'Candidates' },
   candidate: { fr: 'Candidat', en: 'Candidate' },
-  noCandidate: { fr: 'Aucune candidature n’est notée.', en: 'No candidates yet.' },
+  noCandidate: { fr: 'Aucune candidature pour l’instant.', en: 'No candidates yet.' },
   oneCandidate: {
     fr: 'Une seule candidature : pas de scrutin. La nomination prend effet quand le président en donne lecture (L2121-21 CGCT).',
     en: 'There is only one candidate, so no ballot is needed. The appointment takes effect when the president reads it out (L2121-21 CGCT).',
@@ -36,9 +36,9 @@ export const nominationWords = {
   name: { fr: 'Nom du candidat', en: 'Candidate’s name' },
   nameHint: {
     fr: 'Tel qu’il sera lu. Écrivez « Mme … » pour l’accord au féminin.',
-    en: 'As it will be read out. Write “Mme …” for the French feminine.',
+    en: 'As it will be read out. For a woman, start with “Mme” so that the French wording is feminine.',
   },
-  seatNumber: { fr: 'Siège, si c’est un membre', en: 'Seat, for a member' },
+  seatNumber: { fr: 'Siège, si c’est un membre', en: 'Seat (if the candidate is a member)' },
   seat: { fr: 'Siège', en: 'Seat' },
   notMember: { fr: 'aucun', en: 'none' },
   born: { fr: 'Jour de naissance', en: 'Date of birth' },
@@ -77,8 +77,8 @@ export const nominationWords = {
     en: (round: number) => `Round ${round}`,
   },
   ruleAbsolute: {
-    fr: 'Majorité absolue des suffrages exprimés ; les blancs n’en sont pas (L2121-21 CGCT).',
-    en: 'Absolute majority of the votes cast; blanks are not votes cast (L2121-21 CGCT).',
+    fr: 'Majorité absolue des suffrages exprimés ; les votes blancs ne sont pas comptés (L2121-21 CGCT).',
+    en: 'Absolute majority of the votes cast; blank votes are not counted (L2121-21 CGCT).',
   },
   ruleRelative: {
     fr: 'Majorité relative ; à égalité, le plus âgé est élu (L2121-21 CGCT).',
@@ -119,9 +119,9 @@ export const nominationWords = {
   earlier: { fr: 'Tours précédents', en: 'Earlier rounds' },
   who: { fr: 'Le vote de chacun (scrutin public)', en: 'Votes by member (public ballot)' },
   nobody: { fr: 'Personne', en: 'Nobody' },
-  secrecyTitle: { fr: 'Écarter le secret', en: 'Waive the secret ballot' },
+  secrecyTitle: { fr: 'Renoncer au scrutin secret', en: 'Waive the secret ballot' },
   secrecyLead: {
-    fr: 'Le conseil peut décider, à l’unanimité, de ne pas voter au secret, sauf si un texte l’impose (L2121-21 CGCT). Comptez les contre et les abstentions.',
+    fr: 'Le conseil peut décider, à l’unanimité, de ne pas voter au secret, sauf si un texte l’impose (L2121-21 CGCT). Comptez les voix contre et les abstentions.',
     en: 'The council may decide unanimously not to hold a secret ballot, unless the law requires one (L2121-21 CGCT). Count the votes against and the abstentions.',
   },
   secrecySetting: {
@@ -158,7 +158,7 @@ export const nominationWords = {
   noName: { fr: 'Blanc', en: 'Blank' },
   publicLegend: { fr: 'Votre vote, en votre nom', en: 'Your vote, in your own name' },
   proclaimNext: {
-    fr: 'Personne n’est élu : proclamez le tour, la discussion reprend, puis appelez le suivant.',
+    fr: 'Personne n’est élu : proclamez le résultat pour reprendre la discussion, puis lancez le tour suivant.',
     en: 'Nobody was elected. Announce the result to resume the discussion, then start the next round.',
   },
   whereBirths: {

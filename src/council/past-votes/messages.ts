@@ -6,7 +6,7 @@ export const pastWords = {
   deliberationTitle: { fr: 'Enregistrer une délibération passée', en: 'Record a past resolution' },
   deliberationLead: {
     fr: 'Pour un vote tenu hors de Totem. Laissez vide ce que la source n’indique pas. La délibération est publiée aussitôt. Vous pourrez la compléter, mais pas la supprimer.',
-    en: 'For a vote held outside Totem. Leave blank what the source does not say. The resolution is published at once; it can be completed, but not deleted.',
+    en: 'For a vote held outside Totem. Leave blank what the source does not say. The resolution is published at once; you can add to it later, but not delete it.',
   },
   title: { fr: 'Intitulé', en: 'Title' },
   outcome: { fr: 'Résultat', en: 'Result' },
@@ -40,7 +40,7 @@ export const pastWords = {
   },
   note: { fr: 'Remarque', en: 'Remark' },
   sourceTitle: { fr: 'Titre du document', en: 'Title of the document' },
-  sourceUrl: { fr: 'Adresse, s’il est en ligne', en: 'Address, if it is online' },
+  sourceUrl: { fr: 'Adresse, s’il est en ligne', en: 'Link, if it is online' },
   moreSources: { fr: 'Ajouter une source', en: 'Add a source' },
   groupsTitle: { fr: 'Décrire les groupes d’après une source', en: 'Describe the groups from a source' },
   groupsLead: {
@@ -78,7 +78,7 @@ export const pastRefusals: Readonly<Record<PastRefusal, Said>> = {
     en: 'The total includes the presentation: it cannot be shorter.',
   },
   OUTCOME_CONTRADICTED: {
-    fr: 'Les voix pour et contre donnent le résultat inverse.',
-    en: 'The votes for and against give the opposite result.',
+    fr: 'Le résultat choisi ne correspond pas aux voix pour et contre.',
+    en: 'The selected result does not match the votes for and against.',
   },
 };

@@ -46,7 +46,7 @@ export const deadlineWords = {
     fr: 'Une délibération est exécutoire une fois publiée et transmise à la préfecture (L2131-1 CGCT).',
     en: 'A resolution takes effect once it is published and sent to the préfecture (L2131-1 CGCT).',
   },
-  manage: { fr: 'Publier, transmettre', en: 'Publish, transmit' },
+  manage: { fr: 'Publier et transmettre', en: 'Publish and send to the préfecture' },
   stampSent: {
     fr: (day: string) => `Envoyé en préfecture le ${day}`,
     en: (day: string) => `Sent to the préfecture on ${day}`,
@@ -130,7 +130,7 @@ export const deadlineNames: Readonly<Record<DeadlineKey, Said>> = {
   },
   prefect_reference: {
     fr: 'Déféré possible par le préfet',
-    en: 'Period in which the préfet can go to court',
+    en: 'Period in which the préfet can challenge the resolution in court',
   },
 };
 

@@ -12,8 +12,8 @@ export const rehearsalWords = {
   speaker: { fr: 'Orateur fictif', en: 'Fictitious speaker' },
   groupNumber: { fr: 'Numéro du groupe', en: 'Group number' },
   groupHint: {
-    fr: 'Sans groupe, c’est la présentation du rapporteur.',
-    en: 'Without a group, it is the rapporteur’s presentation.',
+    fr: 'Laissez vide pour la présentation du rapporteur.',
+    en: 'Leave blank for the rapporteur’s presentation.',
   },
   minutes: { fr: 'Temps de parole, en minutes', en: 'Speaking time, in minutes' },
   ROW_EMPTY: {
@@ -22,7 +22,7 @@ export const rehearsalWords = {
   },
   REHEARSAL_EXISTS: {
     fr: 'Votre assemblée a déjà son assemblée de répétition.',
-    en: 'Your assembly already has its rehearsal assembly.',
+    en: 'Your assembly already has a practice assembly.',
   },
   TOO_MANY_SEATS: {
     fr: 'Une assemblée compte {text} sièges au plus.',

@@ -1,6 +1,6 @@
 /** What the replay of a sitting says. */
 export const replayWords = {
-  title: { fr: 'La séance rejouée', en: 'Meeting replay' },
+  title: { fr: 'Revoir la séance', en: 'Meeting replay' },
   lead: {
     fr: 'Revoyez la séance étape par étape. Les votes secrets et le huis clos ne sont pas affichés.',
     en: 'Go through the meeting step by step. Secret votes and closed sessions are not shown.',
@@ -52,7 +52,7 @@ export const replayWords = {
   },
   annulledNote: {
     fr: 'Ce scrutin a été annulé par le président avant sa proclamation.',
-    en: 'This ballot was cancelled by the chair before it was announced.',
+    en: 'This ballot was cancelled by the chair before the result was announced.',
   },
   closed: { fr: 'Le scrutin est clos et compté', en: 'The ballot is closed and counted' },
   proclaimed: { fr: 'Le président proclame le résultat', en: 'The chair announces the result' },

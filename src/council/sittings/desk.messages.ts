@@ -94,7 +94,7 @@ export const deskWords = {
   minutes: { fr: 'Durée en minutes', en: 'Time in minutes' },
   optional: { fr: '(facultatif)', en: '(optional)' },
   ofOrder: {
-    fr: 'Rappel au règlement (compté à aucun groupe)',
+    fr: 'Rappel au règlement (non décompté du temps des groupes)',
     en: 'Point of order (not counted in group time)',
   },
   add: { fr: 'Inscrire', en: 'Add' },
@@ -106,7 +106,7 @@ export const deskWords = {
   },
   simulateTitle: {
     fr: 'Répétition : faire voter les autres sièges',
-    en: 'Rehearsal: simulate the other votes',
+    en: 'Practice run: simulate the other votes',
   },
   simulateHint: {
     fr: 'Un vote simulé est enregistré pour chaque siège fictif présent qui n’a pas voté. Cette fonction n’existe pas en séance réelle.',
@@ -116,10 +116,10 @@ export const deskWords = {
   howManyAbstain: { fr: 'Abstentions', en: 'Abstentions' },
   simulate: { fr: 'Simuler les bulletins restants', en: 'Simulate the remaining ballots' },
   presence: { fr: 'Présences', en: 'Attendance' },
-  bulkTitle: { fr: 'Répétition : simuler les arrivées', en: 'Rehearsal: simulate arrivals' },
+  bulkTitle: { fr: 'Répétition : simuler les arrivées', en: 'Practice run: simulate arrivals' },
   bulkHint: {
     fr: 'Permet de répéter une séance seul. En séance réelle, les arrivées sont enregistrées une par une.',
-    en: 'Use this to rehearse on your own. In a real meeting, arrivals are recorded one by one.',
+    en: 'Use this to practise on your own. In a real meeting, arrivals are recorded one by one.',
   },
   everybodyArrives: { fr: 'Tout le monde arrive', en: 'Mark everyone present' },
   everybodyLeaves: { fr: 'Tout le monde part', en: 'Mark everyone as having left' },
@@ -127,8 +127,14 @@ export const deskWords = {
   lastSeat: { fr: 'au siège', en: 'to seat' },
   rangeArrives: { fr: 'Ces sièges arrivent', en: 'Mark these seats present' },
   rangeLeaves: { fr: 'Ces sièges partent', en: 'Mark these seats as having left' },
-  groupArrives: { fr: (name: string) => `${name} arrive`, en: (name: string) => `${name} arrives` },
-  groupLeaves: { fr: (name: string) => `${name} part`, en: (name: string) => `${name} leaves` },
+  groupArrives: {
+    fr: (name: string) => `Noter l’arrivée du groupe ${name}`,
+    en: (name: string) => `Mark ${name} present`,
+  },
+  groupLeaves: {
+    fr: (name: string) => `Noter le départ du groupe ${name}`,
+    en: (name: string) => `Mark ${name} as having left`,
+  },
   allGroups: { fr: 'Tous les groupes', en: 'All groups' },
   filter: { fr: 'Filtrer par groupe', en: 'Filter by group' },
   seat: { fr: 'Siège', en: 'Seat' },
@@ -146,10 +152,10 @@ export const deskWords = {
     en: (present: number, seats: number) => `${present} of ${seats} members present`,
   },
   recountNote: {
-    fr: 'Résultat provisoire. À la proclamation, une adoption est recomptée parmi les membres nommés : chaque bulletin manquant compte comme un vote contre.',
+    fr: 'Résultat provisoire. Avant de proclamer une adoption, les voix sont recomptées parmi les membres nommés : chaque bulletin manquant compte comme un vote contre.',
     en: 'Provisional result. Before an adoption is announced, the votes are recounted among the appointed members: each missing vote counts as a vote against.',
   },
-  newRehearsal: { fr: 'Lancer une nouvelle répétition', en: 'Start a new rehearsal' },
+  newRehearsal: { fr: 'Lancer une nouvelle répétition', en: 'Start a new practice run' },
   newRehearsalHint: {
     fr: 'Crée une séance avec le même ordre du jour, sans aucune présence enregistrée.',
     en: 'Creates a meeting with the same agenda and no attendance recorded.',
@@ -210,7 +216,7 @@ export const seatWords = {
   },
   simulated: {
     fr: 'Ce vote a été simulé pour la répétition. Vous pouvez le remplacer.',
-    en: 'This vote was simulated for the rehearsal. You can replace it.',
+    en: 'This vote was simulated for the practice run. You can replace it.',
   },
   change: { fr: 'Modifier ce vote', en: 'Change this vote' },
   untilClose: { fr: 'Possible jusqu’à la clôture.', en: 'You can change it until voting closes.' },

@@ -29,7 +29,7 @@ export const debateRefusalWords: Readonly<Record<DebateRefusal | AmendmentGuard 
     en: 'No code is shown yet. Ask the secretariat to record your arrival.',
   },
   PRESENCE_CODE_TOO_MANY: {
-    fr: 'Cinq codes incorrects ont été saisis. Demandez au secrétariat d’enregistrer votre arrivée ou de tirer un nouveau code.',
+    fr: 'Cinq codes incorrects ont été saisis. Demandez au secrétariat d’enregistrer votre arrivée ou de générer un nouveau code.',
     en: 'You entered five incorrect codes. Ask the secretariat to record your arrival or generate a new code.',
   },
   ALREADY_ON_LIST: {
@@ -97,7 +97,7 @@ export const debateRefusalWords: Readonly<Record<DebateRefusal | AmendmentGuard 
     en: 'The meeting is not in closed session.',
   },
   BALLOT_UNDER_WAY: {
-    fr: 'Un scrutin est en cours : proclamez-le ou annulez-le d’abord.',
+    fr: 'Un scrutin est en cours : proclamez d’abord le résultat ou annulez le scrutin.',
     en: 'A ballot is in progress. Announce the result or cancel it first.',
   },
   COUNTS_UNREADABLE: {
@@ -254,11 +254,11 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   BROADCAST_MISSING: {
     fr: 'Saisissez l’adresse de la diffusion en direct avant d’ouvrir une séance en visioconférence.',
-    en: 'Enter the address of the live broadcast before opening a video meeting.',
+    en: 'Enter the live broadcast link before opening a video meeting.',
   },
   URGENCY_NOT_RULED: {
     fr: 'Le conseil ne s’est pas encore prononcé sur l’urgence : enregistrez d’abord sa décision.',
-    en: 'The council has not ruled on the urgency yet: record its ruling first.',
+    en: 'The council has not yet decided whether the meeting is urgent. Record its decision first.',
   },
   ITEM_UNFINISHED: {
     fr: 'Un point est encore ouvert : terminez-le, retirez-le ou reportez-le d’abord.',
@@ -300,7 +300,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   VOTER_WITHDRAWN_FOR_ACCOUNTS: {
     fr: 'Le président se retire pendant le vote des comptes.',
-    en: 'The president withdraws while the accounts are voted.',
+    en: 'The president withdraws during the vote on the accounts.',
   },
   GRANTOR_SEAT_NOT_HELD: {
     fr: 'Le mandant n’a pas de siège.',
@@ -368,7 +368,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   PRESENCE_ALREADY_NOTED: { fr: 'C’est déjà noté.', en: 'This is already recorded.' },
   REHEARSAL_ONLY: {
     fr: 'Cette fonction est réservée aux répétitions avec des sièges fictifs.',
-    en: 'This is only available in a rehearsal with fictitious seats.',
+    en: 'This is only available in a practice run with fictitious seats.',
   },
   GROUP_UNKNOWN: { fr: 'Ce groupe n’existe pas.', en: 'This group does not exist.' },
   ITEM_NEEDS_VOTE: {
@@ -397,7 +397,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   COLLEGES_BY_NAME: {
     fr: 'Les statuts demandent une majorité dans chaque collège : le scrutin est public.',
-    en: 'The statutes require a majority in each college, so the ballot must be public.',
+    en: 'The articles of association require a majority in each voting group, so the ballot must be public.',
   },
   VIDEO_ITEM_EXCLUDED: {
     fr: 'Ce point ne peut pas se voter en visioconférence.',
@@ -409,8 +409,8 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   MODE_UNKNOWN: { fr: 'Choisissez un mode de scrutin.', en: 'Choose a voting method.' },
   BALLOT_BY_HAND: {
-    fr: 'Ce vote se fait à main levée : le secrétariat compte.',
-    en: 'This vote is by show of hands: the secretariat counts.',
+    fr: 'Ce vote se fait à main levée : le secrétariat compte les voix.',
+    en: 'This vote is by show of hands: the secretariat counts the votes.',
   },
   ALREADY_IN_THE_BOX: {
     fr: 'Ce siège a déjà voté : un bulletin secret ne se remplace pas.',
@@ -425,7 +425,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'The total is higher than the number of votes in the room. Count again.',
   },
   COUNT_CHANGED: {
-    fr: 'Un autre compte a été saisi entre-temps. Vérifiez-le, puis corrigez-le si nécessaire.',
+    fr: 'Un autre décompte a été saisi entre-temps. Vérifiez-le, puis corrigez-le si nécessaire.',
     en: 'Another count was entered in the meantime. Check it, then correct it if needed.',
   },
   COUNT_MISSING: {
@@ -437,7 +437,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'Members cannot give a proxy to themselves.',
   },
   PROXY_ALREADY_GIVEN: {
-    fr: 'Ce membre a déjà donné pouvoir : révoquez-le d’abord.',
+    fr: 'Ce membre a déjà donné pouvoir : révoquez d’abord ce pouvoir.',
     en: 'This member has already given a proxy: revoke it first.',
   },
   PROXY_ENDED: { fr: 'Ce pouvoir a déjà pris fin.', en: 'This proxy has already ended.' },
@@ -447,7 +447,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   DATE_INVALID: { fr: 'Saisissez une date valide pour le pouvoir.', en: 'Enter a valid date for the proxy.' },
   WRITTEN_LATER: {
-    fr: 'Le pouvoir ne peut pas être daté d’un jour à venir.',
+    fr: 'Le pouvoir ne peut pas être daté dans le futur.',
     en: 'A proxy cannot be dated in the future.',
   },
   VOICES_NOT_NOW: {

@@ -7,7 +7,7 @@ export const voiceWords = {
   },
   proxies: { fr: 'Pouvoirs', en: 'Proxies' },
   proxiesLead: {
-    fr: 'Un pouvoir est écrit, donné à un seul collègue qui n’en porte pas d’autre, révocable, pour trois séances de suite au plus (L2121-20 CGCT). Il ne compte pas dans le quorum (L2121-17).',
+    fr: 'Un pouvoir est écrit et révocable. Un membre ne peut en détenir qu’un, pour trois séances de suite au plus (L2121-20 CGCT). Les pouvoirs ne comptent pas dans le quorum (L2121-17).',
     en: 'A proxy must be in writing and can be revoked. A member can hold only one, for up to three meetings in a row (L2121-20 CGCT). Proxies do not count towards the quorum (L2121-17).',
   },
   noEffect: { fr: 'Sans effet : séance annulée', en: 'No effect: meeting cancelled' },
@@ -34,7 +34,7 @@ export const voiceWords = {
     en: 'Also allows more than three meetings, since 24 December 2025 (L2121-20 CGCT, loi 2025-1249; secondary source, to be confirmed).',
   },
   stateInForce: { fr: 'En vigueur', en: 'In force' },
-  stateAsleep: { fr: 'Inactif : son porteur est absent', en: 'Inactive: the holder is absent' },
+  stateAsleep: { fr: 'Inactif : le mandataire est absent', en: 'Inactive: the holder is absent' },
   stateRevoked: { fr: 'Révoqué', en: 'Revoked' },
   stateLapsed: { fr: 'Caduc : son auteur est arrivé', en: 'Ended: the member has arrived' },
   giveProxy: { fr: 'Noter ce pouvoir', en: 'Record this proxy' },
@@ -123,7 +123,7 @@ export const voiceWords = {
   wantSecret: { fr: 'Le scrutin secret', en: 'A secret ballot' },
   wantNone: { fr: 'Ils retirent leur demande', en: 'Withdraw the request' },
   noteRequest: { fr: 'Noter ces demandes', en: 'Record these requests' },
-  chairs: { fr: 'Qui préside', en: 'Chair' },
+  chairs: { fr: 'Présidence de séance', en: 'Chair' },
   chairsLead: {
     fr: 'Le président préside la séance. Pour le vote des comptes, le conseil élit un président de séance et le président se retire (L2121-14 CGCT). En cas d’égalité, la voix du président de séance est prépondérante.',
     en: 'The president chairs the meeting. For the accounts, the council elects another chair and the president leaves during the vote (L2121-14 CGCT). The chair of the item has the casting vote.',
@@ -153,7 +153,7 @@ export const voiceWords = {
   },
   modeOrdinary: { fr: 'Vote ordinaire', en: 'Ordinary vote' },
   modeOrdinaryHint: {
-    fr: 'À main levée : le secrétariat compte les contre et les abstentions.',
+    fr: 'À main levée : le secrétariat compte les voix contre et les abstentions.',
     en: 'By show of hands. The secretariat counts votes against and abstentions.',
   },
   modeSecret: { fr: 'Scrutin secret', en: 'Secret ballot' },
@@ -161,7 +161,7 @@ export const voiceWords = {
     fr: 'Chaque membre vote depuis sa place. Les bulletins sont anonymes.',
     en: 'Members vote from their seats. Votes are anonymous.',
   },
-  countTitle: { fr: 'Compte à main levée', en: 'Show of hands count' },
+  countTitle: { fr: 'Décompte à main levée', en: 'Show of hands count' },
   countRoom: {
     fr: (own: number, represented: number) =>
       `${own + represented} voix dans la salle : ${own} présent${own > 1 ? 's' : ''} et ${represented} représenté${represented > 1 ? 's' : ''}.`,
@@ -179,7 +179,7 @@ export const voiceWords = {
     fr: (pour: number, against: number, abstain: number) =>
       `Donc ${pour} pour, ${against} contre, ${abstain} abstention${abstain > 1 ? 's' : ''}.`,
     en: (pour: number, against: number, abstain: number) =>
-      `Hence ${pour} for, ${against} against, ${abstain} abstention${abstain === 1 ? '' : 's'}.`,
+      `Total: ${pour} for, ${against} against, ${abstain} abstention${abstain === 1 ? '' : 's'}.`,
   },
   correct: {
     fr: 'Si quelqu’un conteste, corrigez avant la clôture.',
@@ -189,7 +189,7 @@ export const voiceWords = {
     fr: 'Ce compte peut être contesté jusqu’à la clôture.',
     en: 'This count can be disputed until the vote is closed.',
   },
-  notEntered: { fr: 'Rien n’est encore noté.', en: 'No count entered yet.' },
+  notEntered: { fr: 'Aucun décompte n’est encore saisi.', en: 'No count entered yet.' },
   byHand: {
     fr: 'Vote à main levée : levez la main, le secrétariat compte.',
     en: 'Show of hands: raise your hand, the secretariat counts.',

@@ -84,7 +84,7 @@ export const videoWords = {
     fr: (from: string, to: string) =>
       `Le semestre du ${said(from, 'fr')} au ${said(to, 'fr')} s’est achevé sans séance tenue en un seul lieu, d’après les séances connues ici.`,
     en: (from: string, to: string) =>
-      `The half-year from ${said(from, 'en')} to ${said(to, 'en')} ended without a meeting held in one place, as far as is known here.`,
+      `The half-year from ${said(from, 'en')} to ${said(to, 'en')} ended without a meeting held in one place, according to the meetings on record.`,
   },
   inferred: { fr: 'déduit, à confirmer', en: 'inferred, to be confirmed' },
   reading: { fr: 'Interprétation retenue', en: 'Chosen interpretation' },

@@ -83,7 +83,7 @@ export const entryWords = {
   sourcePublished: { fr: 'Date du document', en: 'Date of the document' },
   sourcePageUnknown: {
     fr: 'La source est publique, mais son adresse n’a pas été notée',
-    en: 'The source is public, but its address was not recorded',
+    en: 'The source is public, but its link was not recorded',
   },
   sourceNote: { fr: 'Remarque sur la source', en: 'Note on the source' },
   value: { fr: 'Valeur', en: 'Value' },
@@ -145,7 +145,7 @@ export const entryRefusals: Readonly<Record<EntryRefusal, Said>> = {
     en: 'This date is before the earliest date.',
   },
   NUMBER_INVALID: {
-    fr: 'Saisissez un nombre sans unité, de quinze chiffres dont six décimales au plus : 1250 ou 12,5.',
+    fr: 'Saisissez un nombre sans unité, avec quinze chiffres au plus, dont six décimales au plus : 1250 ou 12,5.',
     en: 'Enter a number without a unit, with at most fifteen digits and six decimals: 1250 or 12.5.',
   },
   NUMBER_AMBIGUOUS: {
@@ -158,7 +158,7 @@ export const entryRefusals: Readonly<Record<EntryRefusal, Said>> = {
   },
   URL_INVALID: {
     fr: 'Saisissez une adresse qui commence par https:// ou http://, ou laissez vide pour un document interne.',
-    en: 'Enter an address that starts with https:// or http://, or leave it blank for an internal document.',
+    en: 'Enter a link that starts with https:// or http://, or leave it blank for an internal document.',
   },
   CHOSEN_AND_NEW: {
     fr: 'Choisissez dans la liste ou remplissez la description qui suit, pas les deux.',
@@ -166,7 +166,7 @@ export const entryRefusals: Readonly<Record<EntryRefusal, Said>> = {
   },
   INDICATOR_EXISTS: {
     fr: 'Vous avez déjà un indicateur de ce nom : utilisez-le, ou donnez un autre nom.',
-    en: 'You already have an indicator of this name: use it, or give another name.',
+    en: 'You already have an indicator with this name. Use it, or enter another name.',
   },
   NO_LONGER_IN_FORCE: {
     fr: 'Cet élément a déjà été corrigé ou retiré.',

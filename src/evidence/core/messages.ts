@@ -34,8 +34,8 @@ export const evidenceWords = {
     fr: (name: string, count: number) => `${name} : ${count} valeurs, de dates ou de périmètres différents`,
     en: (name: string, count: number) => `${name}: ${count} values with different dates or scopes`,
   },
-  minority: { fr: 'Valeur minoritaire', en: 'Minority value' },
-  mostSources: { fr: 'Valeur de la plupart des sources', en: 'Value of most sources' },
+  minority: { fr: 'Valeur minoritaire', en: 'Value given by a minority of sources' },
+  mostSources: { fr: 'Valeur de la plupart des sources', en: 'Value given by most sources' },
   corrected: { fr: 'Ancienne valeur, corrigée', en: 'Previous value, corrected' },
   unknownAmount: { fr: 'montant non connu', en: 'amount not known' },
   noAmount: {

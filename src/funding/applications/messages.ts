@@ -125,8 +125,8 @@ export const expectedWords = {
   review: { fr: 'Le gestionnaire examine un rapport.', en: 'The manager is reviewing a report.' },
   pay: { fr: 'Montant à payer : {amount}.', en: 'Amount to pay: {amount}.' },
   repay: {
-    fr: 'Trop-perçu à rembourser : {amount}, au-delà de la part financée des dépenses justifiées.',
-    en: 'Overpayment to repay: {amount}, above the funded share of documented costs.',
+    fr: 'Trop-perçu à rembourser : {amount}. Les versements dépassent la part financée des dépenses justifiées.',
+    en: 'Overpayment to repay: {amount}. Payments exceed the funded share of documented costs.',
   },
 } as const;
 
@@ -139,9 +139,9 @@ export const stepTitles = {
   report: { fr: 'Remettre un rapport', en: 'Submit a report' },
   changeAccount: { fr: 'Changer de compte bancaire', en: 'Change bank account' },
   review: { fr: 'Examiner le rapport', en: 'Review the report' },
-  recover: { fr: 'Enregistrer un encaissement ou une perte', en: 'Record a receipt or a loss' },
-  value: { fr: 'Valoriser', en: 'Record a valuation' },
-  decommit: { fr: 'Dégager le reste', en: 'Release the unused balance' },
+  recover: { fr: 'Enregistrer un encaissement ou une perte', en: 'Record money received or a loss' },
+  value: { fr: 'Enregistrer une valorisation', en: 'Record a valuation' },
+  decommit: { fr: 'Dégager le solde non utilisé', en: 'Release the unused balance' },
 } as const;
 
 export const stepLeads = {
@@ -198,7 +198,10 @@ export const stepWords = {
   morePartners: { fr: 'Ajouter un co-investisseur', en: 'Add a co-investor' },
   name: { fr: 'Nom', en: 'Name' },
   brings: { fr: 'Apport, en euros', en: 'Contribution, in euros' },
-  seatHint: { fr: 'L’organe où le fonds siégera.', en: 'The body in which the fund will sit.' },
+  seatHint: {
+    fr: 'L’organe où le fonds siégera.',
+    en: 'The governing body on which the fund will have a seat.',
+  },
   accepts: {
     fr: 'J’accepte ces conditions au nom du bénéficiaire',
     en: 'I accept these terms on behalf of the beneficiary',

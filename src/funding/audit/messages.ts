@@ -8,7 +8,7 @@ export const auditWords = {
     fr: 'Les aides sont réparties sur plusieurs pages. Les totaux, les constats et le PDF portent sur l’ensemble des aides.',
     en: 'The awards are listed over several pages. The totals, findings and PDF cover all awards.',
   },
-  title: { fr: 'Rapport pour le contrôle', en: 'Audit report' },
+  title: { fr: 'Rapport d’audit', en: 'Audit report' },
   subtitle: { fr: (day: string) => `Situation au ${day}`, en: (day: string) => `As of ${day}` },
   pdf: { fr: 'Télécharger le PDF', en: 'Download the PDF' },
   verify: { fr: 'Vérifier les comptes', en: 'Verify the accounts' },
@@ -58,7 +58,7 @@ export const proofWords = {
   title: { fr: 'Vérifier les comptes', en: 'Verify the accounts' },
   lead: {
     fr: 'La vérification recalcule toutes les enveloppes, réelles ou de répétition, depuis la première écriture.',
-    en: 'The check recalculates every budget, real or rehearsal, from the first entry.',
+    en: 'The check recalculates all real and practice budgets from the first entry.',
   },
   intact: {
     fr: (count: number) => `Comptes intacts : ${formatNumber(count, 'fr')} écriture${count > 1 ? 's' : ''}.`,

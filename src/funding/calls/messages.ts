@@ -40,10 +40,13 @@ export const callWords = {
   unset: { fr: 'non fixé par l’appel', en: 'not set by the call' },
   demands: { fr: 'Exigences', en: 'Requirements' },
   costShareMax: { fr: 'Part maximale du coût', en: 'Maximum share of the cost' },
-  stakeBelow: { fr: 'Part du capital à ne pas atteindre', en: 'Stake that must not be reached' },
-  privateShareMin: { fr: 'Part privée minimale du tour', en: 'Minimum private share of the round' },
+  stakeBelow: { fr: 'Part du capital : strictement inférieure à', en: 'Stake must be below' },
+  privateShareMin: {
+    fr: 'Part privée minimale du tour de table',
+    en: 'Minimum private share of the funding round',
+  },
   perCent: { fr: 'En pourcentage.', en: 'As a percentage.' },
-  acceptMonths: { fr: 'Délai pour accepter, en mois', en: 'Months to accept' },
+  acceptMonths: { fr: 'Délai pour accepter, en mois', en: 'Time allowed to accept, in months' },
   threshold: { fr: 'Seuil de la convention signée', en: 'Threshold for a signed agreement' },
   thresholdLaw: {
     fr: 'Subventions d’une année à un même bénéficiaire (loi 2000-321, art. 10 ; décret 2001-495, art. 1).',
@@ -55,10 +58,10 @@ export const callWords = {
   laureates: { fr: 'Lauréats', en: 'Winners' },
   noLaureate: { fr: 'Rien n’a encore été attribué.', en: 'Nothing has been awarded yet.' },
   access: {
-    fr: 'Pour déposer une demande, connectez-vous. Sans compte, demandez un accès au gestionnaire.',
+    fr: 'Pour déposer une demande, connectez-vous. Si vous n’avez pas de compte, demandez un accès au gestionnaire.',
     en: 'Sign in to apply. If you have no account, ask the manager for access.',
   },
-  invite: { fr: 'Inviter un porteur', en: 'Invite an applicant' },
+  invite: { fr: 'Inviter un porteur de projet', en: 'Invite an applicant' },
   inviteLead: {
     fr: 'Cette personne reçoit un compte pour déposer et suivre ses demandes.',
     en: 'This person gets an account to submit and track applications.',

@@ -45,7 +45,7 @@ export const committeeWords = {
   },
   counting: {
     fr: 'Le quorum et la majorité sont calculés sur tous les membres nommés par l’opérateur. Chaque membre vote lui-même depuis son poste, au scrutin public. Sinon, il est compté comme votant contre.',
-    en: 'Quorum and majority are based on all members appointed by the operator. Each member votes in person from their own device, in a public ballot. A member who does not is counted as voting against.',
+    en: 'Quorum and majority are based on all members appointed by the operator. Each member votes in person from their own device, in a public ballot. A member who does not vote this way is counted as voting against.',
   },
   members: { fr: 'Membres du comité', en: 'Members of the committee' },
   member: { fr: 'Membre', en: 'Member' },
@@ -83,7 +83,7 @@ export const committeeWords = {
   },
   noFiles: { fr: 'Aucune proposition n’attend le comité.', en: 'No proposal is waiting for the committee.' },
   proposed: { fr: 'Montant proposé', en: 'Amount proposed' },
-  waiting: { fr: 'À inscrire', en: 'To put on an agenda' },
+  waiting: { fr: 'À inscrire', en: 'Not yet on an agenda' },
   scheduled: { fr: 'À l’ordre du jour', en: 'On the agenda' },
   approved: { fr: 'Vote favorable', en: 'Approved' },
   amended: { fr: 'Amendé : à proposer de nouveau', en: 'Amended: to be proposed again' },

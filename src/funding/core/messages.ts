@@ -3,7 +3,7 @@ export const fundingWords = {
   funding: { fr: 'Les financements', en: 'Funding' },
   rehearsal: {
     fr: 'Répétition : ces comptes, leurs bénéficiaires et leurs montants sont fictifs.',
-    en: 'Rehearsal: these accounts, their beneficiaries and their amounts are fictitious.',
+    en: 'Practice run: these accounts, their beneficiaries and their amounts are fictitious.',
   },
   unknown: { fr: 'non connu', en: 'not known' },
   envelope: { fr: 'Enveloppe', en: 'Budget' },
@@ -39,7 +39,7 @@ export const totalNames = {
   funded: { fr: 'Crédits de paiement ouverts', en: 'Payment appropriations opened' },
   credits: { fr: 'Crédits de paiement restants', en: 'Payment appropriations left' },
   outstanding: { fr: 'Encours', en: 'Outstanding' },
-  returned: { fr: 'Encaissé en retour', en: 'Received back' },
+  returned: { fr: 'Retours encaissés', en: 'Returns received' },
 } as const;
 
 export const totalMeanings = {

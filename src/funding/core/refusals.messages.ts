@@ -58,7 +58,7 @@ export const fundingRefusals = {
   },
   OTHER_BOOKS: {
     fr: 'Les transferts entre comptes de répétition et comptes réels sont impossibles.',
-    en: 'You cannot transfer between rehearsal and real accounts.',
+    en: 'You cannot transfer between practice and real accounts.',
   },
   BUSY: {
     fr: 'Trop d’écritures sont en attente. Rien n’a été enregistré. Réessayez.',
@@ -86,7 +86,7 @@ export const fundingRefusals = {
   },
   SIREN_ALONE: {
     fr: 'C’est le SIREN : ajoutez les cinq chiffres de l’établissement.',
-    en: 'This is the SIREN: add the five digits of the establishment.',
+    en: 'This is the SIREN: add the five-digit establishment number to get the SIRET.',
   },
   SIRET_INVALID: {
     fr: 'Ce SIRET n’est pas valide. Vérifiez ses 14 chiffres.',
@@ -100,7 +100,7 @@ export const fundingRefusals = {
     en: '{amount} for this beneficiary: the track “{text}” is capped at {limit}.',
   },
   UNDER_FLOOR: {
-    fr: '{amount} demandés : le volet « {text} » commence à {limit}.',
+    fr: '{amount} demandés : le minimum du volet « {text} » est de {limit}.',
     en: '{amount} requested: the minimum for the track “{text}” is {limit}.',
   },
   OVER_COST_SHARE: {
@@ -109,7 +109,7 @@ export const fundingRefusals = {
   },
   OVER_SPENT_SHARE: {
     fr: '{amount} à payer : l’appel finance au plus {share} des dépenses justifiées, ce qui laisse {limit}.',
-    en: '{amount} to pay: the call funds at most {share} of the justified costs, which leaves {limit}.',
+    en: '{amount} to pay: the call funds at most {share} of the documented costs, which leaves {limit}.',
   },
   OVER_DE_MINIMIS: {
     fr: 'Les aides de minimis atteindraient {amount} sur trois ans ; le plafond est de {limit} (règlement (UE) {text}, art. 3).',
@@ -141,8 +141,8 @@ export const fundingRefusals = {
     en: 'The call requires the same terms as the private investors.',
   },
   PRIVATE_SHARE: {
-    fr: 'Les apports privés connus font {amount} sur {limit} ; l’appel en exige {share}.',
-    en: 'Known private contributions are {amount} of {limit}; the call requires {share}.',
+    fr: 'Les apports privés connus s’élèvent à {amount} sur un total de {limit} ; l’appel en exige {share}.',
+    en: 'Known private contributions are {amount} out of a total of {limit}; the call requires {share}.',
   },
   ...voidVotes,
   NO_VOTE: {
@@ -157,7 +157,10 @@ export const fundingRefusals = {
     fr: 'Le dossier a changé pendant votre saisie. Vérifiez-le, puis renvoyez le formulaire.',
     en: 'The application changed while you were editing. Check it, then send the form again.',
   },
-  TOO_LATE: { fr: 'Le délai pour accepter a pris fin le {day}.', en: 'The time to accept ended on {day}.' },
+  TOO_LATE: {
+    fr: 'Le délai pour accepter a pris fin le {day}.',
+    en: 'The deadline for accepting was {day}.',
+  },
   AGREEMENT_REQUIRED: {
     fr: 'Vos subventions de l’année franchissent le seuil de {limit} : joignez la convention signée (loi 2000-321, art. 10).',
     en: 'Your grants for the year reach the threshold of {limit}: attach the signed agreement (law 2000-321, art. 10).',

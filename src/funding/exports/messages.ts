@@ -11,13 +11,13 @@ export const exportWords = {
     fr: (name: string) => `Télécharger le fichier ${name}`,
     en: (name: string) => `Download the ${name} file`,
   },
-  all: { fr: 'Avec les subventions sous le seuil', en: 'With the grants under the threshold' },
+  all: { fr: 'Avec les subventions sous le seuil', en: 'Include grants below the threshold' },
   year: { fr: (year: string) => `Exercice ${year}`, en: (year: string) => `Year ${year}` },
   lacks: { fr: 'Données non incluses', en: 'Not included' },
   absent: { fr: 'Les aides absentes du fichier SCDL', en: 'Aid that is not in the SCDL file' },
   absentNote: {
     fr: (day: string) => `Subventions et aides en nature de ces comptes, au ${day}.`,
-    en: (day: string) => `Grants and aid in kind of these accounts, on ${day}.`,
+    en: (day: string) => `Grants and in-kind aid in these accounts, as of ${day}.`,
   },
   why: { fr: 'Motif', en: 'Reason' },
   never: {
@@ -96,8 +96,8 @@ export const formatWords = {
     name: 'IATI',
     title: { fr: 'Toutes les attributions (IATI 2.03)', en: 'Every award (IATI 2.03)' },
     holds: {
-      fr: 'Une activité par attribution, sous celle de son enveloppe, en XML : tranches prévues, engagements, versements, achats et ventes de titres, remboursements, intérêts et résultats acceptés. Une annulation, une contre-passation ou une subvention rendue y est un montant négatif.',
-      en: 'One activity per award, under that of its budget, in XML: planned instalments, commitments, disbursements, purchases and sales of equity, repayments, interest and accepted results. A cancellation, a reversal or a grant given back is a negative amount.',
+      fr: 'Une activité par attribution, rattachée à l’activité de son enveloppe, en XML : tranches prévues, engagements, versements, achats et ventes de titres, remboursements, intérêts et résultats acceptés. Une annulation, une contre-passation ou une subvention remboursée apparaît en négatif.',
+      en: 'One activity per award, grouped under its budget’s activity, in XML: planned instalments, commitments, disbursements, purchases and sales of equity, repayments, interest and accepted results. A cancellation, a reversal or a repaid grant is shown as a negative amount.',
     },
     lacks: [
       {
@@ -118,7 +118,7 @@ export const formatWords = {
     lacks: [
       {
         fr: 'la comptabilité générale du financeur : ces comptes sont budgétaires, leurs numéros sont propres à Totem, et ce fichier ne remplace pas le FEC dû à l’administration fiscale',
-        en: 'the funder’s statutory accounts: these are budgetary ones, their numbers are Totem’s own, and this file does not replace the FEC owed to the tax authority',
+        en: 'the funder’s statutory accounts: Totem keeps budget accounts with its own account numbers, and this file does not replace the FEC required by the tax authority',
       },
       inKind,
     ],

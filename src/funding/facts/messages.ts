@@ -16,10 +16,10 @@ export const factWords = {
     fr: (day: string, name: string) => `Dernier gestionnaire désigné au ${day} : ${name}`,
     en: (day: string, name: string) => `Last manager named as of ${day}: ${name}`,
   },
-  whoManaged: { fr: 'Gestionnaires au', en: 'Managers on' },
+  whoManaged: { fr: 'Gestionnaires au', en: 'Managers as of' },
   funnel: {
-    fr: 'Les concours, des candidats aux lauréats',
-    en: 'Competitions, from candidates to winners',
+    fr: 'Candidats et lauréats des concours',
+    en: 'Competition applicants and winners',
   },
 } as const;
 
@@ -101,7 +101,7 @@ export const factRefusals = {
   },
   URL_INVALID: {
     fr: 'Saisissez une adresse qui commence par https://.',
-    en: 'Enter an address that starts with https://.',
+    en: 'Enter a link that starts with https://.',
   },
   SOURCE_REQUIRED: {
     fr: 'Citez une source. Elle est obligatoire, sauf pour une information non établie et sans montant.',

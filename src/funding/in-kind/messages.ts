@@ -46,9 +46,9 @@ export const inKindWords = {
   evidence: { fr: 'Acte et preuve', en: 'Decision and evidence' },
   evidenceHint: {
     fr: 'Indiquez une adresse web ou joignez un fichier comme preuve.',
-    en: 'Enter a web address or attach a file as evidence.',
+    en: 'Enter a link or attach a file as evidence.',
   },
-  url: { fr: 'Adresse de la preuve', en: 'Address of the evidence' },
+  url: { fr: 'Adresse de la preuve', en: 'Link to the evidence' },
   files: { fr: 'Fichiers de preuve', en: 'Evidence files' },
   filesHint: {
     fr: 'PDF, PNG ou JPEG ; 5 fichiers de 10 Mo au plus.',
@@ -64,7 +64,7 @@ export const inKindWords = {
   find: { fr: 'Chercher', en: 'Search' },
   books: { fr: 'Comptes', en: 'Accounts' },
   real: { fr: 'Comptes réels', en: 'Real accounts' },
-  rehearsal: { fr: 'Comptes de répétition', en: 'Rehearsal accounts' },
+  rehearsal: { fr: 'Comptes de répétition', en: 'Practice accounts' },
   add: { fr: 'Inscrire un apport', en: 'Record a contribution' },
   addLead: {
     fr: 'Tout sera public, sauf les fichiers, réservés à l’opérateur, à l’équipe du programme et aux auditeurs.',
@@ -78,7 +78,7 @@ export const inKindWords = {
   },
   reason: { fr: 'Motif', en: 'Reason' },
   reversed: { fr: 'Contre-passé le {day} : {text}', en: 'Reversed on {day}: {text}' },
-  promises: { fr: 'Promis, sans montant', en: 'Promised, without an amount' },
+  promises: { fr: 'Promis, sans montant', en: 'Promised contributions with no stated amount' },
   promisesLead: {
     fr: 'Ces engagements proviennent de sources publiées. Comme ils n’ont pas de montant, ils ne figurent ni dans les totaux ni dans les exports comptables.',
     en: 'These commitments come from published sources. As they have no amount, they are not included in totals or accounting exports.',
@@ -96,12 +96,12 @@ export const inKindRefusals = {
     en: 'Explain how this value was estimated.',
   },
   EVIDENCE_REQUIRED: {
-    fr: 'Saisissez l’adresse d’une preuve, ou joignez un fichier.',
-    en: 'Enter the address of some evidence, or attach a file.',
+    fr: 'Saisissez un lien vers la preuve, ou joignez un fichier.',
+    en: 'Enter a link to the evidence, or attach a file.',
   },
   URL_INVALID: {
     fr: 'Saisissez une adresse qui commence par https://.',
-    en: 'Enter an address that starts with https://.',
+    en: 'Enter a link that starts with https://.',
   },
   OTHER_AWARD: {
     fr: 'Cette attribution concerne un autre SIRET ou d’autres comptes.',

@@ -9,7 +9,7 @@ export const entryWords = {
     fr: 'Une écriture ne peut pas être supprimée. Pour corriger une erreur, contre-passez-la.',
     en: 'Entries cannot be deleted. To correct a mistake, reverse the entry.',
   },
-  noEntry: { fr: 'Aucune écriture.', en: 'No entry.' },
+  noEntry: { fr: 'Aucune écriture.', en: 'No entries.' },
   numbered: { fr: (seq: bigint) => `n°\u00a0${seq}`, en: (seq: bigint) => `no.\u00a0${seq}` },
   nature: { fr: 'Nature', en: 'Type' },
   reversalOf: {
@@ -86,7 +86,7 @@ export const envelopeFormWords = {
   through: { fr: 'Dernier jour de la période', en: 'Last day of the period' },
   entrust: { fr: 'Changer de gestionnaire', en: 'Change the manager' },
   entrustLead: {
-    fr: 'À cette date, le nouveau gestionnaire reprend les dossiers et l’ancien n’y a plus accès.',
+    fr: 'À cette date, le nouveau gestionnaire reprend les dossiers et l’ancien perd son accès.',
     en: 'On this date, the new manager takes over the applications and the previous manager loses access.',
   },
   reverse: { fr: 'Contre-passer', en: 'Reverse' },

@@ -7,13 +7,13 @@ export const lookWords = {
   kept: { fr: 'Comptes gérés dans Totem', en: 'Accounts managed in Totem' },
   emptyTitle: { fr: 'Aucune enveloppe dans ces comptes', en: 'No budget in these accounts' },
   emptyHint: {
-    fr: 'Une enveloppe est un budget autorisé par un acte. L’opérateur l’ouvre et la confie à un gestionnaire, qui publie un appel. Les aides attribuées et les paiements s’affichent ensuite ici.',
+    fr: 'Une enveloppe est un budget autorisé par un acte. L’opérateur la crée et la confie à un gestionnaire, qui publie un appel. Les aides attribuées et les paiements s’affichent ensuite ici.',
     en: 'The operator creates a budget and assigns it to a manager, who publishes a call. Awards and payments then appear here.',
   },
   asOf: { fr: 'Situation au', en: 'As of' },
   show: { fr: 'Afficher', en: 'Show' },
   real: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
-  rehearsal: { fr: 'Voir la répétition', en: 'See the rehearsal' },
+  rehearsal: { fr: 'Voir la répétition', en: 'See the practice accounts' },
   BAD_DAY: {
     fr: 'Saisissez une date valide, au plus tard aujourd’hui, par exemple 31/12/2025.',
     en: 'Enter a valid date no later than today, for example 31/12/2025.',
@@ -57,7 +57,7 @@ export const lookWords = {
   },
   promised: { fr: 'Annoncé', en: 'Announced' },
   promisedFor: { fr: 'Premier paiement promis', en: 'First payment promised' },
-  firstPaid: { fr: 'Premier paiement fait', en: 'First payment made' },
+  firstPaid: { fr: 'Premier paiement effectué', en: 'First payment made' },
   notYet: { fr: 'pas encore', en: 'not yet' },
   daysLate: {
     fr: (days: number) => `${days} jour${days > 1 ? 's' : ''} de retard`,
@@ -120,12 +120,12 @@ export const portfolioWords = {
   },
   writtenOff: { fr: 'Passé en perte', en: 'Written off' },
   gain: { fr: 'Plus-value', en: 'Gain on sales' },
-  stake: { fr: 'Part du capital à l’entrée', en: 'Stake at entry' },
+  stake: { fr: 'Part du capital à l’entrée', en: 'Initial stake' },
   seat: { fr: 'Siège', en: 'Seat' },
   leverage: { fr: 'Effet de levier', en: 'Leverage' },
   perEuro: {
-    fr: (sum: string) => `${sum} privé pour 1 € public`,
-    en: (sum: string) => `${sum} private for €1 public`,
+    fr: (sum: string) => `${sum} d’argent privé pour 1 € public`,
+    en: (sum: string) => `${sum} of private money for each public euro`,
   },
   partial: {
     fr: '(partiel : certains apports ne sont pas connus)',
@@ -134,8 +134,8 @@ export const portfolioWords = {
   valuation: { fr: 'Valorisation (non publique)', en: 'Valuation (not public)' },
   reported: { fr: (day: string) => `rapport du ${day}`, en: (day: string) => `report of ${day}` },
   declared: {
-    fr: 'Les résultats sont déclarés par le bénéficiaire, depuis le début du projet, dans un rapport accepté par le gestionnaire.',
-    en: 'Results are declared by the beneficiary, since the project began, in a report accepted by the manager.',
+    fr: 'Les résultats sont cumulés depuis le début du projet. Le bénéficiaire les déclare dans un rapport accepté par le gestionnaire.',
+    en: 'Results are totals since the project began. The beneficiary declares them in a report accepted by the manager.',
   },
   definitions: { fr: 'Définitions', en: 'Definitions' },
 } as const;

@@ -8,7 +8,7 @@ export const paymentWords = {
     en: 'Payments from your budgets as of {day}, according to the ledger. Each order is prepared by one person, approved by another, then confirmed by the bank.',
   },
   real: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
-  rehearsal: { fr: 'Voir la répétition', en: 'See the rehearsal' },
+  rehearsal: { fr: 'Voir la répétition', en: 'See the practice accounts' },
   payable: { fr: 'Tranches à payer', en: 'Instalments to pay' },
   none: { fr: 'Aucun paiement pour l’instant', en: 'No payments yet' },
   noneHint: {
@@ -48,7 +48,7 @@ export const paymentWords = {
     en: 'The beneficiary’s account changed on {day}. The previous one was {text}.',
   },
   checked: {
-    fr: 'J’ai vérifié ce compte auprès du bénéficiaire, à un numéro que je connaissais déjà',
+    fr: 'J’ai vérifié ce compte auprès du bénéficiaire, à un numéro de téléphone que je connaissais déjà',
     en: 'I checked this account with the beneficiary, using a phone number I already had',
   },
   confirm: { fr: 'Confirmer le paiement', en: 'Confirm the payment' },
@@ -170,7 +170,7 @@ export const bankRefusals = {
   },
   RECORD_MISPLACED: {
     fr: 'L’enregistrement {text} n’est pas à sa place : un relevé CFONB 120 donne, pour un seul compte, l’ancien solde, les mouvements, puis le nouveau solde.',
-    en: 'Record {text} is out of place: a CFONB 120 statement gives, for one account, the old balance, the movements, then the new balance.',
+    en: 'Record {text} is out of place: a CFONB 120 statement gives, for one account, the opening balance, the transactions, then the closing balance.',
   },
   STATEMENT_UNFINISHED: {
     fr: 'Le fichier s’arrête avant le solde de clôture. Téléchargez-le de nouveau à la banque.',
@@ -193,19 +193,19 @@ export const bankRefusals = {
     en: 'This archive contains another one. Open it, then upload what it contains.',
   },
   ZIP_WITHOUT_STATEMENT: {
-    fr: `Cette archive ne contient aucun relevé que Totem sait lire. ${askTheBank.fr}`,
+    fr: `Cette archive ne contient aucun relevé dans un format reconnu. ${askTheBank.fr}`,
     en: `This archive contains no statement that Totem can read. ${askTheBank.en}`,
   },
   ZIP_FILE_REFUSED: {
     fr: 'Le fichier en cause est « {text} ». Aucun relevé de l’archive n’a été enregistré.',
-    en: 'The file at fault is “{text}”. No statement of the archive was recorded.',
+    en: 'The error is in the file “{text}”. None of the statements in the archive were saved.',
   },
   UNREADABLE: {
     fr: 'L’élément {text} est manquant ou illisible.',
     en: 'The element {text} is missing or cannot be read.',
   },
   OUT_OF_BALANCE: {
-    fr: 'Relevé {text} : le solde d’ouverture et les lignes font {amount}, mais le solde de clôture est de {limit}.',
+    fr: 'Relevé {text} : le solde d’ouverture et les lignes totalisent {amount}, mais le solde de clôture est de {limit}.',
     en: 'Statement {text}: the opening balance and the lines add up to {amount}, but the closing balance is {limit}.',
   },
   ACCOUNT_UNKNOWN: {
@@ -214,7 +214,7 @@ export const bankRefusals = {
   },
   BOOKED_AHEAD: {
     fr: 'Une ligne est datée du {day} : déposez ce relevé à partir de ce jour.',
-    en: 'A line is dated {day}: upload this statement from that day on.',
+    en: 'A line is dated {day}: upload this statement on or after that date.',
   },
   STATEMENT_KNOWN: {
     fr: 'Ce relevé est déjà enregistré. Rien n’a été compté deux fois.',
@@ -222,7 +222,7 @@ export const bankRefusals = {
   },
   STATEMENT_DIFFERS: {
     fr: 'Un relevé de même numéro et de même date est enregistré avec un autre contenu. Interrogez la banque.',
-    en: 'A statement with the same number and date is recorded with other content. Ask the bank.',
+    en: 'A statement with the same number and date is already recorded with different content. Contact the bank.',
   },
   NOTHING_TO_EXPLAIN: {
     fr: 'Cette ligne est déjà rapprochée ou expliquée.',
@@ -244,7 +244,7 @@ export const statementWords = {
   file: { fr: 'Relevé camt.053 ou CFONB 120', en: 'camt.053 statement or CFONB 120 statement' },
   fileHint: {
     fr: 'Un fichier en euros, ou un zip de relevés, de 2 Mo au plus. Les PDF et les notices d’un zip sont ignorés.',
-    en: 'One file in euros, or a zip of statements, 2 MB at most. PDFs and notices in a zip are ignored.',
+    en: 'One file in euros, or a zip of statements, 2 MB at most. PDFs and information notes in a zip are ignored.',
   },
   reconcile: { fr: 'Déposer et rapprocher', en: 'Upload and reconcile' },
   open: { fr: 'Lignes à expliquer', en: 'Lines to explain' },
@@ -260,15 +260,15 @@ export const statementWords = {
     en: 'The opening balance differs from the previous balance: a statement may be missing.',
   },
   overlaps: {
-    fr: 'Recouvre un autre relevé : les mouvements communs sont comptés une fois.',
-    en: 'Overlaps another statement: the movements that they share are counted once.',
+    fr: 'Ce relevé en chevauche un autre : les mouvements communs sont comptés une fois.',
+    en: 'Overlaps another statement: transactions that appear in both are counted once.',
   },
   repeated: { fr: 'Déjà compté dans un autre relevé.', en: 'Already counted in another statement.' },
   countedIn: { fr: 'Voir ce relevé', en: 'See that statement' },
   matched: { fr: 'Lignes rapprochées', en: 'Lines matched' },
   summary: {
-    fr: 'Compte {text} : de {amount} à {limit} au {day}.',
-    en: 'Account {text}: from {amount} to {limit} on {day}.',
+    fr: 'Compte {text} : solde d’ouverture de {amount}, solde de clôture de {limit} au {day}.',
+    en: 'Account {text}: opening balance {amount}, closing balance {limit} on {day}.',
   },
   original: { fr: 'Télécharger l’original', en: 'Download the original' },
   lines: { fr: 'Lignes du relevé', en: 'Lines of the statement' },
@@ -297,7 +297,7 @@ export const findingWords = {
   unknownDebit: { fr: 'Aucun ordre ne correspond à ce débit.', en: 'No order matches this debit.' },
   unknownCredit: {
     fr: 'Aucun encaissement enregistré ne correspond à ce crédit.',
-    en: 'No recorded receipt matches this credit.',
+    en: 'No recorded incoming payment matches this credit.',
   },
   cameBack: {
     fr: 'Le virement a été retourné. Contre-passez le paiement, puis annulez l’ordre.',

@@ -23,7 +23,7 @@ export const imageRefusals = {
   },
   IMAGE_SCRIPT: {
     fr: 'Cette image contient un script ou du contenu actif. Exportez-la en PNG ou en SVG simple.',
-    en: 'This image holds a script or active content. Export it as PNG or plain SVG.',
+    en: 'This image contains a script or active content. Export it as PNG or plain SVG.',
   },
   IMAGE_EXTERNAL: {
     fr: 'Cette image fait appel à d’autres fichiers ou à des entités XML. Exportez-la en PNG ou en SVG simple.',

@@ -6,14 +6,14 @@ export const formWords = {
   back: { fr: 'Retour', en: 'Back' },
   ambiguousDate: {
     fr: 'Écrivez le mois en lettres, par exemple 3 avril 2026.',
-    en: 'This date can be read two ways. Write the month in letters, for example 3 April 2026.',
+    en: 'This date can be read two ways. Write the name of the month, for example 3 April 2026.',
   },
   changedMeanwhile: {
     fr: 'Quelqu’un a modifié ces informations pendant votre saisie. Vérifiez les champs signalés, puis enregistrez de nouveau.',
     en: 'Someone changed this while you were editing. Check the marked fields, then save again.',
   },
   theirsTaken: {
-    fr: 'La modification de l’autre personne a été reprise.',
+    fr: 'Ce champ affiche maintenant la modification de l’autre personne.',
     en: 'This now shows the other person’s change.',
   },
   theirsIs: {
@@ -82,16 +82,16 @@ export const fieldRefusals = {
   TOO_LONG: { fr: '{text} caractères au plus.', en: '{text} characters at most.' },
   NOT_OFFERED: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
   AMOUNT_INVALID: {
-    fr: 'Écrivez un montant en euros, par exemple 12 000,50.',
+    fr: 'Saisissez un montant en euros, par exemple 12 000,50.',
     en: 'Enter an amount in euros, for example 12,000.50.',
   },
   AMOUNT_NEGATIVE: {
-    fr: 'Un montant s’écrit sans signe moins.',
+    fr: 'Saisissez le montant sans signe moins.',
     en: 'Enter the amount without a minus sign.',
   },
   AMOUNT_DECIMALS: {
     fr: 'Deux décimales au plus : rien n’est arrondi. S’il s’agit de milliers, écrivez 12 000.',
-    en: 'Two decimals at most: nothing is rounded. If these are thousands, write 12000.',
+    en: 'Enter no more than two decimal places. For thousands, write 12000, for example.',
   },
   AMOUNT_CURRENCY: {
     fr: 'Les comptes sont tenus en euros : aucune autre devise n’est convertie.',
@@ -107,9 +107,9 @@ export const fieldRefusals = {
     en: 'Enter a time, for example 9:30.',
   },
   DAY_TO_COME: { fr: 'Cette date ne peut pas être dans le futur.', en: 'This date cannot be in the future.' },
-  COUNT_INVALID: { fr: 'Écrivez un nombre entier ({text}).', en: 'Enter a whole number ({text}).' },
+  COUNT_INVALID: { fr: 'Saisissez un nombre entier ({text}).', en: 'Enter a whole number ({text}).' },
   SHARE_INVALID: {
-    fr: 'Écrivez un pourcentage, de 0,01 à 100.',
+    fr: 'Saisissez un pourcentage, de 0,01 à 100.',
     en: 'Enter a percentage, from 0.01 to 100.',
   },
   FILE_TOO_LARGE: { fr: 'Ce fichier est trop lourd.', en: 'This file is too large.' },
@@ -122,18 +122,21 @@ export const fieldRefusals = {
     en: 'The content of the file does not match its extension.',
   },
   FILE_EMPTY: { fr: 'Ce fichier est vide.', en: 'This file is empty.' },
-  FILE_NAME_INVALID: { fr: 'Donnez à ce fichier un nom plus simple.', en: 'Give this file a simpler name.' },
+  FILE_NAME_INVALID: {
+    fr: 'Renommez ce fichier avec un nom court, sans caractères spéciaux.',
+    en: 'Rename this file with a short name and no special characters.',
+  },
   TOO_MANY_FILES: {
     fr: 'Il y a trop de fichiers : regroupez-les.',
     en: 'There are too many files. Combine some of them.',
   },
   FORM_UNREADABLE: {
-    fr: 'L’envoi n’est pas arrivé entier. Recommencez.',
+    fr: 'Le formulaire n’a pas été reçu en entier. Recommencez.',
     en: 'The form was not fully received. Try again.',
   },
   ALREADY_DONE: { fr: 'C’est déjà enregistré.', en: 'This is already recorded.' },
   KEY_REUSED: {
     fr: 'Ce formulaire a déjà été enregistré, avec un autre contenu. Renvoyez-le seulement s’il s’agit d’une seconde opération.',
-    en: 'This form was already recorded, with other content. Send it again only if this is a second operation.',
+    en: 'This form was already saved with different content. Submit it again only if you want to make a second entry.',
   },
 } as const;

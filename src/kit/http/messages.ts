@@ -6,7 +6,7 @@ export const frameWords = {
   tabs: { fr: 'Onglets', en: 'Tabs' },
   signIn: { fr: 'Se connecter', en: 'Sign in' },
   signOut: { fr: 'Se déconnecter', en: 'Sign out' },
-  actingAs: { fr: 'Vous agissez comme', en: 'Signed in as' },
+  actingAs: { fr: 'Connecté en tant que', en: 'Signed in as' },
   noMandate: { fr: 'sans rôle en cours', en: 'with no current role' },
   workspace: { fr: 'Mon espace', en: 'My workspace' },
   settings: { fr: 'Réglages', en: 'Settings' },
@@ -15,8 +15,8 @@ export const frameWords = {
   account: { fr: 'Mon compte', en: 'My account' },
   waiting: { fr: 'en attente', en: 'waiting' },
   demo: {
-    fr: 'Exemple : les personnes numérotées et les répétitions sont fictives. Chaque fait historique a sa source.',
-    en: 'Example: numbered people and rehearsals are fictitious. Each historical fact has a source.',
+    fr: 'Données d’exemple : les personnes dont le nom porte un numéro et les répétitions sont fictives. Chaque fait historique a sa source.',
+    en: 'Example data: people with a number in their name and practice runs are fictitious. Each historical fact has a source.',
   },
   enterAs: { fr: 'Entrer comme…', en: 'Enter as…' },
   licence: { fr: 'Totem · Logiciel libre, licence EUPL-1.2', en: 'Totem · Free software, EUPL-1.2 licence' },
@@ -39,8 +39,8 @@ export const frameWords = {
   },
   SIGN_IN_FIRST: { fr: 'Connectez-vous d’abord.', en: 'Sign in first.' },
   METHOD_NOT_ALLOWED: {
-    fr: 'Cette adresse ne peut pas être utilisée de cette façon.',
-    en: 'This address cannot be used in this way.',
+    fr: 'Cette action n’est pas possible depuis ce lien.',
+    en: 'This action is not available from this link.',
   },
   BODY_TOO_LARGE: {
     fr: 'C’est trop volumineux. Rien n’a été enregistré ; réduisez l’envoi puis recommencez.',

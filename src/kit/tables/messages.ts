@@ -5,7 +5,7 @@ import { columnLetters, type SheetFault, type SheetFaultCode } from './sheet.ts'
 export const sheetFaultWords = {
   SHEET_NOT_TEXT: {
     fr: 'Ce n’est pas un texte ni un classeur. Enregistrez la liste en CSV, XLSX ou ODS.',
-    en: 'This is neither text nor a workbook. Save the list as CSV, XLSX or ODS.',
+    en: 'This is not a text file or a spreadsheet. Save the list as CSV, XLSX or ODS.',
   },
   SHEET_OLD_EXCEL: {
     fr: 'Ce classeur est à l’ancien format XLS, ou protégé par un mot de passe. Enregistrez-le en XLSX, sans mot de passe.',
@@ -14,8 +14,8 @@ export const sheetFaultWords = {
   SHEET_EMPTY: { fr: 'Ce fichier ne contient aucune ligne.', en: 'This file has no rows.' },
   SHEET_QUOTE_OPEN: { fr: 'Un guillemet ouvert n’est pas refermé', en: 'A quotation mark is not closed' },
   SHEET_CELL_TOO_LONG: {
-    fr: 'Une cellule dépasse 32 767 signes : un guillemet mal placé ?',
-    en: 'A cell is over 32,767 characters: a misplaced quote?',
+    fr: 'Une cellule dépasse 32 767 caractères : vérifiez les guillemets',
+    en: 'A cell is over 32,767 characters: check the quotation marks',
   },
   SHEET_TOO_MANY_ROWS: { fr: 'Trop de lignes : découpez la liste', en: 'Too many rows: split the list' },
   SHEET_TOO_MANY_COLUMNS: { fr: 'Plus de 1 000 colonnes', en: 'More than 1,000 columns' },
@@ -45,15 +45,15 @@ export const sheetFaultWords = {
   },
   SHEET_ZIP_SWELLS: {
     fr: 'Décompressé, ce fichier serait plus de 200 fois plus gros, ou plus gros qu’il ne l’annonce : il n’a pas été lu.',
-    en: 'Unpacked, this file would be over 200 times larger, or larger than it declares: it was not read.',
+    en: 'This file was not read: once unzipped, it would exceed 200 times its size, or its stated size.',
   },
   SHEET_WORKBOOK_DAMAGED: {
-    fr: 'Ce classeur ne se lit pas : ouvrez-le dans un tableur et enregistrez-le à nouveau.',
+    fr: 'Ce classeur est illisible : ouvrez-le dans un tableur et enregistrez-le à nouveau.',
     en: 'This workbook cannot be read: open it in a spreadsheet program and save it again.',
   },
   SHEET_CELL_UNREADABLE: {
-    fr: 'Une cellule ne se lit pas (formule jamais calculée ?) : enregistrez le classeur depuis un tableur',
-    en: 'A cell cannot be read (a formula never computed?): save the workbook from a spreadsheet program',
+    fr: 'Une cellule est illisible (peut-être une formule non calculée) : enregistrez le classeur depuis un tableur',
+    en: 'A cell cannot be read (possibly an uncalculated formula): save the workbook from a spreadsheet program',
   },
 } as const satisfies Record<SheetFaultCode, Said>;
 

@@ -3,7 +3,7 @@ import { inLang } from '../base/i18n.ts';
 import type { Visit } from '../http/visit.ts';
 
 const words = {
-  field: { fr: 'Rechercher sur le site', en: 'Find on this site' },
+  field: { fr: 'Rechercher sur le site', en: 'Search this site' },
   hint: { fr: 'Rechercher', en: 'Search' },
   submit: { fr: 'Lancer la recherche', en: 'Run the search' },
 };

@@ -13,11 +13,11 @@ const words = {
   title: { fr: 'Service momentanément indisponible', en: 'Service temporarily unavailable' },
   cause: {
     fr: 'La base de données ne répond pas. Réessayez dans quelques secondes.',
-    en: 'The database is not answering. Try again in a few seconds.',
+    en: 'The database is not responding. Try again in a few seconds.',
   },
   unconfirmed: {
     fr: 'Votre envoi n’est pas confirmé : la base de données ne répond pas. Renvoyez-le dans quelques secondes.',
-    en: 'Your submission is not confirmed: the database is not answering. Send it again in a few seconds.',
+    en: 'Your submission is not confirmed: the database is not responding. Send it again in a few seconds.',
   },
   kept: { fr: 'Cette page garde votre saisie.', en: 'This page keeps what you typed.' },
   onlyOnce: {

@@ -19,7 +19,7 @@ export const assignmentWords = {
   max: { fr: 'Maximum par expert', en: 'Maximum per expert' },
   objective: { fr: 'Objectif', en: 'Goal' },
   fair: {
-    fr: 'Équité : améliorer d’abord le dossier le moins bien couvert',
+    fr: 'Équité : améliorer d’abord le dossier dont les experts sont les moins adaptés',
     en: 'Fairness: improve the worst-matched application first',
   },
   cost: { fr: 'Total : obtenir le coût total le plus bas', en: 'Total: get the lowest overall cost' },

@@ -45,7 +45,7 @@ export const auditWords = {
   UNIT: { fr: 'unités différentes', en: 'different units' },
   PERIMETER: { fr: 'périmètres différents', en: 'different scopes' },
   absent: { fr: 'absent', en: 'absent' },
-  isNew: { fr: 'pris depuis le label', en: 'made since the label' },
+  isNew: { fr: 'pris après l’attribution du label', en: 'made after the label was granted' },
   isGone: { fr: 'n’est pas public aujourd’hui', en: 'not public today' },
   amountChanged: { fr: 'montant modifié', en: 'amount changed' },
   dueChanged: { fr: 'échéance modifiée', en: 'due date changed' },
@@ -65,8 +65,8 @@ export const auditWords = {
   findings: { fr: 'Constats', en: 'Findings' },
   findingsNone: { fr: 'Aucun constat pour l’instant.', en: 'No findings yet.' },
   nothingShown: {
-    fr: 'Aucune preuve n’est enregistrée au suivi.',
-    en: 'No evidence is recorded in the follow-up.',
+    fr: 'Aucune preuve n’est enregistrée dans le suivi des engagements.',
+    en: 'No evidence has been recorded for this commitment.',
   },
   shownBy: { fr: 'Preuve :', en: 'Evidence:' },
   addFinding: { fr: 'Ajouter un constat', en: 'Add a finding' },
@@ -127,7 +127,7 @@ export const auditRefusals: Readonly<Record<string, Said>> = {
   },
   URL_INVALID: {
     fr: 'L’adresse doit commencer par http:// ou https://.',
-    en: 'The address must begin with http:// or https://.',
+    en: 'The link must begin with http:// or https://.',
   },
   REPORT_REQUIRED: { fr: 'Saisissez le rapport.', en: 'Enter the report.' },
   FINDINGS_MISSING: {

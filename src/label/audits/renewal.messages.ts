@@ -106,7 +106,7 @@ export const labelActRefusals: Readonly<Record<string, Said>> = {
   },
   NOT_TOLD: {
     fr: 'Le territoire n’a pas été entendu : envoyez-lui d’abord le rapport ou vos motifs.',
-    en: 'The territory has not been able to reply. Send it the report or your reasons first.',
+    en: 'The territory has not had a chance to reply. Send it the report or your reasons first.',
   },
   NOT_IN_PLAY: { fr: 'Ce label n’est pas remis en jeu.', en: 'This label is not up for renewal.' },
   PERIOD_RUNNING: {

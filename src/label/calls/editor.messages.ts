@@ -51,7 +51,7 @@ export const draftCallWords = {
     fr: 'Paramètres : dates, durées, notes, variantes',
     en: 'Settings: dates, durations, scores, variants',
   },
-  texte: { fr: 'Le texte, les pièces et les sources', en: 'Rules text, documents and sources' },
+  texte: { fr: 'Le texte, les pièces et les sources', en: 'Terms of the call, documents and sources' },
   regles: { fr: 'Les règles et leurs cas d’essai', en: 'Rules and test cases' },
   constats: {
     fr: 'Faits connus, contradictions et informations manquantes',
@@ -206,7 +206,7 @@ export const publishCallWords = {
   },
   KEY_TWICE: {
     fr: (at: string) => `L’identifiant « ${at} » est utilisé deux fois.`,
-    en: (at: string) => `The key “${at}” is used twice.`,
+    en: (at: string) => `The identifier “${at}” is used twice.`,
   },
   PERMANENT_CLOSES: {
     fr: () => 'Un appel permanent n’a pas de date limite.',

@@ -22,8 +22,8 @@ export const callWords = {
   unknownFeminine: { fr: 'non connue', en: 'not known' },
   permanent: { fr: 'permanent', en: 'permanent' },
   untilAll: {
-    fr: (date: string) => `jusqu’à ${date}, pour tous`,
-    en: (date: string) => `until ${date}, for all`,
+    fr: (date: string) => `jusqu’à ${date}, pour tous les territoires`,
+    en: (date: string) => `until ${date}, for all territories`,
   },
   yearsFirst: {
     fr: (n: number) => counted(n, 'fr', 'an'),
@@ -62,10 +62,10 @@ export const callWords = {
     en: (rules: string) => `Cannot be checked: ${rules}.`,
   },
   effect: { fr: 'Ce que cette version change', en: 'What this version changes' },
-  check: { fr: 'Vérifier une gouvernance', en: 'Check your governance' },
+  check: { fr: 'Vérifier votre gouvernance', en: 'Check your governance' },
   checkLead: {
     fr: 'Remplissez les champs que vous connaissez. Vos réponses ne sont pas enregistrées : pour les retrouver, gardez l’adresse de la page.',
-    en: 'Fill in the fields you know. Your answers are not saved: to come back to them, keep the page’s address.',
+    en: 'Fill in the fields you know. Your answers are not saved: to come back to them, save the link to this page.',
   },
   checkNone: {
     fr: 'Aucune règle vérifiable n’est connue pour cette édition.',

@@ -37,7 +37,7 @@ const acts: Readonly<Record<ExpectedAct, Said>> = {
   },
   choose_session: {
     fr: 'La Mission inscrit le projet à une session du comité',
-    en: 'The programme office schedules the project for a committee session',
+    en: 'The programme office schedules the project for a committee meeting',
   },
   give_advice: { fr: 'Le comité d’experts rend son avis', en: 'The expert committee gives its opinion' },
   decide: { fr: 'L’autorité décide', en: 'The authority decides' },

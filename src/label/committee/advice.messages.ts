@@ -51,7 +51,7 @@ export const adviceWords = {
   quorum: { fr: 'Quorum', en: 'Quorum' },
   quorumFound: {
     fr: (present: number, required: number) =>
-      `${counted(present, 'fr', 'présent')} pour ${required} requis, déports déduits`,
+      `${counted(present, 'fr', 'présent')} hors déports (minimum requis : ${required})`,
     en: (present: number, required: number) =>
       `${present} present, ${required} required (recused members are not counted)`,
   },

@@ -12,9 +12,9 @@ export const committeeWords = {
   },
   rehearsal: {
     fr: 'Répétition : les membres sont fictifs.',
-    en: 'Rehearsal: the members are fictitious.',
+    en: 'Practice run: the members are fictitious.',
   },
-  noJury: { fr: 'Aucun comité n’est créé', en: 'No committee has been set up' },
+  noJury: { fr: 'Aucun comité n’a été créé', en: 'No committee has been set up' },
   noJuryHint: {
     fr: 'Un administrateur doit d’abord ajouter l’organisation des experts, de type « jury ».',
     en: 'An administrator must first add the experts’ organisation, with the type “jury”.',
@@ -53,8 +53,8 @@ export const committeeWords = {
   castingVote: { fr: 'En cas d’égalité des voix', en: 'If a vote is tied' },
   article: { fr: 'Articles du règlement', en: 'Articles of the rules' },
   articleHint: {
-    fr: 'Ceux qui fixent le quorum et la majorité, par exemple « articles 4 et 6 ». Ils sont cités avec les résultats.',
-    en: 'Those that set the quorum and the majority, for example “articles 4 and 6”. They are cited with the results.',
+    fr: 'Citez les articles qui fixent le quorum et la majorité, par exemple « articles 4 et 6 ». Ils sont cités avec les résultats.',
+    en: 'Enter the articles that set the quorum and the majority, for example “articles 4 and 6”. They are cited with the results.',
   },
   source: { fr: 'Règlement du comité', en: 'Committee rules' },
   sourceUrl: { fr: 'Adresse de ce règlement', en: 'Link to these rules' },
@@ -63,7 +63,7 @@ export const committeeWords = {
   membersUnit: { fr: 'en exercice', en: 'in office' },
   noPresident: { fr: 'personne', en: 'nobody' },
   change: {
-    fr: 'Changer la présidence, installer les nouveaux experts',
+    fr: 'Changer la présidence ou ajouter de nouveaux experts',
     en: 'Change the chair or add new experts',
   },
   newcomers: {

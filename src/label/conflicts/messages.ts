@@ -44,7 +44,10 @@ export const conflictWords = {
     en: 'Neither the expert nor the applicant can remove it.',
   },
   imposeNow: { fr: 'Écarter cet expert de ce dossier', en: 'Exclude this expert from this application' },
-  unmet: { fr: 'Déclarations sans correspondance', en: 'Declarations with no match' },
+  unmet: {
+    fr: 'Déclarations sans correspondance',
+    en: 'Declarations not matched to an expert or an application',
+  },
   unmetLead: {
     fr: 'Si vous reconnaissez un expert ou un dossier, ajoutez le conflit ci-dessus.',
     en: 'If you recognise an expert or an application, add the conflict above.',

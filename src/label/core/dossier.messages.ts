@@ -70,7 +70,7 @@ export const dossierWords = {
   },
   ready: { fr: 'Cette réponse est prête', en: 'This answer is ready' },
   readyHint: {
-    fr: 'Sans cette case, la réponse est marquée « en cours ». Vous pouvez quand même déposer le dossier.',
+    fr: 'Si cette case n’est pas cochée, la réponse est marquée « en cours ». Vous pouvez quand même déposer le dossier.',
     en: 'If you leave this unticked, the answer is marked “in progress”. You can still submit the application.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
@@ -94,7 +94,7 @@ export const dossierWords = {
   unsaved: { fr: 'Modifications pas encore enregistrées', en: 'Changes not saved yet' },
   saveFailed: {
     fr: 'Non enregistré : connexion perdue. Gardez cette page ouverte, l’enregistrement va être relancé.',
-    en: 'Not saved: connection lost. Keep this page open and it will try again.',
+    en: 'Not saved: connection lost. Keep this page open: saving will be retried automatically.',
   },
   conflictNow: {
     fr: 'Un collègue vient d’enregistrer cette réponse. Cliquez sur « Enregistrer » pour voir les deux textes : rien n’est perdu.',
@@ -184,7 +184,7 @@ export const dossierWords = {
   },
   COUNT_CHANGED: {
     fr: 'Le registre a changé entre-temps. Voici le nombre à jour.',
-    en: 'The register has changed in the meantime. Here is the current number.',
+    en: 'The directory has changed in the meantime. Here is the current number.',
   },
   FIGURE_STALE: {
     fr: 'Un collègue a changé ce choix entre-temps. Votre choix est coché : enregistrez pour le garder.',

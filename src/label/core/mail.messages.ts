@@ -34,7 +34,7 @@ export const instructionMails = {
     en: 'The programme office has closed one of its requests.',
   },
   waived: {
-    fr: 'La Mission vous dispense d’un point du dossier.',
+    fr: 'La Mission vous dispense de fournir un élément du dossier.',
     en: 'The programme office has waived an item of your application.',
   },
   proposed: {

@@ -27,12 +27,12 @@ export const labelWords = {
     en: 'Nothing yet: the draft has just been opened.',
   },
   deduced: {
-    fr: (steps: string) => `Entre les deux, date non connue : ${steps}.`,
-    en: (steps: string) => `In between, date not known: ${steps}.`,
+    fr: (steps: string) => `Étapes intermédiaires (date non connue) : ${steps}.`,
+    en: (steps: string) => `Steps in between (date not known): ${steps}.`,
   },
   deducedBefore: {
-    fr: (steps: string) => `Auparavant, date non connue : ${steps}.`,
-    en: (steps: string) => `Before that, date not known: ${steps}.`,
+    fr: (steps: string) => `Étapes précédentes (date non connue) : ${steps}.`,
+    en: (steps: string) => `Earlier steps (date not known): ${steps}.`,
   },
   deducedNote: {
     fr: 'Étape déduite de la procédure de l’appel. Aucune source n’en donne la date.',
@@ -46,7 +46,7 @@ export const labelWords = {
   participants: { fr: 'Présents :', en: 'Present:' },
   rivalDate: {
     fr: (date: string, source: string) => `Une autre date est donnée : « ${date} » (${source}).`,
-    en: (date: string, source: string) => `Another date is given: “${date}” (${source}).`,
+    en: (date: string, source: string) => `One source gives a different date: “${date}” (${source}).`,
   },
   historical: {
     fr: 'Cette candidature est reconstituée à partir de sources, citées pour chaque élément.',
@@ -54,9 +54,9 @@ export const labelWords = {
   },
   rehearsal: {
     fr: 'Répétition fictive : cette candidature sert à essayer l’outil. Son contenu est inventé.',
-    en: 'Fictitious example: this application is for trying out the tool. Its content is made up.',
+    en: 'Practice run: this application is for trying out the tool. Its content is made up.',
   },
-  rehearsalBadge: { fr: 'Répétition fictive', en: 'Fictitious example' },
+  rehearsalBadge: { fr: 'Répétition fictive', en: 'Practice run (fictitious)' },
   historicalBadge: { fr: 'Faits historiques', en: 'Historical record' },
   knownLimits: { fr: 'Informations manquantes', en: 'Missing information' },
   aboutTitle: { fr: 'À savoir', en: 'Note' },

@@ -11,7 +11,7 @@ export const instructionWords = {
   contact: { fr: 'Interlocuteur', en: 'Contact' },
   mine: { fr: 'Mes dossiers', en: 'My applications' },
   nobody: { fr: 'Sans interlocuteur', en: 'No contact' },
-  thisPerson: { fr: 'La personne choisie', en: 'The person chosen' },
+  thisPerson: { fr: 'Interlocuteur sélectionné', en: 'Selected contact' },
   lateOnly: { fr: 'En retard seulement', en: 'Overdue only' },
   count: {
     fr: (count: string, many: boolean) => `${count} ${many ? 'dossiers' : 'dossier'}`,
@@ -66,7 +66,7 @@ export const instructionWords = {
   // Completeness.
   checkLead: {
     fr: 'Si le dossier est complet, désignez un interlocuteur pour commencer la co-construction. Sinon, envoyez à l’équipe la liste des éléments manquants.',
-    en: 'If the application is complete, assign a contact to start co-construction. If not, send the team the list of missing items.',
+    en: 'If the application is complete, assign a contact to start working on it with the team. If not, send the team the list of missing items.',
   },
   isComplete: { fr: 'Le dossier est complet', en: 'The application is complete' },
   contactHint: {
@@ -155,7 +155,7 @@ export const instructionRefusals = {
     en: 'This person is already the contact for this application.',
   },
   NO_CONTACT_YET: {
-    fr: 'Désignez le premier interlocuteur en acceptant la complétude.',
+    fr: 'Désignez le premier interlocuteur en déclarant le dossier complet.',
     en: 'Assign the first contact when you mark the application as complete.',
   },
   MISSING_ITEM_REQUIRED: {

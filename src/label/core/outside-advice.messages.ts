@@ -4,14 +4,14 @@ export const outsideAdviceWords = {
     fr: 'Pour un comité réuni hors de Totem. L’avis ne sera plus modifiable. L’équipe le lira avec la décision : n’y nommez aucun expert.',
     en: 'For a committee that met outside Totem. The advice cannot be edited afterwards. The team will read it with the decision, so do not name any expert.',
   },
-  toSession: { fr: 'Inscrire à une séance du comité', en: 'Add to a committee session' },
+  toSession: { fr: 'Inscrire à une séance du comité', en: 'Add to a committee meeting' },
   heldOn: { fr: 'Jour de la réunion', en: 'Meeting date' },
   outcome: { fr: 'Sens de l’avis', en: 'Outcome' },
   synthesis: { fr: 'Motifs de l’avis', en: 'Reasons for the advice' },
   minutes: { fr: 'Référence du compte rendu', en: 'Reference of the minutes' },
   attest: {
     fr: 'J’atteste qu’aucun membre de l’équipe candidate n’a pris part à cet avis',
-    en: 'I certify that no member of the applicant’s team took part in this advice',
+    en: 'I certify that no member of the applicant’s team took part in giving this advice',
   },
   allowed: {
     fr: 'Le comité peut se réunir hors de Totem ; son avis est alors consigné par le programme.',
@@ -30,7 +30,7 @@ export const outsideAdviceWords = {
 export const outsideAdviceRefusals = {
   NOT_NOW: {
     fr: 'Vous pouvez consigner un avis seulement si l’appel le permet, et si le dossier est présenté au jury sans être inscrit à une séance.',
-    en: 'You can record advice only if the call allows it, and the application has been sent to the jury but not added to a session.',
+    en: 'You can record advice only if the call allows it, and the application has been sent to the jury but not added to a meeting.',
   },
   BEFORE_FILING: {
     fr: 'La réunion ne peut pas précéder le dépôt de la version examinée, le {day}.',

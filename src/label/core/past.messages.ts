@@ -4,7 +4,7 @@ import type { PastFault } from '../model/past-step.rules.ts';
 export const pastWords = {
   title: { fr: 'Enregistrer un label antérieur', en: 'Record an earlier label' },
   lead: {
-    fr: 'Pour une candidature menée hors de Totem. Saisissez les étapes connues de la plus ancienne à la plus récente. Elles sont publiées avec leurs sources et ne se modifient plus.',
+    fr: 'Pour une candidature menée hors de Totem. Saisissez les étapes connues de la plus ancienne à la plus récente. Elles sont publiées avec leurs sources et ne peuvent plus être modifiées.',
     en: 'For an application handled outside Totem. Enter the known steps from oldest to newest. They are published with their sources and cannot be edited.',
   },
   noCall: {
@@ -45,7 +45,7 @@ export const pastWords = {
   basis: { fr: 'Ce qui s’est passé', en: 'What happened' },
   by: { fr: 'Par qui', en: 'By whom' },
   until: {
-    fr: 'Fin du label, si elle diffère de l’appel',
+    fr: 'Date de fin du label, si elle diffère de celle prévue par l’appel',
     en: 'End of the label, if it differs from the call',
   },
   details: { fr: 'Autres informations', en: 'More details' },
@@ -80,7 +80,7 @@ export const pastRefusals: Readonly<Record<PastFault, Said>> = {
   },
   URL_INVALID: {
     fr: 'L’adresse doit commencer par https:// ou http://.',
-    en: 'The address must start with https:// or http://.',
+    en: 'The link must start with https:// or http://.',
   },
   DEPARTMENT_INVALID: {
     fr: 'Saisissez des numéros séparés par des virgules : 22, 2A, 974.',

@@ -42,7 +42,7 @@ export const deadlineWords = {
   lateNone: { fr: 'Rien n’est en retard.', en: 'Nothing is overdue.' },
   coming: { fr: 'À venir', en: 'Upcoming' },
   comingNone: { fr: 'Aucune échéance à venir.', en: 'No upcoming deadlines.' },
-  unknown: { fr: 'Labels sans terme connu', en: 'Labels with no known end date' },
+  unknown: { fr: 'Labels sans date de fin connue', en: 'Labels with no known end date' },
   unknownLead: {
     fr: 'Leur appel ne fixe pas la durée du label : aucune échéance n’est calculée.',
     en: 'Their call does not set the label’s duration, so no deadline is calculated.',

@@ -79,7 +79,7 @@ const mails = {
       en: 'The team has replied to the proposed decision.',
     },
     in_time: {
-      fr: 'L’équipe a formé un recours gracieux. Deux mois de silence valent rejet.',
+      fr: 'L’équipe a formé un recours gracieux. Sans réponse dans les deux mois, il est réputé rejeté.',
       en: 'The team has made an informal appeal. It is deemed dismissed if there is no reply within two months.',
     },
     out_of_time: {

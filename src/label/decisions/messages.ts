@@ -59,7 +59,7 @@ export const decisionWords = {
   adviceNone: { fr: 'L’avis n’est pas enregistré ici', en: 'The advice is not recorded here' },
   adviceReasons: { fr: 'Motifs par critère', en: 'Reasons for each criterion' },
   adviceWhole: { fr: 'Lire l’avis en entier', en: 'Read the full advice' },
-  openPoints: { fr: 'Points ouverts', en: 'Open points' },
+  openPoints: { fr: 'Points ouverts', en: 'Blank or waived items' },
   openPointsCount: {
     fr: (count: number) => counted(count, 'fr', 'point'),
     en: (count: number) => counted(count, 'en', 'point'),
@@ -168,7 +168,7 @@ export const decisionRefusals = {
   COMMENT_REQUIRED: { fr: 'Indiquez ce qui doit changer.', en: 'Explain what must change.' },
   OUTCOME_REQUIRED: { fr: 'Choisissez la décision proposée.', en: 'Choose the proposed decision.' },
   OUTCOME_NOT_POSSIBLE: {
-    fr: 'Cette décision n’est pas possible dans l’état de la candidature.',
+    fr: 'Cette décision n’est pas possible dans l’état actuel de la candidature.',
     en: 'This decision is not possible with the application’s current status.',
   },
   REASONS_REQUIRED: {
@@ -192,7 +192,7 @@ export const decisionRefusals = {
     en: 'The applicant still has time to reply.',
   },
   REPORT_NOT_GIVEN: {
-    fr: 'Le rapport du bilan n’a pas été donné au territoire : il doit pouvoir y répondre avant la décision.',
+    fr: 'Le rapport du bilan n’a pas été envoyé au territoire, qui doit pouvoir répondre avant la décision.',
     en: 'The audit report has not been sent to the territory, which must be able to reply before the decision.',
   },
   REPORT_REPLY_RUNNING: {
@@ -220,7 +220,7 @@ export const decisionRefusals = {
     en: 'You already approved this text at another step. Someone else must approve this step, whatever roles you have.',
   },
   NOTHING_TO_DECIDE: {
-    fr: 'Rien ne peut être décidé dans l’état de la candidature.',
+    fr: 'Aucune décision n’est possible dans l’état actuel de la candidature.',
     en: 'No decision can be taken with the application’s current status.',
   },
   IN_APPROVAL: {
@@ -232,7 +232,7 @@ export const decisionRefusals = {
     en: 'No unfavourable decision is proposed.',
   },
   ALREADY_TOLD: {
-    fr: 'Le candidat est déjà prévenu de ce texte.',
+    fr: 'Le candidat a déjà été informé de cette version du projet.',
     en: 'The applicant has already been notified of this version.',
   },
   NOT_FROM_THIS_STATE: {
@@ -240,7 +240,7 @@ export const decisionRefusals = {
     en: 'This is not possible with the label’s current status.',
   },
   TEXT_REQUIRED: { fr: 'Saisissez votre texte.', en: 'Enter your text.' },
-  TEXT_TOO_LONG: { fr: 'Votre texte dépasse 20 000 signes.', en: 'Your text is over 20,000 characters.' },
+  TEXT_TOO_LONG: { fr: 'Votre texte dépasse 20 000 caractères.', en: 'Your text is over 20,000 characters.' },
   ANSWER_REQUIRED: { fr: 'Accueillez ou rejetez le recours.', en: 'Uphold or dismiss the appeal.' },
   OUT_OF_TIME: {
     fr: 'Ce recours est arrivé hors délai : il est conservé et n’appelle pas de réponse.',
@@ -281,7 +281,7 @@ export const writeDecisionWords = {
     en: 'Leave a criterion blank if the decision is not based on it.',
   },
   side: { fr: 'Appréciation', en: 'Assessment' },
-  sideNone: { fr: 'Critère non retenu', en: 'Criterion not used' },
+  sideNone: { fr: 'Critère non pris en compte', en: 'Criterion not used' },
   sideFor: { fr: 'Favorable', en: 'Favourable' },
   sideAgainst: { fr: 'Défavorable', en: 'Unfavourable' },
   reason: { fr: 'Motif', en: 'Reason' },
@@ -316,7 +316,7 @@ export const writeDecisionRefusals = {
     en: 'Choose whether this criterion is favourable or unfavourable.',
   },
   REASON_REQUIRED: { fr: 'Saisissez le motif pour ce critère.', en: 'Enter the reason for this criterion.' },
-  REASON_TOO_LONG: { fr: 'Un motif dépasse 5 000 signes.', en: 'A reason is over 5,000 characters.' },
+  REASON_TOO_LONG: { fr: 'Un motif dépasse 5 000 caractères.', en: 'A reason is over 5,000 characters.' },
 } as const;
 
 /** The page where the office says who approves a decision, and in which order. */
@@ -334,7 +334,7 @@ export const chainWords = {
   programme: { fr: 'Tous les appels', en: 'All calls' },
   asProgramme: {
     fr: 'Cet appel utilise le circuit commun. Enregistrez pour lui créer son propre circuit.',
-    en: 'This call uses the default steps. Save to give it its own.',
+    en: 'This call uses the default steps. Save to create separate steps for this call.',
   },
   step: { fr: (rank: number) => `Étape ${rank}`, en: (rank: number) => `Step ${rank}` },
   role: { fr: 'Rôle', en: 'Role' },

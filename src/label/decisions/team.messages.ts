@@ -80,8 +80,10 @@ export const teamDecisionWords = {
       `No reply: deemed dismissed since ${since}. You can go to the administrative court up to and including ${court}.`,
   },
   dismissed: {
-    fr: (court: string) => `Rejeté. Tribunal administratif : jusqu’au ${court} inclus.`,
-    en: (court: string) => `Dismissed. Administrative court: up to and including ${court}.`,
+    fr: (court: string) =>
+      `Recours rejeté. Vous pouvez saisir le tribunal administratif jusqu’au ${court} inclus.`,
+    en: (court: string) =>
+      `Appeal dismissed. You can go to the administrative court up to and including ${court}.`,
   },
   upheld: { fr: 'Accueilli.', en: 'Upheld.' },
   decideAnew: {
@@ -120,7 +122,7 @@ export const teamDecisionRefusals = {
     en: 'An informal appeal was already made against this decision.',
   },
   TEXT_REQUIRED: { fr: 'Saisissez votre texte.', en: 'Enter your text.' },
-  TEXT_TOO_LONG: { fr: 'Votre texte dépasse 20 000 signes.', en: 'Your text is over 20,000 characters.' },
+  TEXT_TOO_LONG: { fr: 'Votre texte dépasse 20 000 caractères.', en: 'Your text is over 20,000 characters.' },
 } as const;
 
 /** What was decided, as a sentence ends: « … : label accordé ». */

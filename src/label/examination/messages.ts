@@ -62,7 +62,7 @@ export const requestWords = {
   until: { fr: 'Date limite de réponse', en: 'Reply deadline' },
   clock: { fr: 'Délai de vérification de la complétude', en: 'Completeness check period' },
   continue: { fr: 'Il continue de courir', en: 'It keeps running' },
-  reset: { fr: 'Il repart à la réponse de l’équipe', en: 'It restarts when the team replies' },
+  reset: { fr: 'Il repart quand l’équipe répond', en: 'It restarts when the team replies' },
   send: { fr: 'Envoyer la demande', en: 'Send the request' },
   again: { fr: 'Relancer l’équipe', en: 'Ask again' },
   sendAgain: { fr: 'Envoyer', en: 'Send' },
@@ -71,10 +71,10 @@ export const requestWords = {
   lastWord: { fr: 'Commentaire', en: 'Comment' },
   closeNow: { fr: 'Clore', en: 'Close' },
   // The team.
-  exchanges: { fr: 'Échanges avec la Mission', en: 'Messages with the programme office' },
+  exchanges: { fr: 'Échanges avec la Mission', en: 'Messages to and from the programme office' },
   exchangesLead: {
     fr: 'Les demandes de la Mission, par ordre d’urgence. Elle est prévenue dès que vous répondez.',
-    en: 'Requests from the programme office, most urgent first. It is notified when you reply.',
+    en: 'Requests from the programme office, most urgent first. The office is notified when you reply.',
   },
   contact: {
     fr: (name: string) => `Votre interlocuteur à la Mission : ${name}.`,
@@ -129,7 +129,7 @@ export const requestRefusals: Readonly<Record<string, Said>> = {
   REASON_REQUIRED: { fr: 'Choisissez le type de demande.', en: 'Choose the type of request.' },
   MESSAGE_REQUIRED: { fr: 'Saisissez un message pour l’équipe.', en: 'Enter a message for the team.' },
   CLOCK_REQUIRED: {
-    fr: 'Choisissez si le délai continue ou repart.',
+    fr: 'Indiquez si le délai continue ou repart.',
     en: 'Choose whether the period keeps running or restarts.',
   },
   HOW_REQUIRED: { fr: 'Choisissez le type de réponse.', en: 'Choose the type of reply.' },

@@ -30,7 +30,7 @@ export const filingWords = {
   },
   CALL_NOT_OPEN: {
     fr: 'Le dépôt a été reçu en dehors des dates de l’appel. L’heure de réception fait foi.',
-    en: 'The application was received outside the call’s dates. The time of receipt applies.',
+    en: 'The application was received outside the call’s dates. The time it was received is what counts.',
   },
   missingFirst: {
     fr: 'Avant de déposer, remplissez chaque élément ou indiquez pourquoi il reste vide.',
@@ -51,8 +51,8 @@ export const filingWords = {
   formerMember: { fr: 'un membre de l’équipe', en: 'a team member' },
   hash: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
   hashHelp: {
-    fr: 'Vous pouvez la recalculer à partir du texte JSON canonique de cette version.',
-    en: 'You can recalculate it from this version’s canonical JSON text.',
+    fr: 'Vous pouvez recalculer cette empreinte à partir du fichier JSON de cette version (forme canonique).',
+    en: 'You can recalculate this checksum from this version’s JSON file (canonical form).',
   },
   asJson: { fr: 'Cette version en JSON', en: 'This version as JSON' },
   frozen: {

@@ -30,7 +30,7 @@ const months = {
 
 /** What the follow-up of a label says (F1.14, F1.16, F1.17). */
 export const followUpWords = {
-  title: { fr: 'Suivi des engagements', en: 'Commitment follow-up' },
+  title: { fr: 'Suivi des engagements', en: 'Progress on commitments' },
   lead: {
     fr: 'L’état de chaque engagement, avec ses justificatifs. Le retard est calculé à partir de l’échéance initiale, même si elle a été reportée.',
     en: 'The status of each commitment, with its evidence. Delays are counted from the original due date, even if it was moved.',
@@ -39,7 +39,7 @@ export const followUpWords = {
   none: { fr: 'Aucun engagement public à suivre', en: 'No public commitments yet' },
   noneHint: {
     fr: 'Le suivi commence quand le territoire labellisé publie son document d’engagement.',
-    en: 'The follow-up begins when the labelled territory publishes its commitment document.',
+    en: 'Tracking begins when the territory that holds the label publishes its commitment document.',
   },
   document: { fr: 'Lire le document d’engagement', en: 'Read the commitment document' },
   by: { fr: 'Qui s’engage', en: 'Committed by' },
@@ -78,7 +78,7 @@ export const followUpWords = {
   not_kept: { fr: 'Non tenu', en: 'Not kept' },
   void: { fr: 'Caduc', en: 'No longer applies' },
   seenOn: { fr: (day: string) => `vu le ${day}`, en: (day: string) => `seen on ${day}` },
-  note: { fr: 'Mettre à jour le suivi', en: 'Update the follow-up' },
+  note: { fr: 'Mettre à jour le suivi', en: 'Update progress' },
   noteOf: { fr: (wording: string) => ` de « ${wording} »`, en: (wording: string) => ` for “${wording}”` },
   meetings: { fr: 'Réunions', en: 'Meetings' },
   meetingsHint: {
@@ -106,7 +106,7 @@ export const followUpWords = {
   saveMeeting: { fr: 'Ajouter la réunion', en: 'Add the meeting' },
   closed: {
     fr: 'Le suivi ne peut pas être complété dans l’état actuel du label.',
-    en: 'The follow-up cannot be updated while the label has this status.',
+    en: 'Progress cannot be updated while the label has this status.',
   },
   // One commitment.
   what: { fr: 'Type de mise à jour', en: 'Type of update' },
@@ -126,7 +126,7 @@ export const followUpWords = {
   seen: { fr: 'Consultée le', en: 'Viewed on' },
   file: { fr: 'Ou un fichier', en: 'Or a file' },
   newDue: { fr: 'Nouvelle date', en: 'New date' },
-  add: { fr: 'Ajouter au suivi', en: 'Add to the follow-up' },
+  add: { fr: 'Ajouter au suivi', en: 'Add the update' },
 } as const;
 
 export const followUpRefusals: Readonly<Record<string, Said>> = {
@@ -154,12 +154,12 @@ export const followUpRefusals: Readonly<Record<string, Said>> = {
     en: 'Add evidence: a public web page or a file.',
   },
   EVIDENCE_TWICE: {
-    fr: 'Indiquez une adresse ou joignez un fichier, mais pas les deux.',
-    en: 'Enter an address or attach a file, but not both.',
+    fr: 'Indiquez un lien ou joignez un fichier, mais pas les deux.',
+    en: 'Enter a link or attach a file, but not both.',
   },
   URL_INVALID: {
     fr: 'L’adresse doit commencer par http:// ou https://.',
-    en: 'The address must begin with http:// or https://.',
+    en: 'The link must begin with http:// or https://.',
   },
   SEEN_REQUIRED: {
     fr: 'Saisissez la date de consultation de cette page.',
@@ -196,7 +196,7 @@ export const engagementWords = {
   amount: { fr: 'Montant', en: 'Amount' },
   noAmount: { fr: 'sans montant', en: 'no amount' },
   due: { fr: 'Échéance', en: 'Due date' },
-  follow: { fr: 'Suivre ces engagements', en: 'Follow these commitments' },
+  follow: { fr: 'Suivre ces engagements', en: 'Track these commitments' },
   preview: { fr: 'Ce qui sera publié', en: 'What will be published' },
   previewHint: {
     fr: 'Cet aperçu n’est visible que par votre équipe. Après publication, le texte d’un engagement ne peut plus être modifié, mais vous pouvez ajouter des mises à jour.',

@@ -1,6 +1,6 @@
 /** What an expert reads on their own page. Nothing here counts what they do not see. */
 export const expertiseWords = {
-  title: { fr: 'Mes expertises', en: 'My reviews' },
+  title: { fr: 'Mes évaluations', en: 'My reviews' },
   lead: {
     fr: 'Vos invitations et les dossiers que la Mission vous a confiés. Cette page est personnelle.',
     en: 'Your invitations and the applications assigned to you. Only you can see this page.',
@@ -84,7 +84,7 @@ export const profileWords = {
   territories: { fr: 'Territoires où vous vivez ou travaillez', en: 'Territories where you live or work' },
   territoriesWhy: {
     fr: 'Vous n’évaluerez pas votre propre territoire. Codes INSEE séparés par des virgules : département (38), commune (38185) ou intercommunalité (200040715).',
-    en: 'You will not review your own territory. Enter INSEE codes separated by commas: department (38), commune (38185) or group of communes (200040715).',
+    en: 'You will not review your own territory. Enter INSEE codes separated by commas: department (38), municipality (38185) or group of municipalities (200040715).',
   },
   expertises: { fr: 'Vos compétences', en: 'Your skills' },
   expertisesWhy: {
@@ -98,13 +98,13 @@ export const profileWords = {
   },
   funders: { fr: 'Financeurs', en: 'Funders' },
   fundersWhy: {
-    fr: 'Les organisations qui financent vos travaux. Vous n’évaluerez pas les candidatures qu’elles portent ou soutiennent. Même format.',
-    en: 'Organisations that fund your work. You will not review applications that they submit or support. Same format.',
+    fr: 'Les organisations qui financent vos travaux. Vous n’évaluerez pas les candidatures qu’elles portent ou soutiennent. Une par ligne : nom ; SIREN ; date de fin.',
+    en: 'Organisations that fund your work. You will not review applications that they submit or support. One per line: name ; SIREN ; end date.',
   },
-  others: { fr: 'Autres liens', en: 'Other links' },
+  others: { fr: 'Autres liens', en: 'Other interests' },
   othersWhy: {
-    fr: 'Parts, famille, association : tout lien qui pourrait faire douter de votre impartialité. Même format.',
-    en: 'Shares, family, associations: any link that could cast doubt on your impartiality. Same format.',
+    fr: 'Parts dans une société, famille, association : tout lien qui pourrait faire douter de votre impartialité. Même format.',
+    en: 'Shares, family, associations: any link that could cast doubt on your impartiality. One per line: name ; SIREN ; end date.',
   },
   save: { fr: 'Enregistrer le profil', en: 'Save the profile' },
   saved: { fr: 'Profil enregistré.', en: 'Profile saved.' },
@@ -120,7 +120,7 @@ export const profileRefusals = {
     en: 'Enter “name ; SIREN ; end date” on each line, with a valid SIREN and a year or a date (2019 or 2019-06-30).',
   },
   PROFILE_CHANGED: {
-    fr: 'Quelqu’un a enregistré une autre version entre-temps. Ce que vous avez écrit est gardé ici : comparez-le, puis enregistrez.',
+    fr: 'Quelqu’un a enregistré une autre version entre-temps. Votre saisie est conservée dans le formulaire. Comparez les deux versions, puis enregistrez.',
     en: 'Someone saved another version while you were editing. Your entries are still in the form. Compare them, then save.',
   },
 } as const;

@@ -3,26 +3,26 @@ import { inLang, type Said } from '#kit/base/i18n.ts';
 
 /** What the programme office reads of its sessions and of who sits there. */
 export const juryWords = {
-  sessions: { fr: 'Séances du comité', en: 'Committee sessions' },
+  sessions: { fr: 'Séances du comité', en: 'Committee meetings' },
   callFirst: {
-    fr: 'Publiez un appel avant d’ouvrir une séance',
-    en: 'Publish a call before opening a session',
+    fr: 'Publiez un appel avant de créer une séance',
+    en: 'Publish a call before creating a meeting',
   },
   sessionsLead: {
     fr: 'Le comité d’experts donne un avis sur les candidatures que la Mission lui présente.',
-    en: 'The expert committee advises on the applications that the programme office sends to it.',
+    en: 'The expert committee advises on the applications referred to it by the programme office.',
   },
-  none: { fr: 'Aucune séance pour l’instant', en: 'No session yet' },
+  none: { fr: 'Aucune séance pour l’instant', en: 'No meetings yet' },
   noneHint: {
-    fr: 'Ouvrez une première séance. Vous pourrez fixer sa date plus tard.',
-    en: 'Open the first session. You can set its date later.',
+    fr: 'Créez une première séance. Vous pourrez fixer sa date plus tard.',
+    en: 'Create the first meeting. You can set its date later.',
   },
   session: { fr: 'Séance', en: 'Session' },
   call: { fr: 'Appel', en: 'Call' },
-  day: { fr: 'Jour de la séance', en: 'Session date' },
+  day: { fr: 'Jour de la séance', en: 'Meeting date' },
   sitsOn: {
     fr: (day: string) => `Jour de la séance : ${day}.`,
-    en: (day: string) => `Session date: ${day}.`,
+    en: (day: string) => `Meeting date: ${day}.`,
   },
   dayHint: {
     fr: 'Laissez vide si la date n’est pas encore fixée.',
@@ -31,7 +31,7 @@ export const juryWords = {
   noDay: { fr: 'date à fixer', en: 'not set' },
   dossiers: { fr: 'Dossiers', en: 'Applications' },
   experts: { fr: 'Experts', en: 'Experts' },
-  open: { fr: 'Ouvrir une séance', en: 'Open a session' },
+  open: { fr: 'Ouvrir une séance', en: 'Create a meeting' },
   titleFr: { fr: 'Titre en français', en: 'Title in French' },
   titleEn: { fr: 'Titre en anglais', en: 'Title in English' },
   titleEnHint: {
@@ -40,10 +40,10 @@ export const juryWords = {
   },
   standing: { fr: 'Nature', en: 'Type' },
   rehearsal: { fr: 'Répétition', en: 'Rehearsal' },
-  real: { fr: 'Séance réelle', en: 'Real session' },
+  real: { fr: 'Séance réelle', en: 'Real meeting' },
   progress: { fr: 'Avancement', en: 'Progress' },
   accepted: { fr: 'Experts ayant accepté', en: 'Experts who accepted' },
-  conflicts: { fr: 'Conflits en vigueur', en: 'Current conflicts' },
+  conflicts: { fr: 'Conflits en cours', en: 'Current conflicts' },
   assignments: { fr: 'Avis demandés', en: 'Reviews assigned' },
   given: { fr: 'Avis rendus', en: 'Reviews submitted' },
   outOf: {
@@ -62,21 +62,21 @@ export const juryWords = {
   apartFrom: { fr: 'Experts en conflit', en: 'Experts with a conflict' },
   act: { fr: 'Action', en: 'Action' },
   correct: { fr: 'Modifier', en: 'Edit' },
-  noDossier: { fr: 'Aucun dossier dans cette séance', en: 'No application in this session' },
+  noDossier: { fr: 'Aucun dossier dans cette séance', en: 'No applications in this meeting' },
   noDossierHint: {
     fr: 'Vous pouvez ajouter les candidatures proposées par la Mission. Elles sont listées ci-dessous.',
     en: 'You can add applications proposed by the programme office. They are listed below.',
   },
-  awaiting: { fr: 'Candidatures qui attendent une séance', en: 'Applications awaiting a session' },
+  awaiting: { fr: 'Candidatures en attente d’une séance', en: 'Applications awaiting a meeting' },
   noneAwaiting: {
     fr: 'Aucune candidature proposée n’attend de séance.',
-    en: 'No application is awaiting a session.',
+    en: 'No applications are awaiting a meeting.',
   },
-  place: { fr: 'Ajouter à la séance', en: 'Add to the session' },
+  place: { fr: 'Ajouter à la séance', en: 'Add to the meeting' },
   expert: { fr: 'Expert', en: 'Expert' },
   expertises: { fr: 'Compétences', en: 'Skills' },
   apart: { fr: 'En conflit avec', en: 'In conflict with' },
-  noConflict: { fr: 'aucun dossier', en: 'no application' },
+  noConflict: { fr: 'aucun dossier', en: 'no applications' },
   entrusted: { fr: 'Dossiers confiés', en: 'Assigned applications' },
   noProfile: { fr: 'profil à remplir', en: 'profile not completed' },
   free: { fr: 'Pas invité', en: 'Not invited' },
@@ -86,14 +86,14 @@ export const juryWords = {
   removed: { fr: 'Retiré', en: 'Removed' },
   invite: { fr: 'Inviter', en: 'Invite' },
   remove: { fr: 'Retirer', en: 'Remove' },
-  removeNow: { fr: 'Retirer de la séance', en: 'Remove from the session' },
+  removeNow: { fr: 'Retirer de la séance', en: 'Remove from the meeting' },
   removeExpertMeans: {
     fr: 'Ses dossiers de cette séance lui sont retirés. Les avis déjà rédigés sont conservés, mais ne sont plus pris en compte.',
-    en: 'Their assignments in this session are removed. Reviews already written are kept, but no longer count.',
+    en: 'Their assignments in this meeting are removed. Reviews already written are kept, but no longer count.',
   },
   removeDossierMeans: {
     fr: 'Le dossier est retiré à ses experts. Vous pourrez l’ajouter à une autre séance.',
-    en: 'The application is removed from its experts. You can add it to another session.',
+    en: 'The application will no longer be assigned to its experts. You can add it to another meeting.',
   },
   reason: { fr: 'Motif', en: 'Reason' },
   forOne: { fr: (name: string) => `, ${name}`, en: (name: string) => `, ${name}` },
@@ -128,7 +128,7 @@ export const juryWords = {
     fr: 'Les personnes qui ont le rôle d’expert. Leur profil sert à rechercher les conflits d’intérêts avant de les inviter.',
     en: 'People who have the expert role. Their profiles are used to check for conflicts of interest before they are invited.',
   },
-  noExpert: { fr: 'Aucun expert', en: 'No expert' },
+  noExpert: { fr: 'Aucun expert', en: 'No experts' },
   noExpertHint: {
     fr: 'Un administrateur doit d’abord attribuer le rôle d’expert à une personne.',
     en: 'An administrator must first give someone the expert role.',
@@ -138,10 +138,10 @@ export const juryWords = {
 
 /** Why the office was refused: each sentence says what to do. */
 export const juryRefusals = {
-  TITLE_REQUIRED: { fr: 'Saisissez le titre de la séance.', en: 'Enter the title of the session.' },
+  TITLE_REQUIRED: { fr: 'Saisissez le titre de la séance.', en: 'Enter the title of the meeting.' },
   TITLE_TAKEN: {
     fr: 'Une séance porte déjà ce titre : ajoutez l’année ou un numéro.',
-    en: 'A session already has this title: add the year or a number.',
+    en: 'A meeting already has this title: add the year or a number.',
   },
   CALL_UNKNOWN: { fr: 'Choisissez un appel de la liste.', en: 'Choose a call from the list.' },
   TOO_LONG: { fr: 'Ce texte est trop long.', en: 'This text is too long.' },
@@ -160,15 +160,15 @@ export const juryRefusals = {
   },
   ON_ANOTHER_SESSION: {
     fr: 'Une autre séance examine déjà cette candidature : retirez-la d’abord de celle-là.',
-    en: 'This application is already in another session. Remove it from that session first.',
+    en: 'This application is already in another meeting. Remove it from that meeting first.',
   },
   OTHER_STANDING: {
     fr: 'Une répétition n’accepte que des candidatures fictives, et une séance réelle que des candidatures réelles.',
-    en: 'A rehearsal accepts only fictitious applications, and a real session only real ones.',
+    en: 'A practice run accepts only fictitious applications, and a real meeting only real ones.',
   },
   OTHER_GRID: {
     fr: 'Cette candidature répond à un autre appel, dont les critères ne sont pas ceux de cette séance.',
-    en: 'This application is for another call, with different criteria from this session.',
+    en: 'This application is for another call, whose criteria differ from those of this meeting.',
   },
   JUST_CHANGED: {
     fr: 'Quelqu’un vient de modifier ce dossier. Rechargez la page.',
@@ -176,7 +176,7 @@ export const juryRefusals = {
   },
   BEFORE_COMMITTEE: {
     fr: 'Le dossier est devant le comité : il ne peut plus être retiré de la séance.',
-    en: 'The application is already before the committee and cannot be removed from the session.',
+    en: 'The application is already before the committee and cannot be removed from the meeting.',
   },
   NO_PROFILE: {
     fr: 'Le profil de cet expert est vide. Remplissez-le d’abord pour rechercher ses conflits d’intérêts.',
@@ -192,7 +192,7 @@ export const juryRefusals = {
   },
   ALL_IN_CONFLICT: {
     fr: 'Cet expert est en conflit avec tous les dossiers de la séance : rien ne pourrait lui être confié.',
-    en: 'This expert has a conflict with every application in the session, so none can be assigned to them.',
+    en: 'This expert has a conflict with every application in the meeting, so none can be assigned to them.',
   },
   ALREADY_INVITED: { fr: 'Cet expert est déjà invité.', en: 'This expert is already invited.' },
 } as const;
@@ -207,7 +207,7 @@ const words = {
     fr: (session: string, day: string | null, href: string) =>
       `Bonjour,\n\nLa Mission vous invite à la séance « ${session} »${day === null ? ', dont la date n’est pas encore fixée' : `, le ${day}`}.\n\nAcceptez ou déclinez l’invitation ici :\n\n${href}\n`,
     en: (session: string, day: string | null, href: string) =>
-      `Hello,\n\nThe programme office invites you to the session "${session}"${day === null ? ' (date to be confirmed)' : `, on ${day}`}.\n\nAccept or decline here:\n\n${href}\n`,
+      `Hello,\n\nThe programme office invites you to the meeting "${session}"${day === null ? ' (date to be confirmed)' : `, on ${day}`}.\n\nAccept or decline here:\n\n${href}\n`,
   },
   entrustSubject: {
     fr: (session: string) => `Vos dossiers à évaluer : ${session}`,
@@ -215,9 +215,9 @@ const words = {
   },
   entrust: {
     fr: (session: string, _day: string | null, href: string) =>
-      `Bonjour,\n\nLa répartition de la séance « ${session} » est faite. Retrouvez vos dossiers ici :\n\n${href}\n\nSi vous avez un lien avec un candidat, déclarez-le sur la même page.\n`,
+      `Bonjour,\n\nLes dossiers de la séance « ${session} » ont été répartis. Retrouvez les vôtres ici :\n\n${href}\n\nSi vous avez un lien avec un candidat, déclarez-le sur la même page.\n`,
     en: (session: string, _day: string | null, href: string) =>
-      `Hello,\n\nApplications have been assigned for the session "${session}". You can find yours here:\n\n${href}\n\nIf you have any link with an applicant, declare it on the same page.\n`,
+      `Hello,\n\nApplications have been assigned for the meeting "${session}". You can find yours here:\n\n${href}\n\nIf you have any connection to an applicant, declare it on the same page.\n`,
   },
 } as const;
 

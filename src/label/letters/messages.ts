@@ -65,8 +65,8 @@ export const letterWords = {
     en: 'Directory identifier',
   },
   inviteActorHint: {
-    fr: 'La fin de l’adresse de sa fiche : pour /acteurs/mon-entreprise, écrivez mon-entreprise.',
-    en: 'The end of its profile’s address: for /acteurs/mon-entreprise, enter mon-entreprise.',
+    fr: 'La fin du lien vers sa fiche : pour /acteurs/mon-entreprise, saisissez mon-entreprise.',
+    en: 'The last part of the link to its profile: for /acteurs/mon-entreprise, enter mon-entreprise.',
   },
   email: { fr: 'Adresse électronique du signataire', en: 'Signatory’s e-mail address' },
   emailPurpose: {
@@ -85,7 +85,7 @@ export const letterWords = {
   sent: { fr: 'Invitation envoyée', en: 'Invitation sent' },
   closedTeam: {
     fr: 'Le dossier est transmis : plus aucune lettre ne peut être demandée ni signée.',
-    en: 'The application has been passed on. Letters can no longer be requested or signed.',
+    en: 'The application has been forwarded. Letters can no longer be requested or signed.',
   },
   // E-mail.
   mailSubject: {
@@ -123,7 +123,7 @@ export const letterRefusals: Readonly<Record<string, Said>> = {
   },
   FILE_CLOSED: {
     fr: 'Le dossier a été transmis entre-temps : les lettres ne peuvent plus être modifiées.',
-    en: 'The application was passed on in the meantime. Letters can no longer be changed.',
+    en: 'The application was forwarded in the meantime. Letters can no longer be changed.',
   },
   ALREADY_REVOKED: { fr: 'Cette invitation est déjà retirée.', en: 'This invitation is already withdrawn.' },
   ALREADY_SIGNED: {
@@ -132,7 +132,7 @@ export const letterRefusals: Readonly<Record<string, Said>> = {
   },
   NO_ADDRESS: {
     fr: 'L’adresse a été effacée : retirez cette invitation et envoyez-en une autre.',
-    en: 'The address was deleted. Withdraw this invitation and send a new one.',
+    en: 'The e-mail address was deleted. Withdraw this invitation and send a new one.',
   },
 };
 

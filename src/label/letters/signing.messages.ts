@@ -21,8 +21,8 @@ export const letterSigningWords = {
   },
   yourData: { fr: 'Utilisation de vos données', en: 'How your data is used' },
   dataNames: {
-    fr: 'Votre nom et votre fonction indiquent à l’équipe, à la Mission et aux experts qui engage la structure. Votre nom n’est jamais publié.',
-    en: 'Your name and job title tell the team, the programme office and the experts who signs for the organisation. Your name is never published.',
+    fr: 'L’équipe, la Mission et les experts voient votre nom et votre fonction, pour savoir qui signe au nom de la structure. Votre nom n’est jamais publié.',
+    en: 'The team, the programme office and the experts see your name and job title, so they know who is signing for the organisation. Your name is never published.',
   },
   dataPublic: {
     fr: 'Quand le dossier devient public, la structure, la fonction, la date et l’empreinte de la lettre sont publiées. Le texte ne l’est que si vous cochez « publier ».',
@@ -81,7 +81,7 @@ export const letterSigningWords = {
   due: { fr: 'Échéance', en: 'Due date' },
   publish: { fr: 'Publier le texte de ma lettre', en: 'Publish the text of my letter' },
   publishHint: {
-    fr: 'Votre nom n’est jamais publié. Sans cette case, seules la structure, la fonction, la date et l’empreinte sont publiées.',
+    fr: 'Votre nom n’est jamais publié. Si vous ne cochez pas cette case, seules la structure, la fonction, la date et l’empreinte sont publiées.',
     en: 'Your name is never published. If you leave this unticked, only the organisation, job title, date and checksum are published.',
   },
   preview: { fr: 'Relire avant de signer', en: 'Preview before signing' },
@@ -112,8 +112,8 @@ export const letterSigningWords = {
   earlier: { fr: 'Versions précédentes', en: 'Earlier versions' },
   correct: { fr: 'Corriger par une nouvelle version', en: 'Correct with a new version' },
   correctHint: {
-    fr: 'Possible jusqu’au dépôt du dossier. La version précédente est gardée.',
-    en: 'Possible until the application is submitted. The earlier version is kept.',
+    fr: 'Vous pouvez corriger la lettre jusqu’au dépôt du dossier. La version précédente est conservée.',
+    en: 'You can correct the letter until the application is submitted. The earlier version is kept.',
   },
   frozen: {
     fr: 'Le dossier a été déposé avec cette lettre : elle ne peut plus être modifiée.',
@@ -180,6 +180,6 @@ export const signingRefusals: Readonly<Record<string, Said>> = {
   },
   FILE_CLOSED: {
     fr: 'Le dossier a été transmis entre-temps : les lettres ne peuvent plus être modifiées.',
-    en: 'The application was passed on in the meantime. Letters can no longer be changed.',
+    en: 'The application was forwarded in the meantime. Letters can no longer be changed.',
   },
 };

@@ -4,7 +4,7 @@ export const labelsWords = {
   title: { fr: 'Les labels', en: 'Labels' },
   lead: {
     fr: 'Les territoires labellisés à une date donnée, d’après les décisions et les faits datés. Si une date est imprécise ou si la suite d’un label n’est pas connue, la liste le signale.',
-    en: 'The territories that held the label on a given date, based on dated decisions and facts. The list shows when a date is imprecise or a label’s outcome is not known.',
+    en: 'The territories that held the label on a given date, based on recorded decisions and events. The list shows when a date is imprecise or a label’s outcome is not known.',
   },
   day: { fr: 'Date', en: 'Date' },
   show: { fr: 'Afficher', en: 'Show' },
@@ -28,8 +28,8 @@ export const labelsWords = {
   held: { fr: 'porte le label', en: 'holds the label' },
   suspended: { fr: 'label suspendu', en: 'label suspended' },
   perhaps: { fr: 'incertain', en: 'uncertain' },
-  past_term: { fr: 'terme passé, suite non connue', en: 'term ended, outcome not known' },
-  undated: { fr: 'labellisée, date non connue', en: 'labelled, date not known' },
+  past_term: { fr: 'label échu, suite non connue', en: 'label expired, outcome not known' },
+  undated: { fr: 'labellisée, date non connue', en: 'label awarded, date not known' },
   without: { fr: 'sans label', en: 'no label' },
   outside: { fr: 'hors de l’appel', en: 'outside the call' },
   thematic: { fr: 'label thématique pilote', en: 'pilot thematic label' },
@@ -47,14 +47,14 @@ export const networkWords = {
   title: { fr: 'L’équipe de France', en: 'The national network' },
   lead: {
     fr: 'Les territoires labellisés, sur une carte et en liste, un jour donné.',
-    en: 'The labelled territories, on a map and as a list, on a given day.',
+    en: 'The territories that hold the label on a given date, on a map and in a list.',
   },
   map: { fr: 'Carte', en: 'Map' },
   mapSaid: {
     fr: (count: number) =>
       `Carte des départements de France : ${counted(count, 'fr', 'département')} avec un territoire labellisé à cette date. Le détail est dans la liste.`,
     en: (count: number) =>
-      `Map of French departments: ${counted(count, 'en', 'department')} with a labelled territory on that date. See the list for details.`,
+      `Map of French departments: ${counted(count, 'en', 'department')} with a territory holding the label on that date. See the list for details.`,
   },
   mapCredit: {
     fr: (credit: string) =>
@@ -68,10 +68,10 @@ export const networkWords = {
     en: (day: string) =>
       `No current label is recorded. This is the network on ${day}, when it had the most members.`,
   },
-  today: { fr: 'Voir aujourd’hui', en: 'See today' },
+  today: { fr: 'Voir le réseau aujourd’hui', en: 'See today’s network' },
   keyHeld: { fr: 'porte le label', en: 'holds the label' },
   keyPerhaps: {
-    fr: 'terme passé sans suite connue, ou date non connue',
+    fr: 'label échu sans suite connue, ou date non connue',
     en: 'term ended with no known outcome, or date not known',
   },
   keyNone: { fr: 'aucun territoire connu', en: 'no known territory' },
@@ -114,7 +114,7 @@ export const networkWords = {
     fr: 'Habitants et communes : INSEE et DGCL, d’après le découpage administratif publié par Etalab. L’année n’y est pas précisée, mais elle est la même pour tous.',
     en: 'Population and municipalities: INSEE and DGCL, from the administrative divisions published by Etalab. The year is not stated but is the same for all.',
   },
-  TOO_FEW_KNOWN: { fr: 'moins de deux nombres sont connus', en: 'fewer than two numbers are known' },
+  TOO_FEW_KNOWN: { fr: 'moins de deux valeurs sont connues', en: 'fewer than two values are known' },
   PERIMETERS_DIFFER: { fr: 'les périmètres diffèrent', en: 'the scopes differ' },
   UNITS_DIFFER: { fr: 'les unités diffèrent', en: 'the units differ' },
   EDITIONS_DIFFER: { fr: 'les appels diffèrent', en: 'the calls differ' },

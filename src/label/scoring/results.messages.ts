@@ -17,10 +17,10 @@ export const juryResultsWords = {
   },
   nobody: {
     fr: 'Aucun dossier n’est encore confié à un expert',
-    en: 'No application is assigned to an expert yet',
+    en: 'No applications have been assigned to an expert yet',
   },
   nobodyHint: {
-    fr: 'Les résultats paraissent ici dès le premier avis rendu.',
+    fr: 'Les résultats s’affichent ici dès le premier avis rendu.',
     en: 'Results appear here once the first review is submitted.',
   },
   expert: { fr: 'Expert', en: 'Expert' },
@@ -80,7 +80,7 @@ export const juryResultsWords = {
     fr: (low: string, high: string) => `${low} à ${high}`,
     en: (low: string, high: string) => `${low} to ${high}`,
   },
-  noFigure: { fr: 'Aucun avis pris en compte', en: 'No review counted' },
+  noFigure: { fr: 'Aucun avis pris en compte', en: 'No reviews counted' },
   perCriterion: { fr: 'Par critère', en: 'By criterion' },
   perCriterionNote: {
     fr: 'Moyenne des notes données. Un tiret signifie qu’aucun expert n’a noté ce critère : ce n’est pas un zéro.',
@@ -100,7 +100,7 @@ export const juryResultsWords = {
   reopen: { fr: 'Rouvrir cet avis', en: 'Reopen this review' },
   reopenWhy: { fr: 'Motif de la réouverture', en: 'Reason for reopening' },
   reopenHint: {
-    fr: 'L’expert lira cette raison. Son avis ne compte plus tant qu’il ne l’a pas rendu de nouveau.',
+    fr: 'L’expert lira ce motif. Son avis ne compte plus tant qu’il ne l’a pas rendu de nouveau.',
     en: 'The expert will see this reason. Their review does not count until they submit it again.',
   },
   withdrawn: { fr: 'Avis non pris en compte', en: 'Reviews not counted' },
@@ -120,7 +120,7 @@ export const resultsRefusals = {
   },
   NO_ADDRESS: {
     fr: 'Aucune adresse n’est connue pour cette personne.',
-    en: 'No address is known for this person.',
+    en: 'No e-mail address is known for this person.',
   },
   REMINDED_TODAY: {
     fr: 'Un rappel a déjà été envoyé aujourd’hui. La limite est d’un par jour.',
@@ -190,7 +190,7 @@ export const whatIfWords = {
   ranking: { fr: 'Le classement', en: 'The ranking' },
   onPaper: {
     fr: 'Simulation calculée sur les avis rendus à ce jour. Ce n’est ni un avis ni une décision.',
-    en: 'This simulation uses the reviews submitted so far. It is not the committee’s advice or a decision.',
+    en: 'This simulation uses the reviews submitted so far. It is not the committee’s opinion or a decision.',
   },
   room: {
     fr: (room: string) => `Nombre maximal de labels : ${room}.`,
@@ -213,7 +213,7 @@ export const whatIfWords = {
   kept: { fr: 'serait retenu', en: 'would be selected' },
   below: { fr: 'sous le seuil', en: 'below the threshold' },
   full: { fr: 'hors quota', en: 'over the limit' },
-  tie: { fr: 'à égalité pour la dernière place', en: 'tied for the last place' },
+  tie: { fr: 'à égalité pour la dernière place retenue', en: 'tied for the last available place' },
   unknown: { fr: 'sans avis', en: 'no review' },
   keep: { fr: 'Enregistrer cette simulation', en: 'Save this simulation' },
   keepHint: {

@@ -59,7 +59,7 @@ export const reviewWords = {
   },
   conflictNow: {
     fr: 'Une autre fenêtre a enregistré cette ligne. Cliquez sur « Enregistrer » pour voir les deux textes : rien n’est perdu.',
-    en: 'Another window saved this line. Press “Save” to see both texts: nothing is lost.',
+    en: 'This line was changed in another window. Press “Save” to see both texts: nothing is lost.',
   },
   refusedNow: {
     fr: 'Non enregistré : cliquez sur « Enregistrer » pour voir pourquoi.',

@@ -39,7 +39,7 @@ export const visitWords = {
   lookedAt: { fr: 'Critères examinés', en: 'Criteria checked' },
   rolesHint: {
     fr: 'Une fonction par ligne, sans nom : ces fonctions seront publiques. Ajoutez la traduction anglaise après une barre : « directeur | director ».',
-    en: 'One job title per line, without names: these titles will be public. Add the English after a bar: “directeur | director”.',
+    en: 'One job title per line, without names: these titles will be public. Add the English translation after a vertical bar: “directeur | director”.',
   },
   names: { fr: 'Noms des participants', en: 'Participants’ names' },
   namesHint: {
@@ -120,7 +120,7 @@ export const visitWords = {
     fr: (day: string) => `Le délai a pris fin le ${day}, sans réponse de l’équipe.`,
     en: (day: string) => `The deadline passed on ${day} with no reply from the team.`,
   },
-  close: { fr: 'Clore le compte rendu', en: 'Close the report' },
+  close: { fr: 'Clore le compte rendu', en: 'Finalise the report' },
   closeHint: {
     fr: 'Le compte rendu définitif est visible par l’équipe, l’autorité de décision et les experts du dossier. Le public voit seulement la date de la visite et les fonctions des participants.',
     en: 'The team, the deciding authority and the application’s experts can read the final report. The public sees only the date of the visit and the participants’ job titles.',
@@ -210,7 +210,7 @@ export function visitStepBasis(startsAt: Date): Said {
 export const visitRefusals = {
   NOT_NOW: {
     fr: 'Le règlement ne prévoit de visite que pendant la co-construction.',
-    en: 'Visits can only take place during co-construction.',
+    en: 'Visits can only take place during the co-design phase.',
   },
   DAY_REQUIRED: {
     fr: 'Saisissez la date de la visite, par exemple 31/12/2026.',

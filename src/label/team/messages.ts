@@ -41,8 +41,8 @@ export const teamWords = {
   },
   readers: { fr: 'Accès en lecture seule', en: 'Read-only access' },
   readersLead: {
-    fr: 'Envoyez un lien personnel pour faire lire le brouillon sans compte. Vous pouvez fermer le lien avant son expiration.',
-    en: 'Send a personal link to let someone read the draft without an account. You can close the link before it expires.',
+    fr: 'Envoyez un lien personnel pour faire lire le brouillon sans compte. Vous pouvez désactiver le lien avant son expiration.',
+    en: 'Send a personal link to let someone read the draft without an account. You can disable the link before it expires.',
   },
   noReader: { fr: 'Personne pour le moment.', en: 'No readers yet.' },
   reader: { fr: 'Pour qui', en: 'Recipient' },
@@ -56,22 +56,22 @@ export const teamWords = {
   },
   days: { fr: 'Ouvert pendant', en: 'Valid for' },
   daysOf: { fr: (days: number) => `${days} jours`, en: (days: number) => `${days} days` },
-  lend: { fr: 'Envoyer un lien de lecture', en: 'Send a reading link' },
+  lend: { fr: 'Envoyer un lien de lecture', en: 'Send a read-only link' },
   state: { fr: 'État', en: 'Status' },
   ends: { fr: 'Expire le', en: 'Expires on' },
   waiting: { fr: 'envoyé', en: 'sent' },
-  notSent: { fr: 'à transmettre', en: 'to be passed on' },
+  notSent: { fr: 'à transmettre', en: 'to be sent' },
   opened: { fr: 'ouvert', en: 'opened' },
   expired: { fr: 'expiré', en: 'expired' },
-  closed: { fr: 'fermé', en: 'closed' },
-  close: { fr: 'Fermer le lien', en: 'Close the link' },
-  linkOnce: { fr: 'Lien de lecture, affiché une seule fois', en: 'Reading link, shown only once' },
+  closed: { fr: 'fermé', en: 'disabled' },
+  close: { fr: 'Fermer le lien', en: 'Disable the link' },
+  linkOnce: { fr: 'Lien en lecture seule, affiché une seule fois', en: 'Read-only link, shown only once' },
   linkOnceHint: {
     fr: 'Cette démonstration n’envoie aucun courriel. Copiez ce lien maintenant : il ne sera plus affiché.',
     en: 'This demonstration does not send e-mails. Copy this link now: it will not be shown again.',
   },
   editorSubject: {
-    fr: (title: string) => `Vous êtes invité à écrire « ${title} »`,
+    fr: (title: string) => `Vous êtes invité à contribuer au dossier « ${title} »`,
     en: (title: string) => `You are invited to work on “${title}”`,
   },
   editorBody: {
@@ -82,7 +82,7 @@ export const teamWords = {
   },
   readerSubject: {
     fr: (title: string) => `À lire : « ${title} »`,
-    en: (title: string) => `To read: “${title}”`,
+    en: (title: string) => `Draft for you to read: “${title}”`,
   },
   readerBody: {
     fr: (title: string, day: string, href: string) =>
@@ -98,8 +98,8 @@ export const teamWords = {
   },
   gone: { fr: 'Ce lien n’est pas valide', en: 'This link is not valid' },
   goneHint: {
-    fr: 'Il a expiré, l’équipe l’a fermé, ou l’adresse est incomplète. Demandez un nouveau lien à la personne qui vous l’a envoyé.',
-    en: 'It has expired, the team closed it, or the address is incomplete. Ask the sender for a new link.',
+    fr: 'Il a expiré, a été désactivé par l’équipe ou est incomplet. Demandez un nouveau lien à la personne qui vous l’a envoyé.',
+    en: 'It has expired, was disabled by the team or is incomplete. Ask the sender for a new link.',
   },
 } as const;
 
@@ -112,7 +112,7 @@ export const teamRefusals: Readonly<Record<string, Said>> = {
   },
   DAYS_UNKNOWN: { fr: 'Choisissez une durée de la liste.', en: 'Choose a duration from the list.' },
   DEMO_ADDRESS: {
-    fr: 'En démonstration, utilisez une adresse en .invalid.',
+    fr: 'En démonstration, utilisez une adresse qui se termine par .invalid.',
     en: 'In a demonstration, use an address ending in .invalid.',
   },
   ALREADY_HELD: {

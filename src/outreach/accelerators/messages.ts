@@ -15,7 +15,7 @@ export const acceleratorWords = {
     en: 'Public money received: not known. Its profile has no SIREN, so its awards cannot be found.',
   },
   noMoney: {
-    fr: 'Le grand livre de ce site n’a aucune aide à son SIREN. Celles d’autres financeurs ne sont pas connues.',
+    fr: 'Aucune aide n’est enregistrée pour ce SIREN dans le grand livre de ce site. Les aides d’autres financeurs ne sont pas connues.',
     en: 'This site’s ledger has no award to its SIREN. Those of other funders are not known.',
   },
   companies: { fr: 'Évolution des entreprises accompagnées', en: 'Progress of supported companies' },

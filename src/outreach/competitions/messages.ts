@@ -1,7 +1,7 @@
 export const competitionWords = {
   all: { fr: 'Concours', en: 'Competitions' },
   one: { fr: 'Concours', en: 'Competition' },
-  none: { fr: 'Aucun concours pour l’instant.', en: 'No competition yet.' },
+  none: { fr: 'Aucun concours pour l’instant.', en: 'No competitions yet.' },
   create: { fr: 'Créer un concours', en: 'Create a competition' },
   createLead: {
     fr: 'Créez une édition d’un concours. Si un appel la finance, les lauréats et les montants sont repris du grand livre.',
@@ -40,14 +40,14 @@ export const stageMeanings = {
 } as const;
 
 export const unitNames = {
-  expression: { fr: 'manifestations', en: 'expressions' },
+  expression: { fr: 'manifestations d’intérêt', en: 'expressions of interest' },
   person: { fr: 'personnes', en: 'people' },
   project: { fr: 'projets', en: 'projects' },
   startup: { fr: 'start-up', en: 'startups' },
 } as const;
 
 export const singleUnitNames = {
-  expression: { fr: 'manifestation', en: 'expression' },
+  expression: { fr: 'manifestation d’intérêt', en: 'expression of interest' },
   person: { fr: 'personne', en: 'person' },
   project: { fr: 'projet', en: 'project' },
   startup: { fr: 'start-up', en: 'startup' },

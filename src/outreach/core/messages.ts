@@ -23,23 +23,23 @@ export const words = {
     fr: 'L’acte, le bilan ou l’article. Ce texte est public.',
     en: 'The decision, report or article. This text is public.',
   },
-  url: { fr: 'Adresse de la source', en: 'Address of the source' },
+  url: { fr: 'Adresse de la source', en: 'Link to the source' },
   ledger: { fr: 'Grand livre, hors aides annulées', en: 'Ledger, excluding cancelled awards' },
   tie: { fr: 'Financement', en: 'Funding' },
   untied: { fr: 'Aucun dans ces comptes', en: 'None in these accounts' },
   nothingToTie: {
     fr: 'Aucun financement n’est disponible dans vos enveloppes d’attractivité pour l’instant.',
-    en: 'No funding is available from your attractiveness budgets yet.',
+    en: 'No funding is available from your international promotion budgets yet.',
   },
   noEuros: {
-    fr: 'Montant payé non connu : aucun financement du grand livre n’y est rattaché.',
+    fr: 'Montant payé non connu : aucun financement du grand livre n’est rattaché à cette action.',
     en: 'Amount paid not known: it is not linked to any funding in the ledger.',
   },
   money: { fr: 'Résultats et dépenses', en: 'Results and spending' },
   seeReal: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
-  seeRehearsal: { fr: 'Voir la répétition', en: 'See the rehearsal' },
+  seeRehearsal: { fr: 'Voir la répétition', en: 'See the practice run' },
   calls: { fr: 'Appels pour des événements et des concours', en: 'Calls for events and competitions' },
-  noCall: { fr: 'Aucun appel dans ces comptes.', en: 'No call in these accounts.' },
+  noCall: { fr: 'Aucun appel dans ces comptes.', en: 'No calls in these accounts.' },
   call: { fr: 'Appel', en: 'Call' },
   state: { fr: 'État', en: 'Status' },
   to_come: { fr: 'À venir', en: 'Upcoming' },
@@ -50,7 +50,7 @@ export const words = {
   total: { fr: 'Total', en: 'Total' },
   project: { fr: 'Projet', en: 'Project' },
   awards: { fr: 'Aides attribuées', en: 'Awards' },
-  noAward: { fr: 'Aucune aide attribuée pour l’instant.', en: 'No award yet.' },
+  noAward: { fr: 'Aucune aide attribuée pour l’instant.', en: 'No awards yet.' },
   awardsNote: {
     fr: 'Grand livre au {day}. Engagé : attribué, annulations déduites. Payé : effectivement versé. Les résultats sont ceux du dernier rapport accepté où le bénéficiaire les a déclarés.',
     en: 'Ledger as of {day}. Committed: awarded, less cancellations. Paid: actually paid out. Results come from the latest accepted report in which the beneficiary declared them.',
@@ -61,9 +61,9 @@ export const words = {
     en: 'Only awards that received a payment and declared this result are counted. One award may appear in several rows, so do not add them up.',
   },
   result: { fr: 'Résultat', en: 'Result' },
-  obtained: { fr: 'Obtenu', en: 'Obtained' },
+  obtained: { fr: 'Obtenu', en: 'Achieved' },
   known: { fr: 'Aides comptées', en: 'Awards counted' },
-  paidToThem: { fr: 'Payé à ces aides', en: 'Paid to those awards' },
+  paidToThem: { fr: 'Payé à ces aides', en: 'Amount paid for these awards' },
   cost: { fr: 'Coût par résultat', en: 'Cost per result' },
   noCost: { fr: 'sans objet', en: 'not applicable' },
   perThousand: { fr: 'pour 1 000 € obtenus', en: 'per €1,000 secured' },
@@ -76,7 +76,7 @@ export const refusals = {
   },
   URL_INVALID: {
     fr: 'Saisissez une adresse qui commence par https://.',
-    en: 'Enter an address that starts with https://.',
+    en: 'Enter a link that starts with https://.',
   },
   DATE_INVALID: {
     fr: 'Saisissez une année, un mois ou un jour : 2025, 01/2025 ou 16/01/2025.',
@@ -98,19 +98,19 @@ export const refusals = {
   },
   LEDGER_COUNTS: {
     fr: 'Les projets lauréats de ce concours sont lus dans le grand livre.',
-    en: 'The winning projects of this competition are read from the ledger.',
+    en: 'The winning projects of this competition are taken from the ledger.',
   },
   CHANGED_MEANWHILE: {
     fr: 'Quelqu’un vient de faire cette modification.',
     en: 'Someone else has just made this change.',
   },
   ACTOR_UNKNOWN: {
-    fr: 'Aucun acteur de l’annuaire ne s’appelle « {text} ». Saisissez son nom complet, ou collez l’adresse de sa fiche.',
+    fr: 'Aucun acteur de l’annuaire ne s’appelle « {text} ». Saisissez son nom complet, ou collez le lien vers sa fiche.',
     en: 'No organisation in the directory is called “{text}”. Enter its full name, or paste the address of its profile.',
   },
   NAMESAKES: {
-    fr: 'Plusieurs acteurs portent ce nom : collez l’adresse de la bonne fiche.',
-    en: 'Several organisations have this name. Paste the address of the right profile.',
+    fr: 'Plusieurs acteurs portent ce nom : collez le lien vers la bonne fiche.',
+    en: 'Several organisations have this name. Paste the link to the right profile.',
   },
   GOES_ALREADY: {
     fr: 'Cet acteur fait déjà partie de la délégation.',
@@ -122,7 +122,7 @@ export const refusals = {
   },
   COUNT_KNOWN: {
     fr: 'Ce décompte est déjà noté à cette date. Pour une autre source, précisez-la dans l’intitulé.',
-    en: 'This count is already recorded for that date. For another source, name it in the wording.',
+    en: 'This count is already recorded for that date. If it comes from another source, add that source to the name of the count.',
   },
   NO_RESULT: { fr: 'Saisissez au moins un résultat.', en: 'Enter at least one result.' },
 } as const;

@@ -4,7 +4,7 @@ export const hubWords = {
     fr: 'Un hub obtient son label sur candidature, comme un territoire. Le statut « projet » est provisoire et ne donne pas droit au logo.',
     en: 'A hub applies for its label, like a territory. The “project” status is provisional and does not allow use of the logo.',
   },
-  on: { fr: 'Statuts au {day}', en: 'Statuses on {day}' },
+  on: { fr: 'Statuts au {day}', en: 'Status as of {day}' },
   note: {
     fr: 'D’après le registre des labels et les statuts enregistrés ici.',
     en: 'Based on the label registry and the statuses recorded here.',
@@ -37,11 +37,11 @@ export const hubWords = {
 } as const;
 
 export const statusNames = {
-  held: { fr: 'Labellisé', en: 'Labelled' },
-  reported: { fr: 'Labellisé, selon la source', en: 'Labelled, according to the source' },
+  held: { fr: 'Labellisé', en: 'Label awarded' },
+  reported: { fr: 'Labellisé, selon la source', en: 'Label awarded, according to the source' },
   suspended: { fr: 'Label suspendu', en: 'Label suspended' },
-  perhaps: { fr: 'Peut-être labellisé ce jour-là', en: 'Possibly labelled on this date' },
-  undated: { fr: 'Labellisé, à une date non connue', en: 'Labelled, date not known' },
+  perhaps: { fr: 'Peut-être labellisé ce jour-là', en: 'May have held the label on this date' },
+  undated: { fr: 'Labellisé, à une date non connue', en: 'Label awarded, date not known' },
   past_term: { fr: 'Label échu, renouvellement non connu', en: 'Label expired, renewal not known' },
   project: { fr: 'Projet (provisoire)', en: 'Project (provisional)' },
   ended: { fr: 'Statut « projet » terminé', en: '“Project” status ended' },

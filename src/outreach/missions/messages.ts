@@ -1,7 +1,7 @@
 export const missionWords = {
   all: { fr: 'Missions et délégations', en: 'Missions and delegations' },
   one: { fr: 'Mission', en: 'Mission' },
-  none: { fr: 'Aucune mission pour l’instant.', en: 'No mission yet.' },
+  none: { fr: 'Aucune mission pour l’instant.', en: 'No missions yet.' },
   create: { fr: 'Annoncer une mission', en: 'Announce a mission' },
   change: { fr: 'Modifier la mission', en: 'Edit the mission' },
   planLead: {
@@ -14,8 +14,8 @@ export const missionWords = {
   nobody: { fr: 'Personne n’est inscrit dans cette délégation.', en: 'Nobody is listed in this delegation.' },
   actor: { fr: 'Acteur', en: 'Organisation' },
   actorHint: {
-    fr: 'Son nom dans l’annuaire, ou l’adresse de sa fiche.',
-    en: 'Its name in the directory, or its profile’s address.',
+    fr: 'Son nom dans l’annuaire, ou le lien vers sa fiche.',
+    en: 'Its name in the directory, or the link to its profile.',
   },
   join: { fr: 'Ajouter à la délégation', en: 'Add to the delegation' },
   pick: { fr: 'Choisir dans une promotion', en: 'Pick from a cohort' },
@@ -31,8 +31,8 @@ export const missionWords = {
   },
   record: { fr: 'Saisir des résultats', en: 'Record results' },
   recordLead: {
-    fr: 'Comptez depuis le début de la mission : le décompte le plus récent remplace les autres. Laissez vide ce que vous ne savez pas.',
-    en: 'Count from the start of the mission: the most recent count replaces the others. Leave blank what you do not know.',
+    fr: 'Saisissez les totaux depuis le début de la mission : le décompte le plus récent remplace les autres. Laissez vide ce que vous ne savez pas.',
+    en: 'Enter totals since the start of the mission: the most recent count replaces the others. Leave blank what you do not know.',
   },
   results: { fr: 'Résultats de la mission', en: 'Results of the mission' },
   resultsNote: {
@@ -41,7 +41,7 @@ export const missionWords = {
   },
   wholeAward: {
     fr: 'Ces montants sont ceux de l’aide entière : la part de cette mission n’est pas connue.',
-    en: 'These amounts are those of the whole award: this mission’s share is not known.',
+    en: 'These amounts cover the whole award: this mission’s share is not known.',
   },
 } as const;
 
@@ -53,7 +53,7 @@ export const pressWords = {
   drawn: { fr: 'Données de l’annuaire au {day}.', en: 'Directory data as of {day}.' },
   rehearsal: {
     fr: 'Répétition : cette mission est fictive.',
-    en: 'Rehearsal: this mission is fictitious.',
+    en: 'Practice run: this mission is fictitious.',
   },
   figures: { fr: 'Le territoire en chiffres', en: 'The territory in figures' },
   counted: {
@@ -90,5 +90,5 @@ export const pressWords = {
   website: { fr: 'Site', en: 'Website' },
   profile: { fr: 'Fiche', en: 'Profile' },
   until: { fr: 'Fin d’activité', en: 'Closed' },
-  read: { fr: '{text} (lu le {day})', en: '{text} (read on {day})' },
+  read: { fr: '{text} (consulté le {day})', en: '{text} (checked on {day})' },
 } as const;

@@ -10,13 +10,13 @@ export const accountWords = {
   },
   emailHint: {
     fr: 'Une nouvelle adresse ne remplace celle-ci qu’une fois confirmée par un lien.',
-    en: 'A new address replaces this one only once it is confirmed through a link.',
+    en: 'A new address replaces this one only after you confirm it using the link we send you.',
   },
   pending: {
     fr: (email: string, until: string) =>
       `L’adresse ${email} attend sa confirmation. Ouvrez le lien qui lui est destiné avant le ${until}, sans vous déconnecter.`,
     en: (email: string, until: string) =>
-      `The address ${email} awaits confirmation. Open the link meant for it before ${until}, while signed in.`,
+      `The address ${email} needs to be confirmed. Open the link sent to it before ${until}, while signed in.`,
   },
   confirm: { fr: 'Confirmer ma nouvelle adresse', en: 'Confirm my new address' },
   confirmLead: {
@@ -28,7 +28,7 @@ export const accountWords = {
     fr: (href: string, hours: number) =>
       `Bonjour,\n\nPour utiliser cette adresse dans Totem, ouvrez ce lien dans les ${hours} heures. S’il faut vous connecter, donnez votre ancienne adresse.\n\n${href}\n\nSi vous n’avez rien demandé, ne transmettez ce lien à personne.`,
     en: (href: string, hours: number) =>
-      `Hello,\n\nTo use this address in Totem, open this link within ${hours} hours. If you need to sign in, give your old address.\n\n${href}\n\nIf you did not ask for this, do not pass this link on.`,
+      `Hello,\n\nTo use this address in Totem, open this link within ${hours} hours. If you need to sign in, use your old address.\n\n${href}\n\nIf you did not ask for this, do not pass this link on.`,
   },
   changedSubject: { fr: 'Votre adresse a changé dans Totem', en: 'Your address has changed in Totem' },
   changedBody: {
@@ -41,7 +41,7 @@ export const accountWords = {
 
 export const accountRefusals = {
   SEAT_NAME_FIXED: {
-    fr: 'Un membre fictif porte le numéro de son siège : ce nom ne se modifie pas.',
+    fr: 'Un membre fictif porte le numéro de son siège : ce nom ne peut pas être modifié.',
     en: 'A fictitious member is named after their seat: this name cannot be changed.',
   },
   TOO_MANY_REQUESTS: {
@@ -53,7 +53,7 @@ export const accountRefusals = {
     en: 'Another account already uses this address.',
   },
   LINK_CLOSED: {
-    fr: 'Ce lien a servi, a expiré ou a été remplacé par une demande plus récente.',
-    en: 'This link was used, has expired or was replaced by a later request.',
+    fr: 'Ce lien a déjà été utilisé, a expiré ou a été remplacé par une demande plus récente.',
+    en: 'This link has already been used, has expired or was replaced by a later request.',
   },
 } as const;

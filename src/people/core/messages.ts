@@ -29,7 +29,7 @@ export const peopleWords = {
   },
   nameErased: { fr: 'une personne dont le nom a été effacé', en: 'a person whose name was erased' },
   tasksTitle: { fr: 'À faire', en: 'To do' },
-  noTask: { fr: 'Rien ne vous attend pour l’instant.', en: 'You have nothing to do for now.' },
+  noTask: { fr: 'Vous n’avez rien à faire pour l’instant.', en: 'You have nothing to do for now.' },
   due: { fr: 'Pour le', en: 'Due' },
   overdue: { fr: 'En retard :', en: 'Overdue:' },
   mandatesTitle: { fr: 'Mes rôles', en: 'My roles' },
@@ -108,13 +108,13 @@ export const signInWords = {
   },
   demoInstead: {
     fr: 'Ceci est une démonstration : aucun courriel n’est envoyé. Le plus simple est de choisir une personne de l’exemple.',
-    en: 'This is a demo and sends no e-mail. The easiest way in is to choose one of the example’s people.',
+    en: 'This is a demo and sends no e-mail. The easiest way in is to choose one of the demo users.',
   },
   demoEnterAs: { fr: 'Choisir une personne', en: 'Choose a person' },
   noMail: { fr: 'Aucun courriel ne part de ce site', en: 'This site sends no e-mail' },
   noMailHint: {
     fr: 'Il n’a pas de serveur de messagerie (SMTP). La personne qui gère le serveur peut afficher un lien personnel, puis le transmettre à son destinataire :',
-    en: 'It has no mail server (SMTP). Whoever runs the server can print a personal link, then pass it on to its recipient:',
+    en: 'It has no mail server (SMTP). Whoever runs the server can generate a personal link, then pass it on to its recipient:',
   },
   addressArgument: { fr: 'ADRESSE', en: 'ADDRESS' },
   demoMail: {
@@ -123,15 +123,15 @@ export const signInWords = {
   },
   demoMailLink: { fr: 'ses messages se lisent sur le site', en: 'you can read its messages on the site' },
   realAccountLink: {
-    fr: 'Les messages d’un compte réel n’y figurent pas (pour un essai, prenez une adresse en « .invalid ») : ses liens s’obtiennent sur le serveur, avec',
-    en: 'Messages to a real account are left out (to try things, use an address ending in ".invalid"). Its links are printed on the server, with',
+    fr: 'Les messages d’un compte réel ne sont pas affichés (pour un essai, utilisez une adresse en « .invalid ») : ses liens sont à générer sur le serveur, avec la commande',
+    en: 'Messages to a real account are not shown (to try things, use an address ending in ".invalid"). To get its links, run this on the server:',
   },
   sentTitle: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
   sentLead: {
     fr: (minutes: number) =>
       `Si cette adresse a un compte, un lien vient de lui être envoyé. Il sert une fois, pendant ${minutes} minutes.`,
     en: (minutes: number) =>
-      `If this address has an account, a link was just sent to it. It works once, for ${minutes} minutes.`,
+      `If this address has an account, a link was just sent to it. It can be used once and is valid for ${minutes} minutes.`,
   },
   notSentTitle: {
     fr: 'Demandez votre lien à l’administrateur du serveur',
@@ -141,14 +141,14 @@ export const signInWords = {
     fr: (minutes: number) =>
       `Si cette adresse a un compte, un lien vient de lui être envoyé dans la boîte locale, sauf si ce compte est réel. Il sert une fois, pendant ${minutes} minutes.`,
     en: (minutes: number) =>
-      `If this address has an account, a link was just sent to it in the local outbox, unless the account is a real one. It works once, for ${minutes} minutes.`,
+      `If this address has an account, a link was just sent to it in the local outbox, unless the account is a real one. It can be used once and is valid for ${minutes} minutes.`,
   },
   providerOnly: {
     fr: 'Si votre compte est associé au fournisseur d’identité de ce site, passez par lui pour vous connecter. Vous ne recevrez pas de lien, et ceux déjà reçus ne fonctionnent plus.',
     en: 'If your account is linked to this site’s identity provider, sign in through it. You will receive no link, and those already received do not work.',
   },
   sentNothing: {
-    fr: 'Rien n’arrive ? Regardez les indésirables et vérifiez l’adresse. Après plusieurs demandes, aucun message ne part tant que le dernier lien reçu est valable : utilisez-le.',
+    fr: 'Vous n’avez rien reçu ? Consultez vos courriers indésirables et vérifiez l’adresse. Après plusieurs demandes, aucun message n’est envoyé tant que le dernier lien reçu est valable : utilisez-le.',
     en: 'No message? Check your spam folder and the address. After several requests, no new message is sent while your last link still works, so use that one.',
   },
   openOutbox: { fr: 'Ouvrir la boîte locale', en: 'Open the local outbox' },
@@ -185,7 +185,7 @@ export const signInWords = {
   outboxEmpty: { fr: 'Aucun message pour l’instant', en: 'No messages yet' },
   outboxEmptyHint: {
     fr: 'Demandez un lien pour une adresse de l’exemple, comme territory-lead@exemple.invalid.',
-    en: 'Ask for a link for an address of the example, such as territory-lead@exemple.invalid.',
+    en: 'Ask for a link for one of the demo addresses, such as territory-lead@exemple.invalid.',
   },
   to: { fr: 'À', en: 'To' },
   writtenAt: { fr: 'Écrit le', en: 'Written on' },

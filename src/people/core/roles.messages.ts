@@ -47,11 +47,11 @@ export const roleDeeds: Readonly<Record<Role, Said>> = {
   },
   fund_manager: {
     fr: 'Gère un fonds : instruit les demandes et suit les engagements.',
-    en: 'Manages a fund: examines applications and follows commitments.',
+    en: 'Manages a fund: reviews applications and tracks commitments.',
   },
   auditor: {
     fr: 'Consulte tous les comptes, les dossiers et leurs justificatifs, en lecture seule.',
-    en: 'Has read-only access to all accounts, applications and receipts.',
+    en: 'Has read-only access to all accounts, applications and supporting documents.',
   },
   beneficiary: {
     fr: 'Demande un financement, l’accepte et en rend compte.',
@@ -82,7 +82,7 @@ export const roleGroups: readonly {
   {
     title: { fr: 'Les financements', en: 'Funding' },
     note: {
-      fr: 'Un paiement demande deux personnes : le gestionnaire le prépare, l’opérateur l’approuve.',
+      fr: 'Un paiement nécessite deux personnes : le gestionnaire le prépare, l’opérateur l’approuve.',
       en: 'A payment takes two people: the manager prepares it, the operator approves it.',
     },
     roles: ['beneficiary', 'fund_manager', 'operator', 'auditor'],

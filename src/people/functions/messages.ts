@@ -7,8 +7,8 @@ export const functionWords = {
   },
   functions: { fr: 'Fonctions des institutions', en: 'Functions of institutions' },
   roles: { fr: 'Rôles publics des personnes', en: 'Public roles of people' },
-  noFunction: { fr: 'Aucune fonction n’est publiée.', en: 'No function is published.' },
-  noRole: { fr: 'Aucun rôle public n’est publié.', en: 'No public role is published.' },
+  noFunction: { fr: 'Aucune fonction n’est publiée.', en: 'No functions are published.' },
+  noRole: { fr: 'Aucun rôle public n’est publié.', en: 'No public roles are published.' },
   addFunction: { fr: 'Ajouter une fonction', en: 'Add a function' },
   editFunction: { fr: 'Modifier une fonction', en: 'Edit a function' },
   addRole: { fr: 'Ajouter un rôle public', en: 'Add a public role' },
@@ -17,7 +17,7 @@ export const functionWords = {
   of: { fr: 'Autre organisation concernée', en: 'Other organisation concerned' },
   ofHint: {
     fr: 'L’organisation accueillie, celle qui coordonne, ou celle dont la candidature est portée.',
-    en: 'The organisation that is hosted, that coordinates, or whose application is led.',
+    en: 'The organisation being hosted, the coordinator, or the one on whose behalf the application is made.',
   },
   roleTitle: { fr: 'Titre', en: 'Title' },
   starts: { fr: 'Début', en: 'Start' },
@@ -57,7 +57,7 @@ export const functionRefusals = {
   },
   URL_INVALID: {
     fr: 'Saisissez une adresse qui commence par https:// ou http://.',
-    en: 'Enter an address that starts with https:// or http://.',
+    en: 'Enter a link that starts with https:// or http://.',
   },
   OTHER_NEEDED: {
     fr: 'Cette fonction demande une seconde organisation, différente de la première.',
@@ -65,6 +65,6 @@ export const functionRefusals = {
   },
   OTHER_UNUSED: {
     fr: 'Cette fonction ne concerne pas d’autre organisation : laissez ce champ vide.',
-    en: 'This function concerns no other organisation: leave this field blank.',
+    en: 'This function does not involve another organisation: leave this field blank.',
   },
 } as const;

@@ -16,8 +16,8 @@ export const mandateWords = {
     fr: 'Un territoire, une assemblée ou toute autre organisation dont des membres utiliseront ce site.',
     en: 'A territory, a council or any other organisation whose members will use this site.',
   },
-  grantMail: { fr: 'Elle reçoit un message.', en: 'They receive a message.' },
-  positions: { fr: 'Rôles à attribuer', en: 'Roles to give' },
+  grantMail: { fr: 'Cette personne recevra un message.', en: 'This person will receive a message.' },
+  positions: { fr: 'Rôles à attribuer', en: 'Roles to assign' },
   positionsHint: { fr: 'Cochez-en autant qu’il faut.', en: 'Tick as many as needed.' },
   unlisted: { fr: 'Un rôle absent de cette liste', en: 'A role that is not in this list' },
   otherMandates: { fr: 'Ses autres rôles', en: 'Their other roles' },
@@ -33,7 +33,7 @@ export const mandateWords = {
   rename: { fr: 'Renommer une organisation', en: 'Rename an organisation' },
   renameLead: {
     fr: 'Les adresses de ses pages ne changent pas.',
-    en: 'The addresses of its pages do not change.',
+    en: 'Links to its pages do not change.',
   },
   newName: { fr: 'Nouveau nom', en: 'New name' },
   organisationName: { fr: 'Nom de l’organisation', en: 'Name of the organisation' },
@@ -78,7 +78,7 @@ export const mandateWords = {
     fr: 'vous agissez pour une autre organisation',
     en: 'you are acting for another organisation',
   },
-  noEnd: { fr: 'aucune fin fixée', en: 'no end set' },
+  noEnd: { fr: 'sans date de fin', en: 'no end date' },
   states: {
     fr: { to_come: 'À venir', in_force: 'En cours', ended: 'Terminé' },
     en: { to_come: 'Upcoming', in_force: 'Current', ended: 'Ended' },
@@ -130,10 +130,10 @@ export const mandateRefusals = {
   ROLE_MISSING: { fr: 'Choisissez le rôle', en: 'Choose the role' },
   ROLE_NOT_YOURS: {
     fr: 'Vous n’avez pas le droit d’attribuer ce rôle',
-    en: 'You are not allowed to give this role',
+    en: 'You are not allowed to assign this role',
   },
   ROLE_DOES_NOT_FIT: {
-    fr: 'Ce rôle n’existe pas dans ce genre d’organisation',
+    fr: 'Ce rôle n’existe pas dans ce type d’organisation',
     en: 'This role does not exist in this kind of organisation',
   },
   START_INVALID: {
@@ -155,7 +155,7 @@ export const mandateRefusals = {
   ALREADY_ENDED: { fr: 'Ce rôle est déjà terminé', en: 'This role has already ended' },
   ALREADY_HELD: { fr: 'Cette personne a déjà ce rôle', en: 'This person already has this role' },
   LAST_ADMINISTRATOR: {
-    fr: 'C’est le dernier administrateur : nommez-en un autre avant',
+    fr: 'C’est le dernier administrateur : nommez-en d’abord un autre',
     en: 'This is the last administrator: appoint another one first',
   },
   ONE_ALREADY_HELD: {
@@ -164,7 +164,7 @@ export const mandateRefusals = {
   },
   KIND_WITHOUT_ROLE: {
     fr: 'Ce type d’organisation n’a aucun rôle : choisissez-en un autre, ou ne nommez personne',
-    en: 'This type of organisation has no roles: choose another, or name nobody',
+    en: 'This type of organisation has no roles: choose another, or leave the first user blank',
   },
   KIND_MISSING: { fr: 'Choisissez le type d’organisation', en: 'Choose the type of organisation' },
   ORGANISATION_EXISTS: {

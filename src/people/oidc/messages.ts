@@ -25,9 +25,9 @@ export const oidcWords = {
     en: (name: string) =>
       `${name} is not responding: you may still be signed in there. On a shared computer, close the browser.`,
   },
-  failed: { fr: 'L’identification n’a pas abouti', en: 'Sign-in failed' },
+  failed: { fr: 'La connexion a échoué', en: 'Sign-in failed' },
   byLink: { fr: 'Se connecter par un lien', en: 'Sign in with a link' },
-  back: { fr: 'Revenir à mes connexions', en: 'Back to my sign-ins' },
+  back: { fr: 'Revenir à mes connexions', en: 'Back to my sessions' },
   linkedSubject: {
     fr: 'Une identité a été associée à votre compte Totem',
     en: 'An identity was linked to your Totem account',
@@ -36,7 +36,7 @@ export const oidcWords = {
     fr: (name: string) =>
       `Bonjour,\n\nUne identité ${name} permet désormais de se connecter à votre compte. Si ce n’est pas vous, dissociez-la dans « Mon compte », « Mes connexions », et prévenez l’administrateur du site.`,
     en: (name: string) =>
-      `Hello,\n\nAn identity from ${name} can now sign in to your account. If this was not you, unlink it under "My account", "My sign-ins", and tell the site’s administrator.`,
+      `Hello,\n\nAn identity from ${name} can now be used to sign in to your account. If this was not you, unlink it under "My account", "My sessions", and tell the site’s administrator.`,
   },
 } as const;
 
@@ -52,23 +52,23 @@ export const oidcRefusals = {
   },
   PROVIDER_DENIED: {
     fr: 'L’identification a été annulée, ou refusée par {text}.',
-    en: 'Identification was cancelled, or refused by {text}.',
+    en: 'Sign-in was cancelled, or was refused by {text}.',
   },
   ANSWER_INVALID: {
     fr: 'La réponse de {text} n’a pas pu être vérifiée. Recommencez ; si cela se répète, prévenez l’administrateur du site.',
-    en: 'The answer from {text} could not be verified. Start again; if this happens again, tell the site’s administrator.',
+    en: 'The response from {text} could not be verified. Start again; if this happens again, tell the site’s administrator.',
   },
   LEVEL_TOO_LOW: {
     fr: 'Ce site demande une identification plus forte, par exemple à deux facteurs. Activez-la chez {text}, puis recommencez.',
-    en: 'This site requires stronger identification, such as two factors. Turn it on at {text}, then start again.',
+    en: 'This site requires a more secure sign-in, such as two-factor authentication. Turn it on in {text}, then start again.',
   },
   ATTEMPT_UNKNOWN: {
     fr: 'Cette identification a expiré, ou a commencé dans un autre navigateur. Vérifiez que les cookies sont acceptés, puis recommencez.',
-    en: 'This identification has expired, or began in another browser. Check that cookies are allowed, then start again.',
+    en: 'This sign-in attempt has expired, or was started in another browser. Check that cookies are allowed, then start again.',
   },
   NOT_LINKED: {
     fr: 'Cette identité {text} n’est associée à aucun compte. Si vous avez été invité, connectez-vous une fois par un lien, puis associez-la dans « Mes connexions ».',
-    en: 'This {text} identity is not linked to any account. If you were invited, sign in once with a link, then link the identity under "My sign-ins".',
+    en: 'This {text} identity is not linked to any account. If you were invited, sign in once with a link, then link the identity under "My sessions".',
   },
   LINKED_ELSEWHERE: {
     fr: 'Cette identité {text} est déjà associée à un autre compte.',

@@ -14,7 +14,7 @@ export const mailingWords = {
     fr: (count: number) => (count > 1 ? `${count} adresses` : `${count} adresse`),
     en: (count: number) => (count === 1 ? '1 address' : `${count} addresses`),
   },
-  missed: { fr: 'Ne recevront pas ce courriel', en: 'These will not get the email' },
+  missed: { fr: 'Ne recevront pas ce courriel', en: 'These recipients will not get the email' },
   noAddress: { fr: 'aucune adresse connue', en: 'no known address' },
   subject: { fr: 'Objet', en: 'Subject' },
   text: { fr: 'Message', en: 'Message' },

@@ -16,16 +16,16 @@ export const mailWords = {
       `Messages en échec, du plus récent au plus ancien : ${shown} sur ${all}`,
     en: (shown: number, all: number) => `Failed messages, newest first: ${shown} of ${all}`,
   },
-  none: { fr: 'Aucun courriel en échec.', en: 'No failed e-mail.' },
+  none: { fr: 'Aucun courriel en échec.', en: 'No failed e-mails.' },
   recipient: { fr: 'Destinataire', en: 'Recipient' },
   written: { fr: 'Écrit le', en: 'Written on' },
   cause: { fr: 'Cause', en: 'Cause' },
-  next: { fr: 'Suite', en: 'Next' },
+  next: { fr: 'Prochaine étape', en: 'Next step' },
   retryAt: {
     fr: (at: string) => `Nouvel essai le ${at}.`,
     en: (at: string) => `Next attempt on ${at}.`,
   },
-  stopped: { fr: 'Plus d’essai automatique.', en: 'No further automatic attempt.' },
+  stopped: { fr: 'Aucun nouvel essai automatique n’est prévu.', en: 'No further automatic attempt.' },
   interrupted: {
     fr: 'Totem s’est arrêté pendant l’envoi. Le message est peut-être arrivé.',
     en: 'Totem stopped while sending. The message may have arrived.',
@@ -33,8 +33,8 @@ export const mailWords = {
   resend: { fr: 'Renvoyer', en: 'Send again' },
   resendAll: { fr: 'Réessayer tous les échecs temporaires', en: 'Retry all temporary failures' },
   resendAllHint: {
-    fr: 'Après une panne ou une correction des réglages. Les refus définitifs et les envois interrompus se renvoient un par un.',
-    en: 'After an outage or a change of settings. Permanent refusals and interrupted messages are sent again one by one.',
+    fr: 'À utiliser après une panne ou une correction des réglages. Les refus définitifs et les envois interrompus doivent être renvoyés un par un.',
+    en: 'Use this after an outage or a change of settings. Permanently rejected and interrupted messages must be resent one by one.',
   },
   dismiss: { fr: 'Abandonner', en: 'Discard' },
   dismissHint: {
@@ -43,9 +43,9 @@ export const mailWords = {
   },
   queued: {
     fr: (count: number) =>
-      `${count} message${count > 1 ? 's' : ''} remis en attente d’envoi. Un nouvel échec apparaîtra ici.`,
+      `${count} message${count > 1 ? 's' : ''} remis en attente d’envoi. Tout nouvel échec sera affiché ici.`,
     en: (count: number) =>
-      `${count} message${count === 1 ? '' : 's'} queued. A new failure will appear here.`,
+      `${count} message${count === 1 ? '' : 's'} queued. Any new failure will appear here.`,
   },
 } as const;
 

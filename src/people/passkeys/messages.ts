@@ -3,7 +3,7 @@ import { passkeysMax } from './rules.ts';
 export const passkeyWords = {
   title: { fr: 'Mes clés d’accès', en: 'My passkeys' },
   lead: {
-    fr: 'Une clé d’accès vous connecte sans courriel, avec le code, l’empreinte ou la clé de sécurité de votre appareil.',
+    fr: 'Une clé d’accès vous connecte sans courriel, avec le code, l’empreinte digitale ou la clé de sécurité de votre appareil.',
     en: 'A passkey signs you in without e-mail, with your device’s PIN, fingerprint or security key.',
   },
   required: {
@@ -11,8 +11,8 @@ export const passkeyWords = {
     en: 'This site requires an approved passkey to approve a payment or sign a decision.',
   },
   approvalOptional: {
-    fr: 'Toute clé permet de se connecter. La validation ne sert que si ce site vient à exiger une clé pour les paiements et les décisions.',
-    en: 'Any passkey signs you in. Approval matters only if this site comes to require a passkey for payments and decisions.',
+    fr: 'Toute clé permet de se connecter. La validation n’est utile que si ce site exige un jour une clé pour les paiements et les décisions.',
+    en: 'Any passkey signs you in. Approval matters only if this site later requires a passkey for payments and decisions.',
   },
   unnamed: { fr: 'Clé d’accès', en: 'Passkey' },
   approvalHint: {
@@ -20,7 +20,7 @@ export const passkeyWords = {
     en: 'To have a passkey approved, read its code out to an administrator, and only if you added it yourself. If you lose one, remove it, add another and have it approved.',
   },
   caption: { fr: 'Clés enregistrées', en: 'Registered passkeys' },
-  none: { fr: 'Aucune clé d’accès n’est enregistrée.', en: 'No passkey is registered.' },
+  none: { fr: 'Aucune clé d’accès n’est enregistrée.', en: 'No passkeys are registered.' },
   name: { fr: 'Nom de la clé', en: 'Passkey name' },
   nameHint: {
     fr: 'Pour la reconnaître, par exemple « Téléphone ».',
@@ -42,7 +42,7 @@ export const passkeyWords = {
   removeTitle: { fr: 'Retirer la clé', en: 'Remove the passkey' },
   removeLead: {
     fr: 'Cette clé ne servira plus, et les autres connexions qu’elle a ouvertes seront fermées.',
-    en: 'This passkey will stop working, and the other sign-ins that it opened will end.',
+    en: 'This passkey will stop working, and the other sessions opened with it will end.',
   },
   approve: { fr: 'Valider', en: 'Approve' },
   approveTitle: { fr: 'Valider la clé', en: 'Approve the passkey' },
@@ -66,7 +66,7 @@ export const passkeyWords = {
   retry: { fr: 'Réessayer', en: 'Try again' },
   needsHttps: {
     fr: 'Les clés d’accès ne fonctionnent que sur un nom de domaine en HTTPS. La personne qui gère le serveur doit indiquer une telle adresse dans PUBLIC_URL.',
-    en: 'Passkeys work only on a domain name over HTTPS. Whoever runs the server must give such an address in PUBLIC_URL.',
+    en: 'Passkeys work only on a domain name over HTTPS. Whoever runs the server must set PUBLIC_URL to an HTTPS domain.',
   },
   wrongOrigin: {
     fr: (origin: string) => `Les clés d’accès de ce site ne fonctionnent qu’à l’adresse ${origin}.`,
@@ -78,11 +78,11 @@ export const passkeyWords = {
   },
   cancelled: {
     fr: 'La clé n’a pas répondu, ou la demande a été annulée. Vous pouvez réessayer.',
-    en: 'The passkey did not answer, or the request was cancelled. You can try again.',
+    en: 'The passkey did not respond, or the request was cancelled. You can try again.',
   },
   noChallenge: {
     fr: 'Le site n’a pas répondu, ou votre connexion a expiré. Reconnectez-vous au besoin dans un autre onglet, puis réessayez.',
-    en: 'The site did not answer, or your sign-in has expired. Sign in again in another tab if needed, then try again.',
+    en: 'The site did not respond, or your session has expired. Sign in again in another tab if needed, then try again.',
   },
 } as const;
 
@@ -103,8 +103,8 @@ export const passkeyAdminWords = {
   },
   stopRequiring: { fr: 'Ne plus exiger de clé d’accès', en: 'Stop requiring a passkey' },
   stopRequiringLead: {
-    fr: 'L’accès à une boîte aux lettres suffira de nouveau pour approuver un paiement ou signer une décision.',
-    en: 'Access to a mailbox will again be enough to approve a payment or sign a decision.',
+    fr: 'L’accès à une messagerie électronique suffira de nouveau pour approuver un paiement ou signer une décision.',
+    en: 'Access to an e-mail account will again be enough to approve a payment or sign a decision.',
   },
   ownKeyFirst: {
     fr: 'Pour modifier ce réglage, il vous faut une clé validée. Ajoutez-la, puis validez-la ici avec son code.',
@@ -119,32 +119,32 @@ export const passkeyAdminWords = {
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   missing: {
     fr: 'Personnes concernées sans clé validée',
-    en: 'People concerned who have no approved passkey',
+    en: 'People who still need an approved passkey',
   },
   approveLead: {
     fr: 'Demandez le code au titulaire en personne, ou appelez-le à un numéro que vous connaissez. N’acceptez pas un code reçu par courriel : sa boîte peut être piratée.',
     en: 'Ask the holder for the code in person, or call a number that you know. Do not accept a code sent by e-mail: their mailbox may be compromised.',
   },
   codeHint: {
-    fr: 'Le titulaire le lit dans « Mes clés d’accès ».',
-    en: 'The holder reads it under "My passkeys".',
+    fr: 'Le titulaire trouve ce code dans « Mes clés d’accès ».',
+    en: 'The holder can find this code under "My passkeys".',
   },
 } as const;
 
 /** The titles of the confirmation page. */
 export const protectedActions = {
   approvePayment: { fr: 'Approuver un ordre de paiement', en: 'Approve a payment order' },
-  sendPayments: { fr: 'Créer un fichier de virements', en: 'Create a transfer file' },
+  sendPayments: { fr: 'Créer un fichier de virements', en: 'Create a bank transfer file' },
   award: { fr: 'Attribuer un financement', en: 'Award funding' },
   refuseApplication: { fr: 'Refuser une demande de financement', en: 'Refuse a funding application' },
-  decommit: { fr: 'Dégager un financement', en: 'Decommit funding' },
+  decommit: { fr: 'Dégager un financement', en: 'Release unused funding' },
   signDecision: { fr: 'Signer une décision', en: 'Sign a decision' },
-  answerAppeal: { fr: 'Répondre à un recours', en: 'Answer an appeal' },
+  answerAppeal: { fr: 'Répondre à un recours', en: 'Respond to an appeal' },
   suspendLabel: {
     fr: 'Suspendre un label ou lever sa suspension',
     en: 'Suspend a label or lift its suspension',
   },
-  dropWithdrawal: { fr: 'Renoncer au retrait d’un label', en: 'Drop the withdrawal of a label' },
+  dropWithdrawal: { fr: 'Renoncer au retrait d’un label', en: 'Cancel the withdrawal of a label' },
   decideRenewal: { fr: 'Décider du renouvellement d’un label', en: 'Decide on the renewal of a label' },
   approvePasskey: { fr: 'Valider une clé d’accès', en: 'Approve a passkey' },
   removePasskey: { fr: 'Retirer une clé d’accès', en: 'Remove a passkey' },
@@ -158,7 +158,7 @@ export const passkeyRefusals = {
   },
   ANSWER_INVALID: {
     fr: 'La réponse de la clé n’a pas pu être vérifiée, ou a déjà servi.',
-    en: 'The passkey’s answer could not be verified, or was already used.',
+    en: 'The passkey’s response could not be verified, or was already used.',
   },
   CHALLENGE_CLOSED: {
     fr: 'Cette demande a expiré, a déjà servi ou portait sur autre chose. Réessayez.',
@@ -169,8 +169,8 @@ export const passkeyRefusals = {
     en: 'This passkey is not registered on this site, or was removed.',
   },
   USE_PROVIDER: {
-    fr: 'Ce compte se connecte par le fournisseur d’identité. Une clé d’accès ne l’ouvre qu’une fois approuvée par un administrateur.',
-    en: 'This account signs in through the identity provider. A passkey opens it only once an administrator has approved it.',
+    fr: 'Ce compte se connecte par le fournisseur d’identité. Une clé d’accès ne permet de s’y connecter qu’une fois validée par un administrateur.',
+    en: 'This account signs in through the identity provider. A passkey can be used only once an administrator has approved it.',
   },
   NOT_APPROVED: {
     fr: 'Cette clé n’est pas l’une de vos clés validées.',
@@ -178,15 +178,15 @@ export const passkeyRefusals = {
   },
   PASSKEY_KNOWN: { fr: 'Cette clé est déjà enregistrée.', en: 'This passkey is already registered.' },
   TOO_MANY_PASSKEYS: {
-    fr: `Un compte a ${passkeysMax} clés au plus : retirez-en une.`,
-    en: `An account has ${passkeysMax} passkeys at most: remove one.`,
+    fr: `Un compte peut avoir ${passkeysMax} clés au plus : retirez-en une.`,
+    en: `An account can have up to ${passkeysMax} passkeys: remove one.`,
   },
   CODE_WRONG: {
     fr: 'Ce n’est pas le code de cette clé. Si le titulaire le confirme, cette clé n’est pas la sienne : retirez-la.',
     en: 'This is not the code of this passkey. If the holder confirms the code, this passkey is not theirs: remove it.',
   },
   PUBLIC_DEMO: {
-    fr: 'Ce réglage ne se modifie pas dans une démonstration publique.',
+    fr: 'Ce réglage ne peut pas être modifié dans une démonstration publique.',
     en: 'This setting cannot be changed in a public demonstration.',
   },
 } as const;
@@ -198,7 +198,7 @@ export const passkeyMails = {
   },
   approved: {
     fr: 'Une clé d’accès de votre compte Totem a été validée',
-    en: 'A passkey of your Totem account was approved',
+    en: 'A passkey on your Totem account was approved',
   },
   removed: {
     fr: 'Une clé d’accès a été retirée de votre compte Totem',
@@ -206,8 +206,8 @@ export const passkeyMails = {
   },
   body: {
     fr: (change: string, name: string) =>
-      `Bonjour,\n\n${change} : « ${name} ».\n\nSi vous ne l’avez pas demandé, vérifiez vos clés et vos connexions dans « Mon compte », et prévenez l’administrateur de l’instance.`,
+      `Bonjour,\n\n${change} : « ${name} ».\n\nSi vous ne l’avez pas demandé, vérifiez vos clés et vos connexions dans « Mon compte », et prévenez l’administrateur du site.`,
     en: (change: string, name: string) =>
-      `Hello,\n\n${change}: "${name}".\n\nIf you did not ask for this, check your passkeys and sign-ins under "My account", and tell the administrator of the instance.`,
+      `Hello,\n\n${change}: "${name}".\n\nIf you did not ask for this, check your passkeys and sessions under "My account", and tell the site’s administrator.`,
   },
 } as const;

@@ -5,12 +5,12 @@ export const privacyWords = {
   },
   download: { fr: 'Télécharger les données (JSON)', en: 'Download the data (JSON)' },
   ownExportHint: {
-    fr: 'Ce qui appartient à une organisation ou concerne quelqu’un d’autre est compté, sans être recopié.',
-    en: 'What belongs to an organisation or concerns somebody else is counted, not copied.',
+    fr: 'Pour les données qui appartiennent à une organisation ou concernent une autre personne, seul le nombre d’enregistrements est indiqué.',
+    en: 'For data that belongs to an organisation or concerns somebody else, only the number of records is given.',
   },
   exportHint: {
-    fr: 'Le téléchargement est inscrit au journal. Les votes, les évaluations et les courriels y sont seulement comptés : la personne en obtient le détail depuis « Mon compte ».',
-    en: 'The download is recorded in the audit log. Votes, reviews and e-mails are only counted: the person gets their details from “My account”.',
+    fr: 'Le téléchargement est inscrit au journal. Pour les votes, les évaluations et les courriels, le fichier indique seulement leur nombre : la personne en obtient le détail depuis « Mon compte ».',
+    en: 'The download is recorded in the audit log. For votes, reviews and e-mails, the file gives only the number of records. The person can get the details from “My account”.',
   },
   askErasure: {
     fr: 'Pour faire effacer votre compte (RGPD, art. 17), écrivez à l’éditeur du site :',
@@ -19,8 +19,8 @@ export const privacyWords = {
   legalNotice: { fr: 'mentions légales', en: 'legal notice' },
   title: { fr: 'Données personnelles et conservation', en: 'Personal data and retention' },
   lead: {
-    fr: 'Répondez à une demande d’accès ou d’effacement dans le mois, après avoir vérifié qui la fait (RGPD, art. 12).',
-    en: 'Answer a request for access or erasure within a month, after checking who makes it (GDPR art. 12).',
+    fr: 'Répondez à une demande d’accès ou d’effacement dans le mois, après avoir vérifié l’identité du demandeur (RGPD, art. 12).',
+    en: 'Answer a request for access or erasure within a month, after checking the requester’s identity (GDPR art. 12).',
   },
   searchLabel: { fr: 'Nom ou adresse électronique', en: 'Name or e-mail address' },
   searchHint: {
@@ -31,7 +31,7 @@ export const privacyWords = {
   results: { fr: 'Personnes trouvées', en: 'People found' },
   moreResults: {
     fr: 'Seules les premières sont affichées. Précisez la recherche.',
-    en: 'Only the first are shown. Narrow the search.',
+    en: 'Only the first results are shown. Narrow the search.',
   },
   nobody: { fr: 'Personne ne correspond à cette recherche.', en: 'Nobody matches this search.' },
   name: { fr: 'Nom', en: 'Name' },
@@ -40,10 +40,10 @@ export const privacyWords = {
   erasedName: { fr: 'Personne effacée', en: 'Erased person' },
   noEmail: { fr: 'Aucune adresse', en: 'No address' },
   erasedOn: { fr: (at: string) => `Effacement effectué le ${at}.`, en: (at: string) => `Erased on ${at}.` },
-  done: { fr: 'L’effacement est effectué.', en: 'The erasure is done.' },
-  erase: { fr: 'Effacer cette personne', en: 'Erase this person' },
+  done: { fr: 'L’effacement est effectué.', en: 'The data has been erased.' },
+  erase: { fr: 'Effacer cette personne', en: 'Erase this person’s data' },
   eraseLead: {
-    fr: 'L’effacement est définitif. Il met fin aux mandats de la personne et la déconnecte. Les sauvegardes déjà faites ne changent pas.',
+    fr: 'L’effacement est définitif. Il met fin aux rôles de la personne et la déconnecte. Les sauvegardes déjà faites ne changent pas.',
     en: 'Erasure is final. It ends the person’s roles and signs them out. Existing backups do not change.',
   },
   confirm: {
@@ -55,7 +55,7 @@ export const privacyWords = {
   keptTitle: { fr: 'Ce qu’un effacement conserve', en: 'What an erasure keeps' },
   keptLead: {
     fr: 'Ces enregistrements restent, liés à un identifiant. Les textes saisis, les fichiers déposés et les documents signés ne sont pas réécrits : un nom qui y figure y reste.',
-    en: 'These records stay, linked to an id. Typed texts, uploaded files and signed documents are not rewritten: a name in them stays.',
+    en: 'These records stay, linked to an identifier. Text entered, uploaded files and signed documents are not changed: any name they contain remains.',
   },
   nameKept: { fr: 'La loi impose de conserver le nom', en: 'The law requires the name to be kept' },
   nameKeptCases: {
@@ -63,12 +63,12 @@ export const privacyWords = {
     en: 'The name itself is kept in three cases:',
   },
   mentions: {
-    fr: 'Ce nom est aussi écrit dans des enregistrements que l’effacement ne réécrit pas',
-    en: 'This name is also written in records that an erasure does not rewrite',
+    fr: 'Ce nom figure aussi dans des enregistrements que l’effacement ne modifie pas',
+    en: 'This name also appears in records that erasure does not change',
   },
   mentionsHint: {
     fr: 'Ce peut être un homonyme. Demandez aux équipes concernées de corriger ce qui peut l’être.',
-    en: 'It may be a namesake. Ask the teams concerned to correct what can be corrected.',
+    en: 'This may be someone else with the same name. Ask the teams concerned to correct what can be corrected.',
   },
   mentionCount: {
     fr: (module: string, count: number) => `${module} : ${count}`,
@@ -98,11 +98,11 @@ export const eraseRefusals = {
 
 export const retentionWords = {
   title: { fr: 'Durées de conservation', en: 'Retention periods' },
-  change: { fr: 'Modifier les durées', en: 'Change the periods' },
+  change: { fr: 'Modifier les durées', en: 'Edit retention periods' },
   save: { fr: 'Enregistrer', en: 'Save' },
   lead: {
-    fr: 'Chaque jour, ce qui a dépassé sa durée est supprimé définitivement. Un organisme public convient de ces éliminations avec l’administration des archives (L212-2 et L212-3 du code du patrimoine).',
-    en: 'Each day, what is past its period is deleted for good. A public body agrees these deletions with the archives administration (L212-2 and L212-3 code du patrimoine).',
+    fr: 'Chaque jour, les données dont la durée de conservation est dépassée sont supprimées définitivement. Un organisme public doit convenir de ces éliminations avec l’administration des archives (L212-2 et L212-3 du code du patrimoine).',
+    en: 'Each day, data past its retention period is permanently deleted. A public body must agree these deletions with the public archives authority (L212-2 and L212-3 code du patrimoine).',
   },
   mailField: { fr: 'Courriels, en jours', en: 'E-mails, in days' },
   mailHint: {
@@ -139,7 +139,7 @@ export const retentionWords = {
     en: 'Location data is removed from a JPEG or PNG picture when it is uploaded.',
   },
   countedFrom: {
-    fr: (day: string) => `Pour ce qui date d’avant le ${day}, ces durées courent à partir de ce jour.`,
+    fr: (day: string) => `Pour les données antérieures au ${day}, ces durées courent à partir de ce jour.`,
     en: (day: string) => `For anything from before ${day}, these periods run from that day.`,
   },
 } as const;

@@ -20,7 +20,7 @@ export const workspace: WorkspaceSource = {
   changes: (viewer) =>
     may(viewer, peoplePermissions, 'mandates.list')
       ? [
-          { event: 'mandate.granted', path: '/mandats', label: { fr: 'Rôle attribué', en: 'Role given' } },
+          { event: 'mandate.granted', path: '/mandats', label: { fr: 'Rôle attribué', en: 'Role assigned' } },
           { event: 'mandate.ended', path: '/mandats', label: { fr: 'Rôle retiré', en: 'Role removed' } },
         ]
       : [],

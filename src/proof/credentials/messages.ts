@@ -1,8 +1,8 @@
 export const words = {
   title: { fr: 'Vérifier une attestation', en: 'Check a credential' },
   lead: {
-    fr: 'Un label ou une place dans une promotion donne une attestation signée. Collez-la ou envoyez son fichier : rien n’est conservé.',
-    en: 'A label or a place in a cohort comes with a signed credential. Paste it or send its file: nothing is kept.',
+    fr: 'Un label ou une place dans une promotion donne droit à une attestation signée. Collez-la ou envoyez son fichier : rien n’est conservé.',
+    en: 'A label or a place in a cohort comes with a signed credential. Paste it or upload its file: nothing is kept.',
   },
   text: { fr: 'Texte de l’attestation ou du lot', en: 'Text of the credential or bundle' },
   file: { fr: 'Ou son fichier JSON', en: 'Or its JSON file' },
@@ -28,8 +28,8 @@ export const words = {
     en: 'The site’s signing key is unavailable: nothing can be signed until its administrator restores it.',
   },
   local: {
-    fr: 'Cette attestation a été émise sans adresse publique : elle ne sert qu’à essayer. Une autre sera émise quand le site aura la sienne.',
-    en: 'This credential was issued without a public address: it is only for trying things out. Another will be issued once the site has one.',
+    fr: 'Cette attestation a été émise sans adresse publique : elle ne sert que pour des essais. Une autre sera émise quand le site aura une adresse publique.',
+    en: 'This credential was issued before the site had a public URL: it is for testing only. Another will be issued once the site has one.',
   },
   replaced: { fr: 'Voir l’attestation la plus récente', en: 'See the latest credential' },
   holder: { fr: 'Voir la page du titulaire', en: 'See the holder’s page' },
@@ -38,15 +38,15 @@ export const words = {
   downloadBundle: { fr: 'Télécharger le lot', en: 'Download the bundle' },
   downloadIssuer: { fr: 'Clés de l’émetteur (did.json)', en: 'Issuer’s keys (did.json)' },
   bundle: {
-    fr: 'Le lot réunit l’attestation, les clés de l’émetteur et l’état du jour. Il ne dira rien d’un retrait ultérieur. Comme il apporte ses propres clés, enregistrez à part celles de l’émetteur pour les lui comparer :',
-    en: 'The bundle holds the credential, the issuer’s keys and today’s status. It will not show a later revocation. Since it carries its own keys, save the issuer’s separately to compare with:',
+    fr: 'Le lot réunit l’attestation, les clés de l’émetteur et son état à ce jour. Un retrait ultérieur n’y figurera pas. Pour vérifier les clés du lot, téléchargez aussi celles de l’émetteur et comparez-les :',
+    en: 'The bundle holds the credential, the issuer’s keys and today’s status. It will not show a later revocation. To check the keys in the bundle, download the issuer’s keys separately and compare them:',
   },
   history: { fr: 'Toutes les attestations du titulaire', en: 'All the holder’s credentials' },
   number: {
     fr: (number: number) => `Attestation n° ${number}`,
     en: (number: number) => `Credential no. ${number}`,
   },
-  follows: { fr: 'Fait suite à', en: 'Follows' },
+  follows: { fr: 'Fait suite à', en: 'Previous credential' },
   states: { fr: 'Objet', en: 'Subject' },
   from: { fr: 'Début', en: 'From' },
   until: { fr: 'Fin', en: 'Until' },
@@ -54,8 +54,8 @@ export const words = {
   badge: { fr: 'Badge pour votre site', en: 'Badge for your site' },
   badgeCode: { fr: 'Code à copier', en: 'Code to copy' },
   badgeHint: {
-    fr: 'Le badge suit l’état de l’attestation la plus récente et mène à cette page. Seule cette page fait foi : une image se copie.',
-    en: 'The badge follows the status of the latest credential and links to this page. Only this page counts: an image can be copied.',
+    fr: 'Le badge suit l’état de l’attestation la plus récente et mène à cette page. Seule cette page fait foi : une image peut être copiée.',
+    en: 'The badge shows the status of the latest credential and links to this page. Only this page is authoritative: an image can be copied.',
   },
   badgeAlt: {
     fr: (name: string) => `${name} : vérifier l’attestation`,
@@ -64,7 +64,7 @@ export const words = {
   cohortTitle: { fr: 'Attestations de la promotion', en: 'Credentials of the cohort' },
   company: { fr: 'Entreprise', en: 'Company' },
   track: { fr: 'Voie', en: 'Track' },
-  noMember: { fr: 'Cette promotion n’a aucun membre.', en: 'This cohort has no member.' },
+  noMember: { fr: 'Cette promotion n’a aucun membre.', en: 'This cohort has no members.' },
 } as const;
 
 export const faults = {
@@ -73,13 +73,13 @@ export const faults = {
     en: 'Paste a credential or choose its file.',
   },
   BOTH_SENT: {
-    fr: 'Un texte et un fichier ont été envoyés : videz le texte ou n’envoyez que lui.',
+    fr: 'Un texte et un fichier ont été envoyés : envoyez seulement l’un des deux.',
     en: 'Both a text and a file were sent: clear the text, or send it alone.',
   },
   FILE_TOO_LARGE: { fr: 'Ce fichier dépasse 10 Mo.', en: 'This file is larger than 10 MB.' },
   FILE_EMPTY: { fr: 'Ce fichier est vide.', en: 'This file is empty.' },
   FILE_UNREADABLE: {
-    fr: 'L’envoi est illisible : choisissez un seul fichier par champ, au nom simple, et recommencez.',
-    en: 'The upload is unreadable: choose one plainly named file for each field, and try again.',
+    fr: 'Les fichiers envoyés sont illisibles : choisissez un seul fichier par champ, avec un nom sans caractères spéciaux, et recommencez.',
+    en: 'The upload is unreadable: choose one file per field, with no special characters in its name, and try again.',
   },
 } as const;

@@ -16,14 +16,14 @@ export const linkFieldNames: Readonly<Record<LinkField | SourceField, Said>> = {
   link_partner_of: { fr: 'Lien : partenaire de', en: 'Link: partner of' },
   link_from: { fr: 'Lien : depuis', en: 'Link: since' },
   link_until: { fr: 'Lien : jusqu’à', en: 'Link: until' },
-  source_url: { fr: 'Source de la ligne : adresse', en: 'Source of the row: address' },
+  source_url: { fr: 'Source de la ligne : adresse', en: 'Source of the row: link' },
   source_title: { fr: 'Source de la ligne : titre', en: 'Source of the row: title' },
   source_publisher: { fr: 'Source de la ligne : éditeur', en: 'Source of the row: publisher' },
   source_published: { fr: 'Source de la ligne : date', en: 'Source of the row: date' },
   source_licence: { fr: 'Source de la ligne : licence', en: 'Source of the row: licence' },
   source_mark: {
-    fr: 'Source de la ligne : marque (S, P, I ou ?)',
-    en: 'Source of the row: mark (S, P, I or ?)',
+    fr: 'Source de la ligne : fiabilité (S, P, I ou ?)',
+    en: 'Source of the row: reliability (S, P, I or ?)',
   },
 };
 

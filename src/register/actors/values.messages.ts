@@ -56,7 +56,7 @@ export const valueWords = {
     fr: (day: string) => `décision du ${day}`,
     en: (day: string) => `decision of ${day}`,
   },
-  byLoading: { fr: 'reprise du registre initial', en: 'taken from the initial register' },
+  byLoading: { fr: 'reprise du registre initial', en: 'taken from the original directory' },
   shown: { fr: 'affichée', en: 'shown' },
   only: { fr: 'Seule valeur connue.', en: 'The only value known.' },
   agreed: { fr: 'Les sources concordent.', en: 'The sources agree.' },

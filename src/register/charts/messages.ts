@@ -64,11 +64,11 @@ export const lookingWords = {
   noFilter: { fr: 'aucun', en: 'none' },
   licence: {
     fr: (date: string) => `Données du registre au ${date}, Licence Ouverte 2.0.`,
-    en: (date: string) => `Register data as of ${date}, Open Licence 2.0.`,
+    en: (date: string) => `Directory data as of ${date}, Open Licence 2.0.`,
   },
   undatedLicence: {
     fr: 'Données du registre, Licence Ouverte 2.0.',
-    en: 'Register data, Open Licence 2.0.',
+    en: 'Directory data, Open Licence 2.0.',
   },
   sources: { fr: 'Sources et attributions', en: 'Sources and attributions' },
   table: { fr: 'Les données en tableau', en: 'The data as a table' },
@@ -87,7 +87,7 @@ export const mapWords = {
   epciCaption: { fr: 'Par intercommunalité (EPCI)', en: 'By group of towns (EPCI)' },
   epciCommunes: { fr: 'Communes', en: 'Towns' },
   epciHeld: { fr: 'Avec une organisation', en: 'With an organisation' },
-  noEpci: { fr: 'hors intercommunalité', en: 'in no group' },
+  noEpci: { fr: 'hors intercommunalité', en: 'not in a group of towns' },
   count: { fr: 'Organisations', en: 'Organisations' },
   unplaced: { fr: 'Commune non connue', en: 'Town not known' },
   notDrawn: { fr: 'non placée sur la carte', en: 'not placed on the map' },
@@ -107,8 +107,8 @@ export const mapWords = {
     en: (drawn: number) => (drawn === 1 ? '1 town drawn' : `${drawn} towns drawn`),
   },
   keySymbol: {
-    fr: 'une commune et son nombre ; « +2 » : avec deux voisines',
-    en: 'a town and its number; “+2”: with two neighbours',
+    fr: 'une commune et son nombre d’organisations ; « +2 » : regroupée avec deux communes voisines',
+    en: 'a town and its number of organisations; “+2”: grouped with two neighbouring towns',
   },
   keyHeld: { fr: 'commune avec une organisation', en: 'town with an organisation' },
   keyLand: { fr: 'commune sans organisation listée', en: 'town without a listed organisation' },
@@ -148,11 +148,11 @@ export const mapWords = {
       count === 1 ? '1 organisation has its own point.' : `${text} organisations have their own point.`,
   },
   noPlace: {
-    fr: 'Aucune commune n’est placée : voici la liste.',
-    en: 'No town is placed: here is the list.',
+    fr: 'Aucune commune ne peut être placée sur la carte : voici la liste.',
+    en: 'No towns can be shown on the map. Here is the list.',
   },
-  keyExtent: { fr: 'étendue approchée du territoire', en: 'approximate extent of the territory' },
-  keyDepartment: { fr: 'limite de département', en: 'border of a department' },
+  keyExtent: { fr: 'étendue approximative du territoire', en: 'approximate extent of the territory' },
+  keyDepartment: { fr: 'limite de département', en: 'department boundary' },
   keyActor: { fr: 'une organisation, à son adresse', en: 'an organisation, at its address' },
   group: {
     fr: (name: string, others: number, count: string) =>
@@ -174,7 +174,7 @@ export const mapWords = {
     fr: 'Adresses : Base Adresse Nationale, par l’IGN, Licence Ouverte',
     en: 'Addresses: Base Adresse Nationale, through IGN, Open Licence',
   },
-  improve: { fr: 'Dessiner les limites des communes', en: 'Draw the borders of the towns' },
+  improve: { fr: 'Dessiner les limites des communes', en: 'Show town boundaries' },
   basemap: {
     fr: (credit: string) => `Fond de carte : ${credit}.`,
     en: (credit: string) => `Base map: ${credit}.`,
@@ -270,12 +270,13 @@ export const graphWords = {
   },
   cut: {
     fr: (shown: string, all: string) =>
-      `Le graphe montre les ${shown} organisations les plus liées sur ${all}, et le tableau leurs liens ; le CSV a tous les liens. Filtrez pour voir les autres.`,
+      `Le graphe montre les ${shown} organisations les plus liées sur ${all}, et le tableau leurs liens ; le fichier CSV contient tous les liens. Filtrez pour voir les autres.`,
     en: (shown: string, all: string) =>
       `The graph shows the ${shown} most linked organisations of ${all}, and the table their links; the CSV has every link. Filter to see the others.`,
   },
   rowsCut: {
-    fr: (shown: string) => `Les ${shown} premiers ; le CSV les a tous.`,
+    fr: (shown: string) =>
+      `Seuls les ${shown} premiers sont affichés ; le fichier CSV contient la liste complète.`,
     en: (shown: string) => `The first ${shown}; the CSV has them all.`,
   },
   node: {

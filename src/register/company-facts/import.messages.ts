@@ -6,7 +6,7 @@ export const factImportWords = {
   title: { fr: 'Importer des levées de fonds et chiffres', en: 'Import funding and figures' },
   lead: {
     fr: 'Un tableur de levées de fonds, de comptes ou de bureaux, pour des entreprises déjà au registre. Un aperçu précède tout enregistrement.',
-    en: 'A spreadsheet of funding rounds, accounts or offices, for companies already in the register. You see a preview before anything is saved.',
+    en: 'A spreadsheet of funding rounds, accounts or offices, for companies already in the directory. You see a preview before anything is saved.',
   },
   layouts: {
     fr: 'Mettez une donnée par ligne, comme dans le modèle, ou une entreprise par ligne avec des colonnes comme « CA 2024 (k€) » et « Effectif 2024 ».',
@@ -83,7 +83,7 @@ export const fileFaultWords = {
   },
   NO_ROWS: {
     fr: 'Ce fichier n’a aucune ligne sous ses en-têtes.',
-    en: 'This file has no row under its headings.',
+    en: 'This file has no rows under its headings.',
   },
 } as const;
 
@@ -95,11 +95,11 @@ export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
   },
   COMPANY_UNKNOWN: {
     fr: 'Aucune fiche ne porte ce nom ou ce SIREN. Ajoutez d’abord l’entreprise au registre.',
-    en: 'No profile has this name or SIREN. Add the company to the register first.',
+    en: 'No profile has this name or SIREN. Add the company to the directory first.',
   },
   COMPANY_AMBIGUOUS: {
-    fr: 'Plusieurs fiches correspondent. Indiquez le SIREN, ou la fin de l’adresse de la fiche dans une colonne « Identifiant ».',
-    en: 'Several profiles match. Enter the SIREN, or the end of the profile’s address in a “Slug” column.',
+    fr: 'Plusieurs fiches correspondent. Indiquez le SIREN, ou la fin du lien vers la fiche dans une colonne « Identifiant ».',
+    en: 'Several profiles match. Enter the SIREN, or the last part of the link to the profile in a column named “Identifiant”.',
   },
   SIREN_DIFFERS: {
     fr: 'La fiche de ce nom a un autre SIREN.',
@@ -110,8 +110,8 @@ export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
     en: 'Enter the type as in the template: funding round, grant, turnover, headcount…',
   },
   SOURCE_UNREAD: {
-    fr: 'La source de la ligne est illisible : vérifiez son adresse (https://…), sa date et sa marque (S, P, I ou ?).',
-    en: 'The row’s source cannot be read: check its address (https://…), its date and its mark (S, P, I or ?).',
+    fr: 'La source de la ligne est illisible : vérifiez son lien (https://…), sa date et sa fiabilité (S, P, I ou ?).',
+    en: 'The row’s source cannot be read: check its link (https://…), its date and its reliability (S, P, I or ?).',
   },
 };
 

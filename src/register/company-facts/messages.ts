@@ -34,7 +34,7 @@ export const factWords = {
     fr: (from: string, until: string) => `début : ${from} ; fin : ${until}`,
     en: (from: string, until: string) => `from ${from} to ${until}`,
   },
-  readOn: { fr: (day: string) => `lu le ${day}`, en: (day: string) => `read on ${day}` },
+  readOn: { fr: (day: string) => `consulté le ${day}`, en: (day: string) => `checked on ${day}` },
   stale: { fr: 'Ancien', en: 'Outdated' },
   disputed: { fr: 'Contesté par l’entreprise', en: 'Disputed by the company' },
   confidential: { fr: 'Confidentiel', en: 'Confidential' },
@@ -71,10 +71,13 @@ export const overviewWords = {
   title: { fr: 'Levées de fonds et chiffres', en: 'Funding and figures' },
   lead: {
     fr: 'Levées de fonds, comptes et bureaux des entreprises du registre. Cette page est réservée à l’équipe et inclut les données confidentielles.',
-    en: 'Funding rounds, accounts and offices of the companies in the register. This page is for the team only, and includes confidential entries.',
+    en: 'Funding rounds, accounts and offices of the companies in the directory. This page is for the team only, and includes confidential entries.',
   },
   requests: { fr: 'Demandes des entreprises', en: 'Requests from companies' },
-  task: { fr: 'Répondre aux données proposées ou contestées', en: 'Answer suggested or disputed entries' },
+  task: {
+    fr: 'Répondre aux données proposées ou contestées',
+    en: 'Respond to suggested or disputed entries',
+  },
   duplicates: { fr: 'Doublons à vérifier', en: 'Duplicates to check' },
   duplicatesNote: {
     fr: 'Une donnée en double ne compte qu’une fois. Retirez la ligne fausse, ou corrigez-la pour la déclarer distincte.',
@@ -89,13 +92,13 @@ export const overviewWords = {
   totals: { fr: 'Totaux par année', en: 'Totals by year' },
   totalsNote: {
     fr: 'Opérations enregistrées à ce jour pour les acteurs du registre. Aucune devise n’est convertie.',
-    en: 'Deals recorded so far for the organisations in the register. Currencies are not converted.',
+    en: 'Deals recorded so far for the organisations in the directory. Currencies are not converted.',
   },
   year: { fr: 'Année', en: 'Year' },
   companies: { fr: 'Entreprises', en: 'Companies' },
   noCompany: {
     fr: 'Le registre ne compte aucune entreprise : importez-les d’abord.',
-    en: 'The register has no companies. Import them first.',
+    en: 'The directory has no companies. Import them first.',
   },
   importActors: { fr: 'Importer des acteurs', en: 'Import organisations' },
 } as const;
@@ -130,7 +133,7 @@ export const factFormWords = {
   kind: { fr: 'Type d’opération', en: 'Type of deal' },
   otherKind: { fr: 'Autre ou non connu', en: 'Other or not known' },
   partiesHint: {
-    fr: 'Des organisations, séparées par des points-virgules. Celles du registre sont liées à leur fiche.',
+    fr: 'Saisissez les organisations, séparées par des points-virgules. Celles de l’annuaire sont liées à leur fiche.',
     en: 'Organisations, separated by semicolons. Those in the register are linked to their profile.',
   },
   country: { fr: 'Pays', en: 'Country' },
@@ -179,7 +182,7 @@ export const factDefinitions: Readonly<Record<FactType, Said>> = {
   },
   turnover: {
     fr: 'Chiffre d’affaires hors taxes de l’exercice, pour toute l’entreprise.',
-    en: 'Turnover before tax for the financial year, for the whole company.',
+    en: 'Turnover excluding VAT for the financial year, for the whole company.',
   },
   net_turnover: {
     fr: 'Chiffre d’affaires sans les sommes encaissées pour le compte de tiers, comme les ventes d’une place de marché.',
@@ -272,8 +275,8 @@ export const factFaultWords: Readonly<Record<FactFaultCode | 'CHANGED_SINCE', Sa
     en: 'The amount is in a different currency from this one.',
   },
   EUROS_UNEXPECTED: {
-    fr: 'L’équivalent s’écrit en euros, et seulement pour un montant dans une autre devise.',
-    en: 'The equivalent is written in euros, and only for an amount in another currency.',
+    fr: 'Saisissez l’équivalent en euros, et seulement pour un montant dans une autre devise.',
+    en: 'Enter the equivalent in euros, and only for an amount in another currency.',
   },
   HEADCOUNT_INVALID: {
     fr: 'Saisissez un nombre entier de personnes.',

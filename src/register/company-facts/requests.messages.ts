@@ -23,7 +23,7 @@ export const requestWords = {
   sent: { fr: 'Vos demandes', en: 'Your requests' },
   request: { fr: 'Demande', en: 'Request' },
   state: { fr: 'État', en: 'Status' },
-  waiting: { fr: 'En attente', en: 'Waiting' },
+  waiting: { fr: 'En attente', en: 'Pending' },
   accepted: { fr: 'Acceptée', en: 'Accepted' },
   refused: { fr: 'Refusée', en: 'Refused' },
   sentOn: { fr: 'Envoyée le', en: 'Sent on' },

@@ -45,7 +45,7 @@ export const listWords = {
       `Aucun résultat pour « ${q} ». Voici les organisations dont le nom ou la commune est proche.`,
     en: (q: string) => `No results for "${q}". These organisations have a similar name or town.`,
   },
-  nearTitle: { fr: 'Résultats approchés :', en: 'Similar results:' },
+  nearTitle: { fr: 'Résultats proches :', en: 'Similar results:' },
   noticeTitle: { fr: 'À savoir :', en: 'Note:' },
   VALUE_UNKNOWN: {
     fr: (value: string, facet: string) =>
@@ -129,7 +129,7 @@ export const aboutWords = {
     en: 'Try a single word, a sector (energy, health…) or a town. The search also covers summaries and other names.',
   },
   emptyAll: { fr: 'Voir toutes les organisations', en: 'See all organisations' },
-  noActor: { fr: 'Le registre est vide', en: 'The register is empty' },
+  noActor: { fr: 'Le registre est vide', en: 'The directory is empty' },
   noActorHint: {
     fr: 'Il présentera les entreprises, laboratoires, écoles, pôles et lieux du territoire. L’équipe du territoire le remplit en important un tableur, ou fiche par fiche.',
     en: 'It will list the territory’s companies, laboratories, schools, clusters and places. The territory’s team fills it by importing a spreadsheet, or one profile at a time.',
@@ -139,7 +139,7 @@ export const aboutWords = {
     fr: 'Téléchargez cette liste, avec les filtres actifs :',
     en: 'Download this list, with the current filters:',
   },
-  dataRelations: { fr: 'toutes les relations (CSV)', en: 'all relations (CSV)' },
+  dataRelations: { fr: 'toutes les relations (CSV)', en: 'all links between organisations (CSV)' },
   dataReadme: {
     fr: 'lisez-moi : colonnes, sources, attributions',
     en: 'readme: columns, sources, attributions',

@@ -21,7 +21,7 @@ export const profileWords = {
   unchecked: { fr: 'non vérifié', en: 'not verified' },
   uncheckedWhy: {
     fr: 'adresse tirée d’une liste publique ; le site a pu changer de propriétaire',
-    en: 'address taken from a public list; the site may have a new owner',
+    en: 'link taken from a public list; the site may have a new owner',
   },
   unknown: { fr: 'non connu', en: 'not known' },
   unknownPlace: { fr: 'non connue', en: 'not known' },
@@ -66,7 +66,7 @@ export const inclusionWords = {
     fr: (known: string, total: string) => `Motif connu pour ${known} acteurs sur ${total}.`,
     en: (known: string, total: string) => `Organisations with a known reason: ${known} of ${total}.`,
   },
-  emptyTitle: { fr: 'Le registre est vide', en: 'The register is empty' },
+  emptyTitle: { fr: 'Le registre est vide', en: 'The directory is empty' },
   actors: { fr: 'Acteurs', en: 'Organisations' },
   nobody: { fr: 'Aucun acteur ici.', en: 'No organisations.' },
   seeList: { fr: 'Voir tous les acteurs', en: 'See all organisations' },
@@ -94,9 +94,9 @@ export const inclusionWords = {
     en: 'It applies to every row, with the list as its source. An activity code is not enough.',
   },
   noListReason: { fr: 'Aucun motif', en: 'No reason' },
-  listReasonOf: { fr: 'Réseau, prix ou lieu', en: 'Network, award or place' },
+  listReasonOf: { fr: 'Réseau, prix ou lieu', en: 'Network, award or venue' },
   listReasonOfHint: {
     fr: 'Le nom du réseau, du prix ou du lieu.',
-    en: 'The name of the network, the award or the place.',
+    en: 'The name of the network, the award or the venue.',
   },
 } as const;

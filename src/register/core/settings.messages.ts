@@ -2,7 +2,7 @@
 export const settingsWords = {
   editPerimeter: { fr: 'Modifier le périmètre', en: 'Edit the scope' },
   perimeterLead: {
-    fr: 'Les lieux que couvre le territoire. Ils sont affichés sur ses pages et cadrent sa carte ; un acteur situé ailleurs reste listé.',
+    fr: 'Les lieux que couvre le territoire. Ils sont affichés sur ses pages et définissent la zone affichée sur sa carte ; un acteur situé ailleurs reste listé.',
     en: 'The places that the territory covers. They are shown on its pages and set the area of its map. An organisation located elsewhere stays listed.',
   },
   places: { fr: 'Lieux couverts', en: 'Places covered' },
@@ -19,7 +19,7 @@ export const settingsWords = {
   notesEn: { fr: 'Notes de méthode, en anglais', en: 'Notes on method, in English' },
   notesHint: {
     fr: 'Ce que la liste contient, et ses limites. Une note par ligne.',
-    en: 'What the list holds, and its limits. One note per line.',
+    en: 'What the list contains and its limitations. One note per line.',
   },
   besideCount: {
     fr: 'Chiffre du territoire à afficher à côté du nombre d’acteurs',
@@ -45,9 +45,9 @@ export const settingsWords = {
   seeMap: { fr: 'Voir la carte', en: 'See the map' },
   contoursDone: {
     fr: (placed: string, ignored: string) =>
-      `Communes placées : ${placed}. Codes ignorés, qu’aucune commune ne porte aujourd’hui : ${ignored}.`,
+      `Communes placées : ${placed}. Codes ignorés (aucune commune actuelle ne correspond) : ${ignored}.`,
     en: (placed: string, ignored: string) =>
-      `Communes placed: ${placed}. Codes ignored because no commune has them today: ${ignored}.`,
+      `Towns placed on the map: ${placed}. Codes ignored (no current town matches): ${ignored}.`,
   },
 } as const;
 
@@ -63,7 +63,7 @@ export const contourRefusals = {
     en: 'This file is not a GeoJSON FeatureCollection.',
   },
   NO_FEATURE: {
-    fr: 'Ce fichier ne contient aucune commune actuelle.',
+    fr: 'This file contains no current French towns.',
     en: 'This file holds no current commune.',
   },
   NO_CODE: {

@@ -11,8 +11,8 @@ export const comparisonWords = {
     en: 'Between two years for one area, the difference covers only organisations whose figure is known in both years. Their number is shown.',
   },
   rulePlaces: {
-    fr: 'Entre deux périmètres, la même année : seulement si le chiffre est connu pour au moins la moitié des organisations de chacun, et pour des parts qui ne diffèrent pas de plus de dix points.',
-    en: 'Between two areas in the same year, a difference is shown only if the figure is known for at least half of the organisations in each, and the two shares are at most ten points apart.',
+    fr: 'Entre deux périmètres, pour une même année, la différence est calculée si le chiffre est connu pour au moins la moitié des organisations de chacun, et si ces deux taux ont au plus dix points d’écart.',
+    en: 'Between two areas in the same year, a difference is shown only if the figure is known for at least half of the organisations in each, and the two coverage rates are at most ten percentage points apart.',
   },
   ruleBoth: {
     fr: 'Si le périmètre et l’année changent tous les deux, les valeurs sont affichées sans différence.',
@@ -94,8 +94,8 @@ export const comparisonWords = {
   csv: { fr: 'Le tableau (CSV)', en: 'Table (CSV)' },
   chart: { fr: 'Graphique de la comparaison', en: 'Comparison chart' },
   scaleNote: {
-    fr: 'Chaque chiffre a sa propre échelle, depuis zéro.',
-    en: 'Each figure has its own scale, from zero.',
+    fr: 'Chaque chiffre a sa propre échelle, qui commence à zéro.',
+    en: 'Each figure has its own scale, starting at zero.',
   },
   FIGURE_UNKNOWN: {
     fr: (text: string) => `Le chiffre « ${text} » n’est pas défini : il a été ignoré.`,

@@ -91,7 +91,7 @@ export const dashboardWords = {
     fr: 'une organisation est comptée dans chacun de ses domaines',
     en: 'an organisation is counted in each of its sectors',
   },
-  noEpci: { fr: 'hors intercommunalité', en: 'in no group' },
+  noEpci: { fr: 'hors intercommunalité', en: 'not in a group of towns' },
   unplaced: { fr: 'commune non connue', en: 'town not known' },
   others: {
     fr: (count: string) => `${count} autres communes`,
@@ -187,7 +187,7 @@ export const behindWords = {
       count === 1 ? 'Not known for 1 organisation' : `Not known for ${text} organisations`,
   },
   nothing: {
-    fr: 'Ce chiffre n’est pas connu pour cette année et ce périmètre. Ce n’est pas zéro.',
+    fr: 'Ce chiffre n’est pas connu pour cette année et ce périmètre. Cela ne signifie pas qu’il est nul.',
     en: 'This figure is not known for this year and area. This does not mean zero.',
   },
   nobody: {

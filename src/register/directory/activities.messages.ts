@@ -21,7 +21,7 @@ export const activityWords = {
   noSection: { fr: 'sans section', en: 'no section' },
   empty: { fr: 'Aucun code dans cette nomenclature', en: 'No codes in this classification' },
   emptyWhy: {
-    fr: 'Les codes viennent du répertoire Sirene, une fois importé puis relevé par l’équipe.',
+    fr: 'Les codes s’affichent une fois que l’équipe a importé le répertoire Sirene et enregistré ses données.',
     en: 'Codes come from the Sirene business register, once the team has imported and recorded them.',
   },
 } as const;

@@ -9,10 +9,10 @@ export const mergeActWords = {
     en: (name: string) => `Merge, keeping "${name}"`,
   },
   mergeHint: {
-    fr: 'La fiche gardée conserve son adresse, son nom et les choix de l’équipe. L’autre fiche redirige vers elle, et son nom est ajouté aux autres noms. Vous pourrez annuler la fusion.',
-    en: 'The profile you keep retains its address, its name and the team’s choices. The other profile redirects to it, and its name is added to the other names. You can undo the merge later.',
+    fr: 'La fiche gardée conserve son adresse web, son nom et les choix de l’équipe. L’autre fiche redirige vers elle, et son nom est ajouté aux autres noms. Vous pourrez annuler la fusion.',
+    en: 'The profile you keep retains its web address, its name and the team’s choices. The other profile redirects to it, and its name is added to the other names. You can undo the merge later.',
   },
-  sayApart: { fr: 'Ce sont deux organisations', en: 'They are different organisations' },
+  sayApart: { fr: 'Ce sont deux organisations différentes', en: 'They are different organisations' },
   sayApartHint: {
     fr: 'Cette paire ne sera plus proposée, sauf si une fiche change de nom, de SIREN, de site, de commune ou de type.',
     en: 'This pair will not be suggested again, unless a profile’s name, SIREN, website, town or type changes.',
@@ -83,9 +83,9 @@ export const mergeActWords = {
   undoTitle: { fr: 'Annuler une fusion', en: 'Undo a merge' },
   undoLead: {
     fr: (absorbed: string, survivor: string) =>
-      `${absorbed} redevient une fiche à part, avec son adresse, ses valeurs et ses liens d’avant la fusion. ${survivor} garde ses données, y compris celles ajoutées depuis.`,
+      `${absorbed} redevient une fiche à part, avec son adresse web, ses valeurs et ses liens d’avant la fusion. ${survivor} garde ses données, y compris celles ajoutées depuis.`,
     en: (absorbed: string, survivor: string) =>
-      `${absorbed} becomes a separate profile again, with the address, values and links it had before the merge. ${survivor} keeps its data, including anything added since.`,
+      `${absorbed} becomes a separate profile again, with the web address, values and links it had before the merge. ${survivor} keeps its data, including anything added since.`,
   },
   undoButton: { fr: 'Séparer les deux fiches', en: 'Separate the two profiles' },
   restsOnIt: {

@@ -54,7 +54,7 @@ export const mergeWords = {
     fr: (count: string, most: string) =>
       `Le registre compte ${count} fiches : au-delà de ${most}, les doublons ne sont pas cherchés ici.`,
     en: (count: string, most: string) =>
-      `The register has ${count} profiles. Duplicates are not searched for above ${most}.`,
+      `The register has ${count} profiles. The duplicate search is not available for more than ${most} profiles.`,
   },
   limitsTitle: { fr: 'Limites de la recherche', en: 'Limits of the search' },
   nearUpTo: {
@@ -96,7 +96,7 @@ export const mergeWords = {
     en: 'Values, with their source and reliability',
   },
   linksTitle: { fr: 'Liens', en: 'Links' },
-  linksOf: { fr: (name: string) => `Liens ${de(name)}`, en: (name: string) => `Links of ${name}` },
+  linksOf: { fr: (name: string) => `Liens ${de(name)}`, en: (name: string) => `Links for ${name}` },
   linksMerged: {
     fr: (count: number, same: number, between: number) =>
       [
@@ -173,7 +173,7 @@ export const reasonWords: {
   },
   OTHER_SIREN: {
     fr: ({ sirens: [a, b] }) => `SIREN différents : ${a}, ${b}`,
-    en: ({ sirens: [a, b] }) => `different SIREN: ${a}, ${b}`,
+    en: ({ sirens: [a, b] }) => `different SIREN numbers: ${a}, ${b}`,
   },
   OTHER_COMMUNE: {
     fr: ({ communes: [a, b] }) => `communes différentes : ${a}, ${b}`,

@@ -19,8 +19,8 @@ export const editWords = {
   more: { fr: 'Autres informations', en: 'More details' },
   onePerLine: { fr: 'Un par ligne.', en: 'One per line.' },
   positionHint: {
-    fr: 'En degrés décimaux : 45.1885, 5.7245. Elle est publique : ne donnez pas le domicile d’une personne.',
-    en: 'In decimal degrees: 45.1885, 5.7245. It is public: do not give a person’s home.',
+    fr: 'En degrés décimaux : 45.1885, 5.7245. Cette position est publique : n’indiquez pas le domicile d’une personne.',
+    en: 'In decimal degrees: 45.1885, 5.7245. This location is public: do not enter anyone’s home.',
   },
   postcodeHint: {
     fr: 'Seulement si plusieurs communes portent ce nom.',
@@ -52,15 +52,15 @@ export const editWords = {
   reasonHint: { fr: 'Visible seulement par l’équipe.', en: 'Only the team sees it.' },
   archived: { fr: 'Acteurs archivés', en: 'Archived organisations' },
   archivedLead: {
-    fr: 'Ces fiches ne sont plus publiques. Une fiche restaurée retrouve son adresse, ses chiffres et ses liens.',
-    en: 'These profiles are no longer public. A restored profile gets back its address, figures and links.',
+    fr: 'Ces fiches ne sont plus publiques. Une fiche restaurée retrouve son adresse web, ses chiffres et ses liens.',
+    en: 'These profiles are no longer public. A restored profile gets back its web address, figures and links.',
   },
   archivedCaption: { fr: 'Fiches archivées, la plus récente d’abord', en: 'Archived profiles, latest first' },
   archivedOn: { fr: 'Archivée le', en: 'Archived on' },
   noneArchived: { fr: 'Aucune fiche n’est archivée.', en: 'No profile is archived.' },
   notListed: {
-    fr: 'Cette fiche a déjà quitté le registre.',
-    en: 'This profile has already left the register.',
+    fr: 'Cette fiche a déjà été retirée du registre.',
+    en: 'This profile has already been removed from the register.',
   },
   action: { fr: 'Action', en: 'Action' },
   restore: { fr: 'Restaurer', en: 'Restore' },
@@ -92,14 +92,17 @@ export const editRefusals = {
     fr: 'Commencez chaque ligne par « Membre de », « Lauréat de », « Installé à » ou « Examiné par l’équipe ».',
     en: 'Start each line with “Member of”, “Laureate of”, “Located at” or “Reviewed by the team”.',
   },
-  DATES_REVERSED: { fr: 'La fin d’activité précède son début.', en: 'The activity ends before it starts.' },
+  DATES_REVERSED: {
+    fr: 'La date de fin d’activité précède la date de début.',
+    en: 'The closing date is before the start date.',
+  },
   SIREN_IS_PERSON: {
     fr: 'Ce SIREN est celui d’une personne en son nom propre : le registre n’en liste pas.',
-    en: 'This SIREN belongs to a person trading in their own name: the register lists none.',
+    en: 'This SIREN belongs to a sole trader. The register does not list individuals.',
   },
   CHANGED_MEANWHILE: {
     fr: 'La fiche a changé depuis que vous avez ouvert ce formulaire. Consultez-la : si vous enregistrez de nouveau, votre saisie la remplacera.',
-    en: 'The profile has changed since you opened this form. Look at it: if you save again, what you typed will replace it.',
+    en: 'The profile has changed since you opened this form. Check it first: saving again will overwrite those changes.',
   },
   ALREADY_LISTED: {
     fr: '« {text} » est déjà au registre. Modifiez sa fiche, ou cochez cette case.',

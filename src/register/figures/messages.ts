@@ -93,8 +93,8 @@ export const figureFormWords = {
   nameFr: { fr: 'Nom en français', en: 'Name in French' },
   nameEn: { fr: 'Nom en anglais', en: 'Name in English' },
   nameHint: {
-    fr: 'Le nom français détermine l’adresse, qui ne change plus.',
-    en: 'The address is made from the French name and never changes.',
+    fr: 'L’adresse web est créée à partir du nom français. Elle ne pourra pas être modifiée.',
+    en: 'The web address is created from the French name and cannot be changed.',
   },
   definitionFr: { fr: 'Définition en français', en: 'Definition in French' },
   definitionEn: { fr: 'Définition en anglais', en: 'Definition in English' },
@@ -131,7 +131,7 @@ export const figureFormWords = {
   another: { fr: 'une autre source', en: 'another source' },
   sTitle: { fr: 'Titre', en: 'Title' },
   sPublisher: { fr: 'Éditeur', en: 'Publisher' },
-  sUrl: { fr: 'Adresse', en: 'Address' },
+  sUrl: { fr: 'Adresse web', en: 'Web address' },
   sPublished: { fr: 'Date de la source', en: 'Date of the source' },
   sPublishedHint: { fr: '2025, 02/2025 ou 14/02/2025.', en: '2025, 02/2025 or 14/02/2025.' },
   sLicence: { fr: 'Licence, attribution demandée', en: 'Licence and required attribution' },
@@ -154,14 +154,14 @@ export const figureFormWords = {
   value: { fr: 'Un nombre', en: 'A number' },
   valueHint: {
     fr: '« 1 234,5 » ; une somme en euros, ou « 12 k€ », « 3,5 M€ ».',
-    en: '"1 234.5"; a sum in euros, or "12 k€", "3.5 M€".',
+    en: '"1 234.5"; an amount in euros, or "12 k€", "3.5 M€".',
   },
   words: {
     fr: 'Un texte, s’il n’y a pas de nombre exact',
     en: 'A text, if there is no exact number',
   },
   wordsHint: {
-    fr: '« env. 40 », « 40 à 50 » : affiché tel quel, hors des totaux.',
+    fr: '« env. 40 », « 40 à 50 » : affiché tel quel, non compté dans les totaux.',
     en: '"about 40", "40 to 50": shown as typed and left out of totals.',
   },
   reason: { fr: 'La raison, si la valeur n’est pas connue', en: 'The reason, if the value is not known' },
@@ -220,13 +220,13 @@ export const figureFaultWords = {
     en: '"1,234" is ambiguous. Enter 1234 or 1.2340.',
   },
   NUMBER_TOO_FINE: {
-    fr: 'Six décimales au plus pour un nombre, deux pour une somme.',
-    en: 'At most six decimals for a number, two for a sum.',
+    fr: 'Six décimales au plus pour un nombre, deux pour un montant.',
+    en: 'At most six decimals for a number, two for an amount.',
   },
   NUMBER_TOO_LARGE: { fr: 'Ce nombre est trop grand.', en: 'This number is too large.' },
   CORRECTED_ALREADY: {
-    fr: 'Ce chiffre a déjà été corrigé : corrigez ou retirez sa correction.',
-    en: 'This figure was already corrected: correct or withdraw its correction.',
+    fr: 'Ce chiffre a déjà été corrigé. Modifiez ou retirez la valeur corrigée.',
+    en: 'This figure has already been corrected. Edit or withdraw the corrected value.',
   },
   NOT_THE_SAME: {
     fr: 'Une correction ne peut changer ni la définition ni l’année. Saisissez plutôt un nouveau chiffre.',

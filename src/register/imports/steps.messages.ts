@@ -14,8 +14,8 @@ export const importStepsWords = {
     en: (name: string) => `Date order of column ${name}`,
   },
   orderFromColumn: {
-    fr: 'D’après ses valeurs, sinon jour puis mois',
-    en: 'From its values, otherwise day then month',
+    fr: 'Automatique (par défaut, jour puis mois)',
+    en: 'Detect automatically (day then month by default)',
   },
   dayFirst: { fr: 'Jour puis mois : 03/04 est le 3 avril', en: 'Day then month: 03/04 is 3 April' },
   monthFirst: { fr: 'Mois puis jour : 03/04 est le 4 mars', en: 'Month then day: 03/04 is 4 March' },
@@ -70,18 +70,21 @@ export const importStepsWords = {
   },
   figure: { fr: (name: string) => `chiffre : ${name}`, en: (name: string) => `figure: ${name}` },
   FIGURE_WITHOUT_YEAR: {
-    fr: 'L’en-tête d’un chiffre doit indiquer son année, par exemple « Effectif 2013 ».',
-    en: 'The heading of a figure must include its year, for example "Staff 2013".',
+    fr: 'L’en-tête d’une colonne de chiffres doit indiquer l’année, par exemple « Effectif 2013 ».',
+    en: 'The heading of a figure column must include the year, for example "Staff 2013".',
   },
   FIGURE_UNIT: {
-    fr: 'L’en-tête annonce une autre devise, ou une unité non prise en charge. Convertissez la colonne en euros, milliers, millions ou milliards.',
+    fr: 'L’en-tête indique une autre devise, ou une unité non prise en charge. Convertissez la colonne en euros, milliers, millions ou milliards.',
     en: 'The heading states another currency, or an unsupported unit. Convert the column to euros, thousands, millions or billions.',
   },
   FIGURE_TWICE: {
     fr: 'Deux colonnes contiennent le même chiffre de la même année.',
     en: 'Two columns contain the same figure for the same year.',
   },
-  FIELD_TWICE: { fr: 'Deux colonnes ont le même contenu', en: 'Two columns have the same content' },
+  FIELD_TWICE: {
+    fr: 'Deux colonnes ont le même contenu',
+    en: 'The same content is selected for two columns',
+  },
   SHEET_UNKNOWN: { fr: 'Cette feuille n’est pas dans le fichier.', en: 'This sheet is not in the file.' },
   filter: { fr: 'N’importer qu’une partie des lignes', en: 'Import only some of the rows' },
   filterColumn: { fr: 'Colonne à filtrer', en: 'Column to filter on' },
@@ -134,7 +137,7 @@ export const importStepsWords = {
   },
   accept: {
     fr: (line: string, name: string) => `Ligne ${line}, « ${name} »`,
-    en: (line: string, name: string) => `Line ${line}, "${name}"`,
+    en: (line: string, name: string) => `Row ${line}, "${name}"`,
   },
   moreAlerts: {
     fr: (count: string) => `Autres lignes à corriger dans le fichier : ${count}.`,
@@ -190,7 +193,7 @@ export const importStepsWords = {
 
   undoTitle: { fr: 'Annuler cet import', en: 'Undo this import' },
   undoLead: {
-    fr: 'Les valeurs importées et les fiches créées sont retirées de l’annuaire. L’adresse de ces fiches indique « retirée ». L’historique est conservé.',
+    fr: 'Les valeurs importées et les fiches créées sont retirées de l’annuaire. La page de ces fiches indique « retirée ». L’historique est conservé.',
     en: 'The imported values and the new profiles are removed from the directory. Their pages show "withdrawn". The history is kept.',
   },
   undo: { fr: 'Annuler tout l’import', en: 'Undo the whole import' },

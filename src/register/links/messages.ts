@@ -76,7 +76,7 @@ export const linkFaultWords = {
     fr: 'Ce lien existe déjà, avec la même date de début.',
     en: 'This link already exists, with the same start date.',
   },
-  ALREADY_DONE: { fr: 'C’est déjà fait.', en: 'This is already done.' },
+  ALREADY_DONE: { fr: 'Cette action a déjà été effectuée.', en: 'This action has already been completed.' },
 } as const;
 
 /** What is said of where an actor is established. */
@@ -132,7 +132,7 @@ export const siteFaultWords = {
     en: 'This SIRET is not valid. Check its 14 digits.',
   },
   COMMUNE_UNKNOWN: {
-    fr: 'Commune non reconnue, ou plusieurs de ce nom : précisez le code postal.',
+    fr: 'Commune non reconnue, ou plusieurs communes portent ce nom. Précisez le code postal.',
     en: 'Town not recognised, or several towns have this name. Add the postcode.',
   },
   SITE_STANDS: { fr: 'Cette implantation existe déjà.', en: 'This location already exists.' },

@@ -3,8 +3,8 @@ import { imageRefusals } from '#kit/files/images.ts';
 export const logoWords = {
   change: { fr: 'Changer le logo', en: 'Change the logo' },
   changeLead: {
-    fr: 'Le logo s’affiche sur la fiche, dans l’annuaire, le paysage et la vitrine des champions. Sans logo, les initiales sont affichées.',
-    en: 'The logo appears on the profile, in the list, the landscape and the champions’ showcase. Without one, the initials are shown.',
+    fr: 'Le logo s’affiche sur la fiche, dans l’annuaire, la vue « Paysage » et la vitrine des champions. Sans logo, les initiales sont affichées.',
+    en: 'The logo appears on the profile, in the directory, the landscape view and the champions’ showcase. Without one, the initials are shown.',
   },
   file: { fr: 'Image du logo', en: 'Logo image' },
   fileHint: {
@@ -12,18 +12,18 @@ export const logoWords = {
     en: 'PNG, JPEG, WebP, GIF or SVG, 5 MB at most. It is resized, stripped of its metadata and shown on white.',
   },
   remove: { fr: 'Retirer le logo actuel', en: 'Remove the current logo' },
-  removeHint: { fr: 'Sans effet si vous envoyez une image.', en: 'Ignored if you send an image.' },
+  removeHint: { fr: 'Sans effet si vous envoyez une image.', en: 'Ignored if you upload an image.' },
   save: { fr: 'Enregistrer', en: 'Save' },
   current: { fr: 'Logo actuel', en: 'Current logo' },
   propose: { fr: 'Proposer un logo', en: 'Propose a logo' },
   proposeLead: {
-    fr: 'L’équipe du territoire le publiera après l’avoir vu. En l’envoyant, vous autorisez son affichage sur ce site et dans ses documents. Votre lien reste valable pour vos corrections.',
+    fr: 'L’équipe du territoire le publiera après vérification. En l’envoyant, vous autorisez son affichage sur ce site et dans ses documents. Votre lien reste valable pour vos corrections.',
     en: 'The territory’s team will publish it after review. By sending it you allow this site and its documents to show it. Your link stays valid for your corrections.',
   },
   backToClaim: { fr: 'Vos corrections', en: 'Your corrections' },
   waiting: {
     fr: 'Votre logo est envoyé. Il attend la réponse de l’équipe.',
-    en: 'Your logo was sent. It is waiting for the team’s answer.',
+    en: 'Your logo has been sent. The team will review it.',
   },
   accepted: { fr: 'L’équipe a publié votre logo.', en: 'The team has published your logo.' },
   refused: {
@@ -41,8 +41,8 @@ export const logoWords = {
   review: { fr: 'Examiner le logo proposé', en: 'Review the proposed logo' },
   proposed: { fr: 'Logo proposé', en: 'Proposed logo' },
   own_domain: {
-    fr: 'Envoyé depuis une adresse du domaine de l’acteur.',
-    en: 'Sent from an address on the organisation’s own domain.',
+    fr: 'Envoyé depuis une adresse électronique du même domaine que le site de l’acteur.',
+    en: 'Sent from an e-mail address at the organisation’s own domain.',
   },
   none: {
     fr: 'L’adresse de l’expéditeur ne prouve pas qu’il représente cet acteur.',
@@ -58,7 +58,7 @@ export const logoRefusals = {
   LOGO_MISSING: { fr: 'Choisissez une image.', en: 'Choose an image.' },
   LOGO_BLANK: {
     fr: 'Ce logo est blanc ou vide : il serait invisible sur fond blanc. Envoyez sa version en couleur.',
-    en: 'This logo is white or empty: it would not show on white. Send its colour version.',
+    en: 'This logo is white or empty: it would not show on white. Upload a colour version.',
   },
   PROPOSED: {
     fr: 'Un logo a déjà été envoyé par ce lien.',

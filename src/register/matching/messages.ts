@@ -7,7 +7,7 @@ import type { RankReason } from './rank.rules.ts';
 export const matchingWords = {
   title: { fr: 'Recherche des SIREN', en: 'SIREN matching' },
   lead: {
-    fr: 'Retrouvez l’unité légale (SIREN) de chaque acteur. Les cas sûrs sont liés automatiquement, les autres sont à vérifier.',
+    fr: 'Retrouvez l’unité légale (SIREN) de chaque acteur. Les correspondances certaines sont enregistrées automatiquement, les autres sont à vérifier.',
     en: 'Find the legal unit (SIREN) of each organisation. Clear matches are linked automatically. You review the others.',
   },
   run: { fr: 'Chercher les SIREN', en: 'Find the SIRENs' },
@@ -76,7 +76,7 @@ export const matchingWords = {
     fr: 'Il n’y a rien à vérifier. Importez une liste ou une édition du répertoire, puis lancez la recherche.',
     en: 'There is nothing to review. Import a list or new SIRENE data, then run the search.',
   },
-  emptyOther: { fr: 'Aucun acteur n’est dans cet état.', en: 'No organisation has this status.' },
+  emptyOther: { fr: 'Aucun acteur n’a ce statut.', en: 'No organisation has this status.' },
   colActor: { fr: 'Acteur', en: 'Organisation' },
   colWhy: { fr: 'Priorité', en: 'Priority' },
   colCandidates: { fr: 'Candidats', en: 'Candidates' },
@@ -155,18 +155,21 @@ export const rankWords: Readonly<Record<RankReason, Said<(count: number) => stri
     fr: (count) => (count === 1 ? '1 lien en dépend' : `${count} liens en dépendent`),
     en: (count) => (count === 1 ? '1 link depends on it' : `${count} links depend on it`),
   },
-  CLOSED: { fr: () => 'premier candidat cessé', en: () => 'first candidate closed' },
+  CLOSED: {
+    fr: () => 'première unité proposée : activité cessée',
+    en: () => 'first suggested unit has closed',
+  },
   NAMESAKES: { fr: () => 'deux candidats proches', en: () => 'two similar candidates' },
 };
 
 export const methodWords: Readonly<Record<LinkMethod | 'answer', Said>> = {
   identifier: { fr: 'automatique, SIREN déjà renseigné', en: 'automatic, SIREN already provided' },
   rule: { fr: 'automatique, par le nom et le lieu', en: 'automatic, by name and location' },
-  candidate: { fr: 'par une personne, parmi les candidats', en: 'by a person, among the candidates' },
-  typed: { fr: 'par une personne, SIREN saisi', en: 'by a person, SIREN entered by hand' },
+  candidate: { fr: 'par une personne, parmi les candidats', en: 'manual, chosen from the suggestions' },
+  typed: { fr: 'par une personne, SIREN saisi', en: 'manual, SIREN entered by hand' },
   online: {
     fr: 'par une personne, d’après le répertoire en ligne',
-    en: 'by a person, from the online register',
+    en: 'manual, from the online register',
   },
   answer: { fr: 'par une personne', en: 'by a person' },
 };

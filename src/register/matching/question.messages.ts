@@ -2,11 +2,14 @@
 export const questionWords = {
   title: {
     fr: (name: string) => `Quelle unité légale est ${name} ?`,
-    en: (name: string) => `Which legal unit is ${name}?`,
+    en: (name: string) => `Which legal unit matches ${name}?`,
   },
   kicker: { fr: 'Recherche des SIREN', en: 'SIREN matching' },
   actorTitle: { fr: 'Fiche de l’acteur', en: 'Organisation profile' },
-  candidatesTitle: { fr: 'Les candidats du répertoire', en: 'Candidates from the SIRENE register' },
+  candidatesTitle: {
+    fr: 'Unités proposées par le répertoire Sirene',
+    en: 'Candidates from the SIRENE register',
+  },
   otherNames: { fr: 'Autres noms', en: 'Other names' },
   kind: { fr: 'Type', en: 'Type' },
   place: { fr: 'Commune', en: 'Town' },
@@ -38,7 +41,7 @@ export const questionWords = {
   ceasedOn: { fr: (day: string) => `cessée le ${day}`, en: (day: string) => `closed on ${day}` },
   created: { fr: 'Création', en: 'Created' },
   bearers: { fr: 'Déjà liée à', en: 'Already linked to' },
-  seeUnit: { fr: 'Voir au répertoire', en: 'View in the SIRENE register' },
+  seeUnit: { fr: 'Voir dans le répertoire Sirene', en: 'View in the SIRENE register' },
   choose: { fr: 'Choisir un candidat', en: 'Choose a candidate' },
   accept: { fr: 'Accepter le candidat choisi', en: 'Accept the chosen candidate' },
   refuse: { fr: 'Aucun de ceux-ci', en: 'None of these' },

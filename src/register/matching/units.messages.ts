@@ -10,15 +10,15 @@ export const unitLinkWords = {
   },
   caption: { fr: 'Liens avec des unités légales (SIREN)', en: 'Links with legal units (SIREN)' },
   colUnit: { fr: 'Unité légale', en: 'Legal unit' },
-  colState: { fr: 'Au répertoire', en: 'In the SIRENE register' },
-  colHow: { fr: 'Comment le lien a été fait', en: 'How the link was made' },
+  colState: { fr: 'Dans le répertoire Sirene', en: 'In the SIRENE register' },
+  colHow: { fr: 'Méthode de liaison', en: 'How the link was made' },
   colDates: { fr: 'Période', en: 'Period' },
   gone: {
     fr: 'absente du répertoire ou non diffusible',
     en: 'no longer in the SIRENE register, or not public',
   },
   closed: {
-    fr: 'Une de ces unités est cessée. Le lien est conservé tant que l’équipe ne le modifie pas.',
+    fr: 'Une de ces unités a cessé son activité. Le lien est conservé tant que l’équipe ne le modifie pas.',
     en: 'One of these units is closed. The link is kept until the team changes it.',
   },
   successors: {
@@ -28,15 +28,15 @@ export const unitLinkWords = {
   noSuccessor: { fr: 'Aucun successeur n’est connu.', en: 'No successor is known.' },
   decided: {
     fr: (day: string, title: string, edition: string) =>
-      `décidé le ${day} sur : ${title}, édition du ${edition}`,
+      `décidé le ${day} d’après : ${title}, édition du ${edition}`,
     en: (day: string, title: string, edition: string) =>
-      `decided on ${day} from: ${title}, edition of ${edition}`,
+      `decided on ${day}, based on: ${title}, edition of ${edition}`,
   },
   decidedOnline: {
     fr: (day: string, title: string, heard: string) =>
-      `décidé le ${day} sur : ${title}, consultée le ${heard}`,
+      `décidé le ${day} d’après : ${title}, consultée le ${heard}`,
     en: (day: string, title: string, heard: string) =>
-      `decided on ${day} from: ${title}, consulted on ${heard}`,
+      `decided on ${day}, based on: ${title}, consulted on ${heard}`,
   },
   notHere: {
     fr: 'absente du répertoire importé',
@@ -75,7 +75,10 @@ export const unitLinkWords = {
     en: 'Day, month or year: 31/12/2024, 12/2024 or 2024.',
   },
   save: { fr: 'Lier cette unité', en: 'Link this unit' },
-  undoWhere: { fr: 'Annuler un lien : dernières décisions', en: 'Undo a link in the latest decisions' },
+  undoWhere: {
+    fr: 'Annuler un lien depuis la page « Dernières décisions »',
+    en: 'Undo a link in the latest decisions',
+  },
 } as const;
 
 /** What is answered to whoever asks for the legal unit of an actor that is linked to none. */

@@ -6,7 +6,7 @@ export const matchStates = {
   to_review: { fr: 'À examiner', en: 'To review' },
   no_unit: { fr: 'Aucune unité trouvée', en: 'No unit found' },
   not_asked: { fr: 'Pas encore rapproché', en: 'Not matched yet' },
-  linked_by_rule: { fr: 'Lié par la règle', en: 'Linked by the rule' },
+  linked_by_rule: { fr: 'Lié automatiquement', en: 'Linked automatically' },
   linked_by_team: { fr: 'Lié par l’équipe', en: 'Linked by the team' },
   none_of_these: { fr: 'Candidats refusés', en: 'Candidates refused' },
   not_a_unit: { fr: 'N’est pas une unité légale', en: 'Not a legal unit' },

@@ -29,7 +29,7 @@ export const versionWords = {
   dateColumn: { fr: 'Publiée le', en: 'Published on' },
   actorsColumn: { fr: 'Acteurs', en: 'Organisations' },
   relationsColumn: { fr: 'Relations', en: 'Relations' },
-  files: { fr: 'Fichiers de cette version', en: 'Files of this version' },
+  files: { fr: 'Fichiers de cette version', en: 'Files in this version' },
   file: { fr: 'Fichier', en: 'File' },
   size: { fr: 'Taille', en: 'Size' },
   bytes: { fr: (count: string) => `${count} octets`, en: (count: string) => `${count} bytes` },

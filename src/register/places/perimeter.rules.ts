@@ -112,7 +112,7 @@ function nameIndex(): NameIndex {
 
 export const perimeterHint: Said = {
   fr: 'Intercommunalités, communes ou départements, un par ligne, par leur nom ou leur code Insee. Pour un homonyme, ajoutez le département : Saint-Denis (974).',
-  en: 'Groups of communes (EPCI), communes or departments, one per line, by name or INSEE code. For a namesake, add the department: Saint-Denis (974).',
+  en: 'Groups of towns (EPCI), towns or departments, one per line, by name or INSEE code. If several places share a name, add the department: Saint-Denis (974).',
 };
 
 export const perimeterRefusals: Readonly<Record<PerimeterRefusal, Said>> = {

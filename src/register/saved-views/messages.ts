@@ -7,8 +7,8 @@ export const viewWords = {
   },
   none: { fr: 'Aucune vue enregistrée', en: 'No saved views yet' },
   noneHint: {
-    fr: 'L’équipe du territoire peut filtrer la liste, la carte, le paysage, le graphe, la chronologie ou le tableau de bord, puis enregistrer la vue et partager son adresse.',
-    en: 'The territory’s team can filter the list, map, landscape, graph, timeline or dashboard, then save the view and share its address.',
+    fr: 'L’équipe du territoire peut filtrer la liste, la carte, le paysage, le graphe, la chronologie ou le tableau de bord, puis enregistrer la vue et partager son lien.',
+    en: 'The territory’s team can filter the list, map, landscape, graph, timeline or dashboard, then save the view and share its link.',
   },
   look: { fr: 'Voir l’annuaire', en: 'See the directory' },
   savedOn: { fr: (date: string) => `enregistrée le ${date}`, en: (date: string) => `saved on ${date}` },
@@ -22,8 +22,8 @@ export const viewWords = {
   nameFr: { fr: 'Nom en français', en: 'Name in French' },
   nameEn: { fr: 'Nom en anglais', en: 'Name in English' },
   nameHint: {
-    fr: 'Le nom français détermine l’adresse, qui ne change plus : « Start-up de la santé » donne /vues/start-up-de-la-sante.',
-    en: 'The address is made from the French name and never changes: "Start-up de la santé" gives /vues/start-up-de-la-sante.',
+    fr: 'Le lien est créé à partir du nom français et ne pourra pas être modifié : « Start-up de la santé » donne /vues/start-up-de-la-sante.',
+    en: 'The link is created from the French name and cannot be changed: "Start-up de la santé" gives /vues/start-up-de-la-sante.',
   },
   save: { fr: 'Enregistrer cette vue', en: 'Save this view' },
   withdraw: { fr: 'Retirer cette vue', en: 'Withdraw this view' },

@@ -1,8 +1,8 @@
 export const mapSettingsWords = {
   title: { fr: 'Réglages de la carte', en: 'Map settings' },
   lead: {
-    fr: 'Même hors ligne, la carte place les communes. Les services publics en ligne y ajoutent leurs limites, un fond de carte et la recherche d’adresses.',
-    en: 'Even offline, the map places towns. The public online services add their borders, a base map and address look-up.',
+    fr: 'Même hors ligne, les communes sont placées sur la carte. Les services publics en ligne ajoutent leurs contours, un fond de carte et la recherche d’adresses.',
+    en: 'Towns appear on the map even offline. The public online services add town boundaries, a base map and address search.',
   },
   online: {
     fr: 'Utiliser les services en ligne de l’État',
@@ -10,7 +10,7 @@ export const mapSettingsWords = {
   },
   onlineHint: {
     fr: (contours: string, ign: string) =>
-      `À chaque enregistrement, le serveur demande les contours manquants à ${contours}. Les adresses cherchées vont à ${ign}. Le navigateur de chaque visiteur de la carte y charge le fond de carte, et lui montre donc son adresse IP.`,
+      `À chaque enregistrement, le serveur demande les contours manquants à ${contours}. Les adresses recherchées sont envoyées à ${ign}. Ce service fournit aussi le fond de carte : il reçoit donc l’adresse IP de chaque visiteur de la carte.`,
     en: (contours: string, ign: string) =>
       `Each time you save, the server asks ${contours} for the missing boundaries. Addresses that you look up are sent to ${ign}. Visitors’ browsers load the base map from that service, which therefore sees their IP address.`,
   },
@@ -22,7 +22,7 @@ export const mapSettingsWords = {
   off: { fr: 'Les services en ligne sont désactivés.', en: 'The online services are off.' },
   state: {
     fr: (all: number, contours: number, approximate: number) =>
-      `Communes de la carte : ${all}. Avec un contour : ${contours}. À une position approchée : ${approximate}.`,
+      `Communes de la carte : ${all}. Avec un contour : ${contours}. Avec une position approximative : ${approximate}.`,
     en: (all: number, contours: number, approximate: number) =>
       `Towns on the map: ${all}. With a boundary: ${contours}. At an approximate position: ${approximate}.`,
   },
@@ -53,7 +53,7 @@ export const addressWords = {
   title: { fr: 'Placer des acteurs à leur adresse', en: 'Place organisations at their address' },
   lead: {
     fr: 'Le service de géocodage de l’IGN cherche chaque adresse. Le point trouvé est public : ne donnez pas le domicile d’une personne.',
-    en: 'IGN’s geocoding service looks up each address. The point found is public: do not give a person’s home.',
+    en: 'IGN’s geocoding service looks up each address. The location found is public: do not enter anyone’s home address.',
   },
   addresses: { fr: 'Acteurs et adresses', en: 'Organisations and addresses' },
   hint: {
@@ -75,7 +75,7 @@ export const addressRefusals = {
   },
   TOO_MANY_ADDRESSES: {
     fr: 'Donnez {text} lignes au plus à la fois.',
-    en: 'Give at most {text} lines at a time.',
+    en: 'Enter at most {text} lines at a time.',
   },
   ADDRESS_INVALID: {
     fr: '{text} : écrivez le nom, un point-virgule, puis une adresse de 3 à 200 caractères.',
@@ -94,7 +94,7 @@ export const addressRefusals = {
     en: '{text}: address not found. Check the number and the street.',
   },
   ADDRESS_ELSEWHERE: {
-    fr: 'L’adresse trouvée est dans une autre commune que l’acteur : {text}.',
+    fr: 'L’adresse trouvée n’est pas dans la commune de l’acteur : {text}.',
     en: 'The address found is not in the organisation’s town: {text}.',
   },
   REMOTE_DOWN: {

@@ -12,7 +12,7 @@ export const taxonomyWords = {
   },
   domains: { fr: 'Les domaines', en: 'Sectors' },
   domainsWhy: {
-    fr: 'Un acteur peut en avoir plusieurs : la somme dépasse le total.',
+    fr: 'Un acteur peut avoir plusieurs domaines : la somme dépasse donc le total.',
     en: 'An organisation may have several sectors, so the sum exceeds the total.',
   },
   name: { fr: 'Nom', en: 'Name' },

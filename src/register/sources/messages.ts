@@ -59,7 +59,7 @@ export const importWords = {
     en: (name: string, rows: string) => (name === '' ? rows : `sheet "${name}", ${rows}`),
   },
   readAs: { fr: 'Lu comme', en: 'Read as' },
-  mixed: { fr: 'deux encodages mêlés', en: 'two encodings mixed' },
+  mixed: { fr: 'deux encodages différents', en: 'two different encodings' },
   oddLines: {
     fr: (count: string, lines: string) =>
       `Lignes dans un autre encodage, converties séparément (${count}) : ${lines}.`,
@@ -97,8 +97,8 @@ export const importWords = {
     en: 'Licence and required attribution',
   },
   sMark: { fr: 'Fiabilité des données', en: 'Reliability of the data' },
-  markS: { fr: 'S, lues dans la source elle-même', en: 'S, read in the source itself' },
-  markP: { fr: 'P, lues dans la presse ou chez un tiers', en: 'P, read in the press or from a third party' },
+  markS: { fr: 'S, lues dans la source elle-même', en: 'S, taken directly from the source' },
+  markP: { fr: 'P, lues dans la presse ou chez un tiers', en: 'P, taken from the press or a third party' },
   markI: { fr: 'I, déduites', en: 'I, inferred' },
   markUnknown: { fr: '?, non établies', en: '?, not established' },
   optional: { fr: '(facultatif)', en: '(optional)' },
@@ -117,7 +117,7 @@ export const sourceFaultWords = {
   PUBLISHER_REQUIRED: { fr: 'Saisissez l’éditeur de la source.', en: 'Enter the publisher of the source.' },
   URL_INVALID: {
     fr: 'Saisissez l’adresse entière de la source, avec https://.',
-    en: 'Enter the full address of the source, starting with https://.',
+    en: 'Enter the full link to the source, starting with https://.',
   },
   PUBLISHED_INVALID: {
     fr: 'Saisissez une date, par exemple 14/02/2025, 02/2025 ou 2025.',

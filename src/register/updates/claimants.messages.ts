@@ -4,7 +4,7 @@ export const claimantWords = {
     fr: 'Une personne confirmée (par le domaine du site ou par vous) voit le détail des résultats de son entreprise dans les sélections. Les autres voient seulement les informations publiques.',
     en: 'A person confirmed by the website’s domain or by you can see their company’s detailed results in selections. Other people see public information only.',
   },
-  empty: { fr: 'Aucun lien personnel n’est ouvert.', en: 'No personal link is open.' },
+  empty: { fr: 'Aucun lien personnel actif.', en: 'No active personal links.' },
   profile: { fr: 'Fiche', en: 'Profile' },
   email: { fr: 'Adresse électronique', en: 'E-mail address' },
   expiresOn: { fr: 'Expire le', en: 'Expires on' },

@@ -11,14 +11,14 @@ export const claimWords = {
   },
   own: {
     fr: (domain: string) =>
-      `Saisissez une adresse du domaine ${domain}, celui du site affiché sur la fiche. Vous y recevrez un lien personnel.`,
+      `Saisissez une adresse électronique du domaine ${domain}, celui du site affiché sur la fiche. Vous y recevrez un lien personnel.`,
     en: (domain: string) =>
-      `Enter an address at ${domain}, the domain of the website shown on the profile. We will send a personal link to it.`,
+      `Enter an e-mail address at ${domain}, the domain of the website shown on the profile. We will send a personal link to it.`,
   },
   noneTitle: { fr: 'Écrivez à l’équipe', en: 'Write to the team' },
   none: {
     fr: 'Cette fiche n’indique pas de site propre à l’organisation. Saisissez votre adresse : vous recevrez un lien pour écrire à l’équipe du territoire, qui vérifiera votre identité.',
-    en: 'This profile has no website of its own. Enter your address to get a link for writing to the territory’s team. The team will check who you are.',
+    en: 'This profile lists no website belonging to the organisation. Enter your e-mail address to get a link for writing to the territory’s team. The team will check who you are.',
   },
   email: { fr: 'Votre adresse électronique', en: 'Your e-mail address' },
   emailHint: {
@@ -41,7 +41,7 @@ export const claimWords = {
   },
   MAILBOX_LIMIT: {
     fr: 'Trop de liens ont été demandés pour cette boîte en 24 heures. Utilisez un lien déjà reçu, ou réessayez demain.',
-    en: 'Too many links were requested for this mailbox in 24 hours. Use a link you have received, or try again tomorrow.',
+    en: 'Too many links were requested for this e-mail address in 24 hours. Use a link you have received, or try again tomorrow.',
   },
   sentTitle: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
   sent: {
@@ -57,8 +57,8 @@ export const claimWords = {
   again: { fr: 'Demander un nouveau lien', en: 'Ask for a new link' },
   unknownTitle: { fr: 'Ce lien n’existe pas', en: 'This link does not exist' },
   unknownText: {
-    fr: 'Le lien est peut-être incomplet. Copiez l’adresse entière depuis le message.',
-    en: 'The link may be incomplete. Copy the whole address from the message.',
+    fr: 'Le lien est peut-être incomplet. Copiez-le en entier depuis le message.',
+    en: 'The link may be incomplete. Copy the whole link from the message.',
   },
   expiredTitle: { fr: 'Ce lien a expiré', en: 'This link has expired' },
   expiredText: {
@@ -102,7 +102,7 @@ export const claimWords = {
   exact: { fr: 'Confirmer que tout est exact', en: 'Confirm that everything is correct' },
   correctTitle: { fr: 'Corriger des informations', en: 'Correct the profile' },
   correctText: {
-    fr: 'Remplissez seulement les champs à modifier. Pour supprimer une information inexacte, cochez « retirer ». Si l’équipe accepte, elle s’affichera comme non connue ; les valeurs des autres sources resteront consultables.',
+    fr: 'Remplissez seulement les champs à modifier. Pour supprimer une information inexacte, cochez « retirer ». Si l’équipe accepte, l’information s’affichera comme non connue ; les valeurs des autres sources resteront consultables.',
     en: 'Fill in only the fields that need to change. To remove wrong information, tick "remove". If the team accepts, it will show as not known; values from other sources will remain available.',
   },
   shownNow: { fr: (text: string) => `Affiché : ${text}`, en: (text: string) => `Shown: ${text}` },
@@ -231,9 +231,9 @@ export const claimMailWords = {
   },
   answerEnd: {
     fr: (href: string) =>
-      `La fiche : ${href}\n\nVotre adresse électronique est effacée avec cette réponse. Pour une autre correction, demandez un nouveau lien depuis la fiche.`,
+      `La fiche : ${href}\n\nVotre adresse électronique est effacée après l’envoi de cette réponse. Pour une autre correction, demandez un nouveau lien depuis la fiche.`,
     en: (href: string) =>
-      `The profile: ${href}\n\nYour e-mail address is erased with this answer. For another correction, ask for a new link from the profile.`,
+      `The profile: ${href}\n\nYour e-mail address is erased once this reply is sent. For another correction, ask for a new link from the profile.`,
   },
   wholeConfirms: { fr: 'Tout est exact', en: 'Everything is correct' },
   wholeWithdraws: { fr: 'Retrait de la fiche', en: 'Removal of the profile' },

@@ -16,7 +16,7 @@ export const correctionWords = {
   },
   noMail: {
     fr: 'Ce site n’envoie pas de courriel : prévenez vous-même l’organisation. Notez son adresse, qui est effacée dès votre réponse.',
-    en: 'This site sends no e-mail: tell the organisation yourself. Note its address, which is erased once you answer.',
+    en: 'This site does not send e-mail: tell the organisation yourself. Note its e-mail address first, because it is erased once you reply.',
   },
   emptyTitle: { fr: 'Aucune demande', en: 'No requests' },
   emptyWhy: {
@@ -32,7 +32,10 @@ export const correctionWords = {
   waitingState: { fr: 'en attente de réponse', en: 'awaiting a reply' },
   answered: { fr: 'traitée', en: 'answered' },
   undone: { fr: 'réponse annulée', en: 'reply undone' },
-  own_domain: { fr: 'adresse du domaine du site', en: 'address at the website’s domain' },
+  own_domain: {
+    fr: 'adresse électronique du même domaine que le site',
+    en: 'e-mail address matches the website’s domain',
+  },
   none: { fr: 'aucune', en: 'none' },
   oneTitle: {
     fr: (name: string) => `Demande sur la fiche : ${name}`,
@@ -50,8 +53,8 @@ export const correctionWords = {
   erased: { fr: 'adresse effacée', en: 'address erased' },
   proof: { fr: 'Vérification', en: 'Verification' },
   proofOwn: {
-    fr: 'L’adresse est du domaine du site que la fiche affichait.',
-    en: 'The address is at the domain of the website that the profile showed.',
+    fr: 'L’adresse électronique a le même domaine que le site indiqué sur la fiche au moment de la demande.',
+    en: 'The e-mail address matches the domain of the website shown on the profile at the time of the request.',
   },
   proofUnchecked: {
     fr: 'Ce site est « non vérifié » : le nom de domaine a pu changer de propriétaire. Vérifiez avant d’accepter.',

@@ -6,10 +6,9 @@ export const reviewWords = {
     en: 'These profiles have not been updated or confirmed for a long time.',
   },
   rule: {
-    fr: (months: string) =>
-      `Une fiche est à revoir après ce nombre de mois sans mise à jour ni confirmation : ${months}.`,
+    fr: (months: string) => `Une fiche est à revoir après ${months} mois sans mise à jour ni confirmation.`,
     en: (months: string) =>
-      `A profile needs review after this many months without an update or a confirmation: ${months}.`,
+      `Months without an update or confirmation before a profile needs review: ${months}.`,
   },
   emptyTitle: { fr: 'Aucune fiche à revoir', en: 'No profiles to review' },
   emptyWhy: {
@@ -87,6 +86,6 @@ export const reviewRefusals = {
   TEXT_TOO_LONG: { fr: '500 caractères au plus.', en: '500 characters at most.' },
   URL_INVALID: {
     fr: 'Saisissez une adresse commençant par http:// ou https://.',
-    en: 'Enter an address that starts with http:// or https://.',
+    en: 'Enter a link that starts with http:// or https://.',
   },
 } as const;

@@ -142,7 +142,7 @@ export const workspace: WorkspaceSource = {
       })),
       ...queue('/acteurs/corrections', await countWaiting(ctx), {
         fr: 'Répondre aux corrections demandées',
-        en: 'Answer requested corrections',
+        en: 'Reply to correction requests',
       }),
       ...queue('/territoire/logos', (await waitingLogos(ctx)).length, logoWords.queue),
       ...queue('/acteurs/faits-entreprises', (await waitingRequests(ctx)).length, overviewWords.task),

@@ -30,10 +30,10 @@ const employees = (from: string, to: string): Said => ({
 
 /** Size bands of SIRENE (tranche d’effectifs salariés). */
 export const sizeWords: Readonly<Record<string, Said>> = {
-  NN: { fr: 'non employeuse', en: 'no employee' },
+  NN: { fr: 'non employeuse', en: 'no employees' },
   '00': {
-    fr: 'aucun salarié au 31 décembre, mais dans l’année',
-    en: 'none on 31 December, some in the year',
+    fr: 'aucun salarié au 31 décembre, mais au moins un dans l’année',
+    en: 'no employees on 31 December, but some during the year',
   },
   '01': { fr: '1 ou 2 salariés', en: '1 or 2 employees' },
   '02': employees('3', '5'),
@@ -48,7 +48,7 @@ export const sizeWords: Readonly<Record<string, Said>> = {
   '42': { fr: 'de 1 000 à 1 999 salariés', en: '1,000 to 1,999 employees' },
   '51': { fr: 'de 2 000 à 4 999 salariés', en: '2,000 to 4,999 employees' },
   '52': { fr: 'de 5 000 à 9 999 salariés', en: '5,000 to 9,999 employees' },
-  '53': { fr: '10 000 salariés et plus', en: '10,000 employees and more' },
+  '53': { fr: '10 000 salariés et plus', en: '10,000 employees or more' },
 };
 
 const agriculture = { fr: 'Agriculture, sylviculture et pêche', en: 'Agriculture, forestry and fishing' };

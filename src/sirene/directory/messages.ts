@@ -11,11 +11,11 @@ export const searchWords = {
     en: 'Three letters are enough. Accents and spaces make no difference. Typing errors are not corrected.',
   },
   button: { fr: 'Chercher', en: 'Search' },
-  filters: { fr: 'Préciser', en: 'Narrow down' },
+  filters: { fr: 'Affiner la recherche', en: 'Narrow down' },
   state: { fr: 'État', en: 'State' },
   department: { fr: 'Département du siège', en: 'Department of the head office' },
   activity: { fr: 'Section d’activité', en: 'Section of activity' },
-  category: { fr: 'Catégorie juridique', en: 'Legal category' },
+  category: { fr: 'Catégorie juridique', en: 'Legal form' },
   unknown: { fr: 'non connu', en: 'not known' },
   remove: { fr: 'Retirer', en: 'Remove' },
   on: { fr: 'Filtres actifs', en: 'Active filters' },
@@ -29,15 +29,15 @@ export const searchWords = {
   },
   firstNotice: {
     fr: (said: string) =>
-      `Seules les ${said} premières sont montrées, les actives et les noms les plus courts d’abord. Ajoutez un mot ou un filtre.`,
+      `Seules les ${said} premières unités sont affichées, en commençant par les unités actives et les noms les plus courts. Ajoutez un mot ou un filtre.`,
     en: (said: string) =>
       `Only the first ${said} are shown, active ones and the shortest names first. Add a word or a filter.`,
   },
   mostNotice: {
     fr: (said: string) =>
-      `Seules les ${said} premières, les actives et les noms les plus courts d’abord, sont comptées et montrées : les nombres ci-contre sont des minimums. Ajoutez un mot ou un filtre.`,
+      `Seules les ${said} premières unités sont comptées et affichées, en commençant par les unités actives et les noms les plus courts. Les nombres indiqués dans les filtres sont donc des minimums. Ajoutez un mot ou un filtre.`,
     en: (said: string) =>
-      `Only the first ${said}, active ones and the shortest names first, are counted and shown: the numbers beside are minimums. Add a word or a filter.`,
+      `Only the first ${said} units are counted and shown, starting with active units and the shortest names. The filter counts may therefore be too low. Add a word or a filter.`,
   },
   atLeast: { fr: (said: string) => `au moins ${said}`, en: (said: string) => `at least ${said}` },
   ignored: {
@@ -72,8 +72,8 @@ export const searchWords = {
   form: { fr: 'Catégorie juridique', en: 'Legal form' },
   naf: { fr: 'Activité', en: 'Activity' },
   caption: {
-    fr: 'Les actives d’abord, puis le nom le plus court',
-    en: 'Active ones first, then the shortest name',
+    fr: 'Unités actives en premier, puis par longueur du nom',
+    en: 'Active units first, then by length of name',
   },
   data: { fr: 'Cette page en JSON', en: 'This page as JSON' },
 } as const;

@@ -7,9 +7,9 @@ export const unitWords = {
     fr: 'Unité légale publiée par l’INSEE. Les informations du territoire sont sur la fiche de l’acteur.',
     en: 'A legal unit as published by INSEE. The territory’s own information is on the organisation’s profile.',
   },
-  person: { fr: 'Personne physique', en: 'A natural person' },
-  nameMasked: { fr: 'Unité non diffusible', en: 'Unit not for disclosure' },
-  nameUnknown: { fr: 'Unité sans dénomination connue', en: 'Unit without a known name' },
+  person: { fr: 'Personne physique', en: 'Individual' },
+  nameMasked: { fr: 'Unité non diffusible', en: 'Unit with non-public details' },
+  nameUnknown: { fr: 'Unité sans dénomination connue', en: 'Unit with no known name' },
   active: { fr: 'active', en: 'active' },
   ceased: { fr: 'cessée', en: 'ceased' },
   open: { fr: 'ouvert', en: 'open' },
@@ -17,10 +17,10 @@ export const unitWords = {
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
   ceasedNotice: {
     fr: (day: string) => `Cette unité a cessé le ${day}.`,
-    en: (day: string) => `This unit ceased on ${day}.`,
+    en: (day: string) => `This unit closed on ${day}.`,
   },
   ceasedNoDay: {
-    fr: 'Cette unité a cessé, à une date non connue.',
+    fr: 'Cette unité a cessé son activité, à une date non connue.',
     en: 'This unit has closed. The date is not known.',
   },
   facts: { fr: 'Informations du répertoire', en: 'Register details' },
@@ -38,8 +38,8 @@ export const unitWords = {
   diffusion: { fr: 'Diffusion', en: 'Disclosure' },
   full: { fr: 'complète', en: 'full' },
   partial: {
-    fr: 'partielle : la personne s’est opposée, les valeurs concernées ne sont pas montrées',
-    en: 'partial: the person objected, the values concerned are not shown',
+    fr: 'partielle : la personne s’est opposée à la diffusion, les informations concernées sont masquées',
+    en: 'partial: some details are hidden at the person’s request',
   },
   diffusionUnknown: {
     fr: 'statut non connu : par prudence, traité comme une diffusion partielle',
@@ -60,8 +60,10 @@ export const unitWords = {
       `${all} establishment${all === 1 ? '' : 's'} known, of which ${open} open.`,
   },
   shownOnly: {
-    fr: (count: number) => `Les ${count} premiers sont montrés, le siège d’abord ; tous sont dans le JSON.`,
-    en: (count: number) => `The first ${count} are shown, the head office first; all are in the JSON.`,
+    fr: (count: number) =>
+      `Les ${count} premiers sont affichés, en commençant par le siège. La liste complète est dans le fichier JSON.`,
+    en: (count: number) =>
+      `The first ${count} are shown, starting with the head office. The full list is in the JSON file.`,
   },
   caption: {
     fr: 'Le siège, puis les établissements ouverts',

@@ -5,15 +5,15 @@ export const editorWords = {
     en: 'A page is made of a heading and sections. Each change is published as soon as it is saved.',
   },
   formLead: {
-    fr: 'Sans version anglaise, le site anglais montre le texte français.',
+    fr: 'Sans version anglaise, le site en anglais affiche le texte français.',
     en: 'Without an English version, the English site shows the French text.',
   },
   view: { fr: 'Voir la page', en: 'View the page' },
   editHeading: { fr: 'Modifier le titre et l’introduction', en: 'Edit the title and introduction' },
   sections: { fr: 'Les sections, dans l’ordre', en: 'The sections, in order' },
   sectionsNote: {
-    fr: 'Une section automatique n’apparaît que lorsqu’elle a quelque chose à montrer.',
-    en: 'An automatic section appears only when it has something to show.',
+    fr: 'Une section automatique est masquée tant qu’elle est vide.',
+    en: 'An automatic section is hidden while it is empty.',
   },
   section: { fr: 'Section', en: 'Section' },
   kind: { fr: 'Contenu', en: 'Content' },
@@ -40,8 +40,8 @@ export const editorWords = {
     fr: 'Une ligne vide sépare deux paragraphes ; « - » ou « 1. » commence une ligne de liste. Un lien s’écrit [les acteurs](/acteurs). Pas de HTML.',
     en: 'An empty line separates paragraphs; "- " or "1. " starts a list item. Write a link as [directory](/acteurs). No HTML.',
   },
-  position: { fr: 'Rang dans la page', en: 'Position in the page' },
-  rowHint: { fr: 'Pour en retirer, videz ses champs.', en: 'To remove one, empty its fields.' },
+  position: { fr: 'Rang dans la page', en: 'Position on the page' },
+  rowHint: { fr: 'Pour retirer un élément, videz ses champs.', en: 'To remove an item, clear its fields.' },
   link: { fr: 'Lien', en: 'Link' },
   addLink: { fr: 'Ajouter un lien', en: 'Add a link' },
   label: { fr: 'Libellé', en: 'Label' },
@@ -54,7 +54,7 @@ export const editorWords = {
   addItem: { fr: 'Ajouter un élément', en: 'Add an item' },
   itemMore: { fr: 'Lien, chiffre et acteurs', en: 'Link, figure and organisations' },
   indicator: { fr: 'Indicateur', en: 'Indicator' },
-  shownIndicator: { fr: 'Indicateur à montrer', en: 'Indicator to show' },
+  shownIndicator: { fr: 'Indicateur à afficher', en: 'Indicator to show' },
   addIndicator: {
     fr: 'Choisir un indicateur (sinon, les quatre premiers)',
     en: 'Choose an indicator (otherwise, the first four)',
@@ -62,8 +62,8 @@ export const editorWords = {
   filter: { fr: 'Compter les acteurs de cette catégorie', en: 'Count the organisations in this category' },
   actors: { fr: 'Acteurs à citer', en: 'Organisations to mention' },
   actorsHint: {
-    fr: 'Leurs noms ou les adresses de leurs fiches, séparés par des virgules.',
-    en: 'Their names or the addresses of their profiles, separated by commas.',
+    fr: 'Leurs noms ou les liens de leurs fiches, séparés par des virgules.',
+    en: 'Their names or links to their profiles, separated by commas.',
   },
   unknown: { fr: 'Signaler une information non connue', en: 'Mark as not known' },
   source: { fr: 'Source', en: 'Source' },
@@ -75,11 +75,11 @@ export const editorWords = {
     fr: 'Par exemple 31/12/2026, 12/2026 ou 2026.',
     en: 'For example 31/12/2026, 12/2026 or 2026.',
   },
-  S: { fr: 'lu dans la source citée', en: 'read in the cited source' },
-  P: { fr: 'lu dans la presse ou chez un tiers', en: 'read in the press or a third party' },
+  S: { fr: 'lu dans la source citée', en: 'taken from the cited source' },
+  P: { fr: 'lu dans la presse ou chez un tiers', en: 'taken from the press or a third party' },
   I: { fr: 'déduit', en: 'inferred' },
   '?': { fr: 'non établi', en: 'not established' },
-  mark: { fr: 'Marque de fiabilité', en: 'Reliability' },
+  mark: { fr: 'Fiabilité', en: 'Reliability' },
 } as const;
 
 /** What the editor and the workspace call each page. */
@@ -103,7 +103,7 @@ export const sectionNames = {
   posts: { fr: 'Dernières actualités (automatique)', en: 'Latest news (automatic)' },
   timeline: { fr: 'Chronologie (automatique)', en: 'Timeline (automatic)' },
   actors: { fr: 'Acteurs par type (automatique)', en: 'Organisations by type (automatic)' },
-  perimeter: { fr: 'Périmètre (automatique)', en: 'Perimeter (automatic)' },
+  perimeter: { fr: 'Périmètre (automatique)', en: 'Area covered (automatic)' },
   calls: { fr: 'Appels (automatique)', en: 'Calls (automatic)' },
   functions: {
     fr: 'Organisations du programme (automatique)',

@@ -19,48 +19,48 @@ export const siteRefusals = {
   },
   URL_INVALID: {
     fr: 'L’adresse doit commencer par http:// ou https://.',
-    en: 'The address must start with http:// or https://.',
+    en: 'The link must start with http:// or https://.',
   },
   DATE_INVALID: {
     fr: 'Saisissez une date, par exemple 31/12/2026, 12/2026 ou 2026.',
     en: 'Enter a date, for example 31/12/2026, 12/2026 or 2026.',
   },
   FRENCH_MISSING: {
-    fr: 'Donnez aussi le texte français, ou videz le texte anglais.',
-    en: 'Give the French text too, or empty the English one.',
+    fr: 'Saisissez aussi le texte français, ou effacez le texte anglais.',
+    en: 'Enter the French text too, or clear the English text.',
   },
   ACTOR_UNKNOWN: {
     fr: 'Introuvable parmi les acteurs listés : {text}. Collez l’adresse de la fiche.',
     en: 'Not found in the directory: {text}. Paste the address of the profile.',
   },
   CHANGED_MEANWHILE: {
-    fr: 'Quelqu’un a modifié ce contenu entre-temps. Votre saisie est ci-dessous : renvoyez-la pour remplacer sa version.',
-    en: 'Somebody changed this in the meantime. What you typed is below: send it again to replace their version.',
+    fr: 'Quelqu’un a modifié ce contenu entre-temps. Votre saisie est ci-dessous : enregistrez à nouveau pour remplacer la version de cette personne.',
+    en: 'Somebody changed this in the meantime. What you typed is below: save again to replace their version.',
   },
   SOURCE_INCOMPLETE: { fr: 'Donnez un titre à cette source.', en: 'Give this source a title.' },
   SLUG_TAKEN: {
-    fr: 'Une actualité porte déjà ce titre ; changez-le un peu.',
-    en: 'A post already bears this title; change it a little.',
+    fr: 'Une actualité porte déjà ce titre. Choisissez-en un autre.',
+    en: 'A post already has this title. Choose a different one.',
   },
   COLOUR_INVALID: {
-    fr: 'Écrivez un code de couleur, par exemple #0b5c8a.',
+    fr: 'Saisissez un code de couleur, par exemple #0b5c8a.',
     en: 'Write a colour code, for example #0b5c8a.',
   },
   COLOUR_CONTRAST: {
-    fr: 'Cette couleur manque de contraste sur fond blanc : il faut 4,5 pour 1 (WCAG 2.2, critère 1.4.3). La même en plus foncé convient : {text}.',
-    en: 'This colour lacks contrast on white: 4.5 to 1 is needed (WCAG 2.2, criterion 1.4.3). A darker shade of it works: {text}.',
+    fr: 'Cette couleur manque de contraste sur fond blanc : le rapport de contraste doit être d’au moins 4,5:1 (WCAG 2.2, critère 1.4.3). Essayez cette teinte plus foncée : {text}.',
+    en: 'This colour lacks contrast on white: the contrast ratio must be at least 4.5:1 (WCAG 2.2, criterion 1.4.3). Try this darker shade: {text}.',
   },
   FILE_TOO_LARGE: {
     fr: 'Ce logo est trop lourd : 500 ko au plus.',
     en: 'This logo is too large: 500 kB at most.',
   },
   FILE_TYPE_NOT_ALLOWED: {
-    fr: 'Un logo est un fichier PNG, JPEG ou SVG.',
-    en: 'A logo is a PNG, JPEG or SVG file.',
+    fr: 'Choisissez un fichier PNG, JPEG ou SVG.',
+    en: 'Choose a PNG, JPEG or SVG file.',
   },
   LOGO_SCRIPT: {
     fr: 'Ce logo contient un script ou du contenu actif. Exportez-le en PNG ou en SVG simple.',
-    en: 'This logo holds a script or active content. Export it as PNG or plain SVG.',
+    en: 'This logo contains a script or active content. Export it as PNG or plain SVG.',
   },
   LOGO_EXTERNAL: {
     fr: 'Ce logo fait appel à d’autres fichiers ou à des entités XML. Exportez-le en PNG ou en SVG simple.',
@@ -72,7 +72,7 @@ export const siteRefusals = {
   },
   LOGO_DIMENSIONS: {
     fr: 'Ce logo est trop grand : 5 000 pixels de côté au plus.',
-    en: 'This logo is too big: 5,000 pixels a side at most.',
+    en: 'This logo is too big: at most 5,000 pixels wide or high.',
   },
   EMAIL_INVALID: {
     fr: 'Écrivez une adresse comme nom@exemple.fr.',
@@ -83,12 +83,12 @@ export const siteRefusals = {
     en: 'Tick at least one box: a territory, a programme or a council.',
   },
   PERIMETER_UNUSED: {
-    fr: 'Le périmètre est celui d’un territoire : cochez « Un territoire », ou videz ce champ.',
-    en: 'A perimeter belongs to a territory: tick "A territory", or empty this field.',
+    fr: 'Pour indiquer un périmètre, cochez « Un territoire ». Sinon, videz ce champ.',
+    en: 'To set an area, tick "A territory". Otherwise, clear this field.',
   },
   ZONE_TOO_EARLY: {
-    fr: 'Dans ce fuseau, c’est encore la veille du début de votre mandat : vous perdriez votre accès. Recommencez quand il y sera minuit passé.',
-    en: 'In this zone it is still the day before your role began: you would lose access. Try again once it is past midnight there.',
+    fr: 'Dans ce fuseau horaire, votre rôle ne commence que demain : vous perdriez votre accès. Réessayez après minuit, heure de ce fuseau.',
+    en: 'In this time zone, your role does not start until tomorrow, so you would lose access. Try again after midnight in that time zone.',
   },
   ALREADY_SET_UP: {
     fr: 'Ce site est déjà installé : le lien ne sert qu’une fois, et rien de plus n’a été enregistré. Connectez-vous, ou demandez une invitation à la personne qui l’a installé.',
@@ -96,7 +96,7 @@ export const siteRefusals = {
   },
   LINK_UNKNOWN: {
     fr: 'Ce lien est incomplet ou a été remplacé. Ouvrez celui que Totem a affiché à son dernier démarrage.',
-    en: 'This link is incomplete or was replaced. Open the one that Totem printed at its last start.',
+    en: 'This link is incomplete or was replaced. Open the one that Totem displayed when it last started.',
   },
 } as const;
 

@@ -82,15 +82,15 @@ export function sectionsOf(
       path: '/chiffres',
       label: { fr: 'Les chiffres', en: 'Figures' },
       about: {
-        fr: 'Chacun avec sa définition, sa source et sa date.',
-        en: 'Each with its definition, source and date.',
+        fr: 'Les chiffres, avec leur définition, leur source et leur date.',
+        en: 'Figures with their definitions, sources and dates.',
       },
       parent: '/territoire',
     },
     {
       path: '/actualites',
       label: { fr: 'Actualités', en: 'News' },
-      about: { fr: 'Ce que l’équipe annonce.', en: 'What the team announces.' },
+      about: { fr: 'Les annonces de l’équipe.', en: 'News from the team.' },
     },
     listsTerritories && {
       path: '/territoires',

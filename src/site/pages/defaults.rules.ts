@@ -63,7 +63,10 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
       ...openings[runs[0] ?? 'territory'],
       title:
         name === null
-          ? { fr: 'Un programme de label, de bout en bout', en: 'A label programme, end to end' }
+          ? {
+              fr: 'Un programme de label, de la candidature au financement',
+              en: 'A label programme, from application to funding',
+            }
           : undefined,
       illustration: 'waves',
     },
@@ -97,7 +100,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
       {
         id: 'perimeter',
         kind: 'perimeter',
-        title: { fr: 'Le périmètre', en: 'The perimeter' },
+        title: { fr: 'Le périmètre', en: 'Area covered' },
         links: [
           {
             label: { fr: 'Pourquoi ces acteurs sont listés', en: 'Why these organisations are listed' },
@@ -112,7 +115,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
   programme: ({ name }) => ({
     heading: {
       kicker: name === null ? undefined : { fr: name, en: name },
-      title: { fr: 'Le programme et qui y fait quoi', en: 'The programme and who does what in it' },
+      title: { fr: 'Le programme et qui y fait quoi', en: 'The programme and who does what' },
       lead: {
         fr: 'Un appel fixe les critères. Les territoires déposent un dossier, qui est instruit avant la décision de label.',
         en: 'A call sets the criteria. Territories submit an application, which is reviewed before the label is decided.',
@@ -157,8 +160,8 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
         'data',
         { fr: 'Ce que ce site conserve', en: 'What this site keeps' },
         {
-          fr: 'Les pages publiques se lisent sans compte et sans mesure d’audience. Des cookies sont déposés à la connexion, et ne servent qu’à elle.\n\nPour chaque compte, le site conserve un nom, une adresse électronique et des mandats. Il conserve aussi ce qui est envoyé par ses formulaires. Chaque acte est inscrit au [journal](/journal) avec son auteur et sa date.',
-          en: 'Public pages can be read without an account and without audience tracking. Cookies are set at sign-in, and serve nothing else.\n\nFor each account the site keeps a name, an e-mail address and roles. It also keeps what is sent through its forms. Each act is entered in the [journal](/journal) with its author and date.',
+          fr: 'Les pages publiques se lisent sans compte et sans mesure d’audience. Les cookies sont déposés à la connexion et servent uniquement à vous connecter.\n\nPour chaque compte, le site conserve un nom, une adresse électronique et des rôles. Il conserve aussi ce qui est envoyé par ses formulaires. Chaque action est inscrite au [journal](/journal) avec son auteur et sa date.',
+          en: 'Public pages can be read without an account and without audience tracking. Cookies are set when you sign in and are used for nothing else.\n\nFor each account the site keeps a name, an e-mail address and roles. It also keeps what is sent through its forms. Each action is recorded in the [audit log](/journal) with its author and date.',
         },
       ),
       text(

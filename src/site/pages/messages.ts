@@ -3,7 +3,7 @@ export const pageWords = {
   edit: { fr: 'Modifier cette page', en: 'Edit this page' },
   notSetUp: {
     fr: 'Ce site n’est pas encore installé. Si c’est le vôtre, ouvrez le lien que Totem a affiché à son démarrage.',
-    en: 'This site is not set up yet. If it is yours, open the link that Totem printed when it started.',
+    en: 'This site is not set up yet. If it is yours, open the link that Totem displayed when it started.',
   },
   source: { fr: 'Source', en: 'Source' },
   sourceIs: { fr: 'Source :', en: 'Source:' },
@@ -20,7 +20,7 @@ export const pageWords = {
   nameErased: { fr: 'nom effacé', en: 'name erased' },
   byKind: { fr: 'Par type d’acteur', en: 'By type of organisation' },
   listedNote: {
-    fr: 'Ces nombres comptent les fiches de l’annuaire. Ils ne mesurent pas la taille de l’écosystème.',
+    fr: 'Ces nombres correspondent aux fiches de l’annuaire. Ils ne mesurent pas la taille de l’écosystème.',
     en: 'These numbers count the profiles in the directory. They do not measure the size of the ecosystem.',
   },
   kind: { fr: 'Type d’acteur', en: 'Type of organisation' },
@@ -43,12 +43,12 @@ export const pageWords = {
 export const accessibilityWords = {
   title: { fr: 'Accessibilité', en: 'Accessibility' },
   lead: {
-    fr: 'Ces pages se lisent sans script, au clavier, au lecteur d’écran, sur un téléphone de 320 pixels et sur un écran de salle.',
-    en: 'These pages can be read without scripts, by keyboard, by screen reader, on a 320-pixel phone and on a hall screen.',
+    fr: 'Ces pages sont consultables sans JavaScript, au clavier, avec un lecteur d’écran, sur un téléphone (dès 320 pixels de large) et sur un grand écran de salle.',
+    en: 'These pages work without JavaScript, with a keyboard or screen reader, on a phone (from 320 pixels wide) and on a large meeting-room screen.',
   },
   state: { fr: 'État de conformité', en: 'Compliance status' },
   stateText: {
-    fr: 'Référentiel visé : RGAA 4.1 et WCAG 2.2 niveau AA. Chaque page est contrôlée automatiquement dans les deux langues à chaque modification du programme. Un contrôle automatique ne voit qu’une partie des défauts : aucun audit complet n’a encore été fait, et nous ne déclarons donc pas de conformité.',
+    fr: 'Référentiel visé : RGAA 4.1 et WCAG 2.2 niveau AA. Chaque page est contrôlée automatiquement dans les deux langues à chaque modification du logiciel. Un contrôle automatique ne détecte qu’une partie des défauts : aucun audit complet n’a encore été fait, et nous ne déclarons donc pas de conformité.',
     en: 'Target: RGAA 4.1 and WCAG 2.2 level AA. Every page is checked automatically in both languages at each change of the program. An automatic check sees only part of the defects: no full audit has been made yet, so we declare no conformity.',
   },
   tell: { fr: 'Signaler un problème', en: 'Report a problem' },

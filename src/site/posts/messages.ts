@@ -14,7 +14,7 @@ export const siteWords = {
   bodyFr: { fr: 'Texte en français', en: 'Text in French' },
   bodyEn: { fr: 'Texte en anglais', en: 'Text in English' },
   sourceTitle: { fr: 'Source : titre', en: 'Source: title' },
-  sourceUrl: { fr: 'Source : adresse', en: 'Source: address' },
+  sourceUrl: { fr: 'Source : adresse', en: 'Source: link' },
   paragraphs: {
     fr: 'Une ligne vide sépare deux paragraphes. Pour un lien, collez son adresse ou écrivez [texte](https://…).',
     en: 'An empty line separates two paragraphs. For a link, paste its address or write [text](https://…).',
@@ -23,20 +23,20 @@ export const siteWords = {
   source: { fr: 'Source', en: 'Source' },
   publishedAt: { fr: 'Publié le', en: 'Published on' },
   corrected: { fr: 'corrigé le', en: 'corrected on' },
-  happened: { fr: 'Événement du', en: 'Happened on' },
+  happened: { fr: 'Événement du', en: 'Event date:' },
   happenedOn: { fr: 'Date de l’événement', en: 'Date of the event' },
   edit: { fr: 'Modifier l’actualité', en: 'Edit the post' },
   save: { fr: 'Enregistrer', en: 'Save' },
   unpublish: { fr: 'Dépublier', en: 'Unpublish' },
   unpublishLead: {
-    fr: 'L’actualité quitte le site et le flux. Votre équipe la voit encore et peut la republier.',
-    en: 'The post leaves the site and the feed. Your team still sees it and can publish it again.',
+    fr: 'L’actualité est retirée du site et du flux d’abonnement. Votre équipe la voit encore et peut la republier.',
+    en: 'The post is removed from the site and the news feed. Your team still sees it and can publish it again.',
   },
   reason: { fr: 'Motif', en: 'Reason' },
   republish: { fr: 'Republier', en: 'Publish again' },
   republishLead: {
-    fr: 'L’actualité revient sur le site et dans le flux, à la même adresse.',
-    en: 'The post returns to the site and the feed, at the same address.',
+    fr: 'L’actualité est de nouveau visible sur le site et dans le flux d’abonnement, avec le même lien.',
+    en: 'The post appears again on the site and in the news feed, with the same link.',
   },
   unpublished: {
     fr: 'Cette actualité est dépubliée : seule votre équipe la voit.',
@@ -44,7 +44,7 @@ export const siteWords = {
   },
   unpublishedPosts: {
     fr: 'Brouillons et actualités dépubliées, visibles de votre équipe seulement',
-    en: 'Drafts and unpublished posts, seen by your team only',
+    en: 'Drafts and unpublished posts, visible only to your team',
   },
   older: { fr: 'Actualités plus anciennes', en: 'Older news' },
   keepAsDraft: { fr: 'Garder en brouillon', en: 'Keep as a draft' },
@@ -55,13 +55,13 @@ export const siteWords = {
   draft: { fr: 'Brouillon : seule votre équipe le voit.', en: 'Draft: only your team sees it.' },
   writtenAt: { fr: 'Écrit le', en: 'Written on' },
   publishLead: {
-    fr: 'L’actualité et ses images paraissent sur le site, à la date d’aujourd’hui.',
+    fr: 'L’actualité et ses images seront publiées sur le site, à la date d’aujourd’hui.',
     en: 'The post and its images appear on the site, with today’s date.',
   },
   addImage: { fr: 'Ajouter une image', en: 'Add an image' },
   addImageLead: {
-    fr: 'La première image ouvre l’actualité et illustre ses aperçus ; les autres suivent le texte.',
-    en: 'The first image opens the post and illustrates its previews; the others follow the text.',
+    fr: 'La première image s’affiche en haut de l’actualité et dans ses aperçus. Les autres s’affichent après le texte.',
+    en: 'The first image appears at the top of the post and in its previews. The others appear after the text.',
   },
   image: { fr: 'Image', en: 'Image' },
   imageHint: {

@@ -21,11 +21,11 @@ export const searchPageWords = {
     fr: (length: number) => `Seuls les ${length} premiers caractères sont cherchés.`,
     en: (length: number) => `Only the first ${length} characters are searched.`,
   },
-  kinds: { fr: 'Types de résultat', en: 'Kinds of result' },
+  kinds: { fr: 'Types de résultat', en: 'Result types' },
   all: { fr: 'Tout', en: 'All' },
   none: {
     fr: (query: string) => `Aucun résultat pour « ${query} »`,
-    en: (query: string) => `No result for “${query}”`,
+    en: (query: string) => `No results for “${query}”`,
   },
   noneHint: {
     fr: 'Essayez moins de mots, ou le début d’un mot. Les accents et les majuscules ne comptent pas.',

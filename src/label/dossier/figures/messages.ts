@@ -13,7 +13,7 @@ export const registerCountWords = {
   },
   nothing: {
     fr: 'Le registre ne permet pas de calculer ce chiffre. Ajoutez des acteurs avec leur nature, leur commune et, pour les emplois, leurs effectifs.',
-    en: 'This figure cannot be calculated from the register. Add organisations with their type, their municipality and, for jobs, their headcount.',
+    en: 'This figure cannot be calculated from the directory. Add organisations with their type, their municipality and, for jobs, their headcount.',
   },
   companies: {
     fr: 'Start-up, PME, ETI et grandes entreprises listées dans le registre des acteurs. Les entreprises non inscrites ne sont pas comptées.',
@@ -27,8 +27,8 @@ export const registerCountWords = {
   },
   wholeRegister: { fr: 'tout le registre', en: 'the whole register' },
   perimeter: { fr: 'Périmètre :', en: 'Scope:' },
-  see: { fr: 'Voir qui est compté', en: 'See who is counted' },
-  accept: { fr: 'Ajouter ce chiffre aux chiffres connus', en: 'Add this figure to the known figures' },
+  see: { fr: 'Voir les organisations prises en compte', en: 'See the organisations included' },
+  accept: { fr: 'Ajouter ce chiffre aux chiffres connus', en: 'Add this to your available figures' },
   acceptMeans: {
     fr: 'Ce chiffre sera ajouté à votre dossier avec son périmètre et sa date, sans être publié. Vous pourrez ensuite le choisir.',
     en: 'This figure will be added to your application with its scope and date, and will not be published. You can then choose it.',

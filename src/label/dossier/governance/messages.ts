@@ -2,7 +2,7 @@ import { counted } from '#kit/base/grammar.ts';
 
 /** The steering body that a team composes, and what the rules of a call say of it. */
 export const governanceWords = {
-  title: { fr: 'Composer la gouvernance', en: 'Describe the steering body' },
+  title: { fr: 'Décrire la gouvernance', en: 'Describe the steering body' },
   lead: {
     fr: 'Décrivez les sièges par collège. Les règles de l’appel sont vérifiées à chaque enregistrement. Une règle non respectée n’empêche pas le dépôt.',
     en: 'Describe the seats by member category. The call’s rules are checked each time you save. You can submit even if a rule is not met.',
@@ -25,7 +25,7 @@ export const governanceWords = {
     fr: 'Le nom sert uniquement à indiquer qui dirige. En cas de doute, laissez vide.',
     en: 'The name is only used to show who leads. If in doubt, leave it blank.',
   },
-  laureates: { fr: 'Dont lauréats du programme', en: 'Of which programme winners' },
+  laureates: { fr: 'Dont lauréats du programme', en: 'Seats held by programme winners' },
   presides: { fr: 'Préside', en: 'Chair' },
   byRight: { fr: 'Membre de droit', en: 'Ex officio member' },
   means: { fr: 'Les moyens', en: 'Resources' },
@@ -68,7 +68,7 @@ export const governanceWords = {
   },
   ONE_PRESIDENT: {
     fr: 'Cochez la présidence dans un seul groupe.',
-    en: 'Tick the chair in one group only.',
+    en: 'Tick “Chair” for one group only.',
   },
   TOO_LONG: { fr: '150 caractères au plus.', en: '150 characters at most.' },
   NUMBER_INVALID: { fr: 'Saisissez un nombre, ou laissez vide.', en: 'Enter a number, or leave blank.' },

@@ -52,7 +52,7 @@ export const pieceWords = {
     fr: 'PDF, ODT, DOCX, ODS, XLSX, CSV, PNG ou JPEG, 20 Mo au plus par fichier.',
     en: 'PDF, ODT, DOCX, ODS, XLSX, CSV, PNG or JPEG, at most 20 MB per file.',
   },
-  annexes: { fr: 'Annexes libres', en: 'Other attachments' },
+  annexes: { fr: 'Autres annexes', en: 'Other attachments' },
   annexesWhy: {
     fr: 'Tout autre document utile à votre dossier.',
     en: 'Any other document that supports your application.',
