@@ -15,7 +15,7 @@ import { asTexts, type FormLook, type FormSpec } from './form-spec.ts';
 import { conflictOf, versionField } from './form-version.ts';
 import { FormView } from './form-view.tsx';
 import { idempotencyKey } from './idempotency-key.tsx';
-import { noteRefusedForm } from './page-forms.tsx';
+import { withRefusedForm } from './page-forms.tsx';
 import { fieldsOf } from './questions.tsx';
 import { typedTexts, withStandardDates } from './typed-answers.ts';
 
@@ -181,7 +181,6 @@ async function drawAgain<Thing, Done>(
   status: number,
   codes: readonly string[] = [],
 ): Promise<Response> {
-  noteRefusedForm(visit, { declaration, spec, state, codes });
-  const drawn = await page(visit, thing);
+  const drawn = await withRefusedForm(visit, { declaration, spec, state, codes }, () => page(visit, thing));
   return drawn.status === 200 ? new Response(drawn.body, { status, headers: drawn.headers }) : drawn;
 }

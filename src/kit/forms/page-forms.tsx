@@ -26,9 +26,19 @@ export interface RefusedForm {
 
 const refusedForms = new WeakMap<Request, RefusedForm>();
 
-/** Makes the page drawn for this request show the faults, and the form with all that was typed. */
-export function noteRefusedForm(visit: Visit, refused: RefusedForm): void {
+/** Draws a page with the faults, and the form with all that was typed. */
+export async function withRefusedForm(
+  visit: Visit,
+  refused: RefusedForm,
+  draw: () => Response | Promise<Response>,
+): Promise<Response> {
   refusedForms.set(visit.request, refused);
+  try {
+    return await draw();
+  } finally {
+    // If the page is not the reader's, faults on "not found" would tell that its record exists.
+    refusedForms.delete(visit.request);
+  }
 }
 
 /** Whether this page is drawn for a refused form. */
