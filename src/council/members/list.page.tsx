@@ -128,7 +128,7 @@ export const showMembers: Screen = async (visit) => {
         <OwnToCreate visit={visit} members={members} />
         <RehearsalNotice visit={visit} assembly={assembly} />
         <MembersFigures visit={visit} members={members} />
-        <section class="stack" aria-labelledby="sitting">
+        <section class="stack">
           <h2 id="sitting">{w.sitting}</h2>
           {await listView(visit, membersList(visit, members))}
         </section>
