@@ -65,7 +65,7 @@ test('the installed package serves the example with its assets, map and PDFs, an
   assert.equal((await visitor.raw('/acteurs/minalogic/logo', { method: 'POST', body: logo })).status, 303);
 
   await visitor.post('/entrer-comme', { mandate: exampleId('mandate/operator') });
-  assert.match((await visitor.get('/en/mon-espace?guide=fund')).text, /Pay a tranche/);
+  assert.match((await visitor.get('/en/mon-espace?guide=fund')).text, /Pay an instalment/);
   const iban = 'FR1420041010050500013M02606';
   const read = await upload(visitor, camt053({ iban, day: '2026-01-05', lines: [] }));
   assert.match(read.text.replaceAll(' ', ''), new RegExp(iban));
