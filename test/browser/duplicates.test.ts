@@ -101,7 +101,7 @@ test('with the keyboard alone, a pair is found, said to be two, taken back, merg
   await keys.enters('link', /^Zenvia/);
   await walker.heading('Une ou deux organisations ?');
   await look(page);
-  await keys.enters('button', 'Ce sont deux organisations');
+  await keys.enters('button', 'Ce sont deux organisations différentes');
   await walker.reads(/marquées comme distinctes/);
   await look(page);
   await keys.enters('link', 'Revoir cette paire');
