@@ -42,8 +42,8 @@ export const cohortWords = {
   publisher: { fr: 'Publiée par', en: 'Published by' },
   publishedOn: { fr: 'Publiée le', en: 'Published on' },
   publishLead: {
-    fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Les données et les motifs restent privés. Chaque entreprise peut consulter les siens avec son lien personnel.',
-    en: 'The rules and the names and number of selected companies become public and cannot be changed. Data and reasons stay private. Each company can see its own through its personal link.',
+    fr: 'Les règles, le nombre et les noms des entreprises retenues deviennent publics et ne sont plus modifiables. Leurs chiffres non confidentiels s’affichent sur le site. Les motifs restent privés : chaque entreprise peut consulter les siens avec son lien personnel.',
+    en: 'The rules and the names and number of selected companies become public and cannot be changed. Their non-confidential figures appear on the site. The reasons stay private: each company can see its own through its personal link.',
   },
   undecidedLeftOut: {
     fr: 'Entreprises indécises, qui ne seront pas retenues : ',
@@ -93,8 +93,8 @@ export const cohortWords = {
   withdrawn: { fr: 'Promotion retirée', en: 'Cohort withdrawn' },
   yourResult: { fr: 'Votre résultat dans les sélections', en: 'Your result in the selections' },
   yourResultLead: {
-    fr: 'Votre évaluation à la date de publication. L’équipe voit les mêmes informations.',
-    en: 'Your evaluation on the publication date. The team sees the same information.',
+    fr: 'Votre évaluation à la date de publication. Les chiffres confidentiels y sont masqués, pour vous aussi.',
+    en: 'Your evaluation on the publication date. Confidential figures are hidden here, even from you.',
   },
   publicResultLead: {
     fr: 'Résultat de cette entreprise dans la promotion publiée.',

@@ -18,7 +18,7 @@ export const sirenChoiceForm: ActScreens = actScreens({
     const { sharedSirens } = await currentRun(visit.ctx, ruleSet);
     return { ruleSet, shared: found(sharedSirens.find((one) => one.siren === visit.params['siren'])) };
   },
-  page: (visit, { ruleSet, shared: { siren, holders, among, counted } }) => {
+  page: (visit, { ruleSet, shared: { siren, holders, among, counted, isSettled } }) => {
     const { lang } = visit;
     const w = inLang(sharedSirenWords, lang);
     const territories = among.map((id) => ({
@@ -51,6 +51,7 @@ export const sirenChoiceForm: ActScreens = actScreens({
           choices: [...territories, { value: 'all', label: w.all }],
         },
       ],
+      saved: { territory: isSettled ? (counted.length > 1 ? 'all' : counted[0]) : '' },
       hidden: { among: among.join() },
       button: w.save,
     };
