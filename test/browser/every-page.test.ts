@@ -21,7 +21,7 @@ after(async () => {
 const windows = new Map<string, Promise<Page>>();
 
 /** A browser window of somebody with this role, or of nobody; kept, since opening one takes longer than reading a page. */
-function windowOf(role: string | null): Promise<Page> {
+function windowOf(role: keyof typeof mandates | null): Promise<Page> {
   const known = windows.get(role ?? '');
   if (known) return known;
   const opened = (async () => {

@@ -28,7 +28,7 @@ function viewer(name: 'territory-lead' | 'territory-editor'): Viewer {
 const lead = viewer('territory-lead');
 const editor = viewer('territory-editor');
 const of = (index: number) => (index % 2 === 0 ? lead : editor);
-const refusalsOf = (results: readonly { ok: boolean; refusals?: readonly string[] }[]) => [
+const refusalsOf = (results: readonly { ok: boolean; refusals?: readonly unknown[] }[]) => [
   ...new Set(results.flatMap((one) => (one.ok ? [] : (one.refusals ?? [])))),
 ];
 
