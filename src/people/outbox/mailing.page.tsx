@@ -78,7 +78,9 @@ async function signatureOf({ ctx, viewer, lang }: Visit): Promise<string> {
 
 function Recipients({ lang, mailing }: { lang: Lang; mailing: Mailing }): VNode {
   const w = inLang(mailingWords, lang);
-  const { reached, missed, addresses } = mailing;
+  const { missed, addresses } = mailing;
+  // Somebody with two roles has two rows, and gets one mail.
+  const reached = [...new Map(mailing.reached.map((one) => [`${one.name} ${one.addresses}`, one])).values()];
   return (
     <>
       {reached.length > 0 && (
