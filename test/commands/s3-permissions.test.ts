@@ -38,7 +38,7 @@ async function bucketWithout(t: TestContext, ...denied: string[]) {
   };
   const store = createS3Store(s3);
   // With the embedded database, the check sends no statement.
-  const source = { kind: 'embedded' } as unknown as ConnectionSource;
+  const source = { kind: 'pglite' } as ConnectionSource;
   return { objects, store, warning: () => fileStoreWarning({ s3, dataFolder: '' }, source, store, 'en') };
 }
 
