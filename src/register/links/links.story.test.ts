@@ -163,7 +163,10 @@ story('everything wrong with a link is said at once, and nothing typed is lost',
     from: '2014',
     until: '2013',
   });
-  assert.match(itself.text, /Un acteur ne peut pas être lié à lui-même.*La date de fin précède la date de début/);
+  assert.match(
+    itself.text,
+    /Un acteur ne peut pas être lié à lui-même.*La date de fin précède la date de début/,
+  );
 });
 
 story(

@@ -59,7 +59,11 @@ story('the team adds a dated place, its head office, and withdraws it', async (w
     title: '',
   });
   assert.equal(faulty.status, 422);
-  for (const said of ['Ce n’est pas un SIRET', 'Commune non reconnue', 'La date de fin précède la date de début'])
+  for (const said of [
+    'Ce n’est pas un SIRET',
+    'Commune non reconnue',
+    'La date de fin précède la date de début',
+  ])
     assert.ok(faulty.text.includes(said), said);
   assert.equal(
     faulty.root.querySelector('#f-from')?.getAttribute('value'),

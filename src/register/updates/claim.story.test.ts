@@ -71,7 +71,10 @@ story(
     assert.match((await lead.get('/acteurs')).text, /Corrections 1 en attente/);
     const asked = await openFirst(lead);
     assert.match(asked.text, /contact@minalogic\.com/);
-    assert.match(asked.text, /Valeur au moment de la demande Grenoble \(38185\) Valeur demandée Meylan \(38229\)/);
+    assert.match(
+      asked.text,
+      /Valeur au moment de la demande Grenoble \(38185\) Valeur demandée Meylan \(38229\)/,
+    );
     const incomplete = await answers(lead, asked, {
       'answer-commune': 'refused',
       'answer-website': 'accepted',
