@@ -46,7 +46,7 @@ onPeople('the team writes rules in forms and reads each company’s reason', asy
   assert.deepEqual(rowsOf(rules), [
     'Beta | Retenue | Voie d’entrée : Principale.',
     'Zeta | Retenue | Voie d’entrée : Principale.',
-    'Alpha | Indécise | Donnée manquante : Chiffre d’affaires (l’exercice 2025 manque).',
+    'Alpha | Indécise | Donnée manquante : Chiffre d’affaires (les données de l’exercice 2025 manquent).',
     'Delta | Non retenue | Ne remplit les conditions d’aucune voie : Chiffre d’affaires : au moins 5 000 000 € (écart : 500 000 €).',
     'Gamma | Non retenue | Classée après la dernière place : Principale (écart : 12 000 000 €).',
   ]);

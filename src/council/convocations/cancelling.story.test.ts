@@ -222,7 +222,7 @@ story('another date is another convocation, with the same items, notes and piece
   assert.match((await desk.get(base)).text, /Une autre date est en préparation/);
   assert.doesNotMatch((await world.visitor().get(base)).text, /autre date/, 'a draft is nobody else’s');
   // The days are counted from the new sending: the old one counts for nothing.
-  assert.match((await convene(desk, other)).text, /Jours francs : 4 pour 5 exigés/);
+  assert.match((await convene(desk, other)).text, /Jours francs : 4 \(minimum exigé : 5 jours\)/);
   await desk.submit(await desk.get(`${other}/preparation/seance`), 'Enregistrer', {
     'Jour de la séance': '2026-12-01',
   });
@@ -231,7 +231,10 @@ story('another date is another convocation, with the same items, notes and piece
   const sent = await convene(desk, other);
   assert.equal(sent.status, 200, sent.text.slice(0, 1500));
   const page = await world.visitor().get(other);
-  assert.match(page.text, /Jours francs 5 pour 5 exigés.*Registre n° 2.*À la place de la séance annulée/);
+  assert.match(
+    page.text,
+    /Jours francs 5 \(minimum exigé : 5 jours\).*Registre n° 2.*À la place de la séance annulée/,
+  );
   assert.match(page.text, /Note revue\..*Note sur : Vœu/s);
   const piece = page.root.querySelector('a[href*="/pieces/"]')?.getAttribute('href') ?? '';
   assert.equal((await world.visitor().raw(piece)).status, 200);

@@ -20,7 +20,7 @@ story('a convocation one day short is refused with its article and the lawful wa
   const empty = await secretary.get(`${base}/convocation`);
   assert.match(empty.text, /Le délai de convocation est trop court\. \(L2121-12 CGCT\)/);
   assert.match(empty.text, /L’ordre du jour est vide\. \(L2121-10 CGCT\)/);
-  assert.match(empty.text, /Jours francs : 4 pour 5 exigés/);
+  assert.match(empty.text, /Jours francs : 4 \(minimum exigé : 5 jours\)/);
   assert.match(empty.text, /Dernier jour d’envoi 22 novembre 2026/);
   await addItem(secretary, base, 'Soutien', null);
   const refused = await convene(secretary, base);
@@ -43,9 +43,9 @@ story('a convocation one day short is refused with its article and the lawful wa
   // The same day is lawful until midnight in Paris, and no later.
   world.at('2026-11-23T22:59:00Z');
   const evening = await world.enter('mandate/council-secretariat');
-  assert.match((await evening.get(`${base}/convocation`)).text, /5 pour 5 exigés/);
+  assert.match((await evening.get(`${base}/convocation`)).text, /5 \(minimum exigé : 5 jours\)/);
   world.at('2026-11-23T23:01:00Z');
-  assert.match((await evening.get(`${base}/convocation`)).text, /4 pour 5 exigés/);
+  assert.match((await evening.get(`${base}/convocation`)).text, /4 \(minimum exigé : 5 jours\)/);
 });
 
 story(
@@ -132,7 +132,7 @@ story(
     assert.equal(sent.status, 200, sent.text.slice(0, 2000));
     const page = await world.visitor().get(base);
     assert.match(page.text, /Première convocation, envoyée le 23 novembre 2026 à 10:00/);
-    assert.match(page.text, /Jours francs 5 pour 5 exigés/);
+    assert.match(page.text, /Jours francs 5 \(minimum exigé : 5 jours\)/);
     assert.match(page.text, /Séance, membres fictifs/);
     assert.match(page.text, /Note sur : Soutien/);
     const frozen = await world.visitor().get(`${base}/ordre-du-jour.json`);
@@ -249,7 +249,10 @@ story('members reply until the opening; what is expected is no quorum', async (w
   const second = await world.enter('mandate/council-member-5');
   await second.submit(await second.get(`${base}/ma-convocation`), 'Répondre', { 'Votre réponse': 'absent' });
   const follow = (await secretary.get(`${base}/convocation`)).text;
-  assert.match(follow, /1 annoncé sur 7 membres\. Quorum : 4\. Il ne serait pas atteint/);
+  assert.match(
+    follow,
+    /1 annoncé sur 7 membres\. Quorum : 4\. D’après les réponses, il ne serait pas atteint/,
+  );
   assert.match(follow, /Le quorum est constaté en séance.*\(L2121-17 CGCT\)/);
   world.at('2026-11-29T17:30:00Z');
   await arrive(await world.enter('mandate/council-secretariat'), base, [1, 2, 3, 4]);
@@ -306,7 +309,7 @@ story('calendars and the feed tell the convened sittings, and the register holds
   assert.match((await visitor.get('/conseil/seances.atom')).body, /<title>Convocation : Conseil de décembre/);
   assert.match(
     (await visitor.get('/conseil/convocations')).text,
-    /1 Conseil de décembre \(fictif\).*5 pour 5 exigés/,
+    /1 Conseil de décembre \(fictif\).*5 \(minimum exigé : 5 jours\)/,
   );
   world.at('2026-11-30T09:00:00Z');
   assert.doesNotMatch((await visitor.get('/conseil/seances.ics')).body, /BEGIN:VEVENT/);

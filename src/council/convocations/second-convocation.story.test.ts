@@ -98,12 +98,15 @@ story(
     const second = /^\/conseil\/seances\/seance-\d+/.exec(draft.path)?.[0] ?? '';
     assert.match(draft.text, /Point repris de la séance sans quorum.*\(L2121-17 al\. 2 CGCT\)/i);
     const short = await convene(secretary, second);
-    assert.match(short.text, /Jours francs : 2 pour 3 exigés/);
+    assert.match(short.text, /Jours francs : 2 \(minimum exigé : 3 jours\)/);
     await secretary.submit(await secretary.get(`${second}/preparation/seance`), 'Enregistrer', {
       'Jour de la séance': '2026-12-04',
     });
     await addItem(secretary, second, 'Affaire nouvelle');
-    assert.match((await secretary.get(`${second}/convocation`)).text, /3 pour 5 exigés.*déduit, à confirmer/);
+    assert.match(
+      (await secretary.get(`${second}/convocation`)).text,
+      /3 \(minimum exigé : 5 jours\).*déduit, à confirmer/,
+    );
     await secretary.submit(await secretary.get(`${second}/preparation/seance`), 'Enregistrer', {
       'Jour de la séance': '2026-12-06',
     });

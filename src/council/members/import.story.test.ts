@@ -32,7 +32,7 @@ story(
       page.text,
       /Ligne 3 1 Membre 2 \(fictif\) Groupe A 12\/04\/2026 siège déjà donné \(ligne 2\)/,
     );
-    assert.match(page.text, /groupe absent début absent ou illisible/);
+    assert.match(page.text, /groupe absent date de début absente ou illisible/);
     assert.doesNotMatch(page.body, /import\/confirmation/, 'no confirmation while a fault remains');
 
     const form = page.form('Télécharger les lignes à corriger (CSV)');

@@ -59,7 +59,7 @@ story(
     says(
       await fills(applicant, apply, { ...request, track: '1', asked: '19 999,99' }),
       422,
-      'commence à 20 000 €',
+      'est de 20 000 €',
     );
   },
 );

@@ -26,7 +26,7 @@ story('the programme’s facts keep their unknowns, and a manager is found at a 
   const text = await on('2017-01-01');
   assert.match(text, /Ticket Dernier gestionnaire désigné au 1er janvier 2017 : Bpifrance Financement/);
   assert.match(text, /Part privée minimale ?non connu.*Pari passu ?non connu/);
-  assert.match(text, /1 € privé pour 1 € public \(partiel/);
+  assert.match(text, /1 € d’argent privé pour 1 € public \(partiel/);
   assert.equal(await loadFundingFactsExample(world.ctx), 0);
 });
 

@@ -39,7 +39,7 @@ onPeople('each bank case gives its movements, or says what to ask of the bank', 
     assert.deepEqual(toExplain(page), listed, name);
     if (name !== 'overlap-2-month.xml') continue;
     assert.doesNotMatch(page.text, /un relevé manque/);
-    assert.match(page.text, /M-04 Recouvre un autre relevé/);
+    assert.match(page.text, /M-04 Ce relevé en chevauche un autre/);
     const month = await operator.get(linkTo(page, 'M-04'));
     assert.equal(linkTo(month, 'Voir ce relevé'), linkTo(page, 'J-0402'));
   }

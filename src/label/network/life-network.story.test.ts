@@ -39,7 +39,7 @@ story(
       assert.match((await anybody.get(address)).text, /Choisissez de deux à quatre territoires/);
     const { text } = await anybody.get(compared('a', 'b', 'c'));
     assert.match(text, /Habitants de l’intercommunalité [\d ]+ [\d ]+ non connu oui/);
-    assert.match(text, /Engagements tenus non connu non connu non connu non moins de deux nombres/);
+    assert.match(text, /Engagements tenus non connu non connu non connu non moins de deux valeurs/);
     assert.doesNotMatch(text, /selon le dossier/, 'which figures a territory chose is not for all');
     const office = await (await world.enter('mandate/programme-office')).get(compared('a', 'b'));
     // Each of these territories answers a call of its own.

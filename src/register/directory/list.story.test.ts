@@ -254,7 +254,7 @@ onEmpty('an empty register says what it will hold, and tells nothing of Grenoble
   const list = await visitor.get('/acteurs');
   assert.match(list.text, /Le registre est vide/);
   const territory = await visitor.get('/territoire');
-  assert.match(territory.text, /Le registre est vide/);
+  assert.match(territory.text, /L’annuaire est vide/);
   assert.doesNotMatch(territory.root.querySelector('main')?.text ?? '', /Grenoble-Alpes/);
   assert.equal((await csvRows(world, '')).length, 0);
 });

@@ -28,7 +28,7 @@ story(
   async (world) => {
     const { lead } = await withDouble(world);
     const before = await lead.get('/acteurs/doublons');
-    const said = await lead.submit(await lead.get(path), 'Ce sont deux organisations');
+    const said = await lead.submit(await lead.get(path), 'Ce sont deux organisations différentes');
     assert.match(
       said.text,
       /Minalogic et Minalogic Partenaires : marquées comme distinctes\. Revoir cette paire/,
@@ -46,7 +46,7 @@ story(
     const later = await lead.submit(await lead.get(path), 'Plus tard');
     assert.match(later.text, /remises à plus tard\./);
     assert.match(later.text, /Remises à plus tard \(1\) Fiches distinctes \(0\)/);
-    await lead.submit(await lead.get(path), 'Ce sont deux organisations');
+    await lead.submit(await lead.get(path), 'Ce sont deux organisations différentes');
     const other = 'Nom;Autres noms\nMinalogic Partenaires;Minalogic\n';
     await confirmImport(lead, await judgeList(lead, other, { source: { title: 'Autre liste' } }));
     assert.match(
@@ -65,7 +65,10 @@ story('no double, and the page teaches what it is for', async (world) => {
     pair.test(page.body);
     page = await lead.get('/acteurs/doublons')
   )
-    await lead.submit(await lead.get(pair.exec(page.body)?.[1] ?? ''), 'Ce sont deux organisations');
+    await lead.submit(
+      await lead.get(pair.exec(page.body)?.[1] ?? ''),
+      'Ce sont deux organisations différentes',
+    );
   const empty = await lead.get('/acteurs/doublons');
   assert.match(empty.text, /Aucun doublon à vérifier Fiches comparées \(.*\) : 159/);
   assert.match(empty.text, /s’affichent ici après un import/);
