@@ -168,7 +168,7 @@ export const committeeWords = {
   standing: { fr: 'État', en: 'Status' },
   hearing: { fr: 'Passage en comité', en: 'Committee status' },
   advice: { fr: 'Avis', en: 'Advice' },
-  writeAdvice: { fr: 'Écrire l’avis', en: 'Write the advice' },
+  writeAdvice: { fr: 'Écrire l’avis', en: 'Write the committee’s opinion' },
   noAdvice: { fr: 'pas encore', en: 'not yet' },
   readAdvice: { fr: 'Lire l’avis', en: 'Read the advice' },
   on: { fr: (title: string) => ` sur ${title}`, en: (title: string) => ` on ${title}` },

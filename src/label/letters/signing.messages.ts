@@ -66,7 +66,7 @@ export const letterSigningWords = {
     en: 'Money, an in-kind contribution (premises, staff, equipment, time) or a result. You can also give support without a promise.',
   },
   promiseNone: { fr: 'Un soutien, sans promesse', en: 'Support only, no promise' },
-  cash: { fr: 'De l’argent', en: 'Money' },
+  cash: { fr: 'Un apport financier', en: 'Money' },
   in_kind: { fr: 'Un apport en nature', en: 'An in-kind contribution' },
   result: { fr: 'Un résultat', en: 'A result' },
   promiseWording: { fr: 'Description de la promesse', en: 'Description of the promise' },
