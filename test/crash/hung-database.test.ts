@@ -65,7 +65,7 @@ test('SIGTERM stops a server whose database never answers', async (t) => {
   await until(() => existsSync(join(folder, 'hanging')));
   await app.stop();
   await posted;
-  assert.match(app.log(), /The database is not responding: it is stopped by force/);
+  assert.match(app.log(), /The database is not answering: it is stopped by force/);
 });
 
 test('a folder of another PostgreSQL version is refused, with the way out', async () => {

@@ -52,12 +52,12 @@ export const totalMeanings = {
     en: 'Awarded by decision, less cancellations.',
   },
   payable: {
-    fr: 'Montant dû après acceptation d’un rapport, payé ou non.',
-    en: 'Amount owed once a report is accepted, whether paid or not.',
+    fr: 'Dû sur un rapport accepté, déjà payé ou non.',
+    en: 'Owed on an accepted report, whether paid yet or not.',
   },
   paid: {
-    fr: 'Montant versé, avec une référence bancaire.',
-    en: 'Amount paid out, with a bank reference.',
+    fr: 'Sorti du compte, référence bancaire à l’appui.',
+    en: 'Gone from the account, with a bank reference.',
   },
 } as const;
 

@@ -23,8 +23,9 @@ export const lookWords = {
     en: 'Group by axe, territoire, annee, beneficiaire or gestionnaire.',
   },
   source: {
-    fr: (day: string) => `Source : grand livre de Totem, cumuls au ${day} inclus, par date d’effet.`,
-    en: (day: string) => `Source: Totem’s ledger, totals up to and including ${day}, by effective date.`,
+    fr: (day: string) => `Source : le grand livre de Totem, cumuls au soir du ${day}, par date d’effet.`,
+    en: (day: string) =>
+      `Source: Totem’s ledger, cumulated to the end of ${day}, by the day each entry counts on.`,
   },
   flow: { fr: 'De l’enveloppe au paiement', en: 'From budget to payment' },
   flowNote: {
