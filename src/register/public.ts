@@ -6,22 +6,12 @@ export { type SirenHolder, sharedSirenHolders } from './actors/shared-sirens.que
 export { franceLayout } from './charts/france.rules.ts';
 export { countryName } from './company-facts/countries.rules.ts';
 export {
-  type Company,
-  type CompanyFact,
-  type FactsByType,
-  type FactType,
-  factKinds,
-  factTypes,
-  isYearly,
-} from './company-facts/fact.rules.ts';
-export {
   type Confidentiality,
   companiesWithConfidentialFacts,
   companiesWithPublicFacts,
   publicFacts,
   readConfidentiality,
 } from './company-facts/facts.queries.ts';
-export { currentFact, isStale, latestFact, openOffices, totalOf } from './company-facts/summary.rules.ts';
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
 export { keptByArguments } from './core/last-change.queries.ts';
 export { actorOwner } from './core/territory.queries.ts';
@@ -36,6 +26,16 @@ export {
 } from './core/vocabulary.rules.ts';
 export { websiteStanding } from './core/website.rules.ts';
 export { figureTotals } from './dashboards/numbers.queries.ts';
+export {
+  type Company,
+  type CompanyFact,
+  type FactsByType,
+  type FactType,
+  factKinds,
+  factTypes,
+  isYearly,
+} from './figure-data/fact.rules.ts';
+export { currentFact, isStale, latestFact, openOffices, totalOf } from './figure-data/summary.rules.ts';
 export { actorFigures } from './figures/figures.queries.ts';
 export { readIndicators } from './figures/indicators.queries.ts';
 export { sumSaid } from './figures/totals.rules.ts';

@@ -42,6 +42,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'model',
     'sources',
     'actors',
+    'figure-data',
     'search-index',
     'search',
     'links',

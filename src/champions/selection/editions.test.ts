@@ -4,7 +4,7 @@ import fc from 'fast-check';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { formOf } from '#kit/http/form.ts';
 import type { Company, CompanyFact, FactType } from '#register/public.ts';
-import { noFacts } from '../../register/company-facts/count-once.rules.ts';
+import { noFacts } from '../../register/figure-data/count-once.rules.ts';
 import type { Refusal } from '../core/messages.ts';
 import { changesBetween } from '../evaluator/select.rules.ts';
 import { type FactName, metricKeys, metricOf } from '../metrics/catalogue.rules.ts';

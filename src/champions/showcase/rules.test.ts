@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { noFacts } from '#register/company-facts/count-once.rules.ts';
+import { noFacts } from '#register/figure-data/count-once.rules.ts';
 import { shortAmount } from '#register/profile/company-figures.rules.ts';
 import { type Actor, type CompanyFact, headlineText, yearText } from '#register/public.ts';
 import { type Champion, championOf, cohortTotal, filtered, readFilters } from './rules.ts';

@@ -2,7 +2,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { decimalEuros } from '#kit/base/money.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
-import { type Company, type FactReport, factKinds, factTypes, measures } from './fact.rules.ts';
+import { type Company, type FactReport, factKinds, factTypes, measures } from '../figure-data/fact.rules.ts';
 
 interface Row {
   readonly company: Company;

@@ -12,10 +12,10 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import { figurePermissions } from '../core/permissions.ts';
+import type { FactContent, FactType } from '../figure-data/fact.rules.ts';
 import { fullSource, type GivenFigureSource } from '../figures/forms.rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
-import type { FactContent, FactType } from './fact.rules.ts';
 import { factSources, isFactOf, withListedParties } from './facts.queries.ts';
 import { type FactFault, type GivenFact, readFact } from './read-fact.rules.ts';
 

@@ -6,8 +6,6 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { SourceLink } from '../sources/citation.component.tsx';
-import { totalText, typeText, valueText } from './display.rules.ts';
 import {
   type CompanyFact,
   type FactContent,
@@ -15,8 +13,7 @@ import {
   type FactsByType,
   type FactType,
   factTypes,
-} from './fact.rules.ts';
-import { factWords } from './messages.ts';
+} from '../figure-data/fact.rules.ts';
 import {
   isStale,
   latestFact,
@@ -24,7 +21,10 @@ import {
   statusDefinitions,
   statusPeriods,
   totalOf,
-} from './summary.rules.ts';
+} from '../figure-data/summary.rules.ts';
+import { SourceLink } from '../sources/citation.component.tsx';
+import { totalText, typeText, valueText } from './display.rules.ts';
+import { factWords } from './messages.ts';
 
 function Badge({ text, tone }: { text: string; tone: 'warning' | 'info' }): VNode {
   return (

@@ -15,12 +15,13 @@ import { listedActor, type NamedActor } from '../actors/lookup.queries.ts';
 import { registerCrumbs } from '../core/layout.page.tsx';
 import { figurePermissions } from '../core/permissions.ts';
 import { movedNotice } from '../duplicates/redirect.page.tsx';
+import { noFacts } from '../figure-data/count-once.rules.ts';
+import { allReports, type FactReport, type FactsByType } from '../figure-data/fact.rules.ts';
+import { freshMonths } from '../figure-data/summary.rules.ts';
 import { sourceGiven, sourceQuestions } from '../figures/source-form.page.ts';
 import { sourceFaultWords } from '../sources/messages.ts';
-import { noFacts } from './count-once.rules.ts';
 import { factText } from './display.rules.ts';
 import { factsCsv, factsSchema } from './export.rules.ts';
-import { allReports, type FactReport, type FactsByType } from './fact.rules.ts';
 import { enterFact, withdrawFact } from './facts.actions.ts';
 import { FactTables, hasFacts, KeyFacts } from './facts.component.tsx';
 import {
@@ -33,7 +34,6 @@ import {
 import { askedType, factQuestions, formParameter, markQuestion, TypeLinks } from './form.component.tsx';
 import { factDefinitions, factFaultWords, factFormWords, factWords, overviewWords } from './messages.ts';
 import { factAsGiven, givenFact } from './read-fact.rules.ts';
-import { freshMonths } from './summary.rules.ts';
 
 async function actorOf(visit: Visit): Promise<NamedActor> {
   const slug = visit.params['slug'] ?? '';

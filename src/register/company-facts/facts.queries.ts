@@ -1,87 +1,25 @@
-import { type RawBuilder, sql } from 'kysely';
+import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { readSource, type SourceJson } from '../actors/actor.queries.ts';
 import { namedActors } from '../actors/lookup.queries.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
-import { type ListedSource, listedSources } from '../sources/queries.ts';
-import { countOnce, noFacts } from './count-once.rules.ts';
+import { noFacts } from '../figure-data/count-once.rules.ts';
 import {
   type Company,
   companyKinds,
   type FactContent,
-  type FactReport,
   type FactsByType,
   type FactType,
   type Party,
-} from './fact.rules.ts';
-
-type Audience = 'public' | 'team';
-
-interface ReportRow extends Omit<FactReport, 'source' | 'parties'> {
-  readonly companyId: string;
-  readonly sourceId: string;
-  readonly parties: readonly Party[] | null;
-}
-
-/** A party that left the register is no longer named, unless the import that listed it was merely undone. */
-const parties = sql`(
-  select jsonb_agg(jsonb_build_object('name', case when s.state = 'listed' then s.name else p.name end,
-    'slug', case when s.state = 'listed' then s.slug end) order by p.position)
-  from register.company_fact_party as p
-  left join register.actor as o on o.id = p.actor_id
-  left join register.actor as s on s.id = coalesce(o.survivor_id, o.id)
-  where p.fact_id = f.id and (s.id is null or s.state = 'listed' or s.id not in (select actor_id from register.actor_left)))`;
-
-/** The territory's own indicators of these names are read as turnover and headcount, so that nobody enters them twice. */
-const figureType = sql`case
-  when i.measure = 'money' and i.code in ('chiffre-d-affaires', 'chiffre-affaires', 'ca') then 'turnover'
-  when i.measure = 'number' and i.code in ('effectif', 'effectifs') then 'headcount' end`;
-
-/**
- * The facts of the actors `a` that meet a condition, by the id of the profile that stands for them. For the public, confidential
- * rows are left out in SQL, before reports are grouped: nothing in the answer depends on them.
- */
-async function readFacts(
-  db: ReadDb,
-  actors: RawBuilder<boolean>,
-  audience: Audience,
-): Promise<Map<string, FactsByType>> {
-  const { rows } = await sql<ReportRow>`
-    select coalesce(a.survivor_id, a.id) as "companyId", f.id, f.type, f.date, f.until, f.kind, f.cents, f.currency,
-      f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, f.confidential, f.note, f.source_id as "sourceId", f.mark,
-      f.read_on as "readOn", f.rank::int, false as "fromFigures",
-      f.id in (select disputes from register.waiting_fact_request where disputes is not null) as disputed,
-      case when f.type in ('round', 'grant', 'debt', 'exit', 'held_share') then ${parties} end as parties
-    from register.actor as a join register.standing_company_fact as f on f.actor_id = a.id
-    where ${actors} ${audience === 'public' ? sql`and not f.confidential` : sql``}
-    union all
-    select coalesce(a.survivor_id, a.id), f.id, ${figureType}, left(f.period, 4), null, null, f.amount_cents,
-      case when f.amount_cents is not null then 'EUR' end, f.amount_cents, round(f.number)::int, null, null, false, false, f.note,
-      f.source_id, f.mark, f.read_on, f.rank::int, true, false, null
-    from register.actor as a join register.actor_figure as f on f.actor_id = a.id
-    join register.indicator as i on i.id = f.indicator_id
-    where ${actors} and ${figureType} is not null and (f.amount_cents >= 0 or f.number between 0 and 1e9)
-      and exists (select from register.standing_figure as one where one.id = f.id)`.execute(db);
-  if (rows.length === 0) return new Map();
-  const cited = await sql<SourceJson & { id: string }>`select * from register.source
-    where id = any(${[...new Set(rows.map((row) => row.sourceId))]}::uuid[])`.execute(db);
-  const sources = new Map(cited.rows.map((row) => [row.id, readSource(row)]));
-  const reports = new Map<string, FactReport[]>();
-  for (const { companyId, sourceId, ...row } of rows) {
-    const source = sources.get(sourceId);
-    const own = reports.get(companyId) ?? [];
-    if (source) own.push({ ...row, source, parties: row.parties ?? [] });
-    reports.set(companyId, own);
-  }
-  return new Map([...reports].map(([id, own]) => [id, countOnce(own)]));
-}
+} from '../figure-data/fact.rules.ts';
+import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
+import { type ListedSource, listedSources } from '../sources/queries.ts';
 
 async function readCompanies(ctx: Reader, audience: Audience): Promise<readonly Company[]> {
-  const facts = await readFacts(ctx.db, owned(ctx, 'a'), audience);
+  const facts = await readFacts(ctx, audience, 'all');
   const { rows } = await sql<Omit<Company, 'facts'>>`
     select id, slug, name, kind, siren, commune_code as "communeCode", domains, active_from as "activeFrom",
       active_until as "activeUntil"
@@ -112,12 +50,12 @@ async function factsBySlug(
   audience: Audience,
 ): Promise<Map<string, FactsByType>> {
   if (slugs.length === 0) return new Map();
-  const { rows } = await sql<{ slug: string; id: string; ids: string[] }>`
-    select asked.slug, a.id, array(select m.id::text from register.actor as m where m.survivor_id = a.id) as ids
+  const { rows } = await sql<{ slug: string; id: string }>`
+    select asked.slug, a.id
     from register.actor as asked join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id)
     where asked.slug = any(${slugs}::text[]) and a.state = 'listed'`.execute(db);
-  const ids = rows.flatMap((row) => [row.id, ...row.ids]);
-  const facts = await readFacts(db, sql`a.id = any(${ids}::uuid[])`, audience);
+  const ids = rows.map((row) => row.id);
+  const facts = await readFacts({ db }, audience, ids);
   return new Map(rows.map((row) => [row.slug, facts.get(row.id) ?? noFacts]));
 }
 
@@ -149,7 +87,7 @@ export async function readConfidentiality({ db }: Pick<Ctx, 'db'>): Promise<Map<
       jsonb_agg(jsonb_build_object('type', held.type, 'date', held.date)) as confidential
     from held join register.actor as a on a.id = held.id group by a.id`.execute(db);
   if (rows.length === 0) return new Map();
-  const facts = await readFacts(db, sql`a.id = any(${rows.map((row) => row.id)}::uuid[])`, 'public');
+  const facts = await readFacts({ db }, 'public', [...new Set(rows.map((row) => row.survivorId))]);
   return new Map(
     rows.map(({ id, survivorId, confidential }) => [
       id,

@@ -1,17 +1,23 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import type { KnownActor } from '../actors/name-index.rules.ts';
-import { countOnce } from './count-once.rules.ts';
+import { countOnce } from '../figure-data/count-once.rules.ts';
+import type { Company, FactReport, FactType } from '../figure-data/fact.rules.ts';
+import { isSameThing, SameThingIndex } from '../figure-data/same-thing.rules.ts';
+import {
+  currentFact,
+  isStale,
+  statusDefinitions,
+  statusPeriods,
+  totalOf,
+} from '../figure-data/summary.rules.ts';
 import { factText } from './display.rules.ts';
 import { factsCsv } from './export.rules.ts';
-import type { Company, FactReport, FactType } from './fact.rules.ts';
 import { templateText } from './import.messages.ts';
 import { readFactsFile } from './import-file.rules.ts';
 import { type FactsPlan, planFacts } from './import-plan.rules.ts';
 import { overviewOf } from './overview.rules.ts';
 import { factAsGiven, type GivenFact, givenFact, readFact } from './read-fact.rules.ts';
-import { isSameThing, SameThingIndex } from './same-thing.rules.ts';
-import { currentFact, isStale, statusDefinitions, statusPeriods, totalOf } from './summary.rules.ts';
 
 const today = '2026-11-23';
 const source = { title: 'T', publisher: 'P', url: null, published: null, licence: null };

@@ -3,9 +3,9 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
+import { type FactType, factTypes, isYearly, kindsOf, measures } from '../figure-data/fact.rules.ts';
 import { figureFormWords } from '../figures/messages.ts';
 import { importWords } from '../sources/messages.ts';
-import { type FactType, factTypes, isYearly, kindsOf, measures } from './fact.rules.ts';
 import { factFormWords, factWords, partyLabels } from './messages.ts';
 
 /** A parameter of the address, or the hidden field that carries it when the form is sent. */

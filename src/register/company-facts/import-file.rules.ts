@@ -4,7 +4,7 @@ import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { unguarded } from '#kit/formats/csv.ts';
 import { headingReader, openTable } from '#kit/tables/read-table.ts';
 import { SheetFault } from '#kit/tables/sheet.ts';
-import type { FactType } from './fact.rules.ts';
+import type { FactType } from '../figure-data/fact.rules.ts';
 import { parseFactType, splitCurrency } from './read-fact.rules.ts';
 
 const headings = {

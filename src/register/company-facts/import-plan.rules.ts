@@ -2,8 +2,6 @@ import { decimalMarkOf } from '#kit/base/decimal.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { dateOrderOf } from '#kit/dates/parse-date.ts';
 import { ActorIndex, type KnownActor } from '../actors/name-index.rules.ts';
-import type { ImportSource } from '../model/import-plan.rules.ts';
-import { readOrigin, sourceOfRow } from '../sources/rules.ts';
 import {
   allReports,
   type Company,
@@ -11,7 +9,10 @@ import {
   type FactContent,
   type FactReport,
   type FactType,
-} from './fact.rules.ts';
+} from '../figure-data/fact.rules.ts';
+import { SameThingIndex } from '../figure-data/same-thing.rules.ts';
+import type { ImportSource } from '../model/import-plan.rules.ts';
+import { readOrigin, sourceOfRow } from '../sources/rules.ts';
 import { type FactsTable, type FileColumn, isFactColumn } from './import-file.rules.ts';
 import {
   type Conventions,
@@ -25,7 +26,6 @@ import {
   saysNothing,
   splitCurrency,
 } from './read-fact.rules.ts';
-import { SameThingIndex } from './same-thing.rules.ts';
 
 export type RowFaultCode =
   | FactFaultCode

@@ -1,6 +1,6 @@
 import { que } from '#kit/base/grammar.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import type { FactType } from './fact.rules.ts';
+import type { FactType } from '../figure-data/fact.rules.ts';
 import type { FactFaultCode } from './read-fact.rules.ts';
 
 export const factWords = {

@@ -1,5 +1,5 @@
-import { noFacts } from './count-once.rules.ts';
-import type { Company, CompanyFact } from './fact.rules.ts';
+import { noFacts } from '../figure-data/count-once.rules.ts';
+import type { Company, CompanyFact } from '../figure-data/fact.rules.ts';
 
 export type DuplicateAlert = { readonly company: Company } & (
   | { readonly fact: CompanyFact }

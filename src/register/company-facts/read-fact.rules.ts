@@ -7,8 +7,6 @@ import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { type DateOrder, parseDate, parseDayNumber } from '#kit/dates/parse-date.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
-import { readNumber } from '../figures/read-number.rules.ts';
-import { parseCountry } from './countries.rules.ts';
 import {
   type FactContent,
   type FactKind,
@@ -20,7 +18,9 @@ import {
   kindsOf,
   measures,
   type Party,
-} from './fact.rules.ts';
+} from '../figure-data/fact.rules.ts';
+import { readNumber } from '../figures/read-number.rules.ts';
+import { parseCountry } from './countries.rules.ts';
 
 export const factFields = [
   'date',

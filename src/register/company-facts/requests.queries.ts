@@ -3,7 +3,7 @@ import type { Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
-import type { FactContent } from './fact.rules.ts';
+import type { FactContent } from '../figure-data/fact.rules.ts';
 
 /** What a company sent through its personal link. */
 export interface FactRequest {

@@ -2,8 +2,8 @@ import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
-import type { CompanyFact, FactsByType } from '../company-facts/fact.rules.ts';
-import { isStale, latestFact, totalOf } from '../company-facts/summary.rules.ts';
+import type { CompanyFact, FactsByType } from '../figure-data/fact.rules.ts';
+import { isStale, latestFact, totalOf } from '../figure-data/summary.rules.ts';
 
 /** What a profile, the showcase and its PDF say first of a company. */
 export const headlineTypes = ['round', 'turnover', 'headcount'] as const;

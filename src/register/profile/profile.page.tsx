@@ -21,8 +21,6 @@ import {
 import { sameSiren, type WithdrawalCause, whyWithdrawn, withdrawnAt } from '../actors/lookup.queries.ts';
 import { valueWords } from '../actors/values.messages.ts';
 import { actorValues } from '../actors/values.queries.ts';
-import { noFacts } from '../company-facts/count-once.rules.ts';
-import { companyKinds } from '../company-facts/fact.rules.ts';
 import { CompanyFacts } from '../company-facts/facts.component.tsx';
 import { publicFacts } from '../company-facts/facts.queries.ts';
 import { factWords } from '../company-facts/messages.ts';
@@ -41,6 +39,8 @@ import { MergeHistory, MergeNotice } from '../duplicates/history.component.tsx';
 import { mergeActWords } from '../duplicates/merge.messages.ts';
 import { mergeHistory } from '../duplicates/merges.queries.ts';
 import { editWords } from '../editing/messages.ts';
+import { noFacts } from '../figure-data/count-once.rules.ts';
+import { companyKinds } from '../figure-data/fact.rules.ts';
 import { type FileFigure, figuresDocument } from '../figures/export.rules.ts';
 import { actorFigures, type FiguresOfIndicator } from '../figures/figures.queries.ts';
 import { actorSites } from '../links/sites.queries.ts';

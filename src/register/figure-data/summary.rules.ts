@@ -34,6 +34,22 @@ export function totalOf(facts: readonly CompanyFact[]): FactTotal {
   };
 }
 
+export interface LatestFigures {
+  /** Of the latest year known, however old: `number` people in the year `date`. */
+  readonly headcount: CompanyFact | null;
+  readonly turnover: CompanyFact | null;
+  /** All rounds together. */
+  readonly raised: FactTotal;
+}
+
+export function latestOf(facts: FactsByType): LatestFigures {
+  return {
+    headcount: facts.headcount.at(-1) ?? null,
+    turnover: facts.turnover.at(-1) ?? null,
+    raised: totalOf(facts.round),
+  };
+}
+
 /** How long a fact describes the present. Accounts are filed up to a year after closing, hence two years. */
 export const freshMonths = 24;
 

@@ -1,0 +1,94 @@
+import { sql } from 'kysely';
+import { newId } from '#kit/base/ids.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { Mark } from '../core/actor.rules.ts';
+import type { FactContent } from '../figure-data/fact.rules.ts';
+import { readFigures } from '../figure-data/figures.queries.ts';
+import { type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
+
+export interface HeadcountChange {
+  /** Of a listed actor. */
+  readonly actorId: string;
+  /** A whole number of people, from 0 to 1e9; null clears the year. */
+  readonly headcount: number | null;
+}
+
+export interface HeadcountOrigin {
+  readonly sourceId: string;
+  readonly mark: Mark;
+  readonly readOn: string;
+  readonly mandateId: string;
+  readonly at: Date;
+}
+
+/**
+ * Sets or clears the headcounts of a year. Every other value of that year, fact or indicator figure, is withdrawn, so that the new
+ * one is shown. A confidential headcount stays confidential, even after being cleared. The caller checks the permission and writes
+ * the journal row, which must not hold the values.
+ */
+export async function storeHeadcounts(
+  tx: Tx,
+  year: number,
+  changes: readonly HeadcountChange[],
+  { sourceId, mark, readOn, mandateId, at }: HeadcountOrigin,
+): Promise<void> {
+  const ids = changes.map((one) => one.actorId);
+  const held = await readFigures({ db: tx }, 'team', ids);
+  const confidential = await lastEnteredConfidential(tx, ids, year);
+  const before = [...held].flatMap(([actorId, { years }]) => {
+    const own = years.find((one) => one.type === 'headcount' && one.year === year);
+    const figures = own ? [...own.shown, ...own.competing] : [];
+    if (figures.some((one) => one.confidential)) confidential.add(actorId);
+    return figures;
+  });
+  const factIds = before.filter((one) => one.code === null).map((one) => one.id);
+  const figureIds = before.filter((one) => one.code !== null).map((one) => one.id);
+  await storeWithdrawals(tx, factIds, mandateId, at);
+  await withdrawFigures(tx, figureIds, mandateId, at);
+  const facts = changes.flatMap(({ actorId, headcount }): NewFact[] => {
+    if (headcount === null) return [];
+    const content = headcountContent(year, headcount, confidential.has(actorId));
+    return [{ id: newId(at), actorId, content, sourceId, mark, readOn, replaces: null }];
+  });
+  await storeFacts(tx, facts, { importId: null, mandateId, at });
+}
+
+/** The actors whose last headcount entered for this year, withdrawn or not, was confidential. */
+async function lastEnteredConfidential(tx: Tx, ids: readonly string[], year: number): Promise<Set<string>> {
+  const { rows } = await sql<{ id: string; confidential: boolean }>`
+    select distinct on (1) coalesce(a.survivor_id, a.id) as id, f.confidential
+    from register.actor as a join register.company_fact as f on f.actor_id = a.id
+    where (a.id = any(${ids}::uuid[]) or a.survivor_id = any(${ids}::uuid[])) and f.type = 'headcount' and f.date = ${String(year)}
+    order by 1, f.rank desc`.execute(tx);
+  return new Set(rows.filter((row) => row.confidential).map((row) => row.id));
+}
+
+/** Also withdraws the figures that these had corrected, which would otherwise come back. */
+async function withdrawFigures(tx: Tx, ids: readonly string[], mandateId: string, at: Date): Promise<void> {
+  if (ids.length === 0) return;
+  await sql`with recursive chain (id) as (
+      select unnest(${ids}::uuid[])
+      union select f.replaces from chain join register.actor_figure as f on f.id = chain.id where f.replaces is not null)
+    insert into register.figure_withdrawal (figure_id, at, mandate_id)
+    select id, ${at}::timestamptz, ${mandateId}::uuid from chain
+    where not exists (select from register.figure_withdrawal as w where w.figure_id = chain.id)`.execute(tx);
+}
+
+function headcountContent(year: number, number: number, confidential: boolean): FactContent {
+  return {
+    type: 'headcount',
+    date: String(year),
+    until: null,
+    kind: null,
+    cents: null,
+    currency: null,
+    euroCents: null,
+    number,
+    country: null,
+    city: null,
+    parties: [],
+    separate: false,
+    confidential,
+    note: null,
+  };
+}

@@ -1,0 +1,171 @@
+// The one read of company facts and indicator figures. Confidential rows are left out in SQL, so nothing in a public answer holds them.
+import { type RawBuilder, sql } from 'kysely';
+import type { PartialDate } from '#kit/dates/partial-date.ts';
+import type { ReadDb } from '#kit/db/database.ts';
+import { readSource, type SourceJson } from '../actors/actor.queries.ts';
+import type { FactSource, Mark } from '../core/actor.rules.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
+import { type ContentColumns, contentOf } from '../model/figure.rules.ts';
+import type { FactReport, FactsByType, Party } from './fact.rules.ts';
+import { type ActorFigures, combineFigures, type IndicatorFigure, type YearlyType } from './figures.rules.ts';
+import { type LatestFigures, latestOf } from './summary.rules.ts';
+
+/** The team also reads confidential facts. */
+export type Audience = 'public' | 'team';
+
+/** A condition on `register.actor as a`. It must include the profiles merged into those wanted. */
+type Actors = RawBuilder<boolean>;
+
+/**
+ * Whether the indicator `i` is the headcount or the turnover in this territory. One that defines both « Effectif » and
+ * « Emplois salariés » means two different things by them.
+ */
+export function indicatorType(territoryColumn: string): RawBuilder<YearlyType | null> {
+  return sql`case
+    when i.measure = 'money' and i.code in ('chiffre-d-affaires', 'chiffre-affaires', 'ca') then 'turnover'
+    when i.measure = 'number' and i.code in ('effectif', 'effectifs') then 'headcount'
+    when i.measure = 'number' and i.code = 'emplois-salaries' and ${sql.ref(territoryColumn)} not in (
+      select territory_id from register.indicator where code in ('effectif', 'effectifs') and measure = 'number'
+        and id not in (select indicator_id from register.indicator_withdrawal)) then 'headcount' end`;
+}
+
+/**
+ * Whether the figure `f` (of the actor `a` and the indicator `i`) gives away a confidential turnover or headcount of the same company
+ * and year. Withdrawn facts count: withdrawing a fact does not publish it.
+ */
+export function repeatsConfidentialFact(actors: Actors): RawBuilder<boolean> {
+  return sql`case when f.amount_cents is not null or (f.number is not null and i.code ~ 'effectif|emploi|salari|(^|-)etp($|-)')
+    then (coalesce(a.survivor_id, a.id), left(f.period, 4), f.measure = 'money', coalesce(f.amount_cents, round(f.number)::bigint)) in (
+      select coalesce(a.survivor_id, a.id), c.date, c.type <> 'headcount', coalesce(c.euro_cents, c.cents, c.number)
+      from register.actor as a join register.company_fact as c on c.actor_id = a.id
+      where ${actors} and c.confidential and c.type in ('turnover', 'net_turnover', 'headcount'))
+    else false end`;
+}
+
+/** A party that left the register is no longer named, unless the import that listed it was merely undone. */
+const parties = sql`(
+  select jsonb_agg(jsonb_build_object('name', case when s.state = 'listed' then s.name else p.name end,
+    'slug', case when s.state = 'listed' then s.slug end) order by p.position)
+  from register.company_fact_party as p
+  left join register.actor as o on o.id = p.actor_id
+  left join register.actor as s on s.id = coalesce(o.survivor_id, o.id)
+  where p.fact_id = f.id and (s.id is null or s.state = 'listed' or s.id not in (select actor_id from register.actor_left)))`;
+
+interface ReportRow extends Omit<FactReport, 'source' | 'parties'> {
+  readonly actorId: string;
+  readonly sourceId: string;
+  readonly parties: readonly Party[] | null;
+}
+
+async function readReports(db: ReadDb, actors: Actors, audience: Audience): Promise<ReportRow[]> {
+  const { rows } = await sql<ReportRow>`
+    select coalesce(a.survivor_id, a.id) as "actorId", f.id, f.type, f.date, f.until, f.kind, f.cents, f.currency,
+      f.euro_cents as "euroCents", f.number, f.country, f.city, f.separate, f.confidential, f.note, f.source_id as "sourceId", f.mark,
+      f.read_on as "readOn", f.rank::int, false as "fromFigures",
+      f.id in (select disputes from register.waiting_fact_request where disputes is not null) as disputed,
+      case when f.type in ('round', 'grant', 'debt', 'exit', 'held_share') then ${parties} end as parties
+    from register.actor as a join register.standing_company_fact as f on f.actor_id = a.id
+    where ${actors} ${audience === 'public' ? sql`and not f.confidential` : sql``}`.execute(db);
+  return rows;
+}
+
+interface FigureRow extends ContentColumns {
+  readonly actorId: string;
+  readonly id: string;
+  readonly code: string;
+  readonly type: YearlyType | null;
+  readonly period: PartialDate;
+  readonly note: string | null;
+  readonly sourceId: string;
+  readonly mark: Mark;
+  readonly readOn: string;
+  readonly rank: number;
+  readonly confidential: boolean;
+}
+
+async function readIndicatorFigures(db: ReadDb, actors: Actors, audience: Audience): Promise<FigureRow[]> {
+  // `not in` reads its subquery once. As joins, on tables too small to have statistics, the planner may read it again for each row.
+  const { rows } = await sql<FigureRow>`select * from (
+    select coalesce(a.survivor_id, a.id) as "actorId", f.id, i.code, ${indicatorType('a.territory_id')} as type, f.period,
+      f.number::text, f.amount_cents, f.words, f.unknown_reason, f.note, f.source_id as "sourceId", f.mark, f.read_on as "readOn",
+      f.rank::int, ${repeatsConfidentialFact(actors)} as confidential
+    from register.actor as a join register.actor_figure as f on f.actor_id = a.id
+    join register.indicator as i on i.id = f.indicator_id
+    where ${actors} and not exists (select from register.figure_withdrawal as w where w.figure_id = f.id)
+      and f.id not in (select c.replaces from register.actor_figure as c where c.replaces is not null
+        and not exists (select from register.figure_withdrawal as w where w.figure_id = c.id))
+    ) as one ${audience === 'public' ? sql`where not confidential` : sql``}`.execute(db);
+  return rows;
+}
+
+async function readSources(db: ReadDb, ids: ReadonlySet<string>): Promise<Map<string, FactSource>> {
+  if (ids.size === 0) return new Map();
+  const { rows } = await sql<SourceJson & { id: string }>`
+    select * from register.source where id = any(${[...ids]}::uuid[])`.execute(db);
+  return new Map(rows.map((row) => [row.id, readSource(row)]));
+}
+
+function indicatorFigureOf(row: FigureRow, source: FactSource): IndicatorFigure {
+  const { id, code, type, period, note, mark, readOn, rank, confidential } = row;
+  return { id, code, type, period, content: contentOf(row), note, source, mark, readOn, rank, confidential };
+}
+
+async function withMerged(db: ReadDb, ids: readonly string[]): Promise<Actors> {
+  const { rows } = await sql<{ id: string }>`
+    select id from register.actor where survivor_id = any(${ids}::uuid[])`.execute(db);
+  return sql`a.id = any(${[...ids, ...rows.map((row) => row.id)]}::uuid[])`;
+}
+
+/**
+ * The facts and figures of these actors (of any territory), or of all the territory's, by the id of the profile that stands for
+ * them. An actor with none is absent.
+ */
+export async function readFigures(
+  ctx: Reader,
+  audience: Audience,
+  ids: readonly string[] | 'all',
+): Promise<Map<string, ActorFigures>> {
+  const { db } = ctx;
+  const actors = ids === 'all' ? owned(ctx, 'a') : await withMerged(db, ids);
+  const reports = await readReports(db, actors, audience);
+  const figures = await readIndicatorFigures(db, actors, audience);
+  const sources = await readSources(db, new Set([...reports, ...figures].map((row) => row.sourceId)));
+  const held = new Map<string, { reports: FactReport[]; figures: IndicatorFigure[] }>();
+  const heldBy = (actorId: string): { reports: FactReport[]; figures: IndicatorFigure[] } => {
+    const own = held.get(actorId) ?? { reports: [], figures: [] };
+    held.set(actorId, own);
+    return own;
+  };
+  for (const { actorId, sourceId, ...row } of reports) {
+    const source = sources.get(sourceId);
+    if (source) heldBy(actorId).reports.push({ ...row, source, parties: row.parties ?? [] });
+  }
+  for (const row of figures) {
+    const source = sources.get(row.sourceId);
+    if (source) heldBy(row.actorId).figures.push(indicatorFigureOf(row, source));
+  }
+  return new Map([...held].map(([id, own]) => [id, combineFigures(own.reports, own.figures)]));
+}
+
+/** The same, as facts. An actor with no fact, headcount or turnover is absent. */
+export async function readFacts(
+  ctx: Reader,
+  audience: Audience,
+  ids: readonly string[] | 'all',
+): Promise<Map<string, FactsByType>> {
+  const read = [...(await readFigures(ctx, audience, ids))];
+  return new Map(
+    read.flatMap(([id, { facts }]) =>
+      Object.values(facts).some((one) => one.length > 0) ? [[id, facts]] : [],
+    ),
+  );
+}
+
+/** The latest headcount and turnover, and the funds raised in all, by actor id. An actor with no fact is absent. */
+export async function latestFigures(
+  ctx: Reader,
+  audience: Audience,
+  ids: readonly string[] | 'all',
+): Promise<Map<string, LatestFigures>> {
+  return new Map([...(await readFacts(ctx, audience, ids))].map(([id, facts]) => [id, latestOf(facts)]));
+}
