@@ -43,6 +43,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'sources',
     'actors',
     'figure-data',
+    'fields',
     'search-index',
     'search',
     'links',

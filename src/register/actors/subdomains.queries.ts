@@ -12,6 +12,10 @@ import { communeName } from '../places/epci.rules.ts';
 export interface Subdomain {
   readonly id: string;
   readonly domain: Domain;
+  /** `code`, `content` (what values store) and `key` come from its first name, and stay when it is renamed. */
+  readonly code: string;
+  readonly content: string;
+  readonly key: string;
   readonly nameFr: string;
   readonly nameEn: string;
   readonly definitionFr: string | null;
@@ -21,32 +25,33 @@ export interface Subdomain {
 
 /** Those that stand, in the order of their names. */
 export async function subdomains(ctx: Reader): Promise<Subdomain[]> {
-  const { rows } = await sql<Omit<Subdomain, 'domain'> & { readonly domain: string }>`
-    select id, domain, name_fr as "nameFr", name_en as "nameEn", definition_fr as "definitionFr",
-      definition_en as "definitionEn", added_at as "addedAt"
-    from register.standing_subdomain where ${owned(ctx)} order by key collate "C"`.execute(ctx.db);
-  return rows.flatMap((row) => (isDomain(row.domain) ? [{ ...row, domain: row.domain }] : []));
+  const { rows } = await sql<Omit<Subdomain, 'code' | 'content'> & { readonly firstName: string }>`
+    select s.id, s.domain, s.key, s.name_fr as "firstName", coalesce(n.name_fr, s.name_fr) as "nameFr",
+      coalesce(n.name_en, s.name_en) as "nameEn", s.definition_fr as "definitionFr", s.definition_en as "definitionEn", s.added_at as "addedAt"
+    from register.standing_subdomain as s left join register.subdomain_name as n on n.subdomain_id = s.id
+    where ${owned(ctx, 's')} order by coalesce(register.plain(n.name_fr), s.key) collate "C"`.execute(ctx.db);
+  return rows
+    .filter((row) => isDomain(row.domain))
+    .map(({ firstName, ...row }) => ({
+      ...row,
+      code: ownFieldCode(row.domain, firstName),
+      content: ownFieldContent(row.domain, firstName),
+    }));
 }
 
 /** What a list’s word is kept as, by the names of the territory’s own fields in both languages, and by the codes of our files. */
 export async function subdomainWords(ctx: Reader): Promise<ReadonlyMap<string, string>> {
   const standing = await subdomains(ctx);
   const by = (wordOf: (own: Subdomain) => string) =>
-    standing.map((own) => [headingKey(wordOf(own)), ownFieldContent(own.domain, own.nameFr)] as const);
+    standing.map((own) => [headingKey(wordOf(own)), own.content] as const);
   // The last one wins: a French name over an English one, and both over a code.
-  return new Map([
-    ...by((own) => ownFieldCode(own.domain, own.nameFr)),
-    ...by((own) => own.nameEn),
-    ...by((own) => own.nameFr),
-  ]);
+  return new Map([...by((own) => own.code), ...by((own) => own.nameEn), ...by((own) => own.nameFr)]);
 }
 
 /** The names of those that stand, by the codes that filters give them. */
 export async function subdomainNames(ctx: Reader): Promise<ReadonlyMap<string, Said>> {
   const standing = await subdomains(ctx);
-  return new Map(
-    standing.map(({ domain, nameFr, nameEn }) => [ownFieldCode(domain, nameFr), { fr: nameFr, en: nameEn }]),
-  );
+  return new Map(standing.map(({ code, nameFr, nameEn }) => [code, { fr: nameFr, en: nameEn }]));
 }
 
 /** What communes and the territory’s own fields are called, where filters are said without the list they ask for. */

@@ -4,7 +4,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import type { ActorColumns, ActorField, ValueContent } from '../model/actor-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
-import type { ImportTables, RegisterTables } from '../model/tables.ts';
+import type { RegisterTables } from '../model/tables.ts';
 import { storeSource } from '../sources/actions.ts';
 import { standingValues } from './values.queries.ts';
 import { addsUp, shownColumns, shownValue } from './values.rules.ts';
@@ -204,7 +204,7 @@ async function chooseAgainstRule(
   actors: readonly string[],
   { mandateId, at, shown }: FactsOrigin,
 ): Promise<void> {
-  const standing = await standingValues(tx, actors);
+  const standing = await standingValues(tx, shown === 'pinned' ? [] : actors);
   const chosen = facts.filter(({ id, actorId, field }) => {
     if (addsUp(field)) return false;
     if (shown === 'pinned') return true;
@@ -213,20 +213,17 @@ async function chooseAgainstRule(
     return shownValue(values, own?.choices.get(field) ?? null)?.value.id !== id;
   });
   if (chosen.length === 0) return;
-  await tx
-    .withTables<ImportTables>()
-    .insertInto('register.value_choice')
-    .values(
-      chosen.map(({ id, actorId, field }) => ({
-        id: newId(at),
-        actor_id: actorId,
-        field,
-        value_id: id,
-        at,
-        mandate_id: mandateId,
-      })),
-    )
-    .execute();
+  const rows = chosen.map(({ id, actorId, field }) => ({
+    id: newId(at),
+    actor_id: actorId,
+    field,
+    value_id: id,
+  }));
+  await sql`insert into register.value_choice (id, actor_id, field, value_id, at, mandate_id)
+    select one.*, ${at}::timestamptz, ${mandateId}::uuid
+    from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, actor_id uuid, field text, value_id uuid)`.execute(
+    tx,
+  );
 }
 
 /** Lists again actors that had been withdrawn, under the address they had. */

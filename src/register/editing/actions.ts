@@ -12,6 +12,7 @@ import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { legalStandings } from '#sirene/public.ts';
+import { planEdit } from '../actors/edit-plan.rules.ts';
 import { knownActors, takenSlugs } from '../actors/lookup.queries.ts';
 import { nameKey } from '../actors/name-index.rules.ts';
 import { enterFacts, showValues, storeActors, withdrawValues } from '../actors/values.actions.ts';
@@ -24,7 +25,7 @@ import type { FieldValue } from '../model/actor-fields.rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { type GivenSource, type SourceFaultCode, sourceFaults, sourceOf } from '../sources/rules.ts';
 import { type EditableActor, editableActor } from './queries.ts';
-import { type ActorFormCode, planEdit, readActorForm } from './rules.ts';
+import { type ActorFormCode, readActorForm } from './rules.ts';
 
 export type SaveActorCode =
   | ActorFormCode

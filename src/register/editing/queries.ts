@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import { found } from '#kit/http/stop.ts';
+import { shownFacts } from '../actors/edit-plan.rules.ts';
 import { type ProfileNow, profilesNow } from '../actors/lookup.queries.ts';
 import { subdomains } from '../actors/subdomains.queries.ts';
 import { standingValues } from '../actors/values.queries.ts';
@@ -8,8 +9,7 @@ import type { ShownFacts, Standing } from '../actors/values.rules.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf, domains } from '../core/vocabulary.rules.ts';
-import { ownFieldContent } from '../model/subdomain.rules.ts';
-import { domainBox, shownFacts } from './rules.ts';
+import { domainBox } from './rules.ts';
 
 export interface EditableActor {
   /** Null for an actor that is being added. */
@@ -29,7 +29,7 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
   const stored = profile && (await standingValues(ctx.db, [profile.id])).get(profile.id);
   const standing = stored ?? { values: [], choices: new Map() };
   const shown = shownFacts(standing);
-  const own = (await subdomains(ctx)).map((one) => ownFieldContent(one.domain, one.nameFr));
+  const own = (await subdomains(ctx)).map((one) => one.content);
   const offered = [...codesOf(domains), ...own, ...(shown.get('domains') ?? []).map(String)];
   const byBox = new Map(offered.map((one) => [domainBox(one), one]));
   return {

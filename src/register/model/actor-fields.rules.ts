@@ -1,28 +1,14 @@
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Mark } from '../core/actor.rules.ts';
-import type { Domain, Kind, Layer } from '../core/vocabulary.rules.ts';
+import { codesOf, type Domain, type Kind, type Layer } from '../core/vocabulary.rules.ts';
+import { type ShippedKey, shippedFields } from './shipped-fields.rules.ts';
 
 /** The facts of an actor that sources give: each value of each is kept, with where it was read. */
-export const actorFields = [
-  'name',
-  'other_names',
-  'kind',
-  'siren',
-  'commune',
-  'position',
-  'layer',
-  'domains',
-  'active_from',
-  'active_until',
-  'website',
-  'summary_fr',
-  'summary_en',
-  'inclusion',
-] as const;
-export type ActorField = (typeof actorFields)[number];
+export const actorFields: readonly ActorField[] = codesOf(shippedFields);
+export type ActorField = ShippedKey;
 
 /** An actor has several other names, fields of activity and reasons to be listed: their values add up and rival nothing. */
-export const manyFields: readonly ActorField[] = ['other_names', 'domains', 'inclusion'];
+export const manyFields: readonly ActorField[] = actorFields.filter((field) => shippedFields[field].many);
 
 export interface CommuneContent {
   readonly name: string;

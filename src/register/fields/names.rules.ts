@@ -1,0 +1,28 @@
+import type { Said } from '#kit/base/i18n.ts';
+import { plainText } from '../core/plain-text.rules.ts';
+import { headingKey } from '../model/import-fields.rules.ts';
+import type { OwnChoice } from './field.rules.ts';
+
+export type NameFault = 'NAME_REQUIRED' | 'TEXT_TOO_LONG' | 'NAME_TAKEN';
+
+/** Checks the name of a column, a sector or a kind against the others: an import could not tell two namesakes apart. English is optional. */
+export function nameFault(label: Said, others: readonly { readonly label: Said }[]): NameFault | null {
+  if (headingKey(label.fr) === '') return 'NAME_REQUIRED';
+  if (label.fr.length > 100 || label.en.length > 100) return 'TEXT_TOO_LONG';
+  const keys = [headingKey(label.fr), headingKey(label.en || label.fr)];
+  const isTaken = others.some(
+    (other) => keys.includes(headingKey(other.label.fr)) || keys.includes(headingKey(other.label.en)),
+  );
+  return isTaken ? 'NAME_TAKEN' : null;
+}
+
+/** The choices with these names added. A name that is already there is skipped; one that was removed comes back with its values. */
+export function withChoices(choices: readonly OwnChoice[], names: readonly string[]): OwnChoice[] {
+  const all = [...choices];
+  for (const name of names.map((one) => one.trim()).filter((one) => one !== '')) {
+    const same = all.find((choice) => plainText(choice.name) === plainText(name));
+    if (same) all[all.indexOf(same)] = { ...same, removed: false };
+    else all.push({ code: `choice_${all.length + 1}`, name, removed: false });
+  }
+  return all;
+}

@@ -1,0 +1,74 @@
+import type { Said } from '#kit/base/i18n.ts';
+import { domains, kinds, layers } from '../core/vocabulary.rules.ts';
+
+export const fieldTypes = ['text', 'number', 'date', 'boolean', 'choice', 'choices', 'link'] as const;
+export type FieldType = (typeof fieldTypes)[number];
+
+export interface ShippedField {
+  readonly label: Said;
+  readonly type: FieldType;
+  /** The column of `register.actor` that has the field's name. Absent when only the values hold the field. */
+  readonly column?: 'text' | 'text[]';
+  /** Several values that add up, instead of one that is picked. */
+  readonly many?: true;
+  readonly required?: true;
+  /** A text of several lines. */
+  readonly long?: true;
+  readonly vocabulary?: Readonly<Record<string, Said>>;
+}
+
+const declared = {
+  name: { label: { fr: 'Nom', en: 'Name' }, type: 'text', column: 'text', required: true },
+  other_names: {
+    label: { fr: 'Autres noms', en: 'Other names' },
+    type: 'text',
+    column: 'text[]',
+    many: true,
+  },
+  kind: {
+    label: { fr: 'Type d’acteur', en: 'Type of organisation' },
+    type: 'choice',
+    column: 'text',
+    required: true,
+    vocabulary: kinds,
+  },
+  siren: { label: { fr: 'SIREN', en: 'SIREN' }, type: 'text', column: 'text' },
+  commune: { label: { fr: 'Commune', en: 'Town' }, type: 'text', column: 'text' },
+  position: {
+    label: { fr: 'Position (latitude, longitude)', en: 'Position (latitude, longitude)' },
+    type: 'text',
+  },
+  layer: { label: { fr: 'Couche', en: 'Layer' }, type: 'choice', column: 'text', vocabulary: layers },
+  domains: {
+    label: { fr: 'Domaines', en: 'Sectors' },
+    type: 'choices',
+    column: 'text[]',
+    many: true,
+    vocabulary: domains,
+  },
+  active_from: { label: { fr: 'Début d’activité', en: 'Active from' }, type: 'date', column: 'text' },
+  active_until: { label: { fr: 'Fin d’activité', en: 'Active until' }, type: 'date', column: 'text' },
+  website: { label: { fr: 'Site', en: 'Website' }, type: 'link', column: 'text' },
+  summary_fr: {
+    label: { fr: 'Résumé en français', en: 'Summary in French' },
+    type: 'text',
+    column: 'text',
+    long: true,
+  },
+  summary_en: {
+    label: { fr: 'Résumé en anglais', en: 'Summary in English' },
+    type: 'text',
+    column: 'text',
+    long: true,
+  },
+  inclusion: { label: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' }, type: 'text', many: true },
+} as const satisfies Record<string, ShippedField>;
+
+export type ShippedKey = keyof typeof declared;
+
+/** The fields that every actor has, in the order in which pages list them. */
+export const shippedFields: Readonly<Record<ShippedKey, ShippedField>> = declared;
+
+export function isShippedKey(key: string): key is ShippedKey {
+  return Object.hasOwn(declared, key);
+}
