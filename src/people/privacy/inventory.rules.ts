@@ -253,7 +253,7 @@ const publishing: readonly Reference[] = [
     unit_reading actor_confirmation actor_confirmation_undone correction_answer correction_undone indicator
     indicator_withdrawal actor_figure figure_withdrawal relation relation_withdrawal actor_site actor_site_withdrawal
     company_fact company_fact_withdrawal company_fact_import company_fact_answer
-    subdomain subdomain_withdrawal merge merge_undo pair_decision`.replace(/\w+/g, '$&.mandate_id'),
+    subdomain subdomain_withdrawal own_value merge merge_undo pair_decision`.replace(/\w+/g, '$&.mandate_id'),
   ),
 ];
 
