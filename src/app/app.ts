@@ -242,8 +242,10 @@ async function answer(
   if (wait > 0) return tooManyRequests(route, { ...visit, site: await dispatching.frame(visit) }, wait);
   if (route.open) return openToAll(await dispatch(route, visit, dispatching));
   if (steady) {
-    const key = `${await head()} ${periodOf(steady, parts.now())} ${demo} ${request.url}`;
-    return memory.answer(key, request, () => allowed.spend().then(() => dispatch(route, visit, dispatching)));
+    const version = `${await head()} ${periodOf(steady, parts.now())}`;
+    return memory.answer(`${demo} ${request.url}`, version, request, () =>
+      allowed.spend().then(() => dispatch(route, visit, dispatching)),
+    );
   }
   const response = await dispatch(route, visit, dispatching);
   if (viewer.personId !== null && !response.headers.has('cache-control')) {

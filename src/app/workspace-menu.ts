@@ -1,6 +1,6 @@
 import { journalHead, latestEntry } from '#journal/public.ts';
-import { recentResults } from '#kit/base/recent-results.ts';
 import { shareNext } from '#kit/base/shared-reads.ts';
+import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Mandate, Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -29,9 +29,8 @@ export type MenuReader = (route: Route, visit: Visit, person: Viewer) => Promise
  */
 export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
   const head = shareNext(() => journalHead(read));
-  const lastHeads = recentResults<{ hash: string | null }>(peopleKept);
-  const menus = recentResults<Promise<MenuPages>>(peopleKept);
-  const parts = recentResults<Promise<MandateWorkspace>>(peopleKept * 8);
+  const menus = createCache<MenuPages>(peopleKept);
+  const parts = createCache<MandateWorkspace>(peopleKept * 8);
 
   const readPages = async (ctx: Ctx, person: Viewer, key: string): Promise<MenuPages> => {
     const versions = await Promise.all(
@@ -42,11 +41,12 @@ export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
     const forMandate = async (mandate: Mandate): Promise<MandateWorkspace[]> => {
       const under = await underMandate(ctx, person, mandate);
       return Promise.all(
-        sources.map((source, rank) =>
-          versions[rank] === null
-            ? readSource(source, under)
-            : parts(`${key} ${mandate.id} ${rank} ${versions[rank]}`, () => readSource(source, under)),
-        ),
+        sources.map((source, rank) => {
+          const [version, load] = [versions[rank], () => readSource(source, under)];
+          return typeof version === 'string'
+            ? parts.get(`${key} ${mandate.id} ${rank}`, version, load)
+            : load();
+        }),
       );
     };
     return menuPagesOf((await Promise.all(person.mandates.map(forMandate))).flat());
@@ -56,17 +56,16 @@ export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
     if (person.personId === null || noPage.test(route.path) || liveSitting.test(route.path)) return undefined;
     const { territory, council, ...ctx } = visit.ctx;
     const key = `${person.personId} ${JSON.stringify(person.mandates)} ${civilDay(ctx.now())}`;
-    const last = lastHeads(key, () => ({ hash: null }));
     // Most posts end in a redirect. One that draws its form again shows the menu that the form had.
-    if (route.method === 'GET' || last.hash === null) last.hash = await head();
-    const pages = await menus(`${key} ${last.hash}`, () => readPages(ctx, person, key)).catch(
-      (error: unknown): MenuPages => {
+    const version = (route.method === 'GET' ? undefined : menus.versionOf(key)) ?? (await head());
+    const pages = await menus
+      .get(key, version, () => readPages(ctx, person, key))
+      .catch((error: unknown): MenuPages => {
         if (error instanceof DatabaseUnavailable) throw error;
         // A fault in one module's tasks must not close every page.
         log({ level: 'error', part: 'menu', error: error instanceof Error ? error.stack : String(error) });
         return menuPagesOf([]);
-      },
-    );
+      });
     const place = { path: visit.path, scope: territory ?? council, isPublic: route.gate.kind === 'public' };
     return menuAt(pages, place) ?? undefined;
   };

@@ -1,5 +1,7 @@
 import { sql } from 'kysely';
+import { memoize } from '#kit/base/memoize.ts';
 import { shareNext } from '#kit/base/shared-reads.ts';
+import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { listEntries } from './entries.queries.ts';
@@ -15,22 +17,66 @@ export async function journalPosition({ db }: Pick<Ctx, 'db'>): Promise<JournalP
   return rows[0] ?? { seq: 0n, hash: '' };
 }
 
-/**
- * The subjects of one module written after that row, for a cache to reload only those. Null when the journal no longer has
- * that row, as after a restore: nothing read before may then be kept.
- */
+const positionReaders = memoize((db: ReadDb) => shareNext(() => journalPosition({ db })));
+
+/** The same, in one statement for all who ask at once. */
+export function sharedPosition({ db }: Pick<Ctx, 'db'>): Promise<JournalPosition> {
+  return positionReaders(db)();
+}
+
+/** A position as the version of a cached value. Null stands for the start of the journal. */
+export function versionOf(position: JournalPosition | null): string {
+  return `${position?.seq ?? 0} ${position?.hash ?? ''}`;
+}
+
+export function positionOf(version: string): JournalPosition {
+  const [seq = '0', hash = ''] = version.split(' ');
+  return { seq: BigInt(seq), hash };
+}
+
+/** The subjects of one module written after that row, for a cache to read only those again. */
 export async function subjectsAfter(
   { db }: Pick<Ctx, 'db'>,
   from: JournalPosition,
   module: string,
-): Promise<readonly string[] | null> {
-  if (!(await stillHolds(db, from))) return null;
+): Promise<readonly string[]> {
   const { rows } = await sql<{ subject: string }>`select distinct subject from journal.entry
     where seq > ${from.seq} and split_part(subject, '/', 1) = ${module}`.execute(db);
   return rows.map((row) => row.subject);
 }
 
-async function stillHolds(db: ReadDb, { seq, hash }: JournalPosition): Promise<boolean> {
+/** About 100,000 rows. */
+const sealBytesMax = 10_000_000;
+
+/** A line of a seal is a sign, a SHA-256 in hexadecimal, then the key. */
+const keyStart = 65;
+
+/**
+ * By table of a schema, the first key column of the sealed rows written after that journal row, however few entries name them. Null when they
+ * are too many to read.
+ */
+export async function keysWrittenAfter(
+  { db }: Pick<Ctx, 'db'>,
+  from: JournalPosition,
+  schema: string,
+): Promise<Map<string, string[]> | null> {
+  const { rows } = await sql<{ name: string; lines: string | null }>`
+    select split_part(split_part(name, '#', 1), '.', 2) as name, case when sum(octet_length(lines)) over () <= ${sealBytesMax} then lines end as lines
+    from (select s.name, s.lines from journal.entry as e,
+      lateral (select name, lines from journal.seal where batch = e.batch offset 0) as s where e.seq > ${from.seq}) as written
+    where split_part(name, '.', 1) = ${schema}`.execute(db);
+  const written = new Map<string, string[]>();
+  for (const { name, lines } of rows) {
+    if (lines === null) return null;
+    const keys = written.get(name) ?? [];
+    for (const line of lines.split('\n')) keys.push(line.slice(keyStart).split('/', 1).join());
+    written.set(name, keys);
+  }
+  return written;
+}
+
+/** False when the journal no longer has that row, as after a restore: nothing read before may then be kept. */
+export async function stillHolds(db: ReadDb, { seq, hash }: JournalPosition): Promise<boolean> {
   const { rows } = await sql`select seq from journal.entry where seq = ${seq} and hash = ${hash}`.execute(db);
   return rows.length > 0;
 }
@@ -44,13 +90,10 @@ export interface LatestEntry extends JournalPosition {
   readonly at: Date;
 }
 
-/** The latest row under each `module/kind`, as of one position. */
-interface Latest {
-  readonly position: JournalPosition;
-  readonly byKind: ReadonlyMap<string, LatestEntry>;
-}
+/** The latest row under each `module/kind`. */
+type Latest = ReadonlyMap<string, LatestEntry>;
 
-const readers = new WeakMap<ReadDb, () => Promise<Latest>>();
+const latestCaches = memoize((_db: ReadDb) => createCache<Latest>(1));
 
 /**
  * The latest row about one of these subjects or below them. Searching the journal backwards takes as long as the subject has been
@@ -61,7 +104,7 @@ export async function latestEntry(
   subjects: readonly string[],
 ): Promise<LatestEntry | null> {
   const found: LatestEntry[] = [];
-  const byKind = isInTransaction(ctx) ? null : (await readerOf(ctx.db)()).byKind;
+  const byKind = isInTransaction(ctx) ? null : await latestByKind(ctx);
   for (const subject of subjects) {
     if (!byKind || subject.split('/').length > 2)
       found.push(...(await listEntries(ctx, { subject, limit: 1 })));
@@ -70,31 +113,28 @@ export async function latestEntry(
   return found.reduce<LatestEntry | null>((last, one) => (last && last.seq > one.seq ? last : one), null);
 }
 
-function readerOf(db: ReadDb): () => Promise<Latest> {
-  let kept: Latest | null = null;
-  const read =
-    readers.get(db) ??
-    shareNext(async () => {
-      kept = await refreshed(db, kept);
-      return kept;
-    });
-  readers.set(db, read);
-  return read;
+async function latestByKind({ db }: Pick<Ctx, 'db'>): Promise<Latest> {
+  const load = (): Promise<Latest> => latestAfter(db, 0n);
+  return latestCaches(db).get(
+    '',
+    versionOf(await sharedPosition({ db })),
+    load,
+    async ({ value, version }) => {
+      const since = positionOf(version);
+      return (await stillHolds(db, since))
+        ? new Map([...value, ...(await latestAfter(db, since.seq))])
+        : load();
+    },
+  );
 }
 
-async function refreshed(db: ReadDb, before: Latest | null): Promise<Latest> {
-  const position = await journalPosition({ db });
-  if (before?.position.hash === position.hash) return before;
-  const kept = before && (await stillHolds(db, before.position)) ? before : null;
+async function latestAfter(db: ReadDb, after: bigint): Promise<Latest> {
   const { rows } = await sql<LatestEntry & { kind: string }>`
     select kind, seq, hash, at from (
       select split_part(subject, '/', 1) || '/' || split_part(subject, '/', 2) as kind, max(seq) as seq
-      from journal.entry where seq > ${kept?.position.seq ?? 0n} group by 1
+      from journal.entry where seq > ${after} group by 1
     ) as latest, lateral (select hash, at from journal.entry where seq = latest.seq limit 1) as entry`.execute(
     db,
   );
-  return {
-    position,
-    byKind: new Map([...(kept?.byKind ?? []), ...rows.map((row) => [row.kind, row] as const)]),
-  };
+  return new Map(rows.map((row) => [row.kind, row]));
 }

@@ -1,3 +1,4 @@
+export { cached } from './cache.queries.ts';
 export {
   type ChainedRow,
   chainedRows,
@@ -10,6 +11,7 @@ export {
   isInTransaction,
   type JournalPosition,
   journalPosition,
+  keysWrittenAfter,
   latestEntry,
   subjectsAfter,
 } from './changes.queries.ts';

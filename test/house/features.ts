@@ -2,6 +2,7 @@
 export const features: Readonly<Record<string, readonly string[]>> = {
   kit: [
     'base',
+    'cache',
     'dates',
     'formats',
     'tables',

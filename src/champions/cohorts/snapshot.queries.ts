@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
-import { latestEntry } from '#journal/public.ts';
-import { recentResults } from '#kit/base/recent-results.ts';
+import { cached } from '#journal/public.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readConfidentiality } from '#register/public.ts';
@@ -51,19 +50,23 @@ export async function recompute(ctx: Reader, cohort: Cohort): Promise<Recomputat
   };
 }
 
-const frozenRuns = recentResults<Promise<Run>>(2);
+const frozenRun = cached({
+  dependsOn: ['register'],
+  key: (_ctx: Reader, cohort: Cohort) => cohort.hash,
+  limit: 2,
+  load: async (ctx, cohort): Promise<Run> => {
+    const { rules, snapshot } = await readFrozen(ctx, cohort);
+    const { companies }: Snapshot = JSON.parse(snapshot);
+    return runSelection(rules, maskedToday(companies, rules, await readConfidentiality(ctx)));
+  },
+});
 
 /**
  * How a company fared in a cohort, under its own profile or one merged into it since; null if it was not examined. What is
  * confidential today is masked too.
  */
 export async function frozenTrace(ctx: Reader, cohort: Cohort, slug: string): Promise<Trace | null> {
-  const last = await latestEntry(ctx, ['register']);
-  const run = await frozenRuns(`${cohort.hash} ${last?.hash}`, async () => {
-    const { rules, snapshot } = await readFrozen(ctx, cohort);
-    const { companies }: Snapshot = JSON.parse(snapshot);
-    return runSelection(rules, maskedToday(companies, rules, await readConfidentiality(ctx)));
-  });
+  const run = await frozenRun(ctx, cohort);
   const { rows } = await sql<{ id: string }>`select a.id from register.actor as asked
     join register.actor as a on a.id = asked.id or a.survivor_id = asked.id where asked.slug = ${slug}`.execute(
     ctx.db,

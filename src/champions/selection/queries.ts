@@ -1,6 +1,5 @@
 import { sql } from 'kysely';
-import { latestEntry } from '#journal/public.ts';
-import { recentResults } from '#kit/base/recent-results.ts';
+import { cached } from '#journal/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { findScope, listOrganisations } from '#people/public.ts';
 import {
@@ -27,13 +26,13 @@ export interface CurrentRun extends Run {
   readonly sharedSirens: readonly SharedSiren[];
 }
 
-const recentRuns = recentResults<Promise<CurrentRun>>(2);
-
 /** A rule set applied to the register as it stands. Kept until the register, an assessment or a choice changes. */
-export async function currentRun(ctx: Reader, ruleSet: RuleSet): Promise<CurrentRun> {
-  const last = await latestEntry(ctx, ['register', 'champions']);
-  return recentRuns(`${last?.hash} ${ruleSet.id} ${ruleSet.version}`, () => computeRun(ctx, ruleSet));
-}
+export const currentRun: (ctx: Reader, ruleSet: RuleSet) => Promise<CurrentRun> = cached({
+  dependsOn: ['register', 'champions'],
+  key: (_ctx, { id, version }) => `${id} ${version}`,
+  limit: 2,
+  load: computeRun,
+});
 
 async function computeRun(ctx: Reader, { owner, content }: RuleSet): Promise<CurrentRun> {
   const listed = await companiesOf(ctx, owner);

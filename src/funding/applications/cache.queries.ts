@@ -2,12 +2,10 @@
 // them, whoever may see them: callers filter by permission. Every call first asks the journal what changed, and reloads that.
 import { isDeepStrictEqual } from 'node:util';
 import { sql } from 'kysely';
-import { isInTransaction, type JournalPosition, journalPosition, subjectsAfter } from '#journal/public.ts';
+import { cached, isInTransaction, subjectsAfter } from '#journal/public.ts';
 import { isId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
-import { shareNext } from '#kit/base/shared-reads.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { ReadDb } from '#kit/db/database.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
 import { readCalls } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
@@ -18,7 +16,6 @@ import { readApplicants, readApplications, readApprovals } from './rows.queries.
 type Db = Pick<Ctx, 'db'>;
 
 export interface CachedApplications {
-  readonly position: JournalPosition;
   readonly calls: readonly Call[];
   /** In the order they were filed. One that did not change stays the same object, so that rules can memoize on it. */
   readonly applications: readonly Application[];
@@ -29,30 +26,22 @@ export interface CachedApplications {
 /** Other requests get the connection between two batches. */
 const batchSize = 200;
 
-const caches = new WeakMap<ReadDb, () => Promise<CachedApplications>>();
+const readAll = cached({
+  load: async (ctx: Db) => refreshed(ctx, null, await allIds(ctx)),
+  update: async (before, since, ctx) =>
+    refreshed(ctx, before, await changedIds(ctx, await subjectsAfter(ctx, since, 'funding'))),
+});
 
 /** Every application as committed now. Null inside a transaction, whose own writes are not in the journal yet. */
 export async function cachedApplications({ db }: Db): Promise<CachedApplications | null> {
-  if (isInTransaction({ db })) return null;
-  let read = caches.get(db);
-  if (!read) {
-    let kept: CachedApplications | null = null;
-    read = shareNext(async () => {
-      kept = await refreshed({ db }, kept);
-      return kept;
-    });
-    caches.set(db, read);
-  }
-  return read();
+  return isInTransaction({ db }) ? null : readAll({ db });
 }
 
-async function refreshed(ctx: Db, before: CachedApplications | null): Promise<CachedApplications> {
-  // Read first: what is committed meanwhile is then loaded again by the next call.
-  const position = await journalPosition(ctx);
-  if (before?.position.hash === position.hash) return before;
-  const subjects = before && (await subjectsAfter(ctx, before.position, 'funding'));
-  const kept = subjects && before;
-  const ids = await (kept ? changedIds(ctx, subjects) : allIds(ctx));
+async function refreshed(
+  ctx: Db,
+  kept: CachedApplications | null,
+  ids: readonly string[],
+): Promise<CachedApplications> {
   const applications = new Map(kept?.applications.map((one) => [one.id, one]));
   const approvals = new Map(kept?.approvals);
   for (let from = 0; from < ids.length; from += batchSize) {
@@ -72,7 +61,7 @@ async function refreshed(ctx: Db, before: CachedApplications | null): Promise<Ca
     const isSame = organisationName === one.organisationName && `${departingTeam}` === `${one.departingTeam}`;
     return isSame && call === one.call ? one : { ...one, call, organisationName, departingTeam };
   });
-  return { position, calls, approvals, applications: current.sort(byFiling) };
+  return { calls, approvals, applications: current.sort(byFiling) };
 }
 
 function byFiling(a: Application, b: Application): number {

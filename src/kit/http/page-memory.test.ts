@@ -19,26 +19,28 @@ function painter(body: string, init: ResponseInit = html) {
 /** Whether asking for this key draws nothing. */
 async function isKept(memory: PageMemory, key: string): Promise<boolean> {
   const { painted, draw } = painter('new');
-  await memory.answer(key, request(), draw);
+  await memory.answer(key, 'v1', request(), draw);
   return painted.times === 0;
 }
 
 test('a page kept is answered again, with the same bytes and validator', async () => {
   const memory = createPageMemory(1000);
   const { painted, draw } = painter('été');
-  const first = await memory.answer('a', request(), draw);
-  const again = await memory.answer('a', request(), draw);
+  const first = await memory.answer('a', 'v1', request(), draw);
+  const again = await memory.answer('a', 'v1', request(), draw);
   assert.equal(await again.text(), await first.text());
   assert.equal(again.headers.get('content-type'), 'text/html');
   const etag = first.headers.get('etag') ?? '';
-  assert.equal((await memory.answer('a', request({ 'if-none-match': etag }), draw)).status, 304);
+  assert.equal((await memory.answer('a', 'v1', request({ 'if-none-match': etag }), draw)).status, 304);
   assert.equal(painted.times, 1);
 });
 
 test('a thousand who ask while it is being drawn get that drawing', async () => {
   const memory = createPageMemory(1000);
   const { painted, draw } = painter('page');
-  const answers = await Promise.all(Array.from({ length: 1000 }, () => memory.answer('a', request(), draw)));
+  const answers = await Promise.all(
+    Array.from({ length: 1000 }, () => memory.answer('a', 'v1', request(), draw)),
+  );
   assert.equal(painted.times, 1);
   assert.equal(await answers[999]?.text(), 'page');
 });
@@ -47,7 +49,7 @@ test('a refusal, or an answer that opens a session, is never kept and never shar
   const memory = createPageMemory(1000);
   for (const init of [{ status: 404 }, { headers: { 'set-cookie': 'x=1' } }]) {
     const { painted, draw } = painter('no', init);
-    const answers = await Promise.all(['1', '2'].map(() => memory.answer('a', request(), draw)));
+    const answers = await Promise.all(['1', '2'].map(() => memory.answer('a', 'v1', request(), draw)));
     assert.equal(painted.times, 2);
     assert.equal(await answers[1]?.text(), 'no');
   }
@@ -57,8 +59,8 @@ test('a refusal, or an answer that opens a session, is never kept and never shar
 test('a drawing that fails is heard by who asked for it; the others draw again', async () => {
   const memory = createPageMemory(1000);
   const { draw } = painter('page');
-  const failed = memory.answer('a', request(), () => Promise.reject(new Error('no ink')));
-  const other = memory.answer('a', request(), draw);
+  const failed = memory.answer('a', 'v1', request(), () => Promise.reject(new Error('no ink')));
+  const other = memory.answer('a', 'v1', request(), draw);
   await assert.rejects(failed, /no ink/);
   assert.equal(await (await other).text(), 'page');
 });
@@ -66,7 +68,7 @@ test('a drawing that fails is heard by who asked for it; the others draw again',
 test('the least recently asked page goes first when there is no room', async () => {
   const memory = createPageMemory(10);
   const { draw } = painter('12345');
-  for (const key of ['a', 'b', 'a', 'c']) await memory.answer(key, request(), draw);
+  for (const key of ['a', 'b', 'a', 'c']) await memory.answer(key, 'v1', request(), draw);
   assert.equal(await isKept(memory, 'a'), true);
   assert.equal(await isKept(memory, 'b'), false);
 });
@@ -76,20 +78,23 @@ test('who can unpack gets the packed page, under a validator of its own', async 
   const long = 'une page '.repeat(300);
   const { draw } = painter(long);
   const gzip = { 'accept-encoding': 'br, gzip;q=0.8' };
-  const packed = await memory.answer('a', request(gzip), draw);
+  const packed = await memory.answer('a', 'v1', request(gzip), draw);
   assert.equal(packed.headers.get('content-encoding'), 'gzip');
   assert.match(packed.headers.get('vary') ?? '', /accept-encoding/);
   assert.equal(gunzipSync(new Uint8Array(await packed.arrayBuffer())).toString(), long);
-  const plain = await memory.answer('a', request({ 'accept-encoding': 'br, gzip;q=0' }), draw);
+  const plain = await memory.answer('a', 'v1', request({ 'accept-encoding': 'br, gzip;q=0' }), draw);
   assert.equal(await plain.text(), long);
   assert.notEqual(plain.headers.get('etag'), packed.headers.get('etag'));
   const etag = packed.headers.get('etag') ?? '';
-  assert.equal((await memory.answer('a', request({ ...gzip, 'if-none-match': etag }), draw)).status, 304);
+  assert.equal(
+    (await memory.answer('a', 'v1', request({ ...gzip, 'if-none-match': etag }), draw)).status,
+    304,
+  );
 });
 
 test('what is packed already is not packed again', async () => {
   const memory = createPageMemory(10_000);
   const { draw } = painter('x'.repeat(2000), { headers: { 'content-type': 'application/pdf' } });
-  const answer = await memory.answer('a', request({ 'accept-encoding': 'gzip' }), draw);
+  const answer = await memory.answer('a', 'v1', request({ 'accept-encoding': 'gzip' }), draw);
   assert.equal(answer.headers.get('content-encoding'), null);
 });

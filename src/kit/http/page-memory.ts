@@ -1,5 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { sha256 } from '../base/ids.ts';
+import { createCache } from '../cache/cache.ts';
 
 interface Kept {
   readonly body: Uint8Array<ArrayBuffer>;
@@ -11,52 +12,29 @@ interface Kept {
 
 export interface PageMemory {
   /**
-   * The page kept under this key, as this request should receive it (packed, or 304 when it already has it), drawn now
+   * The page kept under this key at this version, as this request should receive it (packed, or 304 when it already has it), drawn now
    * when there is none. Those who ask while it is being drawn wait for that drawing.
    */
-  answer(key: string, request: Request, draw: () => Promise<Response>): Promise<Response>;
+  answer(key: string, version: string, request: Request, draw: () => Promise<Response>): Promise<Response>;
 }
 
 /**
- * Public pages already drawn, for readers without an account. The key holds everything such a page depends on: its address,
- * the journal's last row (every change goes through it), and the day, or the moment where clocks run. Nothing is ever
- * stale, so nothing expires. Holds `maxBytes` at most, forgetting the least recently asked.
+ * Public pages already drawn, for readers without an account. The key is the address. The version holds everything else that such a
+ * page depends on: the journal's last row, and the day, or the moment where clocks run. Holds `maxBytes` at most.
  */
 export function createPageMemory(maxBytes: number): PageMemory {
-  const pages = new Map<string, Kept>();
-  const drawings = new Map<string, Promise<Kept | null>>();
-  let bytes = 0;
-  const keep = (key: string, kept: Kept) => {
-    pages.set(key, kept);
-    bytes += kept.body.byteLength;
-    for (const [oldest, page] of pages) {
-      if (bytes <= maxBytes) return;
-      pages.delete(oldest);
-      bytes -= page.body.byteLength;
-    }
-  };
+  const pages = createCache<Kept | null>(maxBytes, (kept) => kept?.body.byteLength ?? 0);
   return {
-    answer: async (key, request, draw) => {
-      const known = pages.get(key);
-      if (known) {
-        pages.delete(key);
-        pages.set(key, known);
-        return answer(known, request);
-      }
-      const underWay = drawings.get(key);
-      const shared = underWay ? await underWay.catch(() => null) : null;
-      if (shared) return answer(shared, request);
-      const drawn = draw();
-      const drawing = drawn.then(keptOf);
-      drawings.set(key, drawing);
-      try {
-        const kept = await drawing;
-        if (!kept) return await drawn;
-        if (!pages.has(key)) keep(key, kept);
-        return answer(kept, request);
-      } finally {
-        if (drawings.get(key) === drawing) drawings.delete(key);
-      }
+    answer: async (key, version, request, draw) => {
+      let own: Promise<Response> | undefined;
+      const drawing = pages.get(key, version, () => {
+        own = draw();
+        return own.then(keptOf);
+      });
+      const kept = await (own ? drawing : drawing.catch(() => null));
+      if (kept) return answer(kept, request);
+      if (own) pages.delete(key);
+      return own ?? draw();
     },
   };
 }

@@ -26,15 +26,12 @@ export function ownedActor(ctx: Scoped, column: string): RawBuilder<boolean> {
   return sql`${sql.ref(column)} in (select id from register.actor where ${owned(ctx)})`;
 }
 
-const cacheKeys = new WeakMap<object, Map<string, object>>();
+/** How many territories a cache of the register holds. */
+export const territoriesCached = 64;
 
-/** One key per database and territory, for the WeakMaps that cache a register. */
-export function cacheKey({ db, territory }: Reader): object {
-  const id = !territory || territory.main ? 'main' : territory.id;
-  const keys = cacheKeys.get(db) ?? new Map<string, object>();
-  const key = keys.get(id) ?? {};
-  cacheKeys.set(db, keys.set(id, key));
-  return key;
+/** The key of a cached read: the territory and the arguments. */
+export function cacheKey({ territory }: Reader, ...args: readonly unknown[]): string {
+  return `${!territory || territory.main ? 'main' : territory.id} ${JSON.stringify(args)}`;
 }
 
 /** The territory that lists this actor; null when no actor has this slug. */

@@ -90,7 +90,7 @@ export interface FoundPairs {
   readonly pairs: readonly DuplicatePair[];
 }
 
-const lastSearch = new WeakMap<object, { readonly print: string; readonly found: Promise<Candidate[]> }>();
+const lastSearch = new Map<string, { readonly print: string; readonly found: Promise<Candidate[]> }>();
 
 /** The pairs of listed actors that may be one, whatever was said of them. Looked for again only when something they rest on changed. */
 export const foundPairs = keptUntilAct(async (ctx): Promise<FoundPairs> => {

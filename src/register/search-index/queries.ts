@@ -1,53 +1,19 @@
+import { setImmediate } from 'node:timers/promises';
 import { type RawBuilder, sql } from 'kysely';
-import { journalHead } from '#journal/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
-import type { ReadDb } from '#kit/db/database.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { subdomainNames } from '../actors/subdomains.queries.ts';
-import { cacheKey, owned, type Reader } from '../core/territory.queries.ts';
+import { cachedByActor, cachedRows, type Those, thoseActors } from '../core/cache.queries.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
 import type { IndexedActor } from './documents.rules.ts';
 import { createSearchIndex, type SearchIndex } from './search-index.rules.ts';
 import type { LinkCounts } from './select-actors.rules.ts';
 
-/** The oldest transaction under way: what is read from now on may lack what it, and those after it, write. */
-export async function oldestUnderWay(db: ReadDb): Promise<string> {
-  const { rows } = await sql<{ since: string }>`
-    select pg_snapshot_xmin(pg_current_snapshot())::text as since`.execute(db);
-  return rows[0]?.since ?? '0';
-}
-
-/**
- * Of `register.actor as a`: rows written by a transaction that was not over then (migration 0102); a restored database may hold
- * numbers still to come, which are not.
- */
-export function changedSince(since: string) {
-  return sql<boolean>`a.changed_in >= ${since}::text::xid8 and a.changed_in <= greatest(
-      pg_snapshot_xmax(pg_current_snapshot()), pg_current_xact_id_if_assigned())`;
-}
-
-/** The ids of these actors; `limit` at most, so that a large import is not read one by one. */
-export async function changedActors(db: ReadDb, since: string, limit: number): Promise<readonly string[]> {
-  const { rows } = await sql<{ id: string }>`select a.id from register.actor as a
-    where ${changedSince(since)} limit ${limit}`.execute(db);
-  return rows.map((row) => row.id);
-}
-
-interface Kept {
-  /** The journal’s head when it was last brought up to date. */
-  head: string;
-  /** What may have been written since: the oldest transaction that was under way then. */
-  since: string;
-  index: SearchIndex;
+interface Searchable {
+  readonly index: SearchIndex;
   /** By their codes. */
-  ownFields: ReadonlyMap<string, Said>;
-  /** The links as they were at a version of the index; null when they were not asked for since. */
-  links: { head: string; counts: LinkCounts } | null;
+  readonly ownFields: ReadonlyMap<string, Said>;
 }
-
-// The register changes by acts only, and an actor row tells which transaction wrote it (migration 0102): what was read holds
-// until an act comes, and then only what it wrote is read. Kept per handle, so that a test’s rolled-back actors are never shown
-// to another.
-const kept = new WeakMap<object, Kept>();
-const readings = new WeakMap<object, Promise<Kept>>();
 
 /** Rows read at once: a few tens of milliseconds of work, between which other visitors are answered. */
 const batchRows = 5000;
@@ -58,58 +24,50 @@ const deadMin = 2000;
  * Every listed actor as it is now, ready to be searched, and the names of the territory’s own fields that stand. Read whole the first
  * time; cheap when nothing happened since.
  */
-export async function searchIndex(ctx: Reader): Promise<Pick<Kept, 'index' | 'ownFields'>> {
-  return upToDate(ctx);
+export async function searchIndex(ctx: Reader): Promise<Searchable> {
+  const searchable = await cachedIndex(ctx);
+  // A search holds until the next one, so readers who shared the update each go on in their own turn of the event loop.
+  await setImmediate();
+  return searchable;
 }
+
+const cachedIndex = cachedByActor({
+  load: async (ctx): Promise<Searchable> => ({
+    index: await readWhole(ctx),
+    ownFields: await subdomainNames(ctx),
+  }),
+  update: async ({ index }, changed, ctx): Promise<Searchable> => {
+    index.put(await readChanged(ctx, thoseActors(changed)));
+    return { index: isWorn(index) ? await readWhole(ctx) : index, ownFields: await subdomainNames(ctx) };
+  },
+});
+
+interface LinkCountRow {
+  readonly id: string;
+  readonly rank: number;
+  readonly links: number;
+}
+
+const linkCountRows = cachedRows(async (ctx, those): Promise<LinkCountRow[]> => {
+  const { rows } = await sql<LinkCountRow>`
+    select a.id, a.rank, count(*)::int as links from register.actor as a
+    join (select from_id as id from register.standing_relation where ${those('from_id')}
+      union all select to_id from register.standing_relation where ${those('to_id')}) as end_of on end_of.id = a.id
+    where ${owned(ctx, 'a')} group by a.id`.execute(ctx.db);
+  return rows;
+});
+
+const countsOf = memoize(
+  (rows: readonly LinkCountRow[]): LinkCounts => new Map(rows.map((row) => [row.rank, row.links])),
+);
 
 /** How many links each actor has, by the database’s number of it. */
 export async function linkCounts(ctx: Reader): Promise<LinkCounts> {
-  const now = await upToDate(ctx);
-  if (now.links?.head === now.head) return now.links.counts;
-  const { head } = now;
-  const { rows } = await sql<{ rank: number; links: number }>`
-    select a.rank, count(*)::int as links from register.actor as a
-    join (select from_id as id from register.standing_relation union all select to_id from register.standing_relation) as end_of on end_of.id = a.id and ${owned(ctx, 'a')}
-    group by a.rank`.execute(ctx.db);
-  const counts = new Map(rows.map((row) => [row.rank, row.links]));
-  now.links = { head, counts };
-  return counts;
-}
-
-async function upToDate(ctx: Reader): Promise<Kept> {
-  const head = await journalHead(ctx);
-  const before = kept.get(cacheKey(ctx));
-  if (before?.head === head) return before;
-  // One reading at a time; who waited for another’s looks again whether theirs is still to be made.
-  const turn = (readings.get(cacheKey(ctx)) ?? Promise.resolve()).then(
-    () => refresh(ctx, head),
-    () => refresh(ctx, head),
-  );
-  readings.set(cacheKey(ctx), turn);
-  return turn;
-}
-
-async function refresh(ctx: Reader, head: string): Promise<Kept> {
-  const before = kept.get(cacheKey(ctx));
-  if (before?.head === head) return before;
-  const since = await oldestUnderWay(ctx.db);
-  const ownFields = await subdomainNames(ctx);
-  const whole = async () => keep(ctx, { head, since, ownFields, index: await readWhole(ctx), links: null });
-  if (before === undefined) return whole();
-  const changed = await readChanged(ctx, before.since);
-  const { index } = before;
-  index.put(changed);
-  if (isWorn(index)) return whole();
-  return keep(ctx, Object.assign(before, { head, since, ownFields }));
+  return countsOf(await linkCountRows(ctx));
 }
 
 function isWorn({ documents }: SearchIndex): boolean {
   return documents.dead > deadMin && documents.dead * 2 > documents.size;
-}
-
-function keep(ctx: Reader, now: Kept): Kept {
-  kept.set(cacheKey(ctx), now);
-  return now;
 }
 
 const columns = sql`a.rank, a.state = 'listed' as listed, a.sort_name as "sortName", a.search_names as names,
@@ -135,12 +93,11 @@ async function readWhole(ctx: Reader): Promise<SearchIndex> {
   return index;
 }
 
-async function readChanged(ctx: Reader, since: string): Promise<readonly IndexedActor[]> {
-  const written = sql`${changedSince(since)} and ${owned(ctx, 'a')}`;
+async function readChanged(ctx: Reader, those: Those): Promise<readonly IndexedActor[]> {
+  const written = sql`${those('a.id')} and ${owned(ctx, 'a')}`;
   const { rows } = await sql<ActorRow>`select ${columns} from register.actor as a
     where ${written} order by a.sort_name collate "C", a.rank`.execute(ctx.db);
-  const theirs = sql`i.actor_id = any(array(select a.id from register.actor as a where ${written}))`;
-  return withReasons(rows, await readReasons(ctx, theirs));
+  return withReasons(rows, await readReasons(ctx, those('i.actor_id')));
 }
 
 /**

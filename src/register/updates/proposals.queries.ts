@@ -1,14 +1,15 @@
 import { sql } from 'kysely';
-import { journalHead, listEntries } from '#journal/public.ts';
 import { sha256 } from '#kit/base/ids.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import { compareTexts, replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { findUnits, foldDistrict, masked, type Unit } from '#sirene/public.ts';
 import { shownInstead, standingValues } from '../actors/values.queries.ts';
 import { differenceOf } from '../actors/values.rules.ts';
-import { cacheKey, owned, type Reader } from '../core/territory.queries.ts';
+import { cachedByActor } from '../core/cache.queries.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
 import type { ActorField, ValueContent } from '../model/actor-fields.rules.ts';
 import { type Answer, type ProposalKind, proposalKinds } from '../model/updates.rules.ts';
-import { changedActors, oldestUnderWay } from '../search-index/queries.ts';
 import {
   type CarriedUnit,
   firstReadings,
@@ -58,6 +59,7 @@ export async function carriedUnits(ctx: Reader, among: readonly string[] | null)
     where state = 'listed' and ${owned(ctx)} and siren is not null and ${those} order by siren, slug collate "C"`.execute(
     ctx.db,
   );
+  if (actors.length === 0) return [];
   const whose = among === null ? sql`true` : sql`actor_id = any(${among}::uuid[])`;
   const { rows: readings } = await sql<ReadingRow>`
     select actor_id, siren, aspect, content, nomenclature from register.standing_reading where ${whose} order by rank`.execute(
@@ -171,74 +173,30 @@ export interface ProposalsNow {
   readonly unread: number;
 }
 
-interface Kept {
-  /** The journal’s head when it was last brought up to date. */
-  readonly head: string;
-  /** What may have been written since: the oldest transaction that was under way then. */
-  readonly since: string;
-  readonly byActor: Map<string, ActorNews>;
-  readonly now: ProposalsNow;
+/** A new Sirene edition changes every actor's proposals. */
+const cachedNews = cachedByActor({
+  reloadAfter: ['sirene', 'register/reference'],
+  load: async (ctx): Promise<readonly ActorNews[]> => (await newsOf(ctx, null)).toSorted(byActor),
+  update: async (news, changed, ctx) =>
+    replaceRows(news, (one) => changed.has(one.actorId), await newsOf(ctx, [...changed]), byActor),
+});
+
+function byActor(a: ActorNews, b: ActorNews): number {
+  return compareTexts(a.actorId, b.actorId);
 }
-
-// Profiles, answers and the reference change by acts only: what was computed holds until one comes, and then only the actors that it
-// touched are looked at again. Kept per handle, so that a test’s rolled-back actors are never shown to another.
-const kept = new WeakMap<object, Kept>();
-const readings = new WeakMap<object, Promise<Kept>>();
-
-/** Beyond so many acts or actors, everything is looked at again. */
-const actsMax = 1_000;
-const actorsMax = 2_000;
 
 /** What the reference says otherwise now, worst first. Everybody is looked at the first time, and at each edition; else it is cheap. */
 export async function keptProposals(ctx: Reader): Promise<ProposalsNow> {
-  const head = await journalHead(ctx);
-  const before = kept.get(cacheKey(ctx));
-  if (before?.head === head) return before.now;
-  // One reading at a time; who waited for another’s looks again whether theirs is still to be made.
-  const turn = (readings.get(cacheKey(ctx)) ?? Promise.resolve()).then(
-    () => refresh(ctx, head),
-    () => refresh(ctx, head),
-  );
-  readings.set(cacheKey(ctx), turn);
-  return (await turn).now;
+  return toldOf(await cachedNews(ctx));
 }
 
-async function refresh(ctx: Reader, head: string): Promise<Kept> {
-  const before = kept.get(cacheKey(ctx));
-  if (before?.head === head) return before;
-  const since = await oldestUnderWay(ctx.db);
-  const touched = before === undefined ? 'everybody' : await touchedSince(ctx, before);
-  const byActor = new Map(touched === 'everybody' ? [] : before?.byActor);
-  const among = touched === 'everybody' ? null : touched;
-  for (const id of among ?? []) byActor.delete(id);
-  const news = among?.length === 0 ? [] : await newsOf(ctx, among);
-  for (const one of news) byActor.set(one.actorId, one);
-  const same = before !== undefined && among?.length === 0;
-  const now = { head, since, byActor, now: same ? before.now : toldOf(byActor) };
-  kept.set(cacheKey(ctx), now);
-  return now;
-}
-
-/** Those whose row was written since, or whose acts the journal names; everybody where the reference itself moved, or too much did. */
-async function touchedSince(ctx: Reader, { head, since }: Kept): Promise<readonly string[] | 'everybody'> {
-  const entries = await listEntries(ctx, { limit: actsMax + 1 });
-  const known = entries.findIndex((one) => one.hash === head);
-  const subjects = entries.slice(0, known).map((one) => one.subject);
-  if (known < 0 || subjects.some((one) => /^(sirene|register\/reference)(\/|$)/.test(one)))
-    return 'everybody';
-  const named = subjects.flatMap((one) => /^register\/actor\/(.{36})$/.exec(one)?.[1] ?? []);
-  const written = await changedActors(ctx.db, since, actorsMax + 1);
-  return written.length > actorsMax ? 'everybody' : [...new Set([...named, ...written])];
-}
-
-function toldOf(byActor: ReadonlyMap<string, ActorNews>): ProposalsNow {
-  const all = [...byActor.values()];
+const toldOf = memoize((all: readonly ActorNews[]): ProposalsNow => {
   return {
     proposals: worstFirst(all.flatMap((one) => one.proposals)),
     carried: all.length,
     unread: all.filter((one) => one.isUnread).length,
   };
-}
+});
 
 export interface ToldProposal extends Proposal {
   /** What the rule would go on showing if it were accepted; null where the new value would be shown. */

@@ -1,4 +1,6 @@
 import { sql } from 'kysely';
+import { memoize } from '#kit/base/memoize.ts';
+import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { foldName } from '../core/fold-name.rules.ts';
 import { asMayBeTold, type Establishment, type TellableUnit, type Unit } from '../units/unit.rules.ts';
@@ -101,28 +103,15 @@ interface KnownUnitIndex extends UnitIndex {
   readonly starts: NameStarts;
 }
 
-interface Kept {
-  readonly editions: string;
-  readonly index: Promise<KnownUnitIndex | null>;
-}
-
-// Reading a million units takes seconds, and they change with an edition only: not while one is being read. Kept per handle,
-// so that a test's rolled-back units are never shown to another.
-const kept = new WeakMap<object, Kept>();
+// Reading a million units takes seconds, and they change with an edition only: not while one is being read.
+const cacheOf = memoize((_db: Ctx['db']) => createCache<KnownUnitIndex | null>(1));
 
 /** The legal units known here, ready to be looked for by name; null when they are too many to hold. */
 export async function knownUnitIndex(ctx: Pick<Ctx, 'db'>): Promise<KnownUnitIndex | null> {
   const { rows } = await sql<{ editions: string }>`
     select coalesce(string_agg(id || state || rows_read || ended_at::text, ' ' order by id), '') as editions
     from sirene.edition where ended_at is not null`.execute(ctx.db);
-  const editions = rows[0]?.editions ?? '';
-  const known = kept.get(ctx.db);
-  if (known?.editions === editions) return known.index;
-  const index = readIndex(ctx);
-  kept.set(ctx.db, { editions, index });
-  // A failed reading is not kept: the next visitor tries again.
-  index.catch(() => kept.delete(ctx.db));
-  return index;
+  return cacheOf(ctx.db).get('', rows[0]?.editions ?? '', () => readIndex(ctx));
 }
 
 /** Whether the reference holds more units than can be matched by name. */

@@ -1,0 +1,54 @@
+import { memoize } from '#kit/base/memoize.ts';
+import { createCache } from '#kit/cache/cache.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { ReadDb } from '#kit/db/database.ts';
+import {
+  isInTransaction,
+  type JournalPosition,
+  latestEntry,
+  positionOf,
+  sharedPosition,
+  stillHolds,
+  versionOf,
+} from './changes.queries.ts';
+
+interface CachedRead<Context, Args extends readonly unknown[], Value> {
+  /** The subjects (`module` or `module/kind`) whose journal rows can change the value. Without it, any row can. */
+  readonly dependsOn?: readonly string[];
+  /** All that the value depends on besides the stored data. By default, the arguments as JSON. */
+  readonly key?: (ctx: Context, ...args: Args) => string;
+  /** How many keys are kept; 8 by default. */
+  readonly limit?: number;
+  load(ctx: Context, ...args: Args): Promise<Value>;
+  /**
+   * Reads again what was written after `since`, which `before` may already include in part. Without it, the value is loaded again.
+   * See `subjectsAfter` and `keysWrittenAfter`.
+   */
+  update?(before: Value, since: JournalPosition, ctx: Context, ...args: Args): Promise<Value>;
+}
+
+/**
+ * A read that is cached until the journal has a new row that concerns it, whichever process wrote that row. After a restore it is
+ * loaded again. Inside a transaction, whose own writes are not in the journal yet, it is never cached.
+ */
+export function cached<Context extends Pick<Ctx, 'db'>, Args extends readonly unknown[], Value>(
+  read: CachedRead<Context, Args, Value>,
+): (ctx: Context, ...args: Args) => Promise<Value> {
+  const { dependsOn, update, limit = 8 } = read;
+  const cacheOf = memoize((_db: ReadDb) => createCache<Value>(limit));
+  return async (ctx, ...args) => {
+    const load = (): Promise<Value> => read.load(ctx, ...args);
+    if (isInTransaction(ctx)) return load();
+    const position = await (dependsOn ? latestEntry(ctx, dependsOn) : sharedPosition(ctx));
+    return cacheOf(ctx.db).get(
+      read.key?.(ctx, ...args) ?? JSON.stringify(args),
+      versionOf(position),
+      load,
+      update &&
+        (async ({ value, version }) => {
+          const since = positionOf(version);
+          return (await stillHolds(ctx.db, since)) ? update(value, since, ctx, ...args) : load();
+        }),
+    );
+  };
+}

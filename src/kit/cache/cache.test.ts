@@ -1,0 +1,60 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { setImmediate } from 'node:timers/promises';
+import { createCache } from './cache.ts';
+import { replaceRows } from './sorted-rows.ts';
+
+const unused = () => assert.fail('not expected');
+
+test('concurrent readers share one load, and updates follow one another', async () => {
+  const cache = createCache<string>(1);
+  const slow = (text: string) => setImmediate(text);
+  const update = ({ value, version }: { value: string; version: string }) =>
+    slow(`${value}, since ${version}`);
+  const values = await Promise.all([
+    cache.get('a', '1', () => slow('loaded'), unused),
+    cache.get('a', '1', unused, unused),
+    cache.get('a', '2', unused, update),
+    cache.get('a', '2', unused, unused),
+    cache.get('a', '3', unused, update),
+  ]);
+  assert.deepEqual(values, [
+    'loaded',
+    'loaded',
+    'loaded, since 1',
+    'loaded, since 1',
+    'loaded, since 1, since 2',
+  ]);
+});
+
+test('after a failed update the value is loaded again', async () => {
+  const cache = createCache<string>(1);
+  await cache.get('a', '1', async () => 'first');
+  const failed = cache.get('a', '2', unused, () => Promise.reject(new Error('lost')));
+  const next = cache.get('a', '3', async () => 'second', unused);
+  await assert.rejects(failed, /lost/);
+  assert.equal(await next, 'second');
+  await assert.rejects(cache.get('a', '4', () => Promise.reject(new Error('lost'))));
+  assert.equal(await cache.get('a', '4', async () => 'third', unused), 'third');
+});
+
+test('the least recently used key goes first, and a new version takes no more room', async () => {
+  const cache = createCache<string>(2);
+  for (const [key, version] of ['a1', 'b1', 'a2', 'a3', 'c1'])
+    await cache.get(`${key}`, `${version}`, async () => '');
+  assert.deepEqual(['a', 'b', 'c'].map(cache.versionOf), ['3', undefined, '1']);
+});
+
+test('replaced rows keep the order, and the array when nothing differs', () => {
+  const rows = [2, 4, 6, 8];
+  const replace = (outdated: number[], fresh: number[]) =>
+    replaceRows(
+      rows,
+      (one) => outdated.includes(one),
+      fresh,
+      (a, b) => a - b,
+    );
+  assert.deepEqual(replace([4], [9, 1, 5]), [1, 2, 5, 6, 8, 9]);
+  assert.deepEqual(replace([2, 8], []), [4, 6]);
+  assert.equal(replace([4, 6], [6, 4]), rows);
+});

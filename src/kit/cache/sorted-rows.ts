@@ -1,0 +1,46 @@
+import { isDeepStrictEqual } from 'node:util';
+
+/**
+ * A sorted list in which `fresh` takes the place of the rows that `isOutdated` selects. It is the same array if nothing differs, so
+ * that results memoized on it are kept. `compare` must give no tie.
+ */
+export function replaceRows<Row>(
+  rows: readonly Row[],
+  isOutdated: (row: Row) => boolean,
+  fresh: readonly Row[],
+  compare: (a: Row, b: Row) => number,
+): readonly Row[] {
+  const kept: Row[] = [];
+  const outdated: Row[] = [];
+  for (const row of rows) (isOutdated(row) ? outdated : kept).push(row);
+  const added = fresh.toSorted(compare);
+  if (isDeepStrictEqual(outdated, added)) return rows;
+  const merged: Row[] = [];
+  let from = 0;
+  for (const row of added) {
+    for (const until = placeOf(kept, row, from, compare); from < until; from += 1)
+      merged.push(kept[from] as Row);
+    merged.push(row);
+  }
+  return merged.concat(kept.slice(from));
+}
+
+function placeOf<Row>(
+  rows: readonly Row[],
+  row: Row,
+  from: number,
+  compare: (a: Row, b: Row) => number,
+): number {
+  let [low, high] = [from, rows.length];
+  while (low < high) {
+    const middle = (low + high) >>> 1;
+    if (compare(rows[middle] as Row, row) < 0) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
+
+/** Orders texts by their code units, whatever the locale. */
+export function compareTexts(a: string, b: string): number {
+  return a === b ? 0 : a < b ? -1 : 1;
+}

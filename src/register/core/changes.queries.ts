@@ -1,0 +1,115 @@
+// Which actors changed. A journal row may stand for thousands of edits, so they are found from the rows that it seals.
+import { type RawBuilder, sql } from 'kysely';
+import { cached, type JournalPosition, keysWrittenAfter } from '#journal/public.ts';
+import type { ReadDb } from '#kit/db/database.ts';
+import { among } from '#kit/db/parameters.ts';
+import type { Reader } from './territory.queries.ts';
+
+/** Changes are numbered in steps, from the moment this process began to follow them. */
+export interface RegisterChanges {
+  /** New whenever changes were lost track of: nothing read under another one may be kept. */
+  readonly series: string;
+  readonly step: number;
+  /** The last step at which each actor changed, by id, and each table, by name. */
+  readonly actors: Map<string, number>;
+  readonly tables: Map<string, number>;
+  /** The oldest transaction that was running at the last step. */
+  readonly transaction: string;
+}
+
+/** Each table that a cache reads by actor, with the table where its sealed key is the `id`. Add a table before caching it so. */
+const actorTables: Readonly<Record<string, string>> = {
+  field_value: 'field_value',
+  value_withdrawal: 'field_value',
+  value_choice: 'value_choice',
+  relation: 'relation',
+  relation_withdrawal: 'relation',
+  actor_confirmation: 'actor_confirmation',
+  actor_confirmation_undone: 'actor_confirmation',
+  actor_figure: 'actor_figure',
+  figure_withdrawal: 'actor_figure',
+  actor_site: 'actor_site',
+  company_fact: 'company_fact',
+  company_fact_withdrawal: 'company_fact',
+  company_fact_request: 'company_fact_request',
+  company_fact_answer: 'company_fact_request',
+  match_question: 'match_question',
+  match_deferral: 'match_deferral',
+  unit_decision: 'unit_decision',
+  unit_decision_end: 'unit_decision',
+  unit_reading: 'unit_reading',
+  reference_decision: 'reference_decision',
+  reference_decision_undone: 'reference_decision',
+  reference_decision_withdrawal: 'reference_decision',
+  merge: 'merge',
+  merge_undo: 'merge',
+  geocoding: 'geocoding',
+};
+
+/** Beyond so many changed actors, loading again is no slower. */
+const actorsMax = 50_000;
+
+/** The changes of every territory's register. */
+export const registerChanges = cached({
+  load: ({ db }: Reader) => newSeries(db),
+  update: (before, since, { db }) => nextStep(db, before, since),
+});
+
+async function newSeries(db: ReadDb): Promise<RegisterChanges> {
+  const transaction = await oldestTransaction(db);
+  return { series: crypto.randomUUID(), step: 0, actors: new Map(), tables: new Map(), transaction };
+}
+
+async function oldestTransaction(db: ReadDb): Promise<string> {
+  const { rows } = await sql<{
+    id: string;
+  }>`select pg_snapshot_xmin(pg_current_snapshot())::text as id`.execute(db);
+  return rows[0]?.id ?? '0';
+}
+
+async function nextStep(
+  db: ReadDb,
+  before: RegisterChanges,
+  since: JournalPosition,
+): Promise<RegisterChanges> {
+  const transaction = await oldestTransaction(db);
+  const written = await keysWrittenAfter({ db }, since, 'register');
+  if (written === null) return newSeries(db);
+  const named = [...written].flatMap(([name, keys]) => actorsOf(name, keys));
+  // Triggers also mark the actors whose reasons for being listed changed with another actor. A restored database may hold
+  // transaction numbers that are still to come here.
+  const marked = sql`select id from register.actor where changed_in >= ${before.transaction}::text::xid8
+    and changed_in <= greatest(pg_snapshot_xmax(pg_current_snapshot()), pg_current_xact_id_if_assigned())`;
+  const { rows } = await sql<{ id: string; survivor: string | null }>`
+    select id, survivor_id as survivor from register.actor
+    where id = any(array(${sql.join([marked, ...named], sql` union `)})) limit ${actorsMax + 1}`.execute(db);
+  if (rows.length === 0 && written.size === 0) return { ...before, transaction };
+  const step = before.step + 1;
+  for (const { id, survivor } of rows) before.actors.set(id, step).set(survivor ?? id, step);
+  for (const name of written.keys()) before.tables.set(name, step);
+  return before.actors.size > actorsMax ? newSeries(db) : { ...before, step, transaction };
+}
+
+/** Queries for the ids of the actors that these rows of a table concern. */
+function actorsOf(name: string, keys: readonly string[]): RawBuilder<unknown>[] {
+  const table = actorTables[name];
+  const those = among('t.id', keys);
+  if (table === undefined) return [];
+  if (table === 'geocoding') return [sql`select t.id from register.actor as t where ${those}`];
+  if (table === 'relation')
+    return [sql`select unnest(array[from_id, to_id]) from register.relation as t where ${those}`];
+  if (table === 'match_deferral')
+    return [
+      sql`select q.actor_id from register.match_deferral as t
+        join register.match_question as q on q.id = t.question_id where ${those}`,
+    ];
+  if (table !== 'merge') return [sql`select actor_id from ${sql.id('register', table)} as t where ${those}`];
+  // A merge moves links, and may make two of them one: the other ends change too.
+  const merged = sql`array(select a.id from register.merge as t join register.actor as a
+    on a.id in (t.absorbed_id, t.survivor_id) or a.survivor_id in (t.absorbed_id, t.survivor_id) where ${those})`;
+  return [
+    sql`select unnest(${merged})`,
+    sql`select to_id from register.relation where from_id = any(${merged})`,
+    sql`select from_id from register.relation where to_id = any(${merged})`,
+  ];
+}
