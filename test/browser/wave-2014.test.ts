@@ -115,7 +115,7 @@ test('fifteen files are examined, heard and decided: nine labels, one sent back,
   // The registry tells what happened, and a rehearsal did not.
   const anybody = await stage.street.passerBy();
   await anybody.opens('/labels?au=2014-11-12');
-  await anybody.reads(/^9 labels portés/, 'Digital Grenoble, 2014');
+  await anybody.reads(/^9 territoires labellisés/, 'Digital Grenoble, 2014');
   assert.equal(await anybody.page.getByText('(répétition)').count(), 0);
 });
 

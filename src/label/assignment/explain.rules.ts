@@ -120,12 +120,12 @@ export function explainer(matrix: Matrix, chosen: Chosen): (dossier: number, exp
     if (able.length === 1)
       return {
         fr: 'C’est le seul expert qui peut l’examiner sans conflit.',
-        en: 'The only expert who may examine it without a conflict.',
+        en: 'The only expert who can review it without a conflict.',
       };
     if (able.length === reviews[dossier])
       return {
         fr: `Seuls ${able.length} experts peuvent l’examiner sans conflit : tous sont retenus.`,
-        en: `Only ${able.length} experts may examine it without a conflict: all are taken.`,
+        en: `Only ${able.length} experts can review it without a conflict, so all of them are assigned.`,
       };
     const nearer = able.filter((one) => one.cost < own);
     const place = {
@@ -135,23 +135,23 @@ export function explainer(matrix: Matrix, chosen: Chosen): (dossier: number, exp
     const free = nearer.filter((one) => chosen[base + one.at] === 0);
     const full = free.filter((one) => loads[one.at] === most[one.at]);
     const near = {
-      fr: `Coût ${own}, ${nearer.length === 0 ? 'le plus proche' : place.fr} des experts possibles.`,
-      en: `Cost ${own}, ${nearer.length === 0 ? 'the nearest' : place.en} among the experts possible.`,
+      fr: `Coût ${own} : ${nearer.length === 0 ? 'le plus bas' : place.fr} parmi les experts disponibles.`,
+      en: `Cost ${own}: ${nearer.length === 0 ? 'the lowest' : place.en} among the available experts.`,
     };
     if (free.length === 0) return near;
     if (loads[expert] === least[expert])
       return {
-        fr: `${near.fr} Il le faut pour son minimum de ${least[expert]}.`,
-        en: `${near.en} Needed for this expert’s minimum of ${least[expert]}.`,
+        fr: `${near.fr} Cet expert doit recevoir un nombre minimum de dossiers (${least[expert]}).`,
+        en: `${near.en} This expert must receive a minimum number of applications (${least[expert]}).`,
       };
     if (full.length === free.length)
       return {
-        fr: `${near.fr} Les plus proches ont leur maximum de dossiers.`,
-        en: `${near.en} Nearer ones have their maximum of dossiers.`,
+        fr: `${near.fr} Les experts plus adaptés ont atteint leur maximum de dossiers.`,
+        en: `${near.en} Better-matched experts have reached their maximum number of applications.`,
       };
     return {
-      fr: `${near.fr} Les plus proches servent mieux d’autres dossiers.`,
-      en: `${near.en} Nearer ones serve other dossiers better.`,
+      fr: `${near.fr} Les experts plus adaptés sont plus utiles sur d’autres dossiers.`,
+      en: `${near.en} Better-matched experts are needed for other applications.`,
     };
   };
 }
@@ -162,10 +162,10 @@ export function saidImpossible({ kind, dossiers, experts, needed, possible }: Im
   if (kind === 'too_few_experts')
     return {
       fr: `Ces dossiers demandent ${needed} avis : ${those}. Les experts sans conflit avec eux ne peuvent leur en donner que ${possible} : ${them || 'aucun'}.`,
-      en: `These dossiers need ${needed} reviews: ${those}. The experts without a conflict with them can give them only ${possible}: ${them || 'none'}.`,
+      en: `These applications need ${needed} reviews: ${those}. The experts who have no conflict with them can only provide ${possible}: ${them || 'none'}.`,
     };
   return {
     fr: `Ces experts doivent rendre au moins ${needed} avis : ${them}. Les dossiers sans conflit avec eux ne peuvent leur en confier que ${possible} : ${those || 'aucun'}.`,
-    en: `These experts must give at least ${needed} reviews: ${them}. The dossiers without a conflict with them can give them only ${possible}: ${those || 'none'}.`,
+    en: `These experts must write at least ${needed} reviews: ${them}. The applications that they have no conflict with only allow ${possible}: ${those || 'none'}.`,
   };
 }

@@ -31,11 +31,11 @@ test('who brings what is asked for comes first, then who is far; an unknown plac
   assert.equal(pair?.expert, 'b3');
   assert.equal(
     pair?.why.fr,
-    'Compétences : Finance. Autre région. Coût 0, le plus proche des experts possibles.',
+    'Compétences : Finance. Autre région. Coût 0 : le plus bas parmi les experts disponibles.',
   );
   assert.equal(
     pair?.why.en,
-    'Skills: Finance. Another region. Cost 0, the nearest among the experts possible.',
+    'Skills: Finance. Another region. Cost 0: the lowest among the available experts.',
   );
 });
 

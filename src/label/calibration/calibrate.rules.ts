@@ -24,32 +24,32 @@ export function notesOf(of: {
     const named = groups.map((group) => `[${group.experts.join(', ')}]`).join(' ');
     notes.push({
       code: 'GROUPS_APART',
-      fr: `Ces groupes d’experts ne partagent aucun dossier : ${named}. Leurs écarts ne se comparent pas, et les rangs sont donnés groupe par groupe.`,
-      en: `These groups of experts share no dossier: ${named}. Their offsets cannot be compared, and ranks are given group by group.`,
+      fr: `Ces groupes d’experts n’ont aucun dossier en commun : ${named}. Leurs notes ne sont pas comparables, et chaque groupe est classé séparément.`,
+      en: `These groups of experts have no application in common: ${named}. Their scores cannot be compared, so each group is ranked separately.`,
     });
   }
   if (jury.variances === null && !estimated)
     notes.push({
       code: 'VARIANCES_NOT_ESTIMATED',
-      fr: 'Trop peu de notes, ou aucune différence entre elles, pour estimer les variances : elles sont prises égales. Les intervalles ne sont qu’un ordre de grandeur.',
-      en: 'Too few scores, or no difference between them, to estimate variances: they are taken as equal. Intervals are only an order of magnitude.',
+      fr: 'Les notes sont trop peu nombreuses ou toutes identiques : les variances sont supposées égales. Les intervalles sont approximatifs.',
+      en: 'There are too few scores, or they are all the same, so the variances are assumed to be equal. The intervals are approximate.',
     });
   if (estimated && variances.expert < variances.noise / 1000)
     notes.push({
       code: 'EXPERTS_ALIKE',
-      fr: 'Aucune différence de sévérité entre experts ne se voit : les notes calées sont les moyennes, rapprochées.',
-      en: 'No difference of severity between experts can be seen: calibrated scores are the means, drawn together.',
+      fr: 'Aucun expert ne note plus sévèrement que les autres : les notes ajustées sont les moyennes, avec des écarts réduits.',
+      en: 'No expert marks more strictly than the others. The adjusted scores are the averages, with smaller gaps between them.',
     });
   if (estimated && variances.dossier < variances.noise / 1000)
     notes.push({
       code: 'DOSSIERS_ALIKE',
-      fr: 'Aucune différence entre dossiers ne se voit au-delà du hasard des lectures.',
-      en: 'No difference between dossiers can be seen beyond the chance of readings.',
+      fr: 'Les écarts entre les dossiers sont trop faibles pour être significatifs.',
+      en: 'The differences between applications are too small to be significant.',
     });
   notes.push({
     code: 'INTERVALS',
-    fr: 'Avec peu d’avis par dossier le calage est fort : lisez l’intervalle, pas la décimale. Le comité décide.',
-    en: 'With few reviews a dossier the shrinkage is strong: read the interval, not the decimal. The committee decides.',
+    fr: 'Avec peu d’avis par dossier, les notes ajustées sont imprécises. Tenez compte de l’intervalle. La décision revient au comité.',
+    en: 'With few reviews per application, the adjusted scores are imprecise. Take the interval into account. The committee makes the decision.',
   });
   return notes;
 }

@@ -48,7 +48,7 @@ export const commitmentWords = {
   cash: { fr: 'de l’argent', en: 'money' },
   in_kind: { fr: 'un apport en nature', en: 'an in-kind contribution' },
   result: { fr: 'un résultat à atteindre', en: 'a target to reach' },
-  trajectory: { fr: 'une trajectoire', en: 'a long-term direction' },
+  trajectory: { fr: 'une trajectoire', en: 'a long-term goal' },
   amount: { fr: 'Montant, en euros', en: 'Amount, in euros' },
   amountHint: {
     fr: 'Laissez vide si le montant n’est pas connu.',
@@ -103,7 +103,7 @@ export const commitmentRefusals: Readonly<Record<string, Said>> = {
   },
   AMOUNT_NOT_FOR_KIND: {
     fr: 'Un résultat ou une trajectoire n’a pas de montant. Effacez le montant ou changez la nature.',
-    en: 'A target or a direction has no amount. Clear the amount or change the type.',
+    en: 'A target or a long-term goal has no amount. Clear the amount or change the type.',
   },
   AMOUNT_REQUIRED: { fr: 'Saisissez le montant.', en: 'Enter the amount.' },
   AMOUNT_OR_OTHER: {

@@ -167,10 +167,10 @@ export const committeeWords = {
   dossier: { fr: 'Dossier', en: 'Application' },
   standing: { fr: 'État', en: 'Status' },
   hearing: { fr: 'Passage en comité', en: 'Committee status' },
-  advice: { fr: 'Avis', en: 'Advice' },
+  advice: { fr: 'Avis', en: 'Opinion' },
   writeAdvice: { fr: 'Écrire l’avis', en: 'Write the committee’s opinion' },
   noAdvice: { fr: 'pas encore', en: 'not yet' },
-  readAdvice: { fr: 'Lire l’avis', en: 'Read the advice' },
+  readAdvice: { fr: 'Lire l’avis', en: 'Read the opinion' },
   on: { fr: (title: string) => ` sur ${title}`, en: (title: string) => ` on ${title}` },
 } as const;
 
@@ -261,7 +261,7 @@ export const agendaWords = {
   },
   adviceBasis: {
     fr: 'Le comité a rendu son avis à l’autorité qui décide. Il est notifié avec la décision.',
-    en: 'The committee gave its advice to the deciding authority. The applicant receives it with the decision.',
+    en: 'The committee gave its opinion to the deciding authority. The applicant receives it with the decision.',
   } satisfies Said,
 } as const;
 

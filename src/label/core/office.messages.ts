@@ -15,7 +15,7 @@ export const instructionWords = {
   lateOnly: { fr: 'En retard seulement', en: 'Overdue only' },
   count: {
     fr: (count: string, many: boolean) => `${count} ${many ? 'dossiers' : 'dossier'}`,
-    en: (count: string, many: boolean) => `${count} ${many ? 'files' : 'file'}`,
+    en: (count: string, many: boolean) => `${count} ${many ? 'applications' : 'application'}`,
   },
   none: { fr: 'Aucun dossier', en: 'No applications' },
   noneHint: {

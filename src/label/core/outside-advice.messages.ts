@@ -1,21 +1,21 @@
 export const outsideAdviceWords = {
-  title: { fr: 'Consigner l’avis du comité', en: 'Record the committee’s advice' },
+  title: { fr: 'Consigner l’avis du comité', en: 'Record the committee’s opinion' },
   lead: {
     fr: 'Pour un comité réuni hors de Totem. L’avis ne sera plus modifiable. L’équipe le lira avec la décision : n’y nommez aucun expert.',
-    en: 'For a committee that met outside Totem. The advice cannot be edited afterwards. The team will read it with the decision, so do not name any expert.',
+    en: 'For a committee that met outside Totem. The opinion cannot be edited afterwards. The team will read it with the decision, so do not name any expert.',
   },
   toSession: { fr: 'Inscrire à une séance du comité', en: 'Add to a committee meeting' },
   heldOn: { fr: 'Jour de la réunion', en: 'Meeting date' },
   outcome: { fr: 'Sens de l’avis', en: 'Outcome' },
-  synthesis: { fr: 'Motifs de l’avis', en: 'Reasons for the advice' },
+  synthesis: { fr: 'Motifs de l’avis', en: 'Reasons for the opinion' },
   minutes: { fr: 'Référence du compte rendu', en: 'Reference of the minutes' },
   attest: {
     fr: 'J’atteste qu’aucun membre de l’équipe candidate n’a pris part à cet avis',
-    en: 'I certify that no member of the applicant’s team took part in giving this advice',
+    en: 'I certify that no member of the applicant’s team took part in giving this opinion',
   },
   allowed: {
     fr: 'Le comité peut se réunir hors de Totem ; son avis est alors consigné par le programme.',
-    en: 'The committee may meet outside Totem; the programme then records its advice.',
+    en: 'The committee may meet outside Totem. The programme office then records its opinion.',
   },
   met: {
     fr: 'Le comité s’est réuni hors de Totem, comme l’appel le permet.',
@@ -23,14 +23,14 @@ export const outsideAdviceWords = {
   },
   recorded: {
     fr: 'L’avis est consigné d’après le compte rendu de la réunion.',
-    en: 'The advice is recorded from the minutes of the meeting.',
+    en: 'The opinion is recorded from the minutes of the meeting.',
   },
 } as const;
 
 export const outsideAdviceRefusals = {
   NOT_NOW: {
     fr: 'Vous pouvez consigner un avis seulement si l’appel le permet, et si le dossier est présenté au jury sans être inscrit à une séance.',
-    en: 'You can record advice only if the call allows it, and the application has been sent to the jury but not added to a meeting.',
+    en: 'You can record an opinion only if the call allows it, and the application has been sent to the jury but not added to a meeting.',
   },
   BEFORE_FILING: {
     fr: 'La réunion ne peut pas précéder le dépôt de la version examinée, le {day}.',

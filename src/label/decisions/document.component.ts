@@ -24,7 +24,7 @@ export const actWords = {
   carrier: { fr: 'Candidature portée par', en: 'Application submitted by' },
   rehearsal: {
     fr: 'Répétition fictive : cet acte n’a aucune valeur.',
-    en: 'Fictitious rehearsal: this document has no legal effect.',
+    en: 'Practice run: this document has no legal effect.',
   },
   seen: { fr: 'Vu', en: 'Having regard to' },
   call: {
@@ -39,13 +39,13 @@ export const actWords = {
   },
   advice: {
     fr: (day: string, text: string) => `l’avis du comité du ${day} : ${text}`,
-    en: (day: string, text: string) => `the advice of the committee of ${day}: ${text}`,
+    en: (day: string, text: string) => `the committee’s opinion of ${day}: ${text}`,
   },
   report: {
     fr: (version: number, day: string) =>
       `le rapport du bilan du label, version ${version}, donné au candidat le ${day} ;`,
     en: (version: number, day: string) =>
-      `the report of the label’s audit, version ${version}, given to the applicant on ${day};`,
+      `the label audit report, version ${version}, sent to the applicant on ${day};`,
   },
   replied: {
     fr: (told: string, day: string) => `la réponse que le candidat, prévenu le ${told}, a donnée le ${day} ;`,
@@ -56,7 +56,7 @@ export const actWords = {
     fr: (told: string, last: string) =>
       `l’absence de réponse du candidat, prévenu le ${told} et qui pouvait répondre jusqu’au ${last} ;`,
     en: (told: string, last: string) =>
-      `the absence of an answer from the applicant, told on ${told} and who could answer until ${last};`,
+      `the absence of a reply from the applicant, who was notified on ${told} and could reply until ${last};`,
   },
   reasons: { fr: 'Motifs', en: 'Reasons' },
   byCriterion: { fr: 'Critère par critère', en: 'Criterion by criterion' },

@@ -8,12 +8,12 @@ export const decisionWords = {
   title: { fr: 'Décisions', en: 'Decisions' },
   lead: {
     fr: 'Les décisions à prendre après l’avis du comité, et la personne qui doit agir pour chacune.',
-    en: 'Decisions to take after the committee’s advice, and who needs to act on each one.',
+    en: 'Decisions to take after the committee’s opinion, and who needs to act on each one.',
   },
   toDecide: { fr: 'À décider', en: 'Awaiting a decision' },
   toDecideNone: {
     fr: 'Aucune candidature n’attend de décision. Elles s’affichent ici après l’avis du comité.',
-    en: 'No application is awaiting a decision. Applications appear here once the committee has given its advice.',
+    en: 'No application is awaiting a decision. Applications appear here once the committee has given its opinion.',
   },
   appealsAwaited: { fr: 'Recours à traiter', en: 'Appeals to answer' },
   labels: { fr: 'Labels en cours', en: 'Current labels' },
@@ -55,10 +55,10 @@ export const decisionWords = {
     fr: (number: number, day: string) => `Version ${number}, ${day}`,
     en: (number: number, day: string) => `Version ${number}, ${day}`,
   },
-  advice: { fr: 'Avis du comité', en: 'Committee’s advice' },
-  adviceNone: { fr: 'L’avis n’est pas enregistré ici', en: 'The advice is not recorded here' },
+  advice: { fr: 'Avis du comité', en: 'Committee’s opinion' },
+  adviceNone: { fr: 'L’avis n’est pas enregistré ici', en: 'The opinion is not recorded here' },
   adviceReasons: { fr: 'Motifs par critère', en: 'Reasons for each criterion' },
-  adviceWhole: { fr: 'Lire l’avis en entier', en: 'Read the full advice' },
+  adviceWhole: { fr: 'Lire l’avis en entier', en: 'Read the full opinion' },
   openPoints: { fr: 'Points ouverts', en: 'Blank or waived items' },
   openPointsCount: {
     fr: (count: number) => counted(count, 'fr', 'point'),

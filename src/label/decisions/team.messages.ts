@@ -18,7 +18,7 @@ export const teamDecisionWords = {
     fr: (day: string, capacity: string) => `Prise le ${day}. Auteur : ${capacity}.`,
     en: (day: string, capacity: string) => `Taken on ${day}. Signed by: ${capacity}.`,
   },
-  advice: { fr: 'L’avis du comité d’experts', en: 'The expert committee’s advice' },
+  advice: { fr: 'L’avis du comité d’experts', en: 'The expert committee’s opinion' },
   intended: {
     fr: 'Une décision défavorable est envisagée',
     en: 'An unfavourable decision is being considered',

@@ -12,7 +12,7 @@ story(
     const first = await visitor().get('/labels/reseau?au=2014-11-12');
     const map = first.root.querySelector('svg[role=img]');
     assert.match(map?.getAttribute('aria-label') ?? '', /9 départements avec un territoire labellisé/);
-    assert.match(first.text, /Digital Grenoble, 2014.*Isère \(38\) porte le label/s);
+    assert.match(first.text, /Digital Grenoble, 2014.*Isère \(38\) labellisé/s);
     const later = await visitor().get('/en/labels/reseau?au=2015-06-25');
     assert.match(later.text, /Not on the map because their department is not known: Lor’nTech, 2015\./);
     const opened = await visitor().get('/labels/reseau');
@@ -84,7 +84,7 @@ story(
       `insert into label.candidature_territory (candidature_id, kind, code) values ($1, 'commune', '48095')`,
       [id],
     );
-    assert.match((await world.visitor().get('/labels/reseau')).text, /Lozère \(48\) porte le label/);
+    assert.match((await world.visitor().get('/labels/reseau')).text, /Lozère \(48\) labellisé/);
     world.at('2027-06-15T09:00:00Z');
     assert.match(
       (await world.visitor().get(`${compared('a', 'b')}&au=2026-12-01`)).text,

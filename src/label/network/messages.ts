@@ -15,7 +15,7 @@ export const labelsWords = {
   on: { fr: (day: string) => `Le ${day}`, en: (day: string) => `On ${day}` },
   count: {
     fr: (held: number, perhaps: number) =>
-      `${counted(held, 'fr', 'label porté', 'labels portés')}${perhaps > 0 ? `, ${perhaps} à confirmer faute de date précise` : ''}`,
+      `${counted(held, 'fr', 'territoire labellisé', 'territoires labellisés')}${perhaps > 0 ? `, ${perhaps} à confirmer faute de date précise` : ''}`,
     en: (held: number, perhaps: number) =>
       `${counted(held, 'en', 'label held', 'labels held')}${perhaps > 0 ? `, ${perhaps} uncertain because the date is imprecise` : ''}`,
   },
@@ -25,7 +25,7 @@ export const labelsWords = {
   since: { fr: 'Depuis', en: 'Since' },
   until: { fr: 'Jusqu’à', en: 'Until' },
   source: { fr: 'Source', en: 'Source' },
-  held: { fr: 'porte le label', en: 'holds the label' },
+  held: { fr: 'labellisé', en: 'holds the label' },
   suspended: { fr: 'label suspendu', en: 'label suspended' },
   perhaps: { fr: 'incertain', en: 'uncertain' },
   past_term: { fr: 'label échu, suite non connue', en: 'label expired, outcome not known' },
@@ -36,7 +36,7 @@ export const labelsWords = {
   others: { fr: 'Sans label ce jour-là', en: 'No label on that date' },
   dayInvalid: {
     fr: 'Donnez un jour qui existe, comme au=2026-06-30.',
-    en: 'Give a day that exists, such as au=2026-06-30.',
+    en: 'Enter a valid date, for example au=2026-06-30.',
   },
   asJson: { fr: 'Cette liste en JSON', en: 'This list as JSON' },
   carrierUnknown: { fr: 'porteur non connu', en: 'lead organisation not known' },
@@ -69,7 +69,7 @@ export const networkWords = {
       `No current label is recorded. This is the network on ${day}, when it had the most members.`,
   },
   today: { fr: 'Voir le réseau aujourd’hui', en: 'See today’s network' },
-  keyHeld: { fr: 'porte le label', en: 'holds the label' },
+  keyHeld: { fr: 'labellisé', en: 'holds the label' },
   keyPerhaps: {
     fr: 'label échu sans suite connue, ou date non connue',
     en: 'term ended with no known outcome, or date not known',
