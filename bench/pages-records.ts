@@ -104,9 +104,9 @@ async function inLabel(as: Site): Promise<SeenPage[]> {
   const { link } = await inviteLetter(as.world, 'Structure 2 (fictive)');
   const reading = await lead.submit(
     await lead.get(`${rehearsalFile}/dossier/equipe`),
-    'Envoyer un lien de lecture',
+    'Envoyer un lien en lecture seule',
     {
-      'Pour qui': 'Relecture',
+      Destinataire: 'Relecture',
       'Adresse électronique': 'relecture@exemple.invalid',
     },
   );

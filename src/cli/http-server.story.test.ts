@@ -133,7 +133,7 @@ onEmpty('a client over the limit of forms gets 429; its neighbours and its reads
       const refused = await send('/en/sortie', from('192.0.2.9, 2001:db8:0:1::77', post));
       assert.equal(refused.status, 429);
       assert.ok(Number(refused.headers.get('retry-after')) > 0);
-      assert.match(await refused.text(), /Too many requests come from your network/);
+      assert.match(await refused.text(), /Too many requests have been sent from your network/);
       assert.equal(JSON.parse(lines.join()).client, '2001:db8:0:1::/64');
       assert.equal((await send('/sortie', from('2001:db8:0:2::77', post))).status, 303);
       assert.equal((await send('/connexion', from('2001:db8:0:1::77'))).status, 200);

@@ -7,8 +7,8 @@ export const journalWords = {
   },
   verify: { fr: 'Vérifier le journal', en: 'Verify the log' },
   intact: {
-    fr: (rows: string) => `Chaîne intacte : ${rows} lignes recalculées.`,
-    en: (rows: string) => `Chain intact: ${rows} rows recomputed.`,
+    fr: (rows: string) => `Journal intact : ${rows} lignes vérifiées.`,
+    en: (rows: string) => `Audit log intact: ${rows} entries checked.`,
   },
   broken: {
     fr: (seq: string) => `Journal altéré : la première anomalie est à la ligne n° ${seq}.`,

@@ -78,7 +78,7 @@ interface Turn<Act, Fated> {
 }
 
 const keyReused = {
-  fr: 'Cet envoi porte la clé d’un autre formulaire. Rien n’a été enregistré ; rechargez la page et recommencez.',
+  fr: 'Cet envoi ne correspond pas à ce formulaire. Rien n’a été enregistré ; rechargez la page et recommencez.',
   en: 'This submission does not match this form. Nothing was saved; reload the page and try again.',
 };
 

@@ -45,11 +45,11 @@ export const verificationWords = {
   },
   checkedAt: {
     fr: (at: string, upTo: string) => `Vérification du ${at}, jusqu’à la ligne n° ${upTo} du journal.`,
-    en: (at: string, upTo: string) => `Verified on ${at}, up to row no. ${upTo} of the journal.`,
+    en: (at: string, upTo: string) => `Verified on ${at}, up to row no. ${upTo} of the audit log.`,
   },
   since: {
     fr: 'Les ajouts et modifications faits depuis n’ont pas été vérifiés.',
-    en: 'It says nothing about what was written or altered since.',
+    en: 'Later additions and changes have not been verified.',
   },
   again: { fr: 'Vérifier maintenant', en: 'Verify now' },
 } as const;

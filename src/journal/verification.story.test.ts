@@ -50,7 +50,7 @@ story(
   async (world) => {
     const visitor = world.visitor();
     const sound = await visitor.get('/en/journal/verification');
-    assert.match(sound.text, /Chain intact.*Records intact: [\d,]+ compared.*Files intact: [1-9]/);
+    assert.match(sound.text, /Audit log intact.*Records intact: [\d,]+ compared.*Files intact: [1-9]/);
     // An action that writes sealed rows without an entry gets one, which the public sees.
     assert.deepEqual(
       await column(world, `select seq from journal.entry where event = 'records.written'`),
@@ -77,7 +77,7 @@ story(
 
     assert.match(
       (await visitor.get('/en/journal/verification')).text,
-      /Verified on .*2026.* It says nothing about/,
+      /Verified on .*2026.* Later additions and changes have not been verified/,
     );
     const answer = await visitor.raw('/journal/verification?format=json');
     const { intact, records } = (await answer.json()) as {

@@ -19,7 +19,7 @@ export const opendataWords = {
   standard: { fr: 'Standard', en: 'Standard' },
   ownColumns: { fr: 'aucun : colonnes propres à Totem', en: 'none: Totem’s own columns' },
   licence: { fr: 'Licence', en: 'Licence' },
-  lastChange: { fr: 'Dernier changement', en: 'Last updated' },
+  lastChange: { fr: 'Dernière mise à jour', en: 'Last updated' },
   noChange: { fr: 'rien n’a encore été enregistré', en: 'nothing has been recorded yet' },
   versions: { fr: 'Versions datées', en: 'Dated versions' },
   versionsLink: { fr: 'voir et télécharger', en: 'view and download' },
@@ -27,9 +27,9 @@ export const opendataWords = {
   lacks: { fr: 'Ce qu’il ne contient pas', en: 'What it leaves out' },
   leftOut: {
     fr: 'Données absentes à ce jour, et motifs',
-    en: 'What is missing from it today, and why',
+    en: 'Data currently missing, and why',
   },
-  nothingLeftOut: { fr: 'Rien n’en est absent aujourd’hui.', en: 'Nothing is missing from it today.' },
+  nothingLeftOut: { fr: 'Aucune donnée ne manque à ce jour.', en: 'No data is currently missing.' },
   exportTitle: { fr: 'Tout exporter', en: 'Export everything' },
   exportHint: {
     fr: 'Sur le serveur, cette commande enregistre une copie exacte de tous ces fichiers dans un dossier :',

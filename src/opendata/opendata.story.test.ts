@@ -12,7 +12,13 @@ story(
     for (const { address } of openDataFiles)
       assert.ok(root.querySelector(`main a[href="${address}"]`), address);
     for (const card of cards) {
-      for (const name of ['Format', 'Standard', 'Licence', 'Dernier changement', 'Ce qu’il ne contient pas'])
+      for (const name of [
+        'Format',
+        'Standard',
+        'Licence',
+        'Dernière mise à jour',
+        'Ce qu’il ne contient pas',
+      ])
         assert.ok(card.text.includes(name), name);
       assert.match(card.querySelector('time')?.getAttribute('datetime') ?? '', /^2026-11-23T/);
     }
@@ -56,5 +62,5 @@ onEmpty('an empty instance lists its files and says that nothing changed yet', a
   const { text, status } = await world.visitor().get('/donnees');
   assert.equal(status, 200);
   assert.match(text, /rien n’a encore été enregistré/);
-  assert.match(text, /Rien n’en est absent aujourd’hui/);
+  assert.match(text, /Aucune donnée ne manque à ce jour/);
 });

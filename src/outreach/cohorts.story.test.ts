@@ -64,7 +64,7 @@ story('an accelerator’s page shows its awards beside the public facts of its c
   assert.match(await read('petale'), /received: not known.*Companies supported: not known/);
   assert.match(
     await read('grain-incubateur'),
-    /no award to its SIREN.*Funds raised: not known, amounts known for 0 of 2/,
+    /no awards for this SIREN.*Funds raised: not known, amounts known for 0 of 2/,
   );
 
   await addCohort(world, ['asygn']);
@@ -81,6 +81,6 @@ story('an accelerator’s page shows its awards beside the public facts of its c
 
   await sqlOn(world, `update register.actor set siren = '000000117' where slug = 'grain-incubateur'`);
   const paid = await read('grain-incubateur');
-  assert.match(paid, /no award to its SIREN.*Rehearsal: fictitious awards/);
+  assert.match(paid, /no awards for this SIREN.*Practice run: fictitious awards/);
   assert.match(paid, /Un programme pour le matériel Equity, .* €400,000 €250,000/);
 });

@@ -98,7 +98,7 @@ story('a manager writes what their envelope funds, and the ledger counts its lau
   assert.match((await open('Autre', id)).text, /finance déjà/);
   const count = (stage: string) =>
     manager.post(`${path}/decompte`, { ...told, stage, unit: 'project', value: '2' });
-  assert.match((await count('laureates')).text, /sont lus dans le grand livre/);
+  assert.match((await count('laureates')).text, /sont repris du grand livre/);
   assert.match((await count('mid_term')).text, /ne peut pas dépasser/);
   assert.match((await count('candidates')).text, /50 % de 2 projets/);
   assert.equal((await manager.post(`${season}2/decompte`, {})).status, 404);
@@ -119,7 +119,7 @@ story(
     const announce = (endsOn: string) => office.post('/international/nouvelle-mission', { ...plan, endsOn });
     assert.match((await announce('2026-09-30')).text, /précède le début/);
     const { path } = await announce('2026-10-04');
-    assert.match((await announce('2026-10-04')).text, /Ce nom est pris/);
+    assert.match((await announce('2026-10-04')).text, /Ce nom est déjà utilisé/);
     const change = async (fields = {}) =>
       office.submit(await office.get(`${path}/modification`), 'Modifier la mission', fields);
     assert.equal((await change({ Financement: exampleId('application/fair') })).status, 422);

@@ -31,7 +31,7 @@ onEmpty(
     await anna.follow('Accueil', 'Modifier cette page', 'Texte');
     for (const [text, message] of [
       ['Un <b>mot</b> : oui', 'Le HTML n’est pas accepté'],
-      ['[ici](javascript:void(0))', 'n’est pas une adresse'],
+      ['[ici](javascript:void(0))', 'n’est pas un lien valide'],
     ] as const) {
       await anna.submit(
         'Enregistrer',
@@ -43,7 +43,7 @@ onEmpty(
     }
     await anna.submit('Enregistrer', {
       'Texte, en français': 'PME < 50 salariés\n- [la liste](/acteurs)',
-      Rang: '1',
+      Position: '1',
     });
     const section = (await world.visitor().get('/en')).root.querySelector('.page-section');
     assert.equal(section?.querySelector('h2[lang=fr]')?.text, 'Notre cap');
@@ -131,7 +131,7 @@ onPeople('the programme office writes the programme’s page, but not the legal 
   await office.submit('Enregistrer', {
     'Titre, en français': 'Nos priorités',
     'Élément 1 > Titre, en français': 'La mer',
-    Rang: '1',
+    Position: '1',
   });
   office.sees('Nos priorités La mer');
   await office.follow('Modifier cette page', 'Retirer');

@@ -48,7 +48,7 @@ story('the team publishes; a refused post loses nothing and tells every fault at
   const form = await editor.get('/actualites/nouvelle');
   const refused = await editor.submit(form, 'Publier', {
     'Titre en français': 'Un <b>titre</b>',
-    'Source : adresse': 'javascript:alert(1)',
+    'Source : lien': 'javascript:alert(1)',
   });
   assert.equal(refused.status, 422);
   assert.match(refused.text, /À corriger avant de continuer/);
@@ -57,7 +57,7 @@ story('the team publishes; a refused post loses nothing and tells every fault at
     'Texte en français': 'Un texte.',
     'Titre en anglais': 'A title',
     'Texte en anglais': 'A text.',
-    'Source : adresse': '',
+    'Source : lien': '',
   });
   assert.equal(done.status, 200);
   assert.match(done.text, /Un <b>titre<\/b>/);

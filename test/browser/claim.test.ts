@@ -95,7 +95,7 @@ test('an actor claims its page, corrects it by the link in the mail, the team ac
   await actor.writes('Votre adresse électronique', 'contact@minalogic.com');
   await actor.presses('Recevoir un lien personnel');
   await actor.heading('Consultez votre messagerie');
-  await actor.follows('ses messages se lisent sur le site');
+  await actor.follows('vous pouvez lire ses messages sur le site');
   await actor.reads('Corriger la fiche « Minalogic »');
   await actor.follows(/\/acteurs\/minalogic\/correction\//);
   await actor.heading('Votre demande sur la fiche : Minalogic');
@@ -132,7 +132,7 @@ test('an actor denies a fact by a box, the team accepts, and what the others say
   await actor.opens('/acteurs/linksium/revendication');
   await actor.writes('Votre adresse électronique', 'quelqu-un@exemple.invalid');
   await actor.presses('Recevoir un lien personnel');
-  await actor.follows('ses messages se lisent sur le site');
+  await actor.follows('vous pouvez lire ses messages sur le site');
   await actor.follows(/\/acteurs\/linksium\/correction\//);
   await actor.page.getByLabel('Autres noms : retirer « GIFT »').check();
   await actor.page.getByLabel('Couche : retirer').check();

@@ -98,7 +98,7 @@ async function orderIsApproved(): Promise<void> {
 
 test('an envelope is opened, a call published, an application examined, voted on and awarded', async () => {
   const envelope = '/financements/enveloppes/fonds-2027';
-  await begins(operator, '/financements', 'Ouvrir une enveloppe');
+  await begins(operator, '/financements', 'Créer une enveloppe');
   await answers(operator, {
     'Nom, en français': 'Fonds 2027',
     'Nom, en anglais': 'Fund 2027',
@@ -110,12 +110,12 @@ test('an envelope is opened, a call published, an application examined, voted on
     SIRET: rehearsalSirets[0],
     IBAN: 'FR76 1234',
   });
-  await operator.presses('Ouvrir une enveloppe');
+  await operator.presses('Créer une enveloppe');
   await operator.reads('aucune autre devise', 'Cet IBAN n’est pas valide');
   await look(operator, 'enveloppe-refusee');
   await answers(operator, { Montant: '2 000 000', IBAN: rehearsalIbans[0] });
   await sends(operator);
-  await begins(operator, envelope, 'Doter ou transférer');
+  await begins(operator, envelope, 'Ajouter ou transférer des fonds');
   await answers(operator, {
     'Type de dotation': ['Crédits de paiement'],
     Montant: '1 500 000',

@@ -145,5 +145,5 @@ export async function journalIsVerified(street: Street): Promise<void> {
   const names = await wordsOf(citizen.page.getByRole('main'));
   assert.doesNotMatch(names, /Responsable 1|Siège \d|exemple\.invalid/, 'the journal names nobody');
   await citizen.follows('Vérifier le journal');
-  await citizen.reads(/Chaîne intacte/);
+  await citizen.reads(/Journal intact/);
 }

@@ -74,7 +74,7 @@ export async function documentIsAttached(street: Street): Promise<void> {
   await attach('dossier.pdf', 'application/pdf', smallPdf());
   await slot.getByText('Jointe', { exact: true }).waitFor();
   await slot.getByRole('link', { name: 'dossier.pdf' }).waitFor();
-  await editor.unfolds('Laisser vide et dire pourquoi', editor.part(act));
+  await editor.unfolds('Laisser vide et indiquer pourquoi', editor.part(act));
   await editor.writes(`Pourquoi « ${act} » manque`, 'Le conseil délibère après le dépôt.');
   await editor.presses(/^Enregistrer la raison/, editor.part(act));
   await editor.reads('Raison : Le conseil délibère après le dépôt.');

@@ -8,7 +8,7 @@ export async function teamCompletesItsFile({ street }: Stage, look: Look): Promi
   const office = await street.as('Chargé de mission 1 (fictif)');
   await office.opens(`${deskOf('brest')}/completude`);
   await office.writes('Autres éléments manquants', 'Un calendrier');
-  await office.presses('Demander à compléter');
+  await office.presses('Demander les éléments manquants');
   await office.reads('À compléter');
   const lead = await street.as(chiefOf('brest'));
   await lead.opens(`${fileOf('brest')}/dossier/echanges`);
@@ -29,7 +29,7 @@ export async function grenobleIsFollowed({ street }: Stage): Promise<void> {
   const office = await street.as('Chargé de mission 1 (fictif)');
   await office.opens(`${deskOf('grenoble')}/completude`);
   await office.page.getByLabel('Interlocuteur').selectOption({ label: 'Chargé de mission 1 (fictif)' });
-  await office.presses('Accepter la complétude');
+  await office.presses('Déclarer le dossier complet');
   await office.reads('En co-construction');
 }
 

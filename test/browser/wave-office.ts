@@ -37,7 +37,7 @@ export async function acceptFiles(world: World, keys: readonly string[]): Promis
   for (const key of keys) {
     const page = await clerk.get(`${deskOf(key)}/completude`);
     const accepted = { Interlocuteur: exampleId('person/programme-office') };
-    done(await clerk.submit(page, 'Accepter la complétude', accepted));
+    done(await clerk.submit(page, 'Déclarer le dossier complet', accepted));
   }
 }
 
@@ -64,7 +64,7 @@ export async function callCommittee(world: World): Promise<void> {
     await clerk.submit(await clerk.get(page), 'Constituer le comité', {
       Présidence: exampleId('person/expert-4'),
       'Règlement du comité': 'Règlement du comité d’experts (fictif)',
-      'Adresse de ce règlement': 'https://exemple.invalid/reglement',
+      'Lien vers ce règlement': 'https://exemple.invalid/reglement',
       'Articles du règlement': 'articles 4 et 6',
     }),
   );

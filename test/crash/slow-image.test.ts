@@ -45,7 +45,7 @@ test('slow images are cut at their limit, and stall neither stored files, pages 
 
   for (const { status, text } of await Promise.all(refusals)) {
     assert.equal(status, 422);
-    assert.match(text, /trop longue à dessiner/);
+    assert.match(text, /trop complexe pour être traitée/);
   }
   const plain = new File([svg('<circle r="50"/>')], 'logo.svg');
   assert.equal((await send(claimant, form, plain)).status, 303);

@@ -60,7 +60,7 @@ export async function constitute(office: Visitor, president: number): Promise<Se
   return office.submit(await office.get(sittingPath), 'Constituer le comité', {
     Présidence: exampleId(`person/${personKey(president)}`),
     'Règlement du comité': 'Règlement du comité d’experts (fictif)',
-    'Adresse de ce règlement': 'https://exemple.invalid/reglement',
+    'Lien vers ce règlement': 'https://exemple.invalid/reglement',
     'Articles du règlement': 'articles 4 et 6',
   });
 }

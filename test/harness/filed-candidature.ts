@@ -44,7 +44,7 @@ export async function acceptRehearsal(world: World): Promise<Visitor> {
   const page = await office.get(`${rehearsalDesk}/completude`);
   const contact =
     page.root.querySelector('select[name=contact] option:last-child')?.getAttribute('value') ?? '';
-  const done = await office.submit(page, 'Accepter la complétude', { Interlocuteur: contact });
+  const done = await office.submit(page, 'Déclarer le dossier complet', { Interlocuteur: contact });
   assert.match(done.text, /En co-construction/, done.text.slice(0, 600));
   return office;
 }

@@ -73,8 +73,8 @@ export async function payAward(journey: Journey): Promise<void> {
 }
 
 async function openCall(journey: Journey, operator: User, manager: User): Promise<void> {
-  await fromWorkspace(operator, 'Ouvrir une enveloppe');
-  await operator.submit('Ouvrir une enveloppe', {
+  await fromWorkspace(operator, 'Créer une enveloppe');
+  await operator.submit('Créer une enveloppe', {
     Nom: 'Fonds des territoires',
     Axe: 'Communautés',
     Montant: '100 000',

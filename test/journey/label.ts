@@ -52,7 +52,7 @@ export async function fileCandidature(journey: Cast): Promise<void> {
 
 export async function examine(bruno: User): Promise<void> {
   await bruno.follow('Mon espace', 'Vérifier la complétude');
-  await bruno.submit('Accepter la complétude', { Interlocuteur: /Bruno/ });
+  await bruno.submit('Déclarer le dossier complet', { Interlocuteur: /Bruno/ });
   await bruno.follow('Présenter au jury');
   await bruno.submit('Présenter ce dossier au jury');
   await bruno.follow('Consigner l’avis du comité');

@@ -20,7 +20,7 @@ export async function invitePeople(journey: Journey): Promise<void> {
       'Prénom et nom': name,
       ...Object.fromEntries(roles.map((role) => [role, true])),
     });
-    anna.sees('Aucun courriel ne part de ce site', `totem sign-in-link ${email}`);
+    anna.sees('Ce site n’envoie pas de courriel', `totem sign-in-link ${email}`);
     const colleague = await journey.user(user);
     await colleague.open(await journey.signInLink(email));
     await colleague.submit('Me connecter');

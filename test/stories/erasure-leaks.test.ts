@@ -23,8 +23,8 @@ async function rowsOf(world: World, query: string) {
 async function lend(world: World, reader: string, readerEmail: string): Promise<string> {
   const lead = await world.enter('mandate/territory-lead');
   const page = await lead.get(`${rehearsal}/dossier/equipe`);
-  const lent = await lead.submit(page, 'Envoyer un lien de lecture', {
-    'Pour qui': reader,
+  const lent = await lead.submit(page, 'Envoyer un lien en lecture seule', {
+    Destinataire: reader,
     'Adresse électronique': readerEmail,
   });
   return lent.root.querySelector('.notice a')?.getAttribute('href') ?? assert.fail(lent.text);

@@ -11,7 +11,7 @@ export const championsDataFiles: readonly OpenDataset[] = [
     licence: openLicence,
     holds: {
       fr: 'Une ligne par entreprise retenue dans chaque promotion, avec sa voie, la version des règles et l’empreinte.',
-      en: 'A row for each company admitted to each cohort, with its track, the rule version and the hash.',
+      en: 'One row per company selected in each cohort, with its track, the rule version and the checksum.',
     },
     lacks: [
       { fr: 'les rangs et les chiffres des entreprises', en: 'the companies’ ranks and figures' },

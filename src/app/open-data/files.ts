@@ -63,7 +63,7 @@ export const openDataFiles: readonly OpenDataset[] = [
   {
     address: '/conseil/deliberations.csv',
     file: 'deliberations.csv',
-    title: { fr: 'Les délibérations (SCDL)', en: 'The deliberations (SCDL)' },
+    title: { fr: 'Les délibérations (SCDL)', en: 'Resolutions (SCDL)' },
     format: 'CSV',
     standard: scdl,
     licence: openLicence,
@@ -75,7 +75,7 @@ export const openDataFiles: readonly OpenDataset[] = [
       noBallot,
       {
         fr: 'les répétitions, qui ont leur propre fichier',
-        en: 'rehearsals, which have a file of their own',
+        en: 'practice runs, which have their own file',
       },
     ],
     subjects: ['council/deliberation', 'council/assembly'],
@@ -84,7 +84,7 @@ export const openDataFiles: readonly OpenDataset[] = [
   {
     address: '/conseil/deliberations-repetition.csv',
     file: 'deliberations-repetition.csv',
-    title: { fr: 'Les délibérations de répétition (SCDL)', en: 'The deliberations of rehearsals (SCDL)' },
+    title: { fr: 'Les délibérations de répétition (SCDL)', en: 'Practice resolutions (SCDL)' },
     format: 'CSV',
     standard: scdl,
     licence: openLicence,
@@ -99,15 +99,15 @@ export const openDataFiles: readonly OpenDataset[] = [
   {
     address: '/conseil/deliberations.json',
     file: 'deliberations.json',
-    title: { fr: 'Les délibérations (JSON)', en: 'The deliberations (JSON)' },
+    title: { fr: 'Les délibérations (JSON)', en: 'Resolutions (JSON)' },
     format: 'JSON',
     standard: null,
     licence: openLicence,
     holds: {
-      fr: 'Toutes les délibérations, avec ce qui n’est pas connu, les positions des groupes, et pour chacune sa ligne SCDL ou chaque raison de son absence.',
-      en: 'Every deliberation, with what is not known, the positions of the groups, and for each its SCDL row or each reason for its absence.',
+      fr: 'Toutes les délibérations, avec les informations manquantes et les positions des groupes. Pour chacune : sa ligne SCDL, ou les raisons de son absence du fichier SCDL.',
+      en: 'All resolutions, with the groups’ positions and a list of missing information. Each has its SCDL row, or the reasons why it has none.',
     },
-    lacks: [{ fr: 'les votes nominatifs', en: 'votes by name' }],
+    lacks: [{ fr: 'les votes nominatifs', en: 'how each member voted' }],
     subjects: ['council/deliberation', 'council/assembly'],
   },
   {
@@ -122,7 +122,7 @@ export const openDataFiles: readonly OpenDataset[] = [
     licence: openLicence,
     holds: {
       fr: 'La liste des fichiers de chaque délibération et de chaque séance (Popolo, Open Civic Data, Akoma Ntoso) et des fichiers de recomptage des votes. La commande « totem export » les exporte tous.',
-      en: 'The list of the files of each deliberation and sitting, in Popolo, Open Civic Data and Akoma Ntoso, and of the votes to count again; "totem export" writes them all.',
+      en: 'The list of files for each resolution and meeting (Popolo, Open Civic Data, Akoma Ntoso) and the files for recounting votes. The command "totem export" exports them all.',
     },
     lacks: [
       {

@@ -6,7 +6,7 @@ import { openLicence } from './register.ts';
 const shared = { licence: openLicence, subjects: ['funding'] };
 const rehearsals = {
   fr: 'les répétitions, qui ont leur propre fichier',
-  en: 'rehearsals, which have a file of their own',
+  en: 'practice runs, which have their own file',
 };
 
 function table(format: 'scdl-subventions' | 'fec', name: string, url: string): OpenDataset {
@@ -44,7 +44,7 @@ export const fundingDataFiles: readonly OpenDataset[] = [
     lacks: [
       {
         fr: 'les fichiers 360Giving et IATI des comptes sans aide attribuée : ces standards n’acceptent pas de fichier vide',
-        en: 'the 360Giving and IATI files of books without an award: these standards allow no empty file',
+        en: '360Giving and IATI files for accounts with no awards: these standards do not allow empty files',
       },
     ],
     lists: 'files',

@@ -19,7 +19,7 @@ const parquet: Link = {
 
 const notACensus = {
   fr: 'une liste exhaustive : seules figurent les organisations dont une source indique le lien avec le territoire',
-  en: 'a census: only organisations whose link with the territory was read in a source are in it',
+  en: 'a complete list: an organisation is included only if a source links it to the territory',
 };
 const noPerson = { fr: 'les noms de personnes', en: 'people’s names' };
 const untold = {
@@ -259,14 +259,14 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs-lisezmoi.txt',
     file: 'acteurs-lisezmoi.txt',
-    title: { fr: 'Lisez-moi des acteurs', en: 'Read me of the actors' },
+    title: { fr: 'Lisez-moi des acteurs', en: 'Guide to the directory files' },
     format: 'TXT',
     standard: null,
     versions: '/donnees/registre',
     licence: openLicence,
     holds: {
       fr: 'La description de chaque colonne des fichiers d’acteurs, leurs sources et les mentions à citer.',
-      en: 'The meaning of each column of the files of actors, their sources, the attributions to repeat.',
+      en: 'A description of each column in the directory files, with their sources and the credits to include.',
     },
     lacks: [{ fr: 'les données elles-mêmes', en: 'the data themselves' }],
     subjects: ['register'],

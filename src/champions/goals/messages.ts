@@ -12,7 +12,7 @@ export const goalWords = {
   startYear: { fr: 'Année de départ', en: 'Starting year' },
   endYear: { fr: 'Année d’échéance', en: 'Deadline year' },
   sourceHint: { fr: 'Le document qui fixe l’objectif.', en: 'The document that sets the goal.' },
-  url: { fr: 'Adresse de la source', en: 'Link to the source' },
+  url: { fr: 'Lien vers la source', en: 'Link to the source' },
   withdrawGoal: { fr: 'Retirer l’objectif', en: 'Withdraw the goal' },
   progress: { fr: 'Suivi', en: 'Progress' },
   progressNote: {

@@ -20,17 +20,17 @@ const assessed = (fr: string, en: string): Metric => ({ name: { fr, en }, unit: 
 
 const meanOfRates: Said = {
   fr: 'Moyenne arithmétique des taux annuels entre les derniers exercices clos : trois exercices donnent deux taux.',
-  en: 'Arithmetic mean of the yearly rates between the last closed years: three years give two rates.',
+  en: 'Average of the yearly growth rates over the last financial years. Three years give two rates.',
 };
 const latest: Said = {
   fr: 'Dernière valeur à la date de référence, si elle n’est pas périmée.',
-  en: 'Latest value at the reference date, unless it is stale.',
+  en: 'Latest value at the reference date, unless it is too old.',
 };
 
 const table = {
   turnover: { name: { fr: 'Chiffre d’affaires', en: 'Turnover' }, unit: 'EUR' },
   previous_turnover: {
-    name: { fr: 'Chiffre d’affaires de l’exercice précédent', en: 'Turnover of the year before' },
+    name: { fr: 'Chiffre d’affaires de l’exercice précédent', en: 'Previous year’s turnover' },
     unit: 'EUR',
   },
   net_turnover: {
@@ -66,19 +66,19 @@ const table = {
     period: 'optional',
     definition: {
       fr: 'Somme des levées du registre jusqu’à la date de référence, hors subventions. Non connue si aucune levée n’est enregistrée.',
-      en: 'Sum of the register’s rounds up to the reference date, without grants. Not known if no round is recorded.',
+      en: 'Total of the funding rounds recorded up to the reference date, excluding grants. Not known if no round is recorded.',
     },
   },
   resources: {
     name: {
       fr: 'Levées, dette privée et chiffre d’affaires cumulés',
-      en: 'Rounds, private debt and turnover together',
+      en: 'Funding rounds, private debt and turnover combined',
     },
     unit: 'EUR',
     period: 'window',
     definition: {
       fr: 'Il faut le chiffre d’affaires de chaque exercice ; seules les levées et les dettes enregistrées s’y ajoutent.',
-      en: 'Needs the turnover of each year; only recorded rounds and debts are added to it.',
+      en: 'Requires the turnover of each year. Only recorded funding rounds and debts are added to it.',
     },
   },
   valuation: {

@@ -15,7 +15,10 @@ export const operatorNames: Readonly<Record<Operator, Said>> = {
 const gaps: Readonly<Record<Gap, Said>> = {
   not_recorded: { fr: 'absent de l’annuaire', en: 'not in the directory' },
   not_assessed: { fr: 'pas encore évalué', en: 'not assessed yet' },
-  missing_year: { fr: 'les données de l’exercice {year} manquent', en: 'the year {year} is missing' },
+  missing_year: {
+    fr: 'les données de l’exercice {year} manquent',
+    en: 'no data for the {year} financial year',
+  },
   zero_base: {
     fr: 'pas de taux de croissance à partir d’un chiffre d’affaires nul en {year}',
     en: 'no growth rate from a turnover of zero in {year}',

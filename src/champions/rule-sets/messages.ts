@@ -70,7 +70,7 @@ export const ruleWords = {
     en: 'Without a ranking, every company that meets the conditions is selected.',
   },
   rankBy: { fr: 'Classer par', en: 'Rank by' },
-  rankPeriod: { fr: 'Période du classement', en: 'Period of the ranking' },
+  rankPeriod: { fr: 'Période du classement', en: 'Ranking period' },
   none: { fr: 'Aucun', en: 'None' },
   places: { fr: 'Places', en: 'Places' },
   placesUnknown: { fr: 'Le nombre de places n’est pas connu', en: 'The number of places is not known' },

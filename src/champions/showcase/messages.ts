@@ -15,7 +15,7 @@ export const showcaseWords = {
   },
   knownFor: {
     fr: (count: number, all: number) => `chiffre connu pour ${count}\u00a0sur\u00a0${all}`,
-    en: (count: number, all: number) => `known for ${count}\u00a0of\u00a0${all}`,
+    en: (count: number, all: number) => `data for ${count}\u00a0of\u00a0${all}`,
   },
   raisedToDate: { fr: 'Fonds levés à ce jour', en: 'Funds raised to date' },
   yearOnYear: { fr: 'sur un an', en: 'year on year' },
@@ -71,7 +71,7 @@ export const showcaseWords = {
   reading: { fr: 'Lire les chiffres', en: 'Reading the figures' },
   definitions: {
     fr: 'Les fonds levés additionnent les levées publiées, hors subventions et dette. « ≥ » signale un montant non communiqué ou dans une autre devise : rien n’est converti. La croissance d’un total porte sur les entreprises dont le chiffre est connu pour les deux années. Un chiffre « non connu » est absent ou non public, et ne compte dans aucun total.',
-    en: 'Funds raised add up the published rounds, without grants or debt. “≥” marks an amount that is undisclosed or in another currency: nothing is converted. The growth of a total compares the companies known in both years. A figure that is “not known” is missing or not public, and counts in no total.',
+    en: 'Funds raised are the total of published funding rounds, excluding grants and debt. “≥” marks an amount that is undisclosed or in another currency: nothing is converted. Growth in a total covers only companies with figures for both years. A figure that is “not known” is missing or not public, and is left out of totals.',
   },
   reuse: { fr: 'Pour la presse et les partenaires', en: 'For press and partners' },
   csv: {

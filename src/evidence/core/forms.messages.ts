@@ -141,7 +141,7 @@ export const entryRefusals: Readonly<Record<EntryRefusal, Said>> = {
     en: 'Enter either a date or a period.',
   },
   BOUNDS_REVERSED: {
-    fr: 'Cette date précède la date au plus tôt.',
+    fr: 'Cette date doit être postérieure ou égale à la date « Au plus tôt ».',
     en: 'This date is before the earliest date.',
   },
   NUMBER_INVALID: {

@@ -102,7 +102,10 @@ onPeople('events are listed by date, whatever the order of entry, and can be wit
     lead.post(`${base}/evenements/nouveau`, { sourceTitleFr: 'Bilan', sourcePublisher: 'Équipe', ...fields });
   await add({ titleFr: 'Ouverture', at: '2025' });
   const list = await add({ titleFr: 'Fondation', at: '03/2021' });
-  assert.match((await add({ titleFr: 'X', notBefore: '2025', notAfter: '2024' })).text, /précède la date/);
+  assert.match(
+    (await add({ titleFr: 'X', notBefore: '2025', notAfter: '2024' })).text,
+    /postérieure ou égale à la date/,
+  );
   assert.match(
     (await add({ titleFr: 'X', at: '2025', notAfter: '2026' })).text,
     /soit une date, soit une période/,

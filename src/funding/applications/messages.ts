@@ -27,7 +27,7 @@ export const applicationWords = {
   decidedOn: { fr: 'Décision le', en: 'Decided on' },
   books: { fr: 'Comptes', en: 'Accounts' },
   realBooks: { fr: 'Réels', en: 'Real' },
-  rehearsalBooks: { fr: 'Répétition', en: 'Rehearsal' },
+  rehearsalBooks: { fr: 'Répétition', en: 'Practice' },
   notManaged: { fr: 'vous ne gérez pas cette enveloppe', en: 'you do not manage this budget' },
   late: { fr: 'En retard', en: 'Late' },
   manager: { fr: 'En attente du gestionnaire', en: 'Waiting for the manager' },

@@ -53,7 +53,7 @@ story(
       'cinq chiffres',
       'sans signe moins',
       'aucune autre devise',
-      'Deux décimales',
+      'deux décimales',
       'Choisissez dans la liste',
     );
     says(

@@ -54,7 +54,7 @@ export const callWords = {
   },
   operator: { fr: 'La convention est exigée', en: 'The agreement is required' },
   above: { fr: 'au-delà de ce seuil', en: 'above this threshold' },
-  from: { fr: 'dès ce seuil', en: 'from this threshold on' },
+  from: { fr: 'dès ce seuil', en: 'at or above this threshold' },
   laureates: { fr: 'Lauréats', en: 'Winners' },
   noLaureate: { fr: 'Rien n’a encore été attribué.', en: 'Nothing has been awarded yet.' },
   access: {

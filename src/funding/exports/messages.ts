@@ -4,9 +4,9 @@ export const exportWords = {
     fr: 'Téléchargez les comptes à jour dans quatre formats publics, sous Licence Ouverte.',
     en: 'Download the current accounts in four public formats, under the Open Licence.',
   },
-  reels: { fr: 'Voir les fichiers des comptes réels', en: 'See the files of the real accounts' },
-  repetition: { fr: 'Voir les fichiers de la répétition', en: 'See the files of the rehearsal' },
-  emptyBooks: { fr: 'Ces comptes n’ont encore aucune écriture.', en: 'These accounts have no entry yet.' },
+  reels: { fr: 'Voir les fichiers des comptes réels', en: 'View files for the real accounts' },
+  repetition: { fr: 'Voir les fichiers de la répétition', en: 'View files for the practice accounts' },
+  emptyBooks: { fr: 'Ces comptes n’ont encore aucune écriture.', en: 'These accounts have no entries yet.' },
   download: {
     fr: (name: string) => `Télécharger le fichier ${name}`,
     en: (name: string) => `Download the ${name} file`,

@@ -48,7 +48,7 @@ export const inKindWords = {
     fr: 'Indiquez une adresse web ou joignez un fichier comme preuve.',
     en: 'Enter a link or attach a file as evidence.',
   },
-  url: { fr: 'Adresse de la preuve', en: 'Link to the evidence' },
+  url: { fr: 'Lien vers la preuve', en: 'Link to the evidence' },
   files: { fr: 'Fichiers de preuve', en: 'Evidence files' },
   filesHint: {
     fr: 'PDF, PNG ou JPEG ; 5 fichiers de 10 Mo au plus.',
@@ -78,7 +78,7 @@ export const inKindWords = {
   },
   reason: { fr: 'Motif', en: 'Reason' },
   reversed: { fr: 'Contre-passé le {day} : {text}', en: 'Reversed on {day}: {text}' },
-  promises: { fr: 'Promis, sans montant', en: 'Promised contributions with no stated amount' },
+  promises: { fr: 'Apports promis, non chiffrés', en: 'Promised contributions with no stated amount' },
   promisesLead: {
     fr: 'Ces engagements proviennent de sources publiées. Comme ils n’ont pas de montant, ils ne figurent ni dans les totaux ni dans les exports comptables.',
     en: 'These commitments come from published sources. As they have no amount, they are not included in totals or accounting exports.',

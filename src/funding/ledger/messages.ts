@@ -41,7 +41,7 @@ export const entryWords = {
 } as const;
 
 export const envelopeFormWords = {
-  open: { fr: 'Ouvrir une enveloppe', en: 'Create a budget' },
+  open: { fr: 'Créer une enveloppe', en: 'Create a budget' },
   openLead: {
     fr: 'Une enveloppe est un montant réservé à un axe et confié à un gestionnaire. Les engagements ne peuvent pas dépasser ce montant.',
     en: 'A budget is an amount set aside for a priority area and assigned to a manager. Commitments cannot exceed this amount.',
@@ -57,7 +57,7 @@ export const envelopeFormWords = {
   },
   books: { fr: 'Comptes', en: 'Accounts' },
   real: { fr: 'Réels', en: 'Real' },
-  rehearsal: { fr: 'De répétition', en: 'Rehearsal' },
+  rehearsal: { fr: 'De répétition', en: 'Practice' },
   first: { fr: 'Premières autorisations d’engagement', en: 'Initial commitment authorisations' },
   credits: { fr: 'Crédits de paiement, en euros', en: 'Payment appropriations, in euros' },
   creditsHint: {
@@ -69,7 +69,7 @@ export const envelopeFormWords = {
   promise: { fr: 'Annonce publique', en: 'Public announcement' },
   promised: { fr: 'Somme annoncée, en euros', en: 'Sum announced, in euros' },
   promisedFor: { fr: 'Premier paiement annoncé pour le', en: 'First payment announced for' },
-  endow: { fr: 'Doter ou transférer', en: 'Add or transfer funds' },
+  endow: { fr: 'Ajouter ou transférer des fonds', en: 'Add or transfer funds' },
   endowLead: {
     fr: 'Les autorisations d’engagement permettent d’attribuer ; les crédits de paiement permettent de payer (LOLF, art. 8).',
     en: 'Commitment authorisations allow awards; payment appropriations allow payments (LOLF, art. 8).',

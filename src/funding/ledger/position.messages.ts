@@ -3,7 +3,7 @@ export const lookWords = {
     fr: 'Les montants engagés et payés, leurs bénéficiaires et les décisions correspondantes.',
     en: 'Amounts committed and paid, with their beneficiaries and decisions.',
   },
-  open: { fr: 'Ouvrir une enveloppe', en: 'Create a budget' },
+  open: { fr: 'Créer une enveloppe', en: 'Create a budget' },
   kept: { fr: 'Comptes gérés dans Totem', en: 'Accounts managed in Totem' },
   emptyTitle: { fr: 'Aucune enveloppe dans ces comptes', en: 'No budget in these accounts' },
   emptyHint: {
@@ -77,7 +77,7 @@ export const groupingNames = {
 } as const;
 
 export const envelopePageWords = {
-  dotation: { fr: 'Doter ou transférer', en: 'Add or transfer funds' },
+  dotation: { fr: 'Ajouter ou transférer des fonds', en: 'Add or transfer funds' },
   cloture: { fr: 'Clore une période', en: 'Close a period' },
   gestion: { fr: 'Changer de gestionnaire', en: 'Change the manager' },
   appel: { fr: 'Publier un appel', en: 'Publish a call' },

@@ -51,7 +51,7 @@ export const measures = {
     name: { fr: 'Articles de presse', en: 'Press articles' },
     definition: {
       fr: 'Articles de la presse étrangère, hors contenus payés.',
-      en: 'Articles in the foreign press, paid content left out.',
+      en: 'Articles in the foreign press, excluding paid content.',
     },
     unit: { fr: 'articles', en: 'articles' },
   },
@@ -64,12 +64,12 @@ export const measures = {
     unit: null,
   },
   settlements: {
-    name: { fr: 'Implantations', en: 'Settlements' },
+    name: { fr: 'Implantations', en: 'Companies set up in France' },
     definition: {
       fr: 'Entreprises étrangères immatriculées en France à la suite de l’action.',
       en: 'Foreign companies registered in France following the action.',
     },
-    unit: { fr: 'implantations', en: 'settlements' },
+    unit: { fr: 'implantations', en: 'companies' },
   },
 } as const satisfies Record<string, Measure>;
 export type MeasureName = keyof typeof measures;

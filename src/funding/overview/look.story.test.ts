@@ -104,7 +104,7 @@ story('an envelope pages its entries, transfers in included, each once', async (
     [50, 10],
   );
   assert.match(first.text, /Total ?1 000 000,60 € 1 000 000,60 €.*Total ?800 000 € 800 000 €/);
-  assert.doesNotMatch(first.text, /Doter ou transférer|Publier un appel/);
+  assert.doesNotMatch(first.text, /Ajouter ou transférer des fonds|Publier un appel/);
   assert.equal((await world.visitor().get(`${envelopeAt}?avant=x`)).status, 404);
 });
 

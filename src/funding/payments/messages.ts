@@ -161,7 +161,7 @@ export const bankRefusals = {
     en: `{text} exports cannot be reconciled here. ${askTheBank.en}`,
   },
   NOT_A_STATEMENT: {
-    fr: `Ce fichier n’est pas un relevé que Totem sait lire. ${askTheBank.fr}`,
+    fr: `Le format de ce fichier n’est pas reconnu. ${askTheBank.fr}`,
     en: `This file is not a statement that Totem can read. ${askTheBank.en}`,
   },
   RECORD_UNREADABLE: {

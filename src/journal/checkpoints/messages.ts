@@ -2,7 +2,7 @@ export const checkpointWords = {
   title: { fr: 'Points de contrôle', en: 'Checkpoints' },
   lead: {
     fr: 'Un point de contrôle est l’empreinte de tout le journal à un instant donné, signée par ce site. Conservez-en un : il permettra de vérifier plus tard qu’aucune ligne antérieure n’a été modifiée. Les récépissés et les actes en portent un.',
-    en: 'A checkpoint is the hash of the whole journal at one moment, signed by this instance. Keep one: it will later show whether the past was changed. Receipts and decisions include one.',
+    en: 'A checkpoint is a checksum of the whole audit log at a given time, signed by this site. Save one to check later that no earlier entry has been changed. Receipts and decisions include one.',
   },
   current: { fr: 'Conserver le point de contrôle actuel', en: 'Save the current checkpoint' },
   download: { fr: 'Télécharger le point de contrôle', en: 'Download the checkpoint' },
@@ -10,7 +10,7 @@ export const checkpointWords = {
     fr: 'Ce serveur n’a pas sa clé de signature et ne peut pas signer de point de contrôle pour l’instant. Vous pouvez toujours vérifier ceux que vous avez conservés.',
     en: 'This server does not have its signing key and cannot sign a checkpoint for now. Saved ones can still be checked.',
   },
-  check: { fr: 'Vérifier un point de contrôle', en: 'Check a checkpoint' },
+  check: { fr: 'Vérifier un point de contrôle', en: 'Verify a checkpoint' },
   line: { fr: 'Ligne imprimée sur un récépissé ou un acte', en: 'Line printed on a receipt or a decision' },
   lineHint: {
     fr: 'Elle commence par « totem1 ». Les retours à la ligne sont ignorés.',
@@ -57,7 +57,7 @@ export const checkpointWords = {
   keysFile: { fr: 'Les clés publiques (JSON)', en: 'The public keys (JSON)' },
   key: { fr: 'Clé', en: 'Key' },
   created: { fr: 'Créée le', en: 'Created' },
-  state: { fr: 'État', en: 'State' },
+  state: { fr: 'État', en: 'Status' },
   active: { fr: () => 'active', en: () => 'active' },
   retired: { fr: (when: string) => `remplacée le ${when}`, en: (when: string) => `retired on ${when}` },
   compromised: {
@@ -71,7 +71,7 @@ export const checkpointWords = {
   },
   unstamped: {
     fr: (seq: string) => `Les lignes après la n° ${seq} ne sont pas encore horodatées.`,
-    en: (seq: string) => `Rows after no. ${seq} are not timestamped yet.`,
+    en: (seq: string) => `Entries after no. ${seq} are not timestamped yet.`,
   },
   timestampsNote: {
     fr: 'Derniers horodatages, un par jour au plus. Les jours sans horodatage ne sont pas listés. Totem ne vérifie pas la signature de l’autorité : faites-le avec « openssl ts -verify » et son certificat.',

@@ -76,6 +76,6 @@ else
     await assert.rejects(stamp(), /fetch failed/);
     assert.match(
       (await world.visitor().get('/en/journal/point-de-controle')).text,
-      /Rows after no\. 1 are not timestamped/,
+      /Entries after no\. 1 are not timestamped/,
     );
   });

@@ -18,8 +18,8 @@ export const imageRefusals = {
     en: 'This image has more than 25 million pixels (5,000 × 5,000). Make it smaller.',
   },
   IMAGE_TOO_COMPLEX: {
-    fr: 'Cette image est trop longue à dessiner. Exportez-la en PNG.',
-    en: 'This image takes too long to draw. Export it as PNG.',
+    fr: 'Cette image est trop complexe pour être traitée. Exportez-la en PNG.',
+    en: 'This image is too complex to process. Export it as PNG.',
   },
   IMAGE_SCRIPT: {
     fr: 'Cette image contient un script ou du contenu actif. Exportez-la en PNG ou en SVG simple.',

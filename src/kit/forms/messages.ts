@@ -90,7 +90,7 @@ export const fieldRefusals = {
     en: 'Enter the amount without a minus sign.',
   },
   AMOUNT_DECIMALS: {
-    fr: 'Deux décimales au plus : rien n’est arrondi. S’il s’agit de milliers, écrivez 12 000.',
+    fr: 'Saisissez deux décimales au plus. Pour des milliers, écrivez par exemple 12 000.',
     en: 'Enter no more than two decimal places. For thousands, write 12000, for example.',
   },
   AMOUNT_CURRENCY: {

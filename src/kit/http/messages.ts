@@ -56,7 +56,7 @@ export const frameWords = {
   },
   TOO_MANY_REQUESTS: {
     fr: 'Trop de demandes viennent de votre réseau. Rien n’a été enregistré : attendez quelques minutes, revenez en arrière et recommencez.',
-    en: 'Too many requests come from your network. Nothing was saved: wait a few minutes, go back and try again.',
+    en: 'Too many requests have been sent from your network. Nothing was saved: wait a few minutes, go back and try again.',
   },
   FAILED: {
     fr: 'Une erreur est survenue sur le serveur. Aucune modification partielle n’a été enregistrée.',

@@ -165,7 +165,7 @@ story(
     const lead = await world.enter('mandate/essai-lead');
     const file = await lead.submit(
       await lead.get('/candidatures/essai/renouvellement'),
-      'Ouvrir la candidature',
+      'Créer la candidature',
       {
         'À quel appel': 'french-tech-2014',
       },

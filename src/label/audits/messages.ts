@@ -97,7 +97,7 @@ export const auditWords = {
     en: (day: string) => `The report could be replaced until ${day}. It is now final.`,
   },
   sendReport: { fr: 'Envoyer le rapport', en: 'Send the report' },
-  decide: { fr: 'Confirmer le label ou non', en: 'Decide whether to confirm the label' },
+  decide: { fr: 'Décider de la confirmation du label', en: 'Decide whether to confirm the label' },
 } as const;
 
 export const auditRefusals: Readonly<Record<string, Said>> = {

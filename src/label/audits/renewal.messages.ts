@@ -131,7 +131,7 @@ export const renewalWords = {
     fr: 'Seuls les appels ouverts sont proposés. Les éléments que l’appel choisi ne demande pas ne sont pas repris.',
     en: 'Only open calls are listed. Items that the chosen call does not ask for are not copied.',
   },
-  open: { fr: 'Ouvrir la candidature', en: 'Create the application' },
+  open: { fr: 'Créer la candidature', en: 'Create the application' },
   closed: {
     fr: 'Vous pourrez demander le renouvellement une fois le label confirmé.',
     en: 'You can apply for renewal once the label is confirmed.',

@@ -61,7 +61,7 @@ story(
     assert.match(twice.text, /Version de l’appel.*2/s, 'sent twice, published once');
     const again = await office.post(path, { act: 'publish', once: 'publish-2', file: right });
     assert.equal(again.status, 422);
-    assert.match(again.text, /La version à publier est la 3/);
+    assert.match(again.text, /La version à publier doit porter le numéro 3/);
     assert.match((await visitor().get('/journal')).text, /call\.published|édition/i);
   },
 );
@@ -70,7 +70,7 @@ story('what is no file at all is told so; who may not publish finds no door', as
   const office = await enter('mandate/programme-office');
   const broken = await office.post(path, { act: 'check', once: 'publish-3', file: '{"slug": ' });
   assert.equal(broken.status, 422);
-  assert.match(broken.text, /Ce texte n’est pas du JSON/);
+  assert.match(broken.text, /Ce texte n’est pas au format JSON/);
   const empty = await office.post(path, { act: 'publish', once: 'publish-4', file: '{}' });
   assert.match(empty.text, /« criteria » est absent/);
   assert.equal((await office.get(`${path}?depuis=nulle-part`)).status, 404);

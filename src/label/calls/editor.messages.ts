@@ -255,7 +255,8 @@ export const publishCallWords = {
     en: (at: string) => `The highest score must be above the lowest score: ${at}.`,
   },
   SCALE_STEP: {
-    fr: (at: string) => `Par pas de ${at}, l’échelle n’atteint pas sa note la plus haute.`,
+    fr: (at: string) =>
+      `Avec un écart de ${at} entre deux notes, la note la plus haute ne peut pas être atteinte.`,
     en: (at: string) => `With steps of ${at}, the scale does not reach its highest score.`,
   },
   THRESHOLD_WITHOUT_SCALE: {
@@ -267,11 +268,11 @@ export const publishCallWords = {
     en: (at: string) => `The threshold is outside the scoring scale: ${wholeEn(at)}.`,
   },
   NOT_JSON: {
-    fr: (at: string) => `Ce texte n’est pas du JSON : ${at}.`,
-    en: (at: string) => `This text is not JSON: ${at}.`,
+    fr: (at: string) => `Ce texte n’est pas au format JSON : ${at}.`,
+    en: (at: string) => `This text is not valid JSON: ${at}.`,
   },
   VERSION_NOT_NEXT: {
-    fr: (at: string) => `La version à publier est la ${at} : les précédentes existent déjà.`,
+    fr: (at: string) => `La version à publier doit porter le numéro ${at} : les précédentes existent déjà.`,
     en: (at: string) => `The next version must be number ${at}. Earlier versions already exist.`,
   },
   NOT_ALLOWED: {

@@ -23,8 +23,8 @@ story(
   async ({ visitor }) => {
     const { text } = await visitor().get('/appels/french-tech-2019');
     assert.match(text, /au moins 75 %/);
-    assert.match(text, /Autre valeur donnée, non appliquée : au moins 25/);
-    assert.match(text, /Autre valeur donnée, non appliquée : au moins 3 ETP/);
+    assert.match(text, /Autre valeur citée par une source \(non appliquée\) : au moins 25/);
+    assert.match(text, /Autre valeur citée par une source \(non appliquée\) : au moins 3 ETP/);
     assert.match(text, /42 membres dont 14/);
     assert.match(text, /Nombre maximal de labels.*non connu/s);
     assert.ok(!/ces questions sont rédigées/.test(text), 'no question is claimed where none is known');

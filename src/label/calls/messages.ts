@@ -38,8 +38,8 @@ export const callWords = {
     en: 'Each rule shows the value applied and its source. If sources disagree, both values are shown.',
   },
   rival: {
-    fr: (value: string) => `Autre valeur donnée, non appliquée : ${value}.`,
-    en: (value: string) => `Another value given, not applied: ${value}.`,
+    fr: (value: string) => `Autre valeur citée par une source (non appliquée) : ${value}.`,
+    en: (value: string) => `Other value found in a source (not applied): ${value}.`,
   },
   binds: { fr: 'S’applique à', en: 'Applies to' },
   everyVariant: { fr: 'toutes les variantes', en: 'all variants' },

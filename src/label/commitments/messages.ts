@@ -5,7 +5,7 @@ export const commitmentWords = {
   title: { fr: 'Engagements', en: 'Commitments' },
   lead: {
     fr: 'Les engagements, leurs responsables et leurs échéances. Le montant et la date sont facultatifs. Le texte initial ne peut pas être modifié.',
-    en: 'Commitments, who makes them and their due dates. The amount and date are optional. The original text cannot be edited.',
+    en: 'The commitments, with who is responsible and the due dates. The amount and date are optional. The original text cannot be edited.',
   },
   none: { fr: 'Aucun engagement pour l’instant', en: 'No commitments yet' },
   noneHint: {
@@ -80,7 +80,7 @@ export const commitmentWords = {
   due_changed: { fr: 'la date change', en: 'the date changes' },
   fulfilled: { fr: 'l’engagement est tenu', en: 'the commitment is kept' },
   note: { fr: 'une précision', en: 'a note' },
-  at: { fr: 'Depuis quand', en: 'Since when' },
+  at: { fr: 'Date d’effet', en: 'Effective date' },
   words: { fr: 'Description', en: 'Description' },
   newDue: { fr: 'Nouvelle date', en: 'New date' },
   amend: { fr: 'Ajouter', en: 'Add' },

@@ -59,7 +59,7 @@ story('five dossiers with two members in conflict, from the order to a final adv
     ordered.text,
     /Déports : Expert 2 \(fictif\), Expert 3 \(fictif\)\. Sortie avant ce dossier : Expert 3/,
   );
-  assert.match(ordered.text, /Membres pouvant siéger : 5, pour un quorum de 4/);
+  assert.match(ordered.text, /Membres pouvant siéger : 5 \(quorum : 4\)/);
   assert.deepEqual(titles(ordered), ['Brest', 'Dijon', 'Evry', 'Angers', 'Caen']);
 
   const hall = await openCommittee(world, 4);
@@ -344,7 +344,7 @@ story(
     await hall.press('Reporter le point 5');
     const keeper = await world.enter('mandate/programme-office');
     const refused = await keeper.submit(await keeper.get(adviceOf('caen')), 'Rendre l’avis définitif', whole);
-    assert.match(refused.text, /reporté, quorum non atteint \(3 membres pour 4 requis\)/);
+    assert.match(refused.text, /reporté, quorum non atteint \(3 membres, minimum requis : 4\)/);
     assert.match(
       refused.text,
       /Le quorum n’était pas atteint pour ce dossier : il est reporté, il n’y a pas d’avis/,

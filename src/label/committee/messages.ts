@@ -57,7 +57,7 @@ export const committeeWords = {
     en: 'Enter the articles that set the quorum and the majority, for example “articles 4 and 6”. They are cited with the results.',
   },
   source: { fr: 'Règlement du comité', en: 'Committee rules' },
-  sourceUrl: { fr: 'Adresse de ce règlement', en: 'Link to these rules' },
+  sourceUrl: { fr: 'Lien vers ce règlement', en: 'Link to these rules' },
   constitute: { fr: 'Constituer le comité', en: 'Set up the committee' },
   members: { fr: 'Membres', en: 'Members' },
   membersUnit: { fr: 'en exercice', en: 'in office' },
@@ -142,8 +142,8 @@ export const committeeWords = {
   },
   takePart: { fr: 'Membres pouvant siéger', en: 'Members who can take part' },
   ofRequired: {
-    fr: (n: number, required: number) => `${n}, pour un quorum de ${required}`,
-    en: (n: number, required: number) => `${n}, for a quorum of ${required}`,
+    fr: (n: number, required: number) => `${n} (quorum : ${required})`,
+    en: (n: number, required: number) => `${n} (quorum: ${required})`,
   },
   pins: { fr: 'Choisir l’ordre manuellement', en: 'Set the order manually' },
   pinsHint: {
@@ -281,7 +281,7 @@ export function hearingSaid(hearing: Hearing): Said {
   if (hearing.kind !== 'no_quorum') return name;
   const { present, required } = hearing.quorum;
   return {
-    fr: `${name.fr} (${counted(present, 'fr', 'membre')} pour ${required} requis)`,
+    fr: `${name.fr} (${counted(present, 'fr', 'membre')}, minimum requis : ${required})`,
     en: `${name.en} (${counted(present, 'en', 'member')} present, ${required} required)`,
   };
 }

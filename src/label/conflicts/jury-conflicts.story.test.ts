@@ -174,7 +174,7 @@ story('a candidate challenges somebody, and reads the same whether they sit ther
   await settleConflicts(world.ctx);
   assert.match((await office.get(conflicts)).text, /Un concurrent\. Déclaré par le candidat/);
   await named('Quelqu’un d’autre');
-  assert.match((await office.get(conflicts)).text, /Déclarations sans correspondance.*Quelqu’un d’autre/);
+  assert.match((await office.get(conflicts)).text, /Déclarations non rattachées.*Quelqu’un d’autre/);
   assert.equal((await expert.get(path)).status, 403);
   const other = await world.enter('mandate/territory-lead');
   assert.equal((await other.get(path)).status, 404);

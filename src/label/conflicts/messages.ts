@@ -45,7 +45,7 @@ export const conflictWords = {
   },
   imposeNow: { fr: 'Écarter cet expert de ce dossier', en: 'Exclude this expert from this application' },
   unmet: {
-    fr: 'Déclarations sans correspondance',
+    fr: 'Déclarations non rattachées à un expert ou à un dossier',
     en: 'Declarations not matched to an expert or an application',
   },
   unmetLead: {

@@ -183,7 +183,7 @@ export const dossierWords = {
     en: 'This figure is not available for this indicator.',
   },
   COUNT_CHANGED: {
-    fr: 'Le registre a changé entre-temps. Voici le nombre à jour.',
+    fr: 'L’annuaire a changé entre-temps. Voici le nombre à jour.',
     en: 'The directory has changed in the meantime. Here is the current number.',
   },
   FIGURE_STALE: {

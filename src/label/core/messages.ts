@@ -45,7 +45,7 @@ export const labelWords = {
   },
   participants: { fr: 'Présents :', en: 'Present:' },
   rivalDate: {
-    fr: (date: string, source: string) => `Une autre date est donnée : « ${date} » (${source}).`,
+    fr: (date: string, source: string) => `Une source indique une autre date : « ${date} » (${source}).`,
     en: (date: string, source: string) => `One source gives a different date: “${date}” (${source}).`,
   },
   historical: {

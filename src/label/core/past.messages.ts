@@ -46,7 +46,7 @@ export const pastWords = {
   by: { fr: 'Par qui', en: 'By whom' },
   until: {
     fr: 'Date de fin du label, si elle diffère de celle prévue par l’appel',
-    en: 'End of the label, if it differs from the call',
+    en: 'Label end date, if different from the one set by the call',
   },
   details: { fr: 'Autres informations', en: 'More details' },
   outsideCall: { fr: 'Label accordé hors appel', en: 'Label granted outside the call' },

@@ -8,7 +8,7 @@ export const deadlineNames: Readonly<Record<DeadlineKind, Said>> = {
   trial_end: { fr: 'Fin de la première période', en: 'End of the first period' },
   period_end: { fr: 'Fin de la période du label', en: 'End of the label’s period' },
   renewal_end: { fr: 'Dernier jour pour renouveler le label', en: 'Last day to renew the label' },
-  reply_end: { fr: 'Dernier jour des observations de l’équipe', en: 'Last day for the team’s comments' },
+  reply_end: { fr: 'Date limite pour les observations de l’équipe', en: 'Last day for the team’s comments' },
 };
 
 /** What is expected, and of whom, once the day has come. */

@@ -85,7 +85,7 @@ story(
     const page = await lead.get(teamDecision);
     assert.match(page.text, /jusqu’au 25 janvier 2027 inclus \(article R421-1/);
     const sent = await lead.submit(page, 'Envoyer le recours', { 'Votre recours': 'Le comité a changé.' });
-    assert.match(sent.text, /Sans réponse le 25 mars 2027, il est rejeté \(article L411-7/);
+    assert.match(sent.text, /Sans réponse le 25 mars 2027, le recours est réputé rejeté \(article L411-7/);
     const number = { number: '1', appeal: 'Encore.', once: 'another-appeal' };
     assert.match(
       (await lead.post(`${teamDecision}/recours`, number)).text,

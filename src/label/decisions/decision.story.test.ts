@@ -261,7 +261,7 @@ story('the authority suspends a label with reasons, then lifts it back to where 
   assert.match(seen, /Suspendue/);
   assert.match(seen, /Le totem a brûlé/);
   const again = await authority.submit(page, 'Suspendre le label', { Motifs: 'Encore.' });
-  assert.match(again.text, /pas possible dans l’état du label/);
+  assert.match(again.text, /pas possible dans l’état actuel du label/);
   await authority.submit(await authority.get(decided), 'Lever la suspension', { Motifs: 'Il est rebâti.' });
   assert.match((await world.visitor().get(publicPage)).text, /Confirmée/);
 });

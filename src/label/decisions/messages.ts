@@ -59,7 +59,7 @@ export const decisionWords = {
   adviceNone: { fr: 'L’avis n’est pas enregistré ici', en: 'The opinion is not recorded here' },
   adviceReasons: { fr: 'Motifs par critère', en: 'Reasons for each criterion' },
   adviceWhole: { fr: 'Lire l’avis en entier', en: 'Read the full opinion' },
-  openPoints: { fr: 'Points ouverts', en: 'Blank or waived items' },
+  openPoints: { fr: 'Éléments laissés vides ou dispensés', en: 'Blank or waived items' },
   openPointsCount: {
     fr: (count: number) => counted(count, 'fr', 'point'),
     en: (count: number) => counted(count, 'en', 'point'),
@@ -236,7 +236,7 @@ export const decisionRefusals = {
     en: 'The applicant has already been notified of this version.',
   },
   NOT_FROM_THIS_STATE: {
-    fr: 'Ce n’est pas possible dans l’état du label.',
+    fr: 'Ce n’est pas possible dans l’état actuel du label.',
     en: 'This is not possible with the label’s current status.',
   },
   TEXT_REQUIRED: { fr: 'Saisissez votre texte.', en: 'Enter your text.' },

@@ -69,13 +69,13 @@ export const teamDecisionWords = {
   },
   pending: {
     fr: (day: string, left: number) =>
-      `En attente de réponse. Sans réponse le ${day}, il est rejeté (article L411-7 du code des relations entre le public et l’administration) ; il reste ${counted(left, 'fr', 'jour')}.`,
+      `En attente de réponse. Sans réponse le ${day}, le recours est réputé rejeté (article L411-7 du code des relations entre le public et l’administration) ; il reste ${counted(left, 'fr', 'jour')}.`,
     en: (day: string, left: number) =>
       `Awaiting a reply. Without one by ${day}, the appeal is deemed dismissed (article L411-7 of the code of relations between the public and the administration); ${counted(left, 'en', 'day')} left.`,
   },
   silent: {
     fr: (since: string, court: string) =>
-      `Sans réponse, rejeté depuis le ${since}. Tribunal administratif : jusqu’au ${court} inclus.`,
+      `Faute de réponse, le recours est réputé rejeté depuis le ${since}. Vous pouvez saisir le tribunal administratif jusqu’au ${court} inclus.`,
     en: (since: string, court: string) =>
       `No reply: deemed dismissed since ${since}. You can go to the administrative court up to and including ${court}.`,
   },

@@ -43,10 +43,10 @@ story(
     const lead = await fileRehearsal(world);
     const office = await world.enter('mandate/programme-office');
     const page = await office.get(`${rehearsalDesk}/completude`);
-    const nobody = await office.submit(page, 'Accepter la complétude');
+    const nobody = await office.submit(page, 'Déclarer le dossier complet');
     assert.equal(nobody.status, 422);
     assert.match(nobody.text, /Choisissez un interlocuteur/);
-    const { action, fields } = nobody.form('Accepter la complétude');
+    const { action, fields } = nobody.form('Déclarer le dossier complet');
     const stranger = await office.post(action, { ...fields, contact: exampleId('person/expert') });
     assert.match(stranger.text, /n’a pas de rôle à la Mission/);
     await acceptRehearsal(world);
@@ -99,11 +99,13 @@ story(
     const lead = await fileRehearsal(world);
     const office = await world.enter('mandate/programme-office');
     const page = await office.get(`${rehearsalDesk}/completude`);
-    const nothing = await office.submit(page, 'Demander à compléter', { 'Date limite': '2026-11-22' });
+    const nothing = await office.submit(page, 'Demander les éléments manquants', {
+      'Date limite': '2026-11-22',
+    });
     assert.equal(nothing.status, 422);
     assert.match(nothing.text, /Indiquez au moins un élément manquant/);
     assert.match(nothing.text, /Cette date est déjà passée/);
-    const { action, fields } = page.form('Demander à compléter');
+    const { action, fields } = page.form('Demander les éléments manquants');
     const strange = await office.post(action, { ...fields, item: 'jamais-vu', once: 'strange-item' });
     assert.match(strange.text, /Ce point ne figure pas dans l’appel/);
     await office.post(action, {

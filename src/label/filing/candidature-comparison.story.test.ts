@@ -69,7 +69,7 @@ story('what the register counts becomes a figure with its source once the team t
   const { fields, action } = page.form('Ajouter ce chiffre aux chiffres connus');
   const stale = await lead.post(action, { ...fields, seen: '1' });
   assert.equal(stale.status, 422);
-  assert.match(stale.text, /Le registre a changé entre-temps/);
+  assert.match(stale.text, /L’annuaire a changé entre-temps/);
   const taken = await lead.post(action, fields);
   await lead.post(action, fields);
   const offered = taken.root

@@ -116,7 +116,7 @@ export const followUpWords = {
   isVoid: { fr: 'il n’a plus d’objet', en: 'it no longer applies' },
   isPutOff: { fr: 'la date change', en: 'the date changes' },
   why: { fr: 'Explication', en: 'Explanation' },
-  since: { fr: 'Depuis quand', en: 'Since when' },
+  since: { fr: 'Date d’effet', en: 'Effective date' },
   evidence: { fr: 'Justificatif', en: 'Evidence' },
   evidenceHint: {
     fr: 'Pour un engagement tenu, même en partie, indiquez une page web publique et sa date de consultation, ou joignez un fichier.',

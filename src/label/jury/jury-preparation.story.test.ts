@@ -22,15 +22,15 @@ story(
   async ({ enter }) => {
     const office = await enter('mandate/programme-office');
     const form = await office.get('/jury');
-    const refused = await office.submit(form, 'Ouvrir une séance', { 'Jour de la séance': '2027-02-30' });
+    const refused = await office.submit(form, 'Créer une séance', { 'Jour de la séance': '2027-02-30' });
     assert.equal(refused.status, 422);
     assert.match(refused.text, /Saisissez le titre de la séance. Jour de la séance — Saisissez une date/);
-    const made = await office.submit(form, 'Ouvrir une séance', { 'Titre en français': 'Experts' });
+    const made = await office.submit(form, 'Créer une séance', { 'Titre en français': 'Experts' });
     assert.equal(made.path, '/jury/seance-experts');
     assert.match(made.text, /date à fixer/);
-    const again = await office.submit(form, 'Ouvrir une séance', { 'Titre en français': 'Experts' });
+    const again = await office.submit(form, 'Créer une séance', { 'Titre en français': 'Experts' });
     assert.match(again.text, /Une séance porte déjà ce titre/);
-    assert.equal(again.form('Ouvrir une séance').fields['title'], 'Experts');
+    assert.equal(again.form('Créer une séance').fields['title'], 'Experts');
   },
 );
 
@@ -90,9 +90,9 @@ story('only what the office proposed goes on a session, on one at a time', async
   });
   assert.match(wrong.text, /SIREN n’est pas valide.*ne correspond à aucun territoire/);
   assert.equal((await place(office, 'lille')).status, 200);
-  await office.submit(await office.get('/jury'), 'Ouvrir une séance', { 'Titre en français': 'Autre' });
+  await office.submit(await office.get('/jury'), 'Créer une séance', { 'Titre en français': 'Autre' });
   const other = await office.submit(await office.get('/jury/autre/dossiers/lille'), 'Enregistrer');
-  assert.match(other.text, /Une autre séance examine déjà cette candidature/);
+  assert.match(other.text, /déjà inscrite à une autre séance/);
   const off = await office.submit(await office.get(session), 'Retirer de la séance, Candidature lille', {
     Motif: 'Une autre séance convient mieux.',
   });

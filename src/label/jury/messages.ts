@@ -31,7 +31,7 @@ export const juryWords = {
   noDay: { fr: 'date à fixer', en: 'not set' },
   dossiers: { fr: 'Dossiers', en: 'Applications' },
   experts: { fr: 'Experts', en: 'Experts' },
-  open: { fr: 'Ouvrir une séance', en: 'Create a meeting' },
+  open: { fr: 'Créer une séance', en: 'Create a meeting' },
   titleFr: { fr: 'Titre en français', en: 'Title in French' },
   titleEn: { fr: 'Titre en anglais', en: 'Title in English' },
   titleEnHint: {
@@ -159,7 +159,7 @@ export const juryRefusals = {
     en: 'The programme office has not proposed this application: it cannot go before the committee.',
   },
   ON_ANOTHER_SESSION: {
-    fr: 'Une autre séance examine déjà cette candidature : retirez-la d’abord de celle-là.',
+    fr: 'Cette candidature est déjà inscrite à une autre séance. Retirez-la d’abord de cette autre séance.',
     en: 'This application is already in another meeting. Remove it from that meeting first.',
   },
   OTHER_STANDING: {

@@ -6,7 +6,7 @@ export const expertises = {
   territoire: { fr: 'Territoire', en: 'Territory' },
   entrepreneuriat: { fr: 'Entrepreneuriat', en: 'Entrepreneurship' },
   strategie: { fr: 'Stratégie', en: 'Strategy' },
-  lieux: { fr: 'Lieux et réseaux', en: 'Places and networks' },
+  lieux: { fr: 'Lieux et réseaux', en: 'Venues and networks' },
   international: { fr: 'International', en: 'International' },
 } as const satisfies Readonly<Record<string, Said>>;
 

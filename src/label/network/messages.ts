@@ -3,7 +3,7 @@ import { counted } from '#kit/base/grammar.ts';
 export const labelsWords = {
   title: { fr: 'Les labels', en: 'Labels' },
   lead: {
-    fr: 'Les territoires labellisés à une date donnée, d’après les décisions et les faits datés. Si une date est imprécise ou si la suite d’un label n’est pas connue, la liste le signale.',
+    fr: 'Les territoires labellisés à une date donnée, d’après les décisions et les événements enregistrés. Si une date est imprécise ou si l’on ignore ce qu’est devenu un label, la liste le signale.',
     en: 'The territories that held the label on a given date, based on recorded decisions and events. The list shows when a date is imprecise or a label’s outcome is not known.',
   },
   day: { fr: 'Date', en: 'Date' },
@@ -72,7 +72,7 @@ export const networkWords = {
   keyHeld: { fr: 'labellisé', en: 'holds the label' },
   keyPerhaps: {
     fr: 'label échu sans suite connue, ou date non connue',
-    en: 'term ended with no known outcome, or date not known',
+    en: 'label expired with no known outcome, or date not known',
   },
   keyNone: { fr: 'aucun territoire connu', en: 'no known territory' },
   offMap: {

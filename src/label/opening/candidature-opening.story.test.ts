@@ -91,7 +91,7 @@ story('everything wrong with an opening is told at once, and an editor opens non
   const lead = await world.enter('mandate/territory-lead');
   const form = await lead.get('/candidatures/nouvelle?appel=french-tech-2014');
   const refused = await lead.submit(form, 'Ouvrir le brouillon', {
-    'Qui porte la candidature': '',
+    'Organisation qui porte la candidature': '',
     Territoire: 'Nulle-Part, Saint-Denis',
   });
   assert.equal(refused.status, 422);

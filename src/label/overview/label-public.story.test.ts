@@ -10,7 +10,7 @@ story(
     assert.match(text, /été 2014/);
     assert.match(text, /23 septembre 2014/);
     assert.match(text, /12 novembre 2014/);
-    assert.match(text, /Une autre date est donnée : « octobre 2014 »/);
+    assert.match(text, /Une source indique une autre date : « octobre 2014 »/);
     assert.match(text, /date non connue.*dossier complet, interlocuteur désigné/);
     assert.match(text, /dispensé de renseigner cet item/);
     assert.match(text, /laquelle est venue la première n’est pas connu/);

@@ -93,7 +93,7 @@ story(
     await give(world, jury, [1, 1], ['5']);
     await give(world, jury, [2, 2], ['2']);
     const { text, root } = await (await office(world)).get(results);
-    assert.match(text, /Ces groupes ne se comparent pas/);
+    assert.match(text, /Ces groupes ne sont pas comparables/);
     assert.equal(root.querySelectorAll('[aria-labelledby=figures] table').length, 2);
     const whatIf = await (await office(world)).get(`/jury/${jurySlug}/hypotheses`);
     assert.match(whatIf.text, /leurs notes ne sont pas comparables/);

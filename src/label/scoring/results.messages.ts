@@ -64,7 +64,7 @@ export const juryResultsWords = {
     fr: (rank: number, experts: string) => `Groupe ${rank}, évalué par ${experts}`,
     en: (rank: number, experts: string) => `Group ${rank}, reviewed by ${experts}`,
   },
-  apart: { fr: 'Ces groupes ne se comparent pas', en: 'These groups cannot be compared' },
+  apart: { fr: 'Ces groupes ne sont pas comparables', en: 'These groups cannot be compared' },
   apartHint: {
     fr: 'Ces groupes n’ont aucun expert en commun : les rangs sont donnés groupe par groupe. Pour les comparer, confiez un même dossier à des experts de chaque groupe.',
     en: 'These groups have no expert in common, so each is ranked separately. To compare them, assign the same application to experts from each group.',

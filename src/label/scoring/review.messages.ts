@@ -58,7 +58,7 @@ export const reviewWords = {
     en: 'Not saved: connection lost. Keep this page open and saving will be retried automatically.',
   },
   conflictNow: {
-    fr: 'Une autre fenêtre a enregistré cette ligne. Cliquez sur « Enregistrer » pour voir les deux textes : rien n’est perdu.',
+    fr: 'Cette ligne a été modifiée dans une autre fenêtre. Cliquez sur « Enregistrer » pour voir les deux textes : rien n’est perdu.',
     en: 'This line was changed in another window. Press “Save” to see both texts: nothing is lost.',
   },
   refusedNow: {
@@ -66,7 +66,7 @@ export const reviewWords = {
     en: 'Not saved: press “Save” to see why.',
   },
   conflict: {
-    fr: (when: string) => `Une autre de vos fenêtres a enregistré cette ligne le ${when} :`,
+    fr: (when: string) => `Vous avez enregistré cette ligne dans une autre fenêtre le ${when} :`,
     en: (when: string) => `You saved this line in another window on ${when}:`,
   },
   conflictChoice: {

@@ -160,7 +160,7 @@ export const visitWords = {
 /** What happened to a visit, for whoever is told by mail; what was seen stays on the page. */
 const mails = {
   planned: {
-    fr: (when: string) => `La Mission vient vous voir le ${when}.`,
+    fr: (when: string) => `La Mission vous rendra visite le ${when}.`,
     en: (when: string) => `The programme office will visit you on ${when}.`,
   },
   changed: {
@@ -288,7 +288,7 @@ export const visitRefusals = {
     en: 'Send the report to the team first. It has the right to reply.',
   },
   REPLY_AWAITED: {
-    fr: 'L’équipe n’a pas répondu et son délai court encore.',
+    fr: 'L’équipe n’a pas répondu et le délai de réponse n’est pas écoulé.',
     en: 'The team has not replied and its deadline has not passed.',
   },
   REPLY_EMPTY: {

@@ -26,7 +26,7 @@ story(
     world.at('2026-12-18T22:59:00Z');
     office = await world.enter('mandate/programme-office');
     lead = await world.enter('mandate/territory-lead');
-    assert.match((await close('a-minute-early')).text, /son délai court encore/);
+    assert.match((await close('a-minute-early')).text, /le délai de réponse n’est pas écoulé/);
     world.at('2026-12-18T23:00:00Z');
     const late = await lead.submit(form, 'Envoyer la réponse', { 'Réponse générale': 'Trop tard' });
     assert.match(late.text, /Le délai de réponse est passé.*pas été enregistré.*Trop tard/);

@@ -13,7 +13,7 @@ story(
     assert.match(page.text, /Gare de Grenoble Le totem/);
     assert.match(
       (await world.visitor().get('/boite-locale')).text,
-      /La Mission vient vous voir le 3 décembre 2026/,
+      /La Mission vous rendra visite le 3 décembre 2026/,
     );
     assert.match(
       (await lead.get(`${rehearsalFile}/dossier`)).text,

@@ -44,8 +44,8 @@ story('a lead invites an editor, sees them come, and ends their mandate', async 
 
 story('a guest reads the draft by a personal link, until it expires or is closed', async (world) => {
   const lead = await world.enter('mandate/territory-lead');
-  const lent = await lead.submit(await lead.get(team), 'Envoyer un lien de lecture', {
-    'Pour qui': 'Relecture, CCI',
+  const lent = await lead.submit(await lead.get(team), 'Envoyer un lien en lecture seule', {
+    Destinataire: 'Relecture, CCI',
     'Adresse électronique': 'cci@example.org',
   });
   const link = lent.root.querySelector('.notice a')?.getAttribute('href') ?? '';
@@ -78,9 +78,9 @@ story('a guest reads the draft by a personal link, until it expires or is closed
     'expired and unknown say the same',
   );
   world.at('2026-11-23T10:00:00Z');
-  await lead.submit(await lead.get(team), 'Fermer le lien, Relecture, CCI');
+  await lead.submit(await lead.get(team), 'Désactiver le lien, Relecture, CCI');
   assert.equal((await guest.get(link)).status, 404);
-  assert.match((await lead.get(team)).text, /Relecture, CCI, fermé/);
+  assert.match((await lead.get(team)).text, /Relecture, CCI, désactivé/);
 });
 
 story('another team finds none of these pages, nor anybody without a mandate', async (world) => {

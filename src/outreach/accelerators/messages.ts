@@ -5,10 +5,10 @@ export const acceleratorWords = {
     en: 'These figures do not prove that the companies’ results are due to public funding or to the accelerator.',
   },
   real: { fr: 'Argent public reçu', en: 'Public money received' },
-  rehearsal: { fr: 'Répétition : aides fictives', en: 'Rehearsal: fictitious awards' },
+  rehearsal: { fr: 'Répétition : aides fictives', en: 'Practice run: fictitious awards' },
   moneyNote: {
     fr: 'Aides attribuées à son SIREN dans le grand livre de ce site, au {day}. Celles d’autres financeurs ne sont pas connues. Engagé : attribué, annulations déduites. Payé : effectivement versé.',
-    en: 'Awards to its SIREN in this site’s ledger as of {day}. Awards from other funders are not known. Committed: awarded, less cancellations. Paid: actually paid out.',
+    en: 'Awards recorded for this organisation’s SIREN in this site’s ledger as of {day}. Awards from other funders are not known. Committed: awarded, less cancellations. Paid: actually paid out.',
   },
   noSiren: {
     fr: 'Argent public reçu : non connu. Sa fiche n’a pas de SIREN pour retrouver ses aides.',
@@ -16,7 +16,7 @@ export const acceleratorWords = {
   },
   noMoney: {
     fr: 'Aucune aide n’est enregistrée pour ce SIREN dans le grand livre de ce site. Les aides d’autres financeurs ne sont pas connues.',
-    en: 'This site’s ledger has no award to its SIREN. Those of other funders are not known.',
+    en: 'This site’s ledger has no awards for this SIREN. Awards from other funders are not known.',
   },
   companies: { fr: 'Évolution des entreprises accompagnées', en: 'Progress of supported companies' },
   companiesNote: {

@@ -27,7 +27,7 @@ export const competitionWords = {
 
 export const stageNames = {
   expressions: { fr: 'Manifestations d’intérêt', en: 'Expressions of interest' },
-  candidates: { fr: 'Candidats', en: 'Candidates' },
+  candidates: { fr: 'Candidats', en: 'Applicants' },
   laureates: { fr: 'Lauréats', en: 'Winners' },
   mid_term: { fr: 'Évaluation à mi-parcours', en: 'Mid-term evaluation' },
 } as const;

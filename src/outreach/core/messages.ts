@@ -12,7 +12,7 @@ export const words = {
   cohorts: { fr: 'Promotions', en: 'Cohorts' },
   raised: { fr: 'Fonds levés', en: 'Funds raised' },
   unknown: { fr: 'non connu', en: 'not known' },
-  rehearsal: { fr: 'répétition', en: 'rehearsal' },
+  rehearsal: { fr: 'répétition', en: 'practice run' },
   name: { fr: 'Nom', en: 'Name' },
   place: { fr: 'Ville et pays', en: 'City and country' },
   placeHint: { fr: 'Par exemple : Montréal, Canada.', en: 'For example: Montreal, Canada.' },
@@ -23,7 +23,7 @@ export const words = {
     fr: 'L’acte, le bilan ou l’article. Ce texte est public.',
     en: 'The decision, report or article. This text is public.',
   },
-  url: { fr: 'Adresse de la source', en: 'Link to the source' },
+  url: { fr: 'Lien vers la source', en: 'Link to the source' },
   ledger: { fr: 'Grand livre, hors aides annulées', en: 'Ledger, excluding cancelled awards' },
   tie: { fr: 'Financement', en: 'Funding' },
   untied: { fr: 'Aucun dans ces comptes', en: 'None in these accounts' },
@@ -63,7 +63,7 @@ export const words = {
   result: { fr: 'Résultat', en: 'Result' },
   obtained: { fr: 'Obtenu', en: 'Achieved' },
   known: { fr: 'Aides comptées', en: 'Awards counted' },
-  paidToThem: { fr: 'Payé à ces aides', en: 'Amount paid for these awards' },
+  paidToThem: { fr: 'Montant payé pour ces aides', en: 'Amount paid for these awards' },
   cost: { fr: 'Coût par résultat', en: 'Cost per result' },
   noCost: { fr: 'sans objet', en: 'not applicable' },
   perThousand: { fr: 'pour 1 000 € obtenus', en: 'per €1,000 secured' },
@@ -90,14 +90,17 @@ export const refusals = {
     fr: 'Cette ville n’avait pas le statut « projet » le {day}.',
     en: 'This city did not have the “project” status on {day}.',
   },
-  NAME_TAKEN: { fr: 'Ce nom est pris : ajoutez-y l’année.', en: 'This name is taken: add the year to it.' },
+  NAME_TAKEN: {
+    fr: 'Ce nom est déjà utilisé : ajoutez l’année.',
+    en: 'This name is taken: add the year to it.',
+  },
   CALL_TAKEN: { fr: 'Cet appel finance déjà un concours.', en: 'This call already funds a competition.' },
   FUNNEL_WIDENS: {
     fr: 'Pour une même unité, le décompte d’une étape ne peut pas dépasser celui des étapes précédentes. Vérifiez l’unité, ou corrigez d’abord l’autre décompte.',
     en: 'For the same unit, a stage’s count cannot exceed those of earlier stages. Check the unit, or correct the other count first.',
   },
   LEDGER_COUNTS: {
-    fr: 'Les projets lauréats de ce concours sont lus dans le grand livre.',
+    fr: 'Les projets lauréats de ce concours sont repris du grand livre.',
     en: 'The winning projects of this competition are taken from the ledger.',
   },
   CHANGED_MEANWHILE: {
@@ -106,7 +109,7 @@ export const refusals = {
   },
   ACTOR_UNKNOWN: {
     fr: 'Aucun acteur de l’annuaire ne s’appelle « {text} ». Saisissez son nom complet, ou collez le lien vers sa fiche.',
-    en: 'No organisation in the directory is called “{text}”. Enter its full name, or paste the address of its profile.',
+    en: 'No organisation in the directory is called “{text}”. Enter its full name, or paste the link to its profile.',
   },
   NAMESAKES: {
     fr: 'Plusieurs acteurs portent ce nom : collez le lien vers la bonne fiche.',
@@ -121,7 +124,7 @@ export const refusals = {
     en: 'Tick at least one company that is not in the delegation yet.',
   },
   COUNT_KNOWN: {
-    fr: 'Ce décompte est déjà noté à cette date. Pour une autre source, précisez-la dans l’intitulé.',
+    fr: 'Ce décompte est déjà enregistré à cette date. S’il vient d’une autre source, précisez-la dans l’intitulé.',
     en: 'This count is already recorded for that date. If it comes from another source, add that source to the name of the count.',
   },
   NO_RESULT: { fr: 'Saisissez au moins un résultat.', en: 'Enter at least one result.' },

@@ -14,7 +14,7 @@ export const accountWords = {
   },
   pending: {
     fr: (email: string, until: string) =>
-      `L’adresse ${email} attend sa confirmation. Ouvrez le lien qui lui est destiné avant le ${until}, sans vous déconnecter.`,
+      `L’adresse ${email} doit être confirmée. Ouvrez le lien envoyé à cette adresse avant le ${until}, sans vous déconnecter.`,
     en: (email: string, until: string) =>
       `The address ${email} needs to be confirmed. Open the link sent to it before ${until}, while signed in.`,
   },

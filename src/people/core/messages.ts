@@ -10,7 +10,7 @@ export const peopleWords = {
   seat: { fr: 'Numéro du siège', en: 'Seat number' },
   seatHint: {
     fr: (seats: string) => `De 1 à ${seats} : un siège par membre de l’assemblée.`,
-    en: (seats: string) => `From 1 to ${seats}: one seat per member of the assembly.`,
+    en: (seats: string) => `From 1 to ${seats}: one seat per member of the council.`,
   },
   SEAT_UNKNOWN: {
     fr: 'Ce siège n’existe pas : saisissez un numéro de la liste.',
@@ -111,17 +111,20 @@ export const signInWords = {
     en: 'This is a demo and sends no e-mail. The easiest way in is to choose one of the demo users.',
   },
   demoEnterAs: { fr: 'Choisir une personne', en: 'Choose a person' },
-  noMail: { fr: 'Aucun courriel ne part de ce site', en: 'This site sends no e-mail' },
+  noMail: { fr: 'Ce site n’envoie pas de courriel', en: 'This site sends no e-mail' },
   noMailHint: {
     fr: 'Il n’a pas de serveur de messagerie (SMTP). La personne qui gère le serveur peut afficher un lien personnel, puis le transmettre à son destinataire :',
     en: 'It has no mail server (SMTP). Whoever runs the server can generate a personal link, then pass it on to its recipient:',
   },
   addressArgument: { fr: 'ADRESSE', en: 'ADDRESS' },
   demoMail: {
-    fr: 'Aucun courriel ne part d’une démonstration :',
+    fr: 'Un site de démonstration n’envoie pas de courriel :',
     en: 'A demonstration sends no e-mail:',
   },
-  demoMailLink: { fr: 'ses messages se lisent sur le site', en: 'you can read its messages on the site' },
+  demoMailLink: {
+    fr: 'vous pouvez lire ses messages sur le site',
+    en: 'you can read its messages on the site',
+  },
   realAccountLink: {
     fr: 'Les messages d’un compte réel ne sont pas affichés (pour un essai, utilisez une adresse en « .invalid ») : ses liens sont à générer sur le serveur, avec la commande',
     en: 'Messages to a real account are not shown (to try things, use an address ending in ".invalid"). To get its links, run this on the server:',
@@ -129,7 +132,7 @@ export const signInWords = {
   sentTitle: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
   sentLead: {
     fr: (minutes: number) =>
-      `Si cette adresse a un compte, un lien vient de lui être envoyé. Il sert une fois, pendant ${minutes} minutes.`,
+      `Si cette adresse a un compte, un lien vient de lui être envoyé. Il est à usage unique et valable ${minutes} minutes.`,
     en: (minutes: number) =>
       `If this address has an account, a link was just sent to it. It can be used once and is valid for ${minutes} minutes.`,
   },
@@ -139,7 +142,7 @@ export const signInWords = {
   },
   writtenLead: {
     fr: (minutes: number) =>
-      `Si cette adresse a un compte, un lien vient de lui être envoyé dans la boîte locale, sauf si ce compte est réel. Il sert une fois, pendant ${minutes} minutes.`,
+      `Si cette adresse a un compte, un lien vient de lui être envoyé dans la boîte locale, sauf si ce compte est réel. Il est à usage unique et valable ${minutes} minutes.`,
     en: (minutes: number) =>
       `If this address has an account, a link was just sent to it in the local outbox, unless the account is a real one. It can be used once and is valid for ${minutes} minutes.`,
   },
@@ -162,7 +165,7 @@ export const signInWords = {
   use: { fr: 'Me connecter', en: 'Sign me in' },
   LINK_USED: { fr: 'Ce lien a déjà servi', en: 'This link was already used' },
   LINK_EXPIRED: { fr: 'Ce lien a expiré', en: 'This link has expired' },
-  LINK_UNKNOWN: { fr: 'Ce lien n’est pas connu', en: 'This link is not recognised' },
+  LINK_UNKNOWN: { fr: 'Ce lien n’est pas reconnu', en: 'This link is not recognised' },
   refusedWhy: {
     fr: {
       LINK_USED:

@@ -65,7 +65,7 @@ export const functionNames = {
   },
   promotes_abroad: { fr: 'assure la promotion internationale', en: 'handles international promotion' },
   hosts: { fr: 'accueille', en: 'hosts' },
-  manages_fund: { fr: 'gère des fonds du programme', en: 'manages funds of the programme' },
+  manages_fund: { fr: 'gère des fonds du programme', en: 'manages programme funds' },
   carries: { fr: 'porte la candidature de', en: 'leads the application of' },
   decides: { fr: 'décide du label, pour l’État', en: 'decides on the label, on behalf of the State' },
 } as const satisfies Readonly<Record<string, Said>>;

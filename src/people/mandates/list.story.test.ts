@@ -90,6 +90,15 @@ onPeople(
   },
 );
 
+onPeople('an administrator signs a mailing with a name and an address only', async (world) => {
+  const administrator = await world.enter('mandate/administrator');
+  const members = await administrator.get('/mandats?role=council_member');
+  await sendMail(administrator, await openMail(administrator, members, [0]));
+  const { text } = await world.visitor().get('/boite-locale');
+  assert.match(text, /à lundi\. -- .* Pour répondre, écrivez à \S+@/);
+  assert.doesNotMatch(text, /Cette instance de Totem/);
+});
+
 onPeople(
   'a refused mailing keeps its text and its selection, and changed recipients are shown again',
   async (world) => {

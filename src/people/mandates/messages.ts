@@ -32,7 +32,7 @@ export const mandateWords = {
   },
   rename: { fr: 'Renommer une organisation', en: 'Rename an organisation' },
   renameLead: {
-    fr: 'Les adresses de ses pages ne changent pas.',
+    fr: 'Les liens vers ses pages ne changent pas.',
     en: 'Links to its pages do not change.',
   },
   newName: { fr: 'Nouveau nom', en: 'New name' },
@@ -73,7 +73,7 @@ export const mandateWords = {
   organisation: { fr: 'Organisation', en: 'Organisation' },
   since: { fr: 'Depuis', en: 'Since' },
   until: { fr: 'Fin', en: 'End' },
-  state: { fr: 'État', en: 'State' },
+  state: { fr: 'État', en: 'Status' },
   otherOrganisation: {
     fr: 'vous agissez pour une autre organisation',
     en: 'you are acting for another organisation',

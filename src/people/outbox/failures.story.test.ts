@@ -87,7 +87,7 @@ onPeople('a refused login drops no mail, however long it lasts, and is tried onc
   const list = await administrator.get('/en/courriels');
   assert.match(
     list.text,
-    /refuses this site’s settings.*535 5\.7\.8.*Next attempt on 9 December 2026 at 11:00/,
+    /rejects this site’s settings.*535 5\.7\.8.*Next attempt on 9 December 2026 at 11:00/,
   );
   server.answer = () => null;
   await administrator.submit(list, 'Retry all temporary failures');

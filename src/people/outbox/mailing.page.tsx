@@ -7,7 +7,6 @@ import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import type { MailedList } from '#kit/lists/routes.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { addressesHiddenFromDemo } from '../core/demo.queries.ts';
 import { addressesOf } from '../core/persons.queries.ts';
 import { sendMailing, subjectMax, textMax } from './mailing.actions.ts';
@@ -70,7 +69,8 @@ async function selectionOf(visit: Visit): Promise<string> {
 async function signatureOf({ ctx, viewer, lang }: Visit): Promise<string> {
   const id = viewer.personId ?? '';
   const address = (await addressesOf(ctx, [id])).get(id);
-  const organisation = viewer.acting && organisationNameIn(viewer.acting.organisationName, lang);
+  // An administrator's organisation is the instance itself, whose name means nothing to a recipient.
+  const organisation = viewer.acting?.role === 'administrator' ? null : viewer.acting?.organisationName;
   return [viewer.name, organisation, address && mailingWords.replyTo[lang](address)]
     .filter(Boolean)
     .join('\n');

@@ -60,7 +60,7 @@ export const failureWords: Readonly<Record<Failure, Said>> = {
   },
   configuration: {
     fr: 'Le serveur de courriel refuse les réglages de ce site (identifiant, chiffrement ou expéditeur). La personne qui exploite le site doit les corriger.',
-    en: 'The mail server refuses this site’s settings (login, encryption or sender). Whoever operates the site must correct them.',
+    en: 'The mail server rejects this site’s settings (login, encryption or sender). Whoever operates the site must correct them.',
   },
   expired: {
     fr: 'Le lien du message a expiré avant son envoi. Il faut en demander un nouveau.',

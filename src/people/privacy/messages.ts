@@ -41,7 +41,7 @@ export const privacyWords = {
   noEmail: { fr: 'Aucune adresse', en: 'No address' },
   erasedOn: { fr: (at: string) => `Effacement effectué le ${at}.`, en: (at: string) => `Erased on ${at}.` },
   done: { fr: 'L’effacement est effectué.', en: 'The data has been erased.' },
-  erase: { fr: 'Effacer cette personne', en: 'Erase this person’s data' },
+  erase: { fr: 'Effacer les données de cette personne', en: 'Erase this person’s data' },
   eraseLead: {
     fr: 'L’effacement est définitif. Il met fin aux rôles de la personne et la déconnecte. Les sauvegardes déjà faites ne changent pas.',
     en: 'Erasure is final. It ends the person’s roles and signs them out. Existing backups do not change.',
@@ -87,7 +87,7 @@ export const eraseRefusals = {
   },
   IN_OFFICE: {
     fr: 'Cette personne siège dans une assemblée et doit y être convoquée (L2121-10 CGCT). Le secrétariat doit d’abord enregistrer son départ.',
-    en: 'This person sits in an assembly and must be convened (L2121-10 CGCT). The secretariat must first record their departure.',
+    en: 'This person is a council member and must receive meeting notices (L2121-10 CGCT). The clerk must first record their departure.',
   },
   LAST_ADMINISTRATOR: {
     fr: 'C’est le dernier administrateur sans date de fin. Nommez-en d’abord un autre.',
@@ -130,7 +130,7 @@ export const retentionWords = {
     fr: (days: number) =>
       `Supprimés ${days} jours après leur retrait, sauf si un dépôt, une convocation ou un autre enregistrement les utilise. Leur nom et leur empreinte restent.`,
     en: (days: number) =>
-      `Deleted ${days} days after their withdrawal, unless a filing, a convocation or another record uses them. Their name and hash stay.`,
+      `Deleted ${days} days after their withdrawal, unless a submission, a meeting notice or another record uses them. Their name and checksum are kept.`,
   },
   filesUnlimited: { fr: 'Conservés sans limite de durée.', en: 'Kept without time limit.' },
   photos: { fr: 'Photographies', en: 'Photographs' },

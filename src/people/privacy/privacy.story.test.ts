@@ -15,9 +15,13 @@ import { countMentions, groundsForName } from './subject.queries.ts';
 const pageOf = (person: string): string => `/donnees-personnelles/${exampleId(`person/${person}`)}`;
 
 async function erase(administrator: Visitor, path: string): Promise<SeenPage> {
-  return administrator.submit(await administrator.get(`${path}/effacement`), 'Effacer cette personne', {
-    'J’ai vérifié la demande et je confirme l’effacement': 'yes',
-  });
+  return administrator.submit(
+    await administrator.get(`${path}/effacement`),
+    'Effacer les données de cette personne',
+    {
+      'J’ai vérifié la demande et je confirme l’effacement': 'yes',
+    },
+  );
 }
 
 async function exported(administrator: Visitor, path: string): Promise<PersonalData> {

@@ -47,7 +47,7 @@ async function addOrganisation(
 async function askForAddress(world: World, user: User, email: string): Promise<string> {
   await user.follow('Mon espace', 'Mon compte');
   await user.submit('Enregistrer', { 'Adresse électronique': email });
-  user.sees(`${email} attend sa confirmation`, `totem sign-in-link ${email}`);
+  user.sees(`${email} doit être confirmée`, `totem sign-in-link ${email}`);
   return (await linksOf(world, email)).undelivered[0]?.link ?? assert.fail('no confirmation link');
 }
 
@@ -80,7 +80,7 @@ onEmpty('without a mail server, asking for a link says that none is sent', async
   const visitor = await (await start(world)).journey.user('visitor');
   await visitor.open('/connexion');
   await visitor.submit('Recevoir un lien', { 'Votre adresse': 'anna@example.org' });
-  visitor.sees('Aucun courriel ne part', 'totem sign-in-link');
+  visitor.sees('n’envoie pas de courriel', 'totem sign-in-link');
   assert.doesNotMatch(visitor.text, /envoyé|Regardez/);
   assert.deepEqual((await linksOf(world, 'anna@example.org')).undelivered, []);
 });

@@ -78,7 +78,7 @@ story('after a quarter of an hour the link opens nothing', async (world) => {
 story('a link that nobody sent is unknown, in both languages', async (world) => {
   const page = await world.visitor().get('/connexion/abcdef');
   assert.equal(page.status, 404);
-  assert.match(page.text, /Ce lien n’est pas connu/);
+  assert.match(page.text, /Ce lien n’est pas reconnu/);
   assert.match((await world.visitor().post('/en/connexion/abcdef', {})).text, /This link is not recognised/);
 });
 

@@ -350,7 +350,7 @@ story(
       /cannot be verified The file is too large/,
     );
     assert.equal((await check(site, '')).status, 422);
-    assert.match((await check(site, text, { file: text })).text, /Both a text and a file/);
+    assert.match((await check(site, text, { file: text })).text, /Both text and a file/);
   },
 );
 

@@ -74,7 +74,7 @@ export const faults = {
   },
   BOTH_SENT: {
     fr: 'Un texte et un fichier ont été envoyés : envoyez seulement l’un des deux.',
-    en: 'Both a text and a file were sent: clear the text, or send it alone.',
+    en: 'Both text and a file were sent. Send only one of them.',
   },
   FILE_TOO_LARGE: { fr: 'Ce fichier dépasse 10 Mo.', en: 'This file is larger than 10 MB.' },
   FILE_EMPTY: { fr: 'Ce fichier est vide.', en: 'This file is empty.' },

@@ -111,7 +111,7 @@ story('a unit that ceased says so first; a hostile name stays a text', async (wo
     dateDebut: '2025-03-31',
   });
   const page = await world.visitor().get(`/repertoire/${siren}`);
-  assert.match(page.text, /Cette unité a cessé le 31 mars 2025/);
+  assert.match(page.text, /Cette unité a cessé son activité le 31 mars 2025/);
   assert.equal(page.root.querySelector('h1')?.querySelector('script'), null);
   assert.ok(!page.body.includes('\u202e'));
 });

@@ -16,7 +16,7 @@ export const unitWords = {
   closed: { fr: 'fermé', en: 'closed' },
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
   ceasedNotice: {
-    fr: (day: string) => `Cette unité a cessé le ${day}.`,
+    fr: (day: string) => `Cette unité a cessé son activité le ${day}.`,
     en: (day: string) => `This unit closed on ${day}.`,
   },
   ceasedNoDay: {
@@ -27,7 +27,7 @@ export const unitWords = {
   legalName: { fr: 'Dénomination', en: 'Legal name' },
   acronym: { fr: 'Sigle', en: 'Acronym' },
   usualNames: { fr: 'Noms usuels', en: 'Usual names' },
-  state: { fr: 'État', en: 'State' },
+  state: { fr: 'État', en: 'Status' },
   legalForm: { fr: 'Catégorie juridique', en: 'Legal form' },
   naf: { fr: 'Activité principale', en: 'Main activity' },
   naf2025: { fr: 'Activité principale, NAF 2025', en: 'Main activity, NAF 2025' },
@@ -67,7 +67,7 @@ export const unitWords = {
   },
   caption: {
     fr: 'Le siège, puis les établissements ouverts',
-    en: 'The head office, then those that are open',
+    en: 'Head office first, then open establishments',
   },
   siret: { fr: 'SIRET', en: 'SIRET' },
   role: { fr: 'siège', en: 'head office' },

@@ -40,7 +40,7 @@ export const editorWords = {
     fr: 'Une ligne vide sépare deux paragraphes ; « - » ou « 1. » commence une ligne de liste. Un lien s’écrit [les acteurs](/acteurs). Pas de HTML.',
     en: 'An empty line separates paragraphs; "- " or "1. " starts a list item. Write a link as [directory](/acteurs). No HTML.',
   },
-  position: { fr: 'Rang dans la page', en: 'Position on the page' },
+  position: { fr: 'Position dans la page', en: 'Position on the page' },
   rowHint: { fr: 'Pour retirer un élément, videz ses champs.', en: 'To remove an item, clear its fields.' },
   link: { fr: 'Lien', en: 'Link' },
   addLink: { fr: 'Ajouter un lien', en: 'Add a link' },
@@ -107,8 +107,8 @@ export const sectionNames = {
   calls: { fr: 'Appels (automatique)', en: 'Calls (automatic)' },
   functions: {
     fr: 'Organisations du programme (automatique)',
-    en: 'Organisations of the programme (automatic)',
+    en: 'Programme organisations (automatic)',
   },
-  roles: { fr: 'Personnes du programme (automatique)', en: 'People of the programme (automatic)' },
+  roles: { fr: 'Personnes du programme (automatique)', en: 'Programme team (automatic)' },
   contents: { fr: 'Rubriques du site (automatique)', en: 'Sections of the site (automatic)' },
 } as const;

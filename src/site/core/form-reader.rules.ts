@@ -14,8 +14,8 @@ export const siteRefusals = {
     en: 'HTML is not accepted: remove "{text}" and any other tag.',
   },
   LINK_INVALID: {
-    fr: '« {text} » n’est pas une adresse : commencez par /, https://, mailto: ou tel:.',
-    en: '"{text}" is not an address: start with /, https://, mailto: or tel:.',
+    fr: '« {text} » n’est pas un lien valide : commencez par /, https://, mailto: ou tel:.',
+    en: '"{text}" is not a valid link: start with /, https://, mailto: or tel:.',
   },
   URL_INVALID: {
     fr: 'L’adresse doit commencer par http:// ou https://.',
@@ -30,8 +30,8 @@ export const siteRefusals = {
     en: 'Enter the French text too, or clear the English text.',
   },
   ACTOR_UNKNOWN: {
-    fr: 'Introuvable parmi les acteurs listés : {text}. Collez l’adresse de la fiche.',
-    en: 'Not found in the directory: {text}. Paste the address of the profile.',
+    fr: 'Introuvable parmi les acteurs listés : {text}. Collez le lien de la fiche.',
+    en: 'Not found in the directory: {text}. Paste the link to the profile.',
   },
   CHANGED_MEANWHILE: {
     fr: 'Quelqu’un a modifié ce contenu entre-temps. Votre saisie est ci-dessous : enregistrez à nouveau pour remplacer la version de cette personne.',
@@ -44,7 +44,7 @@ export const siteRefusals = {
   },
   COLOUR_INVALID: {
     fr: 'Saisissez un code de couleur, par exemple #0b5c8a.',
-    en: 'Write a colour code, for example #0b5c8a.',
+    en: 'Enter a colour code, for example #0b5c8a.',
   },
   COLOUR_CONTRAST: {
     fr: 'Cette couleur manque de contraste sur fond blanc : le rapport de contraste doit être d’au moins 4,5:1 (WCAG 2.2, critère 1.4.3). Essayez cette teinte plus foncée : {text}.',
@@ -75,8 +75,8 @@ export const siteRefusals = {
     en: 'This logo is too big: at most 5,000 pixels wide or high.',
   },
   EMAIL_INVALID: {
-    fr: 'Écrivez une adresse comme nom@exemple.fr.',
-    en: 'Write an address such as name@example.org.',
+    fr: 'Saisissez une adresse électronique, par exemple nom@exemple.fr.',
+    en: 'Enter an e-mail address, such as name@example.org.',
   },
   NOTHING_RUN: {
     fr: 'Cochez au moins une case : un territoire, un programme ou un conseil.',

@@ -30,8 +30,8 @@ const actors: Section = {
 const openings = {
   territory: {
     lead: {
-      fr: 'Celles et ceux qui innovent sur notre territoire, les chiffres qui le décrivent et les projets qui le rassemblent.',
-      en: 'Those who innovate in our territory, the figures that describe it and the projects that bring it together.',
+      fr: 'Découvrez les entreprises innovantes, les chiffres clés et les projets de notre territoire.',
+      en: 'Discover our territory’s innovative companies, key figures and projects.',
     },
     links: [
       seeActors,

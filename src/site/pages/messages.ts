@@ -49,7 +49,7 @@ export const accessibilityWords = {
   state: { fr: 'État de conformité', en: 'Compliance status' },
   stateText: {
     fr: 'Référentiel visé : RGAA 4.1 et WCAG 2.2 niveau AA. Chaque page est contrôlée automatiquement dans les deux langues à chaque modification du logiciel. Un contrôle automatique ne détecte qu’une partie des défauts : aucun audit complet n’a encore été fait, et nous ne déclarons donc pas de conformité.',
-    en: 'Target: RGAA 4.1 and WCAG 2.2 level AA. Every page is checked automatically in both languages at each change of the program. An automatic check sees only part of the defects: no full audit has been made yet, so we declare no conformity.',
+    en: 'Target: RGAA 4.1 and WCAG 2.2 level AA. Every page is checked automatically in both languages whenever the software changes. Automatic checks find only some problems. No full audit has been carried out yet, so we do not claim compliance.',
   },
   tell: { fr: 'Signaler un problème', en: 'Report a problem' },
   tellText: {

@@ -14,7 +14,7 @@ export const siteWords = {
   bodyFr: { fr: 'Texte en français', en: 'Text in French' },
   bodyEn: { fr: 'Texte en anglais', en: 'Text in English' },
   sourceTitle: { fr: 'Source : titre', en: 'Source: title' },
-  sourceUrl: { fr: 'Source : adresse', en: 'Source: link' },
+  sourceUrl: { fr: 'Source : lien', en: 'Source: link' },
   paragraphs: {
     fr: 'Une ligne vide sépare deux paragraphes. Pour un lien, collez son adresse ou écrivez [texte](https://…).',
     en: 'An empty line separates two paragraphs. For a link, paste its address or write [text](https://…).',

@@ -45,7 +45,7 @@ async function calls({ ctx }: SearchReader): Promise<Entry[]> {
     ({ slug, name, opens, content }): Entry => ({
       path: `/appels/${slug}`,
       title: name,
-      detail: { fr: 'Appel à candidatures', en: 'Call for candidatures' },
+      detail: { fr: 'Appel à candidatures', en: 'Call for applications' },
       text: [content.territory, content.regulation]
         .map((one) => (one ? `${one.fr}\n${one.en}` : ''))
         .join('\n'),

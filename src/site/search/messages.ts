@@ -41,5 +41,5 @@ export const searchPageWords = {
   },
   elsewhere: { fr: 'Acteurs des autres territoires', en: 'Organisations in other territories' },
   restricted: { fr: 'Non public', en: 'Not public' },
-  rehearsal: { fr: 'Répétition', en: 'Rehearsal' },
+  rehearsal: { fr: 'Répétition', en: 'Practice' },
 } as const;

@@ -77,7 +77,7 @@ export const pieceWords = {
   upload: { fr: 'Joindre', en: 'Attach' },
   uploadMore: { fr: 'Joindre un autre fichier', en: 'Attach another file' },
   withdraw: { fr: 'Retirer', en: 'Withdraw' },
-  blankTitle: { fr: 'Laisser vide et dire pourquoi', en: 'Leave blank and explain why' },
+  blankTitle: { fr: 'Laisser vide et indiquer pourquoi', en: 'Leave blank and explain why' },
   blankReason: {
     fr: (name: string) => `Pourquoi « ${name} » manque`,
     en: (name: string) => `Why “${name}” is missing`,
