@@ -12,6 +12,7 @@ export const fileOwners: readonly (readonly [table: string, key: string, hash: s
   ['register.logo', 'rank', 'sha256'],
   ['register.logo_proposal', 'claim_id', 'sha256'],
   ['funding.statement', 'id', 'file_sha256'],
+  ['people.letterhead', 'seq', `content ->> 'logo'`],
   ['site.post_image', 'id', 'sha256'],
   ['site.identity', 'territory_id', `content #>> '{logo,sha256}'`],
 ];

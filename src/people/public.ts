@@ -17,6 +17,7 @@ export {
   type NamedOrganisation,
   type PublicRole,
 } from './functions/queries.ts';
+export { letterheadOf, programmeLetterhead } from './letterhead/queries.ts';
 export {
   addressesByOrganisation,
   addressesOfHolders,

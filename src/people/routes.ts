@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { accountRoutes } from './account/routes.ts';
 import { functionsRoutes } from './functions/routes.ts';
+import { letterheadRoutes } from './letterhead/routes.ts';
 import { mandatesRoutes } from './mandates/routes.ts';
 import { oidcSignIn } from './oidc/oidc.page.tsx';
 import type { IdentityProvider } from './oidc/provider.rules.ts';
@@ -20,4 +21,5 @@ export const peopleRoutes = (provider: IdentityProvider | null): readonly Route[
   ...privacyRoutes,
   ...mandatesRoutes,
   ...functionsRoutes,
+  ...letterheadRoutes,
 ];

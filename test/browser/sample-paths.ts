@@ -181,6 +181,8 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/candidatures/:slug/depot': `${rehearsal}/depot`,
   // Nothing is filed in the example: test/browser/filing.test.ts looks at a filed version.
   '/candidatures/:slug/depots/:number': null,
+  '/reglages/en-tete/:slug': '/reglages/en-tete/digital-grenoble',
+  '/reglages/en-tete/:slug/essai.pdf': null,
   '/mandats/:id': `/mandats/${exampleId('mandate/territory-editor')}`,
   // A link works once and belongs to one person: test/browser/personal-links.test.ts opens fresh ones.
   '/connexion/:token': null,

@@ -24,6 +24,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'outbox',
     'mandates',
     'functions',
+    'letterhead',
     'sign-in',
     'passkeys',
     'oidc',

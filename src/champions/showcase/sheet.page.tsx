@@ -8,6 +8,7 @@ import { renderSvg } from '#kit/http/svg-file.tsx';
 import type { Screen } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import { letterheadOf } from '#people/public.ts';
 import { YearChart, yearChartSize } from '#register/parts.tsx';
 import {
   countryName,
@@ -41,7 +42,10 @@ export const downloadSheet: Screen = async (visit) => {
   const champion = found((await readChampions(ctx, [slug], day))[0] ?? null);
   const logo = champion.logo ? await logoBytes(ctx, champion.logo.sha256) : null;
   const url = visit.site.publicUrl + visit.href(`/acteurs/${slug}`);
-  const pdf = await renderPdf(sheetDocument({ champion, cohort, logo, day, url, lang }));
+  const pdf = await renderPdf(
+    sheetDocument({ champion, cohort, logo, day, url, lang }),
+    await letterheadOf(ctx, cohort.owner.id),
+  );
   return download(pdf, `${slug}.pdf`, 'application/pdf');
 };
 

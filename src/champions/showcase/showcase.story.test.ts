@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { importFacts } from '../../../test/harness/fact-steps.ts';
+import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { PdfDict, PdfName, readPdf } from '../../../test/harness/read-pdf.ts';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
@@ -85,6 +86,6 @@ test('a one-page document that is too long is scaled down', async () => {
     footer: '',
     at: new Date(0),
   } as const;
-  assert.ok(pageCount(await renderPdf(document)) > 1);
-  assert.equal(pageCount(await renderPdf({ ...document, onePage: true })), 1);
+  assert.ok(pageCount(await renderPdf(document, sampleLetterhead)) > 1);
+  assert.equal(pageCount(await renderPdf({ ...document, onePage: true }, sampleLetterhead)), 1);
 });

@@ -1,23 +1,24 @@
+import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 
-/** The blocks of a document as a page, below a title of level two: the same words as its PDF. */
-export function DocumentBlocks({ blocks }: { blocks: readonly PdfBlock[] }) {
+/** The blocks of a document as a page: the same words as its PDF. `top` is the level of its highest headings. */
+export function DocumentBlocks({ blocks, top = 3 }: { blocks: readonly PdfBlock[]; top?: 2 | 3 }) {
   return (
     <div class="stack">
       {blocks.map((block, index) => (
         // A block has no other identity than its place, and never moves.
-        <Block key={String(index)} block={block} />
+        <Block key={String(index)} block={block} top={top} />
       ))}
     </div>
   );
 }
 
-function Block({ block }: { block: PdfBlock }) {
+function Block({ block, top }: { block: PdfBlock; top: number }) {
   switch (block.kind) {
     case 'heading':
-      return <Title level={block.level} text={block.text} />;
+      return <Title level={top + block.level - 1} text={block.text} />;
     case 'list':
       return (
         <ul>
@@ -47,6 +48,19 @@ function Block({ block }: { block: PdfBlock }) {
           {block.label} <span class="hash">{block.value}</span>
         </p>
       );
+    case 'markdown':
+      return (
+        <div
+          class="prose"
+          dangerouslySetInnerHTML={{ __html: markdownHtml(block.text, { topHeading: top + 1 }) }}
+        />
+      );
+    case 'signatures':
+      return (
+        <TypedText
+          text={[block.text, ...block.signers.map((one) => `${one.capacity}\n${one.name}`)].join('\n\n')}
+        />
+      );
     case 'note':
       return <Notice kind="info" text={block.text} />;
     case 'paragraph':
@@ -54,9 +68,9 @@ function Block({ block }: { block: PdfBlock }) {
   }
 }
 
-function Title({ level, text }: { level: 1 | 2 | 3; text: string }) {
-  if (level === 1) return <h3>{text}</h3>;
-  return level === 2 ? <h4>{text}</h4> : <h5>{text}</h5>;
+function Title({ level, text }: { level: number; text: string }) {
+  const Heading = `h${level}` as 'h2';
+  return <Heading>{text}</Heading>;
 }
 
 function BlockTable({ table }: { table: Extract<PdfBlock, { kind: 'table' }> }) {

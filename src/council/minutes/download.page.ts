@@ -6,8 +6,9 @@ import { download } from '#kit/http/answers.ts';
 import { found as orNotFound, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import type { PageHead, PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { renderRtf } from '#kit/pdf/rtf.ts';
+import { letterheadOf } from '#people/public.ts';
 import { memberName } from '../model/member-list.rules.ts';
 import { sittingOf } from '../sittings/request.page.ts';
 import { memberBy, minutesOf } from './build.rules.ts';
@@ -72,21 +73,21 @@ function adoptionBlocks(lang: Lang, { life, record }: MinutesFound): PdfBlock[] 
 
 /** GET …/proces-verbal.pdf?version=2: tagged (PDF/A-2a); one settled version gives the same bytes. */
 export const downloadMinutesPdf: Screen = async (visit) => {
-  const { document, name } = await asked(visit);
-  return download(await renderPdf(document), `${name}.pdf`, 'application/pdf');
+  const { document, letterhead, name } = await asked(visit);
+  return download(await renderPdf(document, letterhead), `${name}.pdf`, 'application/pdf');
 };
 
 /** GET …/proces-verbal.rtf?version=2: the same text, to be edited in an office suite. */
 export const downloadMinutesRtf: Screen = async (visit) => {
-  const { document, name } = await asked(visit);
-  return download(renderRtf(document), `${name}.rtf`, 'application/rtf');
+  const { document, letterhead, name } = await asked(visit);
+  return download(renderRtf(document, letterhead), `${name}.rtf`, 'application/rtf');
 };
 
 /**
  * The version asked for, else the adopted one, else, for the desk, the draft as it is now. What is not published exists
  * for the desk only.
  */
-async function asked(visit: Visit): Promise<{ document: PdfDocument; name: string }> {
+async function asked(visit: Visit): Promise<{ document: PdfDocument; letterhead: PageHead; name: string }> {
   const sitting = await sittingOf(visit);
   const found = await findMinutes(visit.ctx, sitting);
   const keeps = mayKeep(visit, sitting, 'minutes.read');
@@ -97,9 +98,11 @@ async function asked(visit: Visit): Promise<{ document: PdfDocument; name: strin
   const version = text === null ? (adoption?.version ?? null) : Number(text);
   const w = inLang(recordWords, visit.lang);
   const name = `proces-verbal-${sitting.slug}`;
+  const { organisationId } = sitting.assembly;
   if (version === null) {
     const draft = minutesText(minutesOf(found.record), visit.lang);
-    return { document: minutesDocument(visit.lang, draft, found, w.notSettled, visit.ctx.now()), name };
+    const document = minutesDocument(visit.lang, draft, found, w.notSettled, visit.ctx.now());
+    return { document, letterhead: await letterheadOf(visit.ctx, organisationId), name };
   }
   if (!keeps && version !== adoption?.version) throw new Stop('NOT_FOUND');
   const settled = orNotFound(versions.find((one) => one.version === version));
@@ -113,5 +116,6 @@ async function asked(visit: Visit): Promise<{ document: PdfDocument; name: strin
     ? documentCheckpoint(visit.ctx, subject, ['minutes.published'])
     : documentCheckpoint(visit.ctx, subject, ['minutes.settled'], (rows) => rows[version - 1]));
   const document = minutesDocument(visit.lang, kept[visit.lang], found, footer, at, settled.sha256, adopted);
-  return { document: withCheckpoint(document, checkpoint), name: `${name}-v${version}` };
+  const letterhead = await letterheadOf(visit.ctx, organisationId, at);
+  return { document: withCheckpoint(document, checkpoint), letterhead, name: `${name}-v${version}` };
 }

@@ -9,6 +9,7 @@ import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { letterheadOf } from '#people/public.ts';
 import { momentsOf } from '../minutes/build.rules.ts';
 import { type ExaminedList, examinedList } from '../minutes/examined.rules.ts';
 import { fateWords, recordWords } from '../minutes/messages.ts';
@@ -55,7 +56,7 @@ export const downloadExamined: Screen = async (visit) => {
   const sitting = await sittingOf(visit);
   const document = examinedDocument(sitting, found(examinedList(sitting)), visit.lang);
   return download(
-    await renderPdf(document),
+    await renderPdf(document, await letterheadOf(visit.ctx, sitting.assembly.organisationId, document.at)),
     `deliberations-examinees-${sitting.slug}.pdf`,
     'application/pdf',
   );

@@ -7,6 +7,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfFact } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
+import { letterheadOf } from '#people/public.ts';
 import { insideReader } from '../assemblies/closed-doors.rules.ts';
 import { findDeliberation } from '../deliberations/queries.ts';
 import { extractPath } from '../deliberations/scdl/mapping.rules.ts';
@@ -124,6 +125,7 @@ export const downloadExtract: Screen = async (visit) => {
   const checkpoint = await extractCheckpoint(visit.ctx, deliberation.id);
   const bytes = await renderPdf(
     withCheckpoint(extractPdf(extractOf(visit.lang, deliberation, publicity)), checkpoint),
+    await letterheadOf(visit.ctx, deliberation.assembly.organisationId),
   );
   return download(bytes, extractFilename(deliberation.slug, visit.lang), 'application/pdf');
 };

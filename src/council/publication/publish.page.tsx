@@ -7,6 +7,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { letterheadOf } from '#people/public.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
 import { recordRefusals } from '../minutes/messages.ts';
@@ -69,8 +70,9 @@ const publicationForm = declareForm({
   act: async ({ ctx, viewer }, act, { form, once }) => {
     const given = { slug: act.slug, author: form.text('author'), capacity: form.text('capacity'), once };
     const checkpoint = (await extractCheckpoint(ctx, act.id)) ?? (await currentCheckpoint(ctx));
+    const letterhead = await letterheadOf(ctx, act.assembly.organisationId);
     const drawExtract: DrawExtract = (lang, published, publicity) =>
-      renderPdf(withCheckpoint(extractPdf(extractOf(lang, published, publicity)), checkpoint));
+      renderPdf(withCheckpoint(extractPdf(extractOf(lang, published, publicity)), checkpoint), letterhead);
     return publishAct(ctx, viewer, given, drawExtract);
   },
   refusals: recordRefusals,

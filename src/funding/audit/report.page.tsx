@@ -10,6 +10,7 @@ import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
+import { programmeLetterhead } from '#people/public.ts';
 import { duesOf } from '../applications/deadlines.rules.ts';
 import { awardEffects, effectDefinitions } from '../awards/effects.component.ts';
 import { fundingTabs } from '../core/layout.component.tsx';
@@ -178,5 +179,6 @@ export const downloadAudit: Screen = async (visit) => {
   const look = readLook(visit);
   if (look.status !== 200) return refuseLook(look, visit.lang);
   const document = auditDocument(visit, await readAudit(visit.ctx, look));
-  return download(await renderPdf(document), `rapport-financements-${look.day}.pdf`, 'application/pdf');
+  const pdf = await renderPdf(document, await programmeLetterhead(visit.ctx));
+  return download(pdf, `rapport-financements-${look.day}.pdf`, 'application/pdf');
 };

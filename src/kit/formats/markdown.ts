@@ -16,6 +16,12 @@ parser.enable(['heading', 'emphasis', 'list', 'link', 'linkify', 'newline']);
 parser.linkify.set({ fuzzyLink: false, fuzzyEmail: false }).add('//', null);
 parser.validateLink = isLinkAddress;
 
+export type MarkdownToken = ReturnType<typeof parser.parse>[number];
+
+export function markdownTokens(text: string): MarkdownToken[] {
+  return parser.parse(text, {});
+}
+
 interface MarkdownOptions {
   /** The level of the text's highest heading; the others are one level below. */
   readonly topHeading?: number;

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { archiveFaults } from '../../../test/harness/pdf-archive-faults.ts';
 import { renderPdf } from './pdf.ts';
 import type { PdfBlock, PdfDocument } from './pdf-document.ts';
@@ -35,20 +36,23 @@ test('an act is PDF/A-2a: its structure lacks nothing, in both languages, on one
   for (const lang of ['fr', 'en'] as const)
     for (const each of [blocks, [...blocks, many], [] as PdfBlock[]])
       assert.deepEqual(
-        archiveFaults(await renderPdf({ ...act, lang, blocks: each }), { lang, title: 'Acte' }),
+        archiveFaults(await renderPdf({ ...act, lang, blocks: each }, sampleLetterhead), {
+          lang,
+          title: 'Acte',
+        }),
         [],
       );
 });
 
 test('the check sees what is missing: another standard, another language, a part struck out', async () => {
   const said = { lang: 'fr', title: 'Acte' };
-  const accessible = await renderPdf({ ...act, standard: 'ua-1' });
+  const accessible = await renderPdf({ ...act, standard: 'ua-1' }, sampleLetterhead);
   assert.deepEqual(archiveFaults(accessible, said), [
     'not said to be PDF/A-2a',
     'no output intent',
     'no RGB profile',
   ]);
-  const archived = await renderPdf(act);
+  const archived = await renderPdf(act, sampleLetterhead);
   assert.deepEqual(archiveFaults(archived, { lang: 'en', title: 'Autre' }), ['title', 'language']);
   const struck = (from: string, to: string) =>
     archiveFaults(Buffer.from(Buffer.from(archived).toString('latin1').replace(from, to), 'latin1'), said);

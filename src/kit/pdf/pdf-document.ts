@@ -8,6 +8,14 @@ export interface PdfFact {
 export type PdfBlock =
   | { readonly kind: 'heading'; readonly level: 1 | 2 | 3; readonly text: string }
   | { readonly kind: 'paragraph'; readonly text: string }
+  /** A text that somebody wrote in Totem's Markdown. Its headings come below the document's first level. */
+  | { readonly kind: 'markdown'; readonly text: string }
+  /** `text` comes first, such as the place and date. Each signer has room to sign below their name. */
+  | {
+      readonly kind: 'signatures';
+      readonly text: string;
+      readonly signers: readonly { readonly capacity: string; readonly name: string }[];
+    }
   | { readonly kind: 'list'; readonly items: readonly string[] }
   | {
       readonly kind: 'table';
@@ -33,6 +41,8 @@ export interface PdfDocument {
   readonly lang: Lang;
   readonly title: string;
   readonly subtitle?: string;
+  /** Centres the title and the subtitle, as on an official act. */
+  readonly centered?: boolean;
   /** An SVG that Totem wrote, beside the title. */
   readonly logo?: string;
   /** Scales the content down where it would need a second page. */
@@ -47,4 +57,25 @@ export interface PdfDocument {
   readonly footer: string;
   /** The date of the document; nothing else in it depends on when it is drawn. */
   readonly at: Date;
+}
+
+/** Who issues a document. A text may be blank, or hold several lines. */
+export interface Letterhead {
+  /** A PNG. */
+  readonly logo: Buffer | null;
+  readonly above: string;
+  readonly name: string;
+  readonly address: string;
+  readonly contact: string;
+  readonly footer: string;
+}
+
+/** `legacy` is the layout of documents issued before letterheads existed, which must keep their bytes. */
+export type PageHead = Letterhead | 'legacy';
+
+/** The printed size of a logo, in points. */
+export function logoSize(png: Buffer): { readonly width: number; readonly height: number } {
+  const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
+  const scale = Math.min(110 / width, 56 / height);
+  return { width: width * scale, height: height * scale };
 }

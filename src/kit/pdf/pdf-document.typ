@@ -18,6 +18,8 @@
 #set text(lang: data.lang, font: ("Libertinus Serif", "DejaVu Sans Mono"), fallback: false, size: 10.5pt, fill: ink)
 #set par(leading: 0.72em, spacing: 1.05em, justify: false)
 
+#let letterhead = data.at("letterhead", default: none)
+// Only for documents issued before letterheads existed: they are drawn again with the same bytes.
 #let mark = box(width: 14pt, height: 14pt, {
   place(polygon(fill: signal, (7.9pt, 0.4pt), (11.8pt, 4.8pt), (2.2pt, 4.8pt), (5pt, 2.4pt), (6.1pt, 3.2pt)))
   place(dx: 1.3pt, dy: 5.5pt, rect(width: 11.4pt, height: 3.5pt, fill: stratum))
@@ -27,14 +29,19 @@
 
 #set page(
   paper: "a4",
-  margin: (top: 3cm, bottom: 2.6cm, x: 2.4cm),
+  margin: (top: if letterhead == none { 3cm } else { 2.3cm }, bottom: if letterhead == none or letterhead.footer == "" { 2.6cm } else { 3.2cm }, x: 2.4cm),
   header-ascent: 32%,
-  header: context {
+  header: context if letterhead == none or here().page() > 1 {
     let running = if here().page() > 1 {
       // One line, cut where the page ends: a title has no length limit here.
       align(right, box(height: 1em, clip: true, text(size: 8.5pt, fill: soft, data.running)))
     }
-    grid(columns: (auto, 1fr), column-gutter: 1cm, align: horizon, brand, running)
+    if letterhead == none {
+      grid(columns: (auto, 1fr), column-gutter: 1cm, align: horizon, brand, running)
+    } else {
+      let name = box(height: 1em, clip: true, text(size: 8.5pt, weight: "bold", letterhead.name))
+      grid(columns: (1fr, 1fr), column-gutter: 1cm, align: horizon, name, running)
+    }
     v(-4pt)
     line(length: 100%, stroke: 0.6pt + line-colour)
   },
@@ -42,7 +49,7 @@
     set text(size: 8.5pt, fill: soft)
     grid(
       columns: (1fr, auto), column-gutter: 1cm,
-      data.footer,
+      if letterhead == none { data.footer } else { (data.footer, letterhead.footer).filter(it => it != "").join("\n") },
       counter(page).display("1 / 1", both: true),
     )
   },
@@ -96,6 +103,29 @@
   if it.kind == "heading" { heading(level: it.level, it.text) }
   if it.kind == "paragraph" { paragraphs(it.text) }
   if it.kind == "list" { list(..it.items.map(item => text(item))) }
+  if it.kind == "runs" {
+    par(for run in it.runs {
+      let piece = text(run.text)
+      if run.bold { piece = strong(piece) }
+      if run.italic { piece = emph(piece) }
+      if run.link == none or run.text.trim() == "" { piece } else { link(run.link, underline(piece)) }
+    })
+  }
+  if it.kind == "items" {
+    let items = it.items.map(item => [#for each in item { draw(each) }])
+    if it.start == none { list(..items) } else { enum(start: it.start, indent: 4pt, spacing: 0.75em, ..items) }
+  }
+  if it.kind == "signatures" {
+    // A single signer signs on the right.
+    let signers = if it.signers.len() < 2 { ("",) + it.signers } else { it.signers }
+    block(breakable: false, above: 1.8em, width: 100%, {
+      paragraphs(it.text)
+      grid(
+        columns: (1fr,) * calc.min(3, signers.len()), column-gutter: 0.6cm, align: center, inset: (top: 4pt, bottom: 1.9cm),
+        ..signers.map(each => par(text(each))),
+      )
+    })
+  }
   if it.kind == "facts" { block(above: 1.2em, below: 1.4em, facts(it.rows)) }
   if it.kind == "quote" {
     block(
@@ -153,7 +183,26 @@
   title(data.title)
   if data.subtitle != none { block(below: 1.4em, text(size: 12pt, fill: soft, data.subtitle)) }
 }
-#if "logo" not in data { head } else {
+#if letterhead != none and letterhead.name != "" {
+  let logo = letterhead.logo
+  let cells = (
+    {
+      set par(leading: 0.5em, spacing: 0.7em)
+      if letterhead.above != "" { par(text(size: 9.5pt, letterhead.above)) }
+      par(text(size: 14pt, weight: "bold", letterhead.name))
+    },
+    block(width: if letterhead.details == "" { 0pt } else { 5cm }, align(right, par(leading: 0.5em, text(size: 8.5pt, fill: soft, letterhead.details)))),
+  )
+  if logo != none { cells.insert(0, pdf.artifact(image(bytes(logo.bytes), format: "png", width: logo.width * 1pt))) }
+  block(
+    width: 100%, inset: (bottom: 12pt), below: 2.2em, stroke: (bottom: 0.6pt + line-colour),
+    grid(columns: if logo == none { (1fr, auto) } else { (auto, 1fr, auto) }, column-gutter: 0.5cm, align: horizon, ..cells),
+  )
+}
+#if data.at("centered", default: false) {
+  show title: set text(size: 17pt)
+  align(center, head)
+} else if "logo" not in data { head } else {
   grid(columns: (2.2cm, 1fr), column-gutter: 0.6cm, pdf.artifact(image(bytes(data.logo), format: "svg", width: 100%)), head)
 }
 #if data.meta.len() > 0 {

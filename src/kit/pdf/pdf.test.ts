@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
+import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { sha256 } from '../base/ids.ts';
 import { renderPdf } from './pdf.ts';
 import type { PdfBlock, PdfDocument } from './pdf-document.ts';
@@ -36,6 +37,8 @@ function documentOf(text: string): PdfDocument {
     { kind: 'quote', text },
     { kind: 'hash', label: text, value: text },
     { kind: 'note', text },
+    { kind: 'markdown', text: `# ${text}\n\n- **${text}**\n-\n\n3. [${text}](https://example.org)` },
+    { kind: 'signatures', text, signers: [{ capacity: text, name: text }] },
   ];
   const meta = [{ label: text, value: text }];
   const at = new Date('2026-11-23T14:02:03Z');
@@ -55,7 +58,7 @@ const asText = (pdf: Uint8Array) => Buffer.from(pdf).toString('latin1');
 
 test('the document says what it is: PDF/UA-1, tagged, in its language, titled, dated', async () => {
   for (const lang of ['fr', 'en'] as const) {
-    const pdf = asText(await renderPdf({ ...documentOf('Élan'), lang }));
+    const pdf = asText(await renderPdf({ ...documentOf('Élan'), lang }, sampleLetterhead));
     assert.match(pdf, /^%PDF-1\.7/);
     assert.match(pdf, /<pdfuaid:part>1<\/pdfuaid:part>/);
     assert.match(pdf, /\/MarkInfo[\s\S]{0,40}\/Marked true/);
@@ -68,20 +71,20 @@ test('the document says what it is: PDF/UA-1, tagged, in its language, titled, d
 
 test('a table of contents is drawn where its title is given, and is marked up as one', async () => {
   const [without, withOne] = [documentOf('Élan'), { ...documentOf('Élan'), contents: 'Table' }];
-  assert.doesNotMatch(asText(await renderPdf(without)), /\/S \/TOC\b/);
-  assert.match(asText(await renderPdf(withOne)), /\/S \/TOC\b/);
+  assert.doesNotMatch(asText(await renderPdf(without, sampleLetterhead)), /\/S \/TOC\b/);
+  assert.match(asText(await renderPdf(withOne, sampleLetterhead)), /\/S \/TOC\b/);
 });
 
 test('whatever people write is drawn as it stands, in every kind of block', async () => {
   for (const text of hostile)
     for (const standard of ['ua-1', 'a-2a'] as const)
       assert.match(
-        asText(await renderPdf({ ...documentOf(text), standard })),
+        asText(await renderPdf({ ...documentOf(text), standard }, sampleLetterhead)),
         /^%PDF-1\.7/,
         text.slice(0, 40),
       );
   const title = '#panic("x") $a$ \\u{41} «\u202f12\u00a0€\u202f» 🚀';
-  const pdf = Buffer.from(await renderPdf({ ...documentOf('a'), title })).toString();
+  const pdf = Buffer.from(await renderPdf({ ...documentOf('a'), title }, sampleLetterhead)).toString();
   assert.match(
     pdf,
     /#panic\((?:"|&quot;)x(?:"|&quot;)\) \$a\$ \\u\{41\} «\u202f12\u00a0€\u202f» \[U\+1F680\]/,
@@ -90,20 +93,24 @@ test('whatever people write is drawn as it stands, in every kind of block', asyn
 
 test('a text on which the compiler falls costs its process, not ours, and the document is made all the same', async () => {
   const points = Array.from({ length: 100 }, (_, index) => String.fromCharCode(1500 + index)).join(' ');
-  const [first, second] = await Promise.all([renderPdf(documentOf(points)), renderPdf(documentOf('after'))]);
+  const [first, second] = await Promise.all([
+    renderPdf(documentOf(points), sampleLetterhead),
+    renderPdf(documentOf('after'), sampleLetterhead),
+  ]);
   assert.match(asText(first), /^%PDF/);
   assert.match(asText(second), /^%PDF/);
 });
 
 test('the same document is the same bytes, in another process and another time zone too', async () => {
   const document: PdfDocument = { ...documentOf('Élan 🚀'), standard: 'a-2a' };
-  const here = await renderPdf(document);
-  assert.deepEqual(await renderPdf(document), here);
+  const head = { ...sampleLetterhead, logo: null };
+  const here = await renderPdf(document, head);
+  assert.deepEqual(await renderPdf(document, head), here);
   const script = `
     import { createHash } from 'node:crypto';
     import { renderPdf } from ${JSON.stringify(new URL('./pdf.ts', import.meta.url).href)};
     const document = ${JSON.stringify(document)};
-    const pdf = await renderPdf({ ...document, at: new Date(document.at) });
+    const pdf = await renderPdf({ ...document, at: new Date(document.at) }, ${JSON.stringify(head)});
     process.stdout.write(createHash('sha256').update(pdf).digest('hex'));`;
   const env = { ...process.env, TZ: 'Pacific/Auckland', NODE_TEST_CONTEXT: '' };
   const there = execFileSync(process.execPath, ['--input-type=module', '--eval', script], {
@@ -111,19 +118,25 @@ test('the same document is the same bytes, in another process and another time z
     env,
   });
   assert.equal(there, sha256(here));
-  assert.notDeepEqual(await renderPdf({ ...document, at: new Date(0) }), here);
+  assert.notDeepEqual(await renderPdf({ ...document, at: new Date(0) }, head), here);
 });
 
 test('a long table runs over pages; what the caller must not do is said', async () => {
   const rows = Array.from({ length: 500 }, (_, index) => [String(index), `Ligne ${index}`]);
   const pdf = asText(
-    await renderPdf({
-      ...documentOf('a'),
-      blocks: [{ kind: 'table', caption: 'Longue', head: ['N°', 'Nom'], rows }],
-    }),
+    await renderPdf(
+      {
+        ...documentOf('a'),
+        blocks: [{ kind: 'table', caption: 'Longue', head: ['N°', 'Nom'], rows }],
+      },
+      sampleLetterhead,
+    ),
   );
   assert((pdf.match(/\/Type \/Page\b/g) ?? []).length > 5);
-  await assert.rejects(renderPdf({ ...documentOf('a'), title: ' \n' }), /needs a title/);
+  await assert.rejects(renderPdf({ ...documentOf('a'), title: ' \n' }, sampleLetterhead), /needs a title/);
   const headless: PdfBlock = { kind: 'table', caption: '', head: [], rows: [] };
-  await assert.rejects(renderPdf({ ...documentOf('a'), blocks: [headless] }), /needs a head/);
+  await assert.rejects(
+    renderPdf({ ...documentOf('a'), blocks: [headless] }, sampleLetterhead),
+    /needs a head/,
+  );
 });

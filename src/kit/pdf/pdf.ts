@@ -1,5 +1,13 @@
 import { renderSVG } from 'uqr';
-import type { PdfBlock, PdfDocument, PdfFact } from './pdf-document.ts';
+import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
+import {
+  type Letterhead,
+  logoSize,
+  type PageHead,
+  type PdfBlock,
+  type PdfDocument,
+  type PdfFact,
+} from './pdf-document.ts';
 import { PressFell, press } from './pdf-press.ts';
 import { breakable, type Care, settable } from './pdf-text.ts';
 
@@ -7,26 +15,80 @@ import { breakable, type Care, settable } from './pdf-text.ts';
  * What the layout (`pdf-document.typ`) reads, every text through `settle` first. Long runs get places to break: a line
  * holds about 80 signs, a cell its share of them.
  */
-export function pageData(document: PdfDocument, settle: (text: string) => string): object {
+export function pageData(document: PdfDocument, head: PageHead, settle: (text: string) => string): object {
   const { at } = document;
-  const set = (text: string, limit = 60) => breakable(settle(text), limit);
+  const set: SetText = (text, limit = 60) => breakable(settle(text), limit);
   const title = set(document.title, 30).trim();
   if (title === '') throw new Error('a PDF needs a title');
-  const facts = (rows: readonly PdfFact[]) =>
-    rows.map((row) => ({ label: set(row.label), value: set(row.value, 40) }));
+  return {
+    lang: document.lang,
+    title,
+    running: title.replaceAll('\n', ' ').slice(0, 300).toWellFormed(),
+    subtitle: document.subtitle === undefined ? null : set(document.subtitle),
+    letterhead: head === 'legacy' ? undefined : letterheadData(head, set),
+    centered: document.centered,
+    logo: document.logo,
+    picture: document.picture,
+    onePage: document.onePage,
+    meta: factsData(document.meta, set),
+    contents: document.contents === undefined ? null : set(document.contents),
+    blocks: blocksData(document.blocks, set),
+    footer: set(document.footer.slice(0, 300)),
+    at: [
+      at.getUTCFullYear(),
+      at.getUTCMonth() + 1,
+      at.getUTCDate(),
+      at.getUTCHours(),
+      at.getUTCMinutes(),
+      at.getUTCSeconds(),
+    ],
+  };
+}
+
+type SetText = (text: string, limit?: number) => string;
+
+function factsData(rows: readonly PdfFact[], set: SetText): object[] {
+  return rows.map((row) => ({ label: set(row.label), value: set(row.value, 40) }));
+}
+
+function letterheadData({ logo, name, above, address, contact, footer }: Letterhead, set: SetText): object {
+  return {
+    name: set(name, 24),
+    above: set(above, 30),
+    details: set([address, contact].filter(Boolean).join('\n'), 36),
+    footer: set(footer),
+    logo: logo && { bytes: [...logo], width: logoSize(logo).width },
+  };
+}
+
+function blocksData(blocks: readonly PdfBlock[], set: SetText): object[] {
   let level = 0;
-  const drawn = (block: PdfBlock): object | null => {
+  const heading = (typed: string, wanted: number): object[] => {
+    const text = set(typed, 30).trim();
+    if (text === '') return [];
+    level = Math.min(wanted, level + 1);
+    return [{ kind: 'heading', level, text }];
+  };
+  const markdown = (node: MarkdownNode): object[] => {
+    if (node.kind === 'heading') return heading(node.runs.map((run) => run.text).join(''), node.level + 1);
+    if (node.kind === 'list')
+      return [{ kind: 'items', start: node.start, items: node.items.map((item) => item.flatMap(markdown)) }];
+    return [{ kind: 'runs', runs: node.runs.map((run) => ({ ...run, text: set(run.text) })) }];
+  };
+  return blocks.flatMap((block): object | object[] => {
     switch (block.kind) {
-      case 'heading': {
-        const text = set(block.text, 30).trim();
-        if (text === '') return null;
-        level = Math.min(block.level, level + 1);
-        return { kind: block.kind, level, text };
+      case 'heading':
+        return heading(block.text, block.level);
+      case 'markdown':
+        return markdownTree(block.text).flatMap(markdown);
+      case 'signatures': {
+        const signers = block.signers.map((one) => set(`${one.capacity}\n${one.name}`, 24));
+        return { kind: block.kind, text: set(block.text), signers };
       }
       case 'list':
         return { kind: block.kind, items: block.items.map((item) => set(item)) };
       case 'facts':
-        return { kind: block.kind, rows: facts(block.rows) };
+        return { kind: block.kind, rows: factsData(block.rows, set) };
       case 'table':
         return tableOf(block, set);
       case 'quote':
@@ -40,40 +102,15 @@ export function pageData(document: PdfDocument, settle: (text: string) => string
           ...qr,
         };
       }
-      case 'paragraph':
-      case 'note':
+      default:
         return { kind: block.kind, text: set(block.text) };
     }
-  };
-  return {
-    lang: document.lang,
-    title,
-    running: title.replaceAll('\n', ' ').slice(0, 300).toWellFormed(),
-    subtitle: document.subtitle === undefined ? null : set(document.subtitle),
-    logo: document.logo,
-    picture: document.picture,
-    onePage: document.onePage,
-    meta: facts(document.meta),
-    contents: document.contents === undefined ? null : set(document.contents),
-    blocks: document.blocks.map(drawn).filter((block) => block !== null),
-    footer: set(document.footer.slice(0, 300)),
-    at: [
-      at.getUTCFullYear(),
-      at.getUTCMonth() + 1,
-      at.getUTCDate(),
-      at.getUTCHours(),
-      at.getUTCMinutes(),
-      at.getUTCSeconds(),
-    ],
-  };
+  });
 }
 
 const number = /^[\s\d.,€%+−–-]*\d[\s\d.,€%]*$/u;
 
-function tableOf(
-  table: Extract<PdfBlock, { kind: 'table' }>,
-  set: (text: string, limit?: number) => string,
-): object {
+function tableOf(table: Extract<PdfBlock, { kind: 'table' }>, set: SetText): object {
   if (table.head.length === 0) throw new Error('a table needs a head');
   const limit = Math.max(8, Math.floor(80 / table.head.length));
   const row = (cells: readonly string[]) => table.head.map((_, column) => set(cells[column] ?? '', limit));
@@ -101,11 +138,11 @@ function tableOf(
  * the last, since the standard refuses the jump.
  * Rejects on an empty title or a table without a head: those are defects of the caller.
  */
-export async function renderPdf(document: PdfDocument): Promise<Uint8Array> {
+export async function renderPdf(document: PdfDocument, head: PageHead): Promise<Uint8Array> {
   const unshown = new Set<string>();
   let care: Care = 'usual';
   for (;;) {
-    const data = JSON.stringify(pageData(document, (text) => settable(text, unshown, care)));
+    const data = JSON.stringify(pageData(document, head, (text) => settable(text, unshown, care)));
     try {
       const at = Math.floor(document.at.getTime() / 1000);
       const printed = await press({ data, standard: document.standard, at });

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import type { PdfDocument } from './pdf-document.ts';
 import { renderRtf } from './rtf.ts';
 
@@ -43,18 +44,18 @@ test('whatever people write is data: no brace, backslash or sign beyond ASCII le
     '\\u233?',
     '',
   ]) {
-    const rtf = renderRtf(documentOf(text));
+    const rtf = renderRtf(documentOf(text), sampleLetterhead);
     assert.match(rtf, /^\{\\rtf1/);
     assert.match(rtf, /^[\n\x20-\x7e]*$/, text);
     assert.deepEqual(depths(rtf), { last: 0, least: 0 }, text);
   }
-  const rtf = renderRtf(documentOf('{é}\\object'));
+  const rtf = renderRtf(documentOf('{é}\\object'), sampleLetterhead);
   assert.match(rtf, /\\\{\\u233\?\\\}\\\\object/);
-  assert.match(renderRtf(documentOf('🚀')), /\\u-10179\?\\u-8576\?/);
+  assert.match(renderRtf(documentOf('🚀'), sampleLetterhead), /\\u-10179\?\\u-8576\?/);
 });
 
 test('titles are styles, tables are tables with as many cells as their head', () => {
-  const rtf = renderRtf(documentOf('x'));
+  const rtf = renderRtf(documentOf('x'), sampleLetterhead);
   assert.match(rtf, /\\pard\\s2\\sb240\\sa120\\keepn\\outlinelevel1/);
   assert.equal(rtf.match(/\\row/g)?.length, 3);
   assert.equal(rtf.match(/\\cell(?!x)/g)?.length, 6);

@@ -1,5 +1,5 @@
 import { inLang } from '../base/i18n.ts';
-import type { PdfBlock, PdfDocument, PdfFact } from './pdf-document.ts';
+import { logoSize, type PageHead, type PdfBlock, type PdfDocument, type PdfFact } from './pdf-document.ts';
 
 // Rich Text Format 1.9: plain ASCII that every office suite opens, titles and tables included, without a library.
 
@@ -13,7 +13,9 @@ const languageCode = { fr: 1036, en: 2057 } as const;
  * The same document as a text to edit (RTF): titles are real styles, tables real tables. Every text is data: braces and
  * backslashes are escaped, signs beyond ASCII are written by their code.
  */
-export function renderRtf(document: PdfDocument): string {
+export function renderRtf(document: PdfDocument, head: PageHead): string {
+  const footer =
+    head === 'legacy' || head.footer === '' ? document.footer : `${head.footer}\n${document.footer}`;
   const lang = languageCode[document.lang];
   return [
     `{\\rtf1\\ansi\\ansicpg1252\\deff0\\deflang${lang}\\uc1`,
@@ -21,7 +23,8 @@ export function renderRtf(document: PdfDocument): string {
     `{\\stylesheet{\\s0\\sa120\\f0\\fs22 Normal;}${[1, 2, 3].map(headingStyle).join('')}{\\s4\\sa120\\b\\fs40 Title;}}`,
     `{\\info{\\title ${escaped(document.title)}}}`,
     '\\paperw11906\\paperh16838\\margl1304\\margr1304\\margt1304\\margb1304',
-    `{\\footer\\pard\\qr\\fs18 ${escaped(document.footer)} ${inLang(words, document.lang).page} {\\field{\\*\\fldinst PAGE}}\\par}`,
+    `{\\footer\\pard\\qr\\fs18 ${escaped(footer)} ${inLang(words, document.lang).page} {\\field{\\*\\fldinst PAGE}}\\par}`,
+    ...letterheadLines(head),
     `\\pard\\s4\\sa120\\b\\fs40 ${escaped(document.title)}\\b0\\par`,
     ...(document.subtitle === undefined ? [] : [paragraph(document.subtitle)]),
     ...factLines(document.meta),
@@ -29,6 +32,16 @@ export function renderRtf(document: PdfDocument): string {
     '}',
     '',
   ].join('\n');
+}
+
+function letterheadLines(head: PageHead): string[] {
+  if (head === 'legacy') return [];
+  const { logo, above, name, address, contact } = head;
+  const lines = [above, name, address, contact].filter(Boolean).map(paragraph);
+  if (logo === null) return lines;
+  const { width, height } = logoSize(logo);
+  const size = `\\picwgoal${Math.round(width * 20)}\\pichgoal${Math.round(height * 20)}`;
+  return [`\\pard{\\pict\\pngblip${size} ${logo.toString('hex')}}\\par`, ...lines];
 }
 
 const headingSizes = { 1: 30, 2: 26, 3: 23 } as const;
@@ -68,6 +81,9 @@ function blockLines(block: PdfBlock): string[] {
       return [paragraph(block.by === undefined ? block.text : `${block.text}\n${block.by}`)];
     case 'hash':
       return [paragraph(`${block.label}\n${block.value}`)];
+    case 'signatures':
+      return [block.text, ...block.signers.map((one) => `${one.capacity}\n${one.name}`)].map(paragraph);
+    case 'markdown':
     case 'paragraph':
     case 'note':
       return block.text.split(/\n{2,}/).map(paragraph);

@@ -8,6 +8,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
+import { programmeLetterhead } from '#people/public.ts';
 import { type CallArticle, callArticles } from './articles.component.ts';
 import { callWords } from './messages.ts';
 import { printCallWords } from './print.messages.ts';
@@ -60,17 +61,20 @@ export const downloadCall: Screen = async (visit) => {
     { kind: 'heading', level: 1, text: w.article(rank + 1, one.title) },
     ...one.blocks.map(below),
   ]);
-  const pdf = await renderPdf({
-    standard: 'ua-1',
-    lang,
-    title: call.name[lang],
-    subtitle: w.subtitle(call.version),
-    meta: [{ label: w.published, value: formatDay(at, lang) }],
-    contents: w.contents,
-    blocks,
-    footer: w.footer(call.name[lang], call.version),
-    at,
-  });
+  const pdf = await renderPdf(
+    {
+      standard: 'ua-1',
+      lang,
+      title: call.name[lang],
+      subtitle: w.subtitle(call.version),
+      meta: [{ label: w.published, value: formatDay(at, lang) }],
+      contents: w.contents,
+      blocks,
+      footer: w.footer(call.name[lang], call.version),
+      at,
+    },
+    await programmeLetterhead(visit.ctx, at),
+  );
   return download(pdf, `${call.slug}-${call.version}.pdf`, 'application/pdf');
 };
 

@@ -14,6 +14,7 @@ import { renderPdf } from '#kit/pdf/pdf.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
+import { programmeLetterhead } from '#people/public.ts';
 import { eyesOf } from '../candidatures/access.page.ts';
 import { findCandidature } from '../candidatures/queries.ts';
 import { mayKeepJury, officePermissions } from '../core/office.permissions.ts';
@@ -160,7 +161,10 @@ async function adviceEyes(ctx: Pick<Ctx, 'db'>, viewer: Viewer): Promise<AdviceE
 export const downloadAdvice: Screen = async (visit) => {
   const { dossier } = await adviceOfVisit(visit);
   const given = found((await givenAdvices(visit.ctx, { placeId: dossier.placeId }))[0]);
-  const bytes = await renderPdf(adviceDocument(visit.lang, given));
+  const bytes = await renderPdf(
+    adviceDocument(visit.lang, given),
+    await programmeLetterhead(visit.ctx, given.at),
+  );
   return download(bytes, `avis-${dossier.slug}.pdf`, 'application/pdf');
 };
 

@@ -9,6 +9,7 @@ import { mediaTypes } from '#kit/files/file-types.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
+import { letterheadOf } from '#people/public.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { findAim } from '../candidatures/queries.ts';
 import { officePermissions } from '../core/office.permissions.ts';
@@ -67,9 +68,10 @@ export function keepAct({ ctx, viewer, site }: Visit): KeepAct {
       credentialSite: hasCredential ? site.publicUrl : null,
     };
     const checkpoint = await currentCheckpoint(ctx);
+    const letterhead = await letterheadOf(ctx, acting.organisationId);
     const files: KeptAct[] = [];
     for (const lang of languages) {
-      const bytes = await renderPdf(withCheckpoint(decisionDocument(lang, facts), checkpoint));
+      const bytes = await renderPdf(withCheckpoint(decisionDocument(lang, facts), checkpoint), letterhead);
       const filename = actFilename(candidature.slug, decision.number, lang);
       const kept = { lang, filename, sha256: sha256(bytes), bytes: bytes.byteLength };
       await ctx.files.put(kept.sha256, bytes, mediaTypes.pdf);

@@ -7,7 +7,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
-import { findMandate, type MandateHeld, personName } from '#people/public.ts';
+import { findMandate, type MandateHeld, personName, programmeLetterhead } from '#people/public.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
@@ -122,7 +122,7 @@ export const downloadReceipt: Screen = async (visit) => {
     (rows) => rows.find((row) => row.data['number'] === number),
   );
   return download(
-    await renderPdf(withCheckpoint(document, checkpoint)),
+    await renderPdf(withCheckpoint(document, checkpoint), await programmeLetterhead(ctx, deposit.at)),
     `recepisse-${candidature.slug}-${number}.pdf`,
     'application/pdf',
   );

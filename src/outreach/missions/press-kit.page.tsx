@@ -14,6 +14,7 @@ import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
+import { letterheadOf, programmeLetterhead } from '#people/public.ts';
 import { codesOf, domains, figureSaid, kinds, periodSaid, sumSaid } from '#register/public.ts';
 import { missionPath } from '../core/access.rules.ts';
 import { crumbsOf, whereAndWhen } from '../core/display.component.tsx';
@@ -170,6 +171,7 @@ async function load(visit: Visit) {
   return {
     mission,
     facts,
+    issuerId: mission ? undefined : (cohort?.owner.id ?? territory?.id),
     kit: pressDocument(visit, facts, territory?.name),
     query: query.size > 0 ? `?${query}` : '',
     others: territories.filter((one) => one !== territory),
@@ -286,6 +288,11 @@ export const showPressKit: Screen = async (visit) => {
 };
 
 export const showPressKitPdf: Screen = async (visit) => {
-  const { kit } = await load(visit);
-  return download(await renderPdf(kit), `${slugOf(`${kit.title} ${kit.subtitle}`)}.pdf`, 'application/pdf');
+  const { kit, issuerId } = await load(visit);
+  const letterhead = await (issuerId ? letterheadOf(visit.ctx, issuerId) : programmeLetterhead(visit.ctx));
+  return download(
+    await renderPdf(kit, letterhead),
+    `${slugOf(`${kit.title} ${kit.subtitle}`)}.pdf`,
+    'application/pdf',
+  );
 };

@@ -48,6 +48,15 @@ export function keptOrganisation(viewer: Viewer): string | null {
 /** Who edits what is published about organisations. */
 export const directoryPermissions = {
   'function.edit': ['administrator', 'programme_office'],
+  'letterhead.edit': [
+    'administrator',
+    'council_secretariat',
+    'deciding_authority',
+    'fund_manager',
+    'operator',
+    'programme_office',
+    'territory_lead',
+  ],
   'organisation.rename': ['administrator', 'council_secretariat', 'territory_lead'],
 } as const satisfies PermissionTable;
 

@@ -15,6 +15,7 @@ export interface FactSource {
 
 export type PeopleTables = {
   'people.organisation': { id: string; slug: string; name: string; kind: OrganisationKind };
+  'people.former_title': { seq: Defaulted<string>; organisation_id: string; title: string; ended_at: Date };
   'people.person': {
     id: string;
     name: string | null;

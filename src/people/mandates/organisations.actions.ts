@@ -82,7 +82,7 @@ export function changeOrganisationName(
     const slug = organisationSlug(name);
     if (all.some((one) => one.id !== id && one.kind === kind && organisationSlug(one.name) === slug))
       return refuse({ field: 'name', code: 'ORGANISATION_EXISTS' });
-    await renameOrganisation(tx, id, name);
+    await renameOrganisation(tx, id, name, ctx.now());
     return ok(null);
   });
 }

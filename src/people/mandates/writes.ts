@@ -23,13 +23,12 @@ export async function enterOrganisation(
 }
 
 /** Changes the name only: the slug stays, so published links keep working. */
-export async function renameOrganisation(tx: Tx, id: string, name: string): Promise<void> {
-  await tx
-    .withTables<PeopleTables>()
-    .updateTable('people.organisation')
-    .set({ name })
-    .where('id', '=', id)
-    .execute();
+export async function renameOrganisation(tx: Tx, id: string, name: string, at: Date): Promise<void> {
+  const db = tx.withTables<PeopleTables>();
+  // Documents issued earlier are drawn again under the name they had.
+  const title = db.selectFrom('people.organisation').select('name').where('id', '=', id);
+  await db.insertInto('people.former_title').values({ organisation_id: id, title, ended_at: at }).execute();
+  await db.updateTable('people.organisation').set({ name }).where('id', '=', id).execute();
 }
 
 /**

@@ -54,6 +54,9 @@ export const settingGroups = [
     title: { fr: 'Annuaire et carte', en: 'Directory and map' },
   },
   { paths: /^\/conseil/, title: { fr: 'Assemblée', en: 'Council' } },
-  { paths: /^\/mandats/, title: { fr: 'Utilisateurs et organisations', en: 'Users and organisations' } },
+  {
+    paths: /^\/(mandats|reglages\/en-tete)/,
+    title: { fr: 'Utilisateurs et organisations', en: 'Users and organisations' },
+  },
   { paths: /^/, title: { fr: 'Administration', en: 'Administration' } },
 ] as const;

@@ -3,6 +3,8 @@ import { setting, shortcut, type Tool, tab, type WorkspaceSource } from '#kit/ht
 import { sections } from '#kit/http/workspace-sections.ts';
 import { directoryPermissions, peoplePermissions } from '../core/permissions.ts';
 import { functionWords } from '../functions/messages.ts';
+import { letterheadWords } from '../letterhead/messages.ts';
+import { letterheadPath } from '../letterhead/rules.ts';
 import { mandateWords } from '../mandates/messages.ts';
 import { listOrganisations } from '../mandates/organisations.queries.ts';
 import { passkeyAdminWords } from '../passkeys/messages.ts';
@@ -28,6 +30,8 @@ export const workspace: WorkspaceSource = {
 
 function tools(viewer: Viewer): Tool[] {
   const listsMandates = may(viewer, peoplePermissions, 'mandates.list');
+  const { organisationSlug = '', organisationName = '' } = viewer.acting ?? {};
+  const { about } = letterheadWords;
   const offers: readonly (readonly [shown: boolean, tool: Tool])[] = [
     [listsMandates, shortcut('/mandats/nouveau', mandateWords.invite)],
     [listsMandates, setting('/mandats', w.users, w.usersAbout)],
@@ -39,6 +43,13 @@ function tools(viewer: Viewer): Tool[] {
     [
       may(viewer, directoryPermissions, 'organisation.rename'),
       setting('/mandats/organisation/nom', mandateWords.rename, w.renameAbout),
+    ],
+    [
+      may(viewer, directoryPermissions, 'letterhead.edit'),
+      setting(letterheadPath(organisationSlug), letterheadWords.title, {
+        fr: about.fr(organisationName),
+        en: about.en(organisationName),
+      }),
     ],
     [
       may(viewer, peoplePermissions, 'passkeys.manage'),

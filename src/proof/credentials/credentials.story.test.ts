@@ -17,6 +17,7 @@ import { renderPdf } from '#kit/pdf/pdf.ts';
 import { bringToAdvice, decided, handOn } from '../../../test/harness/decision-steps.ts';
 import { filesFolder } from '../../../test/harness/files-folder.ts';
 import { memoryKeyFile } from '../../../test/harness/key-file.ts';
+import { sampleLetterhead } from '../../../test/harness/letterhead.ts';
 import { addLabelled, stepOn } from '../../../test/harness/life-steps.ts';
 import { addCandidature, addTerritory, sqlOn } from '../../../test/harness/other-file.ts';
 import { otherVerdict } from '../../../test/harness/other-verifier.ts';
@@ -441,5 +442,5 @@ test('a long address stays readable as a QR code', {
   const value = `${origin}/en/attestations/label_${'territoire-'.repeat(8)}2026`;
   const blocks = [{ kind: 'hash', label: 'Check', value, qr: true }] as const;
   const head = { standard: 'a-2a', lang: 'en', title: 'Act', footer: '', at: new Date(0) } as const;
-  assert.equal(qrCodeOf(await renderPdf({ ...head, meta: [], blocks })), value);
+  assert.equal(qrCodeOf(await renderPdf({ ...head, meta: [], blocks }, sampleLetterhead)), value);
 });

@@ -129,7 +129,7 @@ export async function saveIdentity(
       // The instance keeps this identity if it stops running the territory.
       if (territory && territory.id === state.root?.id) events.push(await storeIdentity(tx, null, identity));
       if (territory?.name === identityOf(state, territory).name && territory.name !== name) {
-        await renameOrganisation(tx, territory.id, name);
+        await renameOrganisation(tx, territory.id, name, ctx.now());
         events.push({
           event: 'organisation.renamed',
           subject: `people/organisation/${territory.id}`,

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { renderPdf } from '#kit/pdf/pdf.ts';
+import { sampleLetterhead } from '../../../../test/harness/letterhead.ts';
 import { archiveFaults } from '../../../../test/harness/pdf-archive-faults.ts';
 import { proclaimedDeliberation } from '../../../../test/harness/rehearsal-deliberation.ts';
 import { readJsonSchema, schemaAssertion } from '../../../../test/harness/schemas.ts';
@@ -166,6 +167,6 @@ story('the PDF says the same words as the page, in both languages', async (world
     for (const text of [extract.title, extract.note, ...extract.members.map((one) => one.value)])
       assert.ok(said.includes(JSON.stringify(text).slice(1, -1)), text);
     assert.ok(!/\b(122|86)\b/.test(said));
-    assert.ok((await renderPdf(extractPdf(extract))).byteLength > 5000);
+    assert.ok((await renderPdf(extractPdf(extract), sampleLetterhead)).byteLength > 5000);
   }
 });

@@ -1,0 +1,86 @@
+import { buffer } from 'node:stream/consumers';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Letterhead, PageHead } from '#kit/pdf/pdf-document.ts';
+import { blankLetterhead, type SavedLetterhead } from './rules.ts';
+import type { LetterheadTables } from './tables.ts';
+
+type Reader = Pick<Ctx, 'db' | 'files'>;
+
+/** What the organisation had saved at that moment, or last. */
+export async function savedLetterhead(
+  ctx: Pick<Ctx, 'db'>,
+  organisationId: string,
+  at?: Date,
+): Promise<SavedLetterhead> {
+  let query = ctx.db
+    .withTables<LetterheadTables>()
+    .selectFrom('people.letterhead')
+    .select('content')
+    .where('organisation_id', '=', organisationId);
+  if (at) query = query.where('at', '<=', at);
+  const row = await query.orderBy('seq', 'desc').limit(1).executeTakeFirst();
+  return row?.content ?? blankLetterhead;
+}
+
+/**
+ * The letterhead of a document that this organisation issues. Give `issuedAt` for a document that is drawn again at each
+ * download and must keep its bytes: it gets the letterhead and the name of that moment.
+ */
+export async function letterheadOf(
+  ctx: Reader,
+  organisationId: string | null,
+  issuedAt?: Date,
+): Promise<PageHead> {
+  if (issuedAt && (await predatesLetterheads(ctx, issuedAt))) return 'legacy';
+  if (organisationId === null) return { ...blankLetterhead, name: '', logo: null };
+  return readLetterhead(ctx, organisationId, issuedAt);
+}
+
+/** The same for a document of the programme as a whole, which its office issues, or else the instance. */
+export async function programmeLetterhead(ctx: Reader, issuedAt?: Date): Promise<PageHead> {
+  const issuer = await ctx.db
+    .withTables<LetterheadTables>()
+    .selectFrom('people.organisation')
+    .select('id')
+    .where('kind', 'in', ['programme_office', 'instance'])
+    .orderBy((eb) => eb('kind', '=', 'instance'))
+    .orderBy('id')
+    .executeTakeFirst();
+  return letterheadOf(ctx, issuer?.id ?? null, issuedAt);
+}
+
+export async function readLetterhead(ctx: Reader, organisationId: string, at?: Date): Promise<Letterhead> {
+  const { title, logo, ...texts } = await savedLetterhead(ctx, organisationId, at);
+  const stream = logo === null ? null : await ctx.files.get(logo);
+  return {
+    ...texts,
+    logo: stream && (await buffer(stream)),
+    name: title || (await nameAt(ctx, organisationId, at)),
+  };
+}
+
+async function predatesLetterheads(ctx: Reader, at: Date): Promise<boolean> {
+  const db = ctx.db.withTables<LetterheadTables>();
+  const start = await db.selectFrom('people.letterhead_start').select('at').executeTakeFirst();
+  return start !== undefined && at <= start.at;
+}
+
+async function nameAt(ctx: Reader, organisationId: string, at?: Date): Promise<string> {
+  const db = ctx.db.withTables<LetterheadTables>();
+  const former =
+    at &&
+    (await db
+      .selectFrom('people.former_title')
+      .select('title')
+      .where('organisation_id', '=', organisationId)
+      .where('ended_at', '>', at)
+      .orderBy('seq')
+      .executeTakeFirst());
+  if (former) return former.title;
+  const current = await db
+    .selectFrom('people.organisation')
+    .select('name')
+    .where('id', '=', organisationId)
+    .executeTakeFirst();
+  return current?.name ?? '';
+}
