@@ -37,8 +37,8 @@ export {
 } from './figure-data/fact.rules.ts';
 export { currentFact, isStale, latestFact, openOffices, totalOf } from './figure-data/summary.rules.ts';
 export { actorFigures } from './figures/figures.queries.ts';
-export { readIndicators } from './figures/indicators.queries.ts';
-export { sumSaid } from './figures/totals.rules.ts';
+export { totalledIndicators } from './figures/indicators.queries.ts';
+export { latestTotal, sumSaid } from './figures/totals.rules.ts';
 export { actorLogos, logoBytes } from './logos/queries.ts';
 export { monogramOf, type StoredLogo } from './logos/rules.ts';
 export { facetLabel, inReadingOrder } from './model/facet-label.rules.ts';

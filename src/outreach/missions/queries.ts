@@ -10,10 +10,11 @@ import {
   everyActor,
   figureTotals,
   findActor,
+  latestTotal,
   listActors,
   publicFacts,
-  readIndicators,
   survivorOf,
+  totalledIndicators,
 } from '#register/public.ts';
 import { mayWrite } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
@@ -139,8 +140,11 @@ async function pickedActors(ctx: Ctx, { cohort, picked }: CohortChoice): Promise
 export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: CohortChoice | null = null) {
   const { counts, actors } = await listActors(ctx, { filters: everyActor, sort: 'linked', page: 1 });
   const sums = await figureTotals(ctx, everyActor);
-  const totals = (await readIndicators(ctx.db)).flatMap((indicator) => {
-    const total = sums.findLast((one) => one.code === indicator.code && one.sum !== null);
+  const totals = (await totalledIndicators(ctx)).flatMap((indicator) => {
+    const total =
+      indicator.type === 'headcount' || indicator.type === 'turnover'
+        ? latestTotal(sums, indicator.code)
+        : sums.findLast((one) => one.code === indicator.code && one.sum !== null);
     return total ? [{ indicator, total }] : [];
   });
   const mostLinked = actors.filter((one) => one.activeUntil === null).slice(0, portraitsMax);

@@ -11,9 +11,10 @@ import { page } from '#kit/ui/page.tsx';
 import { activeIn, createdIn } from '../actors/active-years.rules.ts';
 import { lookingWords } from '../charts/messages.ts';
 import { listWords } from '../core/messages.ts';
+import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { definitionText, FigureCell } from '../figures/table.component.tsx';
 import { sumSaid } from '../figures/totals.rules.ts';
-import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
+import { periodSaid } from '../model/indicator.rules.ts';
 import { addressWith, picturePaths } from '../model/pictures.rules.ts';
 import { readLooking } from '../search/filters.queries.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
@@ -32,13 +33,13 @@ export const showBehind: Screen = async (visit) => {
   return drawFigures(visit, board, found(board.indicators.find((one) => one.code === code)));
 };
 
-async function drawFigures(visit: Visit, board: Board, indicator: Indicator): Promise<Response> {
+async function drawFigures(visit: Visit, board: Board, indicator: TypedIndicator): Promise<Response> {
   const { lang } = visit;
   const w = inLang(behindWords, lang);
   const total = totalOf(board, indicator.code, board.year);
   const lines = await figuresBehind(visit.ctx, board.filters, indicator, board.year);
-  const told = lines.filter((one) => one.content !== null);
-  const silent = lines.filter((one) => one.content === null);
+  const told = lines.filter((one) => one.figure !== null);
+  const silent = lines.filter((one) => one.figure === null);
   return drawPage(visit, board, {
     name: indicator.name[lang],
     period: periodSaid(indicator.kind, String(board.year), lang),
@@ -51,7 +52,10 @@ async function drawFigures(visit: Visit, board: Board, indicator: Indicator): Pr
         {silent.length > 0 && (
           <details>
             <summary>
-              {w.silent(silent.length, formatNumber(board.numbers.total - told.length, lang))}
+              {w.silent(
+                silent.length,
+                formatNumber(board.numbers.total - new Set(told.map((one) => one.slug)).size, lang),
+              )}
             </summary>
             <ul>
               {silent.map((one) => (
@@ -67,11 +71,13 @@ async function drawFigures(visit: Visit, board: Board, indicator: Indicator): Pr
   });
 }
 
-type TableProps = { visit: Visit; indicator: Indicator; lines: readonly FigureBehind[] };
+type TableProps = { visit: Visit; indicator: TypedIndicator; lines: readonly FigureBehind[] };
 
 function ToldTable({ visit, indicator, lines }: TableProps) {
   const { lang } = visit;
   const w = inLang(behindWords, lang);
+  const pageOf = ({ figure }: FigureBehind): string =>
+    indicator.type === 'round' ? `faits#fait-${figure?.id}` : `chiffres#figures-${indicator.code}`;
   return (
     <DataTable
       id="behind"
@@ -81,29 +87,26 @@ function ToldTable({ visit, indicator, lines }: TableProps) {
       columns={[
         {
           head: w.organisation,
-          cell: (line) => (
-            <a href={visit.href(`/acteurs/${line.slug}/chiffres#figures-${indicator.code}`)}>{line.name}</a>
-          ),
+          cell: (line) => <a href={visit.href(`/acteurs/${line.slug}/${pageOf(line)}`)}>{line.name}</a>,
         },
         {
           head: w.value,
           cell: (line) =>
-            line.content === null ? (
+            line.figure === null ? (
               <span class="unknown">{w.notKnown}</span>
             ) : (
-              <FigureCell visit={visit} indicator={indicator} figure={{ content: line.content }} />
+              <FigureCell visit={visit} indicator={indicator} figure={line.figure} />
             ),
         },
         {
           head: w.source,
           text: true,
           cell: (line) =>
-            line.source !== null &&
-            line.mark !== null && (
+            line.figure !== null && (
               <>
-                <Mark visit={{ lang }} mark={line.mark} />{' '}
-                <SourceLink source={line.source} lang="fr">
-                  {line.source.title}
+                <Mark visit={{ lang }} mark={line.figure.mark} />{' '}
+                <SourceLink source={line.figure.source} lang="fr">
+                  {line.figure.source.title}
                 </SourceLink>
               </>
             ),

@@ -142,6 +142,8 @@ export function coverageSaid(
   return [
     w.coverage(total.known, number(total.known), number(board.numbers.total)),
     ...(total.inWords > 0 ? [w.inWords(total.inWords, number(total.inWords))] : []),
+    ...(total.foreign > 0 ? [w.foreign(total.foreign)] : []),
+    ...(total.undisclosed > 0 ? [w.undisclosed(total.undisclosed)] : []),
     ...(total.contested > 0 ? [w.contested(total.contested, number(total.contested))] : []),
   ].join(lang === 'fr' ? ' ; ' : '; ');
 }

@@ -1,11 +1,11 @@
-import { sql } from 'kysely';
 import { activeIn, createdIn } from '../actors/active-years.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { readIndicators } from '../figures/indicators.queries.ts';
-import { noTotal } from '../figures/totals.rules.ts';
+import type { TypedIndicator } from '../figures/built-in.rules.ts';
+import { listedFigures } from '../figures/figures.queries.ts';
+import { totalledIndicators } from '../figures/indicators.queries.ts';
+import { noTotal, sumText, yearQuantity, yearsOf } from '../figures/totals.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
-import { passingActors } from '../search/filters.queries.ts';
 import {
   type CompareRefusal,
   compareRefusals,
@@ -69,7 +69,7 @@ export async function readComparison(
   today: string,
 ): Promise<Comparison> {
   const places = await listPlaces(ctx);
-  const indicators = await readIndicators(ctx.db, ctx.territory);
+  const indicators = await totalledIndicators(ctx);
   const thisYear = Number(today.slice(0, 4));
   const year = (await lastFigureYear(ctx, thisYear - 1)) ?? thisYear - 1;
   const notices: ComparisonNotice[] = [];
@@ -91,7 +91,8 @@ export async function readComparison(
     { ...a, numbers: await dashboardNumbers(ctx, a.perimeter.filters) },
     { ...b, numbers: await dashboardNumbers(ctx, b.perimeter.filters) },
   ] as const;
-  const twice = a.token === b.token ? await knownTwice(ctx, a.perimeter.filters, a.year, b.year) : null;
+  const twice =
+    a.token === b.token ? await knownTwice(ctx, a.perimeter.filters, indicators, a.year, b.year) : null;
   return { ...base, asked, refusals, sides, lines: linesOf(sides, indicators, twice, today) };
 }
 
@@ -127,20 +128,29 @@ interface Twice {
 async function knownTwice(
   ctx: Reader,
   filters: ActorFilters,
+  indicators: readonly TypedIndicator[],
   first: number,
   second: number,
 ): Promise<ReadonlyMap<string, Twice>> {
-  const { rows } = await sql<Twice & { code: string }>`${await passingActors(ctx, filters)},
-    told as (
-      select f.actor_id, f.indicator_id, f.year, coalesce(f.number, f.amount_cents) as value
-      from mine as m join register.shown_figure as f on f.actor_id = m.id
-      where f.year in (${first}, ${second}) and coalesce(f.number, f.amount_cents) is not null
-    )
-    select i.code, sum(a.value)::text as a, sum(b.value)::text as b, count(*)::int as count
-    from told as a join told as b on b.actor_id = a.actor_id and b.indicator_id = a.indicator_id
-    join register.indicator as i on i.id = a.indicator_id
-    where a.year = ${first} and b.year = ${second} group by i.code`.execute(ctx.db);
-  return new Map(rows.map(({ code, ...row }) => [code, row]));
+  const actors = await listedFigures(ctx, filters);
+  const twice = new Map<string, Twice>();
+  for (const indicator of indicators) {
+    const sums = { a: 0n, b: 0n, count: 0 };
+    for (const { years } of actors) {
+      const own = yearsOf(indicator, years);
+      const [a, b] = [first, second].flatMap((year) =>
+        own.filter((one) => one.year === year).flatMap((one) => yearQuantity(one) ?? []),
+      );
+      if (a === undefined || b === undefined) continue;
+      sums.a += a;
+      sums.b += b;
+      sums.count += 1;
+    }
+    const { code, measure } = indicator;
+    if (sums.count > 0)
+      twice.set(code, { ...sums, a: sumText(sums.a, measure), b: sumText(sums.b, measure) });
+  }
+  return twice;
 }
 
 function linesOf(

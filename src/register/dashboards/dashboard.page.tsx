@@ -103,7 +103,7 @@ function TotalCell({
 }: DashboardTablesProps & { year: number; indicator: Indicator }) {
   const { lang } = visit;
   const total = totalOf(board, indicator.code, year);
-  if (total.known + total.inWords + total.toldUnknown === 0)
+  if (total.known + total.inWords + total.toldUnknown + total.foreign + total.undisclosed === 0)
     return (
       <td class="num">
         <span aria-hidden="true">–</span>
@@ -283,7 +283,9 @@ export async function drawDashboard(visit: Visit, filters: ActorFilters, href: H
     file: boardFile(board),
     credits: [],
     live: null,
-    moreFiles: [{ path: addressWith('/acteurs/chiffres.csv', board.filters), label: w.files }],
+    moreFiles: [
+      { path: addressWith('/acteurs/chiffres.csv', board.filters, [['faits', 'oui']]), label: w.files },
+    ],
   };
 }
 

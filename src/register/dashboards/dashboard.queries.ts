@@ -1,9 +1,9 @@
 import { registerDate } from '../core/last-change.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { readIndicators } from '../figures/indicators.queries.ts';
+import type { TypedIndicator } from '../figures/built-in.rules.ts';
+import { totalledIndicators } from '../figures/indicators.queries.ts';
 import { type FigureTotal, noTotal } from '../figures/totals.rules.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
-import type { Indicator } from '../model/indicator.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
 import { type DashboardNumbers, dashboardNumbers, lastFigureYear } from './numbers.queries.ts';
 import { findPerimeter, listPlaces, type Places } from './perimeters.queries.ts';
@@ -26,7 +26,7 @@ export interface Board {
   /** The same, within the perimeter. */
   readonly filters: ActorFilters;
   readonly numbers: DashboardNumbers;
-  readonly indicators: readonly Indicator[];
+  readonly indicators: readonly TypedIndicator[];
   readonly notices: readonly BoardNotice[];
   /** What the addresses of this dashboard keep. */
   readonly extra: Extra;
@@ -64,7 +64,7 @@ export async function readBoard(
     asked,
     filters,
     numbers: await dashboardNumbers(ctx, filters),
-    indicators: await readIndicators(ctx.db, ctx.territory),
+    indicators: await totalledIndicators(ctx),
     notices,
     extra: dashboardExtra(perimeter.token, typed),
     at: await registerDate(ctx),

@@ -3,8 +3,9 @@ import { parse } from 'csv-parse/sync';
 import { sql } from 'kysely';
 import { type TableSchema, tableFaults } from '../../../test/harness/table-schema.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
-import { actorFigures } from '../figures/figures.queries.ts';
-import { shownFigure } from '../figures/totals.rules.ts';
+import { actorFigures, listFigures } from '../figures/figures.queries.ts';
+import { rawContent } from '../model/figure.rules.ts';
+import { everyActor } from '../model/filters.rules.ts';
 
 const metropole = 'epci-200040715';
 const cards = 'h2#year + ul.figures';
@@ -201,7 +202,7 @@ story('the figures go out as their schema says, and a profile holds its own', as
   );
 });
 
-story('the view that totals use and the rule that pages use show the same figure', async (world) => {
+story('files and profiles show the same figure', async (world) => {
   const { ctx } = world;
   const { rows: actors } = await sql<{ slug: string }>`
     select distinct a.slug from register.actor as a join register.actor_figure as f on f.actor_id = a.id`.execute(
@@ -215,15 +216,20 @@ story('the view that totals use and the rule that pages use show the same figure
     from register.actor_figure as f, (values (1::numeric, null, 'P', 9), (null, 'confidential', 'S', 30), (3, null, 'S', 2),
       (4, null, 'S', 2), (5, null, 'S', -4)) as one (number, reason, mark, days)
     where f.measure = 'number' and f.mandate_id is null`.execute(world.parts.database);
-  const { rows: shown } = await sql<{ id: string }>`select id from register.shown_figure`.execute(
-    world.parts.database,
-  );
+  const shown = (await listFigures(ctx, everyActor)).filter((one) => one.shown);
   const told: string[] = [];
   for (const { slug } of actors)
     for (const { years } of await actorFigures(ctx, slug))
-      for (const { figures } of years) told.push(shownFigure(figures)?.figure.id ?? '');
+      for (const {
+        figures: [first],
+      } of years)
+        if (first?.code)
+          told.push(`${slug} ${first.code} ${first.period} ${first.readOn} ${rawContent(first.content)}`);
   assert.ok(told.length > 60);
-  assert.deepEqual(told.toSorted(), shown.map((one) => one.id).toSorted());
+  const filed = shown.map(
+    (one) => `${one.actor.slug} ${one.indicator.code} ${one.period} ${one.readOn} ${rawContent(one.content)}`,
+  );
+  assert.deepEqual(told.toSorted(), filed.toSorted());
 });
 
 onEmpty('without anybody, the dashboard teaches', async (world) => {

@@ -1,3 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
+
 /** What the dashboard says. */
 export const dashboardWords = {
   nextTo: { fr: 'Périmètre', en: 'Scope' },
@@ -56,6 +58,14 @@ export const dashboardWords = {
       count === 1
         ? '1 more has no exact number and is not counted'
         : `${text} more have no exact number and are not counted`,
+  },
+  foreign: {
+    fr: (count: number) => `${counted(count, 'fr', 'montant')} dans une autre devise, hors du total`,
+    en: (count: number) => `${counted(count, 'en', 'amount')} in another currency, not counted`,
+  },
+  undisclosed: {
+    fr: (count: number) => `${counted(count, 'fr', 'levée')} sans montant communiqué`,
+    en: (count: number) => `${counted(count, 'en', 'round')} with an undisclosed amount`,
   },
   contested: {
     fr: (count: number, text: string) =>

@@ -1,15 +1,16 @@
 import { sql } from 'kysely';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Span } from '../actors/active-years.rules.ts';
-import { readSource, type SourceJson } from '../actors/actor.queries.ts';
-import type { ActorName, FactSource, Mark } from '../core/actor.rules.ts';
+import type { ActorName } from '../core/actor.rules.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
-import { ownedActor, type Reader } from '../core/territory.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
-import type { FigureTotal } from '../figures/totals.rules.ts';
-import { type ContentColumns, contentOf, type FigureContent } from '../model/figure.rules.ts';
-import type { ActorFilters, Facet as FacetOfList } from '../model/filters.rules.ts';
-import type { Indicator } from '../model/indicator.rules.ts';
+import type { Figure } from '../figure-data/figures.rules.ts';
+import type { TypedIndicator } from '../figures/built-in.rules.ts';
+import { listedFigures } from '../figures/figures.queries.ts';
+import { totalledIndicators } from '../figures/indicators.queries.ts';
+import { defaultYear, type FigureTotal, totalsOf, yearsOf } from '../figures/totals.rules.ts';
+import { type ActorFilters, everyActor, type Facet as FacetOfList } from '../model/filters.rules.ts';
 import { passingActors } from '../search/filters.queries.ts';
 
 /** What a dashboard groups by: why an actor is listed is the matter of the page of the perimeter. */
@@ -64,105 +65,44 @@ function spanOf({ value, count }: CountRow): Span {
   return { from: from === '' ? null : Number(from), until: until === '' ? null : Number(until), count };
 }
 
-interface TotalRow {
-  readonly code: string;
-  readonly year: number;
-  readonly sum: string | null;
-  readonly known: number;
-  readonly in_words: number;
-  readonly told_unknown: number;
-  readonly contested: number;
-  readonly sources: readonly string[] | null;
-  readonly read_on: string | null;
-}
-
-/** The sums of the figures shown of these actors, by indicator and year. */
+/** The sums of the public figures shown of these actors, by indicator and year. */
 export const figureTotals = keptByArguments(readFigureTotals);
 
 async function readFigureTotals(ctx: Reader, filters: ActorFilters): Promise<FigureTotal[]> {
-  // `in` and `not in` read their subquery once. As joins, on tables too small to have statistics, the planner expects one figure
-  // and may group the whole table again for each.
-  const { rows } = await sql<TotalRow>`${await passingActors(ctx, filters)},
-    shown as (
-      select i.code, f.year, f.id, f.actor_id, f.indicator_id, f.number, f.amount_cents, f.words, f.unknown_reason, f.read_on,
-        s.title, coalesce(f.number, f.amount_cents) as value, (f.actor_id, f.indicator_id, f.year) in (
-          select actor_id, indicator_id, left(period, 4)::int from register.standing_figure
-          group by 1, 2, 3 having count(*) > 1 and count(distinct (number, amount_cents, words, unknown_reason)) > 1
-        ) as is_contested
-      from mine as m join register.shown_figure as f on f.actor_id = m.id
-      join register.indicator as i on i.id = f.indicator_id
-      join register.source as s on s.id = f.source_id
-      where i.id not in (select indicator_id from register.indicator_withdrawal)
-    )
-    select code, year, sum(value)::text as sum, (count(value))::int as known, (count(words))::int as in_words,
-      (count(unknown_reason))::int as told_unknown,
-      (count(*) filter (where is_contested))::int as contested,
-      array_agg(distinct title) filter (where value is not null) as sources,
-      (max(read_on) filter (where value is not null))::text as read_on
-    from shown group by code, year order by code, year`.execute(ctx.db);
-  return rows.map(({ in_words: inWords, told_unknown: toldUnknown, read_on: readOn, sources, ...row }) => ({
-    ...row,
-    inWords,
-    toldUnknown,
-    readOn,
-    sources: sources ?? [],
-  }));
+  const indicators = await totalledIndicators(ctx);
+  return totalsOf(await listedFigures(ctx, filters), indicators);
 }
 
-/** The last year of which the register holds a figure, not after this one; null when it holds none. */
-export const lastFigureYear = keptByArguments(readLastFigureYear);
-
-async function readLastFigureYear(ctx: Reader, thisYear: number): Promise<number | null> {
-  const { rows } = await sql<{ year: number | null }>`
-    select max(left(period, 4))::int as year from register.standing_figure where left(period, 4)::int <= ${thisYear}
-      and ${ownedActor(ctx, 'actor_id')}`.execute(ctx.db);
-  return rows[0]?.year ?? null;
+/** The year that the register's figures are shown for by default, not after this one; null when it holds none. */
+export async function lastFigureYear(ctx: Reader, thisYear: number): Promise<number | null> {
+  return defaultYear(await figureTotals(ctx, everyActor), await totalledIndicators(ctx), thisYear);
 }
 
 /** As many lines as a page holds; files hold them all. */
 export const linesMax = 300;
 
-/** An actor behind a total, with the figure that it brings; null where nothing is known of it. */
+/** An actor behind a total, with a figure that it brings; null where nothing is known of it. */
 export interface FigureBehind extends ActorName {
-  readonly content: FigureContent | null;
-  readonly period: PartialDate | null;
-  readonly mark: Mark | null;
-  readonly source: FactSource | null;
+  readonly figure: Figure | null;
 }
 
-interface FigureRow extends ContentColumns {
-  readonly slug: string;
-  readonly name: string;
-  readonly period: PartialDate | null;
-  readonly mark: Mark | null;
-  readonly source: SourceJson | null;
-}
+const contentOrder = { number: 0, money: 0, words: 1, unknown: 2, none: 3 } as const;
 
-/** Who a total counts, in the order of names: first the known, then those in words, then those not known. */
+/** Who a total counts, in the order of names: first the known, then those in words, then those not known. A round has its own line. */
 export const figuresBehind = keptByArguments(readFiguresBehind);
 
 async function readFiguresBehind(
   ctx: Reader,
   filters: ActorFilters,
-  indicator: Pick<Indicator, 'id'>,
+  indicator: TypedIndicator,
   year: number,
 ): Promise<FigureBehind[]> {
-  const { rows } = await sql<FigureRow>`${await passingActors(ctx, filters)}
-    select a.slug, a.name, f.period, f.mark, f.number::text as number, f.amount_cents, f.words, f.unknown_reason,
-      to_jsonb(s) as source
-    from mine as m join register.actor as a on a.id = m.id
-    left join register.shown_figure as f on f.actor_id = m.id and f.indicator_id = ${indicator.id}::uuid and f.year = ${year}
-    left join register.source as s on s.id = f.source_id
-    order by (coalesce(f.number, f.amount_cents) is null), (f.words is null), (f.unknown_reason is null),
-      m.sort_name collate "C", a.slug limit ${linesMax}`.execute(ctx.db);
-  return rows.map((row) => ({
-    slug: row.slug,
-    name: row.name,
-    content: row.period === null ? null : contentOf(row),
-    period: row.period,
-    mark: row.mark,
-    source: row.source === null ? null : readSource(row.source),
-  }));
+  const lines = (await listedFigures(ctx, filters)).flatMap(({ slug, name, years }): FigureBehind[] => {
+    const shown = yearsOf(indicator, years).find((one) => one.year === year)?.shown ?? [null];
+    return shown.map((figure) => ({ slug, name, figure }));
+  });
+  const place = ({ figure }: FigureBehind): number => contentOrder[figure?.content.is ?? 'none'];
+  return lines.sort((a, b) => place(a) - place(b)).slice(0, linesMax);
 }
 
 export interface ActorBehind extends ActorName {

@@ -24,16 +24,17 @@ story('totals read each figure a few times, though small tables have no statisti
   );
   const connection = await world.source.acquire();
   const { query } = connection;
-  let last: Parameters<typeof query> = ['', []];
+  const statements: Parameters<typeof query>[] = [];
   connection.query = (...asked) => {
-    last = asked;
+    if (asked[0].includes('register.actor_figure')) statements.push(asked);
     return query(...asked);
   };
   world.source.release(connection);
 
   const totals = await figureTotals(world.ctx, everyActor);
   assert.ok(totals.some((one) => one.known >= 600));
-  const [statement, parameters] = last;
+  assert.equal(statements.length, 1);
+  const [statement, parameters] = statements[0] ?? ['', []];
   const [explained] = await sqlOn(world, `explain (analyze, format json) ${statement}`, parameters);
   const [{ Plan }] = (explained as { 'QUERY PLAN': [{ Plan: Plan }] })['QUERY PLAN'];
   assert.ok(mostRows(Plan) < 10_000, `one step read ${mostRows(Plan)} rows`);

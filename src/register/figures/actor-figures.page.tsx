@@ -24,9 +24,9 @@ export const showActorFigures: Screen = async (visit) => {
   const w = inLang(figureWords, lang);
   const slug = visit.params['slug'] ?? '';
   const { actor } = found(await findActor(visit.ctx, slug));
-  const told = await actorFigures(visit.ctx, slug);
   const moved = await movedNotice(visit, slug);
   const enters = may(visit.viewer, figurePermissions, 'figure.enter');
+  const told = await actorFigures(visit.ctx, slug, enters ? 'team' : 'public');
   const canEnter = enters && (await readIndicators(visit.ctx.db, visit.ctx.territory)).length > 0;
   const standing = told.filter((one) => one.years.length > 0);
   return page(visit, {
@@ -51,6 +51,7 @@ export const showActorFigures: Screen = async (visit) => {
           <FigureTable
             key={one.indicator.code}
             visit={visit}
+            slug={slug}
             told={one}
             acts={enters ? (figure) => <Acts visit={visit} slug={slug} figure={figure} /> : null}
           />
@@ -79,6 +80,13 @@ export const figureWithdrawal: DeclaredForm<{ readonly slug: string; readonly id
 
 function Acts({ visit, slug, figure }: { visit: Visit; slug: string; figure: ToldFigure }) {
   const w = inLang(figureWords, visit.lang);
+  if (figure.code === null)
+    return (
+      <a href={visit.href(`/acteurs/${slug}/faits/nouveau?remplace=${figure.id}`)}>
+        {w.correct}
+        <span class="visually-hidden"> ({figure.period})</span>
+      </a>
+    );
   const base = `/acteurs/${slug}/chiffres`;
   return (
     <div class="row">

@@ -1,30 +1,37 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { prepared } from '#kit/db/connection.ts';
 import { readSource, type SourceJson } from '../actors/actor.queries.ts';
-import type { Mark } from '../core/actor.rules.ts';
+import type { ActorName, Mark } from '../core/actor.rules.ts';
 import { actorOwner, type Reader } from '../core/territory.queries.ts';
+import { type Audience, readFigures, repeatsConfidentialFact } from '../figure-data/figures.queries.ts';
+import type { Figure, YearFigures } from '../figure-data/figures.rules.ts';
+import { type FigureBecause, whyShown } from '../figure-data/shown.rules.ts';
 import { type ActorFigure, type ContentColumns, contentOf } from '../model/figure.rules.ts';
-import type { ActorFilters } from '../model/filters.rules.ts';
-import { type Indicator, yearOf } from '../model/indicator.rules.ts';
+import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
+import type { Indicator } from '../model/indicator.rules.ts';
 import { passingActors } from '../search/filters.queries.ts';
+import { indicatorOfYear, withBuiltIn } from './built-in.rules.ts';
 import type { FileFigure } from './export.rules.ts';
-import { readIndicators } from './indicators.queries.ts';
-import { type FigureBecause, shownFigure } from './totals.rules.ts';
+import { readIndicators, totalledIndicators } from './indicators.queries.ts';
 
-/** A figure with what tells where it comes from. */
-export interface ToldFigure extends ActorFigure {
+/** How a figure came into the register. */
+interface FigureEntry {
   /** The number of the import that brought it; null for what came otherwise. */
   readonly importNumber: string | null;
   readonly enteredAt: Date;
   /** Did somebody enter it, or did it come with the register's first loading? */
   readonly byHand: boolean;
-  readonly replaces: string | null;
+}
+
+/** A figure with what tells where it comes from. */
+export interface ToldFigure extends Figure {
+  /** Null for a company fact. */
+  readonly entry: FigureEntry | null;
 }
 
 /** A figure that no longer stands, and since when. */
-export interface GoneFigure extends ToldFigure {
+export interface GoneFigure extends ActorFigure {
   readonly withdrawnAt: Date | null;
 }
 
@@ -44,121 +51,114 @@ export interface FiguresOfIndicator {
   readonly gone: readonly GoneFigure[];
 }
 
-interface ActorFiguresRow extends ContentColumns {
+interface HistoryRow extends ContentColumns, FigureEntry {
   readonly id: string;
-  readonly indicator_id: string;
+  readonly code: string;
   readonly period: PartialDate;
   readonly note: string | null;
   readonly source: SourceJson;
   readonly mark: Mark;
-  readonly read_on: string;
-  readonly rank: bigint;
-  readonly replaces: string | null;
-  readonly import_number: string | null;
-  readonly entered_at: Date;
-  readonly by_hand: boolean;
-  readonly standing: boolean;
-  readonly withdrawn_at: Date | null;
+  readonly readOn: string;
+  readonly rank: number;
+  readonly withdrawnAt: Date | null;
 }
 
-/** Every figure of an actor, by indicator and year; those that no longer stand apart. */
-export async function actorFigures(ctx: Pick<Ctx, 'db'>, slug: string): Promise<FiguresOfIndicator[]> {
-  const { rows } = await sql<ActorFiguresRow>`
-    ${prepared} select f.id, (select o.indicator_id from register.own_figure as o where o.id = f.id) as indicator_id,
-      f.period, f.number::text as number, f.amount_cents, f.words, f.unknown_reason, f.note,
-      to_jsonb(s) as source, f.mark, f.read_on, f.rank, f.replaces, i.number::text as import_number, f.entered_at,
-      f.mandate_id is not null as by_hand,
-      (select count(*) > 0 from register.standing_figure as one where one.id = f.id) as standing, w.at as withdrawn_at
-    from register.actor as a join register.actor as b on b.id = a.id or b.survivor_id = a.id
-    join register.actor_figure as f on f.actor_id = b.id
-    join register.source as s on s.id = f.source_id
-    left join register.import as i on i.id = f.import_id
-    left join register.figure_withdrawal as w on w.figure_id = f.id
-    where a.slug = ${slug} order by f.rank`.execute(ctx.db);
-  if (rows.length === 0) return [];
-  const indicators = await readIndicators(ctx.db, (await actorOwner(ctx, slug)) ?? undefined);
-  return indicators.flatMap((indicator) => {
-    const own = rows.filter((row) => row.indicator_id === indicator.id);
-    if (own.length === 0) return [];
-    return [
-      {
-        indicator,
-        years: yearsOf(own.filter((row) => row.standing).map(toldOf)),
-        gone: own
-          .filter((row) => !row.standing)
-          .map((row) => ({ ...toldOf(row), withdrawnAt: row.withdrawn_at }))
-          .reverse(),
-      },
-    ];
-  });
-}
-
-function yearsOf(figures: readonly ToldFigure[]): FiguresOfYear[] {
-  const years = [...new Set(figures.map((one) => yearOf(one.period)))].sort((a, b) => b - a);
-  return years.flatMap((year) => {
-    const own = figures.filter((one) => yearOf(one.period) === year);
-    const shown = shownFigure(own);
-    if (shown === null) return [];
-    const ordered = [shown.figure, ...own.filter((one) => one !== shown.figure)];
-    return [{ year, figures: ordered, shownId: shown.figure.id, because: shown.because }];
-  });
-}
-
-function toldOf(row: ActorFiguresRow): ToldFigure {
-  return {
-    id: row.id,
-    period: row.period,
-    content: contentOf(row),
-    note: row.note,
-    source: readSource(row.source),
-    mark: row.mark,
-    readOn: row.read_on,
-    rank: Number(row.rank),
-    importNumber: row.import_number,
-    enteredAt: row.entered_at,
-    byHand: row.by_hand,
-    replaces: row.replaces,
-  };
-}
-
-interface ListFiguresRow extends ContentColumns {
-  readonly slug: string;
-  readonly name: string;
-  readonly indicator_id: string;
-  readonly period: PartialDate;
-  readonly note: string | null;
-  readonly mark: Mark;
-  readonly read_on: string;
-  readonly shown: boolean;
-  readonly source: SourceJson;
-}
-
-/** Every figure that stands of these actors, rivals included, by actor, indicator and period. */
-export async function listFigures(ctx: Reader, filters: ActorFilters): Promise<FileFigure[]> {
-  const indicators = new Map((await readIndicators(ctx.db, ctx.territory)).map((one) => [one.id, one]));
-  const { rows } = await sql<ListFiguresRow>`${await passingActors(ctx, filters)}
-    select a.slug, a.name, f.indicator_id, f.period, f.number::text as number, f.amount_cents, f.words, f.unknown_reason, f.note,
-      f.mark, f.read_on, exists (select from register.shown_figure as s where s.id = f.id) as shown, to_jsonb(o) as source
-    from mine as m join register.actor as a on a.id = m.id
-    join register.standing_figure as f on f.actor_id = m.id
+/** Every figure ever entered for an actor, the last first. */
+async function readHistory(ctx: Pick<Ctx, 'db'>, id: string, audience: Audience): Promise<HistoryRow[]> {
+  const actors = sql<boolean>`(a.id = ${id}::uuid or a.survivor_id = ${id}::uuid)`;
+  const { rows } = await sql<HistoryRow>`
+    select f.id, i.code, f.period, f.number::text as number, f.amount_cents, f.words, f.unknown_reason, f.note, to_jsonb(s) as source,
+      f.mark, f.read_on as "readOn", f.rank::int, m.number::text as "importNumber", f.entered_at as "enteredAt",
+      f.mandate_id is not null as "byHand", w.at as "withdrawnAt"
+    from register.actor as a join register.actor_figure as f on f.actor_id = a.id
     join register.indicator as i on i.id = f.indicator_id
-    join register.source as o on o.id = f.source_id
-    order by m.sort_name collate "C", a.slug, i.rank, f.period, f.rank`.execute(ctx.db);
-  return rows.flatMap((row) => {
-    const indicator = indicators.get(row.indicator_id);
-    if (indicator === undefined) return [];
-    return [
-      {
-        actor: { slug: row.slug, name: row.name },
-        indicator,
-        period: row.period,
-        content: contentOf(row),
-        note: row.note,
-        mark: row.mark,
-        readOn: row.read_on,
-        shown: row.shown,
-        source: readSource(row.source),
-      },
-    ];
+    join register.source as s on s.id = f.source_id
+    left join register.import as m on m.id = f.import_id
+    left join register.figure_withdrawal as w on w.figure_id = f.id
+    where ${actors} ${audience === 'public' ? sql`and not ${repeatsConfidentialFact(actors)}` : sql``}
+    order by f.rank desc`.execute(ctx.db);
+  return rows;
+}
+
+/** An actor's figures, with its headcount and turnover, by indicator and year; those that no longer stand apart. */
+export async function actorFigures(
+  ctx: Pick<Ctx, 'db'>,
+  slug: string,
+  audience: Audience = 'public',
+): Promise<FiguresOfIndicator[]> {
+  const { rows } = await sql<{ id: string }>`select id from register.actor where slug = ${slug}`.execute(
+    ctx.db,
+  );
+  const id = rows[0]?.id;
+  if (id === undefined) return [];
+  const read = (await readFigures(ctx, audience, [id])).get(id)?.years ?? [];
+  const years = read.filter((one) => one.type !== 'round').sort((a, b) => b.year - a.year);
+  const history = await readHistory(ctx, id, audience);
+  if (years.length + history.length === 0) return [];
+  const indicators = withBuiltIn(await readIndicators(ctx.db, (await actorOwner(ctx, slug)) ?? undefined));
+  const standing = new Set(years.flatMap((one) => [...one.shown, ...one.competing]).map((one) => one.id));
+  const entries = new Map(history.map((row) => [row.id, row]));
+  return indicators.flatMap((indicator) => {
+    const own = years.filter((one) => indicatorOfYear(one, indicators) === indicator);
+    const gone = history.filter((row) => row.code === indicator.code && !standing.has(row.id));
+    if (own.length + gone.length === 0) return [];
+    return [{ indicator, years: own.flatMap((one) => toldYear(one, entries)), gone: gone.map(goneOf) }];
+  });
+}
+
+function toldYear(
+  { year, shown: [shown], competing }: YearFigures,
+  entries: ReadonlyMap<string, FigureEntry>,
+): FiguresOfYear[] {
+  if (shown === undefined) return [];
+  const figures = [shown, ...competing].map((one) => ({ ...one, entry: entries.get(one.id) ?? null }));
+  return [{ year, figures, shownId: shown.id, because: whyShown(shown, competing) }];
+}
+
+function goneOf(row: HistoryRow): GoneFigure {
+  const { id, period, note, mark, readOn, rank, withdrawnAt } = row;
+  const source = readSource(row.source);
+  return { id, period, content: contentOf(row), note, source, mark, readOn, rank, withdrawnAt };
+}
+
+export interface ActorWithFigures extends ActorName {
+  readonly years: readonly YearFigures[];
+}
+
+/** The actors that pass the filters, by name, each with its public figures: what totals, comparisons and files are made from. */
+export async function listedFigures(ctx: Reader, filters: ActorFilters): Promise<ActorWithFigures[]> {
+  const { rows } = await sql<ActorName & { id: string }>`${await passingActors(ctx, filters)}
+    select m.id, m.slug, a.name from mine as m join register.actor as a on a.id = m.id
+    order by m.sort_name collate "C", m.slug`.execute(ctx.db);
+  const read = await readFigures(
+    ctx,
+    'public',
+    countFilters(filters) === 0 ? 'all' : rows.map((row) => row.id),
+  );
+  return rows.map(({ id, slug, name }) => ({ slug, name, years: read.get(id)?.years ?? [] }));
+}
+
+/**
+ * Every public figure of these actors, competing ones included, by actor, indicator and period. `withFacts` adds the headcounts,
+ * turnovers and rounds entered as company facts.
+ */
+export async function listFigures(
+  ctx: Reader,
+  filters: ActorFilters,
+  withFacts = false,
+): Promise<FileFigure[]> {
+  const indicators = withFacts ? await totalledIndicators(ctx) : await readIndicators(ctx.db, ctx.territory);
+  const place = (one: FileFigure): number => indicators.findIndex(({ code }) => code === one.indicator.code);
+  return (await listedFigures(ctx, filters)).flatMap(({ slug, name, years }) => {
+    const own = years.flatMap((year) =>
+      [...year.shown, ...year.competing].flatMap((one) => {
+        const entered = indicators.find(({ code }) => code === one.code);
+        const indicator = withFacts ? indicatorOfYear(year, indicators) : entered;
+        return indicator
+          ? [{ ...one, actor: { slug, name }, indicator, shown: year.shown.includes(one) }]
+          : [];
+      }),
+    );
+    return own.sort((a, b) => place(a) - place(b) || a.period.localeCompare(b.period) || a.rank - b.rank);
   });
 }

@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { byShownRule, whyShown } from '../figure-data/shown.rules.ts';
 import { eurosText, type FigureContent, figureSaid, plainNumber } from '../model/figure.rules.ts';
 import { isPeriodOf, lastWholeYear, periodSaid } from '../model/indicator.rules.ts';
 import { type NumberFault, type ReadNumber, readNumber } from './read-number.rules.ts';
-import { shownFigure } from './totals.rules.ts';
 
 const source = {
   slug: 's',
@@ -88,6 +88,11 @@ test('money is integer cents, whatever its unit, without a float', () => {
   assert.equal(money('0,005'), 'NUMBER_TOO_FINE');
   assert.equal(eurosText(-5n), '-0.05');
 });
+
+function shownFigure(figures: readonly ActorFigure[]) {
+  const [first, ...competing] = figures.toSorted(byShownRule);
+  return first ? { figure: first, because: whyShown(first, competing) } : null;
+}
 
 test('the shown figure: known, latest date, mark, reading, entry; the rest beside', () => {
   const unknown: FigureContent = { is: 'unknown', reason: 'confidential' };

@@ -17,7 +17,7 @@ import { SourceLink } from '../sources/citation.component.tsx';
 import { sourceFaultWords } from '../sources/messages.ts';
 import { listedSources } from '../sources/queries.ts';
 import { defineIndicator, withdrawIndicator } from './indicators.actions.ts';
-import { readIndicators, usedIndicators } from './indicators.queries.ts';
+import { totalledIndicators, usedIndicators } from './indicators.queries.ts';
 import { figureFaultWords, figureFormWords, figureWords } from './messages.ts';
 import { sourceGiven, sourceQuestions } from './source-form.page.ts';
 
@@ -37,7 +37,7 @@ export const indicatorWithdrawal: DeclaredForm<{ readonly code: string }> = decl
 export async function showIndicators(visit: Visit): Promise<Response> {
   const { lang } = visit;
   const w = inLang(figureWords, lang);
-  const indicators = await readIndicators(visit.ctx.db, visit.ctx.territory);
+  const indicators = await totalledIndicators(visit.ctx);
   const defines = may(visit.viewer, figurePermissions, 'indicator.define');
   const used = defines ? await usedIndicators(visit.ctx) : [];
   return page(visit, {
@@ -51,17 +51,11 @@ export async function showIndicators(visit: Visit): Promise<Response> {
     ],
     body: (
       <>
-        {indicators.length === 0 && (
-          <div class="empty">
-            <p>{w.noIndicator}</p>
-            <p>{w.noIndicatorHint}</p>
-          </div>
-        )}
         {indicators.map((one) => (
           <section key={one.code} class="panel" aria-labelledby={one.code}>
             <h2 id={one.code}>{one.name[lang]}</h2>
             <IndicatorFacts visit={visit} indicator={one} />
-            {defines && (
+            {defines && one.source !== null && (
               <indicatorWithdrawal.Form
                 visit={visit}
                 thing={one}
@@ -105,13 +99,17 @@ function IndicatorFacts({ visit, indicator }: { visit: Visit; indicator: Indicat
       </div>
       <div>
         <dt>{w.definedIn}</dt>
-        <dd>
-          <SourceLink source={source} lang="fr">
-            {source.title}
-          </SourceLink>
-          , <span lang="fr">{source.publisher}</span>, {w.readOn.toLowerCase()}{' '}
-          {formatPartialDate(source.consulted, lang)}
-        </dd>
+        {source === null ? (
+          <dd>{w.builtIn}</dd>
+        ) : (
+          <dd>
+            <SourceLink source={source} lang="fr">
+              {source.title}
+            </SourceLink>
+            , <span lang="fr">{source.publisher}</span>, {w.readOn.toLowerCase()}{' '}
+            {formatPartialDate(source.consulted, lang)}
+          </dd>
+        )}
       </div>
     </dl>
   );

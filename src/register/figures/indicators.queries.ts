@@ -3,7 +3,9 @@ import type { ReadDb } from '#kit/db/database.ts';
 import type { FactSource } from '../core/actor.rules.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
-import type { FigureKind, Indicator, Measure } from '../model/indicator.rules.ts';
+import { indicatorType } from '../figure-data/figures.queries.ts';
+import type { FigureKind, Measure } from '../model/indicator.rules.ts';
+import { asTotalled, type TypedIndicator, withBuiltIn } from './built-in.rules.ts';
 
 export interface IndicatorRow {
   readonly id: string;
@@ -19,14 +21,15 @@ export interface IndicatorRow {
   readonly measure: Measure;
   readonly kind: FigureKind;
   readonly beside: string | null;
+  readonly type: TypedIndicator['type'];
   readonly source: Omit<FactSource, 'consulted'> & { readonly consulted_on: string };
 }
 
 /** What the territory counts, in the order in which it was defined; withdrawn ones are not. */
-export async function readIndicators(db: ReadDb, territory?: Reader['territory']): Promise<Indicator[]> {
+export async function readIndicators(db: ReadDb, territory?: Reader['territory']): Promise<TypedIndicator[]> {
   const { rows } = await sql<IndicatorRow>`
     select i.id, i.code, i.name_fr, i.name_en, i.definition_fr, i.definition_en, i.counted_fr, i.counted_en, i.unit_fr,
-      i.unit_en, i.measure, i.kind, i.beside, to_jsonb(s) as source
+      i.unit_en, i.measure, i.kind, i.beside, ${indicatorType('i.territory_id')} as type, to_jsonb(s) as source
     from register.indicator as i join register.source as s on s.id = i.source_id
     where ${owned({ territory }, 'i')}
       and not exists (select from register.indicator_withdrawal as w where w.indicator_id = i.id)
@@ -34,7 +37,12 @@ export async function readIndicators(db: ReadDb, territory?: Reader['territory']
   return rows.map(indicatorOf);
 }
 
-function indicatorOf(row: IndicatorRow): Indicator {
+/** The same with the built-in ones, each described as its totals count it. */
+export async function totalledIndicators(ctx: Reader): Promise<TypedIndicator[]> {
+  return withBuiltIn(await readIndicators(ctx.db, ctx.territory)).map(asTotalled);
+}
+
+function indicatorOf(row: IndicatorRow): TypedIndicator {
   const { consulted_on: consulted, slug, title, publisher, url, published, licence } = row.source;
   return {
     id: row.id,
@@ -46,6 +54,7 @@ function indicatorOf(row: IndicatorRow): Indicator {
     measure: row.measure,
     kind: row.kind,
     beside: row.beside,
+    type: row.type,
     source: { slug, title, publisher, url, published, licence, consulted },
   };
 }

@@ -7,8 +7,8 @@ export const figureWords = {
     en: 'Figures by year, with their definition and source. If two sources differ, both values are kept.',
   },
   rule: {
-    fr: 'Ordre de priorité pour l’affichage : une valeur connue, puis la date la plus tardive de l’année, la source la plus fiable (S, P, I), la plus récemment consultée, et enfin la première saisie. Aucune moyenne n’est calculée.',
-    en: 'Order of priority for display: a known value, then the latest date in the year, the most reliable source (S, P, I), the most recently checked, and finally the first entered. Values are never averaged.',
+    fr: 'Ordre de priorité pour l’affichage : une valeur connue, puis la date la plus tardive de l’année, la source la plus fiable (S, P, I), la plus récemment consultée, et enfin la première saisie. À égalité, un effectif ou un chiffre d’affaires saisi dans « Levées de fonds et chiffres » passe en premier. Aucune moyenne n’est calculée.',
+    en: 'Order of priority for display: a known value, then the latest date in the year, the most reliable source (S, P, I), the most recently checked, and finally the first entered. In a tie, a headcount or turnover entered in "Funding and figures" comes first. Values are never averaged.',
   },
   none: {
     fr: 'Aucun chiffre n’est connu pour cette organisation.',
@@ -40,8 +40,8 @@ export const figureWords = {
   only: { fr: 'Seule valeur connue.', en: 'The only value known.' },
   agreed: { fr: 'Les sources concordent.', en: 'The sources agree.' },
   known: {
-    fr: 'Affichée parce que l’autre source ne donne pas de valeur.',
-    en: 'Shown because the other source gives no value.',
+    fr: 'Affichée parce que l’autre source ne donne pas de valeur exacte.',
+    en: 'Shown because the other source gives no exact value.',
   },
   date: {
     fr: 'Affichée car sa date est la plus tardive de l’année.',
@@ -59,6 +59,21 @@ export const figureWords = {
     fr: 'Affichée car saisie en premier, à fiabilité et date égales.',
     en: 'Shown because it was entered first; reliability and dates are equal.',
   },
+  public: {
+    fr: 'Affichée car l’autre valeur est confidentielle.',
+    en: 'Shown because the other value is confidential.',
+  },
+  fact: {
+    fr: 'Affichée car saisie dans « Levées de fonds et chiffres », à fiabilité et date égales.',
+    en: 'Shown because it was entered in "Funding and figures"; reliability and dates are equal.',
+  },
+  last: {
+    fr: 'Affichée car saisie en dernier, à fiabilité et date égales.',
+    en: 'Shown because it was entered last; reliability and dates are equal.',
+  },
+  confidential: { fr: 'Confidentiel', en: 'Confidential' },
+  inFacts: { fr: 'Levées de fonds et chiffres', en: 'Funding and figures' },
+  builtIn: { fr: 'Définition fournie avec Totem', en: 'Definition supplied with Totem' },
   gone: { fr: 'Corrigés et retirés', en: 'Corrected and withdrawn' },
   corrected: { fr: 'corrigé depuis', en: 'later corrected' },
   withdrawnOn: { fr: (day: string) => `retiré le ${day}`, en: (day: string) => `withdrawn on ${day}` },

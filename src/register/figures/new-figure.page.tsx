@@ -123,8 +123,10 @@ function figureQuestions(
 /** The figure to correct, as the form first shows it; null when it stands no more. */
 async function correctedFigure(visit: Visit, slug: string, id: string) {
   const { lang } = visit;
-  for (const { indicator, years } of await actorFigures(visit.ctx, slug)) {
-    const one = years.flatMap((year) => year.figures).find((figure) => figure.id === id);
+  for (const { indicator, years } of await actorFigures(visit.ctx, slug, 'team')) {
+    const one = years
+      .flatMap((year) => year.figures)
+      .find((figure) => figure.id === id && figure.code !== null);
     if (one === undefined) continue;
     const { content } = one;
     const of = (is: readonly string[]) => (is.includes(content.is) ? rawContent(content) : '');

@@ -13,13 +13,14 @@ import { figureWords } from './messages.ts';
 
 type Props = {
   visit: Visit;
+  slug: string;
   told: FiguresOfIndicator;
   /** What the team may do with a figure. */
   acts: ((figure: ToldFigure) => ComponentChildren) | null;
 };
 
 /** The figures of one indicator, year by year: rivals one under the other, which is shown and why, each with its source. */
-export function FigureTable({ visit, told, acts }: Props) {
+export function FigureTable({ visit, slug, told, acts }: Props) {
   const { lang } = visit;
   const w = inLang(figureWords, lang);
   const { indicator } = told;
@@ -48,7 +49,7 @@ export function FigureTable({ visit, told, acts }: Props) {
         <tbody>
           {told.years.flatMap((year) =>
             year.figures.map((figure) => (
-              <FigureLine key={figure.id} {...{ visit, indicator, year, figure, acts }} />
+              <FigureLine key={figure.id} {...{ visit, slug, indicator, year, figure, acts }} />
             )),
           )}
         </tbody>
@@ -63,13 +64,13 @@ export function definitionText(indicator: Indicator, visit: Pick<Visit, 'lang'>)
   return `${indicator.definition[lang]} ${indicator.counted[lang]} (${figureKinds[indicator.kind][lang]})`;
 }
 
-type LineProps = Pick<Props, 'visit' | 'acts'> & {
+type LineProps = Pick<Props, 'visit' | 'slug' | 'acts'> & {
   indicator: Indicator;
   year: FiguresOfYear;
   figure: ToldFigure;
 };
 
-function FigureLine({ visit, indicator, year, figure, acts }: LineProps) {
+function FigureLine({ visit, slug, indicator, year, figure, acts }: LineProps) {
   const { lang } = visit;
   const w = inLang(figureWords, lang);
   const rivals = year.because !== 'only' && year.because !== 'agreed';
@@ -79,6 +80,11 @@ function FigureLine({ visit, indicator, year, figure, acts }: LineProps) {
       <th scope="row">{periodSaid(indicator.kind, figure.period, lang)}</th>
       <td data-label={w.value}>
         <FigureCell visit={visit} indicator={indicator} figure={figure} />{' '}
+        {figure.confidential && (
+          <>
+            <span class="badge">{w.confidential}</span>{' '}
+          </>
+        )}
         {shown && (
           <>
             <span class="badge" data-tone="success">
@@ -102,13 +108,19 @@ function FigureLine({ visit, indicator, year, figure, acts }: LineProps) {
         {figure.source.published !== null && `, ${formatPartialDate(figure.source.published, lang)}`}
       </td>
       <td data-label={w.readOn}>{formatPartialDate(figure.readOn, lang)}</td>
-      <td data-label={w.enteredBy}>{enteredBy(figure, visit)}</td>
+      <td data-label={w.enteredBy}>
+        {figure.entry === null ? (
+          <a href={visit.href(`/acteurs/${slug}/faits`)}>{w.inFacts}</a>
+        ) : (
+          enteredBy(figure.entry, visit)
+        )}
+      </td>
       {acts !== null && <td>{acts(figure)}</td>}
     </tr>
   );
 }
 
-function enteredBy(figure: ToldFigure, { lang }: Visit): string {
+function enteredBy(figure: NonNullable<ToldFigure['entry']>, { lang }: Visit): string {
   const day = formatDay(figure.enteredAt, lang);
   if (figure.importNumber !== null) return valueWords.byImport[lang](figure.importNumber, day);
   return figure.byHand ? figureWords.byTeam[lang](day) : valueWords.byLoading[lang];

@@ -1,9 +1,10 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import type { Mark } from '../core/actor.rules.ts';
-import { type ActorFigure, eurosText, plainNumber, sameFigure } from '../model/figure.rules.ts';
+import type { ActorFigures, TotalledType, YearFigures } from '../figure-data/figures.rules.ts';
+import { eurosText, type FigureContent, plainNumber, sameFigure } from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
+import type { TypedIndicator } from './built-in.rules.ts';
 
 /**
  * What the shown figures of some actors add up to, for one indicator and one year: their sum, over how many of them it is known.
@@ -17,6 +18,9 @@ export interface FigureTotal {
   readonly known: number;
   readonly inWords: number;
   readonly toldUnknown: number;
+  /** Amounts of company facts that are in another currency, and those that are undisclosed. */
+  readonly foreign: number;
+  readonly undisclosed: number;
   /** How many of the figures shown have a rival that says something else. */
   readonly contested: number;
   /** The titles of the sources that the sum rests on. */
@@ -33,6 +37,8 @@ export function noTotal(code: string, year: number): FigureTotal {
     known: 0,
     inWords: 0,
     toldUnknown: 0,
+    foreign: 0,
+    undisclosed: 0,
     contested: 0,
     sources: [],
     readOn: null,
@@ -69,46 +75,102 @@ export function sumRaw(sum: string | null, measure: Indicator['measure']): strin
   return measure === 'money' ? eurosText(BigInt(sum)) : plainNumber(sum);
 }
 
+/** Numbers have at most six decimals, and are added exactly as millionths. */
+const decimals = 6;
+
+/** Cents, or millionths of a unit; null for words and reasons. */
+function quantityOf(content: FigureContent): bigint | null {
+  if (content.is === 'money') return content.cents;
+  if (content.is !== 'number') return null;
+  const [whole = '', fraction = ''] = content.number.split('.');
+  return BigInt(whole + fraction.padEnd(decimals, '0'));
+}
+
+/** A sum of quantities, as `FigureTotal.sum` holds it. */
+export function sumText(sum: bigint, measure: Indicator['measure']): string {
+  if (measure === 'money') return String(sum);
+  const digits = String(sum < 0n ? -sum : sum).padStart(decimals + 1, '0');
+  return `${sum < 0n ? '-' : ''}${plainNumber(`${digits.slice(0, -decimals)}.${digits.slice(-decimals)}`)}`;
+}
+
+/** What one actor brings to a year's total; null when nothing of it is a number or an amount in euros. */
+export function yearQuantity({ shown }: YearFigures): bigint | null {
+  const known = shown.flatMap((one) => quantityOf(one.content) ?? []);
+  return known.length === 0 ? null : known.reduce((sum, one) => sum + one);
+}
+
+function totalOfYear(indicator: Indicator, year: number, years: readonly YearFigures[]): FigureTotal {
+  const known = years.flatMap((one) => yearQuantity(one) ?? []);
+  const shown = years.flatMap((one) => one.shown);
+  const added = shown.filter(({ content }) => content.is === 'number' || content.is === 'money');
+  const apart = (is: FigureContent['is'], isFact: boolean): number =>
+    shown.filter((one) => one.content.is === is && (one.code === null) === isFact).length;
+  const contested = years.filter(({ shown: [first], competing }) =>
+    competing.some((one) => first !== undefined && !sameFigure(one.content, first.content)),
+  );
+  const sum = known.reduce((all, one) => all + one, 0n);
+  return {
+    code: indicator.code,
+    year,
+    sum: known.length === 0 ? null : sumText(sum, indicator.measure),
+    known: known.length,
+    inWords: apart('words', false),
+    toldUnknown: apart('unknown', false),
+    foreign: apart('words', true),
+    undisclosed: apart('unknown', true),
+    contested: contested.length,
+    sources: [...new Set(added.map((one) => one.source.title))].sort(),
+    readOn: added.reduce<string | null>(
+      (last, one) => (last !== null && last > one.readOn ? last : one.readOn),
+      null,
+    ),
+  };
+}
+
+/** Of one actor's years, those that count for this indicator. */
+export function yearsOf({ type, code }: TypedIndicator, years: readonly YearFigures[]): YearFigures[] {
+  return years.filter((one) => one.type === type && (type !== null || one.shown[0]?.code === code));
+}
+
+/** The totals of these actors, by indicator and then year. A year in which nothing is known is absent. */
+export function totalsOf(
+  actors: readonly Pick<ActorFigures, 'years'>[],
+  indicators: readonly TypedIndicator[],
+): FigureTotal[] {
+  const years = actors.flatMap((one) => one.years);
+  return indicators
+    .toSorted((a, b) => (a.code < b.code ? -1 : 1))
+    .flatMap((indicator) =>
+      [...Map.groupBy(yearsOf(indicator, years), (one) => one.year)]
+        .sort(([a], [b]) => a - b)
+        .map(([year, own]) => totalOfYear(indicator, year, own)),
+    );
+}
+
+/** The total to quote: that of the latest year known for at least half as many actors as the best-known year. */
+export function latestTotal(totals: readonly FigureTotal[], code: string): FigureTotal | undefined {
+  const own = totals.filter((one) => one.code === code);
+  const best = Math.max(1, ...own.map((one) => one.known));
+  return own.findLast((one) => one.known * 2 >= best);
+}
+
+/** A headcount older than this, beside the latest figure, no longer sets the dashboard's year. */
+const headcountYearsMax = 2;
+
 /**
- * Which of rival figures is shown and counted: a value before a reason for not knowing; else the latest date, where an indicator
- * counts on dates; else the best established (S read in the source, over P, over I, over ?); else the one read most recently; else
- * the one entered first. The others stand beside it. Never an average. The view register.shown_figure says the same.
+ * The year that a dashboard opens on, not after `until`: that of the headcount to quote, else the last with a figure. Rounds come
+ * last, since they are known long before a year's accounts.
  */
-export type FigureBecause = 'only' | 'agreed' | 'known' | 'date' | 'mark' | 'latest' | 'first';
-
-export interface ShownFigure<F> {
-  readonly figure: F;
-  readonly because: FigureBecause;
-}
-
-const marksByStrength: readonly Mark[] = ['S', 'P', 'I', '?'];
-
-/** The figure to show among those of one indicator and one year, and why it rather than another; null when there is none. */
-export function shownFigure<F extends ActorFigure>(figures: readonly F[]): ShownFigure<F> | null {
-  const [first, ...others] = [...figures].sort(byRule);
-  if (first === undefined) return null;
-  if (others.length === 0) return { figure: first, because: 'only' };
-  const rival = others.find((one) => !sameFigure(one.content, first.content));
-  if (rival === undefined) return { figure: first, because: 'agreed' };
-  return { figure: first, because: becauseOf(first, rival) };
-}
-
-function becauseOf(first: ActorFigure, rival: ActorFigure): FigureBecause {
-  if (isKnown(first) !== isKnown(rival)) return 'known';
-  if (first.period !== rival.period) return 'date';
-  if (first.mark !== rival.mark) return 'mark';
-  return first.readOn !== rival.readOn ? 'latest' : 'first';
-}
-
-function byRule(a: ActorFigure, b: ActorFigure): number {
-  if (isKnown(a) !== isKnown(b)) return isKnown(a) ? -1 : 1;
-  if (a.period !== b.period) return a.period < b.period ? 1 : -1;
-  const strength = marksByStrength.indexOf(a.mark) - marksByStrength.indexOf(b.mark);
-  if (strength !== 0) return strength;
-  if (a.readOn !== b.readOn) return a.readOn < b.readOn ? 1 : -1;
-  return a.rank - b.rank;
-}
-
-function isKnown(figure: ActorFigure): boolean {
-  return figure.content.is !== 'unknown';
+export function defaultYear(
+  totals: readonly FigureTotal[],
+  indicators: readonly TypedIndicator[],
+  until: number,
+): number | null {
+  const codeOf = (type: TotalledType): string => indicators.find((one) => one.type === type)?.code ?? '';
+  const past = totals.filter((one) => one.year <= until);
+  const yearly = past.filter((one) => one.code !== codeOf('round'));
+  if (past.length === 0) return null;
+  const last = Math.max(...(yearly.length > 0 ? yearly : past).map((one) => one.year));
+  const jobs = latestTotal(past, codeOf('headcount'))?.year;
+  return jobs !== undefined && last - jobs <= headcountYearsMax ? jobs : last;
 }

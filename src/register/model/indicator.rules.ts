@@ -37,7 +37,8 @@ export interface Indicator {
   readonly kind: FigureKind;
   /** The slug of the published figure that speaks of the same thing. */
   readonly beside: string | null;
-  readonly source: FactSource;
+  /** Of the definition; null for the indicators that come with Totem. */
+  readonly source: FactSource | null;
 }
 
 /** Is this a period that such an indicator can hold? */

@@ -87,10 +87,15 @@ export const showActorsSchema: Screen = (visit) => json(tableSchema('acteurs', a
 export const showRelationsSchema: Screen = (visit) =>
   json(tableSchema('relations', relationFileColumns, visit.lang));
 
+/** Company facts are added only on request: by default the file is the one that dated versions keep, and these hold no facts. */
+function withFacts(visit: Visit): boolean {
+  return visit.url.searchParams.get('faits') === 'oui';
+}
+
 /** GET /acteurs/chiffres.csv: every figure of the actors of the list, with the same filters, rivals included. */
 export const showFiguresCsv: Screen = async (visit) => {
   const { request } = readFilters(visit.url.searchParams);
-  const figures = await listFigures(visit.ctx, request.filters);
+  const figures = await listFigures(visit.ctx, request.filters, withFacts(visit));
   const text = registerCsv(figureFileColumns, figures, territoryUrl(visit));
   return download(text, 'acteurs-chiffres.csv', registerMediaTypes.csv);
 };
@@ -98,7 +103,7 @@ export const showFiguresCsv: Screen = async (visit) => {
 /** GET /acteurs/chiffres.json: the same, with definitions, sources and attributions. */
 export const showFiguresJson: Screen = async (visit) => {
   const { request } = readFilters(visit.url.searchParams);
-  return json(figuresDocument(await listFigures(visit.ctx, request.filters)));
+  return json(figuresDocument(await listFigures(visit.ctx, request.filters, withFacts(visit))));
 };
 
 /** GET /acteurs/chiffres.schema.json: what each column of chiffres.csv holds and promises. */

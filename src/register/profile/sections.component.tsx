@@ -258,7 +258,10 @@ const yearsMax = 5;
 export function ProfileFigures({ visit, slug, told, enters }: Props) {
   const { lang } = visit;
   const w = inLang(figureWords, lang);
-  const standing = told.filter((one) => one.years.length > 0);
+  // What was entered only as company facts has its own section.
+  const standing = told.filter(({ years }) =>
+    years.some(({ figures }) => figures.some((one) => one.code !== null)),
+  );
   if (standing.length === 0 && !enters) return null;
   return (
     <section class="stack" data-gap="small" aria-labelledby="figures">

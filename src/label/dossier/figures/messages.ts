@@ -21,9 +21,9 @@ export const registerCountWords = {
   },
   jobs: {
     fr: (year: number, known: number, all: number) =>
-      `Somme des emplois salariés de ${year} renseignés dans le registre : ${counted(known, 'fr', 'entreprise')} sur ${all}. Les autres ne sont pas comptées.`,
+      `Somme des emplois salariés de ${year} renseignés dans le registre : ${counted(known, 'fr', 'entreprise')} sur ${all}. Les autres ne sont pas comptées. L’effectif d’une entreprise peut comprendre ses sites hors du territoire.`,
     en: (year: number, known: number, all: number) =>
-      `Total salaried jobs recorded in the register for ${year}: ${known} of ${all} companies. The others are not counted.`,
+      `Total salaried jobs recorded in the register for ${year}: ${known} of ${all} companies. The others are not counted. A company’s headcount may include its sites outside the territory.`,
   },
   wholeRegister: { fr: 'tout le registre', en: 'the whole register' },
   perimeter: { fr: 'Périmètre :', en: 'Scope:' },

@@ -20,7 +20,9 @@ import {
   everyActor,
   figureTotals,
   findTerritory,
+  latestTotal,
   type NamedTerritory,
+  totalledIndicators,
 } from '#register/public.ts';
 import { type Candidature, findAim } from '../../candidatures/queries.ts';
 import type { CallIndicator } from '../../model/call-content.rules.ts';
@@ -124,7 +126,7 @@ const countedAs: Readonly<Record<string, RegisterCount['counted']>> = {
 };
 export const isCounted = (evidence: string): boolean => Object.hasOwn(countedAs, evidence);
 
-/** The register's own indicator of salaried jobs. */
+/** A territory may count salaried jobs apart from headcounts; they then come first. */
 const jobsCode = 'emplois-salaries';
 const companies = ['startup', 'sme', 'large_company'] as const;
 
@@ -172,9 +174,9 @@ export async function registerCount(
     path: scopedPath('territory', territory, addressOf('/acteurs', { filters })),
   };
   if (counted === 'companies') return { ...shared, counted, value: total, precision: 'exact' };
-  const known = (await figureTotals(ctx, filters)).findLast(
-    (one) => one.code === jobsCode && one.sum !== null,
-  );
+  const totals = await figureTotals(ctx, filters);
+  const headcount = (await totalledIndicators(ctx)).find((one) => one.type === 'headcount');
+  const known = latestTotal(totals, jobsCode) ?? latestTotal(totals, headcount?.code ?? '');
   if (!known) return null;
   return {
     ...{ ...shared, counted, value: Number(known.sum), year: known.year, known: known.known, all: total },

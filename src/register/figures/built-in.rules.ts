@@ -1,0 +1,94 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { TotalledType, YearFigures } from '../figure-data/figures.rules.ts';
+import type { Indicator } from '../model/indicator.rules.ts';
+
+/** An indicator, with the type of company fact that it also counts. */
+export interface TypedIndicator extends Indicator {
+  readonly type: TotalledType | null;
+}
+
+type BuiltIn = Omit<TypedIndicator, 'id' | 'beside' | 'source'>;
+
+const euros = { fr: 'euros', en: 'euros' };
+
+const builtIn: readonly BuiltIn[] = [
+  {
+    type: 'headcount',
+    code: 'effectif',
+    name: { fr: 'Effectif', en: 'Headcount' },
+    definition: { fr: 'Salariés à la fin de l’exercice.', en: 'Employees at the end of the financial year.' },
+    counted: {
+      fr: 'Toute l’entreprise, tous pays confondus. Les données confidentielles ne sont pas comptées.',
+      en: 'The whole company, in all countries. Confidential data is not counted.',
+    },
+    unit: { fr: 'emplois', en: 'jobs' },
+    measure: 'number',
+    kind: 'on_date',
+  },
+  {
+    type: 'turnover',
+    code: 'chiffre-d-affaires',
+    name: { fr: 'Chiffre d’affaires', en: 'Turnover' },
+    definition: {
+      fr: 'Chiffre d’affaires hors taxes de l’exercice clos dans l’année.',
+      en: 'Turnover excluding VAT for the financial year that ends in the year.',
+    },
+    counted: {
+      fr: 'Toute l’entreprise. Les données confidentielles ne sont pas comptées.',
+      en: 'The whole company. Confidential data is not counted.',
+    },
+    unit: euros,
+    measure: 'money',
+    kind: 'over_year',
+  },
+  {
+    type: 'round',
+    code: 'fonds-leves',
+    name: { fr: 'Fonds levés', en: 'Funds raised' },
+    definition: {
+      fr: 'Fonds apportés dans l’année en capital ou en titres convertibles, sans les subventions ni les prêts.',
+      en: 'Money raised during the year as equity or convertible securities, without grants or loans.',
+    },
+    counted: {
+      fr: 'Chaque levée compte une fois. Les données confidentielles ne sont pas comptées.',
+      en: 'Each round counts once. Confidential data is not counted.',
+    },
+    unit: euros,
+    measure: 'money',
+    kind: 'over_year',
+  },
+];
+
+/** Headcount, turnover and funds raised, unless the territory defined its own; then the territory's indicators. */
+export function withBuiltIn(own: readonly TypedIndicator[]): TypedIndicator[] {
+  const missing = builtIn.filter(({ type }) => !own.some((one) => one.type === type));
+  const added = missing.map((one) => {
+    let { code } = one;
+    while (own.some((other) => other.code === code)) code += '-2';
+    return { ...one, id: code, code, beside: null, source: null };
+  });
+  return [...added, ...own];
+}
+
+const alsoFacts: Said = {
+  fr: 'Comprend aussi les données publiques de « Levées de fonds et chiffres », qui portent sur toute l’entreprise.',
+  en: 'Also includes the public data of "Funding and figures", which covers the whole company.',
+};
+
+/** The indicator as its totals describe it: the territory's own definition does not mention the facts that they include. */
+export function asTotalled(indicator: TypedIndicator): TypedIndicator {
+  const { type, source, counted } = indicator;
+  if (type === null || source === null) return indicator;
+  return {
+    ...indicator,
+    counted: { fr: `${counted.fr} ${alsoFacts.fr}`, en: `${counted.en} ${alsoFacts.en}` },
+  };
+}
+
+/** The indicator under which a year's figures are shown and added up. */
+export function indicatorOfYear(
+  { type, shown }: YearFigures,
+  indicators: readonly TypedIndicator[],
+): TypedIndicator | undefined {
+  return indicators.find((one) => (type === null ? one.code === shown[0]?.code : one.type === type));
+}
