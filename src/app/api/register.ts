@@ -52,7 +52,33 @@ const filters: readonly ApiParameter[] = [
     many(codesOf(inclusionReasons)),
     'member_of',
   ),
-  filter('sort', 'Ordre', 'Order', z.enum(['relevance', 'name', 'oldest', 'linked']), 'name'),
+  filter('headcountMin', 'Effectif minimum', 'Minimum headcount', z.int().min(0), '10'),
+  filter('headcountMax', 'Effectif maximum', 'Maximum headcount', z.int().min(0), '250'),
+  filter(
+    'raisedMin',
+    'Fonds levés minimum, en euros',
+    'Minimum funds raised, in euros',
+    z.int().min(0),
+    '1000000',
+  ),
+  filter(
+    'sort',
+    'Ordre',
+    'Order',
+    z.enum(['relevance', 'name', 'oldest', 'linked', 'headcount', 'raised']),
+    'name',
+  ),
+];
+
+const figureFilters: readonly ApiParameter[] = [
+  ...filters,
+  filter(
+    'faits',
+    'Ajouter les effectifs, chiffres d’affaires et levées saisis comme données d’entreprise',
+    'Add the headcounts, turnovers and rounds entered as company facts',
+    z.enum(['oui']),
+    'oui',
+  ),
 ];
 
 function filter(name: string, fr: string, en: string, shape: z.ZodType, example: string): ApiParameter {
@@ -102,7 +128,7 @@ export const registerOperations: readonly ApiOperation[] = [
     id: 'actorsCsv',
     route: '/acteurs.csv',
     title: { fr: 'Les acteurs, une ligne chacun', en: 'The actors, a line each' },
-    parameters: filters,
+    parameters: figureFilters,
     type: csv,
     shape: null,
   }),
@@ -164,7 +190,7 @@ export const registerOperations: readonly ApiOperation[] = [
       fr: 'Les chiffres des acteurs, rivaux compris, avec leurs définitions et leurs sources',
       en: 'The figures of the actors, rivals included, with their definitions and sources',
     },
-    parameters: filters,
+    parameters: figureFilters,
     type: json,
     shape: figuresShape,
   }),

@@ -10,6 +10,7 @@ import { datePhrase } from '../core/date-phrase.rules.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { relationTypes } from '../core/vocabulary.rules.ts';
 import { relationFileColumns } from '../model/export-columns.rules.ts';
+import { figureLimits } from '../model/figure-filters.rules.ts';
 import { type ActorFilters, facets } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Position } from '../places/contours.rules.ts';
@@ -51,6 +52,9 @@ export function GraphForm({ visit, filters, request, view, today }: FormProps) {
       aria-label={w.typeLegend}
     >
       {filters.q !== '' && <input type="hidden" name="q" value={filters.q} />}
+      {figureLimits(filters).map(([name, limit]) => (
+        <input key={name} type="hidden" name={name} value={limit} />
+      ))}
       {facets.flatMap((facet) =>
         filters[facet].map((value) => (
           <input key={`${facet} ${value}`} type="hidden" name={facet} value={value} />

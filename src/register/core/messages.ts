@@ -56,6 +56,10 @@ export const listWords = {
     fr: (value: string) => `Le tri « ${value} » n’existe pas : le tri par défaut est utilisé.`,
     en: (value: string) => `The sort order "${value}" does not exist: the default order is used.`,
   },
+  LIMIT_INVALID: {
+    fr: (value: string) => `« ${value} » n’est pas un nombre entier : ce filtre a été ignoré.`,
+    en: (value: string) => `"${value}" is not a whole number: this filter was ignored.`,
+  },
   PAGE_INVALID: {
     fr: (value: string) => `« ${value} » n’est pas un numéro de page : voici la première.`,
     en: (value: string) => `"${value}" is not a page number: the first page is shown.`,
@@ -69,6 +73,13 @@ export const listWords = {
   name: { fr: 'nom', en: 'name' },
   oldest: { fr: 'ancienneté', en: 'age' },
   linked: { fr: 'nombre de liens', en: 'number of links' },
+  headcount: { fr: 'effectif', en: 'headcount' },
+  raised: { fr: 'fonds levés', en: 'funds raised' },
+  figures: { fr: 'Effectif et fonds levés', en: 'Headcount and funds raised' },
+  figuresHint: {
+    fr: 'Dernier effectif connu et total des levées en euros. Les organisations sans chiffre public sont exclues.',
+    en: 'Latest known headcount and total of rounds in euros. Organisations without a public figure are left out.',
+  },
   landscape: {
     fr: 'Répartition par couche',
     en: 'Breakdown by layer',

@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { figureLimits } from '../model/figure-filters.rules.ts';
 import { facets } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Board } from './dashboard.queries.ts';
@@ -28,6 +29,9 @@ export function DashboardForm({ visit, board, years, views }: FormProps) {
       aria-label={w.perimeter}
     >
       {asked.q !== '' && <input type="hidden" name="q" value={asked.q} />}
+      {figureLimits(asked).map(([name, limit]) => (
+        <input key={name} type="hidden" name={name} value={limit} />
+      ))}
       {facets.flatMap((facet) =>
         asked[facet].map((value) => (
           <input key={`${facet} ${value}`} type="hidden" name={facet} value={value} />

@@ -1,10 +1,14 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { fieldsInOrder, legalFormName, summaryIn, tagKind } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { aboutWords, listWords } from '../core/messages.ts';
 import { codesOf, kinds, layers, unknownValue } from '../core/vocabulary.rules.ts';
+import type { FactsByType } from '../figure-data/fact.rules.ts';
+import { latestOf } from '../figure-data/summary.rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import type { StoredLogo } from '../logos/rules.ts';
 import { facetLabel } from '../model/facet-label.rules.ts';
@@ -17,10 +21,12 @@ type CardProps = {
   logo: StoredLogo | undefined;
   /** The code of its legal form, where another one of the page bears the same name; undefined elsewhere. */
   namesake?: string | null | undefined;
+  /** Given where the list is sorted or filtered on figures. */
+  facts?: FactsByType | undefined;
 };
 
 /** An actor in the list: the whole card answers to its one link. */
-export function ActorCard({ visit, actor, logo, namesake }: CardProps) {
+export function ActorCard({ visit, actor, logo, namesake, facts }: CardProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
   const summary = summaryIn(actor, lang);
@@ -44,6 +50,7 @@ export function ActorCard({ visit, actor, logo, namesake }: CardProps) {
         {namesake !== undefined && `, ${legalFormName(namesake)[lang]}`}
         {actor.relationCount > 0 && `, ${w.links(actor.relationCount)}`}
       </p>
+      {facts && <CardFigures visit={visit} facts={facts} />}
       {summary !== null && <p lang={summary.lang === lang ? undefined : summary.lang}>{summary.text}</p>}
       <ul class="tags">
         <li class="tag" data-kind={tagKind(actor.kind)}>
@@ -57,6 +64,18 @@ export function ActorCard({ visit, actor, logo, namesake }: CardProps) {
       </ul>
     </li>
   );
+}
+
+function CardFigures({ visit: { lang }, facts }: { visit: Visit; facts: FactsByType }): VNode | null {
+  const w = inLang(listWords, lang);
+  const { headcount, raised } = latestOf(facts);
+  const colon = lang === 'fr' ? '\u00a0: ' : ': ';
+  const parts = [
+    headcount && `${w.headcount} ${headcount.date}${colon}${formatNumber(headcount.number ?? 0, lang)}`,
+    raised.euroCents !== null &&
+      `${w.raised}${colon}${raised.isComplete ? '' : '≥\u00a0'}${formatAmount(raised.euroCents, lang)}`,
+  ].filter(Boolean);
+  return parts.length === 0 ? null : <p class="card-meta">{parts.join(', ')}</p>;
 }
 
 /** The orders a list can take, as links: the current one is marked, relevance is offered only to a search. */

@@ -7,13 +7,16 @@ import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { ViewTabs } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
+import { publicFacts } from '../company-facts/facts.queries.ts';
 import { listWords } from '../core/messages.ts';
 import { importPermissions, registerPermissions } from '../core/permissions.ts';
 import { registerTexts } from '../core/territory.page.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { editWords } from '../editing/messages.ts';
+import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { actorLogos } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
+import { figureLimits } from '../model/figure-filters.rules.ts';
 import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { EmptyList, FacetForm, FiltersOn, ListNotices } from '../search/filters.component.tsx';
@@ -35,6 +38,8 @@ export const showActors: Screen = async (visit) => {
     visit.ctx,
     list.actors.map((one) => one.slug),
   );
+  const byFigures = ['headcount', 'raised'].includes(request.sort) || figureLimits(filters).length > 0;
+  const facts = await publicFacts(visit.ctx, byFigures ? list.actors.map((one) => one.slug) : []);
   return page(visit, {
     title: w.title,
     description: w.description,
@@ -61,7 +66,7 @@ export const showActors: Screen = async (visit) => {
         <ViewTabs visit={visit} filters={request.filters} current="list" />
         <ListNotices notices={notices} lang={visit.lang} />
         <FacetForm visit={visit} request={request} counts={list.counts}>
-          <Results visit={visit} request={request} list={list} logos={logos} />
+          <Results visit={visit} request={request} list={list} logos={logos} facts={facts} />
         </FacetForm>
         <Landscape visit={visit} heading={heading} request={request} list={list} />
         {may(visit.viewer, registerPermissions, 'view.save') && (
@@ -99,7 +104,12 @@ function Landscape({ visit, heading, request, list }: Shown & { heading: string 
   );
 }
 
-function Results({ visit, request, list, logos }: Shown & { logos: ReadonlyMap<string, StoredLogo> }) {
+type ResultsProps = Shown & {
+  logos: ReadonlyMap<string, StoredLogo>;
+  facts: ReadonlyMap<string, FactsByType>;
+};
+
+function Results({ visit, request, list, logos, facts }: ResultsProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
   const { counts, actors, page: number, pages } = list;
@@ -132,6 +142,7 @@ function Results({ visit, request, list, logos }: Shown & { logos: ReadonlyMap<s
               visit={visit}
               actor={actor}
               logo={logos.get(actor.slug)}
+              facts={facts.get(actor.slug)}
               namesake={list.namesakes.get(actor.slug)}
             />
           ))}

@@ -1,5 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { codesOf, domains, kinds, layers, nameOf, unknownValue } from '../core/vocabulary.rules.ts';
+import { figureLimits, limitText } from './figure-filters.rules.ts';
 import { type ActorFilters, type Facet, facets } from './filters.rules.ts';
 import { reasonKinds } from './inclusion.rules.ts';
 import { domainOfOwn, ownFieldSaid } from './subdomain.rules.ts';
@@ -90,6 +91,7 @@ export function filtersSaid(filters: ActorFilters, lang: Lang, nameOf: FacetName
         return facet === 'inclusion' ? reasonSaid(said, lang) : said;
       }),
     ),
+    ...figureLimits(filters).map(([name, limit]) => limitText(name, limit, lang)),
   ].join(', ');
 }
 

@@ -1,11 +1,19 @@
 import { z } from 'zod';
+import {
+  type FigureFilter,
+  type FigureFilters,
+  figureFilters,
+  figureLimits,
+} from './figure-filters.rules.ts';
 
 /** The ways to narrow the list, in the order of the page. */
 export const facets = ['kind', 'layer', 'domain', 'commune', 'inclusion'] as const;
 export type Facet = (typeof facets)[number];
 
 /** What is asked of the list: a search, and for each facet the values accepted (none: all of them). */
-export type ActorFilters = { readonly q: string } & { readonly [F in Facet]: readonly string[] };
+export type ActorFilters = { readonly q: string } & {
+  readonly [F in Facet]: readonly string[];
+} & FigureFilters;
 
 export const everyActor: ActorFilters = {
   q: '',
@@ -16,7 +24,7 @@ export const everyActor: ActorFilters = {
   inclusion: [],
 };
 
-export const sorts = ['relevance', 'name', 'oldest', 'linked'] as const;
+export const sorts = ['relevance', 'name', 'oldest', 'linked', 'headcount', 'raised'] as const;
 export type ActorSort = (typeof sorts)[number];
 
 /** A list as its address describes it. */
@@ -33,13 +41,19 @@ export function defaultSort(filters: ActorFilters): ActorSort {
 
 /** How many filters are on, the search counted as one. */
 export function countFilters(filters: ActorFilters): number {
-  return (filters.q === '' ? 0 : 1) + facets.reduce((sum, facet) => sum + filters[facet].length, 0);
+  const values = facets.reduce((sum, facet) => sum + filters[facet].length, 0);
+  return (filters.q === '' ? 0 : 1) + values + figureLimits(filters).length;
 }
 
 /** The same filters without one value, or without the whole search. */
 export function withoutFilter(filters: ActorFilters, name: Facet | 'q', value?: string): ActorFilters {
   if (name === 'q') return { ...filters, q: '' };
   return { ...filters, [name]: value === undefined ? [] : filters[name].filter((one) => one !== value) };
+}
+
+export function withoutLimit(filters: ActorFilters, name: FigureFilter): ActorFilters {
+  const { [name]: _, ...others } = filters;
+  return others;
 }
 
 /** One value asked of one facet. */
@@ -59,6 +73,7 @@ export function addressOf(path: string, request: Partial<ActorRequest>): string 
   const query = new URLSearchParams();
   if (filters.q !== '') query.set('q', filters.q);
   for (const facet of facets) for (const value of filters[facet]) query.append(facet, value);
+  for (const [name, limit] of figureLimits(filters)) query.set(name, String(limit));
   if (request.sort !== undefined && request.sort !== defaultSort(filters)) query.set('sort', request.sort);
   if (page > 1) query.set('page', String(page));
   const text = query.toString();
@@ -68,5 +83,7 @@ export function addressOf(path: string, request: Partial<ActorRequest>): string 
 const values = z.array(z.string());
 const byFacet = Object.fromEntries(facets.map((one) => [one, values])) as Record<Facet, typeof values>;
 
+const limits = Object.fromEntries(figureFilters.map((one) => [one, z.int().min(0).optional()]));
+
 /** What was asked of a list, as its file repeats it. */
-export const filtersShape = z.object({ q: z.string(), ...byFacet });
+export const filtersShape = z.object({ q: z.string(), ...byFacet, ...limits });

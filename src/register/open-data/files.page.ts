@@ -1,6 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { download, json } from '#kit/http/answers.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listRelations } from '../actors/actor.queries.ts';
 import { attributionsOf, sourcesOf } from '../actors/json.rules.ts';
 import type { FactSource } from '../core/actor.rules.ts';

@@ -18,6 +18,9 @@ import { addCells, perCell, type SearchIndex } from './search-index.rules.ts';
 /** How many links each actor has, by the database’s number of it; those without any are absent. */
 export type LinkCounts = ReadonlyMap<number, number>;
 
+/** The orders by a number that the caller gives for each actor, the largest first and the unknown last. */
+const valueSorts: readonly ActorSort[] = ['linked', 'headcount', 'raised'];
+
 /**
  * Every document in an order of the list: by name; the oldest first, unknown last; the most linked first. Ties by name.
  * Relevance is by name, group after group.
@@ -29,10 +32,10 @@ export function documentsBy(index: SearchIndex, sort: ActorSort, links: LinkCoun
       (doc) => index.documents.activeFromOf[doc] ?? '~',
       (a, b) => (a < b ? -1 : 1),
     );
-  if (sort === 'linked')
+  if (valueSorts.includes(sort))
     return bucketed(
       index.byName,
-      (doc) => links.get(index.documents.rankOf[doc] ?? -1) ?? 0,
+      (doc) => links.get(index.documents.rankOf[doc] ?? -1) ?? (sort === 'linked' ? 0 : -1),
       (a, b) => b - a,
     );
   return index.byName;
@@ -162,11 +165,12 @@ export interface Selection {
   ranks(sort: ActorSort, links: LinkCounts, from: number, limit: number): number[];
 }
 
-/** `own`: the names of the territory’s own fields that stand, by their codes. */
+/** `own`: the names of the territory’s own fields that stand, by their codes. `only`: the ranks to keep to, if any. */
 export function selectActors(
   index: SearchIndex,
   filters: ActorFilters,
   own: ReadonlyMap<string, Said>,
+  only: ReadonlySet<number> | null = null,
 ): Selection {
   const known = wholeRegister(index);
   const exists: Partial<Record<Facet, (value: string) => boolean>> = {
@@ -182,14 +186,15 @@ export function selectActors(
   const searched = filters.q !== '';
   // A list without words takes sets too: unless the pool begins again, they would be kept until the next search.
   if (!searched) index.pool.restart(index.documents.size);
-  const found = searched ? findDocuments(index, filters.q) : null;
+  const matched = searched ? findDocuments(index, filters.q) : null;
+  const found = only === null ? matched : keepOnly(index, matched, only);
   const { turn } = index.pool;
   const passing = index.cells.passing(heard);
   const heldStill = (): void => {
     if (index.pool.turn !== turn) throw new Error('Impossible: a list read after another search');
   };
   const counted = once(() => {
-    if (!searched && !filtered) return known.counts;
+    if (found === null && !filtered) return known.counts;
     heldStill();
     return countCells(index.cells, found === null ? known.perCell : perCell(index, found.all), passing);
   });
@@ -217,6 +222,23 @@ export function selectActors(
       return cutList(index, listed, order, from, limit);
     },
   };
+}
+
+function keepOnly(index: SearchIndex, found: Found | null, ranks: ReadonlySet<number>): Found {
+  const all = index.pool.take();
+  let total = 0;
+  eachDoc(found?.all ?? index.documents.alive, (doc) => {
+    if (!ranks.has(index.documents.rankOf[doc] ?? -1)) return;
+    addDoc(all, doc);
+    total += 1;
+  });
+  function* groups(): Iterable<DocGroup> {
+    for (const group of found?.groups() ?? [{ docs: all }]) {
+      const docs = index.pool.copy(all);
+      yield { docs, count: intersectCounted(docs, group.docs) };
+    }
+  }
+  return { match: found?.match ?? 'exact', all, total, groups };
 }
 
 function once<T extends object>(make: () => T): () => T {
@@ -261,7 +283,7 @@ function wholeRegister(index: SearchIndex): Whole {
     counts: countCells(index.cells, ofAlive, new Uint8Array(index.cells.size).fill(allPass)),
     order: (sort, links) => {
       const before = orders.get(sort);
-      if (before && (sort !== 'linked' || before.links === links)) return before.order;
+      if (before && (!valueSorts.includes(sort) || before.links === links)) return before.order;
       const order = listOrder(documentsBy(index, sort, links), index.documents.size);
       orders.set(sort, { links, order });
       return order;

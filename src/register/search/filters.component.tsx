@@ -1,10 +1,11 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { aboutWords, listWords } from '../core/messages.ts';
 import { facetLabel, inReadingOrder, namesIn } from '../model/facet-label.rules.ts';
+import { figureFilterLabels, figureFilters, figureLimits, limitText } from '../model/figure-filters.rules.ts';
 import {
   type ActorFilters,
   type ActorRequest,
@@ -14,6 +15,7 @@ import {
   type Facet,
   facets,
   withoutFilter,
+  withoutLimit,
 } from '../model/filters.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
 import { domainOfOwn } from '../model/subdomain.rules.ts';
@@ -85,6 +87,7 @@ export function FacetForm({ visit, request, counts, action = listAction, extra =
           chosen={filters[facet]}
         />
       ))}
+      <FigureLimits visit={visit} filters={filters} />
       {extra.map(([name, value]) => (
         <input key={`${name} ${value}`} type="hidden" name={name} value={value} />
       ))}
@@ -115,6 +118,31 @@ export function FacetForm({ visit, request, counts, action = listAction, extra =
         choices
       )}
     </form>
+  );
+}
+
+function FigureLimits({ visit: { lang }, filters }: { visit: Visit; filters: ActorFilters }): VNode {
+  const w = inLang(listWords, lang);
+  return (
+    <details class="facet" open={figureLimits(filters).length > 0}>
+      <summary>{w.figures}</summary>
+      <div class="stack" data-gap="small">
+        <p class="field-hint">{w.figuresHint}</p>
+        {figureFilters.map((name) => (
+          <div key={name} class="field">
+            <label for={name}>{figureFilterLabels[name][lang]}</label>
+            <input
+              id={name}
+              name={name}
+              type="text"
+              inputmode="numeric"
+              maxlength={20}
+              value={filters[name] ?? ''}
+            />
+          </div>
+        ))}
+      </div>
+    </details>
   );
 }
 
@@ -190,6 +218,11 @@ export function FiltersOn({
         left: withoutFilter(filters, facet, value),
       })),
     ),
+    ...figureLimits(filters).map(([name, limit]) => ({
+      key: name,
+      said: limitText(name, limit, lang),
+      left: withoutLimit(filters, name),
+    })),
   ];
   if (on.length === 0) return null;
   return (

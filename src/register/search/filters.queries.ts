@@ -13,6 +13,7 @@ import {
 import { domainOfOwn } from '../model/subdomain.rules.ts';
 import { searchIndex } from '../search-index/queries.ts';
 import { type Selection, selectActors } from '../search-index/select-actors.rules.ts';
+import { withinLimits } from './figure-filters.queries.ts';
 import { type FilterNotice, ignoredNotices, readFilters } from './read-filters.rules.ts';
 
 /**
@@ -20,8 +21,9 @@ import { type FilterNotice, ignoredNotices, readFilters } from './read-filters.r
  * same actors everywhere. To be read at once: another visitor’s reading may change the index afterwards.
  */
 export async function matchedActors(ctx: Reader, filters: ActorFilters): Promise<Selection> {
+  const only = await withinLimits(ctx, filters);
   const { index, ownFields } = await searchIndex(ctx);
-  return selectActors(index, filters, ownFields);
+  return selectActors(index, filters, ownFields, only);
 }
 
 /** What the pictures draw from: the texts of an actor stay in the table. */

@@ -14,9 +14,10 @@ import type { Actor } from '../core/actor.rules.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
-import { type ActorRequest, everyActor } from '../model/filters.rules.ts';
+import { type ActorRequest, type ActorSort, everyActor } from '../model/filters.rules.ts';
 import { linkCounts } from '../search-index/queries.ts';
 import { matchedName, wordsOf } from '../search-index/words.rules.ts';
+import { sortableFigures } from './figure-filters.queries.ts';
 import { type ActorCounts, matchedActors, readCounts } from './filters.queries.ts';
 
 interface Named {
@@ -63,16 +64,22 @@ export async function listActors(
   { filters, sort, page: asked }: ActorRequest,
   extent: 'page' | 'all' = 'page',
 ): Promise<ActorList> {
-  const links = sort === 'linked' ? await linkCounts(ctx) : new Map<number, number>();
+  const values = await sortValues(ctx, sort);
   const selection = await matchedActors(ctx, filters);
   const counts = readCounts(selection, filters);
   const pages = extent === 'all' ? 1 : Math.max(1, Math.ceil(counts.total / pageSize));
   const page = Math.min(asked, pages);
   const limit = extent === 'all' ? counts.total : pageSize;
-  const ranks = selection.ranks(sort, links, (page - 1) * limit, limit);
+  const ranks = selection.ranks(sort, values, (page - 1) * limit, limit);
   const actors = await actorsOf(ctx, ranks, extent, selection.nameOf);
   const namesakes = extent === 'all' ? new Map<string, null>() : await namesakeForms(ctx, actors);
   return { counts, actors, namesakes, page, pages };
+}
+
+/** What this order sorts on, by actor rank. */
+async function sortValues(ctx: Reader, sort: ActorSort): Promise<ReadonlyMap<number, number>> {
+  if (sort === 'headcount' || sort === 'raised') return (await sortableFigures(ctx))[sort];
+  return sort === 'linked' ? linkCounts(ctx) : new Map();
 }
 
 /** The actors that the database numbers so, in the order given. */

@@ -1,5 +1,6 @@
 import { foldDistrict } from '#sirene/public.ts';
 import { domains, kinds, layers, nameOf, unknownValue } from '../core/vocabulary.rules.ts';
+import { type FigureFilters, figureFilters } from '../model/figure-filters.rules.ts';
 import {
   type ActorFilters,
   type ActorRequest,
@@ -15,7 +16,7 @@ import { domainOfOwn } from '../model/subdomain.rules.ts';
 
 /** Something in the address that was not understood, and was left out rather than guessed. */
 export interface FilterNotice {
-  readonly code: 'VALUE_UNKNOWN' | 'SORT_UNKNOWN' | 'PAGE_INVALID' | 'QUERY_CUT';
+  readonly code: 'VALUE_UNKNOWN' | 'SORT_UNKNOWN' | 'PAGE_INVALID' | 'QUERY_CUT' | 'LIMIT_INVALID';
   readonly facet: Facet | null;
   /** What was typed, cut to a readable length. */
   readonly value: string;
@@ -36,7 +37,11 @@ export function readFilters(params: URLSearchParams): { request: ActorRequest; n
   const typed = (params.get('q') ?? '').replace(/[\p{Cc}\p{Cf}\p{Cs}\s]+/gu, ' ').trim();
   if (typed.length > queryLengthMax) notices.push(notice('QUERY_CUT', null, typed));
   const lists = Object.fromEntries(facets.map((facet) => [facet, valuesOf(params, facet, notices)]));
-  const filters = { ...lists, q: typed.slice(0, queryLengthMax).trim() } as ActorFilters;
+  const filters = {
+    ...lists,
+    ...limitsOf(params, notices),
+    q: typed.slice(0, queryLengthMax).trim(),
+  } as ActorFilters;
   return {
     request: { filters, sort: sortOf(params, filters, notices), page: pageOf(params, notices) },
     notices,
@@ -51,6 +56,17 @@ function valuesOf(params: URLSearchParams, facet: Facet, notices: FilterNotice[]
     if (!known) notices.push(notice('VALUE_UNKNOWN', facet, value));
     return known;
   });
+}
+
+function limitsOf(params: URLSearchParams, notices: FilterNotice[]): FigureFilters {
+  const limits = figureFilters.flatMap((name) => {
+    const text = params.get(name) ?? '';
+    const digits = text.replace(/\s/g, '');
+    if (/^\d{1,15}$/.test(digits)) return [[name, Number(digits)]];
+    if (digits !== '') notices.push(notice('LIMIT_INVALID', null, text));
+    return [];
+  });
+  return Object.fromEntries(limits);
 }
 
 function isValueOf(facet: Facet, value: string): boolean {
