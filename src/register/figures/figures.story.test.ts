@@ -181,5 +181,5 @@ story('these forms are nobody else’s', async (world) => {
 });
 
 onEmpty('without anything, the pages teach', async (world) => {
-  assert.match((await world.visitor().get('/acteurs/indicateurs')).text, /Rien n’est encore défini/);
+  assert.match((await world.visitor().get('/acteurs/indicateurs')).text, /Effectif.*Définition fournie avec Totem.*Fonds levés/);
 });
