@@ -161,6 +161,8 @@ function identity(fact: FactContent): string {
 interface Copies {
   readonly publicIds: string[];
   readonly confidentialIds: string[];
+  /** A public figure has it; storing it as a confidential fact hides that figure. */
+  inPublicFigure?: boolean;
 }
 
 /** One company's stored facts, and those of the file that were planned so far. */
@@ -172,6 +174,7 @@ class HeldFacts {
     for (const fact of stored) {
       const copies = this.#add(fact, identity(fact));
       if (!fact.fromFigures) (fact.confidential ? copies.confidentialIds : copies.publicIds).push(fact.id);
+      else if (!fact.confidential) copies.inPublicFigure = true;
     }
   }
 
@@ -186,8 +189,10 @@ class HeldFacts {
   plan(content: FactContent): Pick<PlannedFact, 'outcome' | 'replaces'> {
     const key = identity(content);
     const copies = this.#copies.get(key);
-    if (copies && content.confidential && copies.publicIds.length > 0)
+    if (copies && content.confidential && (copies.publicIds.length > 0 || copies.inPublicFigure)) {
+      copies.inPublicFigure = false;
       return { outcome: 'hidden', replaces: copies.publicIds.splice(0) };
+    }
     if (copies && (!content.separate || copies.publicIds.length + copies.confidentialIds.length > 0))
       return { outcome: 'known', replaces: [] };
     const outcome = this.#things.find(content) ? 'repeat' : 'new';

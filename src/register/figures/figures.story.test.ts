@@ -181,5 +181,8 @@ story('these forms are nobody else’s', async (world) => {
 });
 
 onEmpty('without anything, the pages teach', async (world) => {
-  assert.match((await world.visitor().get('/acteurs/indicateurs')).text, /Effectif.*Définition fournie avec Totem.*Fonds levés/);
+  assert.match(
+    (await world.visitor().get('/acteurs/indicateurs')).text,
+    /Effectif.*Définition fournie avec Totem.*Fonds levés/,
+  );
 });
