@@ -4,6 +4,7 @@ import { parse } from 'csv-parse/sync';
 import type { NameQuery } from '#sirene/matching/match-name.rules.ts';
 import type { LegalUnit } from '#sirene/matching/unit-index.rules.ts';
 import { type Damage, type Dice, decoration, dice, spellingDamage } from './name-damage.ts';
+import { secondDecoration, secondSpellingDamage } from './name-damage-second.ts';
 
 export interface LabelledQuery extends NameQuery {
   readonly id: string;
@@ -18,6 +19,8 @@ export interface MatchingSet {
   readonly register: readonly LegalUnit[];
   /** Legal names with generated damage. */
   readonly damaged: readonly LabelledQuery[];
+  /** The same names with this side's half of the second generator's kinds, and sometimes a neighbouring postcode. */
+  readonly secondDamaged: readonly LabelledQuery[];
   /** Names that other public lists give the same units, untouched. */
   readonly real: readonly LabelledQuery[];
 }
@@ -32,6 +35,19 @@ const requiredKinds = 'typo scan invisible mojibake cut mark note listNumber quo
 /** A third of the other kinds, drawn by hash, appear in the held-out set only. */
 export function isWithheld(kind: string): boolean {
   return kind !== 'acronym' && !requiredKinds.includes(kind) && hash(`withheld ${kind}`) % 3 === 0;
+}
+
+/** The second generator's kinds are sorted by hash and dealt in turn, so the two sides share none. */
+function halfOf(all: Readonly<Record<string, Damage>>, side: 'tuning' | 'held-out'): Kinds {
+  return Object.entries(all)
+    .sort(([a], [b]) => hash(`half ${a}`) - hash(`half ${b}`))
+    .filter((_, at) => at % 2 === (side === 'tuning' ? 0 : 1));
+}
+
+/** One postcode in five becomes another of the same department. */
+function withNearbyPostcode<Query extends NameQuery>(query: Query, random: Dice): Query {
+  if (query.postcode === '' || random.below(5) > 0) return query;
+  return { ...query, postcode: `${query.postcode.slice(0, 2)}${1 + random.below(8)}00` };
 }
 
 /**
@@ -58,14 +74,25 @@ export function matchingSet(
     Object.entries(all).filter(([kind]) => side === 'held-out' || !isWithheld(kind));
   const [spellings, decorations] = [kinds(spellingDamage), kinds(decoration)];
   const bySiren = new Map(own.map((unit) => [unit.siren, unit]));
+  const [secondSpellings, secondDecorations] = [
+    halfOf(secondSpellingDamage, side),
+    halfOf(secondDecoration, side),
+  ];
+  const labelled = (unit: LegalUnit, query: Omit<LabelledQuery, 'id' | 'truth'>): LabelledQuery => ({
+    ...query,
+    id: unit.siren,
+    legalName: unit.legalName,
+    truth: truthOf(unit.siren),
+  });
   return {
     register: units.filter((unit) => !removed.has(unit.siren)),
-    damaged: own.map((unit) => ({
-      ...damagedQuery(unit, spellings, decorations, random),
-      id: unit.siren,
-      legalName: unit.legalName,
-      truth: truthOf(unit.siren),
-    })),
+    damaged: own.map((unit) => labelled(unit, damagedQuery(unit, spellings, decorations, random))),
+    secondDamaged: own.map((unit) =>
+      labelled(
+        unit,
+        withNearbyPostcode(damagedQuery(unit, secondSpellings, secondDecorations, random), random),
+      ),
+    ),
     real: realNames()
       .filter(([siren, name]) => bySiren.has(siren) && bySiren.get(siren)?.legalName !== name)
       .map(([siren, name], at) => ({ ...blank, id: String(at), name, truth: truthOf(siren), damage: [] })),

@@ -10,6 +10,10 @@ import { isWithheld, type LabelledQuery, matchingSet } from './matching-sets.ts'
 export const matchingFolder = new URL('../../shared/data/matching/', import.meta.url);
 const size = Number(process.env['MATCH_UNITS'] ?? 1_000_000);
 const asked = 10_000;
+/** MATCH_SIDE=tuning leaves the held-out set unread while the rules are being changed. */
+const sides = (['tuning', 'held-out'] as const).filter(
+  (side) => side === (process.env['MATCH_SIDE'] ?? side),
+);
 
 type Row = Readonly<Record<string, string>>;
 
@@ -25,7 +29,7 @@ export async function benchMatchingQuality(say: (line: string) => void): Promise
   }));
   const sirens = new Set(development.map((query) => query.truth));
   say(`matching, development set: ${measures(answersTo(units, development))}`);
-  for (const side of ['tuning', 'held-out'] as const) {
+  for (const side of sides) {
     const sets = Array.from({ length: draws }, (_, draw) => matchingSet(side, units, sirens, draw));
     const byDraw = sets.map(({ register, damaged }) => answersTo(register, damaged));
     const precisions = byDraw.map(precisionOf).sort((a, b) => a - b);
@@ -35,6 +39,8 @@ export async function benchMatchingQuality(say: (line: string) => void): Promise
     );
     const withheld = byDraw.flat().filter((one) => one.damage.some(isWithheld));
     if (withheld.length > 0) say(`id., kinds absent from the tuning set: ${measures(withheld)}`);
+    const second = sets.flatMap(({ register, secondDamaged }) => answersTo(register, secondDamaged));
+    say(`matching, ${side} set, second generator, ${draws} draws: ${measures(second)}`);
     for (const { register, real } of sets.slice(0, 1))
       say(`matching, ${side} set, names from other lists: ${measures(answersTo(register, real))}`);
   }

@@ -18,12 +18,12 @@ export function dice(seed: number): Dice {
 export type Damage = (name: string, random: Dice) => string;
 
 /** One of these patterns, with `$` standing for the name. */
-function around(patterns: string): Damage {
+export function around(patterns: string): Damage {
   return (name, random) => random.pick(patterns.split('¦')).replaceAll('$', () => name);
 }
 
 /** Replaces one occurrence of one of the pairs, written `from>to`. */
-function replacing(pairs: string): Damage {
+export function replacing(pairs: string): Damage {
   return (name, random) => {
     const places = pairs.split(' ').flatMap((pair) => {
       const [from = '', to = ''] = pair.split('>');
@@ -35,14 +35,14 @@ function replacing(pairs: string): Damage {
   };
 }
 
-function atLetter(edit: (before: string, after: string, random: Dice) => string): Damage {
+export function atLetter(edit: (before: string, after: string, random: Dice) => string): Damage {
   return (name, random) => {
     const at = 1 + random.below(Math.max(1, name.length - 2));
     return edit(name.slice(0, at), name.slice(at), random);
   };
 }
 
-function onWords(edit: (words: string[], random: Dice) => string[]): Damage {
+export function onWords(edit: (words: string[], random: Dice) => string[]): Damage {
   return (name, random) => (name.includes(' ') ? edit(name.split(' '), random).join(' ') : name);
 }
 
