@@ -199,6 +199,7 @@ test('the reference says otherwise: read, accept by the keyboard, take back', as
   await look(lead.page);
   await keys.enters('button', 'Enregistrer les données actuelles');
   await lead.reads('2 unités relevées.');
+  for (const box of await lead.page.locator('input[name=take]').all()) await box.uncheck();
   await keys.ticks('checkbox', 'Cocher GRAIN');
   await keys.enters('button', 'Accepter les lignes cochées');
   await lead.reads('1 proposition acceptée.');

@@ -56,7 +56,7 @@ story(
     assert.match(done.text, /Acteurs : 159\. Acteurs liés : 3\. Unités légales différentes : 3/);
     assert.match(
       done.text,
-      /Soitec Grande entreprise ou ETI, Bernin 52 points : acteur public ou grande entreprise, 3 liens/,
+      /Soitec Grande entreprise ou ETI, Bernin SOITEC.*SIREN 500 000 021, BERNIN 52 points : acteur public ou grande entreprise, 3 liens/,
     );
 
     const byName = await world.visitor().get('/acteurs/minalogic');

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { ok } from '#kit/base/result.ts';
@@ -5,7 +6,7 @@ import { formatDay, formatHour, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
+import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
@@ -32,6 +33,9 @@ import {
   nextQuestion,
   type QueuedActor,
 } from './queue.queries.ts';
+import { selectionWords } from './selection.messages.ts';
+import { ProposalTick, SelectionNotice, selectionForm } from './selection.page.tsx';
+import { openProposals } from './selection.queries.ts';
 
 type StatesProps = { visit: Visit; path: string; totals: MatchTotals; chosen: MatchState };
 
@@ -61,10 +65,12 @@ type QueueProps = {
   state: MatchState;
   queue: readonly QueuedActor[];
   who: ReadonlyMap<string, WhoDecided>;
+  /** The column of ticks, in the list to review. */
+  ticks?: Column<QueuedActor>;
 };
 
 /** Actors in one state, with why each stands where it does. */
-export function QueueTable({ visit, path, state, queue, who }: QueueProps) {
+export function QueueTable({ visit, path, state, queue, who, ticks }: QueueProps) {
   const { lang } = visit;
   const w = inLang(matchingWords, lang);
   return (
@@ -88,12 +94,35 @@ export function QueueTable({ visit, path, state, queue, who }: QueueProps) {
             </>
           ),
         },
+        ...(ticks ? [ticks] : []),
         { head: w.colWhy, cell: (one) => <Why one={one} visit={visit} /> },
         { head: w.colCandidates, cell: (one) => w.candidates(one.candidates, scoreText(one.score, lang)) },
         { head: w.colWho, cell: (one) => <HeldBy one={one} visit={visit} who={who} /> },
       ]}
     />
   );
+}
+
+/** The table, inside the form that answers its ticked rows when it has proposals. */
+async function queueWithTicks(props: QueueProps): Promise<VNode> {
+  const { visit, state, queue } = props;
+  const slugs = queue.map((one) => one.slug);
+  const proposals = state === 'to_review' ? await openProposals(visit.ctx, 'slug', slugs) : [];
+  if (proposals.length === 0) return <QueueTable {...props} />;
+  const form = visit.request.method === 'POST' ? await visit.form() : null;
+  const posted = form?.text('answer') ? form.all('take') : null;
+  const w = inLang(selectionWords, visit.lang);
+  const cell = (actor: QueuedActor): VNode | undefined => {
+    const proposal = proposals.find((one) => one.slug === actor.slug);
+    return proposal && <ProposalTick visit={visit} actor={actor} proposal={proposal} posted={posted} />;
+  };
+  const intro = (
+    <>
+      <p>{w.hint}</p>
+      <QueueTable {...props} ticks={{ head: w.column, cell }} />
+    </>
+  );
+  return <selectionForm.Form visit={visit} thing={null} intro={intro} />;
 }
 
 function Why({ one, visit }: { one: QueuedActor; visit: Visit }) {
@@ -199,6 +228,7 @@ export async function showMatching(visit: Visit): Promise<Response> {
         <Progress visit={visit} progress={importProgress(ctx, matchingWork(ctx))} />
         <Done visit={visit} last={await lastMatching(ctx)} />
         {await afterAnswer(visit)}
+        <SelectionNotice visit={visit} />
         <Reference visit={visit} reference={reference} />
         <section class="stack" aria-labelledby="etats">
           <h2 id="etats">{w.counts}</h2>
@@ -220,7 +250,7 @@ export async function showMatching(visit: Visit): Promise<Response> {
           {shown.length === 0 ? (
             <Empty visit={visit} asked={asked} />
           ) : (
-            <QueueTable visit={visit} path={matchingPath} state={asked} queue={shown} who={who} />
+            await queueWithTicks({ visit, path: matchingPath, state: asked, queue: shown, who })
           )}
           <PageLinks
             visit={visit}
@@ -244,7 +274,7 @@ function Actions({ visit, totals }: { visit: Visit; totals: MatchTotals }) {
         <nextForm.Form
           visit={visit}
           thing={{ list: 'to_review', except: '' }}
-          button={w.start(formatNumber(waiting, visit.lang))}
+          button={{ label: w.start(formatNumber(waiting, visit.lang)), kind: 'secondary' }}
         />
       )}
       <runForm.Form

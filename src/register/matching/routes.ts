@@ -6,6 +6,7 @@ import { unitScreens } from './add-unit.page.tsx';
 import { downloadDecisions, postDecisionUndo, showDecisions } from './decisions.page.tsx';
 import { questionScreens } from './question.page.tsx';
 import { postMatching, postNextQuestion, showMatching } from './queue.page.tsx';
+import { selectionForm, selectionUndo } from './selection.page.tsx';
 
 const decide = those(matchPermissions, 'match.decide');
 
@@ -18,6 +19,8 @@ export const registerMatchRoutes = (online: OnlineRegister | null): readonly Rou
     at('POST', '/acteurs/rapprochements', decide, postMatching),
     at('POST', '/acteurs/rapprochements/suivante', decide, postNextQuestion),
     at('GET', '/acteurs/rapprochements/decisions', decide, showDecisions),
+    at('POST', '/acteurs/rapprochements/decisions', decide, selectionForm.postOn(showMatching)),
+    at('POST', '/acteurs/rapprochements/decisions/annulation', decide, selectionUndo.postOn(showMatching)),
     at('GET', '/acteurs/rapprochements/decisions.csv', decide, downloadDecisions),
     at('POST', '/acteurs/rapprochements/decisions/:id/annulation', decide, postDecisionUndo),
     at('GET', '/acteurs/rapprochements/:slug', decide, question.show),

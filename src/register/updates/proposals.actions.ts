@@ -10,8 +10,9 @@ import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { enterAgain, enterFacts, showValues, withdrawValues } from '../actors/values.actions.ts';
 import { holdValues, standingValues } from '../actors/values.queries.ts';
+import { batchIds, type DecisionBatch, storedBatch } from '../core/decision-batch.queries.ts';
 import { livingPermissions } from '../core/permissions.ts';
-import { ownedActor, type Reader } from '../core/territory.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
 import type { LivingTables } from '../model/tables.ts';
 import type { Answer } from '../model/updates.rules.ts';
 import { editionSource } from '../sources/reference.rules.ts';
@@ -136,6 +137,11 @@ export async function readReference(
 
 export type DecideRefusal = Repeated | 'NOTHING_TICKED' | 'PROPOSAL_MOVED' | 'END_UNKNOWN';
 
+interface Answered {
+  readonly proposals: readonly Proposal[];
+  readonly batch: DecisionBatch;
+}
+
 export interface GivenDecision {
   readonly answer: Answer;
   /** The keys of those ticked; or all the changes of nomenclature, as they were counted. */
@@ -153,14 +159,14 @@ export async function decideProposals(
   ctx: Ctx,
   viewer: Viewer,
   given: GivenDecision,
-): Promise<Result<readonly Proposal[], DecideRefusal>> {
+): Promise<Result<Answered, DecideRefusal>> {
   const { acting } = viewer;
   if (acting === null || !may(viewer, livingPermissions, 'reference.decide')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return runAction<readonly Proposal[], DecideRefusal>(ctx, {
+  return runAction<Answered, DecideRefusal>(ctx, {
     allowed: those(livingPermissions, 'reference.decide'),
     once: given.once,
-    events: (decided) => eventsOf(decided, given),
+    events: ({ proposals }) => eventsOf(proposals, given),
     work: async (tx) => {
       await holdValues(tx);
       const asked = await askedFor({ ...ctx, db: tx }, given.which);
@@ -168,7 +174,8 @@ export async function decideProposals(
       const proposals = asked.value;
       if (given.answer === 'accepted' && !proposals.every(mayAccept)) return refuse('END_UNKNOWN');
       await write(tx, proposals, given, { mandateId: acting.id, at });
-      return ok(proposals);
+      const batch = await storedBatch(tx, 'register.reference_decision', acting.id, proposals.length);
+      return ok({ proposals, batch });
     },
     constraints: { reference_decision_turn: 'PROPOSAL_MOVED' },
   });
@@ -278,56 +285,71 @@ function eventsOf(decided: readonly Proposal[], { answer }: GivenDecision): Jour
 export type UndoDecisionRefusal = Repeated | 'ALREADY_UNDONE';
 
 interface Decided {
+  readonly id: string;
   readonly actor_id: string;
   readonly kind: string;
   readonly value_id: string | null;
 }
 
 /**
- * Takes back an answer to the reference: the value it entered is withdrawn by a row, those it withdrew are entered again, what it
- * read no longer counts, and the proposal comes back if the reference still says so. What a unit that opposed had taken off stays off.
+ * Takes back the answers of a batch, which may be one answer: the value each entered is withdrawn by a row, those it withdrew are
+ * entered again, what it read no longer counts, and the proposal comes back if the reference still says so. What a unit that
+ * opposed had taken off stays off.
  */
-export async function undoDecision(
+export async function undoDecisions(
   ctx: Ctx,
   viewer: Viewer,
-  given: { readonly id: string; readonly once: string },
-): Promise<Result<string, UndoDecisionRefusal>> {
+  batch: DecisionBatch,
+  once: string,
+): Promise<Result<readonly Decided[], UndoDecisionRefusal>> {
   const { acting } = viewer;
   if (acting === null || !may(viewer, livingPermissions, 'reference.decide')) throw new Stop('NOT_FOUND');
-  if (!isId(given.id)) throw new Stop('NOT_FOUND');
-  const at = ctx.now();
-  return runAction<string, UndoDecisionRefusal>(ctx, {
+  if (!isId(batch.lastId)) throw new Stop('NOT_FOUND');
+  return runAction<readonly Decided[], UndoDecisionRefusal>(ctx, {
     allowed: those(livingPermissions, 'reference.decide'),
-    once: given.once,
-    events: (actorId) => ({
-      event: 'reference.unanswered',
-      subject: `register/actor/${actorId}`,
-      data: { decision: given.id },
-    }),
+    once,
+    events: (undone) =>
+      undone.map(({ id, actor_id: actorId }) => ({
+        event: 'reference.unanswered',
+        subject: `register/actor/${actorId}`,
+        data: { decision: id },
+      })),
     work: async (tx) => {
       await holdValues(tx);
-      const { rows } = await sql<Decided>`select actor_id, kind, value_id from register.reference_decision
-        where id = ${given.id}::uuid and ${ownedActor(ctx, 'actor_id')}`.execute(tx);
-      const [decided] = rows;
-      if (decided === undefined) throw new Stop('NOT_FOUND');
-      await tx
-        .withTables<LivingTables>()
-        .insertInto('register.reference_decision_undone')
-        .values({ decision_id: given.id, at, mandate_id: acting.id })
-        .execute();
-      if (decided.value_id !== null) await withdrawValues(tx, [decided.value_id], acting.id, at);
-      const { rows: gone } = await sql<{ value_id: string }>`select value_id
-        from register.reference_decision_withdrawal where decision_id = ${given.id}::uuid`.execute(tx);
-      if (decided.kind === 'reopened' && gone.length > 0)
-        await enterAgain(
-          tx,
-          gone.map((one) => one.value_id),
-          acting.id,
-          at,
-        );
-      await showValues(tx, [decided.actor_id]);
-      return ok(decided.actor_id);
+      const ids = await batchIds({ ...ctx, db: tx }, 'register.reference_decision', batch);
+      if (ids.length === 0) throw new Stop('NOT_FOUND');
+      const { rows } = await sql<Decided>`
+        select id, actor_id, kind, value_id from register.reference_decision as d where id = any(${ids}::uuid[])
+          and not exists (select from register.reference_decision_undone as u where u.decision_id = d.id)
+        order by rank desc`.execute(tx);
+      if (rows.length === 0) return refuse('ALREADY_UNDONE');
+      await storeUndone(tx, rows, { mandateId: acting.id, at: ctx.now() });
+      return ok(rows);
     },
     constraints: { reference_decision_undone_once: 'ALREADY_UNDONE' },
   });
+}
+
+async function storeUndone(
+  tx: Tx,
+  decisions: readonly Decided[],
+  { mandateId, at }: DecisionOrigin,
+): Promise<void> {
+  await sql`insert into register.reference_decision_undone (decision_id, at, mandate_id)
+    select id, ${at}::timestamptz, ${mandateId}::uuid from unnest(${decisions.map((one) => one.id)}::uuid[]) as one (id)`.execute(
+    tx,
+  );
+  const entered = decisions.flatMap((one) => one.value_id ?? []);
+  if (entered.length > 0) await withdrawValues(tx, entered, mandateId, at);
+  const reopened = decisions.filter((one) => one.kind === 'reopened').map((one) => one.id);
+  const { rows: gone } = await sql<{ value_id: string }>`select value_id
+    from register.reference_decision_withdrawal where decision_id = any(${reopened}::uuid[])`.execute(tx);
+  if (gone.length > 0)
+    await enterAgain(
+      tx,
+      gone.map((one) => one.value_id),
+      mandateId,
+      at,
+    );
+  await showValues(tx, [...new Set(decisions.map((one) => one.actor_id))]);
 }

@@ -159,6 +159,7 @@ export const proposalWords = {
     en: (text: string) => `The profile still shows "${text}".`,
   },
   choose: { fr: 'Choisir la valeur affichée', en: 'Choose the value shown' },
+  undoAll: { fr: 'Annuler ces réponses', en: 'Undo these answers' },
   undo: { fr: 'Annuler cette réponse', en: 'Undo this answer' },
   done: {
     fr: (count: number, text: string, answer: string) =>
@@ -172,6 +173,7 @@ export const proposalWords = {
     en: (count: number, text: string) =>
       count === 1 ? '1 proposal postponed.' : `${text} proposals postponed.`,
   },
+  undoneAll: { fr: 'Réponses annulées.', en: 'Answers undone.' },
   undone: { fr: 'Réponse annulée.', en: 'Answer undone.' },
   taken: {
     fr: (count: number, text: string) => (count === 1 ? '1 unité relevée.' : `${text} unités relevées.`),

@@ -7,12 +7,14 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { type DecisionBatch, readBatch } from '../core/decision-batch.queries.ts';
 import { pageAsked } from '../core/layout.page.tsx';
 import { type Answer, proposalKinds } from '../model/updates.rules.ts';
-import { decideProposals, type GivenDecision, readReference, undoDecision } from './proposals.actions.ts';
+import { decideProposals, type GivenDecision, readReference, undoDecisions } from './proposals.actions.ts';
 import { ProposalGroups, RecentDecisions } from './proposals.component.tsx';
 import { answerWords, proposalRefusals, proposalWords } from './proposals.messages.ts';
 import { type ProposalGroup, proposalsPage, recentDecisions } from './proposals.queries.ts';
+import { mayAccept } from './proposals.rules.ts';
 
 export const proposalsPath = '/acteurs/propositions';
 
@@ -35,7 +37,9 @@ export const proposalsForm: DeclaredForm<null> = declareForm({
     const asked = askedBy(form.values['one'], form.text('answer'), form.all('take'), form.text('recoded'));
     const shown = form.text('show') === 'chosen' ? 'chosen' : 'by rule';
     const done = await decideProposals(ctx, viewer, { ...asked, shown, once });
-    return done.ok ? ok(`fait=${asked.answer}&n=${done.value.length}`) : done;
+    if (!done.ok) return done;
+    const { lastId, count } = done.value.batch;
+    return ok(`fait=${asked.answer}&n=${count}&lot=${lastId}`);
   },
   refusals: proposalRefusals,
   next: (query: string, visit) => `${groupPath(visit)}${groupAsked(visit) === null ? '?' : '&'}${query}`,
@@ -55,16 +59,21 @@ export const readingForm: DeclaredForm<null> = declareForm({
   back: () => proposalsPath,
 });
 
-/** An answer that was already undone is no error. */
-export const decisionUndo: DeclaredForm<{ readonly id: string }> = declareForm({
-  load: ({ params: { id = '' } }: Visit) => ({ id }),
-  form: ({ lang }, { id }) => ({
-    path: `${proposalsPath}/${id}/annulation`,
-    button: { label: proposalWords.undo[lang], kind: 'quiet' },
+/** Undoes one answer or, with `n`, the answers saved with it. One that was already undone is no error. */
+export const decisionUndo: DeclaredForm<DecisionBatch> = declareForm({
+  load: async (visit: Visit) => {
+    const batch = readBatch(visit.params['id'] ?? '', (await visit.form()).text('n') || '1');
+    if (batch === null) throw new Stop('NOT_FOUND');
+    return batch;
+  },
+  form: ({ lang }, { lastId, count }) => ({
+    path: `${proposalsPath}/${lastId}/annulation`,
+    hidden: { n: String(count) },
+    button: { label: proposalWords[count > 1 ? 'undoAll' : 'undo'][lang], kind: 'quiet' },
   }),
-  act: async ({ ctx, viewer }, { id }, { once }) => ok(await undoDecision(ctx, viewer, { id, once })),
+  act: async ({ ctx, viewer }, batch, { once }) => ok(await undoDecisions(ctx, viewer, batch, once)),
   refusals: {},
-  next: (done) => (done.ok ? `${proposalsPath}?fait=undone` : proposalsPath),
+  next: (done) => (done.ok ? `${proposalsPath}?fait=undone&n=${done.value.length}` : proposalsPath),
   back: () => proposalsPath,
 });
 
@@ -94,9 +103,12 @@ function groupAsked(visit: Visit): ProposalGroup['kind'] | null {
 /** GET /acteurs/propositions?groupe=&page=: what the reference says otherwise than the register, to be answered. */
 export async function showProposals(visit: Visit): Promise<Response> {
   const w = inLang(proposalWords, visit.lang);
-  const ticked = new Set(visit.request.method === 'POST' ? (await visit.form()).all('take') : []);
   const group = groupAsked(visit);
   const now = await proposalsPage(visit.ctx, group, pageAsked(visit));
+  const form = visit.request.method === 'POST' ? await visit.form() : null;
+  const ticked = new Set(
+    form?.text('answer') || form?.text('one') ? form.all('take') : preselected(now.groups),
+  );
   const recent = await recentDecisions(visit.ctx);
   return page(visit, {
     title: w.title,
@@ -118,11 +130,21 @@ export async function showProposals(visit: Visit): Promise<Response> {
         <RecentDecisions
           visit={visit}
           decisions={recent}
-          undo={(one) => <decisionUndo.Form visit={visit} thing={one} about={one.name} />}
+          undo={(one) => (
+            <decisionUndo.Form visit={visit} thing={{ lastId: one.id, count: 1 }} about={one.name} />
+          )}
         />
       </>
     ),
   });
+}
+
+/** Not a postponed proposal, nor a change to partial diffusion, whose undoing does not restore the names. */
+function preselected(groups: readonly ProposalGroup[]): string[] {
+  return groups
+    .flatMap((group) => group.proposals)
+    .filter((one) => one.state === 'open' && one.kind !== 'masked' && mayAccept(one))
+    .map((one) => one.key);
 }
 
 /** What was just done, said from the address: a number and a word, nothing that another address could make it say. */
@@ -141,9 +163,16 @@ function DoneNotice({ visit }: { visit: Visit }) {
         : done === 'read'
           ? w.taken(count, text)
           : done === 'undone'
-            ? w.undone
+            ? w[count > 1 ? 'undoneAll' : 'undone']
             : null;
-  return said === null ? null : <Notice kind="success" text={said} />;
+  if (said === null) return null;
+  // A single answer has its button in the list of recent answers.
+  const batch = count > 1 ? readBatch(visit.url.searchParams.get('lot'), String(count)) : null;
+  return (
+    <Notice kind="success" text={said}>
+      {batch && <decisionUndo.Form visit={visit} thing={batch} />}
+    </Notice>
+  );
 }
 
 function FirstReading({ visit, unread }: { visit: Visit; unread: number }) {

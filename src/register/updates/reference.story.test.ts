@@ -43,6 +43,7 @@ async function tick(
 ): Promise<SeenPage> {
   const form = page.form(button);
   const body = new URLSearchParams(form.fields);
+  body.delete('take');
   for (const name of names) {
     const box = page.root.querySelector(`input[name=take][aria-label="Cocher ${name}"]`);
     body.append('take', box?.getAttribute('value') ?? '');
@@ -314,7 +315,8 @@ story('two people who answer at once answer once; nothing ticked is told', async
   assert.match(late.text, /quelqu’un y a répondu.*Rien n’a été enregistré/);
   assert.doesNotMatch((await world.visitor().get('/acteurs/grenoble-alpes-metropole')).text, /30 juin 2026/);
   const form = other.form('Accepter les lignes cochées');
-  const none = await lead.post(path, { ...form.fields, once: 'une-cle-de-plus' });
+  const { take: _preselected, ...unticked } = form.fields;
+  const none = await lead.post(path, { ...unticked, once: 'une-cle-de-plus' });
   assert.equal(none.status, 422);
   assert.match(none.text, /Aucune ligne n’est cochée/);
 });
