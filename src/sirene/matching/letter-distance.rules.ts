@@ -63,3 +63,19 @@ export function isSlip(a: string, b: string): boolean {
 
 const sorted = (word: string) => [...word].sort().join('');
 const withoutDoubles = (word: string) => word.replace(/(.)\1+/g, '$1');
+
+const keyboardRows = 'azertyuiop qsdfghjklm wxcvbn';
+const areNeighbours = (a = '?', b = '?'): boolean =>
+  keyboardRows.includes(a + b) || keyboardRows.includes(b + a);
+
+/** A key beside the right one on a French keyboard was pressed instead of it, or with it. */
+export function isKeyBeside(typed: string, meant: string): boolean {
+  const at = [...typed].findIndex((letter, place) => letter !== meant[place]);
+  if (at === -1) return false;
+  const rest = typed.slice(at + 1);
+  if (rest === meant.slice(at + 1) && areNeighbours(typed[at], meant[at])) return true;
+  return (
+    rest === meant.slice(at) &&
+    (areNeighbours(typed[at], meant[at]) || areNeighbours(typed[at], meant[at - 1]))
+  );
+}

@@ -195,3 +195,32 @@ test('a short name of words that many units bear is reviewed, unless a place con
   assert.equal(decide('Artisan du bois', 'Grenoble'), 'match');
   assert.equal(decide('Artisan verrier'), 'match');
 });
+
+test('a distinctive name is accepted beside a phrase or a code, and with a likely typing error', () => {
+  for (const name of [
+    'Velorix votre partenaire numérique',
+    'VIR SEPA Velorix',
+    'C00412 Velorix',
+    'VELORIX logiciel',
+    'Velorux (France)',
+  ])
+    assert.equal(answer(name), 'match VELORIX', name);
+  assert.equal(
+    answer('Teliers mécaniques de haute précision'),
+    'match ATELIERS MECANIQUES DE HAUTE PRECISION',
+  );
+});
+
+test('a distinctive name is not accepted as part of another organisation’s', () => {
+  for (const name of [
+    'Les amis de Velorix',
+    'Fondation Velorix',
+    'Velorix et fils',
+    'Velorix 2',
+    'Tarvel (ex Velorix)',
+    'Tarvel chez Velorix',
+    'Tarvel, filiale de Velorix',
+  ])
+    assert.notEqual(ask(name).decision, 'match', name);
+  assert.equal(ask('Brévanne Capteurs votre partenaire').decision, 'review');
+});

@@ -1,5 +1,7 @@
 import { present } from '#kit/base/result.ts';
 import { foldName } from '../core/fold-name.rules.ts';
+import { cellWords } from './cell-words.rules.ts';
+import { holdsName, runsOf } from './distinctive-name.rules.ts';
 import { type NameForm, nameForm, wordClass } from './name-form.rules.ts';
 import {
   type Place,
@@ -62,13 +64,57 @@ const clearBy = 0.08;
 /** From a name, a place and a website to a legal unit, or to a person, or to nobody. No network; the same answer each time. */
 export function matchName(index: UnitIndex, territories: Territories, query: NameQuery): Matched {
   const asked = readQuery(index, territories, query);
-  const candidates = [...unitsToCompare(index, asked)]
-    .map((unit) => scoreUnit(index, territories, unit, asked))
+  const compared = [...unitsToCompare(index, asked)].map((unit) => compareUnit(index, unit, asked));
+  const score = (one: ComparedUnit): Candidate => scoreUnit(index, territories, one, asked);
+  const matched = decide(compared.map(score));
+  if (matched.decision === 'match') return matched;
+  const found = withDistinctiveNames(index, compared, query.name, asked);
+  return found === null ? matched : decide(found.map(score));
+}
+
+function decide(scored: readonly Candidate[]): Matched {
+  const candidates = scored
     .filter((one) => one.score >= reviewAt - clearBy)
     .sort((a, b) => b.score - a.score || (a.siren < b.siren ? -1 : 1));
   const [best, second] = candidates;
   if (!best || best.score < reviewAt) return { decision: 'none', candidates: [] };
   return { decision: isAccepted(best.score, second?.score ?? null) ? 'match' : 'review', candidates };
+}
+
+interface ComparedUnit {
+  readonly unit: number;
+  readonly names: readonly KnownName[];
+  readonly name: ReturnType<typeof bestName>;
+}
+
+function compareUnit(index: UnitIndex, unit: number, asked: Asked): ComparedUnit {
+  const names = namesOf(present(index.units[unit], 'a unit of the index without its row'));
+  return { unit, names, name: bestName(index, names, asked) };
+}
+
+/** What a distinctive name found in the cell is worth: accepted, unless a place disagrees or another unit is near. */
+const distinctiveScore = acceptAt;
+
+/** Raises the units whose distinctive name the cell holds; null when there is none. */
+function withDistinctiveNames(
+  index: UnitIndex,
+  compared: readonly ComparedUnit[],
+  cell: string,
+  asked: Asked,
+): readonly ComparedUnit[] | null {
+  const words = cellWords(cell);
+  const runs = runsOf(words, asked.isCutShort);
+  const text = words.map((word) => word.text).join('');
+  // Spares most comparisons: a name with a few errors still has one of its ends in the cell.
+  const mayBeHeld = ({ kind, form: { whole } }: KnownName): boolean =>
+    kind !== 'host' && (text.includes(whole.slice(0, 3)) || text.includes(whole.slice(-3)));
+  const raised = compared.map((one) => {
+    const { name, names } = one;
+    if (name === null || name.score >= distinctiveScore) return one;
+    const isHeld = names.some((known) => mayBeHeld(known) && holdsName(runs, known, index));
+    return isHeld ? { ...one, name: { ...name, score: distinctiveScore } } : one;
+  });
+  return raised.some((one, at) => one !== compared[at]) ? raised : null;
 }
 
 /** May the best candidate be accepted without a person? Only when it is good, and clearly ahead of the second. */
@@ -145,10 +191,13 @@ const placePoints: Readonly<Record<PlaceAgreement, number>> = {
   disagrees: -0.2,
 };
 
-function scoreUnit(index: UnitIndex, territories: Territories, unit: number, asked: Asked): Candidate {
+function scoreUnit(
+  index: UnitIndex,
+  territories: Territories,
+  { unit, names, name }: ComparedUnit,
+  asked: Asked,
+): Candidate {
   const row = present(index.units[unit], 'a unit of the index without its row');
-  const names = namesOf(row);
-  const name = bestName(index, names, asked);
   const saysPlace = asked.departments.length > 0 || Object.values(asked.place).some(Boolean);
   const place = saysPlace ? placeOf(asked, readPlace(row, territories), territories) : 'unknown';
   const host = hostAgreement(ownHost(row.website), names, asked);

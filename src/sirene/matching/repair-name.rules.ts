@@ -5,7 +5,7 @@
 export function repairName(cell: string): string {
   if (/^[\w .,'()-]*$/.test(cell) && !cell.includes('_x')) return cell;
   return reencoded(reencoded(unescaped(cell)))
-    .replace(/√[©®™´]|(?<=\p{L})[Ž‚Š](?=\p{Ll})/gu, 'e')
+    .replace(/√[©®™´]|(?<=\p{L})(?:[Ž‚]|Š(?=\p{Ll}))|Ú(?=\p{Ll})|(?<=\p{Ll})Ú/gu, 'e')
     .replace(/[®™©℠]|[¹²³]+\s*$|\((?:r|tm|c)\)/gi, ' ')
     .replace(/\p{Default_Ignorable_Code_Point}/gu, '')
     .replace(/[\u0391-\u03c9\u0405-\u0458]/g, (letter) => latin[lookalikes.indexOf(letter)] ?? letter)
@@ -23,6 +23,10 @@ function unescaped(text: string): string {
   const character = (code: number) => (code <= 0xffff ? String.fromCharCode(code) : ' ');
   return text
     .replace(/(?:%[0-9a-f]{2})+/gi, (run) => Buffer.from(run.replaceAll('%', ''), 'hex').toString())
+    .replace(/(?:=[C-E][0-9A-F])(?:=[89AB][0-9A-F])+/g, (run) =>
+      Buffer.from(run.replaceAll('=', ''), 'hex').toString(),
+    )
+    .replace(/\\x([0-9a-f]{2})/gi, (_, code: string) => character(Number(`0x${code}`)))
     .replace(/&amp;(?=#?\w+;)/gi, '&')
     .replace(/&([a-z])(?:acute|grave|circ|uml|cedil|tilde);/gi, '$1')
     .replace(/&#(x[0-9a-f]+|\d+);/gi, (_, code: string) => character(Number(`0${code}`)))
