@@ -34,7 +34,9 @@ export const showActorFigures: Screen = async (visit) => {
     crumbs: directoryCrumbs(lang, actor),
     heading: { kicker: actor.name, text: w.short, lead: w.lead, details: <p>{w.rule}</p> },
     actions: [
-      enters && !canEnter && { path: '/acteurs/indicateurs/nouveau', label: w.define, main: true },
+      enters &&
+        !canEnter && { path: `/acteurs/${slug}/faits/nouveau?type=headcount`, label: w.enter, main: true },
+      enters && !canEnter && { path: '/acteurs/indicateurs/nouveau', label: w.define },
       canEnter && { path: `/acteurs/${slug}/chiffres/nouveau`, label: w.enter, main: true },
       { path: '/acteurs/indicateurs', label: w.indicators },
     ],
