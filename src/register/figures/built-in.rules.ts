@@ -59,15 +59,16 @@ const builtIn: readonly BuiltIn[] = [
   },
 ];
 
-/** Headcount, turnover and funds raised, unless the territory defined its own; then the territory's indicators. */
+/** Headcount, turnover and funds raised (the territory's own where it defined them), then its other indicators. */
 export function withBuiltIn(own: readonly TypedIndicator[]): TypedIndicator[] {
-  const missing = builtIn.filter(({ type }) => !own.some((one) => one.type === type));
-  const added = missing.map((one) => {
+  const first = builtIn.map((one): TypedIndicator => {
     let { code } = one;
     while (own.some((other) => other.code === code)) code += '-2';
-    return { ...one, id: code, code, beside: null, source: null };
+    return (
+      own.find(({ type }) => type === one.type) ?? { ...one, id: code, code, beside: null, source: null }
+    );
   });
-  return [...added, ...own];
+  return [...first, ...own.filter((one) => !first.includes(one))];
 }
 
 const alsoFacts: Said = {
