@@ -145,21 +145,39 @@ export function linksIn(html: string): string[] {
 
 let written = 0;
 
-/** Writes in the register (a new link) and in the books (a valuation), as their forms do. */
-export async function write(as: Site): Promise<void> {
+const towns = ['Meylan', 'Grenoble', 'Voiron'];
+
+/**
+ * Writes as the forms do: a valuation in the books, a new link, then an edit that makes an actor a start-up with another name, town
+ * and year. No page is read after them. Gives the milliseconds that the edit took.
+ */
+export async function write(as: Site): Promise<number> {
   written += 1;
-  const post = async (role: Role, path: string, fields: Record<string, string>): Promise<void> => {
+  const post = async (role: Role, path: string, fields: Record<string, string>): Promise<number> => {
     const body = new URLSearchParams({ ...fields, once: randomUUID() });
+    const began = performance.now();
     const answer = await as(role).raw(path, { method: 'POST', body });
     await answer.arrayBuffer();
     if (answer.status !== 303) throw new Error(`${path} answered ${answer.status}`);
+    return performance.now() - began;
   };
   const today = new Date().toISOString().slice(0, 10);
+  const edited = `/acteurs/actor-${200 + (written % 797)}/modifier`;
+  const { fields } = (await as('territory_lead').get(edited)).form('Enregistrer');
+  await post('fund_manager', `/financements/dossiers/${exampleId('application/loan')}/valorisation`, {
+    amount: `${written}`,
+    day: today,
+    method: 'Bench',
+  });
   await post('territory_lead', `/acteurs/actor-${written % 100}/liens`, {
     ...{ type: 'partner_of', to: `actor-${100 + (written % 97)}`, from: '2020' },
     ...{ title: 'Bench', publisher: 'Bench', url: 'https://example.org/', readOn: today, mark: 'P' },
   });
-  await post('fund_manager', `/financements/dossiers/${exampleId('application/loan')}/valorisation`, {
-    ...{ amount: `${written}`, day: today, method: 'Bench' },
+  return post('territory_lead', edited, {
+    ...fields,
+    name: `${fields['name']?.slice(0, 80)} Nova${written.toString(36)}`,
+    kind: 'startup',
+    commune: towns.find((town, rank) => rank >= written % 2 && town !== fields['commune']) ?? '',
+    active_from: `${2005 + (written % 19)}`,
   });
 }

@@ -22,10 +22,11 @@ const actorList: Page = { path: '/acteurs', role: 'territory_lead' };
 
 /**
  * Every HTML page of the real program over HTTP, signed in, at two sizes side by side. Variables: PAGES (a pattern of routes),
- * ACTORS, AWARDS, TIMES (1 for one size), HOMES (embedded or PostgreSQL), ROUNDS, LINES, HEAVY (0 for none), and PAGES_DATA,
+ * ACTORS, AWARDS, TIMES (1 for one size), HOMES (embedded or PostgreSQL), ROUNDS (1 for the figures after a write alone), LINES, HEAVY (0 for none), and PAGES_DATA,
  * a folder that keeps the embedded data for the next run. It names every route that it could not read.
  */
 export async function benchPages(say: Say): Promise<void> {
+  const began = performance.now();
   const home = process.env['HOMES'] ?? 'embedded';
   const server = home === 'PostgreSQL' ? await postgresServer() : undefined;
   if (server === null) return say('pages: no PostgreSQL server here');
@@ -49,12 +50,13 @@ export async function benchPages(say: Say): Promise<void> {
     const { lines, missed } = await measureAll(sites, new RegExp(process.env['PAGES'] ?? ''), setUpLink);
     const said = sizes.map(({ actors, awards }) => `${actors} actors and ${awards} awards`).join(', then ');
     say(
-      `pages, ${server ? 'PostgreSQL' : 'embedded'}, ${said}: ${lines.length} pages, medians of ${rounds}, or ${rounds + extraRounds} near a target`,
+      `pages, ${server ? 'PostgreSQL' : 'embedded'}, ${said}: ${lines.length} pages, ${rounds > 1 ? `medians of ${rounds}, or ${rounds + extraRounds} near a target` : 'one sample without a write'}`,
     );
     say(`  pages not measured: ${missed.length}`);
     for (const { path } of missed) say(`    ${path}`);
     report(say, lines);
     if (crowd > 0) await reportHeavy(say, site);
+    say(`  the run took ${Math.round((performance.now() - began) / 1000)} s`);
   } finally {
     for (const app of apps) await app.stop();
     await server?.stop();
@@ -98,7 +100,9 @@ async function time(site: Site, { path, role }: Page): Promise<number> {
 interface Timing {
   readonly page: number[];
   readonly list: number[];
-  afterWrite: number;
+  /** The first request after each write, and the writes themselves. */
+  readonly afterWrite: number[];
+  readonly writes: number[];
 }
 
 interface Line {
@@ -140,13 +144,12 @@ async function measure(sites: readonly Site[], pages: readonly (readonly Page[])
     const runs = each.map((page, size) => ({
       page,
       site: sites[size] as Site,
-      timing: { page: [], list: [], afterWrite: 0 } as Timing,
+      timing: { page: [], list: [], afterWrite: [], writes: [] } as Timing,
     }));
     for (const { page, site, timing } of runs) {
       // PostgreSQL plans a statement anew for its first five runs.
       for (let warm = 0; warm < 4; warm += 1) if ((await time(site, page)) > 200 && warm > 0) break;
-      await write(site);
-      timing.afterWrite = await time(site, page);
+      await timeAfterWrite(site, page, timing);
     }
     const line = { page: each[0] as Page, timings: runs.map((run) => run.timing) };
     const sample = async (count: number, lists: number): Promise<void> => {
@@ -154,19 +157,35 @@ async function measure(sites: readonly Site[], pages: readonly (readonly Page[])
         for (const { page, site, timing } of runs) {
           if (round < lists) timing.list.push(await time(site, actorList));
           // A page that takes seconds is asked only twice.
-          if (timing.page.length < 2 || median(timing.page) < 1000) timing.page.push(await time(site, page));
+          if ((rounds > 1 || round === 0) && (timing.page.length < 2 || median(timing.page) < 1000))
+            timing.page.push(await time(site, page));
         }
     };
-    await sample(rounds, 3);
-    if (rowOf(line).miss > nearTarget) await sample(extraRounds, extraRounds);
+    await sample(Math.max(rounds, 3), 3);
+    if (rounds > 1 && rowOf(line).miss > nearTarget) await sample(extraRounds, extraRounds);
+    for (const [size, { page, site, timing }] of runs.entries())
+      if ((rowOf(line).afterWrite[size] ?? 0) > writeTarget(size))
+        for (let round = 0; round < extraWrites; round += 1) await timeAfterWrite(site, page, timing);
     lines.push(line);
   }
   return lines;
 }
 
+async function timeAfterWrite(site: Site, page: Page, timing: Timing): Promise<void> {
+  timing.writes.push(await write(site));
+  timing.afterWrite.push(await time(site, page));
+}
+
+/** How many times the actor list the first request after a write may take, at the usual size and at the larger one. */
+function writeTarget(size: number): number {
+  return size === 0 ? 3 : 5;
+}
+
 /** A median of five can double by noise, so a page above this share of a target is asked more often. */
 const nearTarget = 0.75;
 const extraRounds = 20;
+/** One sample can be a garbage collection, so a page that misses its target after a write gets the median of three. */
+const extraWrites = 2;
 
 interface Row {
   readonly page: Page;
@@ -181,7 +200,7 @@ interface Row {
 function rowOf({ page, timings }: Line): Row {
   const medians = timings.map((one) => median(one.page));
   const ratios = timings.map((one) => median(one.page) / median(one.list));
-  const afterWrite = timings.map((one) => one.afterWrite / median(one.list));
+  const afterWrite = timings.map((one) => median(one.afterWrite) / median(one.list));
   const growth = (medians.at(-1) ?? 0) / (medians[0] ?? 1);
   return { page, medians, ratios, afterWrite, growth, miss: Math.max(Math.max(...ratios) / 3, growth / 2) };
 }
@@ -195,7 +214,16 @@ function report(say: Say, lines: readonly Line[]): void {
     sizes.map((size) => rows.filter((row) => (values(row)[size] ?? 0) > 3).length).join(' then ');
   say(`  actor list: ${lists.map((one) => one.toFixed(1)).join(' then ')} ms`);
   say(`  over 3 times the actor list: ${over((row) => row.ratios)} pages`);
-  say(`  over 3 times it on the first request after a write (one sample): ${over((row) => row.afterWrite)}`);
+  for (const size of sizes) {
+    const timings = lines.flatMap((one) => one.timings[size] ?? []);
+    const isOver = ({ list }: Timing, taken = 0): boolean => taken / median(list) > writeTarget(size);
+    const missed = timings.filter((one) => isOver(one, median(one.afterWrite))).length;
+    const once = timings.filter((one) => isOver(one, one.afterWrite[0])).length;
+    const edit = median(timings.flatMap((one) => one.writes)) / (lists[size] ?? 1);
+    say(
+      `  size ${size + 1}, over ${writeTarget(size)} times it on the first request after a write: ${missed} pages (${once} by the first sample alone); the edit itself: ${edit.toFixed(1)} times`,
+    );
+  }
   say(`  more than doubled by the larger size: ${rows.filter((row) => row.growth > 2).length}`);
   const table = (title: string, rank: (row: Row) => number): void => {
     say(`  ${title}; at each size: ms | times the actor list | the same after a write | growth`);
@@ -205,7 +233,9 @@ function report(say: Say, lines: readonly Line[]): void {
     }
   };
   table('worst medians', (row) => row.miss);
-  table('worst after a write', (row) => Math.max(...row.afterWrite));
+  table('worst after a write', (row) =>
+    Math.max(...row.afterWrite.map((ratio, size) => ratio / writeTarget(size))),
+  );
 }
 
 const ordinary = ['/', '/champions', '/acteurs', '/acteurs/minalogic', '/conseil/deliberations'];

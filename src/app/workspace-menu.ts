@@ -1,5 +1,4 @@
-import { journalHead, latestEntry } from '#journal/public.ts';
-import { shareNext } from '#kit/base/shared-reads.ts';
+import { type JournalState, journalState, latestIn } from '#journal/public.ts';
 import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Mandate, Viewer } from '#kit/context/viewer.ts';
@@ -28,15 +27,17 @@ export type MenuReader = (route: Route, visit: Visit, person: Viewer) => Promise
  * modules that depend on what was written are read again.
  */
 export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
-  const head = shareNext(() => journalHead(read));
   const menus = createCache<MenuPages>(peopleKept);
   const parts = createCache<MandateWorkspace>(peopleKept * 8);
 
-  const readPages = async (ctx: Ctx, person: Viewer, key: string): Promise<MenuPages> => {
-    const versions = await Promise.all(
-      sources.map(async ({ dependsOn }) =>
-        dependsOn ? ((await latestEntry(ctx, [...dependsOn, 'people/mandate']))?.hash ?? '') : null,
-      ),
+  const readPages = async (
+    ctx: Ctx,
+    person: Viewer,
+    key: string,
+    state: JournalState,
+  ): Promise<MenuPages> => {
+    const versions = sources.map(
+      ({ dependsOn }) => dependsOn && (latestIn(state, [...dependsOn, 'people/mandate'])?.hash ?? ''),
     );
     const forMandate = async (mandate: Mandate): Promise<MandateWorkspace[]> => {
       const under = await underMandate(ctx, person, mandate);
@@ -57,15 +58,17 @@ export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
     const { territory, council, ...ctx } = visit.ctx;
     const key = `${person.personId} ${JSON.stringify(person.mandates)} ${civilDay(ctx.now())}`;
     // Most posts end in a redirect. One that draws its form again shows the menu that the form had.
-    const version = (route.method === 'GET' ? undefined : menus.versionOf(key)) ?? (await head());
-    const pages = await menus
-      .get(key, version, () => readPages(ctx, person, key))
-      .catch((error: unknown): MenuPages => {
-        if (error instanceof DatabaseUnavailable) throw error;
-        // A fault in one module's tasks must not close every page.
-        log({ level: 'error', part: 'menu', error: error instanceof Error ? error.stack : String(error) });
-        return menuPagesOf([]);
-      });
+    const last = route.method === 'GET' ? undefined : menus.peek(key);
+    const current = async (): Promise<MenuPages> => {
+      const state = await journalState(read);
+      return menus.get(key, state.position.hash, () => readPages(ctx, person, key, state));
+    };
+    const pages = await (last ?? current()).catch((error: unknown): MenuPages => {
+      if (error instanceof DatabaseUnavailable) throw error;
+      // A fault in one module's tasks must not close every page.
+      log({ level: 'error', part: 'menu', error: error instanceof Error ? error.stack : String(error) });
+      return menuPagesOf([]);
+    });
     const place = { path: visit.path, scope: territory ?? council, isPublic: route.gate.kind === 'public' };
     return menuAt(pages, place) ?? undefined;
   };

@@ -2,15 +2,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import {
-  isInTransaction,
-  type JournalPosition,
-  latestEntry,
-  positionOf,
-  sharedPosition,
-  stillHolds,
-  versionOf,
-} from './changes.queries.ts';
+import { isInTransaction, journalState, latestIn } from './changes.queries.ts';
 
 interface CachedRead<Context, Args extends readonly unknown[], Value> {
   /** The subjects (`module` or `module/kind`) whose journal rows can change the value. Without it, any row can. */
@@ -21,10 +13,10 @@ interface CachedRead<Context, Args extends readonly unknown[], Value> {
   readonly limit?: number;
   load(ctx: Context, ...args: Args): Promise<Value>;
   /**
-   * Reads again what was written after `since`, which `before` may already include in part. Without it, the value is loaded again.
+   * Reads again what was written after the journal row `since`, which `before` may already include in part. Without it, the value is loaded again.
    * See `subjectsAfter` and `keysWrittenAfter`.
    */
-  update?(before: Value, since: JournalPosition, ctx: Context, ...args: Args): Promise<Value>;
+  update?(before: Value, since: bigint, ctx: Context, ...args: Args): Promise<Value>;
 }
 
 /**
@@ -39,15 +31,16 @@ export function cached<Context extends Pick<Ctx, 'db'>, Args extends readonly un
   return async (ctx, ...args) => {
     const load = (): Promise<Value> => read.load(ctx, ...args);
     if (isInTransaction(ctx)) return load();
-    const position = await (dependsOn ? latestEntry(ctx, dependsOn) : sharedPosition(ctx));
+    const state = await journalState(ctx);
+    const seq = dependsOn ? (latestIn(state, dependsOn)?.seq ?? 0n) : state.position.seq;
     return cacheOf(ctx.db).get(
       read.key?.(ctx, ...args) ?? JSON.stringify(args),
-      versionOf(position),
+      `${state.series} ${seq}`,
       load,
       update &&
-        (async ({ value, version }) => {
-          const since = positionOf(version);
-          return (await stillHolds(ctx.db, since)) ? update(value, since, ctx, ...args) : load();
+        (({ value, version }) => {
+          const [series, since = '0'] = version.split(' ');
+          return series === state.series ? update(value, BigInt(since), ctx, ...args) : load();
         }),
     );
   };

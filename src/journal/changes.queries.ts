@@ -17,31 +17,10 @@ export async function journalPosition({ db }: Pick<Ctx, 'db'>): Promise<JournalP
   return rows[0] ?? { seq: 0n, hash: '' };
 }
 
-const positionReaders = memoize((db: ReadDb) => shareNext(() => journalPosition({ db })));
-
-/** The same, in one statement for all who ask at once. */
-export function sharedPosition({ db }: Pick<Ctx, 'db'>): Promise<JournalPosition> {
-  return positionReaders(db)();
-}
-
-/** A position as the version of a cached value. Null stands for the start of the journal. */
-export function versionOf(position: JournalPosition | null): string {
-  return `${position?.seq ?? 0} ${position?.hash ?? ''}`;
-}
-
-export function positionOf(version: string): JournalPosition {
-  const [seq = '0', hash = ''] = version.split(' ');
-  return { seq: BigInt(seq), hash };
-}
-
-/** The subjects of one module written after that row, for a cache to read only those again. */
-export async function subjectsAfter(
-  { db }: Pick<Ctx, 'db'>,
-  from: JournalPosition,
-  module: string,
-): Promise<readonly string[]> {
-  const { rows } = await sql<{ subject: string }>`select distinct subject from journal.entry
-    where seq > ${from.seq} and split_part(subject, '/', 1) = ${module}`.execute(db);
+/** The subjects written after that row, for a cache to read only those again. */
+export async function subjectsAfter({ db }: Pick<Ctx, 'db'>, seq: bigint): Promise<readonly string[]> {
+  const { rows } = await sql<{ subject: string }>`
+    select distinct subject from journal.entry where seq > ${seq}`.execute(db);
   return rows.map((row) => row.subject);
 }
 
@@ -57,13 +36,13 @@ const keyStart = 65;
  */
 export async function keysWrittenAfter(
   { db }: Pick<Ctx, 'db'>,
-  from: JournalPosition,
+  seq: bigint,
   schema: string,
 ): Promise<Map<string, string[]> | null> {
   const { rows } = await sql<{ name: string; lines: string | null }>`
     select split_part(split_part(name, '#', 1), '.', 2) as name, case when sum(octet_length(lines)) over () <= ${sealBytesMax} then lines end as lines
     from (select s.name, s.lines from journal.entry as e,
-      lateral (select name, lines from journal.seal where batch = e.batch offset 0) as s where e.seq > ${from.seq}) as written
+      lateral (select name, lines from journal.seal where batch = e.batch offset 0) as s where e.seq > ${seq}) as written
     where split_part(name, '.', 1) = ${schema}`.execute(db);
   const written = new Map<string, string[]>();
   for (const { name, lines } of rows) {
@@ -75,12 +54,6 @@ export async function keysWrittenAfter(
   return written;
 }
 
-/** False when the journal no longer has that row, as after a restore: nothing read before may then be kept. */
-export async function stillHolds(db: ReadDb, { seq, hash }: JournalPosition): Promise<boolean> {
-  const { rows } = await sql`select seq from journal.entry where seq = ${seq} and hash = ${hash}`.execute(db);
-  return rows.length > 0;
-}
-
 /** Whether this handle reads inside a transaction, whose own writes a cache must not keep. */
 export function isInTransaction({ db }: Pick<Ctx, 'db'>): boolean {
   return 'isTransaction' in db && db.isTransaction === true;
@@ -90,10 +63,61 @@ export interface LatestEntry extends JournalPosition {
   readonly at: Date;
 }
 
-/** The latest row under each `module/kind`. */
-type Latest = ReadonlyMap<string, LatestEntry>;
+/** The journal as this process last saw it. */
+export interface JournalState {
+  /** New when the journal no longer has a row seen before, as after a restore: nothing read under another one may be kept. */
+  readonly series: string;
+  readonly position: JournalPosition;
+  /** The latest row under each `module/kind`. */
+  readonly byKind: ReadonlyMap<string, LatestEntry>;
+}
 
-const latestCaches = memoize((_db: ReadDb) => createCache<Latest>(1));
+const stateReaders = memoize((db: ReadDb) => {
+  const cache = createCache<JournalState>(1);
+  return shareNext(async () => {
+    const { hash } = await journalPosition({ db });
+    return cache.get(
+      '',
+      hash,
+      () => stateAfter(db, null),
+      ({ value }) => stateAfter(db, value),
+    );
+  });
+});
+
+/** One statement for all who ask at once, and one more after a write. Not for use inside a transaction. */
+export function journalState({ db }: Pick<Ctx, 'db'>): Promise<JournalState> {
+  return stateReaders(db)();
+}
+
+async function stateAfter(db: ReadDb, before: JournalState | null): Promise<JournalState> {
+  const from = before?.position ?? { seq: 0n, hash: '' };
+  const { rows } = await sql<LatestEntry & { kind: string }>`
+    select kind, seq, hash, at from (
+      select split_part(subject, '/', 1) || '/' || split_part(subject, '/', 2) as kind, max(seq) as seq
+      from journal.entry where seq > ${from.seq} group by 1
+      union all select '', ${from.seq}::bigint
+    ) as latest, lateral (select hash, at from journal.entry where seq = latest.seq limit 1) as entry order by seq`.execute(
+    db,
+  );
+  if (before && rows.find((row) => row.kind === '')?.hash !== from.hash) return stateAfter(db, null);
+  const added = rows.filter((row) => row.kind !== '').map((row) => [row.kind, row] as const);
+  return {
+    series: before?.series ?? crypto.randomUUID(),
+    position: rows.at(-1) ?? from,
+    byKind: new Map([...(before?.byKind ?? []), ...added]),
+  };
+}
+
+/** The latest row under one of these subjects, each a `module` or a `module/kind`. */
+export function latestIn({ byKind }: JournalState, subjects: readonly string[]): LatestEntry | null {
+  const isWanted = (kind: string): boolean => subjects.some((one) => `${kind}/`.startsWith(`${one}/`));
+  return latestOf([...byKind].flatMap(([kind, entry]) => (isWanted(kind) ? entry : [])));
+}
+
+function latestOf(entries: readonly LatestEntry[]): LatestEntry | null {
+  return entries.reduce<LatestEntry | null>((last, one) => (last && last.seq > one.seq ? last : one), null);
+}
 
 /**
  * The latest row about one of these subjects or below them. Searching the journal backwards takes as long as the subject has been
@@ -103,38 +127,12 @@ export async function latestEntry(
   ctx: Pick<Ctx, 'db'>,
   subjects: readonly string[],
 ): Promise<LatestEntry | null> {
+  const state = isInTransaction(ctx) ? null : await journalState(ctx);
   const found: LatestEntry[] = [];
-  const byKind = isInTransaction(ctx) ? null : await latestByKind(ctx);
   for (const subject of subjects) {
-    if (!byKind || subject.split('/').length > 2)
-      found.push(...(await listEntries(ctx, { subject, limit: 1 })));
-    else for (const [kind, entry] of byKind) if (`${kind}/`.startsWith(`${subject}/`)) found.push(entry);
+    const isKept = state !== null && subject.split('/').length <= 2;
+    const entry = isKept ? latestIn(state, [subject]) : (await listEntries(ctx, { subject, limit: 1 }))[0];
+    if (entry) found.push(entry);
   }
-  return found.reduce<LatestEntry | null>((last, one) => (last && last.seq > one.seq ? last : one), null);
-}
-
-async function latestByKind({ db }: Pick<Ctx, 'db'>): Promise<Latest> {
-  const load = (): Promise<Latest> => latestAfter(db, 0n);
-  return latestCaches(db).get(
-    '',
-    versionOf(await sharedPosition({ db })),
-    load,
-    async ({ value, version }) => {
-      const since = positionOf(version);
-      return (await stillHolds(db, since))
-        ? new Map([...value, ...(await latestAfter(db, since.seq))])
-        : load();
-    },
-  );
-}
-
-async function latestAfter(db: ReadDb, after: bigint): Promise<Latest> {
-  const { rows } = await sql<LatestEntry & { kind: string }>`
-    select kind, seq, hash, at from (
-      select split_part(subject, '/', 1) || '/' || split_part(subject, '/', 2) as kind, max(seq) as seq
-      from journal.entry where seq > ${after} group by 1
-    ) as latest, lateral (select hash, at from journal.entry where seq = latest.seq limit 1) as entry`.execute(
-    db,
-  );
-  return new Map(rows.map((row) => [row.kind, row]));
+  return latestOf(found);
 }

@@ -9,10 +9,11 @@ export {
 export { entryHash, type Json, withholdsAuthor } from './chain.rules.ts';
 export {
   isInTransaction,
-  type JournalPosition,
-  journalPosition,
+  type JournalState,
+  journalState,
   keysWrittenAfter,
   latestEntry,
+  latestIn,
   subjectsAfter,
 } from './changes.queries.ts';
 export { currentCheckpoint, documentCheckpoint } from './checkpoints/checkpoint.queries.ts';

@@ -29,9 +29,6 @@ export {
   nameStarts,
   namesOf,
   type UnitIndex,
-  unitIndexBuilder,
-  unitsOfSameKeys,
-  unitsWorthComparing,
 } from './matching/unit-index.rules.ts';
 export { deepPage, hostLabel, ownHost } from './matching/website-host.rules.ts';
 export type { OnlineRefusal, OnlineRegister, OnlineUnit } from './online/api.rules.ts';

@@ -1,5 +1,7 @@
 import { sql } from 'kysely';
 import { cached } from '#journal/public.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { findScope, listOrganisations } from '#people/public.ts';
 import {
@@ -39,19 +41,31 @@ async function computeRun(ctx: Reader, { owner, content }: RuleSet): Promise<Cur
   const sharedSirens = owner.kind === 'programme' ? await readSharedSirens(ctx, owner, listed) : [];
   const leftOut = new Set(sharedSirens.flatMap(leftOutHolders).map((one) => one.id));
   const companies = listed.filter((one) => !leftOut.has(one.id) && isActiveOn(one, content.asOf));
-  const facts = factsNamed(content);
-  const assessed = facts.some((fact) => metricOf(fact).assessed) ? await readAssessments(ctx, owner) : null;
-  const measurers = facts.map((fact) => ({ fact, measure: measurerOf(fact, content) }));
-  const needsRegion = content.tracks.some((one) => one.ranking?.minimumPerRegion);
+  const isAssessed = factsNamed(content).some((fact) => metricOf(fact).assessed);
+  const assessed = isAssessed ? await readAssessments(ctx, owner) : null;
+  const measure = measurers(JSON.stringify(content), () => companyMeasurer(content));
   const measured = companies.map((company): Measured => {
-    const measures: Partial<Record<FactName, Measure>> = {};
-    for (const { fact, measure } of measurers)
-      measures[fact] = assessed?.get(`${company.id} ${fact}`) ?? measure(company);
-    return { id: company.id, region: needsRegion ? regionOf(company) : null, measures };
+    const [own, answers] = [measure(company), assessed?.get(company.id)];
+    if (answers === undefined) return own;
+    const named = Object.entries(answers).filter(([fact]) => Object.hasOwn(own.measures, fact));
+    return { ...own, measures: { ...own.measures, ...Object.fromEntries(named) } };
   });
   const actors = new Map(companies.map(({ id, slug, name, siren }) => [id, { slug, name, siren }]));
   const run = runSelection(content, measured);
   return { ...run, contenders: contendersOf(run), actors, sharedSirens };
+}
+
+const measurers = recentResults<(company: Company) => Measured>(2);
+
+/** Measures a company once: it stays the same object until it changes. */
+function companyMeasurer(content: RuleSet['content']): (company: Company) => Measured {
+  const facts = factsNamed(content).map((fact) => ({ fact, measure: measurerOf(fact, content) }));
+  const needsRegion = content.tracks.some((one) => one.ranking?.minimumPerRegion);
+  return memoize((company: Company): Measured => {
+    const measures: Partial<Record<FactName, Measure>> = {};
+    for (const { fact, measure } of facts) measures[fact] = measure(company);
+    return { id: company.id, region: needsRegion ? regionOf(company) : null, measures };
+  });
 }
 
 function regionOf({ communeCode }: Company): string | null {
@@ -85,15 +99,15 @@ async function readSharedSirens(
   return sharedSirensOf(holders, new Map(rows.map((row) => [row.siren, row])));
 }
 
-/** The answers in force, by actor id and criterion. */
-async function readAssessments({ db }: Reader, owner: Owner): Promise<Map<string, Measure>> {
+/** The answers in force, by actor id, then by criterion. */
+async function readAssessments({ db }: Reader, owner: Owner): Promise<Map<string, Record<string, Measure>>> {
   const { rows } = await sql<{ id: string; criterion: string; answer: boolean | null; basis: string }>`
     select distinct on (1, 2) coalesce(a.survivor_id, a.id) as id, s.criterion, s.answer, s.basis
     from champions.assessment as s join register.actor as a on a.id = s.actor_id
     where s.owner_id = ${owner.id} order by 1, 2, s.seq desc`.execute(db);
-  return new Map(
-    rows
-      .filter((row) => row.answer !== null)
-      .map((row) => [`${row.id} ${row.criterion}`, { value: row.answer ? '1' : '0', sources: [row.basis] }]),
-  );
+  const answers = new Map<string, Record<string, Measure>>();
+  for (const { id, criterion, answer, basis } of rows)
+    if (answer !== null)
+      answers.set(id, { ...answers.get(id), [criterion]: { value: answer ? '1' : '0', sources: [basis] } });
+  return answers;
 }

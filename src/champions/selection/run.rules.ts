@@ -1,4 +1,5 @@
 // One selection: measured companies, and the decision on each.
+import { memoize } from '#kit/base/memoize.ts';
 import { factOf, mayHold } from '../evaluator/condition.rules.ts';
 import { type Company, type Decision, type Rules, select, type Verdict } from '../evaluator/select.rules.ts';
 import type { FactName } from '../metrics/catalogue.rules.ts';
@@ -24,7 +25,11 @@ export interface Run {
 }
 
 export function runSelection(criteria: Criteria, companies: readonly Measured[]): Run {
-  return decide(criteria, new Map(companies.map((one) => [one.id, one])), companies.map(companyOf));
+  return decide(
+    criteria,
+    new Map(companies.map((one) => [one.id, one])),
+    companies.map((one) => companyOf(one)),
+  );
 }
 
 /** The decisions on companies that other thresholds could admit. The others lack a fact, so they compete for no place. */
@@ -62,11 +67,11 @@ function decide(criteria: Criteria, measured: Run['measured'], companies: readon
   return { criteria, rules, measured, decisions, secretRankings: new Set(secret.map((one) => one.id)) };
 }
 
-function companyOf({ id, region, measures }: Measured): Company {
+const companyOf = memoize(({ id, region, measures }: Measured): Company => {
   const facts: Record<string, string | null> = {};
   for (const fact in measures) facts[fact] = measures[fact as FactName]?.value ?? null;
   return { id, group: region, facts };
-}
+});
 
 export function withVerdict({ decisions }: Run, verdict: Verdict): Decision[] {
   return decisions.filter((one) => one.verdict === verdict);

@@ -1,10 +1,12 @@
 // Lists and totals apply the rules to every application, and reading thousands of them takes a second. So each process keeps
 // them, whoever may see them: callers filter by permission. Every call first asks the journal what changed, and reloads that.
+
 import { isDeepStrictEqual } from 'node:util';
 import { sql } from 'kysely';
 import { cached, isInTransaction, subjectsAfter } from '#journal/public.ts';
 import { isId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
+import { replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
 import { readCalls } from '../ledger/envelopes.queries.ts';
@@ -27,9 +29,18 @@ export interface CachedApplications {
 const batchSize = 200;
 
 const readAll = cached({
-  load: async (ctx: Db) => refreshed(ctx, null, await allIds(ctx)),
-  update: async (before, since, ctx) =>
-    refreshed(ctx, before, await changedIds(ctx, await subjectsAfter(ctx, since, 'funding'))),
+  load: async (ctx: Db) => withNames(ctx, await withApplications(ctx, null, await allIds(ctx))),
+  update: async (before, since, ctx) => {
+    const subjects = (await subjectsAfter(ctx, since)).filter((one) => !one.startsWith('register/'));
+    if (subjects.length === 0) return before;
+    const ids = await changedIds(
+      ctx,
+      subjects.filter((one) => one.startsWith('funding/')),
+    );
+    const updated = await withApplications(ctx, before, ids);
+    const changesNoName = subjects.every((one) => /^funding\/(application|entry)\//.test(one));
+    return changesNoName ? updated : withNames(ctx, updated);
+  },
 });
 
 /** Every application as committed now. Null inside a transaction, whose own writes are not in the journal yet. */
@@ -37,31 +48,44 @@ export async function cachedApplications({ db }: Db): Promise<CachedApplications
   return isInTransaction({ db }) ? null : readAll({ db });
 }
 
-async function refreshed(
+/** Reads these applications again. */
+async function withApplications(
   ctx: Db,
   kept: CachedApplications | null,
   ids: readonly string[],
 ): Promise<CachedApplications> {
-  const applications = new Map(kept?.applications.map((one) => [one.id, one]));
+  const { calls = [], applications = [] } = kept ?? {};
   const approvals = new Map(kept?.approvals);
+  const fresh: Application[] = [];
   for (let from = 0; from < ids.length; from += batchSize) {
     const batch = await readApplications(ctx, () => among('id', ids.slice(from, from + batchSize)));
-    for (const one of batch) applications.set(one.id, one);
+    for (const one of batch)
+      fresh.push({ ...one, call: calls.find((call) => isDeepStrictEqual(call, one.call)) ?? one.call });
     for (const [id, own] of await readApprovals(ctx, batch)) approvals.set(id, own);
   }
+  const outdated = new Set(ids);
+  return {
+    calls,
+    approvals,
+    applications: replaceRows(applications, (one) => outdated.has(one.id), fresh, byFiling),
+  };
+}
+
+/** Reads the calls, with their envelopes, and the applicants' names and teams again. */
+async function withNames(ctx: Db, kept: CachedApplications): Promise<CachedApplications> {
   const calls = (await readCalls(ctx)).map((call) => {
-    const known = kept?.calls.find((one) => one.id === call.id);
+    const known = kept.calls.find((one) => one.id === call.id);
     return known && isDeepStrictEqual(known, call) ? known : call;
   });
   const callOf = new Map(calls.map((one) => [one.id, one]));
   const applicantOf = await readApplicants(ctx);
-  const current = [...applications.values()].map((one) => {
+  const current = kept.applications.map((one) => {
     const call = present(callOf.get(one.call.id), 'a call is never removed');
     const { organisationName, departingTeam } = applicantOf(one);
     const isSame = organisationName === one.organisationName && `${departingTeam}` === `${one.departingTeam}`;
     return isSame && call === one.call ? one : { ...one, call, organisationName, departingTeam };
   });
-  return { calls, approvals, applications: current.sort(byFiling) };
+  return { calls, approvals: kept.approvals, applications: current };
 }
 
 function byFiling(a: Application, b: Application): number {
@@ -86,11 +110,13 @@ async function changedIds(ctx: Db, subjects: readonly string[]): Promise<string[
     if (!Object.hasOwn(named, kind) || !isId(id)) return allIds(ctx);
     named[kind as keyof typeof named].push(id);
   }
+  if (named.application.length === related.length) return named.application;
   // A transfer file is journalled on its envelope, and marks orders as sent.
+  const sent = sql`union select award_id from funding.sending join funding.entry on entry.id = order_id
+    where ${among('entry.envelope_id', named.envelope)}`;
   const { rows } = await sql<{ id: string | null }>`
     select unnest(${idArray(named.application)}) as id
     union select (select award_id from funding.entry where id = asked) from unnest(${idArray(named.entry)}) as asked
-    union select award_id from funding.sending join funding.entry on entry.id = order_id
-      where ${among('entry.envelope_id', named.envelope)}`.execute(ctx.db);
+    ${named.envelope.length > 0 ? sent : sql``}`.execute(ctx.db);
   return rows.flatMap((row) => row.id ?? []);
 }

@@ -3,6 +3,7 @@ import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Task, WorkspaceSource } from '#kit/http/workspace.ts';
+import { cachedApplications } from '../applications/cache.queries.ts';
 import { duesOf, hasLapsed } from '../applications/deadlines.rules.ts';
 import { stepTitles } from '../applications/messages.ts';
 import { readOrders } from '../applications/orders.queries.ts';
@@ -51,7 +52,7 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
   const { ctx, viewer } = hand;
   const mandates = viewer.acting ? [viewer.acting] : [];
   const applications = await ownApplications({ ...hand, viewer: { ...viewer, mandates } });
-  const calls = await readCalls(ctx);
+  const calls = (await cachedApplications(ctx))?.calls ?? (await readCalls(ctx));
   if (may(viewer, fundingPermissions, 'funding.apply'))
     return [
       ...applications.flatMap((one) => applicantTasks(hand, one)),

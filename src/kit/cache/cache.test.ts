@@ -41,8 +41,8 @@ test('after a failed update the value is loaded again', async () => {
 test('the least recently used key goes first, and a new version takes no more room', async () => {
   const cache = createCache<string>(2);
   for (const [key, version] of ['a1', 'b1', 'a2', 'a3', 'c1'])
-    await cache.get(`${key}`, `${version}`, async () => '');
-  assert.deepEqual(['a', 'b', 'c'].map(cache.versionOf), ['3', undefined, '1']);
+    await cache.get(`${key}`, `${version}`, async () => `${version}`);
+  assert.deepEqual(await Promise.all(['a', 'b', 'c'].map(cache.peek)), ['3', undefined, '1']);
 });
 
 test('replaced rows keep the order, and the array when nothing differs', () => {

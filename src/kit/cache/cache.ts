@@ -16,8 +16,8 @@ export interface Cache<Value> {
     load: () => Promise<Value>,
     update?: (before: Outdated<Value>) => Promise<Value>,
   ): Promise<Value>;
-  /** The version of what is kept under this key, if anything is. */
-  versionOf(key: string): string | undefined;
+  /** What is kept under this key, whatever its version. */
+  peek(key: string): Promise<Value> | undefined;
   delete(key: string): void;
 }
 
@@ -64,7 +64,7 @@ export function createCache<Value>(limit: number, sizeOf?: (value: Value) => num
       );
       return value;
     },
-    versionOf: (key) => entries.get(key)?.version,
+    peek: (key) => entries.get(key)?.value,
     delete: remove,
   };
 }

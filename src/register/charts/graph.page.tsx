@@ -142,13 +142,18 @@ interface Placement {
 /** A layout takes a tenth of a second and depends only on what is drawn. */
 const placements = recentResults<Placement>(32);
 
+/** The costly part, which a new name or kind does not change. */
+const layouts = recentResults<ReadonlyMap<string, Position>>(32);
+
 function placeNodes(
   nodes: readonly GraphNode[],
   pairs: readonly (readonly [string, string])[],
   height: number,
 ): Placement {
   const slugs = nodes.map((one) => one.slug);
-  const fitted = fitInFrame(graphLayout(slugs, pairs), { width, height, margin: 60 });
+  const links = pairs.toSorted();
+  const layout = layouts(JSON.stringify([slugs.toSorted(), links]), () => graphLayout(slugs, links));
+  const fitted = fitInFrame(layout, { width, height, margin: 60 });
   const marks = nodes.map((one) => {
     const [x, y] = at(fitted, one.slug);
     return { key: one.slug, x, y, radius: radiusOf(one) };

@@ -24,7 +24,6 @@ export interface GraphView {
   readonly centres: readonly GraphNode[];
 }
 
-const keptLinks = keptByArguments(actorLinks);
 const byName = new Intl.Collator('fr').compare;
 
 export const graphView = keptByArguments(readView);
@@ -34,7 +33,7 @@ async function readView(
   filters: ActorFilters,
   request: Omit<GraphRequest, 'notices'>,
 ): Promise<GraphView> {
-  const { links, total } = await keptLinks(ctx, filters);
+  const { links, total } = await actorLinks(ctx, filters);
   const whole = actorGraph(links, request);
   const shown = cutGraph(whole, nodesMax);
   const everybody = request.around === null ? whole : actorGraph(links, { ...request, around: null });

@@ -1,3 +1,5 @@
+import { memoize } from '#kit/base/memoize.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
 import { fewerPoints, groundOf } from '../places/borders.rules.ts';
 import { centreOf, type Position, type Ring, type Shape } from '../places/contours.rules.ts';
 import { townsWithin } from '../places/gazetteer.rules.ts';
@@ -85,7 +87,10 @@ export interface MapLayout extends Backdrop {
   readonly names: readonly Name[];
 }
 
-const backdrops = { wide: new WeakMap<MapView, Backdrop>(), narrow: new WeakMap<MapView, Backdrop>() };
+const resultsOf = memoize((_view: MapView) => ({
+  backdrops: recentResults<Backdrop>(2),
+  layouts: recentResults<MapLayout>(16),
+}));
 
 /** Everything that is drawn of a view, in pixels. `counts` is by commune; `title` is written at the top left. */
 export function layoutOf(
@@ -94,8 +99,17 @@ export function layoutOf(
   format: MapFormat,
   title: string,
 ): MapLayout {
-  const backdrop = backdrops[format].get(view) ?? backdropOf(view, format);
-  backdrops[format].set(view, backdrop);
+  const key = `${format} ${title} ${view.communes.map(({ code }) => counts.get(code) ?? 0)}`;
+  return resultsOf(view).layouts(key, () => laidOut(view, counts, format, title));
+}
+
+function laidOut(
+  view: MapView,
+  counts: ReadonlyMap<string, number>,
+  format: MapFormat,
+  title: string,
+): MapLayout {
+  const backdrop = resultsOf(view).backdrops(format, () => backdropOf(view, format));
   const { frame, width, height, locator, scale } = backdrop;
   const held = view.communes.flatMap(({ code, name, centre }) => {
     const [x, y] = frame.at(centre);

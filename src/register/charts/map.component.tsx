@@ -58,19 +58,12 @@ export function mapSketch(props: SketchProps): Sketch | null {
   return { ...sketchIn('wide', props), narrow: sketchIn('narrow', props).node };
 }
 
-const layouts = {
-  wide: new WeakMap<CommuneMap, MapLayout[]>(),
-  narrow: new WeakMap<CommuneMap, MapLayout[]>(),
-};
-
 function sketchIn(format: MapFormat, props: SketchProps): Sketch {
   const { map, lang } = props;
   const views = shownViews(map);
   const counts = new Map(map.communes.map((one) => [one.code, one.count]));
   // The French titles are the longer ones.
-  const laidOut =
-    layouts[format].get(map) ?? views.map((view) => layoutOf(view, counts, format, viewTitle(view, 'fr')));
-  layouts[format].set(map, laidOut);
+  const laidOut = views.map((view) => layoutOf(view, counts, format, viewTitle(view, 'fr')));
   const topOf = (rank: number): number =>
     laidOut.slice(0, rank).reduce((sum, one) => sum + one.height + between, 0);
   const [width, height] = [laidOut[0]?.width ?? 0, topOf(laidOut.length) - between];

@@ -1,12 +1,12 @@
-import { sql } from 'kysely';
 import { keptByArguments } from '../core/last-change.queries.ts';
+import { communeCounts } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { ActorFilters } from '../model/filters.rules.ts';
 import type { Position, Shape } from '../places/contours.rules.ts';
 import type { Epci } from '../places/epci.rules.ts';
 import { type ActorPoint, type ContourSource, registerGround } from '../places/ground.queries.ts';
 import type { MapView } from '../places/views.rules.ts';
-import { passingActors } from '../search/filters.queries.ts';
+import { passingRows } from '../search/passing-rows.queries.ts';
 
 /** A commune of the perimeter, and how many of the actors asked for are there. */
 export interface MapCommune {
@@ -37,19 +37,14 @@ export interface CommuneMap {
 export const communeMap = keptByArguments(readMap);
 
 async function readMap(ctx: Reader, filters: ActorFilters): Promise<CommuneMap> {
-  const mine = await passingActors(ctx, filters);
-  const { rows: counted } = await sql<{ code: string | null; count: number }>`
-    ${mine}
-    select commune_code as code, count(*)::int as count from mine group by commune_code`.execute(ctx.db);
-  const counts = new Map(counted.map((row) => [row.code, row.count]));
+  const rows = await passingRows(ctx, filters);
+  const counts = communeCounts(rows);
   const { communes, sources, views, actors } = await registerGround(ctx);
-  const asked =
-    actors.length === 0 ? [] : (await sql<{ id: string }>`${mine} select id from mine`.execute(ctx.db)).rows;
-  const ids = new Set(asked.map((row) => row.id));
+  const ids = new Set(actors.length === 0 ? [] : rows.map((row) => row.id));
   return {
-    total: counted.reduce((sum, row) => sum + row.count, 0),
-    unplaced: counts.get(null) ?? 0,
-    communes: communes.map((one) => ({ ...one, count: counts.get(one.code) ?? 0 })),
+    total: rows.length,
+    unplaced: counts.get(null)?.count ?? 0,
+    communes: communes.map((one) => ({ ...one, count: counts.get(one.code)?.count ?? 0 })),
     sources,
     views,
     actors: actors.filter((one) => ids.has(one.id)),

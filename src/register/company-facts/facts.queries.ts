@@ -4,8 +4,10 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { namedActors } from '../actors/lookup.queries.ts';
 import type { ActorName } from '../core/actor.rules.ts';
-import { keptUntilAct } from '../core/last-change.queries.ts';
+import { cachedRows, type Those } from '../core/cache.queries.ts';
+import { byName } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { figureDependencies } from '../figure-data/cache.queries.ts';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import {
   type Company,
@@ -18,14 +20,16 @@ import {
 import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
 import { type ListedSource, listedSources } from '../sources/queries.ts';
 
-async function readCompanies(ctx: Reader, audience: Audience): Promise<readonly Company[]> {
-  const facts = await readFacts(ctx, audience, 'all');
-  const { rows } = await sql<Omit<Company, 'facts'>>`
+type SortedCompany = Company & { readonly sortName: string };
+
+const companies = cachedRows(readCompanies, { ...figureDependencies, compare: byName });
+
+async function readCompanies(ctx: Reader, those: Those, audience: Audience): Promise<SortedCompany[]> {
+  const facts = await readFacts(ctx, audience, those.ids);
+  const { rows } = await sql<Omit<SortedCompany, 'facts'>>`
     select id, slug, name, kind, siren, commune_code as "communeCode", domains, active_from as "activeFrom",
-      active_until as "activeUntil"
-    from register.actor where state = 'listed' and ${owned(ctx)} order by sort_name collate "C", slug`.execute(
-    ctx.db,
-  );
+      active_until as "activeUntil", sort_name as "sortName"
+    from register.actor where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
   return rows
     .filter((row) => companyKinds.includes(row.kind) || facts.has(row.id))
     .map((row) => ({ ...row, facts: facts.get(row.id) ?? noFacts }));
@@ -35,14 +39,14 @@ async function readCompanies(ctx: Reader, audience: Audience): Promise<readonly 
  * The territory's companies, and any other actor with a fact, by name. It holds confidential facts: use it for a selection or for
  * the territory's team only.
  */
-export const companiesWithConfidentialFacts: (ctx: Reader) => Promise<readonly Company[]> = keptUntilAct(
-  (ctx) => readCompanies(ctx, 'team'),
-);
+export function companiesWithConfidentialFacts(ctx: Reader): Promise<readonly Company[]> {
+  return companies(ctx, 'team');
+}
 
 /** The same as anybody may see it. */
-export const companiesWithPublicFacts: (ctx: Reader) => Promise<readonly Company[]> = keptUntilAct((ctx) =>
-  readCompanies(ctx, 'public'),
-);
+export function companiesWithPublicFacts(ctx: Reader): Promise<readonly Company[]> {
+  return companies(ctx, 'public');
+}
 
 async function factsBySlug(
   db: ReadDb,

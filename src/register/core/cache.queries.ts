@@ -1,8 +1,10 @@
 // The register's cached reads. None may depend on who reads: permissions are applied to what they return.
+
 import { type RawBuilder, sql } from 'kysely';
 import { isInTransaction, latestEntry } from '#journal/public.ts';
 import { memoize } from '#kit/base/memoize.ts';
-import { createCache } from '#kit/cache/cache.ts';
+import { recentResults } from '#kit/base/recent-results.ts';
+import { type Cache, createCache } from '#kit/cache/cache.ts';
 import { compareTexts, replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
@@ -22,14 +24,18 @@ interface ActorRead<Args extends readonly unknown[], Value> {
 export function cachedByActor<Args extends readonly unknown[], Value>(
   read: ActorRead<Args, Value>,
 ): (ctx: Reader, ...args: Args) => Promise<Value> {
-  const cacheOf = memoize((_db: ReadDb) => createCache<Value>(territoriesCached));
+  // A few arguments for each territory, such as yesterday and today.
+  const cachesOf = memoize((_db: ReadDb) => recentResults<Cache<Value>>(territoriesCached));
   return async (ctx, ...args) => {
     const load = (): Promise<Value> => read.load(ctx, ...args);
     if (isInTransaction(ctx)) return load();
-    const reloadedAt = read.reloadAfter && (await latestEntry(ctx, read.reloadAfter));
-    const { step, actors, tables, ...changes } = await registerChanges(ctx);
+    const [reloadedAt, { step, actors, tables, ...changes }] = await Promise.all([
+      read.reloadAfter && latestEntry(ctx, read.reloadAfter),
+      registerChanges(ctx),
+    ]);
     const series = `${changes.series}${reloadedAt?.hash ?? ''}`;
-    return cacheOf(ctx.db).get(cacheKey(ctx, ...args), `${series} ${step}`, load, ({ value, version }) => {
+    const cache = cachesOf(ctx.db)(cacheKey(ctx), () => createCache<Value>(4));
+    return cache.get(JSON.stringify(args), `${series} ${step}`, load, ({ value, version }) => {
       const [lastSeries, lastStep] = version.split(' ');
       const isNew = (at = 0): boolean => at > Number(lastStep);
       if (lastSeries !== series || read.reloadOn?.some((table) => isNew(tables.get(table)))) return load();
@@ -40,35 +46,78 @@ export function cachedByActor<Args extends readonly unknown[], Value>(
   };
 }
 
-/** The SQL condition that a column names one of the actors to read. */
-export type Those = (column: string) => RawBuilder<boolean>;
+/** The actors to read. */
+export interface Those {
+  /** The SQL condition that this column names one of them. */
+  (column: string): RawBuilder<boolean>;
+  readonly ids: readonly string[] | 'all';
+}
 
-/** The condition for these ids, or for every actor. */
+/** Those with these ids, or every actor. */
 export function thoseActors(ids?: Iterable<string>): Those {
   const list = ids && [...ids];
-  return (column) => (list ? among(column, list) : sql`true`);
+  const condition = (column: string): RawBuilder<boolean> => (list ? among(column, list) : sql`true`);
+  return Object.assign(condition, { ids: list ?? ('all' as const) });
+}
+
+export interface RowsOptions<Row> {
+  /** By default rows are sorted by id. An actor with several rows needs an order that tells them apart. */
+  readonly compare?: (a: Row, b: Row) => number;
+  readonly reloadOn?: readonly string[];
+  /** The other actors whose rows hold something of these. */
+  readonly dependents?: (ctx: Reader, ids: readonly string[]) => Promise<readonly string[]>;
 }
 
 /**
  * Rows that each depend on one actor, whose `id` they carry. After a write only those of the changed actors are read. The array is
- * the same as long as no row differs. An actor with several rows needs a `compare` that tells them apart.
+ * the same as long as no row differs.
  */
 export function cachedRows<Row extends { readonly id: string }, Args extends readonly unknown[]>(
   read: (ctx: Reader, those: Those, ...args: Args) => Promise<readonly Row[]>,
-  options: { compare?: (a: Row, b: Row) => number; reloadOn?: readonly string[] } = {},
+  options: RowsOptions<NoInfer<Row>> = {},
 ): (ctx: Reader, ...args: Args) => Promise<readonly Row[]> {
   const { compare = (a, b) => compareTexts(a.id, b.id), reloadOn = [] } = options;
   return cachedByActor<Args, readonly Row[]>({
     reloadOn,
     load: async (ctx, ...args) => (await read(ctx, thoseActors(), ...args)).toSorted(compare),
-    update: async (rows, changed, ctx, ...args) =>
-      changed.size === 0
-        ? rows
-        : replaceRows(
-            rows,
-            (row) => changed.has(row.id),
-            await read(ctx, thoseActors(changed), ...args),
-            compare,
-          ),
+    update: async (rows, changed, ctx, ...args) => {
+      if (changed.size === 0) return rows;
+      const ids = new Set([...changed, ...((await options.dependents?.(ctx, [...changed])) ?? [])]);
+      return replaceRows(rows, (row) => ids.has(row.id), await read(ctx, thoseActors(ids), ...args), compare);
+    },
   });
+}
+
+/** How many actors have each value. `read` gives one row for an actor that counts. An update costs as much as the changed actors. */
+export function cachedCounts<Value, Args extends readonly unknown[]>(
+  read: (ctx: Reader, those: Those, ...args: Args) => Promise<readonly { id: string; value: Value }[]>,
+): (ctx: Reader, ...args: Args) => Promise<ReadonlyMap<Value, number>> {
+  type Counted = { readonly byActor: Map<string, Value>; readonly counts: ReadonlyMap<Value, number> };
+  const recount = async (
+    before: Counted,
+    ids: Iterable<string> | undefined,
+    ctx: Reader,
+    ...args: Args
+  ): Promise<Counted> => {
+    const rows = await read(ctx, thoseActors(ids), ...args);
+    const { byActor } = before;
+    const counts = new Map(before.counts);
+    const add = (value: Value | undefined, step: number): void => {
+      if (value !== undefined) counts.set(value, (counts.get(value) ?? 0) + step);
+    };
+    for (const id of ids ?? []) {
+      add(byActor.get(id), -1);
+      byActor.delete(id);
+    }
+    for (const { id, value } of rows) {
+      add(value, 1);
+      byActor.set(id, value);
+    }
+    return { byActor, counts: new Map([...counts].filter(([, count]) => count > 0)) };
+  };
+  const counted = cachedByActor<Args, Counted>({
+    load: (ctx, ...args) => recount({ byActor: new Map(), counts: new Map() }, undefined, ctx, ...args),
+    update: recount,
+  });
+  return async (ctx, ...args) => (await counted(ctx, ...args)).counts;
 }

@@ -1,6 +1,8 @@
 // Which actors changed. A journal row may stand for thousands of edits, so they are found from the rows that it seals.
+
 import { type RawBuilder, sql } from 'kysely';
-import { cached, type JournalPosition, keysWrittenAfter } from '#journal/public.ts';
+import { cached, keysWrittenAfter } from '#journal/public.ts';
+import { present } from '#kit/base/result.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
 import type { Reader } from './territory.queries.ts';
@@ -55,24 +57,15 @@ export const registerChanges = cached({
   update: (before, since, { db }) => nextStep(db, before, since),
 });
 
+const oldestTransaction = sql`select pg_snapshot_xmin(pg_current_snapshot())::text as transaction`;
+
 async function newSeries(db: ReadDb): Promise<RegisterChanges> {
-  const transaction = await oldestTransaction(db);
+  const { rows } = await sql<{ transaction: string }>`${oldestTransaction}`.execute(db);
+  const transaction = rows[0]?.transaction ?? '0';
   return { series: crypto.randomUUID(), step: 0, actors: new Map(), tables: new Map(), transaction };
 }
 
-async function oldestTransaction(db: ReadDb): Promise<string> {
-  const { rows } = await sql<{
-    id: string;
-  }>`select pg_snapshot_xmin(pg_current_snapshot())::text as id`.execute(db);
-  return rows[0]?.id ?? '0';
-}
-
-async function nextStep(
-  db: ReadDb,
-  before: RegisterChanges,
-  since: JournalPosition,
-): Promise<RegisterChanges> {
-  const transaction = await oldestTransaction(db);
+async function nextStep(db: ReadDb, before: RegisterChanges, since: bigint): Promise<RegisterChanges> {
   const written = await keysWrittenAfter({ db }, since, 'register');
   if (written === null) return newSeries(db);
   const named = [...written].flatMap(([name, keys]) => actorsOf(name, keys));
@@ -80,14 +73,19 @@ async function nextStep(
   // transaction numbers that are still to come here.
   const marked = sql`select id from register.actor where changed_in >= ${before.transaction}::text::xid8
     and changed_in <= greatest(pg_snapshot_xmax(pg_current_snapshot()), pg_current_xact_id_if_assigned())`;
-  const { rows } = await sql<{ id: string; survivor: string | null }>`
-    select id, survivor_id as survivor from register.actor
-    where id = any(array(${sql.join([marked, ...named], sql` union `)})) limit ${actorsMax + 1}`.execute(db);
-  if (rows.length === 0 && written.size === 0) return { ...before, transaction };
+  const { rows } = await sql<{ transaction: string; ids: string[] }>`${oldestTransaction}, array(
+    select unnest(array[id, coalesce(survivor_id, id)])::text from register.actor
+    where id = any(array(${sql.join([marked, ...named], sql` union `)})) limit ${2 * (actorsMax + 1)}) as ids`.execute(
+    db,
+  );
+  const { transaction, ids } = present(rows[0], 'a select without a table has one row');
+  if (ids.length === 0 && written.size === 0) return { ...before, transaction };
   const step = before.step + 1;
-  for (const { id, survivor } of rows) before.actors.set(id, step).set(survivor ?? id, step);
+  for (const id of ids) before.actors.set(id, step);
   for (const name of written.keys()) before.tables.set(name, step);
-  return before.actors.size > actorsMax ? newSeries(db) : { ...before, step, transaction };
+  return Math.max(before.actors.size, ids.length / 2) > actorsMax
+    ? newSeries(db)
+    : { ...before, step, transaction };
 }
 
 /** Queries for the ids of the actors that these rows of a table concern. */

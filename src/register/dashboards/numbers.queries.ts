@@ -1,17 +1,24 @@
-import { sql } from 'kysely';
+import { memoize } from '#kit/base/memoize.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Span } from '../actors/active-years.rules.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
+import { communeCounts, countIn, type ListedRow } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
+import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import type { Figure } from '../figure-data/figures.rules.ts';
 import type { TypedIndicator } from '../figures/built-in.rules.ts';
 import { listedFigures } from '../figures/figures.queries.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
 import { defaultYear, type FigureTotal, totalsOf, yearsOf } from '../figures/totals.rules.ts';
-import { type ActorFilters, everyActor, type Facet as FacetOfList } from '../model/filters.rules.ts';
-import { passingActors } from '../search/filters.queries.ts';
+import {
+  type ActorFilters,
+  countFilters,
+  everyActor,
+  type Facet as FacetOfList,
+} from '../model/filters.rules.ts';
+import { passingRows } from '../search/passing-rows.queries.ts';
 
 /** What a dashboard groups by: why an actor is listed is the matter of the page of the perimeter. */
 type Facet = Exclude<FacetOfList, 'inclusion'>;
@@ -32,35 +39,38 @@ export interface DashboardNumbers {
   readonly totals: readonly FigureTotal[];
 }
 
-interface CountRow {
-  readonly side: Facet | 'total' | 'span';
-  readonly value: string;
-  readonly label: string | null;
-  readonly count: number;
-}
-
 export const dashboardNumbers = keptByArguments(readNumbers);
 
 async function readNumbers(ctx: Reader, filters: ActorFilters): Promise<DashboardNumbers> {
-  const { rows } = await sql<CountRow>`${await passingActors(ctx, filters)}
-    select 'total' as side, '' as value, null as label, count(*)::int as count from mine
-    union all select 'kind', kind, null, count(*)::int from mine group by kind
-    union all select 'layer', coalesce(layer, ${unknownValue}), null, count(*)::int from mine group by layer
-    union all select 'domain', one.domain, null, count(*)::int from mine,
-      unnest(case when domains = '{}' then array[${unknownValue}::text] else domains end) as one(domain) group by one.domain
-    union all select 'commune', coalesce(commune_code, ${unknownValue}), max(commune), count(*)::int from mine group by commune_code
-    union all select 'span', coalesce(left(a.active_from, 4), '') || '/' || coalesce(left(a.active_until, 4), ''), null,
-      count(*)::int from mine as m join register.actor as a on a.id = m.id group by 2`.execute(ctx.db);
-  const of = (side: CountRow['side']) => rows.filter((row) => row.side === side);
-  return {
-    total: of('total')[0]?.count ?? 0,
-    groups: { kind: of('kind'), layer: of('layer'), domain: of('domain'), commune: of('commune') },
-    spans: of('span').map(spanOf),
-    totals: await figureTotals(ctx, filters),
-  };
+  const [rows, totals] = await Promise.all([passingRows(ctx, filters), figureTotals(ctx, filters)]);
+  return { ...countsOf(rows), totals };
 }
 
-function spanOf({ value, count }: CountRow): Span {
+const countsOf = memoize((rows: readonly ListedRow[]): Omit<DashboardNumbers, 'totals'> => {
+  const counter = (): Map<string, number> => new Map();
+  const [kinds, layers, domains, spans] = [counter(), counter(), counter(), counter()];
+  for (const row of rows) {
+    countIn(kinds, row.kind);
+    countIn(layers, row.layer ?? unknownValue);
+    if (row.domains.length === 0) countIn(domains, unknownValue);
+    for (const domain of row.domains) countIn(domains, domain);
+    countIn(spans, `${row.activeFrom?.slice(0, 4) ?? ''}/${row.activeUntil?.slice(0, 4) ?? ''}`);
+  }
+  const groupsOf = (counts: ReadonlyMap<string, number>): GroupCount[] =>
+    [...counts].map(([value, count]) => ({ value, label: null, count }));
+  const commune = [...communeCounts(rows)].map(([code, { name, count }]) => ({
+    value: code ?? unknownValue,
+    label: name,
+    count,
+  }));
+  return {
+    total: rows.length,
+    groups: { kind: groupsOf(kinds), layer: groupsOf(layers), domain: groupsOf(domains), commune },
+    spans: groupsOf(spans).map(spanOf),
+  };
+});
+
+function spanOf({ value, count }: GroupCount): Span {
   const [from = '', until = ''] = value.split('/');
   return { from: from === '' ? null : Number(from), until: until === '' ? null : Number(until), count };
 }
@@ -69,9 +79,12 @@ function spanOf({ value, count }: CountRow): Span {
 export const figureTotals = keptByArguments(readFigureTotals);
 
 async function readFigureTotals(ctx: Reader, filters: ActorFilters): Promise<FigureTotal[]> {
-  const indicators = await totalledIndicators(ctx);
+  const [indicators, figures] = await Promise.all([totalledIndicators(ctx), publicFigureRows(ctx)]);
+  if (countFilters(filters) === 0) return wholeTotals(figures, indicators);
   return totalsOf(await listedFigures(ctx, filters), indicators);
 }
+
+const wholeTotals = memoize(totalsOf);
 
 /** The year that the register's figures are shown for by default, not after this one; null when it holds none. */
 export async function lastFigureYear(ctx: Reader, thisYear: number): Promise<number | null> {
@@ -119,13 +132,14 @@ async function readActorsBehind(
   what: 'actives' | 'creations',
   year: number,
 ): Promise<ActorBehind[]> {
-  const condition =
-    what === 'creations'
-      ? sql`left(a.active_from, 4)::int = ${year}`
-      : sql`left(a.active_from, 4)::int <= ${year} and (a.active_until is null or left(a.active_until, 4)::int >= ${year})`;
-  const { rows } = await sql<ActorBehind>`${await passingActors(ctx, filters)}
-    select a.slug, a.name, a.active_from as "from", a.active_until as until
-    from mine as m join register.actor as a on a.id = m.id where ${condition}
-    order by m.sort_name collate "C", a.slug limit ${linesMax}`.execute(ctx.db);
-  return rows;
+  const yearOf = (date: PartialDate): number => Number(date.slice(0, 4));
+  const counts = ({ activeFrom: from, activeUntil: until }: ListedRow): boolean =>
+    from !== null &&
+    (what === 'creations'
+      ? yearOf(from) === year
+      : yearOf(from) <= year && (until === null || yearOf(until) >= year));
+  return (await passingRows(ctx, filters))
+    .filter(counts)
+    .slice(0, linesMax)
+    .map(({ slug, name, activeFrom, activeUntil }) => ({ slug, name, from: activeFrom, until: activeUntil }));
 }

@@ -1,7 +1,8 @@
-import { sql } from 'kysely';
+import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import { findSavedView, listSavedViews } from '../charts/saved-views.queries.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
-import { owned, type Reader } from '../core/territory.queries.ts';
+import { communeCounts, listedRows } from '../core/listed.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { epciOf } from '../places/epci.rules.ts';
 import { countActors } from '../search/filters.queries.ts';
@@ -18,20 +19,12 @@ export interface Places {
   readonly unplaced: number;
 }
 
-interface CommuneRow {
-  readonly code: string | null;
-  readonly name: string | null;
-  readonly count: number;
-}
-
 export const listPlaces = keptByArguments(readPlaces);
 
 async function readPlaces(ctx: Reader): Promise<Places> {
-  const { rows } = await sql<CommuneRow>`
-    select commune_code as code, max(commune) as name, count(*)::int as count
-    from register.actor where state = 'listed' and ${owned(ctx)} group by commune_code order by 3 desc, 2, 1`.execute(
-    ctx.db,
-  );
+  const rows = [...communeCounts(await listedRows(ctx))]
+    .map(([code, { name, count }]) => ({ code, name, count }))
+    .sort((a, b) => b.count - a.count || compareTexts(`${a.name} ${a.code}`, `${b.name} ${b.code}`));
   const held = rows.flatMap((row) => (row.code === null ? [] : [{ ...row, code: row.code }]));
   const groups = new Map<string, { name: string; communes: string[]; count: number }>();
   for (const { code, count } of held) {

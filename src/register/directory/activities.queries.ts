@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { type NafNomenclature, naf2025Codes, nafSection, referenceStanding } from '#sirene/public.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
+import { listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 
 export interface ActorActivity {
@@ -48,15 +49,10 @@ async function actorActivities(ctx: Reader, nomenclature: NafNomenclature): Prom
 
 async function readActivities(ctx: Reader, nomenclature: NafNomenclature): Promise<Activities> {
   const rows = await actorActivities(ctx, nomenclature);
-  const listed = await sql<{
-    count: number;
-  }>`select count(*)::int as count from register.actor where state = 'listed' and ${owned(ctx)}`.execute(
-    ctx.db,
-  );
   const sections = Map.groupBy(rows, (row) => nafSection({ code: row.code, nomenclature }));
   return {
     sections: new Map([...sections].sort(([a], [b]) => ((a ?? '~') < (b ?? '~') ? -1 : 1))),
     known: rows.length,
-    listed: listed.rows[0]?.count ?? 0,
+    listed: (await listedRows(ctx)).length,
   };
 }

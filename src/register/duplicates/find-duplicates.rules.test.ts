@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { mergedLinks } from '../links/links.rules.ts';
-import { byConsequence, type DuplicateActor, recognisedBy, standingVerdict } from '../model/pair.rules.ts';
-import { duplicateSteps, findDuplicates, keyBearersMax, linkKey } from './find-duplicates.rules.ts';
+import { byConsequence, recognisedBy, standingVerdict } from '../model/pair.rules.ts';
+import { linkKey } from './find-duplicates.rules.ts';
+import {
+  type ComparedActor,
+  createPairIndex,
+  findDuplicates,
+  keyBearersMax,
+  rarestAmong,
+} from './pair-index.rules.ts';
 
 let count = 0;
-const actor = (name: string, more: Partial<DuplicateActor> & { other?: string } = {}): DuplicateActor => {
+const actor = (name: string, more: Partial<ComparedActor> & { other?: string } = {}): ComparedActor => {
   count += 1;
   const { other, ...rest } = more;
   const id = `id-${String(count).padStart(6, '0')}`;
@@ -22,7 +29,7 @@ const actor = (name: string, more: Partial<DuplicateActor> & { other?: string } 
       website: null,
       kind: 'sme',
     },
-    ...{ links: 0, sources: 1 },
+    ...{ links: 0, sources: 1, linkedTo: [] },
     ...rest,
   };
 };
@@ -43,11 +50,11 @@ const others = () =>
     'Aledia',
   ].map((name) => actor(name));
 
-const only = (...actors: DuplicateActor[]) => {
+const only = (...actors: ComparedActor[]) => {
   const wanted = new Set(actors.map((one) => one.id));
   return findDuplicates([...others(), ...actors]).filter(({ a, b }) => wanted.has(a.id) && wanted.has(b.id));
 };
-const codes = (...actors: DuplicateActor[]) =>
+const codes = (...actors: ComparedActor[]) =>
   only(...actors).map((one) => one.reasons.map(({ code }) => code).join(' '));
 
 test('one name written two ways, in one town: most certain', () => {
@@ -103,7 +110,7 @@ test('two SIREN, or a link that names them apart, speak against', () => {
   );
   assert.ok((two?.score ?? 1) < (alone?.score ?? 0));
   const [a, b] = [actor('Zenvia', grenoble), actor('Zenvia', grenoble)];
-  const [linked] = findDuplicates([...others(), a, b], new Set([linkKey(a, b)]));
+  const [linked] = findDuplicates([...others(), { ...a, linkedTo: [b.id] }, { ...b, linkedTo: [a.id] }]);
   assert.equal(linked?.certainty, 'low');
   assert.ok(linked?.reasons.some(({ code }) => code === 'LINKED'));
 });
@@ -145,7 +152,7 @@ test('the order of the register changes no pair, and each is found once', () => 
     actor('Orphelys'),
     actor('ORPHELYS SARL'),
   ];
-  const keyed = (actors: readonly DuplicateActor[]) =>
+  const keyed = (actors: readonly ComparedActor[]) =>
     findDuplicates(actors)
       .map(({ a, b, score }) => `${linkKey(a, b)} ${score}`)
       .sort();
@@ -183,8 +190,8 @@ test('five thousand actors are compared without comparing everybody with everybo
 });
 
 test('a register too long for near names is looked through by shared keys, which many bear of none', () => {
-  const keyed = (...actors: DuplicateActor[]) =>
-    findDuplicates([...others(), ...actors], new Set(), 'same keys').filter(
+  const keyed = (...actors: ComparedActor[]) =>
+    findDuplicates([...others(), ...actors], 'same keys').filter(
       ({ a, b }) => actors.includes(a) && actors.includes(b),
     );
   assert.equal(keyed(actor('Zenvia', grenoble), actor('ZENVIA SAS', grenoble))[0]?.certainty, 'high');
@@ -201,20 +208,14 @@ test('a register too long for near names is looked through by shared keys, which
   assert.equal(keyed(...many).length, 0, 'what more bear than that tells nobody apart');
 });
 
-test('twenty thousand actors are looked through by shared keys in short steps', () => {
+test('twenty thousand actors are looked through by shared keys', () => {
   const all = Array.from({ length: 10_000 }, (_, at) =>
     actor(`Zen${at.toString(36)}via Orph${at % 977}`, grenoble),
   );
   const doubled = all.map((one) => actor(`${one.name.toUpperCase()} SAS`, grenoble));
   const before = process.cpuUsage();
-  let steps = 0;
-  let pairs = 0;
-  for (const found of duplicateSteps([...all, ...doubled], 'same keys')) {
-    steps += 1;
-    pairs += found.length;
-  }
+  const pairs = findDuplicates([...all, ...doubled], 'same keys').length;
   const spent = process.cpuUsage(before).user / 1e6;
-  assert.equal(steps, 40_000, 'one to read an actor, one to compare it');
   assert.ok(pairs >= 10_000, `${pairs} pairs`);
   assert.ok(spent < 10, `${spent} s of processor`);
 });
@@ -256,4 +257,50 @@ test('the links of two that become one: the same once, those between them gone',
     link('member_of', 'b', 'x'),
   ];
   assert.deepEqual(mergedLinks(['a', 'b'], [ofA, ofB]), { count: 3, same: 2, between: 1 });
+});
+
+test('after each of many edits, the updated index gives the pairs of a new one', () => {
+  let seed = 5;
+  const pick = <T>(list: readonly T[]): T => {
+    seed = (Math.imul(seed, 1_103_515_245) + 12_345) & 0x7fffffff;
+    return list[Math.floor((seed / 0x80000000) * list.length)] as T;
+  };
+  const words = [
+    'Zenvia',
+    'Zenvya',
+    'Orphelys',
+    'Quasar',
+    'Alpes',
+    'ZOQ',
+    'Kalray',
+    '- Tiempo',
+    'Institut',
+    '',
+    '',
+    '',
+  ];
+  const drawn = () =>
+    actor(`${pick(words)} ${pick(words)} ${pick(words)}`.trim() || 'Soitec', {
+      ...pick([grenoble, meylan, {}]),
+      sirens: pick([[], [], [], [], [], ['552032534']]),
+      website: pick([null, null, null, null, null, null, null, null, 'https://zenvia.example']),
+    });
+  for (const reach of ['near names', 'same keys'] as const) {
+    const all = Array.from({ length: 40 }, drawn);
+    const index = createPairIndex(reach, rarestAmong(all.length));
+    for (const one of all) index.add(one);
+    let pairs = findDuplicates(all, reach);
+    for (let edit = 0; edit < 40; edit += 1) {
+      const old = pick(all);
+      const edited = { ...drawn(), id: old.id, slug: old.slug };
+      all[all.indexOf(old)] = edited;
+      const affected = index.replace(new Set([old.id]), [edited]);
+      pairs = [
+        ...pairs.filter(({ a, b }) => !affected.has(a.id) && !affected.has(b.id)),
+        ...[...affected].flatMap((id) => index.pairsOf(id, (other) => affected.has(other))),
+      ].sort(byConsequence);
+      assert.deepEqual(pairs, findDuplicates(all, reach), `${reach}, edit ${edit}`);
+    }
+    assert.ok(pairs.length > 10);
+  }
 });

@@ -15,9 +15,9 @@ import { kinds } from '../core/vocabulary.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { type PairVerdict, pairVerdicts } from '../model/pair.rules.ts';
 import { listActors } from '../search/list.queries.ts';
-import { keyBearersMax } from './find-duplicates.rules.ts';
 import { mergeActWords } from './merge.messages.ts';
 import { mergeWords } from './messages.ts';
+import { keyBearersMax } from './pair-index.rules.ts';
 import {
   actorsMax,
   type DuplicateList,
@@ -144,7 +144,7 @@ function PairTable({ visit, pairs }: { visit: Visit; pairs: readonly ListedPair[
                   <a href={visit.href(`${doublesPath}/${a.slug}/${b.slug}`)}>
                     <bdi>{a.name}</bdi> {w.and} <bdi>{b.name}</bdi>
                   </a>
-                  {pair.saidAt !== null && (
+                  {pair.saidAt !== undefined && (
                     <>
                       {' '}
                       <small class="muted">{w.saidOn(formatDay(pair.saidAt, lang))}</small>

@@ -1,37 +1,47 @@
 import { setImmediate } from 'node:timers/promises';
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
+import { replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { idArray } from '#kit/db/parameters.ts';
 import { type ActorProfile, findActor } from '../actors/actor.queries.ts';
 import { profilesNow, profilesPrint } from '../actors/lookup.queries.ts';
 import { type ActorReadings, actorReadings, type FieldTold, tellFields } from '../actors/values.queries.ts';
 import { mergedValues } from '../actors/values.rules.ts';
+import { cachedByActor } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
-import { cacheKey, owned, ownedActor, type Reader } from '../core/territory.queries.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
 import { type MergedLinks, mergedLinks } from '../links/links.rules.ts';
 import {
+  byConsequence,
   type DuplicateActor,
   type DuplicatePair,
   type PairVerdict,
   recognisedBy,
   standingVerdict,
 } from '../model/pair.rules.ts';
-import { type Candidate, duplicateSteps, linkKey, pairsAmong } from './find-duplicates.rules.ts';
+import { linkKey } from './find-duplicates.rules.ts';
+import {
+  type ComparedActor,
+  createPairIndex,
+  type DuplicateReach,
+  type PairIndex,
+  rarestAmong,
+} from './pair-index.rules.ts';
 
 /** Every listed actor as doubles are looked for, or those of these ids; in the order of their slugs. */
 export async function duplicateActors(
   ctx: Reader,
   ids: readonly string[] | 'all' = 'all',
-): Promise<DuplicateActor[]> {
+): Promise<ComparedActor[]> {
   const kept = ids === 'all' ? sql`true` : sql`a.id = any(${idArray(ids)})`;
   const valued = ids === 'all' ? sql`true` : sql`v.actor_id = any(${idArray(ids)})`;
   const linked =
     ids === 'all' ? sql`true` : sql`(r.from_id = any(${idArray(ids)}) or r.to_id = any(${idArray(ids)}))`;
-  const { rows } = await sql<DuplicateActor>`
+  const { rows } = await sql<ComparedActor>`
     select a.id, a.slug, a.name, a.kind, a.commune, a.commune_code as "communeCode", a.website,
       array_prepend(a.name, coalesce(v.names, '{}')) as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
-      coalesce(v.sources, 0) as sources, coalesce(l.links, 0) as links
+      coalesce(v.sources, 0) as sources, coalesce(l.links, 0) as links, coalesce(l.others, '{}') as "linkedTo"
     from register.actor as a
     left join (
       select v.actor_id,
@@ -41,8 +51,8 @@ export async function duplicateActors(
       from register.standing_value as v where ${valued} group by v.actor_id
     ) as v on v.actor_id = a.id
     left join (
-      select one.id, count(*)::int as links
-      from register.standing_relation as r, lateral (values (r.from_id), (r.to_id)) as one (id) where ${linked} group by one.id
+      select one.id, count(*)::int as links, array_agg(one.other::text order by one.other) as others
+      from register.standing_relation as r, lateral (values (r.from_id, r.to_id), (r.to_id, r.from_id)) as one (id, other) where ${linked} group by one.id
     ) as l on l.id = a.id
     where a.state = 'listed' and ${owned(ctx, 'a')} and ${kept} order by a.slug collate "C"`.execute(ctx.db);
   return rows;
@@ -90,42 +100,59 @@ export interface FoundPairs {
   readonly pairs: readonly DuplicatePair[];
 }
 
-const lastSearch = new Map<string, { readonly print: string; readonly found: Promise<Candidate[]> }>();
-
-/** The pairs of listed actors that may be one, whatever was said of them. Looked for again only when something they rest on changed. */
-export const foundPairs = keptUntilAct(async (ctx): Promise<FoundPairs> => {
-  const actors = await duplicateActors(ctx);
-  const linked = await linkedPairs(ctx);
-  const print = sha256(JSON.stringify(actors.map((one) => ({ ...one, links: 0, sources: 0 }))));
-  const before = lastSearch.get(cacheKey(ctx));
-  const found = before?.print === print ? before.found : search(actors);
-  lastSearch.set(cacheKey(ctx), { print, found });
-  return { actors: actors.length, pairs: pairsAmong(await found, actors, linked) };
-});
-
-async function search(actors: readonly DuplicateActor[]): Promise<Candidate[]> {
-  if (actors.length > actorsMax) return [];
-  const candidates: Candidate[] = [];
-  let steps = 0;
-  for (const found of duplicateSteps(actors, actors.length > nearMax ? 'same keys' : 'near names')) {
-    steps += 1;
-    if (steps % atOnce === 0) await setImmediate();
-    candidates.push(...found);
-  }
-  return candidates;
+interface IndexedPairs extends FoundPairs {
+  /** Null when the register is too large. */
+  readonly index: PairIndex | null;
 }
 
-async function linkedPairs(ctx: Reader): Promise<ReadonlySet<string>> {
-  const { rows } = await sql<{ pair: string }>`
-    select distinct least(from_id, to_id) || ' ' || greatest(from_id, to_id) as pair from register.standing_relation where ${ownedActor(ctx, 'from_id')}
-    order by 1`.execute(ctx.db);
-  return new Set(rows.map((row) => row.pair));
+/** The pairs of listed actors that may be one, whatever was said of them. After a write, only the actors concerned are compared again. */
+export const foundPairs: (ctx: Reader) => Promise<FoundPairs> = cachedByActor({
+  load: searchAll,
+  update: async (before, changed, ctx): Promise<IndexedPairs> => {
+    const { index } = before;
+    if (changed.size === 0) return before;
+    if (index === null) return searchAll(ctx);
+    const affected = index.replace(changed, await duplicateActors(ctx, [...changed]));
+    if (scaleOf(index.size) !== scaleOf(before.actors)) return searchAll(ctx);
+    const fresh = await pairsOf(index, affected);
+    const isOutdated = ({ a, b }: DuplicatePair): boolean => affected.has(a.id) || affected.has(b.id);
+    return { index, actors: index.size, pairs: replaceRows(before.pairs, isOutdated, fresh, byConsequence) };
+  },
+});
+
+function reachOf(actors: number): DuplicateReach {
+  return actors > nearMax ? 'same keys' : 'near names';
+}
+
+function scaleOf(actors: number): string {
+  return `${actors > actorsMax} ${reachOf(actors)} ${rarestAmong(actors)}`;
+}
+
+async function searchAll(ctx: Reader): Promise<IndexedPairs> {
+  const actors = await duplicateActors(ctx);
+  if (actors.length > actorsMax) return { index: null, actors: actors.length, pairs: [] };
+  const index = createPairIndex(reachOf(actors.length), rarestAmong(actors.length));
+  await withPauses(actors, index.add);
+  const pairs = await pairsOf(index, new Set(actors.map((one) => one.id)));
+  return { index, actors: actors.length, pairs: pairs.sort(byConsequence) };
+}
+
+async function pairsOf(index: PairIndex, ids: ReadonlySet<string>): Promise<DuplicatePair[]> {
+  const found: DuplicatePair[][] = [];
+  await withPauses([...ids], (id) => found.push(index.pairsOf(id, (other) => ids.has(other))));
+  return found.flat();
+}
+
+async function withPauses<T>(items: readonly T[], work: (item: T) => void): Promise<void> {
+  for (const [rank, item] of items.entries()) {
+    if (rank % atOnce === atOnce - 1) await setImmediate();
+    work(item);
+  }
 }
 
 export interface ListedPair extends DuplicatePair {
-  readonly verdict: PairVerdict;
-  /** When that was said; null for nothing said, or said of what both were before they changed. */
-  readonly saidAt: Date | null;
+  /** When the team gave its verdict; absent while the pair is open. */
+  readonly saidAt?: Date;
 }
 
 export interface DuplicateList {
@@ -138,13 +165,14 @@ export interface DuplicateList {
 export const listDuplicates = keptUntilAct(async (ctx): Promise<DuplicateList> => {
   const { actors, pairs } = await foundPairs(ctx);
   const said = new Map((await pairsSaid(ctx.db)).map((one) => [`${one.low} ${one.high}`, one]));
-  const listed = pairs.map((pair): ListedPair => {
-    const own = said.get(linkKey(pair.a, pair.b));
-    const verdict = own === undefined ? 'open' : standingVerdict(own, pairPrint([pair.a, pair.b]));
-    return { ...pair, verdict, saidAt: verdict === 'open' ? null : (own?.at ?? null) };
-  });
-  const of = (verdict: PairVerdict) => listed.filter((one) => one.verdict === verdict);
-  return { actors, byVerdict: { open: of('open'), later: of('later'), apart: of('apart') } };
+  const judged = new Set([...said.values()].flatMap(({ low, high }) => [low, high]));
+  const byVerdict: Record<PairVerdict, ListedPair[]> = { open: [], later: [], apart: [] };
+  for (const pair of pairs) {
+    const own = judged.has(pair.a.id) ? said.get(linkKey(pair.a, pair.b)) : undefined;
+    const verdict = own ? standingVerdict(own, pairPrint([pair.a, pair.b])) : 'open';
+    byVerdict[verdict].push(own && verdict !== 'open' ? { ...pair, saidAt: own.at } : pair);
+  }
+  return { actors, byVerdict };
 });
 
 export interface PairSide {

@@ -4,13 +4,14 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { readSource, type SourceJson } from '../actors/actor.queries.ts';
 import type { ActorName, Mark } from '../core/actor.rules.ts';
 import { actorOwner, type Reader } from '../core/territory.queries.ts';
+import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { type Audience, readFigures, repeatsConfidentialFact } from '../figure-data/figures.queries.ts';
 import type { Figure, YearFigures } from '../figure-data/figures.rules.ts';
 import { type FigureBecause, whyShown } from '../figure-data/shown.rules.ts';
 import { type ActorFigure, type ContentColumns, contentOf } from '../model/figure.rules.ts';
-import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
+import type { ActorFilters } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
-import { passingActors } from '../search/filters.queries.ts';
+import { passingRows } from '../search/passing-rows.queries.ts';
 import { indicatorOfYear, withBuiltIn } from './built-in.rules.ts';
 import type { FileFigure } from './export.rules.ts';
 import { readIndicators, totalledIndicators } from './indicators.queries.ts';
@@ -127,14 +128,8 @@ export interface ActorWithFigures extends ActorName {
 
 /** The actors that pass the filters, by name, each with its public figures: what totals, comparisons and files are made from. */
 export async function listedFigures(ctx: Reader, filters: ActorFilters): Promise<ActorWithFigures[]> {
-  const { rows } = await sql<ActorName & { id: string }>`${await passingActors(ctx, filters)}
-    select m.id, m.slug, a.name from mine as m join register.actor as a on a.id = m.id
-    order by m.sort_name collate "C", m.slug`.execute(ctx.db);
-  const read = await readFigures(
-    ctx,
-    'public',
-    countFilters(filters) === 0 ? 'all' : rows.map((row) => row.id),
-  );
+  const [rows, figures] = await Promise.all([passingRows(ctx, filters), publicFigureRows(ctx)]);
+  const read = new Map(figures.map((one) => [one.id, one]));
   return rows.map(({ id, slug, name }) => ({ slug, name, years: read.get(id)?.years ?? [] }));
 }
 

@@ -1,8 +1,10 @@
 import { sql } from 'kysely';
 import type { ReadDb } from '#kit/db/database.ts';
 import type { FactSource } from '../core/actor.rules.ts';
+import { cachedByActor } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
+import { indicatorTables } from '../figure-data/cache.queries.ts';
 import { indicatorType } from '../figure-data/figures.queries.ts';
 import type { FigureKind, Measure } from '../model/indicator.rules.ts';
 import { asTotalled, type TypedIndicator, withBuiltIn } from './built-in.rules.ts';
@@ -38,9 +40,12 @@ export async function readIndicators(db: ReadDb, territory?: Reader['territory']
 }
 
 /** The same with the built-in ones, each described as its totals count it. */
-export async function totalledIndicators(ctx: Reader): Promise<TypedIndicator[]> {
-  return withBuiltIn(await readIndicators(ctx.db, ctx.territory)).map(asTotalled);
-}
+export const totalledIndicators = cachedByActor({
+  reloadOn: indicatorTables,
+  load: async (ctx: Reader): Promise<readonly TypedIndicator[]> =>
+    withBuiltIn(await readIndicators(ctx.db, ctx.territory)).map(asTotalled),
+  update: async (before) => before,
+});
 
 function indicatorOf(row: IndicatorRow): TypedIndicator {
   const { consulted_on: consulted, slug, title, publisher, url, published, licence } = row.source;

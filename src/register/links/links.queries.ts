@@ -1,16 +1,18 @@
 import { sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
+import { compareTexts, replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { among } from '#kit/db/parameters.ts';
 import { readSource, relationWitnesses, type SourceJson } from '../actors/actor.queries.ts';
 import type { ActorLink, ActorName, FactSource, LinkEnd, Mark } from '../core/actor.rules.ts';
+import { cachedByActor, type Those, thoseActors } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
-import type { ActorFilters } from '../model/filters.rules.ts';
+import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
 import type { StandingLink } from '../model/import-plan.rules.ts';
-import { matchedActors } from '../search/filters.queries.ts';
+import { passingRows } from '../search/passing-rows.queries.ts';
 
 const batchSize = 10_000;
 
@@ -79,9 +81,10 @@ export interface ActorLinks {
 }
 
 interface ActorLinksRow {
+  readonly id: string;
   readonly type: RelationType;
-  readonly from_rank: number;
-  readonly to_rank: number;
+  readonly from_id: string;
+  readonly to_id: string;
   readonly from_date: PartialDate | null;
   readonly until_date: PartialDate | null;
   readonly source_id: string;
@@ -89,60 +92,76 @@ interface ActorLinksRow {
   readonly mark: Mark;
 }
 
+type SortedEnd = LinkEnd & { readonly id: string; readonly sortName: string };
+type SortedLink = ActorLink & { readonly id: string; readonly from: SortedEnd; readonly to: SortedEnd };
+
 /** The links of the actors asked for, whatever their dates: rules say which ones hold when. */
 export async function actorLinks(ctx: Reader, filters: ActorFilters): Promise<ActorLinks> {
-  const { counts, ranks } = await matchedActors(ctx, filters);
-  const asked = new Set(ranks('name', new Map(), 0, counts.total));
-  // Narrow rows, joined and sorted here: the embedded database has one connection, which other pages wait for.
-  const { rows } = await sql<ActorLinksRow>`
-    select r.type, f.rank as from_rank, t.rank as to_rank, r.from_date, r.until_date, r.mark, r.source_id, w.sources as witnesses
-    from register.standing_relation as r
-    join register.actor as f on f.id = r.from_id and f.state = 'listed'
-    join register.actor as t on t.id = r.to_id and t.state = 'listed'
-    ${relationWitnesses}
-    where ${owned(ctx, 'f')} or ${owned(ctx, 't')}`.execute(ctx.db);
-  const touching = rows.filter((row) => asked.has(row.from_rank) || asked.has(row.to_rank));
-  const ends = await linkEnds(ctx, new Set(touching.flatMap((row) => [row.from_rank, row.to_rank])), asked);
-  const sources = await sourcesById(ctx, new Set(touching.map((row) => row.source_id)));
-  const links = touching.map((row) => ({
-    type: row.type,
-    from: present(ends.get(row.from_rank), 'an actor is never removed'),
-    to: present(ends.get(row.to_rank), 'an actor is never removed'),
-    fromDate: row.from_date,
-    untilDate: row.until_date,
-    source: present(sources.get(row.source_id), 'a source is never removed'),
-    otherSources: (row.witnesses ?? []).map(readSource),
-    mark: row.mark,
-  }));
-  const order = (a: string, b: string): number => (a === b ? 0 : a < b ? -1 : 1);
-  links.sort(
-    (a, b) =>
-      order(a.type, b.type) ||
-      order(a.fromDate ?? '~', b.fromDate ?? '~') ||
-      order(a.from.sortName, b.from.sortName) ||
-      order(a.to.sortName, b.to.sortName) ||
-      order(a.from.slug, b.from.slug) ||
-      order(a.to.slug, b.to.slug),
-  );
-  return { total: counts.total, links };
+  const [rows, all] = [await passingRows(ctx, filters), await territoryLinks(ctx)];
+  if (countFilters(filters) === 0) return { total: rows.length, links: all };
+  const asked = new Set(rows.map((row) => row.id));
+  const endOf = (end: SortedEnd): SortedEnd => (asked.has(end.id) ? end : { ...end, asked: false });
+  const links = all
+    .filter(({ from, to }) => asked.has(from.id) || asked.has(to.id))
+    .map((link) => ({ ...link, from: endOf(link.from), to: endOf(link.to) }));
+  return { total: rows.length, links };
 }
 
-type SortedEnd = LinkEnd & { readonly sortName: string };
+/** Every link that touches a listed actor of the territory. Its own actors count as asked for. */
+const territoryLinks = cachedByActor({
+  load: async (ctx): Promise<readonly SortedLink[]> =>
+    (await readLinks(ctx, thoseActors())).sort(inLinkOrder),
+  update: async (links, changed, ctx) =>
+    replaceRows(
+      links,
+      ({ from, to }) => changed.has(from.id) || changed.has(to.id),
+      await readLinks(ctx, thoseActors(changed)),
+      inLinkOrder,
+    ),
+});
 
-async function linkEnds(
-  ctx: Reader,
-  ranks: ReadonlySet<number>,
-  asked: ReadonlySet<number>,
-): Promise<Map<number, SortedEnd>> {
-  const { rows } = await sql<Omit<SortedEnd, 'asked'> & { rank: number }>`
-    select rank, slug, name, kind, sort_name as "sortName" from register.actor
-    where rank = any(${[...ranks]}::int[])`.execute(ctx.db);
-  return new Map(
-    rows.map(({ rank, slug, name, kind, sortName }) => [
-      rank,
-      { slug, name, kind, sortName, asked: asked.has(rank) },
-    ]),
+function inLinkOrder(a: SortedLink, b: SortedLink): number {
+  return (
+    compareTexts(a.type, b.type) ||
+    compareTexts(a.fromDate ?? '~', b.fromDate ?? '~') ||
+    compareTexts(a.from.sortName, b.from.sortName) ||
+    compareTexts(a.to.sortName, b.to.sortName) ||
+    compareTexts(a.from.slug, b.from.slug) ||
+    compareTexts(a.to.slug, b.to.slug) ||
+    compareTexts(a.id, b.id)
   );
+}
+
+async function readLinks(ctx: Reader, those: Those): Promise<SortedLink[]> {
+  // Narrow rows, joined and sorted here: the embedded database has one connection, which other pages wait for.
+  const { rows } = await sql<ActorLinksRow>`
+    select r.id, r.type, r.from_id, r.to_id, r.from_date, r.until_date, r.mark, r.source_id, w.sources as witnesses
+    from register.standing_relation as r ${relationWitnesses}
+    where ${those('r.from_id')} or ${those('r.to_id')}`.execute(ctx.db);
+  const ends = await linkEnds(ctx, new Set(rows.flatMap((row) => [row.from_id, row.to_id])));
+  const sources = await sourcesById(ctx, new Set(rows.map((row) => row.source_id)));
+  return rows.flatMap((row) => {
+    const [from, to] = [ends.get(row.from_id), ends.get(row.to_id)];
+    if (!from || !to || !(from.asked || to.asked)) return [];
+    return {
+      id: row.id,
+      type: row.type,
+      from,
+      to,
+      fromDate: row.from_date,
+      untilDate: row.until_date,
+      source: present(sources.get(row.source_id), 'a source is never removed'),
+      otherSources: (row.witnesses ?? []).map(readSource),
+      mark: row.mark,
+    };
+  });
+}
+
+async function linkEnds(ctx: Reader, ids: ReadonlySet<string>): Promise<Map<string, SortedEnd>> {
+  const { rows } = await sql<SortedEnd>`
+    select id, slug, name, kind, sort_name as "sortName", ${owned(ctx)} as asked from register.actor
+    where state = 'listed' and ${among('id', [...ids])}`.execute(ctx.db);
+  return new Map(rows.map((row) => [row.id, row]));
 }
 
 async function sourcesById(ctx: Reader, ids: ReadonlySet<string>): Promise<Map<string, FactSource>> {

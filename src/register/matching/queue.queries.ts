@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { cachedCounts, cachedRows, type Those } from '../core/cache.queries.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { owned, ownedActor, type Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
@@ -120,13 +121,18 @@ export interface MatchTotals {
   readonly links: number;
 }
 
+/** How many listed actors are in each state. */
+export const countMatchStates = cachedCounts(async (ctx: Reader, those: Those) => {
+  const { rows } = await sql<{ id: string; value: MatchState }>`
+    select a.id, m.state as value from register.actor_matching as m join register.actor as a on a.id = m.actor_id
+    where ${owned(ctx, 'a')} and ${those('a.id')} and ${those('m.actor_id')}`.execute(ctx.db);
+  return rows;
+});
+
 export const matchTotals = keptByArguments(readTotals);
 
 async function readTotals(ctx: Reader): Promise<MatchTotals> {
-  const { rows } = await sql<{ state: MatchState; count: number }>`
-    select state, count(*)::int as count from register.actor_matching where ${ownedActor(ctx, 'actor_id')} group by state`.execute(
-    ctx.db,
-  );
+  const states = await countMatchStates(ctx);
   const links = await sql<{ actors: number; units: number; links: number }>`
     select count(distinct l.actor_id)::int as actors, count(distinct l.siren)::int as units, count(*)::int as links
     from register.unit_link as l join register.actor as a on a.id = l.actor_id and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(
@@ -134,8 +140,8 @@ async function readTotals(ctx: Reader): Promise<MatchTotals> {
   );
   const [linked] = links.rows;
   return {
-    states: Object.fromEntries(rows.map((row) => [row.state, row.count])),
-    actors: rows.reduce((sum, row) => sum + row.count, 0),
+    states: Object.fromEntries(states),
+    actors: [...states.values()].reduce((sum, count) => sum + count, 0),
     linkedActors: linked?.actors ?? 0,
     linkedUnits: linked?.units ?? 0,
     links: linked?.links ?? 0,
@@ -181,6 +187,7 @@ export interface QueuedActor {
 }
 
 interface MatchQueueRow {
+  readonly id: string;
   readonly slug: string;
   readonly name: string;
   readonly kind: Kind;
@@ -204,21 +211,31 @@ export async function matchQueue(ctx: Reader & Pick<Ctx, 'now'>, state: MatchSta
 /** Without the leases, which change with the clock. */
 const rankedQueue = keptByArguments(readQueue);
 
-async function readQueue(ctx: Reader, state: MatchState): Promise<QueuedActor[]> {
+const queueRows = cachedRows(readQueueRows);
+
+async function readQueueRows(ctx: Reader, those: Those, state: MatchState): Promise<MatchQueueRow[]> {
   const { rows } = await sql<MatchQueueRow>`
     with relations as (
       select actor_id, count(*)::int as count from (
-        select from_id as actor_id from register.standing_relation union all select to_id from register.standing_relation) as ends
+        select from_id as actor_id from register.standing_relation where ${those('from_id')}
+        union all select to_id from register.standing_relation where ${those('to_id')}) as ends
       group by actor_id
     ), deferrals as (
       select question_id, max(at) as at from register.match_deferral group by question_id
     )
-    select a.slug, a.name, a.kind, a.commune, coalesce(r.count, 0) as relations, m.candidates, d.at as deferred_at
+    select a.id, a.slug, a.name, a.kind, a.commune, coalesce(r.count, 0) as relations, m.candidates, d.at as deferred_at
     from register.actor_matching as m
     join register.actor as a on a.id = m.actor_id
     left join relations as r on r.actor_id = a.id
     left join deferrals as d on d.question_id = m.question_id
-    where m.state = ${state} and ${owned(ctx, 'a')} order by a.sort_name collate "C", a.slug`.execute(ctx.db);
+    where m.state = ${state} and ${owned(ctx, 'a')} and ${those('a.id')} and ${those('m.actor_id')}`.execute(
+    ctx.db,
+  );
+  return rows;
+}
+
+async function readQueue(ctx: Reader, state: MatchState): Promise<QueuedActor[]> {
+  const rows = await queueRows(ctx, state);
   const wanted = await bearers(ctx);
   for (const { candidates } of rows) {
     const first = candidates?.[0]?.siren;

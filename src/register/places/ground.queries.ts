@@ -1,6 +1,8 @@
 import { sql } from 'kysely';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
+import { byName, communeCounts, listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Position, Shape } from './contours.rules.ts';
 import { communeName, epciOf, perimeterOf } from './epci.rules.ts';
@@ -17,6 +19,7 @@ export interface ContourSource {
 
 interface PlaceRow {
   readonly code: string;
+  readonly contourSet: string;
   readonly lon: number;
   readonly lat: number;
   readonly shape: Shape | null;
@@ -25,14 +28,11 @@ interface PlaceRow {
   readonly published: PartialDate | null;
 }
 
+const inFrench = new Intl.Collator('fr').compare;
+
 /** What no filter changes: the communes on the map, where they are, and how they are framed. */
 export const registerGround = keptUntilAct(async (ctx: Reader) => {
-  const { rows } = await sql<{ code: string; name: string | null; count: number }>`
-    select commune_code as code, max(commune) as name, count(*)::int as count from register.actor
-    where state = 'listed' and ${owned(ctx)} and commune_code is not null group by commune_code`.execute(
-    ctx.db,
-  );
-  const listed = new Map(rows.map((row) => [row.code, row]));
+  const listed = communeCounts(await listedRows(ctx));
   const perimeter = ctx.territory ? await territoryPerimeter(ctx, ctx.territory.id) : [];
   const declared = new Set(perimeter.flatMap((place) => place.communes));
   const actors = await actorPoints(ctx);
@@ -43,7 +43,9 @@ export const registerGround = keptUntilAct(async (ctx: Reader) => {
       .map(({ centre }) => [centre.map((part) => Math.round(part * 30)).join(), centre]),
   );
   const around = [...cells.values()].flatMap((centre) => townNear(centre)?.code ?? []);
-  const codes = [...new Set([...perimeterOf([...listed.keys(), ...around]), ...declared])];
+  const codes = [
+    ...new Set([...perimeterOf([...listed.keys(), ...around].filter((code) => code !== null)), ...declared]),
+  ];
   const places = await placesOf(ctx, codes);
   const communes = codes
     .map((code) => {
@@ -59,11 +61,12 @@ export const registerGround = keptUntilAct(async (ctx: Reader) => {
         approximate: point?.approximate ?? false,
         imported: place !== undefined,
         shape: place?.shape ?? null,
+        contourSet: place?.contourSet,
         listed: listed.get(code)?.count ?? 0,
         inPerimeter: declared.has(code),
       };
     })
-    .sort((a, b) => a.name.localeCompare(b.name, 'fr'));
+    .sort((a, b) => inFrench(a.name, b.name) || inFrench(a.code, b.code));
   const placed = communes.flatMap((one) => (one.centre === null ? [] : [{ ...one, centre: one.centre }]));
   return { communes, sources: sourcesOf([...places.values()]), views: viewsOf(placed), actors };
 });
@@ -73,30 +76,33 @@ export interface ActorPoint {
   readonly id: string;
   readonly slug: string;
   readonly name: string;
+  readonly sortName: string;
   readonly commune: string | null;
   readonly centre: Position;
   /** Found from its address, rather than typed or imported. */
   readonly geocoded: boolean;
 }
 
+const actorPoints = cachedRows(readPoints, { compare: byName });
+
 /** A typed or imported position comes before a geocoded one. */
-async function actorPoints(ctx: Reader): Promise<ActorPoint[]> {
+async function readPoints(ctx: Reader, those: Those): Promise<ActorPoint[]> {
   const { rows } = await sql<ActorPoint>`
-    select a.id, a.slug, a.name, a.commune_code as commune, jsonb_build_array(p.longitude, p.latitude) as centre, p.geocoded
+    select a.id, a.slug, a.name, a.sort_name as "sortName", a.commune_code as commune, jsonb_build_array(p.longitude, p.latitude) as centre, p.geocoded
     from register.actor as a join (
       select distinct on (actor_id) * from (
         select actor_id, longitude, latitude, false as geocoded from register.actor_position
         union all select actor_id, longitude, latitude, true from register.geocoding
-      ) as known order by actor_id, geocoded
+      ) as known where ${those('actor_id')} order by actor_id, geocoded
     ) as p on p.actor_id = a.id
-    where a.state = 'listed' and ${owned(ctx, 'a')} order by a.sort_name`.execute(ctx.db);
+    where a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);
   return rows;
 }
 
 /** Where communes are: a contour before a point, then what was imported last. */
 async function placesOf(ctx: Reader, codes: readonly string[]): Promise<ReadonlyMap<string, PlaceRow>> {
   const { rows } = await sql<PlaceRow>`
-    select distinct on (c.commune_code) c.commune_code as code, c.lon, c.lat, c.shape, s.source, s.licence, s.published
+    select distinct on (c.commune_code) c.commune_code as code, s.id as "contourSet", c.lon, c.lat, c.shape, s.source, s.licence, s.published
     from register.contour as c join register.contour_set as s on s.id = c.set_id
     where c.commune_code = any(${codes}::text[]) and (s.territory_id is null or ${owned(ctx, 's')})
     order by c.commune_code, (c.shape is null), s.imported_at desc, s.id desc`.execute(ctx.db);

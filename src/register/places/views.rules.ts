@@ -1,3 +1,4 @@
+import { recentResults } from '#kit/base/recent-results.ts';
 import { departmentNames } from '#sirene/public.ts';
 import type { Position, Ring, Shape } from './contours.rules.ts';
 import { townsWithin } from './gazetteer.rules.ts';
@@ -11,11 +12,15 @@ export interface PlacedCommune {
   readonly epci: { readonly code: string } | null;
   readonly centre: Position;
   readonly shape: Shape | null;
+  /** The import that gave its shape, which then stands for the shape in a key. */
+  readonly contourSet?: string | undefined;
   readonly approximate: boolean;
   /** How many actors are listed there. */
   readonly listed: number;
   readonly inPerimeter: boolean;
 }
+
+type DrawnCommune = Omit<PlacedCommune, 'listed'>;
 
 /** One map of the page: the territory, the whole of its area, or another area. */
 export interface MapView {
@@ -23,7 +28,7 @@ export interface MapView {
   /** Null for metropolitan France as a whole, which the page names in its language. */
   readonly name: string | null;
   readonly bounds: Bounds;
-  readonly communes: readonly PlacedCommune[];
+  readonly communes: readonly DrawnCommune[];
   /** The rough extent of the communes that have no contour. */
   readonly extent: readonly Ring[];
 }
@@ -57,7 +62,25 @@ export function viewsOf(communes: readonly PlacedCommune[]): MapView[] {
   return [viewOf(home, near), ...others.map(([area, all]) => viewOf(area, all))];
 }
 
+const views = recentResults<MapView>(32);
+
+/** The same object as long as only the numbers of actors change: its extent and its backdrop are costly. */
 function viewOf(area: string, communes: readonly PlacedCommune[]): MapView {
+  const departments = [
+    ...new Set(communes.toSorted((a, b) => b.listed - a.listed).map((one) => departmentOf(one.code))),
+  ];
+  const names = departments.map((code) => departmentNames().get(code) ?? code);
+  const name = names.join(', ').length > 26 ? `${names[0]} +${names.length - 1}` : names.join(', ');
+  const drawn = communes.map(({ listed: _listed, ...one }) => one);
+  const key = JSON.stringify([
+    area,
+    name,
+    drawn.map((one) => (one.contourSet ? { ...one, shape: null } : one)),
+  ]);
+  return views(key, () => framed(area, name, drawn));
+}
+
+function framed(area: string, name: string, communes: readonly DrawnCommune[]): MapView {
   const [west, south, east, north] = boundsOf(communes.map((one) => one.centre));
   if (area === mainland && kilometresBetween([west, south], [east, north]) > regionKilometres)
     return { area, name: null, bounds: franceBounds, communes, extent: [] };
@@ -68,16 +91,11 @@ function viewOf(area: string, communes: readonly PlacedCommune[]): MapView {
   ]);
   const across = kilometresBetween([tight[0], tight[1]], [tight[2], tight[3]]);
   const bounds = padded(tight, Math.max(0, (smallestKilometres - across) / 2));
-  const departments = [
-    ...new Set(communes.toSorted((a, b) => b.listed - a.listed).map((one) => departmentOf(one.code))),
-  ];
-  const names = departments.map((code) => departmentNames().get(code) ?? code);
-  const name = names.join(', ').length > 26 ? `${names[0]} +${names.length - 1}` : names.join(', ');
   return { area, name, bounds, communes, extent };
 }
 
 /** The land nearer to one of these communes than to any other town of their department. */
-function extentOf(area: string, communes: readonly PlacedCommune[]): Ring[] {
+function extentOf(area: string, communes: readonly DrawnCommune[]): Ring[] {
   const drawn = communes.filter((one) => one.shape === null && !one.approximate);
   if (drawn.length > extentCommunesMax) return [];
   const { departments, islands } = outlinesOf(area);

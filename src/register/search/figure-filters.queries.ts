@@ -1,20 +1,24 @@
-import { sql } from 'kysely';
-import { keptUntilAct } from '../core/last-change.queries.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import type { Reader } from '../core/territory.queries.ts';
-import { latestFigures } from '../figure-data/figures.queries.ts';
+import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
+import { latestOf } from '../figure-data/summary.rules.ts';
 import { type FigureFilters, figureLimits } from '../model/figure-filters.rules.ts';
 
 /** Public figures by actor rank: the latest headcount, and the euros raised. An actor whose figure is unknown is absent. */
 type SortableFigures = Readonly<Record<'headcount' | 'raised', ReadonlyMap<number, number>>>;
 
-export const sortableFigures: (ctx: Reader) => Promise<SortableFigures> = keptUntilAct(async (ctx) => {
-  const latest = await latestFigures(ctx, 'public', 'all');
-  const { rows } = await sql<{ id: string; rank: number }>`
-    select id, rank from register.actor where id = any(${[...latest.keys()]}::uuid[])`.execute(ctx.db);
+export async function sortableFigures(ctx: Reader): Promise<SortableFigures> {
+  return sortableOf(await publicFigureRows(ctx));
+}
+
+const latestOfRow = memoize((row: FiguresRow) => latestOf(row.facts));
+
+const sortableOf = memoize((rows: readonly FiguresRow[]): SortableFigures => {
   const figures = { headcount: new Map<number, number>(), raised: new Map<number, number>() };
-  for (const { id, rank } of rows) {
-    const people = latest.get(id)?.headcount?.number ?? null;
-    const cents = latest.get(id)?.raised.euroCents ?? null;
+  for (const row of rows) {
+    const { rank } = row;
+    const people = latestOfRow(row).headcount?.number ?? null;
+    const cents = latestOfRow(row).raised.euroCents ?? null;
     if (people !== null) figures.headcount.set(rank, people);
     if (cents !== null) figures.raised.set(rank, Number(cents) / 100);
   }

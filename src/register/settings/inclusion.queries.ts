@@ -2,7 +2,9 @@ import { sql } from 'kysely';
 import { prepared } from '#kit/db/connection.ts';
 import { readSource, type SourceJson } from '../actors/actor.queries.ts';
 import type { ActorName, FactSource, Mark } from '../core/actor.rules.ts';
+import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
+import { byName, countIn } from '../core/listed.queries.ts';
 import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type InclusionReason, inclusionReasons } from '../model/inclusion.rules.ts';
@@ -20,15 +22,25 @@ export interface Perimeter {
 
 export const perimeterPageSize = 100;
 
-const sorted = (ctx: Reader) => sql`stated as materialized (
-  select actor_id, array_agg(distinct reason order by reason) as reasons from register.actor_inclusion group by actor_id
-), sorted as (
-  select a.id, a.slug, a.name, a.sort_name, coalesce(s.reasons, '{}') as reasons
-  from register.actor as a left join stated as s on s.actor_id = a.id where a.state = 'listed' and ${owned(ctx, 'a')}
-), parts as (
-  select s.*, case when s.reasons = '{}' then array['none'] when s.reasons = '{activity}' then array['activity', 'activity_alone']
-    else s.reasons end as parts from sorted as s
-)`;
+interface PartsRow extends ActorName {
+  readonly id: string;
+  readonly sortName: string;
+  readonly parts: readonly PerimeterPart[];
+}
+
+const partsRows = cachedRows(
+  async (ctx: Reader, those: Those): Promise<PartsRow[]> => {
+    const { rows } = await sql<PartsRow>`with stated as materialized (
+        select actor_id, array_agg(distinct reason order by reason) as reasons from register.actor_inclusion
+        where ${those('actor_id')} group by actor_id)
+      select a.id, a.slug, a.name, a.sort_name as "sortName", case when s.reasons is null then array['none']
+        when s.reasons = '{activity}' then array['activity', 'activity_alone'] else s.reasons end as parts
+      from register.actor as a left join stated as s on s.actor_id = a.id
+      where a.state = 'listed' and ${owned(ctx, 'a')} and ${those('a.id')}`.execute(ctx.db);
+    return rows;
+  },
+  { compare: byName },
+);
 
 /** How many actors each reason lists, and a page of those of one part. */
 export const perimeter = keptByArguments(readPerimeter);
@@ -37,20 +49,19 @@ async function readPerimeter(
   ctx: Reader,
   asked: { readonly part: PerimeterPart; readonly page: number },
 ): Promise<Perimeter> {
-  const { rows } = await sql<{ part: PerimeterPart | 'total'; count: number }>`with ${sorted(ctx)}
-    select part, count(*)::int as count from parts, unnest(parts) as one (part) group by part
-    union all select 'total', count(*)::int from parts`.execute(ctx.db);
-  const of = (part: PerimeterPart | 'total') => rows.find((row) => row.part === part)?.count ?? 0;
-  const actors = await sql<ActorName>`with ${sorted(ctx)}
-    select slug, name from parts where ${asked.part} = any(parts) order by sort_name collate "C", slug
-    limit ${perimeterPageSize} offset ${(asked.page - 1) * perimeterPageSize}`.execute(ctx.db);
+  const rows = await partsRows(ctx);
+  const counts = new Map<PerimeterPart, number>();
+  for (const { parts } of rows) for (const part of parts) countIn(counts, part);
+  const actors = rows
+    .filter(({ parts }) => parts.includes(asked.part))
+    .slice((asked.page - 1) * perimeterPageSize, asked.page * perimeterPageSize);
   return {
-    total: of('total'),
-    counts: Object.fromEntries(perimeterParts.map((part) => [part, of(part)])) as Record<
+    total: rows.length,
+    counts: Object.fromEntries(perimeterParts.map((part) => [part, counts.get(part) ?? 0])) as Record<
       PerimeterPart,
       number
     >,
-    actors: actors.rows,
+    actors: actors.map(({ slug, name }) => ({ slug, name })),
   };
 }
 

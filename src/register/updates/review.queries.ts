@@ -1,18 +1,24 @@
-import { type RawBuilder, sql } from 'kysely';
+import { sql } from 'kysely';
+import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { NafCode } from '#sirene/public.ts';
-import { keptByArguments } from '../core/last-change.queries.ts';
+import { cachedCounts, cachedRows, type Those } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf, type Kind, kinds } from '../core/vocabulary.rules.ts';
 import { oldestFresh } from './review.rules.ts';
 
-/** For each listed actor, the last day on which any source or anybody said something of it that stands. */
-const confirmed = (ctx: Reader) => sql`
-  select a.id, a.slug, a.name, a.kind, greatest(v.day, c.day)::text as day
-  from register.actor as a
-  left join (select actor_id, max(read_on) as day from register.standing_value group by actor_id) as v on v.actor_id = a.id
-  left join (select actor_id, max(confirmed_on) as day from register.standing_confirmation group by actor_id) as c
-    on c.actor_id = a.id
-  where a.state = 'listed' and ${owned(ctx, 'a')}`;
+/** The listed actors of which no source and nobody has said anything for too long, on that day. */
+async function readStale(ctx: Reader, those: Those, today: string): Promise<StaleActor[]> {
+  const { rows } = await sql<StaleActor>`
+    select a.id, a.slug, a.name, a.kind, greatest(v.day, c.day)::text as day
+    from register.actor as a
+    left join (select actor_id, max(read_on) as day from register.standing_value
+      where ${those('actor_id')} group by actor_id) as v on v.actor_id = a.id
+    left join (select actor_id, max(confirmed_on) as day from register.standing_confirmation
+      where ${those('actor_id')} group by actor_id) as c on c.actor_id = a.id
+    where a.state = 'listed' and ${owned(ctx, 'a')} and ${those('a.id')}`.execute(ctx.db);
+  const limits = new Map(codesOf(kinds).map((kind) => [kind, oldestFresh(kind, today)]));
+  return rows.filter(({ kind, day }) => day === null || day < (limits.get(kind) ?? ''));
+}
 
 /** The last day on which a source was read of this actor, or somebody confirmed it; null where none ever was. */
 export async function lastConfirmed(ctx: Reader, slug: string): Promise<string | null> {
@@ -25,6 +31,7 @@ export async function lastConfirmed(ctx: Reader, slug: string): Promise<string |
 }
 
 export interface StaleActor {
+  readonly id: string;
   readonly slug: string;
   readonly name: string;
   readonly kind: Kind;
@@ -41,40 +48,27 @@ export interface StaleList {
 
 const pageSize = 50;
 
-function staleOn(ctx: Reader, today: string): RawBuilder<unknown> {
-  const limits = JSON.stringify(codesOf(kinds).map((one) => ({ kind: one, day: oldestFresh(one, today) })));
-  return sql`(select one.* from (${confirmed(ctx)}) as one
-    join jsonb_to_recordset(${limits}::jsonb) as limits (kind text, day text) on limits.kind = one.kind
-    where one.day is null or one.day < limits.day) as stale`;
-}
-
 /** How many profiles of each kind are to be looked at again on that day. */
-export const countStale = keptByArguments(
-  async (ctx: Reader, today: string): Promise<StaleList['counts']> => {
-    const { rows } = await sql<{ kind: Kind; count: number }>`
-    select kind, count(*)::int as count from ${staleOn(ctx, today)} group by kind`.execute(ctx.db);
-    return new Map(rows.map((row) => [row.kind, row.count]));
-  },
+export const countStale = cachedCounts(async (ctx: Reader, those: Those, today: string) =>
+  (await readStale(ctx, those, today)).map(({ id, kind }) => ({ id, value: kind })),
 );
 
-/** Profiles to be looked at again on that day, the oldest first. */
-export const listStale = keptByArguments(readStale);
+const staleRows = cachedRows(readStale, {
+  compare: (a, b) => compareTexts(a.day ?? '', b.day ?? '') || compareTexts(a.slug, b.slug),
+});
 
-async function readStale(ctx: Reader, today: string, kind: Kind | null, page: number): Promise<StaleList> {
-  const counts = await countStale(ctx, today);
-  const total = [...counts].reduce(
-    (sum, [one, count]) => sum + (kind === null || one === kind ? count : 0),
-    0,
-  );
-  const pages = Math.max(1, Math.ceil(total / pageSize));
+/** Profiles to be looked at again on that day, the oldest first. */
+export async function listStale(
+  ctx: Reader,
+  today: string,
+  kind: Kind | null,
+  page: number,
+): Promise<StaleList> {
+  const [actors, counts] = await Promise.all([staleRows(ctx, today), countStale(ctx, today)]);
+  const those = kind === null ? actors : actors.filter((one) => one.kind === kind);
+  const pages = Math.max(1, Math.ceil(those.length / pageSize));
   const at = Math.min(page, pages);
-  const those = kind === null ? sql`true` : sql`kind = ${kind}`;
-  const { rows } = await sql<StaleActor>`
-    select slug, name, kind, day from ${staleOn(ctx, today)} where ${those}
-    order by day nulls first, slug collate "C" limit ${pageSize} offset ${(at - 1) * pageSize}`.execute(
-    ctx.db,
-  );
-  return { actors: rows, counts, page: at, pages };
+  return { actors: those.slice((at - 1) * pageSize, at * pageSize), counts, page: at, pages };
 }
 
 export interface ConfirmationTold {

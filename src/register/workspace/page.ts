@@ -20,7 +20,7 @@ import { editWords } from '../editing/messages.ts';
 import { listImports } from '../imports/queries.ts';
 import { logoWords } from '../logos/messages.ts';
 import { waitingLogos } from '../logos/queries.ts';
-import { matchTotals } from '../matching/queue.queries.ts';
+import { countMatchStates } from '../matching/queue.queries.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
@@ -131,9 +131,16 @@ export const workspace: WorkspaceSource = {
   tools: (viewer) => (may(viewer, registerPermissions, 'actor.edit') ? tools : []),
   tasks: async (ctx, viewer) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
-    const drafts = (await listImports(ctx.db, ctx.territory.id)).filter((one) => one.state === 'draft');
-    const proposals = (await keptProposals(ctx)).proposals.filter((one) => one.state !== 'later');
-    const stale = [...(await countStale(ctx, civilDay(ctx.now()))).values()].reduce((a, b) => a + b, 0);
+    // Asked at once, so that the caches share one look at the journal.
+    const [imports, news, staleByKind, matches] = await Promise.all([
+      listImports(ctx.db, ctx.territory.id),
+      keptProposals(ctx),
+      countStale(ctx, civilDay(ctx.now())),
+      countMatchStates(ctx),
+    ]);
+    const drafts = imports.filter((one) => one.state === 'draft');
+    const proposals = news.proposals.filter((one) => one.state !== 'later');
+    const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
     return [
       ...drafts.map(({ id, source }) => ({
         path: `/acteurs/imports/${id}`,
@@ -146,7 +153,7 @@ export const workspace: WorkspaceSource = {
       }),
       ...queue('/territoire/logos', (await waitingLogos(ctx)).length, logoWords.queue),
       ...queue('/acteurs/faits-entreprises', (await waitingRequests(ctx)).length, overviewWords.task),
-      ...queue('/acteurs/rapprochements', (await matchTotals(ctx)).states.to_review ?? 0, {
+      ...queue('/acteurs/rapprochements', matches.get('to_review') ?? 0, {
         fr: 'Vérifier les SIREN proposés',
         en: 'Check proposed SIRENs',
       }),

@@ -1,7 +1,7 @@
 import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { ActorName } from '../core/actor.rules.ts';
-import { keptUntilAct } from '../core/last-change.queries.ts';
+import { listedRows } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 
 interface Listed {
@@ -9,12 +9,10 @@ interface Listed {
   readonly startups: number;
 }
 
-export const countListed = keptUntilAct(async (ctx): Promise<Listed> => {
-  const { rows } = await sql<Listed>`
-    select count(*)::int as "all", count(*) filter (where a.kind = 'startup')::int as startups
-    from register.actor as a where a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);
-  return rows[0] ?? { all: 0, startups: 0 };
-});
+export async function countListed(ctx: Reader): Promise<Listed> {
+  const rows = await listedRows(ctx);
+  return { all: rows.length, startups: rows.filter((row) => row.kind === 'startup').length };
+}
 
 /** Null for an actor that is not, or no longer, in this territory's directory. */
 export async function listedName(ctx: Reader, id: string): Promise<ActorName | null> {

@@ -202,13 +202,12 @@ export function buildUnitIndex(units: readonly LegalUnit[]): UnitIndex {
   return builder.built();
 }
 
-/** The same, unit by unit, for who must serve others meanwhile. */
-export interface UnitIndexBuilder {
+interface UnitIndexBuilder {
   add(unit: LegalUnit): void;
   built(): UnitIndex;
 }
 
-export function unitIndexBuilder(): UnitIndexBuilder {
+function unitIndexBuilder(): UnitIndexBuilder {
   const units: LegalUnit[] = [];
   const byName = new RanksByKey();
   const byInitials = new RanksByKey();
@@ -298,28 +297,6 @@ export function unitsWorthComparing(
   }
   if (label) add(index.byName.of(label.glued));
   if (host) add(index.byHost.of(host));
-  return units;
-}
-
-/** The units that bear the very name, its initials, or the website: those of keys that `bearersMax` bear at most, and nobody near. */
-export function unitsOfSameKeys(
-  index: UnitIndex,
-  forms: readonly NameForm[],
-  label: NameForm | null,
-  host: string | null,
-  bearersMax: number,
-): ReadonlySet<number> {
-  const units = new Set<number>();
-  const add = (ranks: RanksByKey, key: string) => {
-    if (ranks.count(key) <= bearersMax) for (const unit of ranks.of(key)) units.add(unit);
-  };
-  for (const form of forms) {
-    add(index.byName, form.glued);
-    add(index.byName, form.whole);
-    if (form.words.length === 1) add(index.byInitials, form.glued);
-  }
-  if (label) add(index.byName, label.glued);
-  if (host) add(index.byHost, host);
   return units;
 }
 

@@ -1,0 +1,65 @@
+import { sql } from 'kysely';
+import { memoize } from '#kit/base/memoize.ts';
+import { compareTexts } from '#kit/cache/sorted-rows.ts';
+import type { PartialDate } from '#kit/dates/partial-date.ts';
+import type { ActorName } from './actor.rules.ts';
+import { cachedRows, type Those } from './cache.queries.ts';
+import { owned, type Reader } from './territory.queries.ts';
+import type { Kind } from './vocabulary.rules.ts';
+
+/** What charts and totals need of a listed actor. */
+export interface ListedRow extends ActorName {
+  readonly id: string;
+  readonly rank: number;
+  readonly sortName: string;
+  readonly kind: Kind;
+  readonly layer: string | null;
+  readonly domains: readonly string[];
+  readonly commune: string | null;
+  readonly communeCode: string | null;
+  readonly activeFrom: PartialDate | null;
+  readonly activeUntil: PartialDate | null;
+}
+
+type Sorted = Pick<ListedRow, 'sortName' | 'slug'>;
+
+export function byName(a: Sorted, b: Sorted): number {
+  return compareTexts(a.sortName, b.sortName) || compareTexts(a.slug, b.slug);
+}
+
+/** The territory's listed actors, by name. */
+export const listedRows = cachedRows(
+  async (ctx: Reader, those: Those): Promise<ListedRow[]> => {
+    const { rows } = await sql<ListedRow>`
+      select id, rank, slug, name, sort_name as "sortName", kind, layer, domains, commune, commune_code as "communeCode",
+        active_from as "activeFrom", active_until as "activeUntil"
+      from register.actor where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
+    return rows;
+  },
+  { compare: byName },
+);
+
+export interface CommuneCount {
+  name: string | null;
+  count: number;
+}
+
+/** These actors by commune code; null for those without one. Of several spellings of a name, the last in order is taken. */
+export const communeCounts = memoize(
+  (rows: readonly ListedRow[]): ReadonlyMap<string | null, CommuneCount> => {
+    const counts = new Map<string | null, CommuneCount>();
+    for (const { communeCode, commune } of rows) {
+      const known = counts.get(communeCode);
+      if (known === undefined) counts.set(communeCode, { name: commune, count: 1 });
+      else {
+        known.count += 1;
+        if (commune !== null && commune > (known.name ?? '')) known.name = commune;
+      }
+    }
+    return counts;
+  },
+);
+
+export function countIn<Key>(counts: Map<Key, number>, key: Key): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1);
+}

@@ -1,0 +1,13 @@
+import { type ListedRow, listedRows } from '../core/listed.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { type ActorFilters, countFilters } from '../model/filters.rules.ts';
+import { matchedActors } from './filters.queries.ts';
+
+/** The actors that answer every filter, by name: exactly those that the list and the files hold. */
+export async function passingRows(ctx: Reader, filters: ActorFilters): Promise<readonly ListedRow[]> {
+  const rows = await listedRows(ctx);
+  if (countFilters(filters) === 0) return rows;
+  const { total, ranks } = await matchedActors(ctx, filters);
+  const wanted = new Set(ranks('name', new Map(), 0, total));
+  return rows.filter((row) => wanted.has(row.rank));
+}

@@ -1,0 +1,141 @@
+import assert from 'node:assert/strict';
+import { sql } from 'kysely';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { separateProfile } from '../../../test/harness/merge-steps.ts';
+import type { SeenPage } from '../../../test/harness/visitor.ts';
+import { story } from '../../../test/harness/world.ts';
+import { graphView } from '../charts/graph.queries.ts';
+import { communeMap } from '../charts/map.queries.ts';
+import { companiesWithConfidentialFacts, companiesWithPublicFacts } from '../company-facts/facts.queries.ts';
+import { listedRows } from '../core/listed.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { dashboardNumbers } from '../dashboards/numbers.queries.ts';
+import { listDuplicates } from '../duplicates/pairs.queries.ts';
+import { actorLinks } from '../links/links.queries.ts';
+import { matchQueue, matchTotals } from '../matching/queue.queries.ts';
+import { everyActor } from '../model/filters.rules.ts';
+import { countActors } from '../search/filters.queries.ts';
+import { linkCounts } from '../search-index/queries.ts';
+import { perimeter } from '../settings/inclusion.queries.ts';
+import { listedSources } from '../sources/queries.ts';
+import { listStale } from '../updates/review.queries.ts';
+
+const now = () => new Date('2026-11-27');
+
+/** Every value that is updated from the changed actors, or drawn from one that is. */
+const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
+  listedRows,
+  linkCounts,
+  listDuplicates,
+  listedSources,
+  matchTotals,
+  companiesWithPublicFacts,
+  companiesWithConfidentialFacts,
+  counts: async (ctx) =>
+    Object.values((await countActors(ctx, { ...everyActor, q: 'grenoble' })).facets).map(
+      (values) => new Set(values),
+    ),
+  links: (ctx) => actorLinks(ctx, everyActor),
+  graph: (ctx) =>
+    graphView(
+      ctx,
+      { ...everyActor, kind: ['startup'] },
+      { types: [], moment: { kind: 'all' }, around: null },
+    ),
+  map: (ctx) => communeMap(ctx, everyActor),
+  dashboard: (ctx) => dashboardNumbers(ctx, everyActor),
+  queue: (ctx) => matchQueue({ ...ctx, now }, 'not_asked'),
+  perimeter: (ctx) => perimeter(ctx, { part: 'member_of', page: 1 }),
+  stale: (ctx) => listStale(ctx, '2036-01-01', null, 1),
+};
+
+story(
+  'after random edits, merges, archives and undos, each cached value equals a fresh load',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const { db, writer } = world.ctx;
+    const assertFresh = async (after: string) => {
+      // Caches are kept by handle, and this one is new.
+      const fresh = db.withTables();
+      for (const [name, read] of Object.entries(reads))
+        assert.deepEqual(await read({ db }), await read({ db: fresh }), `${name} after ${after}`);
+      // A story is one transaction, in which a changed actor would otherwise count as changed at every later step.
+      await sql`set local session_replication_role = replica`.execute(writer);
+      await sql`update register.actor set changed_in = '3' where changed_in <> '3'`.execute(writer);
+      await sql`set local session_replication_role = origin`.execute(writer);
+    };
+    let seed = 7;
+    const pick = <T>(list: readonly T[]): T => {
+      seed = (Math.imul(seed, 1_103_515_245) + 12_345) & 0x7fffffff;
+      return list[Math.floor((seed / 0x80000000) * list.length)] as T;
+    };
+    const step = async (name: string, done: Promise<SeenPage>) => {
+      const page = await done;
+      assert.equal(page.status, 200, `${name}: ${page.text.slice(0, 900)}`);
+      await assertFresh(name);
+    };
+    /** Sends the page's first form whose address matches. */
+    const send = async (path: string, action: RegExp, typed: Record<string, string> = {}) => {
+      const page = await lead.get(path);
+      const form = page.root
+        .querySelectorAll('main form')
+        .find((one) => action.test(one.getAttribute('action') ?? ''));
+      assert.ok(form, `${path} has a form ${action}`);
+      const hidden = form
+        .querySelectorAll('input[type=hidden]')
+        .map((one) => [one.getAttribute('name'), one.getAttribute('value')]);
+      return lead.post(form.getAttribute('action') ?? '', { ...Object.fromEntries(hidden), ...typed });
+    };
+    const source = {
+      title: 'Essai',
+      publisher: 'Essai',
+      url: 'https://example.org/',
+      readOn: '2026-11-20',
+      mark: 'P',
+    };
+
+    await assertFresh('the start');
+    await sql`savepoint backup`.execute(writer);
+    for (let round = 0; round < 2; round += 1) {
+      const { links } = await actorLinks({ db }, everyActor);
+      const hub = pick(links.filter(({ type }) => type === 'member_of')).to;
+      const companies = (await companiesWithPublicFacts({ db })).filter(({ slug }) => slug !== hub.slug);
+      const company = pick(companies.filter(({ facts }) => facts.round.length > 0));
+      const other = pick(companies.filter((one) => one !== company));
+      const [path, commune] = [`/acteurs/${company.slug}`, pick(['Voiron', 'Brest', 'Meylan'])];
+      const edit = { name: `${other.name} Alpes`, commune, active_from: '2001', position: '45.2, 5.7' };
+      await step('an edit', saveForm(lead, `${path}/modifier`, edit));
+      const link = { ...source, type: 'partner_of', to: other.slug, from: '2020' };
+      await step('a link', send(`${path}/liens`, /liens$/, link));
+      await step(
+        'a merge',
+        lead.submit(
+          await lead.get(`/acteurs/doublons/${company.slug}/${hub.slug}`),
+          `Fusionner en gardant « ${edit.name} »`,
+        ),
+      );
+      await step('a merge undone', separateProfile(lead, hub.slug));
+      await step('a link withdrawn', send(`${path}/liens`, /retrait$/));
+      await step(
+        'a confirmation',
+        send(`/acteurs/${other.slug}/confirmation`, /confirmation$/, { lookedAt: 'Le site' }),
+      );
+      const party = companies
+        .flatMap(({ facts }) => facts.round.flatMap((one) => one.parties))
+        .find(({ slug }) => slug);
+      const archived = round === 0 ? hub.slug : (party?.slug ?? other.slug);
+      await step('an archive', send(`/acteurs/${archived}/archiver`, /archiver$/, { reason: 'Essai' }));
+      await step('an archive undone', send('/territoire/archives', new RegExp(`${archived}/restaurer`)));
+    }
+
+    const [rows, before] = [await listedRows({ db }), await listDuplicates({ db })];
+    await step('a summary', saveForm(lead, '/acteurs/minalogic/modifier', { summary_fr: 'Un pôle.' }));
+    assert.equal(await listedRows({ db }), rows, 'what did not change is kept');
+    assert.ok(before.byVerdict.open.length > 0);
+    await sql`rollback to savepoint backup`.execute(writer);
+    await step(
+      'a restore, then an edit',
+      saveForm(lead, '/acteurs/minalogic/modifier', { commune: 'Voiron' }),
+    );
+  },
+);
