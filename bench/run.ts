@@ -2,6 +2,7 @@
 import { availableParallelism, loadavg } from 'node:os';
 import { benchActorList } from './actor-list.ts';
 import { benchActorPage } from './actor-page.ts';
+import { benchActorTable } from './actor-table.ts';
 import { benchAssignment } from './assignment.ts';
 import { benchCalibration } from './calibration.ts';
 import { benchChampions } from './champions.ts';
@@ -36,6 +37,7 @@ const benches = {
   matching: benchMatching,
   linkage: benchLinkage,
   'actor-list': benchActorList,
+  'actor-table': benchActorTable,
   'stock-import': benchStockImport,
   'stock-filter': benchStockFilter,
   'unit-search': benchUnitSearch,

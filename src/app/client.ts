@@ -13,6 +13,7 @@ import { startLiveMap } from '#register/charts/map.island.ts';
 import { startSavePng } from '#register/charts/save-png.island.ts';
 import { startMatchKeys } from '#register/matching/keys.island.ts';
 import { startSearchAsYouType } from '#register/search/suggestions.island.ts';
+import { startGrid } from '#register/table/start.island.ts';
 
 startLivePage();
 keepClicks();
@@ -21,6 +22,7 @@ keepUploads();
 startAutosave();
 startClocks();
 startFields();
+startGrid();
 startKeeping();
 startReplay();
 startLiveMap();

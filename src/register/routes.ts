@@ -19,6 +19,7 @@ import { reconciliationRoutes } from './reconciliation/routes.ts';
 import { savedViewsRoutes } from './saved-views/routes.ts';
 import { searchRoutes } from './search/routes.ts';
 import { settingsRoutes } from './settings/routes.ts';
+import { tableRoutes } from './table/routes.ts';
 import { registerLivingRoutes } from './updates/routes.ts';
 import { checkOwner } from './workspace/owner-guard.page.ts';
 
@@ -42,6 +43,7 @@ export function registerRoutes(
     ...directoryRoutes.map(allowingTiles),
     ...chartsRoutes,
     ...savedViewsRoutes,
+    ...tableRoutes,
     ...registerMergeRoutes,
     ...registerLivingRoutes,
     ...reconciliationRoutes,

@@ -43,7 +43,7 @@ test('at 320 px, the menu, the tabs and the account menu work by keyboard and wi
   await lead.opens('/mon-espace');
   await keys.enters('button', 'Menu');
   await keys.enters('link', /^Annuaire/);
-  await lead.page.waitForURL('**/acteurs');
+  await lead.page.waitForURL('**/territoire/acteurs');
   await keys.enters('link', 'Archives');
   await lead.page.waitForURL('**/territoire/archives');
   await keys.tabTo(lead.page.locator('.account-menu summary'));

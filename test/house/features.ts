@@ -64,6 +64,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'reconciliation',
     'directory',
     'saved-views',
+    'table',
     'profile',
     'workspace',
     'example',

@@ -21,10 +21,10 @@ type Cell = string | number | null;
 export function xlsxStream(
   sheetName: string,
   columns: readonly SheetColumn[],
-  rows: Iterable<readonly Cell[]>,
+  rows: Iterable<readonly Cell[]> | AsyncIterable<readonly Cell[]>,
 ): ReadableStream<Uint8Array> {
-  function* typedRows(): Generator<(Cell | Date)[]> {
-    for (const row of rows) yield row.map((cell, index) => typedCell(cell, columns[index]));
+  async function* typedRows(): AsyncGenerator<(Cell | Date)[]> {
+    for await (const row of rows) yield row.map((cell, index) => typedCell(cell, columns[index]));
   }
   return writeXlsxStream(typedRows(), {
     name: sheetName,

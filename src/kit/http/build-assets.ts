@@ -49,7 +49,10 @@ export function buildAssets(clientEntry: URL): BuiltAssets {
   const reloadHref = `/assets/reload-${sha256(reloadWorker).slice(0, 12)}.js`;
   const editor = bundle(new URL('../forms/markdown-editor.island.ts', import.meta.url), {});
   const editorHref = `/assets/editor-${sha256(editor).slice(0, 12)}.js`;
+  const grid = bundle(new URL('../../register/table/grid.island.ts', import.meta.url), {});
+  const gridHref = `/assets/grid-${sha256(grid).slice(0, 12)}.js`;
   const code = bundle(clientEntry, {
+    GRID_HREF: JSON.stringify(gridHref),
     MARKDOWN_EDITOR_HREF: JSON.stringify(editorHref),
     STREAM_WORKER_HREF: JSON.stringify(workerHref),
     RELOAD_WORKER_HREF: JSON.stringify(reloadHref),
@@ -69,6 +72,7 @@ export function buildAssets(clientEntry: URL): BuiltAssets {
       [styleHref, { body: style, type: sheet }],
       [scriptHref, { body: code, type: script }],
       [editorHref, { body: editor, type: script }],
+      [gridHref, { body: grid, type: script }],
       [workerHref, { body: worker, type: script }],
       [reloadHref, { body: reloadWorker, type: script, isServiceWorker: true }],
       [

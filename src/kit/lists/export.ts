@@ -4,11 +4,11 @@ import { civilDay } from '../dates/instant.ts';
 import { mediaTypes } from '../files/file-types.ts';
 import { csvLine, spreadsheetText } from '../formats/csv.ts';
 import { download } from '../http/answers.ts';
-import { Stop } from '../http/stop.ts';
 import type { Visit } from '../http/visit.ts';
 import { type DataColumn, dataColumns, type List } from './list.ts';
 import { listWords } from './messages.ts';
-import { matchingRows, selectedRows, textOf } from './rows.ts';
+import { readQuery } from './query.ts';
+import { exportedRows, textOf } from './rows.ts';
 
 export const exportFormats = ['xlsx', 'csv'] as const;
 export type ExportFormat = (typeof exportFormats)[number];
@@ -21,12 +21,9 @@ export async function exportList<Row>(
   list: List<Row>,
   format: ExportFormat,
 ): Promise<Response> {
-  const isSelection = visit.url.searchParams.has('selection');
-  const rows = await (isSelection ? selectedRows(visit, list) : matchingRows(visit, list));
-  if (rows.length === 0 && visit.url.searchParams.get('selection') === 'lignes')
-    throw new Stop('BODY_UNREADABLE', listWords.noneSelected);
-  const columns = dataColumns(list);
-  const cells = cellsOf(columns, rows);
+  const chosen = readQuery(list, visit.url.searchParams).columns;
+  const columns = dataColumns(list).filter((one) => !chosen || one.isId || chosen.includes(one.id));
+  const cells = cellsOf(columns, await exportedRows(visit, list));
   const name = `${list.fileName}-${civilDay(visit.ctx.now())}.${format}`;
   let response: Response;
   if (format === 'csv') {
@@ -38,7 +35,7 @@ export async function exportList<Row>(
       { objectMode: false },
     );
     response = download(
-      Readable.toWeb(chunks) as ReadableStream<Uint8Array>,
+      Readable.toWeb(chunks, { strategy: { highWaterMark: 2 } }) as ReadableStream<Uint8Array>,
       name,
       'text/csv; charset=utf-8',
     );
@@ -51,7 +48,10 @@ export async function exportList<Row>(
   return response;
 }
 
-function* cellsOf<Row>(columns: readonly DataColumn<Row>[], rows: readonly Row[]): Generator<Cell[]> {
+async function* cellsOf<Row>(
+  columns: readonly DataColumn<Row>[],
+  batches: AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>,
+): AsyncGenerator<Cell[]> {
   const readers = columns.map((column): ((row: Row) => Cell) => {
     if (column.type === 'choice') return textOf(column);
     if (column.type !== 'money') return column.value;
@@ -60,12 +60,12 @@ function* cellsOf<Row>(columns: readonly DataColumn<Row>[], rows: readonly Row[]
       return cents === null ? null : Number(decimalEuros(cents));
     };
   });
-  for (const row of rows) yield readers.map((read) => read(row));
+  for await (const rows of batches) for (const row of rows) yield readers.map((read) => read(row));
 }
 
-function* csvChunks(heads: readonly string[], rows: Iterable<Cell[]>): Generator<string> {
+async function* csvChunks(heads: readonly string[], rows: AsyncIterable<Cell[]>): AsyncGenerator<string> {
   let chunk = spreadsheetText(csvLine(heads));
-  for (const row of rows) {
+  for await (const row of rows) {
     chunk += csvLine(row);
     if (chunk.length < 65_536) continue;
     yield chunk;

@@ -3,7 +3,16 @@ import { inLang, type Lang } from '../base/i18n.ts';
 import type { Visit } from '../http/visit.ts';
 import type { List } from './list.ts';
 import { boundFaults, listWords } from './messages.ts';
-import { type Bound, isUnreadable, type ListQuery, sortParameters } from './query.ts';
+import {
+  type Bound,
+  columnParameters,
+  isShown,
+  isUnreadable,
+  type ListQuery,
+  offeredColumns,
+  queryParameters,
+  sortParameters,
+} from './query.ts';
 
 interface Props<Row> {
   readonly visit: Visit;
@@ -15,6 +24,20 @@ interface Props<Row> {
 export function FilterForm<Row>({ visit, list, query }: Props<Row>): VNode {
   const w = inLang(listWords, visit.lang);
   const choices = query.choices.filter((one) => one.filter.choices.length > 0);
+  const folded = choices.filter((one) => one.filter.folded);
+  const choiceField = ({ filter, value }: (typeof choices)[number]): VNode => (
+    <div key={filter.id} class="field">
+      <label for={`list-${filter.id}`}>{filter.label}</label>
+      <select id={`list-${filter.id}`} name={filter.id}>
+        <option value="">{w.any}</option>
+        {filter.choices.map((one) => (
+          <option key={one.value} value={one.value} selected={one.value === value}>
+            {one.label}
+          </option>
+        ))}
+      </select>
+    </div>
+  );
   return (
     <form
       class="list-filters no-print"
@@ -22,33 +45,24 @@ export function FilterForm<Row>({ visit, list, query }: Props<Row>): VNode {
       action={visit.href(list.path)}
       aria-label={w.filters(list.title)}
     >
-      <HiddenFields parameters={[...query.kept, ...sortParameters(query.sort)]} />
+      <HiddenFields parameters={[...query.kept, ...sortParameters(query.sort), ...columnParameters(query)]} />
       <div class="list-fields">
         <div class="field" data-search="">
           <label for="list-q">{w.search}</label>
           <input id="list-q" name="q" type="search" maxlength={100} value={query.search} />
         </div>
-        {choices.map(({ filter, value }) => (
-          <div key={filter.id} class="field">
-            <label for={`list-${filter.id}`}>{filter.label}</label>
-            <select id={`list-${filter.id}`} name={filter.id}>
-              <option value="">{w.any}</option>
-              {filter.choices.map((one) => (
-                <option key={one.value} value={one.value} selected={one.value === value}>
-                  {one.label}
-                </option>
-              ))}
-            </select>
-          </div>
-        ))}
+        {choices.filter((one) => !one.filter.folded).map(choiceField)}
         <button class="button" data-kind="secondary" type="submit">
           {w.filter}
         </button>
       </div>
-      {query.bounds.length > 0 && (
-        <details open={query.bounds.some((one) => one.typed !== '')}>
+      {query.bounds.length + folded.length > 0 && (
+        <details
+          open={query.bounds.some((one) => one.typed !== '') || folded.some((one) => one.value !== '')}
+        >
           <summary>{w.moreFilters}</summary>
           <div class="list-fields">
+            {folded.map(choiceField)}
             {query.bounds.map((bound) => (
               <BoundField key={bound.parameter} lang={visit.lang} bound={bound} />
             ))}
@@ -56,6 +70,32 @@ export function FilterForm<Row>({ visit, list, query }: Props<Row>): VNode {
         </details>
       )}
     </form>
+  );
+}
+
+/** The choice of columns, which the exports follow too. */
+export function ColumnsForm<Row>({ visit, list, query }: Props<Row>): VNode {
+  const w = inLang(listWords, visit.lang);
+  const [first, ...others] = offeredColumns(list);
+  const kept = queryParameters({ ...query, columns: first ? [first.id] : null });
+  return (
+    <details class="list-columns no-print">
+      <summary>{w.columns}</summary>
+      <form method="get" action={visit.href(list.path)}>
+        <HiddenFields parameters={kept} />
+        <div>
+          {others.map((one) => (
+            <label key={one.id}>
+              <input type="checkbox" name="colonne" value={one.id} checked={isShown(one, query)} />
+              {one.head}
+            </label>
+          ))}
+        </div>
+        <button class="button" data-kind="secondary" type="submit">
+          {w.showColumns}
+        </button>
+      </form>
+    </details>
   );
 }
 
@@ -95,7 +135,7 @@ export function HiddenFields({ parameters }: { parameters: readonly [string, str
   return (
     <>
       {parameters.map(([name, value]) => (
-        <input key={name} type="hidden" name={name} value={value} />
+        <input key={`${name}=${value}`} type="hidden" name={name} value={value} />
       ))}
     </>
   );

@@ -7,10 +7,18 @@ import type { Visit } from '../http/visit.ts';
 import { type Column, DataTable } from '../ui/data-table.tsx';
 import { Notice } from '../ui/notice.tsx';
 import { askedPage, pageLinks } from '../ui/paged.tsx';
-import { FilterForm, HiddenFields } from './filter-form.tsx';
+import { ColumnsForm, FilterForm, HiddenFields } from './filter-form.tsx';
 import { type BulkAction, type DataColumn, type List, mailPath } from './list.ts';
 import { listWords } from './messages.ts';
-import { filterParameters, type ListQuery, queryParameters, readQuery, withParameters } from './query.ts';
+import {
+  columnParameters,
+  filterParameters,
+  isShown,
+  type ListQuery,
+  queryParameters,
+  readQuery,
+  withParameters,
+} from './query.ts';
 import { pageSizeOf, type ShownSection, shownSections, textOf } from './rows.ts';
 
 const selectionForm = 'list-selection';
@@ -29,7 +37,10 @@ export async function listView<Row>(visit: Visit, list: List<Row>): Promise<VNod
   const sections = (await shownSections(visit, list, query)).filter((one) => one.total > 0);
   const props = { visit, list, query, sections };
   const isFiltered = filterParameters(query).length > 0;
-  const clear = { path: withParameters(list.path, query.kept), label: w.clear };
+  const clear = {
+    path: withParameters(list.path, [...query.kept, ...columnParameters(query)]),
+    label: w.clear,
+  };
   const sent = /^[1-9]\d{0,3}$/.exec(visit.url.searchParams.get('envoyes') ?? '');
   // A database may hold rows that only a filter shows, such as closed ones.
   const hasFilters = sections.length > 0 || isFiltered || typeof list.rows === 'function';
@@ -97,6 +108,7 @@ function Summary<Row>({
           {clear.label}
         </a>
       )}
+      <ColumnsForm visit={visit} list={list} query={query} />
       <p class="list-exports no-print">
         <a href={file('xlsx')} data-turbo="false" rel="nofollow">
           {w.exportXlsx}
@@ -200,7 +212,7 @@ function tableColumns<Row>(
   return list.columns.flatMap((column): Column<Row>[] => {
     if (column === false) return [];
     if (column.type === 'links') return rows.some((row) => column.cell(row)) ? [column] : [];
-    if (column.exportOnly) return [];
+    if (!isShown(column, query)) return [];
     const isCurrent = current.id === column.id;
     const next = { id: column.id, descending: isCurrent && !current.descending };
     const address = withParameters(list.path, queryParameters({ ...query, sort: next }));

@@ -9,8 +9,10 @@ interface ColumnBase<Row> {
   readonly head: string;
   /** Replaces the formatted value on the page. */
   readonly cell?: (row: Row) => ComponentChildren;
-  /** Not in the table, but exported, searched and filtered. */
+  /** Not in the table unless the reader chooses it, but exported, searched and filtered. */
   readonly exportOnly?: boolean;
+  /** In every export and never on the page: it finds the row again when the file is imported. */
+  readonly isId?: boolean;
   /** True by default. */
   readonly sortable?: boolean;
   /** True by default. Turn it off for a text that is costly to compute. */
@@ -47,6 +49,8 @@ export interface ChoiceFilter<Row> {
   readonly id: string;
   readonly label: string;
   readonly choices: readonly Choice[];
+  /** Under « Plus de filtres ». */
+  readonly folded?: boolean;
   /** Not needed when the rows come from a `RowReader`. */
   readonly keeps?: (row: Row, value: string) => boolean;
 }
@@ -100,6 +104,8 @@ export interface List<Row> {
   readonly count: (count: number) => string;
   /** Only those that the reader may see, in their default order. */
   readonly rows: readonly Row[] | RowReader<Row>;
+  /** For a list too long to hold: the filtered rows, or those among them with these keys, a few at a time. */
+  readonly batches?: (keys: ReadonlySet<string> | null) => AsyncIterable<readonly Row[]>;
   readonly key: (row: Row) => string;
   /** Names a row's checkbox. */
   readonly name: (row: Row) => string;

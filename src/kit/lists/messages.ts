@@ -4,6 +4,8 @@ export const listWords = {
   any: { fr: 'Tout afficher', en: 'Show all' },
   filter: { fr: 'Filtrer', en: 'Filter' },
   moreFilters: { fr: 'Plus de filtres', en: 'More filters' },
+  columns: { fr: 'Colonnes', en: 'Columns' },
+  showColumns: { fr: 'Afficher ces colonnes', en: 'Show these columns' },
   clear: { fr: 'Effacer les filtres', en: 'Clear filters' },
   min: { fr: (head: string) => `${head}, au moins`, en: (head: string) => `${head}, at least` },
   max: { fr: (head: string) => `${head}, au plus`, en: (head: string) => `${head}, at most` },

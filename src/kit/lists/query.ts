@@ -25,6 +25,8 @@ export interface ListQuery<Row> {
   readonly bounds: readonly Bound<Row>[];
   /** Null for the list's default order. */
   readonly sort: Sort | null;
+  /** The ids of the columns that the reader chose; null for the usual ones. */
+  readonly columns: readonly string[] | null;
   readonly kept: readonly [string, string][];
 }
 
@@ -50,11 +52,31 @@ export function readQuery<Row>(list: List<Row>, parameters: URLSearchParams): Li
       });
     }),
     sort: sorted ? { id: sorted.id, descending: text('tri').startsWith('-') } : null,
+    columns: chosenColumns(list, parameters.getAll('colonne')),
     kept: (list.keptParameters ?? []).flatMap((name): [string, string][] => {
       const value = parameters.get(name);
       return value === null ? [] : [[name, value]];
     }),
   };
+}
+
+/** The columns that a reader may show or hide. The first one names the row, and stays. */
+export function offeredColumns<Row>(list: List<Row>): DataColumn<Row>[] {
+  return dataColumns(list).filter((one) => !one.isId);
+}
+
+function chosenColumns<Row>(list: List<Row>, asked: readonly string[]): string[] | null {
+  const offered = offeredColumns(list);
+  if (!offered.some((one) => asked.includes(one.id))) return null;
+  return offered.filter((one, rank) => rank === 0 || asked.includes(one.id)).map((one) => one.id);
+}
+
+export function isShown<Row>(column: DataColumn<Row>, { columns }: ListQuery<Row>): boolean {
+  return columns ? columns.includes(column.id) : !column.exportOnly && !column.isId;
+}
+
+export function columnParameters<Row>({ columns }: ListQuery<Row>): [string, string][] {
+  return (columns ?? []).map((id) => ['colonne', id]);
 }
 
 function choiceFilterOf<Row>(column: DataColumn<Row>): ChoiceFilter<Row>[] {
@@ -103,7 +125,12 @@ export function sortParameters(sort: Sort | null): [string, string][] {
 
 /** The whole query, without page numbers. */
 export function queryParameters<Row>(query: ListQuery<Row>): [string, string][] {
-  return [...query.kept, ...filterParameters(query), ...sortParameters(query.sort)];
+  return [
+    ...query.kept,
+    ...filterParameters(query),
+    ...sortParameters(query.sort),
+    ...columnParameters(query),
+  ];
 }
 
 export function withParameters(path: string, parameters: readonly [string, string][]): string {

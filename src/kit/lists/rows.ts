@@ -2,11 +2,12 @@
 import { inLang, type Lang } from '../base/i18n.ts';
 import { plainWords } from '../base/text.ts';
 import { earliestDay } from '../dates/partial-date.ts';
+import { isResuming, keptForm } from '../http/expired-sign-in.ts';
 import { Stop } from '../http/stop.ts';
 import type { Visit } from '../http/visit.ts';
 import { askedPage } from '../ui/paged.tsx';
 import { type DataColumn, dataColumns, type List, type RowReader, type Section } from './list.ts';
-import { boundFaults } from './messages.ts';
+import { boundFaults, listWords } from './messages.ts';
 import { type Bound, isUnreadable, type ListQuery, readQuery } from './query.ts';
 
 /** The rows of one table on the page asked for. */
@@ -61,9 +62,42 @@ export async function selectedRows<Row>(visit: Visit, list: List<Row>): Promise<
   if (scope === 'tout') return matchingRows(visit, list);
   if (scope === 'page')
     return (await shownSections(visit, list, checkedQuery(visit, list))).flatMap((one) => one.rows);
-  const keys = new Set(searchParams.getAll('ligne'));
+  const keys = tickedKeys(visit);
   if (keys.size === 0) return [];
-  return (await matchingRows(visit, list)).filter((row) => keys.has(list.key(row)));
+  if (!list.batches) return (await matchingRows(visit, list)).filter((row) => keys.has(list.key(row)));
+  checkedQuery(visit, list);
+  const rows: Row[] = [];
+  for await (const batch of list.batches(keys)) rows.push(...batch);
+  return rows;
+}
+
+/** A script may join numeric keys with `_`, to keep the address short. */
+function tickedKeys({ url }: Visit): Set<string> {
+  const keys = url.searchParams.getAll('ligne');
+  return new Set(keys.flatMap((key) => (/^[\d_]*$/.test(key) ? key.split('_').filter(Boolean) : key)));
+}
+
+/** The rows of an export: the selection if the address has one, otherwise all that is filtered. */
+export async function exportedRows<Row>(
+  visit: Visit,
+  list: List<Row>,
+): Promise<AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>> {
+  const scope = visit.url.searchParams.get('selection') ?? 'tout';
+  checkedQuery(visit, list);
+  if (scope === 'tout' && list.batches) return list.batches(null);
+  const rows = await (scope === 'tout' ? matchingRows(visit, list) : selectedRows(visit, list));
+  if (rows.length === 0 && scope === 'lignes') throw new Stop('BODY_UNREADABLE', listWords.noneSelected);
+  return [rows];
+}
+
+/** The request with the list's query as its own: it is in the address at first, then in the field `list` of a bulk action's form. */
+export async function withSelection(visit: Visit): Promise<Visit> {
+  const kept = visit.request.method !== 'POST' && isResuming(visit) ? keptForm(visit) : null;
+  const url = new URL(visit.url);
+  if (visit.request.method === 'POST') url.search = (await visit.form()).text('list');
+  else if (kept?.address === visit.address) url.search = kept.form.text('list');
+  url.search = url.search.replaceAll('%00', '');
+  return { ...visit, url };
 }
 
 function checkedQuery<Row>(visit: Visit, list: List<Row>): ListQuery<Row> {

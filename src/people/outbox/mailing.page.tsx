@@ -2,10 +2,10 @@ import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { isResuming, keptForm } from '#kit/http/expired-sign-in.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import type { MailedList } from '#kit/lists/routes.ts';
+import { withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { addressesHiddenFromDemo } from '../core/demo.queries.ts';
 import { addressesOf } from '../core/persons.queries.ts';
@@ -18,15 +18,14 @@ export function mailingForm(list: MailedList): ActScreens {
   return actScreens({
     refusals: mailingRefusals,
     load: async (visit) => {
-      const url = new URL(visit.url);
-      url.search = (await selectionOf(visit)).replaceAll('%00', '');
-      const audience = await list.audience({ ...visit, url });
+      const selection = await withSelection(visit);
+      const audience = await list.audience(selection);
       const mailing = mailingTo(audience.recipients, await addressesHiddenFromDemo(visit));
       return {
         audience,
         mailing,
         obstacle: mailingObstacle(mailing, visit.site.mail !== 'none'),
-        query: url.search,
+        query: selection.url.search,
       };
     },
     page: ({ lang }, { audience, mailing, obstacle, query }) => {
@@ -57,13 +56,6 @@ export function mailingForm(list: MailedList): ActScreens {
     },
     next: (path) => path,
   });
-}
-
-/** The list's query: in the address at first, then in the form, be it sent or kept while its author signed in again. */
-async function selectionOf(visit: Visit): Promise<string> {
-  if (visit.request.method === 'POST') return (await visit.form()).text('list');
-  const kept = isResuming(visit) ? keptForm(visit) : null;
-  return kept?.address === visit.address ? kept.form.text('list') : visit.url.search;
 }
 
 async function signatureOf({ ctx, viewer, lang }: Visit): Promise<string> {

@@ -242,7 +242,7 @@ const publishing: readonly Reference[] = [
     'publishing',
     'register',
     'count',
-    'import.started_by import.applied_by import.undone_by saved_view.author_id',
+    'import.started_by import.applied_by import.undone_by saved_view.author_id change.mandate_id change.undone_by',
   ),
   ...kept(
     'publishing',

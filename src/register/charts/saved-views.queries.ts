@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Picture } from '../model/pictures.rules.ts';
@@ -36,6 +37,7 @@ function views(ctx: Reader) {
     .selectFrom('register.saved_view as v')
     .leftJoin('register.saved_view_withdrawal as w', 'w.view_id', 'v.id')
     .where(owned(ctx, 'v'))
+    .where(sql<boolean>`v.picture <> 'table'`)
     .select(['v.id', 'v.slug', 'v.name_fr', 'v.name_en', 'v.picture', 'v.query', 'v.saved_at', 'w.at']);
 }
 

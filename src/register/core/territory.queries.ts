@@ -44,7 +44,9 @@ export async function actorOwner(ctx: Reader, slug: string): Promise<Scope | nul
 /** The territory that has a saved view with this slug: the reader's if it has one, else the first that saved one. */
 export async function viewOwner(ctx: Reader, slug: string): Promise<Scope | null> {
   const { rows } = await sql<{ id: string }>`select territory_id as id from register.saved_view
-    where slug = ${slug} order by ${owned(ctx)} desc, saved_at limit 1`.execute(ctx.db);
+    where slug = ${slug} and picture <> 'table' order by ${owned(ctx)} desc, saved_at limit 1`.execute(
+    ctx.db,
+  );
   return scopeOf(ctx, rows[0]?.id);
 }
 

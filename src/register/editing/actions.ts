@@ -23,7 +23,13 @@ import { registerPermissions } from '../core/permissions.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { FieldValue } from '../model/actor-fields.rules.ts';
 import { storeSource } from '../sources/actions.ts';
-import { type GivenSource, type SourceFaultCode, sourceFaults, sourceOf } from '../sources/rules.ts';
+import {
+  type GivenSource,
+  orTeamSource,
+  type SourceFaultCode,
+  sourceFaults,
+  sourceOf,
+} from '../sources/rules.ts';
 import { type EditableActor, editableActor } from './queries.ts';
 import { type ActorFormCode, readActorForm } from './rules.ts';
 
@@ -61,6 +67,7 @@ export async function saveActor(
   if (acting === null || !may(viewer, registerPermissions, 'actor.edit', found(ctx.territory).id))
     throw new Stop('NOT_FOUND');
   const at = ctx.now();
+  const cited = orTeamSource(given.source, acting.organisationName, civilDay(at));
   return runAction<SavedActor, Refusal>(ctx, {
     allowed: those(registerPermissions, 'actor.edit'),
     once: given.once,
@@ -76,12 +83,12 @@ export async function saveActor(
       const { wanted, faults } = readActorForm(given.form, actor.shown, actor.domains);
       const refusals = [
         ...faults,
-        ...sourceFaults(given.source, civilDay(at)),
+        ...sourceFaults(cited, civilDay(at)),
         ...(await conflicts(reader, actor, wanted, given.form)),
       ];
       if (refusals.length > 0) return refuse(...refusals);
 
-      const source = sourceOf(given.source);
+      const source = sourceOf(cited);
       const origin = {
         sourceId: await storeSource(tx, source, at),
         mark: source.mark,

@@ -1,5 +1,4 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { actorFieldNames, importFieldNames } from '../actors/fields.messages.ts';
@@ -17,12 +16,16 @@ import { actorFormValues, domainBox } from './rules.ts';
 /** /acteurs/nouveau and /acteurs/:slug/modifier: one form for all the facts of an actor. */
 export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, SavedActor>({
   load: ({ ctx, params }) => editableActor(ctx, params['slug'] ?? null),
-  page: ({ ctx, lang, viewer }, actor) => {
+  page: ({ lang }, actor) => {
     const w = inLang(editWords, lang);
     const { profile } = actor;
-    const today = civilDay(ctx.now());
     const distinct: Question = { kind: 'tick', name: 'distinct', label: w.distinct, optional: true };
-    const source: Question = { ...sourceQuestions(lang), hint: w.sourceHint, folded: 'always' };
+    const source: Question = {
+      ...sourceQuestions(lang, true),
+      label: w.citeSource,
+      hint: w.sourceHint,
+      folded: 'always',
+    };
     return {
       title: profile ? w.edit : w.add,
       lead: profile ? w.editLead : w.addLead,
@@ -30,11 +33,6 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
       questions: [...factQuestions(actor, lang), source, ...(profile ? [] : [distinct])],
       values: {
         ...actorFormValues(actor.shown, lang),
-        title: editWords.ownSource.fr,
-        publisher: viewer.acting?.organisationName ?? '',
-        published: today,
-        readOn: today,
-        mark: 'S',
       },
       hidden: { version: actor.version },
       button: w.save,

@@ -1,18 +1,20 @@
+import { counted } from '#kit/base/grammar.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatDay } from '#kit/dates/instant.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { List } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow } from '../actors/lookup.queries.ts';
 import { listWords } from '../core/messages.ts';
 import { archiveActor, restoreActor } from './actions.ts';
 import { editWords } from './messages.ts';
-import { archivedActors } from './queries.ts';
+import { type ArchivedActor, archivedActors } from './queries.ts';
 
 /** /acteurs/:slug/archiver */
 export const archiveForm: ActScreens = actScreens({
@@ -61,33 +63,40 @@ export const restoration: DeclaredForm<{ readonly slug: string }> = declareForm(
   back: (_, { slug }) => `/acteurs/${slug}`,
 });
 
-/** GET /territoire/archives */
-export const showArchived: Screen = async (visit) => {
+/** The archived actors, latest first. */
+export async function archivedList(visit: Visit): Promise<List<ArchivedActor>> {
   const { lang } = visit;
   const w = inLang(editWords, lang);
+  return {
+    path: '/territoire/archives',
+    title: w.archivedCaption,
+    fileName: 'archives',
+    count: (count) => counted(count, lang, 'organisation'),
+    rows: await archivedActors(visit.ctx),
+    key: (one) => one.slug,
+    name: (one) => one.name,
+    columns: [
+      { id: 'nom', head: actorFieldNames.name[lang], type: 'text', value: (one) => one.name },
+      { id: 'date', head: w.archivedOn, type: 'date', value: (one) => civilDay(one.at) },
+      { id: 'motif', head: w.reason, type: 'text', value: (one) => one.reason },
+      {
+        type: 'links',
+        head: w.action,
+        cell: (one) => <restoration.Form visit={visit} thing={one} about={one.name} />,
+      },
+    ],
+    empty: { title: w.noneArchived, text: w.archiveLead },
+    actions: [{ path: '/territoire/archives/selection/restauration', label: w.restoreSelection }],
+  };
+}
+
+/** GET /territoire/archives */
+export const showArchived: Screen = async (visit) => {
+  const w = inLang(editWords, visit.lang);
   return page(visit, {
     title: w.archived,
-    crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
+    crumbs: [{ path: '/acteurs', label: listWords.title[visit.lang] }],
     heading: { lead: w.archivedLead },
-    body: (
-      <>
-        <PagedTable
-          visit={visit}
-          id="archives"
-          caption={w.archivedCaption}
-          empty={w.noneArchived}
-          rows={await archivedActors(visit.ctx)}
-          columns={[
-            { head: actorFieldNames.name[lang], cell: ({ name }) => <bdi>{name}</bdi> },
-            { head: w.archivedOn, cell: ({ at }) => formatDay(at, lang) },
-            { head: w.reason, cell: ({ reason }) => <bdi>{reason}</bdi> },
-            {
-              head: w.action,
-              cell: (one) => <restoration.Form visit={visit} thing={one} about={one.name} />,
-            },
-          ]}
-        />
-      </>
-    ),
+    body: await listView(visit, await archivedList(visit)),
   });
 };

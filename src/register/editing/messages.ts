@@ -11,8 +11,8 @@ export const editWords = {
   },
   edit: { fr: 'Modifier la fiche', en: 'Edit the profile' },
   editLead: {
-    fr: 'Vos modifications sont attribuées à la source indiquée en bas du formulaire.',
-    en: 'Your changes are credited to the source given at the end of the form.',
+    fr: 'Vos modifications sont publiques dès leur enregistrement.',
+    en: 'Your changes are public as soon as they are saved.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   place: { fr: 'Localisation précise', en: 'Exact location' },
@@ -38,11 +38,11 @@ export const editWords = {
     fr: 'C’est une autre organisation, même si une fiche porte déjà ce nom ou ce SIREN',
     en: 'This is another organisation, even if a profile already has this name or SIREN',
   },
+  citeSource: { fr: 'Citer une source (facultatif)', en: 'Cite a source (optional)' },
   sourceHint: {
-    fr: 'Gardez les valeurs proposées si l’information vient de l’équipe.',
-    en: 'Keep the defaults if the information comes from the team.',
+    fr: 'Sans source, la fiche indique « Saisie de l’équipe » et la date du jour.',
+    en: 'Without a source, the profile credits your team, with today’s date.',
   },
-  ownSource: { fr: 'Saisie de l’équipe', en: 'Entered by the team' },
   archive: { fr: 'Archiver la fiche', en: 'Archive the profile' },
   archiveLead: {
     fr: 'La fiche est retirée des listes, des totaux et des exports. Vous pourrez la restaurer. Les versions déjà publiées du registre ne changent pas.',
@@ -56,6 +56,7 @@ export const editWords = {
     en: 'These profiles are no longer public. A restored profile gets back its web address, figures and links.',
   },
   archivedCaption: { fr: 'Fiches archivées, la plus récente d’abord', en: 'Archived profiles, latest first' },
+  restoreSelection: { fr: 'Restaurer la sélection', en: 'Restore selection' },
   archivedOn: { fr: 'Archivée le', en: 'Archived on' },
   noneArchived: { fr: 'Aucune fiche n’est archivée.', en: 'No profile is archived.' },
   notListed: {

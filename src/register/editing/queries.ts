@@ -42,6 +42,7 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
 }
 
 export interface ArchivedActor extends ActorName {
+  readonly id: string;
   readonly at: Date;
   readonly reason: string;
 }
@@ -49,7 +50,7 @@ export interface ArchivedActor extends ActorName {
 /** The actors that the territory's team archived, latest first. */
 export async function archivedActors(ctx: Reader): Promise<ArchivedActor[]> {
   const { rows } =
-    await sql<ArchivedActor>`select slug, name, withdrawn_at as at, archive_reason as reason from register.actor
+    await sql<ArchivedActor>`select id, slug, name, withdrawn_at as at, archive_reason as reason from register.actor
     where archive_reason is not null and ${owned(ctx)} order by withdrawn_at desc, slug`.execute(ctx.db);
   return rows;
 }

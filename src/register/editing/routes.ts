@@ -1,8 +1,9 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
+import { listRoutes } from '#kit/lists/routes.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { actorForm } from './actor.page.ts';
-import { archiveForm, restoration, showArchived } from './archive.page.tsx';
+import { archivedList, archiveForm, restoration, showArchived } from './archive.page.tsx';
 
 const edit = those(registerPermissions, 'actor.edit');
 
@@ -12,4 +13,5 @@ export const editingRoutes: readonly Route[] = [
   ...form('/acteurs/:slug/archiver', edit, archiveForm),
   at('POST', '/acteurs/:slug/restaurer', edit, restoration.postOn(showArchived)),
   at('GET', '/territoire/archives', edit, showArchived),
+  ...listRoutes('/territoire/archives', { readers: edit, load: archivedList }),
 ];

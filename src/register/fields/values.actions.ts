@@ -11,6 +11,7 @@ import type { Reader } from '../core/territory.queries.ts';
 import type { FieldContent } from '../model/actor-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { isShippedKey } from '../model/shipped-fields.rules.ts';
+import { teamSource } from '../sources/rules.ts';
 import { type CellValue, sameValue, valueList } from './field.rules.ts';
 import { communeContent } from './parse.rules.ts';
 import { actorFields, type FieldEdit, storedActors } from './queries.ts';
@@ -56,9 +57,20 @@ export async function writeFields(
       ? []
       : [{ actorId, key, before, value: after }];
   });
+  await writeChanges(tx, reader, changes, author);
+  return changes;
+}
+
+/** The writing half of `writeFields`, for a caller that holds the lock and has compared each value with what `read` gives. */
+export async function writeChanges(
+  tx: Tx,
+  { territory }: Pick<Reader, 'territory'>,
+  changes: readonly FieldEdit[],
+  author: FieldAuthor,
+): Promise<void> {
   await writeShipped(
     tx,
-    reader,
+    { db: tx, territory },
     changes.filter(({ key }) => isShippedKey(key)),
     author,
   );
@@ -67,7 +79,6 @@ export async function writeFields(
     return [{ ...change, value: change.value?.includes('.') ? change.value : null }];
   });
   await writeOwnValues(tx, own, author);
-  return changes;
 }
 
 async function writeShipped(
@@ -77,16 +88,7 @@ async function writeShipped(
   { acting, at, source: cited }: FieldAuthor,
 ): Promise<void> {
   if (edits.length === 0) return;
-  const today = civilDay(at);
-  const source: ImportSource = cited ?? {
-    title: 'Saisie de l’équipe',
-    publisher: acting.organisationName,
-    url: null,
-    published: today,
-    readOn: today,
-    licence: null,
-    mark: 'S',
-  };
+  const source = cited ?? teamSource(acting.organisationName, civilDay(at));
   const sectors = new Map((await subdomains(reader)).map(({ code, content }) => [code, content]));
   const contentOf = (key: string, value: string): FieldContent => {
     if (key === 'commune') return communeContent(value);

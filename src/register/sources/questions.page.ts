@@ -9,7 +9,7 @@ export const sourceQuestionWords = {
 } as const;
 
 /** Asks where the information comes from. `givenSource` reads the answers. */
-export function sourceQuestions(lang: Lang): Question {
+export function sourceQuestions(lang: Lang, optional = false): Question {
   const w = inLang(sourceQuestionWords, lang);
   const i = inLang(importWords, lang);
   const marks = choicesOf({ S: i.markS, P: i.markP, I: i.markI, '?': i.markUnknown });
@@ -18,11 +18,11 @@ export function sourceQuestions(lang: Lang): Question {
     name: 'source',
     label: w.source,
     questions: [
-      { kind: 'text', name: 'title', label: w.sourceTitle },
-      { kind: 'text', name: 'publisher', label: i.sPublisher },
+      { kind: 'text', name: 'title', label: w.sourceTitle, optional },
+      { kind: 'text', name: 'publisher', label: i.sPublisher, optional },
       { kind: 'text', name: 'url', label: i.sUrl, hint: i.sUrlHint, optional: true },
       { kind: 'date', name: 'published', label: w.sourceDate, hint: i.sPublishedHint, optional: true },
-      { kind: 'day', name: 'readOn', label: i.sReadOn },
+      { kind: 'day', name: 'readOn', label: i.sReadOn, optional },
       { kind: 'text', name: 'licence', label: i.sLicence, optional: true },
       { kind: 'choice', name: 'mark', label: i.sMark, choices: marks, prompt: false },
     ],

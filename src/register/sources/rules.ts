@@ -64,6 +64,27 @@ export function sourceOf(given: GivenSource): ImportSource {
   };
 }
 
+/** The source of what the team enters without citing another. */
+export function teamSource(organisationName: string, today: string): ImportSource {
+  return {
+    title: 'Saisie de l’équipe',
+    publisher: organisationName,
+    url: null,
+    published: today,
+    readOn: today,
+    licence: null,
+    mark: 'S',
+  };
+}
+
+/** A source whose blanks are filled in: read today, and the team's own entry unless it has a title or a publisher. */
+export function orTeamSource(given: GivenSource, organisationName: string, today: string): GivenSource {
+  const { title, publisher, mark } = teamSource(organisationName, today);
+  const read = { ...given, readOn: given.readOn || today, mark: given.mark || mark };
+  if (given.title !== '' || given.publisher !== '') return read;
+  return { ...read, title, publisher, published: given.published || today };
+}
+
 /** Phones capitalise the first letter typed; the database accepts only « http ». */
 export function withLowerCaseScheme(url: string): string {
   return url.replace(/^https?/i, (scheme) => scheme.toLowerCase());

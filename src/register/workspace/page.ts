@@ -32,7 +32,8 @@ import { countListed, listedName } from './queries.ts';
 const tools: readonly Tool[] = [
   shortcut('/acteurs/nouveau', editWords.add),
   shortcut('/acteurs/imports/nouveau', editWords.importSpreadsheet),
-  tab('directory', '/acteurs', { fr: 'Toutes les fiches', en: 'All profiles' }, ['/acteurs']),
+  tab('directory', '/territoire/acteurs', { fr: 'Tableau', en: 'Table' }),
+  tab('directory', '/acteurs', { fr: 'Fiches publiques', en: 'Public profiles' }, ['/acteurs']),
   tab('directory', '/acteurs/faits-entreprises', { fr: 'Levées et comptes', en: 'Funding and accounts' }),
   tab('directory', '/acteurs/corrections', { fr: 'Corrections', en: 'Corrections' }),
   tab('directory', '/acteurs/a-revoir', { fr: 'À revoir', en: 'To review' }),
@@ -102,6 +103,11 @@ const changes: readonly ChangeKind[] = [
     event: 'actor.archived',
     path: '/territoire/archives',
     label: { fr: 'Fiche archivée', en: 'Profile archived' },
+  },
+  {
+    event: 'actors.changed',
+    path: '/territoire/acteurs/historique',
+    label: { fr: 'Tableau modifié', en: 'Table edited' },
   },
   {
     event: 'actors.merged',

@@ -5,13 +5,26 @@ const lists = [
   '/financements/dossiers',
   '/financements/aides',
   '/financements/paiements',
+  '/territoire/acteurs',
 ];
 
 /** Each working list has two exports, and a form that writes to a selection. */
-export const listSamples: Readonly<Record<string, string | null>> = Object.fromEntries(
+const sharedSamples = Object.fromEntries(
   lists.flatMap((path) => [
     [`${path}.xlsx`, null],
     [`${path}.csv`, null],
     [`${path}/selection/courriel`, `${path}/selection/courriel?selection=page`],
   ]),
 );
+
+const bulkForms = ['valeur', 'confirmation', 'archivage'].map(
+  (name) => `/territoire/acteurs/selection/${name}`,
+);
+
+export const listSamples: Readonly<Record<string, string | null>> = {
+  ...sharedSamples,
+  ...Object.fromEntries(bulkForms.map((path) => [path, `${path}?selection=page`])),
+  '/territoire/acteurs/lignes.json': null,
+  '/territoire/archives.xlsx': null,
+  '/territoire/archives.csv': null,
+};

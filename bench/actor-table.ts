@@ -1,0 +1,147 @@
+import { randomUUID } from 'node:crypto';
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { setFlagsFromString } from 'node:v8';
+import { runInNewContext } from 'node:vm';
+import { sql } from 'kysely';
+import { type AppParts, contextOf, createApp } from '#app/app.ts';
+import { exampleId } from '#kit/base/ids.ts';
+import { nobody } from '#kit/context/viewer.ts';
+import { type Database, openDatabase } from '#kit/db/database.ts';
+import { migrate } from '#kit/db/migrate.ts';
+import { openPglite } from '#kit/db/pglite-source.ts';
+import { openServer } from '#kit/db/server-source.ts';
+import { createDiskStore } from '#kit/files/disk-store.ts';
+import { gatherAssets } from '#kit/http/assets.ts';
+import { createLive } from '#kit/live/live.ts';
+import { loadPeopleExample } from '#people/example/example.ts';
+import type { GridAnswer, GridRow } from '#register/table/grid.rules.ts';
+import { Visitor } from '../test/harness/visitor.ts';
+import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
+import { quantile } from './load.ts';
+import { addActors } from './many-actors.ts';
+
+const table = '/territoire/acteurs';
+const sizes = (process.env['ACTORS'] ?? '2000,20000').split(',').map(Number);
+const rounds = Number(process.env['ROUNDS'] ?? 9);
+
+/** The team's table: a saved cell and a paste against the list of actors, and the memory of an export. ACTORS=500 ROUNDS=3 narrow it. */
+export async function benchActorTable(say: (line: string) => void): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), 'totem-bench-'));
+  const server = await postgresServer();
+  const source = await (server
+    ? openServer(await freshDatabase(server))
+    : openPglite({ folder: join(folder, 'database'), template: null }));
+  await migrate(source, new Date());
+  const parts: AppParts = {
+    database: openDatabase(source),
+    now: () => new Date(),
+    files: createDiskStore(join(folder, 'files')),
+    live: createLive(),
+    log: (line) => say(JSON.stringify(line)),
+    assets: gatherAssets(new URL('../src/app/client.ts', import.meta.url)),
+    demo: true,
+    example: true,
+    publicUrl: 'http://localhost:3000',
+  };
+  await loadPeopleExample({
+    ...contextOf(parts, nobody),
+    author: { kind: 'system', id: 'example', mandateId: null },
+  });
+  const lead = new Visitor(createApp(parts));
+  await lead.post('/entrer-comme', { mandate: exampleId('mandate/territory-lead') });
+  for (const [step, size] of sizes.entries()) {
+    await fill(parts.database, sizes[step - 1] ?? 0, size);
+    // The caches follow the journal, which the filling does not write.
+    await save(lead, [{ id: null, cells: { name: `Bench ${size}`, kind: 'sme' } }]);
+    const label = `${size} actors, ${server ? 'PostgreSQL' : 'embedded'}`;
+    say(`${label}: ${await writeRatios(lead)}`);
+    for (const format of ['csv', 'xlsx'])
+      say(`${label}: peak live memory of an export, ${format}: ${await exportMegabytes(lead, format)} MB`);
+  }
+  await source.close();
+  await server?.stop();
+  rmSync(folder, { recursive: true, force: true });
+}
+
+async function fill(database: Database, first: number, count: number): Promise<void> {
+  await addActors(database, first, count);
+  await sql`insert into register.field_value (id, actor_id, field, content, source_id, mark, read_on, entered_at)
+    select gen_random_uuid(), a.id, v.field, to_jsonb(v.content), a.source_id, 'S', '2026-01-01', now() from register.actor as a,
+      lateral (values ('name', a.name), ('kind', a.kind), ('summary_fr', a.summary_fr)) as v (field, content)
+    where not exists (select from register.field_value where actor_id = a.id)`.execute(database);
+  await sql`analyze`.execute(database);
+}
+
+async function save(
+  lead: Visitor,
+  typed: readonly { readonly id: string | null; readonly cells: Readonly<Record<string, string>> }[],
+): Promise<void> {
+  const rows = typed.map(({ id, cells }) => ({
+    id,
+    cells: Object.entries(cells).map(([column, text]) => ({ column, text })),
+  }));
+  const { body } = await lead.post(`${table}/cellules.json`, {
+    rows: JSON.stringify(rows),
+    once: randomUUID(),
+  });
+  const answer = JSON.parse(body) as GridAnswer;
+  if (!answer.undo || answer.rows.some((row) => Object.keys(row.faults).length > 0))
+    throw new Error(`not saved: ${body.slice(0, 300)}`);
+}
+
+async function median(work: (round: number) => Promise<unknown>): Promise<number> {
+  const times: number[] = [];
+  for (let round = 0; round < rounds + 2; round += 1) {
+    const began = performance.now();
+    await work(round);
+    times.push(performance.now() - began);
+  }
+  return quantile(times.slice(2), 0.5);
+}
+
+async function writeRatios(lead: Visitor): Promise<string> {
+  const { rows } = JSON.parse((await lead.get(`${table}/lignes.json`)).body) as { rows: GridRow[] };
+  const website = (): string => `https://${randomUUID()}.example`;
+  const list = await median((round) => lead.get(`/acteurs?n=${round}`));
+  const cell = await median((round) =>
+    save(lead, [{ id: rows[round]?.id ?? '', cells: { website: website() } }]),
+  );
+  const paste = await median((round) => {
+    const cells = (): Record<string, string> => ({
+      website: website(),
+      commune: round % 2 ? 'Brest' : 'Sète',
+      active_from: String(1950 + round),
+      [`headcount_${new Date().getFullYear() - 1}`]: String(round),
+    });
+    return save(
+      lead,
+      rows.map(({ id }) => ({ id, cells: cells() })),
+    );
+  });
+  const block = await median(() => lead.get(`${table}/lignes.json`));
+  const sorted = await median(() => lead.get(`${table}/lignes.json?tri=commune`));
+  const ratio = (time: number): string => `× ${(time / list).toFixed(1)}`;
+  return (
+    `list ${list.toFixed(1)} ms; a saved cell ${ratio(cell)} (target 2); ${rows.length * 4} pasted cells ${ratio(paste)} (target 50); ` +
+    `the grid's first rows ${ratio(block)}, sorted by town ${ratio(sorted)}`
+  );
+}
+
+/** What an export holds beyond the idle process, measured after a collection each time that a piece of the file is read. */
+async function exportMegabytes(lead: Visitor, format: string): Promise<string> {
+  setFlagsFromString('--expose-gc');
+  const collect = runInNewContext('gc') as () => void;
+  const live = (): number => {
+    collect();
+    const { heapUsed, arrayBuffers } = process.memoryUsage();
+    return heapUsed + arrayBuffers;
+  };
+  await (await lead.raw(`${table}.${format}?selection=page`)).arrayBuffer();
+  const idle = live();
+  let peak = idle;
+  const reader = (await lead.raw(`${table}.${format}`)).body?.getReader();
+  while (reader && !(await reader.read()).done) peak = Math.max(peak, live());
+  return ((peak - idle) / 1e6).toFixed(1);
+}

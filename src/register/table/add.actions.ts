@@ -1,0 +1,81 @@
+// Organisations added from new rows of the table.
+import { sql } from 'kysely';
+import type { Said } from '#kit/base/i18n.ts';
+import { newId } from '#kit/base/ids.ts';
+import { present } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { found } from '#kit/http/stop.ts';
+import { knownActors, takenSlugs } from '../actors/lookup.queries.ts';
+import { nameKey } from '../actors/name-index.rules.ts';
+import { storeActors, storeValues } from '../actors/values.actions.ts';
+import { shownColumns } from '../actors/values.rules.ts';
+import { newSlug } from '../core/actor.rules.ts';
+import type { CellValue, StoredActor } from '../fields/field.rules.ts';
+import { storeSource } from '../sources/actions.ts';
+import { teamSource } from '../sources/rules.ts';
+import type { Writer } from './change.actions.ts';
+import type { ChangedCell } from './change.rules.ts';
+import { cellFaults } from './messages.ts';
+
+export interface NewRow {
+  readonly values: ReadonlyMap<string, CellValue>;
+  /** Gets the actor once it is added. */
+  readonly outcome: { actor: Pick<StoredActor, 'id' | 'slug' | 'rank'> | null };
+}
+
+/** A row needs a name and a kind. A known name or SIREN is refused, so that a list pasted twice makes no duplicates. */
+export async function newRowFaults<Row extends NewRow>(
+  writer: Writer,
+  rows: readonly Row[],
+): Promise<[Row, string, Said][]> {
+  if (rows.length === 0) return [];
+  const taken = new Map<string, Said>();
+  for (const { state, name, names, sirens } of await knownActors(writer)) {
+    if (state === 'withdrawn') continue;
+    const fault = cellFaults.known(state, name);
+    for (const key of [...names.map(nameKey), ...sirens]) taken.set(key, fault);
+  }
+  return rows.flatMap((row): [Row, string, Said][] => {
+    const [name, kind, siren] = ['name', 'kind', 'siren'].map((key) => row.values.get(key)?.toString());
+    if (name === undefined) return [[row, 'name', cellFaults.NAME_REQUIRED]];
+    const known = taken.get(nameKey(name)) ?? (siren && taken.get(siren));
+    if (known) return [[row, 'name', known]];
+    if (kind === undefined) return [[row, 'kind', cellFaults.KIND_REQUIRED]];
+    taken.set(nameKey(name), cellFaults.known('listed', name));
+    return [];
+  });
+}
+
+/** Adds the actors with their name and their shipped kind. The caller writes their other cells. */
+export async function addActors(writer: Writer, rows: readonly NewRow[]): Promise<ChangedCell[]> {
+  if (rows.length === 0) return [];
+  const { db: tx, at, acting } = writer;
+  const source = teamSource(acting.organisationName, civilDay(at));
+  const origin = { sourceId: await storeSource(tx, source, at), mark: source.mark, readOn: source.readOn };
+  const slugs = await takenSlugs(tx);
+  const actors = rows.map(({ values, outcome }) => {
+    const id = newId(at);
+    const name = String(values.get('name'));
+    const [kind = ''] = String(values.get('kind')).split('.');
+    const base = { ...origin, id: newId(at), actorId: id, sourceKey: '', rank: 0, line: null };
+    const facts = [
+      { ...base, field: 'name' as const, content: name },
+      { ...base, id: newId(at), field: 'kind' as const, content: kind },
+    ];
+    const columns = present(shownColumns(facts, new Map()), 'a name and a kind make an actor');
+    return { id, slug: newSlug(name, slugs), columns, facts, outcome };
+  });
+  await storeActors(tx, found(writer.territory).id, actors);
+  await storeValues(
+    tx,
+    actors.flatMap((one) => one.facts),
+    { ...origin, importId: null, mandateId: acting.id, at },
+  );
+  const stored = await sql<{ id: string; slug: string; rank: number }>`
+    select id, slug, rank from register.actor where id = any(${actors.map((one) => one.id)}::uuid[])`.execute(
+    tx,
+  );
+  const byId = new Map(stored.rows.map((row) => [row.id, row]));
+  for (const { id, outcome } of actors) outcome.actor = byId.get(id) ?? null;
+  return actors.map(({ id }) => ({ actorId: id, key: 'added', before: null, value: 'yes' }));
+}

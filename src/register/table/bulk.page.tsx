@@ -1,0 +1,218 @@
+// The forms of the bulk actions. Each carries the list's query, and finds the selection again when it is sent.
+import { counted } from '#kit/base/grammar.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { type Result, refuse } from '#kit/base/result.ts';
+import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { Question } from '#kit/forms/questions.tsx';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { listWords } from '#kit/lists/messages.ts';
+import { selectedRows, withSelection } from '#kit/lists/rows.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { archivedList } from '../editing/archive.page.tsx';
+import { editWords } from '../editing/messages.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { archiveActors, confirmActors } from './bulk.actions.ts';
+import { saveCells } from './cells.actions.ts';
+import { actingOf, refuseStaleSelection, type Saved } from './change.actions.ts';
+import { tablePath } from './change.rules.ts';
+import { listSeparator } from './grid.rules.ts';
+import { withChange } from './history.page.tsx';
+import { actorTable, choicesOf, nameOf } from './list.page.tsx';
+import { countsText, tableRefusals, tableWords } from './messages.ts';
+
+interface Selection {
+  /** `seen`: what the action would overwrite. */
+  readonly rows: readonly { readonly id: string; readonly name: string; readonly seen?: string }[];
+  /** The table to return to. */
+  readonly back: string;
+}
+
+interface BulkForm<Thing extends Selection> {
+  load(visit: Visit): Promise<Thing>;
+  page(lang: Lang, thing: Thing): Omit<ActPage, 'crumbs'>;
+  act(visit: Visit, thing: Thing, sent: Sent): Promise<Result<Saved<unknown>, FormRefusal<FieldRefusal>>>;
+}
+
+const namesShown = 12;
+
+function namesText(names: readonly string[], lang: Lang): string {
+  const more = names.length > namesShown ? ` ${tableWords.andMore[lang](names.length - namesShown)}` : '';
+  return names.slice(0, namesShown).join(', ') + more;
+}
+
+function bulkForm<Thing extends Selection>(bulk: BulkForm<Thing>): ActScreens {
+  return actScreens({
+    load: async (request: Visit) => {
+      const visit = await withSelection(request);
+      const thing = await bulk.load(visit);
+      return { ...thing, list: visit.url.search, seen: sha256(JSON.stringify(thing.rows)) };
+    },
+    page: ({ lang }, thing) => {
+      const { rows, back, list, seen } = thing;
+      const names = rows.map((row) => row.name);
+      return {
+        ...bulk.page(lang, thing),
+        crumbs: [{ path: back, label: tableWords.title[lang] }],
+        before: rows.length > 0 && (
+          <Notice
+            kind="info"
+            title={counted(rows.length, lang, 'organisation')}
+            text={namesText(names, lang)}
+          />
+        ),
+        closed: rows.length === 0 ? listWords.noneSelected[lang] : null,
+        hidden: { list, seen },
+      };
+    },
+    act: (
+      visit,
+      thing,
+      sent,
+    ): Promise<Result<Saved<unknown>, FormRefusal<FieldRefusal | 'SELECTION_CHANGED'>>> =>
+      sent.form.text('seen') === thing.seen
+        ? bulk.act(visit, thing, sent)
+        : refuseStaleSelection(visit, sent.once),
+    refusals: tableRefusals,
+    reloads: true,
+    next: ({ changeId }, _, { back }) => withChange(back, changeId),
+  });
+}
+
+async function tableSelection(visit: Visit): Promise<Selection> {
+  const table = await actorTable(visit);
+  const actors = await selectedRows(visit, table);
+  return { rows: actors.map((actor) => ({ id: actor.id, name: nameOf(actor) })), back: table.address };
+}
+
+function idsOf({ rows }: Selection, { once }: Sent): { ids: string[]; once: string } {
+  return { ids: rows.map((row) => row.id), once };
+}
+
+function optionalText({ form }: Sent, name: string): Result<string, FormRefusal<FieldRefusal>> {
+  const reader = new FormReader(form);
+  return reader.result(reader.has(name) ? reader.text(name, 500) : '');
+}
+
+export const confirmationForm: ActScreens = bulkForm({
+  load: tableSelection,
+  page: (lang) => {
+    const w = inLang(tableWords, lang);
+    return {
+      title: w.confirmTitle,
+      lead: w.confirmLead,
+      questions: [{ kind: 'text', name: 'lookedAt', label: w.lookedAt, optional: true, maxlength: 500 }],
+      button: w.confirm,
+    };
+  },
+  act: async (visit, selection, sent) => {
+    const text = optionalText(sent, 'lookedAt');
+    return text.ok
+      ? confirmActors(visit, idsOf(selection, sent), text.value || tableWords.checkedByTeam.fr)
+      : text;
+  },
+});
+
+export const archiveForm: ActScreens = bulkForm({
+  load: tableSelection,
+  page: (lang) => {
+    const { reason, reasonHint } = inLang(editWords, lang);
+    return {
+      title: tableWords.archiveTitle[lang],
+      lead: tableWords.archiveLead[lang],
+      questions: [{ kind: 'long', name: 'reason', label: reason, hint: reasonHint, optional: true }],
+      button: tableWords.archive[lang],
+    };
+  },
+  act: async (visit, selection, sent) => {
+    const reason = optionalText(sent, 'reason');
+    return reason.ok ? archiveActors(visit, idsOf(selection, sent), reason.value) : reason;
+  },
+});
+
+export const restorationForm: ActScreens = bulkForm({
+  load: async (visit) => {
+    actingOf(visit);
+    return { rows: await selectedRows(visit, await archivedList(visit)), back: tablePath };
+  },
+  page: (lang) => ({
+    title: editWords.restoreSelection[lang],
+    lead: tableWords.restoreLead[lang],
+    button: tableWords.restore[lang],
+  }),
+  act: (visit, selection, sent) => archiveActors(visit, idsOf(selection, sent), null),
+});
+
+interface ValueSelection extends Selection {
+  readonly field: Field;
+  readonly tabs: ActPage['tabs'];
+}
+
+/** No two organisations share these. */
+const singleKeys = ['name', 'other_names', 'siren'];
+
+export const valueForm: ActScreens = bulkForm<ValueSelection>({
+  load: async (visit) => {
+    const { lang, url } = visit;
+    const table = await actorTable(visit);
+    const fields = table.fields.filter((one) => one.editable && !singleKeys.includes(one.key));
+    const field = found(fields.find((one) => one.key === (url.searchParams.get('champ') ?? 'domains')));
+    const tabs = fields.map((one) => {
+      const query = new URLSearchParams(url.search);
+      query.set('champ', one.key);
+      return { path: `${visit.path}?${query}`, label: one.label[lang], current: one === field };
+    });
+    const rows = (await selectedRows(visit, table)).map((actor) => ({
+      id: actor.id,
+      name: nameOf(actor),
+      seen: field.show(field.read(actor), lang),
+    }));
+    return { rows, back: table.address, field, tabs };
+  },
+  page: (lang, { field, tabs }) => {
+    const w = inLang(tableWords, lang);
+    const modes = [
+      { value: 'add', label: w.modeAdd },
+      { value: 'remove', label: w.modeRemove },
+      { value: 'replace', label: w.modeReplace },
+    ];
+    const mode: Question = { kind: 'radio', name: 'mode', label: w.mode, choices: modes };
+    return {
+      title: w.setValueTitle,
+      lead: w.setValueLead,
+      tabs,
+      questions: [valueQuestion(field, lang), ...(field.many ? [mode] : [])],
+      values: { mode: 'add' },
+      button: w.save,
+    };
+  },
+  act: async (visit, { rows, field }, { form, once }) => {
+    const { lang } = visit;
+    const labelOf = (code: string): string =>
+      field.choices.find((one) => one.code === code)?.label[lang] ?? code;
+    const text = form.all('value').map(labelOf).join(listSeparator);
+    const mode = (['add', 'remove'] as const).find((one) => one === form.text('mode'));
+    const typed = rows.map(({ id, seen }) => ({ id, cells: [{ column: field.key, text, seen, mode }] }));
+    const done = await saveCells(visit, { rows: typed, lang, once });
+    if (!done.ok) return done;
+    const faults = done.value.detail.map((row) => row.faults.get(field.key));
+    const [fault] = faults.filter((one) => one !== undefined);
+    if (fault === undefined) return done;
+    const names = rows.filter((_, index) => faults[index]).map((row) => row.name);
+    const partly = `${countsText(done.value.counts, lang)} ${tableWords.notSavedFor[lang](namesText(names, lang))}`;
+    const sentence = done.value.changeId === null ? fault : `${fault} ${partly}`;
+    return refuse({ field: 'value', code: 'VALUE_REFUSED', sentence });
+  },
+});
+
+function valueQuestion(field: Field, lang: Lang): Question {
+  const base = { name: 'value', label: field.label[lang], optional: !field.required };
+  const choices = choicesOf(field, lang);
+  if (field.type === 'choices') return { ...base, kind: 'ticks', choices };
+  const hint = field.required ? '' : tableWords.emptyClears[lang];
+  if (choices.length > 0) return { ...base, kind: 'choice', hint, choices };
+  return { ...base, kind: field.long ? 'long' : 'text', hint };
+}

@@ -1,0 +1,149 @@
+// The one batch that edits cells: a typed cell, a paste, a value given to a selection.
+import type { Repeated } from '#journal/action.ts';
+import { type Lang, languages } from '#kit/base/i18n.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { whoDecided } from '../core/author.queries.ts';
+import { type CellValue, type Field, type StoredActor, sameValue, valueList } from '../fields/field.rules.ts';
+import { editFaults } from '../fields/queries.ts';
+import { writeChanges } from '../fields/values.actions.ts';
+import { addActors, type NewRow, newRowFaults } from './add.actions.ts';
+import { type Requester, runChange, type Saved, type Writer, writeCells } from './change.actions.ts';
+import { type ChangedCell, placeKey } from './change.rules.ts';
+import { lastAuthors } from './changes.queries.ts';
+import type { TypedCell } from './grid.rules.ts';
+import { cellFaults } from './messages.ts';
+import { listedIds, readActors, readTableFields } from './rows.queries.ts';
+
+export interface BatchCell extends TypedCell {
+  /** For a cell that holds several values. By default they are replaced. */
+  readonly mode?: 'add' | 'remove' | undefined;
+}
+
+export interface Batch {
+  /** A row without an id adds an organisation. */
+  readonly rows: readonly { readonly id: string | null; readonly cells: readonly BatchCell[] }[];
+  /** Of the texts, and of the faults. */
+  readonly lang: Lang;
+  readonly once: string;
+}
+
+export interface RowOutcome {
+  /** Null when the row names no listed actor, or could not be added. */
+  actor: Pick<StoredActor, 'id' | 'slug' | 'rank'> | null;
+  /** What each cell that was sent shows now, by column. */
+  readonly shown: Map<string, string>;
+  readonly faults: Map<string, string>;
+}
+
+interface Edit extends ChangedCell {
+  readonly field: Field;
+  readonly row: RowOutcome;
+}
+
+/** Saves the cells that are right, and says for each row why the others were not. */
+export function saveCells(
+  requester: Requester,
+  batch: Batch,
+): Promise<Result<Saved<RowOutcome[]>, Repeated>> {
+  const { lang } = batch;
+  return runChange(requester, batch.once, async (writer) => {
+    const { rows, edits, conflicts, newRows } = await readBatch(writer, batch);
+    await nameAuthors(writer, conflicts, lang);
+    for (const [row, key, fault] of await newRowFaults(writer, newRows))
+      if (!row.outcome.faults.has(key)) row.outcome.faults.set(key, fault[lang]);
+    const accepted = newRows.filter(
+      ({ outcome }) => !outcome.faults.has('name') && !outcome.faults.has('kind'),
+    );
+    const added = await addActors(writer, accepted);
+    const possible = edits.flatMap((edit) =>
+      edit.row.actor ? [{ ...edit, actorId: edit.row.actor.id }] : [],
+    );
+    const faults = await editFaults(writer, possible);
+    for (const [{ row, key }, fault] of faults) row.faults.set(key, fault.message[lang]);
+    const right = possible.filter((edit) => !faults.has(edit));
+    for (const { row, field, value } of right) row.shown.set(field.key, field.show(value, lang));
+    const cells = right.map(({ actorId, key, before, value }) => ({ actorId, key, before, value }));
+    await writeCells(writer, cells, writeChanges);
+    return { cells: [...added, ...cells], detail: rows };
+  });
+}
+
+interface ReadBatch {
+  readonly rows: RowOutcome[];
+  readonly edits: Edit[];
+  /** Cells that somebody changed since they were seen. */
+  readonly conflicts: Edit[];
+  readonly newRows: (NewRow & { readonly outcome: RowOutcome })[];
+}
+
+async function readBatch(writer: Writer, { rows, lang }: Batch): Promise<ReadBatch> {
+  const fields = new Map((await readTableFields(writer)).map((field) => [field.key, field]));
+  const ids = await listedIds(
+    writer,
+    rows.flatMap((row) => row.id ?? []),
+  );
+  const keys = rows.flatMap((row) => row.cells.map((cell) => cell.column));
+  const actors = new Map((await readActors(writer, { ids: [...ids] }, keys)).map((one) => [one.id, one]));
+  const read: ReadBatch = { rows: [], edits: [], conflicts: [], newRows: [] };
+  const met = new Set<string>();
+  for (const [index, { id, cells }] of rows.entries()) {
+    const actor = actors.get(id ?? '') ?? null;
+    const row: RowOutcome = { actor, shown: new Map(), faults: new Map() };
+    const values = new Map<string, CellValue>();
+    read.rows.push(row);
+    if (id === null) read.newRows.push({ values, outcome: row });
+    for (const cell of cells) {
+      const key = cell.column;
+      const field = fields.get(key);
+      const place = placeKey({ actorId: id ?? String(index), key });
+      const isRepeated = met.has(place);
+      met.add(place);
+      if (!field?.editable || isRepeated || (id !== null && !actor)) {
+        const fault = isRepeated ? 'REPEATED' : field?.editable ? 'ROW_GONE' : 'COLUMN_GONE';
+        row.faults.set(key, cellFaults[fault][lang]);
+        continue;
+      }
+      const before = actor && field.read(actor);
+      row.shown.set(key, field.show(before, lang));
+      const wanted = wantedValue(field, before, cell, lang);
+      if (!wanted.ok) row.faults.set(key, wanted.refusals.join(' '));
+      const value = wanted.ok ? wanted.value : before;
+      const edit = { actorId: id ?? '', key, before, value, field, row };
+      const isStale =
+        actor && cell.seen !== undefined && !languages.some((one) => field.show(before, one) === cell.seen);
+      if (wanted.ok && sameValue(before, value)) continue;
+      // Even a wrong entry is told of the other value, since the row takes it as seen from here on.
+      if (isStale) read.conflicts.push(edit);
+      else if (wanted.ok) read.edits.push(edit);
+      if (wanted.ok) values.set(key, value);
+    }
+  }
+  return read;
+}
+
+function wantedValue(
+  field: Field,
+  before: CellValue,
+  { text, mode }: BatchCell,
+  lang: Lang,
+): Result<CellValue, string> {
+  // A value left as it was is not checked, so an odd imported one blocks nothing.
+  if (!mode && before !== null && text === field.show(before, lang)) return ok(before);
+  const read = field.parse(text, lang);
+  if (!read.ok) return refuse(...read.refusals.map((one) => one.message[lang]));
+  const [held, given] = [valueList(before), valueList(read.value)];
+  const listed =
+    mode === 'add' ? [...new Set([...held, ...given])] : held.filter((one) => !given.includes(one));
+  const value = mode && field.many ? listed : read.value;
+  // As it will be read: a sector is left out where one of the territory's own under it is given.
+  return ok(field.read({ id: '', slug: '', rank: 0, values: { [field.key]: value?.length ? value : null } }));
+}
+
+async function nameAuthors(writer: Writer, conflicts: readonly Edit[], lang: Lang): Promise<void> {
+  const mandates = await lastAuthors(writer, conflicts);
+  const people = await whoDecided(writer, [...mandates.values()], writer.territory?.id ?? '');
+  for (const edit of conflicts) {
+    const name = people.get(mandates.get(placeKey(edit)) ?? '')?.name ?? null;
+    edit.row.faults.set(edit.key, cellFaults.CHANGED[lang](name, edit.field.show(edit.before, lang)));
+  }
+}

@@ -1,0 +1,120 @@
+// What every change of the table shares: its permission, its lock, its line in the history and its journal entry.
+import { sql } from 'kysely';
+import { type Repeated, runAction } from '#journal/action.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { Gate } from '#kit/http/route.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import { holdValues } from '../actors/values.queries.ts';
+import { storeHeadcounts } from '../company-facts/headcounts.actions.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import { territoryOf } from '../core/territory.queries.ts';
+import type { FieldAuthor, writeChanges, writeFields } from '../fields/values.actions.ts';
+import { storeSource } from '../sources/actions.ts';
+import { teamSource } from '../sources/rules.ts';
+import { type ChangedCell, type Counts, countsOf } from './change.rules.ts';
+import { headcountYear } from './columns.rules.ts';
+import type { TableReader } from './rows.queries.ts';
+
+export const editors: Gate = those(registerPermissions, 'actor.edit');
+
+export interface Requester {
+  readonly ctx: Ctx;
+  readonly viewer: Viewer;
+}
+
+/** A writing transaction, which also reads the territory's register. */
+export interface Writer extends TableReader, FieldAuthor {
+  readonly db: Tx;
+}
+
+export function actingOf({ ctx, viewer }: Requester): NonNullable<Viewer['acting']> {
+  if (!may(viewer, registerPermissions, 'actor.edit', found(ctx.territory).id)) throw new Stop('NOT_FOUND');
+  return found(viewer.acting);
+}
+
+export async function openWriter(tx: Tx, requester: Requester): Promise<Writer> {
+  const { ctx } = requester;
+  const acting = actingOf(requester);
+  await holdValues(tx);
+  return { db: tx, territory: ctx.territory, now: () => ctx.now(), at: ctx.now(), acting };
+}
+
+export interface Saved<Detail> {
+  /** Null when nothing changed: nothing is then written, in the journal either. */
+  readonly changeId: string | null;
+  readonly counts: Counts;
+  readonly detail: Detail;
+}
+
+/** Runs `work` and keeps the cells that it changed. The journal gets only their number. */
+export async function runChange<Detail>(
+  requester: Requester,
+  once: string,
+  work: (writer: Writer) => Promise<{ readonly cells: readonly ChangedCell[]; readonly detail: Detail }>,
+): Promise<Result<Saved<Detail>, Repeated>> {
+  const done = await runAction<Saved<Detail>, Saved<Detail>>(requester.ctx, {
+    allowed: editors,
+    once,
+    events: ({ changeId, counts }) => ({
+      event: 'actors.changed',
+      subject: `register/change/${changeId}`,
+      data: counts,
+    }),
+    work: async (tx) => {
+      const writer = await openWriter(tx, requester);
+      const { cells, detail } = await work(writer);
+      const counts = countsOf(cells);
+      if (cells.length === 0) return refuse({ changeId: null, counts, detail });
+      const changeId = newId(writer.at);
+      await sql`insert into register.change (id, territory_id, at, mandate_id, cells, counts)
+        values (${changeId}, ${territoryOf(writer)}, ${writer.at}, ${writer.acting.id}, ${JSON.stringify(cells)}::jsonb,
+          ${JSON.stringify(counts)}::jsonb)`.execute(tx);
+      return ok({ changeId, counts, detail });
+    },
+  });
+  if (done.ok) return done;
+  const [refusal] = done.refusals;
+  return refusal && 'detail' in refusal ? ok(refusal) : refuse({ field: null, code: 'ALREADY_DONE' });
+}
+
+/** Refuses a bulk action whose selection is no longer the one shown, unless that is its own effect and it was sent twice. */
+export function refuseStaleSelection(
+  { ctx }: Requester,
+  once: string,
+): Promise<Result<never, Repeated<'ALREADY_DONE' | 'SELECTION_CHANGED'>>> {
+  return runAction<never, Repeated<'SELECTION_CHANGED'>>(ctx, {
+    allowed: editors,
+    once,
+    events: [],
+    work: async () => refuse({ field: null, code: 'SELECTION_CHANGED' }),
+  });
+}
+
+/** Gives these cells their `value`, be they fields or headcounts. */
+export async function writeCells(
+  writer: Writer,
+  cells: readonly ChangedCell[],
+  write: typeof writeChanges | typeof writeFields,
+): Promise<void> {
+  const { db: tx, at, acting } = writer;
+  for (const [year, some] of Map.groupBy(cells, (one) => headcountYear(one.key))) {
+    if (year === null) {
+      await write(tx, writer, some, writer);
+      continue;
+    }
+    const source = teamSource(acting.organisationName, civilDay(at));
+    const { mark, readOn } = source;
+    await storeHeadcounts(
+      tx,
+      year,
+      some.map(({ actorId, value }) => ({ actorId, headcount: value === null ? null : Number(value) })),
+      { sourceId: await storeSource(tx, source, at), mark, readOn, mandateId: acting.id, at },
+    );
+  }
+}

@@ -1,0 +1,88 @@
+// The table's columns: an actor's fields, and its main figures.
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { refuse } from '#kit/base/result.ts';
+import type { DataColumn } from '#kit/lists/list.ts';
+import { ownField } from '../fields/describe.rules.ts';
+import { type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
+
+const headcountFault = {
+  code: 'HEADCOUNT_INVALID',
+  message: {
+    fr: 'Saisissez un nombre entier de personnes, par exemple 12.',
+    en: 'Enter a whole number of people, for example 12.',
+  },
+};
+
+function numberField(key: string, label: Said): Field {
+  return { ...ownField({ key, label, type: 'number', choices: [], public: true }), own: false };
+}
+
+export function headcountYear(key: string): number | null {
+  return /^headcount_\d{4}$/.test(key) ? Number(key.slice(-4)) : null;
+}
+
+export function headcountField(year: number): Field {
+  const field = numberField(`headcount_${year}`, { fr: `Effectif ${year}`, en: `Headcount ${year}` });
+  return {
+    ...field,
+    parse: (text, lang) => {
+      const read = field.parse(text, lang);
+      return read.ok && /^\d{0,9}$/.test(String(read.value ?? '')) ? read : refuse(headcountFault);
+    },
+  };
+}
+
+/** Its value is in cents. */
+function amountField(key: string, label: Said): Field {
+  return {
+    ...numberField(key, label),
+    editable: false,
+    show: (value, lang) => (value === null ? '' : formatAmount(BigInt(String(value)), lang)),
+  };
+}
+
+const amountKeys = ['turnover', 'funds_raised'];
+
+export function isFigure(key: string): boolean {
+  return amountKeys.includes(key) || headcountYear(key) !== null;
+}
+
+function usualKeys(year: number): string[] {
+  return ['name', 'kind', 'domains', 'commune', `headcount_${year - 1}`, 'website'];
+}
+
+/** The usual columns, the territory's own, the others, then those that cannot be edited, so that they split no pasted block. */
+export function tableFields(fields: readonly Field[], year: number): Field[] {
+  const all = [...fields, ...[year - 1, year, year - 2].map(headcountField)];
+  const usual = usualKeys(year).flatMap((key) => all.filter((one) => one.key === key));
+  return [
+    ...new Set([...usual, ...all.filter((one) => one.own), ...all]),
+    amountField('turnover', { fr: `Chiffre d’affaires ${year - 1}`, en: `Turnover ${year - 1}` }),
+    amountField('funds_raised', { fr: 'Fonds levés', en: 'Funds raised' }),
+  ];
+}
+
+export function cellText(field: Field, actor: StoredActor, lang: Lang): string {
+  return field.show(field.read(actor), lang);
+}
+
+export function listColumn(field: Field, lang: Lang, year: number): DataColumn<StoredActor> {
+  const { key, type } = field;
+  const base = {
+    id: key,
+    head: field.label[lang],
+    exportOnly: !field.own && !usualKeys(year).includes(key) && !amountKeys.includes(key),
+    cell: (actor: StoredActor): string => cellText(field, actor, lang),
+  };
+  const as =
+    <Value>(convert: (text: string) => Value) =>
+    (actor: StoredActor): Value | null => {
+      const [text] = valueList(field.read(actor));
+      return text === undefined ? null : convert(text);
+    };
+  if (amountKeys.includes(key)) return { ...base, type: 'money', filter: true, value: as(BigInt) };
+  if (type === 'number') return { ...base, type, filter: true, value: as(Number) };
+  if (type === 'date') return { ...base, type, filter: true, value: as(String) };
+  return { ...base, type: 'text', value: (actor) => base.cell(actor) || null };
+}

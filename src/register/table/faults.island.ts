@@ -1,0 +1,49 @@
+import { button, element } from './element.island.ts';
+import type { GridColumn } from './grid.rules.ts';
+import type { GridWords } from './grid-words.rules.ts';
+import { type Sheet, textAt } from './sheet.island.ts';
+
+const faultsShown = 8;
+
+/** The box that lists the cells which were not saved; nothing when there is none. */
+export function faultList(
+  sheet: Sheet,
+  columns: readonly GridColumn[],
+  words: GridWords,
+  focusCell: (row: number, column: string) => void,
+): HTMLElement[] {
+  const wrong = sheet.unsaved().filter((one) => one.fault !== null);
+  if (wrong.length === 0) return [];
+  const items = wrong.slice(0, faultsShown).map(({ row, column, fault }) => {
+    const shown = columns.find((one) => one.id === column);
+    const place = [textAt(row, 'name'), shown?.head].filter(Boolean).join(', ');
+    const go = button(place, () => focusCell(sheet.rows.indexOf(row), shown?.id ?? 'name'));
+    return element('li', {}, go, ` ${fault}`);
+  });
+  const then = (work: () => void) => (): void => {
+    const row = sheet.rows.findIndex((one) => one.entries.size > 0);
+    work();
+    focusCell(Math.min(row, sheet.rows.length - 1), 'name');
+  };
+  const notice = element(
+    'div',
+    { className: 'notice', role: 'alert' },
+    element(
+      'p',
+      { className: 'row' },
+      element('strong', {}, `${words.unsaved} (${wrong.length})`),
+      button(
+        words.retry,
+        then(() => sheet.save(sheet.unsaved())),
+        'secondary',
+      ),
+      button(
+        words.discard,
+        then(() => sheet.discard()),
+      ),
+    ),
+    element('ul', {}, ...items),
+  );
+  notice.dataset['kind'] = 'error';
+  return [notice];
+}

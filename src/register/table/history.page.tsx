@@ -1,0 +1,154 @@
+// The recent changes, the line that follows a bulk action, and their undo.
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatInstant } from '#kit/dates/instant.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { PagedTable } from '#kit/ui/paged-table.tsx';
+import { whoText } from '../core/author.component.ts';
+import { whoDecided } from '../core/author.queries.ts';
+import type { CellValue, Field } from '../fields/field.rules.ts';
+import { actingOf } from './change.actions.ts';
+import { type CellPlace, type ChangedCell, tablePath } from './change.rules.ts';
+import { type Change, namesOf, readChanges } from './changes.queries.ts';
+import type { ActorTable } from './list.page.tsx';
+import { countsText, tableWords } from './messages.ts';
+import { readTableFields } from './rows.queries.ts';
+import { undoChange } from './undo.actions.ts';
+
+interface Naming {
+  readonly lang: Lang;
+  readonly fields: readonly Field[];
+  readonly names: ReadonlyMap<string, string>;
+}
+
+export function undoAddress(visit: Visit, changeId: string): string {
+  return visit.href(`${tablePath}/annulation.json?modification=${changeId}`);
+}
+
+/** The table's address with the line that says what a change did. */
+export function withChange(address: string, changeId: string | null): string {
+  return `${address}${address.includes('?') ? '&' : '?'}modification=${changeId ?? 'aucune'}`;
+}
+
+function placeText({ actorId, key }: CellPlace, { lang, fields, names }: Naming): string {
+  const column = fields.find((field) => field.key === key)?.label[lang];
+  return `${names.get(actorId) ?? '…'}${column ? ` (${column})` : ''}`;
+}
+
+function cellText(cell: ChangedCell, naming: Naming): string {
+  const { lang, fields, names } = naming;
+  const field = fields.find((one) => one.key === cell.key);
+  if (!field || !names.has(cell.actorId)) return placeText(cell, naming);
+  const text = (value: CellValue): string => field.show(value, lang).slice(0, 120) || tableWords.blank[lang];
+  return `${placeText(cell, naming)}${lang === 'fr' ? ' :' : ':'} ${text(cell.before)} → ${text(cell.value)}`;
+}
+
+export function skippedText({ skipped, skippedCount }: Change, naming: Naming): string {
+  if (skippedCount === 0) return '';
+  const w = inLang(tableWords, naming.lang);
+  const more = skippedCount > skipped.length ? ` ${w.andMore(skippedCount - skipped.length)}` : '';
+  return w.skipped(skipped.map((one) => placeText(one, naming)).join(', ') + more);
+}
+
+/** Says what the change in the address did, and offers to undo it. */
+export async function changeNotice(visit: Visit, { fields, address }: ActorTable): Promise<VNode | null> {
+  const { ctx, lang } = visit;
+  const id = visit.url.searchParams.get('modification');
+  if (id === 'aucune') return <Notice kind="info" role="status" text={tableWords.nothingChanged[lang]} />;
+  const [change] = id === null ? [] : await readChanges(ctx, id);
+  if (!change) return null;
+  if (change.undoneAt) {
+    const skipped = skippedText(change, { lang, fields, names: await namesOf(ctx, [change]) });
+    const text = `${tableWords.undone[lang]} ${skipped}`;
+    return <Notice kind={skipped ? 'warning' : 'success'} role="status" text={text} />;
+  }
+  return (
+    <div data-change={undoAddress(visit, change.id)}>
+      <Notice kind="success">
+        <div class="row">
+          <p>{countsText(change.counts, lang)}</p>
+          <undoForm.Form
+            visit={visit}
+            thing={{ id: change.id, query: address.slice(tablePath.length + 1) }}
+          />
+        </div>
+      </Notice>
+    </div>
+  );
+}
+
+interface Undone {
+  readonly id: string;
+  /** Of the table to return to. */
+  readonly query: string;
+}
+
+/** POST /territoire/acteurs/annulation */
+export const undoForm: DeclaredForm<Undone> = declareForm({
+  load: async (visit: Visit): Promise<Undone> => {
+    const form = await visit.form();
+    return { id: form.text('change'), query: String(new URLSearchParams(form.text('list'))) };
+  },
+  form: ({ lang }, { id, query }) => ({
+    path: `${tablePath}/annulation`,
+    hidden: { change: id, list: query },
+    button: { label: tableWords.undo[lang], kind: 'secondary' },
+  }),
+  act: (visit, { id }) => undoChange(visit, id),
+  refusals: {},
+  back: (_, { id, query }) => withChange(query ? `${tablePath}?${query}` : tablePath, id),
+});
+
+/** GET /territoire/acteurs/historique */
+export const showHistory: Screen = async (visit) => {
+  const { ctx, lang } = visit;
+  const w = inLang(tableWords, lang);
+  const { organisationId } = actingOf(visit);
+  const changes = await readChanges(ctx);
+  const naming = { lang, fields: await readTableFields(ctx), names: await namesOf(ctx, changes) };
+  const mandates = changes.flatMap((one) => [one.mandateId, one.undoneBy ?? one.mandateId]);
+  const people = await whoDecided(ctx, mandates, organisationId);
+  const who = (id: string | null): string =>
+    people.get(id ?? '')?.name ?? whoText(people.get(id ?? ''), lang);
+  const what = ({ counts, cells, cellCount }: Change): VNode => (
+    <>
+      {countsText(counts, lang)}
+      <ul class="change-cells">
+        {cells.map((cell, rank) => (
+          <li key={rank}>{cellText(cell, naming)}</li>
+        ))}
+        {cellCount > cells.length && <li>…</li>}
+      </ul>
+    </>
+  );
+  const undo = (one: Change): VNode | string =>
+    one.undoneAt ? (
+      `${w.undoneBy(who(one.undoneBy), formatInstant(one.undoneAt, lang))} ${skippedText(one, naming)}`
+    ) : (
+      <undoForm.Form visit={visit} thing={{ id: one.id, query: '' }} about={countsText(one.counts, lang)} />
+    );
+  return page(visit, {
+    title: w.history,
+    crumbs: [{ path: tablePath, label: w.title }],
+    heading: { lead: w.historyLead },
+    body: (
+      <PagedTable
+        visit={visit}
+        id="historique"
+        caption={w.history}
+        hideCaption
+        empty={w.noHistory}
+        rows={changes}
+        columns={[
+          { head: w.what, cell: what, text: true },
+          { head: w.when, cell: (one) => formatInstant(one.at, lang) },
+          { head: w.who, cell: (one) => who(one.mandateId) },
+          { head: w.undo, cell: undo, text: true },
+        ]}
+      />
+    ),
+  });
+};

@@ -1,0 +1,117 @@
+// The table as a shared list: what the page without scripts, the grid, the exports and the bulk actions all start from.
+import { counted } from '#kit/base/grammar.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Choice } from '#kit/forms/fields.tsx';
+import type { Visit } from '#kit/http/visit.ts';
+import type { ChoiceFilter, List, RowReader } from '#kit/lists/list.ts';
+import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
+import { unknownValue } from '../core/vocabulary.rules.ts';
+import { type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
+import { everyActor } from '../model/filters.rules.ts';
+import { matchedActors } from '../search/filters.queries.ts';
+import { actingOf } from './change.actions.ts';
+import { tablePath } from './change.rules.ts';
+import { listColumn } from './columns.rules.ts';
+import { tableWords } from './messages.ts';
+import {
+  actorBatches,
+  actorRecipients,
+  currentYear,
+  matchingRanks,
+  readTableFields,
+} from './rows.queries.ts';
+
+export interface ActorTable extends List<StoredActor> {
+  readonly rows: RowReader<StoredActor>;
+  readonly fields: readonly Field[];
+  readonly query: ListQuery<StoredActor>;
+  /** The table's path with its filters, order and columns. */
+  readonly address: string;
+}
+
+export function nameOf(actor: StoredActor): string {
+  return String(actor.values['name']);
+}
+
+export function choicesOf(field: Field, lang: Lang): Choice[] {
+  return field.choices.map(({ code, label }) => ({ value: code, label: label[lang] }));
+}
+
+export async function actorTable(visit: Visit): Promise<ActorTable> {
+  const { ctx, lang } = visit;
+  actingOf(visit);
+  const w = inLang(tableWords, lang);
+  const fields = await readTableFields(ctx);
+  const keys = fields.map((field) => field.key);
+  const year = currentYear(ctx);
+  const ranks = (): Promise<readonly number[]> => matchingRanks(ctx, list, query, lang);
+  const rows: RowReader<StoredActor> = async (slice) => {
+    const all = await ranks();
+    const wanted = slice ? all.slice(slice.offset, slice.offset + slice.limit) : all;
+    const actors: StoredActor[] = [];
+    for await (const batch of actorBatches(ctx, wanted, keys)) actors.push(...batch);
+    return { rows: actors, total: all.length };
+  };
+  const link = (actor: StoredActor) => <a href={visit.href(`/acteurs/${actor.slug}`)}>{nameOf(actor)}</a>;
+  const list: List<StoredActor> = {
+    path: tablePath,
+    title: w.title,
+    fileName: 'organisations',
+    count: (count) => counted(count, lang, 'organisation'),
+    rows,
+    async *batches(ticked) {
+      const all = await ranks();
+      yield* actorBatches(ctx, ticked ? all.filter((rank) => ticked.has(String(rank))) : all, keys);
+    },
+    key: (actor) => String(actor.rank),
+    name: nameOf,
+    columns: [
+      { id: 'id', head: w.id, type: 'text', isId: true, sortable: false, value: (actor) => actor.slug },
+      ...fields.map((field) => ({
+        ...listColumn(field, lang, year),
+        ...(field.key === 'name' && { cell: link }),
+      })),
+    ],
+    filters: await choiceFilters(visit, fields),
+    empty: {
+      title: w.empty,
+      text: w.emptyHint,
+      action: { path: '/acteurs/imports/nouveau', label: w.import },
+    },
+    actions: [
+      { path: `${tablePath}/selection/valeur`, label: w.setValue },
+      { path: `${tablePath}/selection/confirmation`, label: w.confirm },
+      { path: `${tablePath}/selection/archivage`, label: w.archive },
+    ],
+    recipients: (actors) => actorRecipients(ctx, actors),
+  };
+  const query = readQuery(list, visit.url.searchParams);
+  return { ...list, rows, fields, query, address: withParameters(tablePath, queryParameters(query)) };
+}
+
+async function choiceFilters(
+  { ctx, lang }: Visit,
+  fields: readonly Field[],
+): Promise<ChoiceFilter<StoredActor>[]> {
+  const { counts, nameOf: facetName } = await matchedActors(ctx, everyActor);
+  const collator = new Intl.Collator(lang);
+  const towns = [...counts.facets.commune.keys()]
+    .filter((code) => code !== unknownValue)
+    .map((code) => ({ value: code, label: facetName('commune', code)?.[lang] ?? code }))
+    .sort((a, b) => collator.compare(a.label, b.label));
+  return fields.flatMap((field) => {
+    const choices = field.key === 'commune' ? towns : choicesOf(field, lang);
+    if (choices.length === 0) return [];
+    const blank = field.required ? [] : [{ value: unknownValue, label: tableWords.notProvided[lang] }];
+    return {
+      id: field.key,
+      label: field.label[lang],
+      folded: !['kind', 'domains', 'commune'].includes(field.key),
+      choices: [...choices, ...blank],
+      keeps: (actor: StoredActor, value: string): boolean => {
+        const held = valueList(field.read(actor));
+        return value === unknownValue ? held.length === 0 : held.includes(value);
+      },
+    };
+  });
+}

@@ -1,0 +1,169 @@
+import { counted } from '#kit/base/grammar.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import type { Counts, Effect } from './change.rules.ts';
+
+export const tableWords = {
+  title: { fr: 'Organisations', en: 'Organisations' },
+  all: { fr: 'Toutes', en: 'All' },
+  id: { fr: 'Identifiant de la fiche', en: 'Profile ID' },
+  add: { fr: 'Ajouter', en: 'Add' },
+  import: { fr: 'Importer', en: 'Import' },
+  notProvided: { fr: 'Non renseigné', en: 'Not provided' },
+  empty: { fr: 'Aucune organisation pour le moment', en: 'No organisations yet' },
+  emptyHint: {
+    fr: 'Importez votre tableur, ou ajoutez une première organisation.',
+    en: 'Import your spreadsheet, or add a first organisation.',
+  },
+  saveView: { fr: 'Enregistrer la vue', en: 'Save view' },
+  saveViewLead: {
+    fr: 'Une vue garde les filtres, le tri et les colonnes. Seule l’équipe la voit.',
+    en: 'A view keeps the filters, the order and the columns. Only the team sees it.',
+  },
+  viewName: { fr: 'Nom de la vue', en: 'Name of the view' },
+  viewNameHint: {
+    fr: 'Si une vue porte déjà ce nom, elle est remplacée.',
+    en: 'If a view already has this name, it is replaced.',
+  },
+  deleteView: { fr: 'Supprimer la vue', en: 'Delete view' },
+
+  setValue: { fr: 'Modifier', en: 'Edit' },
+  confirm: { fr: 'Confirmer à jour', en: 'Mark as up to date' },
+  archive: { fr: 'Archiver', en: 'Archive' },
+  restore: { fr: 'Restaurer', en: 'Restore' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  setValueTitle: { fr: 'Modifier la sélection', en: 'Edit the selection' },
+  setValueLead: {
+    fr: 'Choisissez une colonne, puis la valeur à donner à toutes ces organisations.',
+    en: 'Choose a column, then the value to give to all these organisations.',
+  },
+  emptyClears: { fr: 'Laissez vide pour effacer la valeur.', en: 'Leave empty to clear the value.' },
+  mode: { fr: 'Que faire de ces valeurs ?', en: 'What should be done with these values?' },
+  modeAdd: { fr: 'Les ajouter', en: 'Add them' },
+  modeRemove: { fr: 'Les retirer', en: 'Remove them' },
+  modeReplace: { fr: 'Remplacer les valeurs actuelles', en: 'Replace the current values' },
+  confirmTitle: { fr: 'Confirmer que la sélection est à jour', en: 'Mark the selection as up to date' },
+  confirmLead: {
+    fr: 'Ces fiches sont datées d’aujourd’hui et quittent l’onglet « À revoir ».',
+    en: 'These profiles get today’s date and leave the “To review” tab.',
+  },
+  lookedAt: { fr: 'Ce que vous avez consulté', en: 'What you checked' },
+  checkedByTeam: { fr: 'Vérification de l’équipe', en: 'Checked by the team' },
+  archiveTitle: { fr: 'Archiver la sélection', en: 'Archive the selection' },
+  archiveLead: {
+    fr: 'Ces fiches sont retirées du site, des totaux et des exports. Vous pourrez les restaurer.',
+    en: 'These profiles are removed from the site, totals and exports. You can restore them later.',
+  },
+  restoreLead: { fr: 'Ces fiches redeviennent publiques.', en: 'These profiles become public again.' },
+
+  history: { fr: 'Historique', en: 'History' },
+  historyLead: {
+    fr: 'Les 100 dernières modifications du tableau. Une annulation ne touche pas aux cellules modifiées depuis.',
+    en: 'The last 100 changes made in the table. Undoing one leaves alone the cells changed since.',
+  },
+  noHistory: {
+    fr: 'Les modifications faites dans le tableau apparaîtront ici.',
+    en: 'Changes made in the table will appear here.',
+  },
+  when: { fr: 'Date', en: 'Date' },
+  who: { fr: 'Auteur', en: 'Author' },
+  what: { fr: 'Modification', en: 'Change' },
+  undo: { fr: 'Annuler', en: 'Undo' },
+  undone: { fr: 'Modification annulée.', en: 'Change undone.' },
+  undoneBy: {
+    fr: (name: string, when: string) => `Annulée par ${name}, le ${when}.`,
+    en: (name: string, when: string) => `Undone by ${name} on ${when}.`,
+  },
+  skipped: {
+    fr: (cells: string) => `Non annulé, car modifié depuis : ${cells}.`,
+    en: (cells: string) => `Not undone, because changed since: ${cells}.`,
+  },
+  andMore: {
+    fr: (count: number) => `et ${counted(count, 'fr', 'autre')}`,
+    en: (count: number) => `and ${counted(count, 'en', 'other')}`,
+  },
+  blank: { fr: '(vide)', en: '(empty)' },
+  nothingChanged: { fr: 'Rien n’a changé.', en: 'Nothing changed.' },
+  notSavedFor: {
+    fr: (names: string) => `Non enregistré pour : ${names}.`,
+    en: (names: string) => `Not saved for: ${names}.`,
+  },
+  notSaved: {
+    fr: (count: number) => `${counted(count, 'fr', 'cellule non enregistrée', 'cellules non enregistrées')}.`,
+    en: (count: number) => `${counted(count, 'en', 'cell')} not saved.`,
+  },
+} as const;
+
+const effectNouns: Readonly<Record<Effect, Said<readonly [string, string]>>> = {
+  edited: { fr: ['cellule modifiée', 'cellules modifiées'], en: ['cell changed', 'cells changed'] },
+  added: {
+    fr: ['organisation ajoutée', 'organisations ajoutées'],
+    en: ['organisation added', 'organisations added'],
+  },
+  archived: { fr: ['fiche archivée', 'fiches archivées'], en: ['profile archived', 'profiles archived'] },
+  restored: { fr: ['fiche restaurée', 'fiches restaurées'], en: ['profile restored', 'profiles restored'] },
+  confirmed: {
+    fr: ['fiche confirmée à jour', 'fiches confirmées à jour'],
+    en: ['profile marked as up to date', 'profiles marked as up to date'],
+  },
+};
+
+/** « 3 cellules modifiées, 1 organisation ajoutée. » */
+export function countsText(counts: Counts, lang: Lang): string {
+  const parts = Object.entries(effectNouns).flatMap(([effect, nouns]) => {
+    const count = counts[effect as Effect];
+    return count ? [counted(count, lang, ...nouns[lang])] : [];
+  });
+  return parts.length === 0 ? tableWords.nothingChanged[lang] : `${parts.join(', ')}.`;
+}
+
+export const cellFaults = {
+  CHANGED: {
+    fr: (name: string | null, value: string) =>
+      `${name ?? 'Quelqu’un'} a ${value ? `mis « ${value} » dans` : 'vidé'} cette cellule entre-temps.`,
+    en: (name: string | null, value: string) =>
+      `${name ?? 'Someone'} ${value ? `changed this cell to “${value}”` : 'emptied this cell'} in the meantime.`,
+  },
+  ROW_GONE: {
+    fr: 'Cette fiche a été archivée ou fusionnée entre-temps.',
+    en: 'This profile was archived or merged in the meantime.',
+  },
+  COLUMN_GONE: {
+    fr: 'Cette colonne a été supprimée ou n’est pas modifiable.',
+    en: 'This column was removed or cannot be edited.',
+  },
+  REPEATED: { fr: 'Cette cellule est donnée deux fois.', en: 'This cell is given twice.' },
+  NAME_REQUIRED: {
+    fr: 'Saisissez un nom pour ajouter cette organisation.',
+    en: 'Enter a name to add this organisation.',
+  },
+  KIND_REQUIRED: {
+    fr: 'Choisissez un type d’acteur pour ajouter cette organisation.',
+    en: 'Choose a type to add this organisation.',
+  },
+  known: (state: 'listed' | 'archived' | 'left', name: string): Said =>
+    ({
+      listed: {
+        fr: `« ${name} » a déjà ce nom ou ce SIREN. S’il s’agit d’une autre organisation, utilisez le bouton « Ajouter ».`,
+        en: `“${name}” already has this name or SIREN. If this is another organisation, use the “Add” button.`,
+      },
+      archived: {
+        fr: `« ${name} » est dans les archives : restaurez sa fiche.`,
+        en: `“${name}” is in the archive: restore its profile.`,
+      },
+      left: {
+        fr: `« ${name} » a demandé à ne plus figurer dans l’annuaire.`,
+        en: `“${name}” asked to be removed from the directory.`,
+      },
+    })[state],
+} as const;
+
+export const tableRefusals = {
+  SELECTION_CHANGED: {
+    fr: 'La sélection a été modifiée entre-temps. Vérifiez-la, puis validez à nouveau.',
+    en: 'The selection was changed in the meantime. Check it, then submit again.',
+  },
+  VIEW_TOO_LONG: {
+    fr: 'Cette vue a trop de filtres ou de colonnes pour être enregistrée.',
+    en: 'This view has too many filters or columns to be saved.',
+  },
+} as const;

@@ -1,0 +1,150 @@
+// A range of cells, with copy, paste and delete. AG Grid has these in its paid edition only.
+import type { GridApi } from 'ag-grid-community';
+import { clipboardText, readClipboard } from './clipboard.rules.ts';
+import type { GridColumn } from './grid.rules.ts';
+import type { GridWords } from './grid-words.rules.ts';
+import { type Sheet, type SheetRow, textAt } from './sheet.island.ts';
+
+interface Place {
+  readonly row: number;
+  readonly column: number;
+}
+
+type Block = readonly (readonly string[])[];
+
+interface Parts {
+  readonly api: GridApi<SheetRow>;
+  readonly box: HTMLElement;
+  readonly sheet: Sheet;
+  readonly columns: readonly GridColumn[];
+  readonly words: GridWords;
+  say(message: string): void;
+}
+
+export class CellRange {
+  readonly #parts: Parts;
+  #anchor: Place | null = null;
+  #corner: Place | null = null;
+  #isExtending = false;
+
+  constructor(parts: Parts, signal: AbortSignal) {
+    this.#parts = parts;
+    const { api, box } = parts;
+    const point = (event: PointerEvent): void => {
+      this.#isExtending = event.shiftKey;
+    };
+    box.addEventListener('keydown', (event) => this.#press(event), true);
+    box.addEventListener('pointerdown', point, true);
+    api.addEventListener('cellFocused', ({ rowIndex, column }) =>
+      this.#moveTo(rowIndex, typeof column === 'string' ? column : column?.getColId(), this.#isExtending),
+    );
+    api.addEventListener('cellMouseOver', ({ event, rowIndex, column }) => {
+      if (event instanceof MouseEvent && event.buttons === 1 && this.#isOnCell())
+        this.#moveTo(rowIndex, column.getColId(), true);
+    });
+    for (const name of ['copy', 'cut'] as const)
+      document.addEventListener(name, (event) => this.#copy(event), { signal });
+    document.addEventListener('paste', (event) => void this.#paste(event), { signal });
+  }
+
+  /** False for a lone cell, which the focus shows already. */
+  has(row: number, column: string): boolean {
+    const { top, left, height, width } = this.#bounds();
+    const y = row - top;
+    const x = this.#indexOf(column) - left;
+    return height * width > 1 && y >= 0 && y < height && x >= 0 && x < width;
+  }
+
+  #indexOf(column: string | undefined): number {
+    return this.#parts.columns.findIndex((one) => one.id === column);
+  }
+
+  #bounds(): { top: number; left: number; height: number; width: number } {
+    const [a, b] = [this.#anchor, this.#corner];
+    if (!a || !b) return { top: 0, left: 0, height: 0, width: 0 };
+    return {
+      top: Math.min(a.row, b.row),
+      left: Math.min(a.column, b.column),
+      height: Math.abs(a.row - b.row) + 1,
+      width: Math.abs(a.column - b.column) + 1,
+    };
+  }
+
+  #moveTo(row: number | null, id: string | undefined, extend: boolean): void {
+    const column = this.#indexOf(id);
+    this.#corner = row === null || column < 0 ? null : { row, column };
+    if (!extend || !this.#anchor) this.#anchor = this.#corner;
+    this.#parts.api.refreshCells();
+  }
+
+  #isOnCell(): boolean {
+    const { box, api } = this.#parts;
+    return (
+      box.contains(document.activeElement?.closest('.ag-cell') ?? null) && api.getEditingCells().length === 0
+    );
+  }
+
+  #press(event: KeyboardEvent): void {
+    const { key } = event;
+    this.#isExtending = event.shiftKey && /^(Arrow|Page|Home|End)/.test(key);
+    if (!this.#isOnCell()) return;
+    if (key === 'Delete' || key === 'Backspace') this.#fill('');
+    else if (key === 'Enter' && event.altKey) document.activeElement?.querySelector('a')?.click();
+    else if (key === 'z' && (event.ctrlKey || event.metaKey)) this.#parts.sheet.undo();
+    else return;
+    event.preventDefault();
+    event.stopPropagation();
+  }
+
+  #write(top: number, left: number, block: Block): void {
+    const { sheet, columns } = this.#parts;
+    const edits = block.flatMap((line, y) =>
+      line.flatMap((text, x) => {
+        const row = sheet.rows[top + y];
+        const column = columns[left + x];
+        return row && column?.isEditable ? [{ row, column: column.id, text }] : [];
+      }),
+    );
+    sheet.save(edits);
+  }
+
+  #fill(text: string): void {
+    const { top, left, height, width } = this.#bounds();
+    this.#write(top, left, Array(height).fill(Array(width).fill(text)));
+  }
+
+  #copy(event: ClipboardEvent): void {
+    const { sheet, columns, say, words } = this.#parts;
+    const { top, left, height, width } = this.#bounds();
+    if (height === 0 || !this.#isOnCell()) return;
+    const ids = columns.slice(left, left + width).map((one) => one.id);
+    const block = sheet.rows.slice(top, top + height).map((row) => ids.map((id) => textAt(row, id)));
+    event.clipboardData?.setData('text/plain', clipboardText(block));
+    event.preventDefault();
+    if (event.type === 'cut') this.#fill('');
+    else say(words.copied);
+  }
+
+  async #paste(event: ClipboardEvent): Promise<void> {
+    const { api, sheet, columns, say, words } = this.#parts;
+    const { top, left, height } = this.#bounds();
+    const text = event.clipboardData?.getData('text/plain');
+    if (!text || height === 0 || !this.#isOnCell()) return;
+    event.preventDefault();
+    const block = readClipboard(text);
+    const [first = []] = block;
+    if (block.length === 1 && first.length === 1) return this.#fill(first[0] ?? '');
+    if (block.some((line) => line.slice(columns.length - left).some((cell) => cell !== '')))
+      return say(words.tooWide);
+    const isNew = sheet.rows[top]?.saved === null;
+    if (!isNew && !(await sheet.load(top + block.length))) return;
+    // From a new row, every line is a new row: no organisation below is overwritten.
+    const next = isNew ? sheet.rows.findIndex((row, index) => index > top && row.saved !== null) : -1;
+    const end = next < 0 ? sheet.rows.length : next;
+    sheet.insert(end, Math.max(0, top + block.length - end));
+    this.#anchor = { row: top, column: left };
+    this.#corner = { row: top + block.length - 1, column: Math.min(left + first.length, columns.length) - 1 };
+    this.#write(top, left, block);
+    api.refreshCells();
+  }
+}

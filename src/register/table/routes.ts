@@ -1,0 +1,27 @@
+import type { Route } from '#kit/http/route.ts';
+import { at, form, those } from '#kit/http/route-line.ts';
+import { listRoutes } from '#kit/lists/routes.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import { archiveForm, confirmationForm, restorationForm, valueForm } from './bulk.page.tsx';
+import { readGridRows, saveGridCells, undoInGrid } from './grid.page.ts';
+import { showHistory, undoForm } from './history.page.tsx';
+import { actorTable } from './list.page.tsx';
+import { showTable, viewDeletion, viewForm } from './table.page.tsx';
+
+const edit = those(registerPermissions, 'actor.edit');
+
+export const tableRoutes: readonly Route[] = [
+  at('GET', '/territoire/acteurs', edit, showTable),
+  ...listRoutes('/territoire/acteurs', { readers: edit, writers: edit, load: actorTable }),
+  at('GET', '/territoire/acteurs/lignes.json', edit, readGridRows),
+  at('POST', '/territoire/acteurs/cellules.json', edit, saveGridCells),
+  at('POST', '/territoire/acteurs/annulation.json', edit, undoInGrid),
+  at('GET', '/territoire/acteurs/historique', edit, showHistory),
+  at('POST', '/territoire/acteurs/annulation', edit, undoForm.postOn(showHistory)),
+  ...form('/territoire/acteurs/selection/valeur', edit, valueForm),
+  ...form('/territoire/acteurs/selection/confirmation', edit, confirmationForm),
+  ...form('/territoire/acteurs/selection/archivage', edit, archiveForm),
+  ...form('/territoire/archives/selection/restauration', edit, restorationForm),
+  ...form('/territoire/acteurs/vues/nouvelle', edit, viewForm),
+  at('POST', '/territoire/acteurs/vues/suppression', edit, viewDeletion.postOn(showTable)),
+];

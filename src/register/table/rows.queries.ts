@@ -1,0 +1,140 @@
+// Which actors the table shows, in which order, and their values.
+import { sql } from 'kysely';
+import type { Lang } from '#kit/base/i18n.ts';
+import { isId } from '#kit/base/ids.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { List, Recipient } from '#kit/lists/list.ts';
+import type { ListQuery } from '#kit/lists/query.ts';
+import { filteredRows } from '#kit/lists/rows.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
+import type { CellValue, Field, StoredActor } from '../fields/field.rules.ts';
+import { actorFields, storedActors } from '../fields/queries.ts';
+import { readFacts } from '../figure-data/figures.queries.ts';
+import { latestOf } from '../figure-data/summary.rules.ts';
+import { everyActor, type Facet } from '../model/filters.rules.ts';
+import { matchedActors } from '../search/filters.queries.ts';
+import { listClaimants } from '../updates/claimants.queries.ts';
+import { isFigure, tableFields } from './columns.rules.ts';
+
+export interface TableReader extends Reader {
+  now(): Date;
+}
+
+export function currentYear(ctx: TableReader): number {
+  return Number(civilDay(ctx.now()).slice(0, 4));
+}
+
+export async function readTableFields(ctx: TableReader): Promise<Field[]> {
+  return tableFields(await actorFields(ctx), currentYear(ctx));
+}
+
+/** Actors with their values. Figures, confidential ones included, are read only if one of `keys` is a figure. */
+export async function readActors(
+  ctx: TableReader,
+  which: { readonly ids: readonly string[] } | { readonly ranks: readonly number[] },
+  keys: readonly string[],
+): Promise<StoredActor[]> {
+  const actors = await storedActors(ctx, which);
+  if (!keys.some(isFigure)) return actors;
+  const held = await readFacts(
+    ctx,
+    'team',
+    actors.map((one) => one.id),
+  );
+  const lastYear = String(currentYear(ctx) - 1);
+  return actors.map((actor) => {
+    const facts = held.get(actor.id);
+    if (!facts) return actor;
+    const values: Record<string, CellValue> = { ...actor.values };
+    for (const { date, number } of facts.headcount) values[`headcount_${date}`] = number?.toString() ?? null;
+    values['turnover'] = facts.turnover.find((one) => one.date === lastYear)?.euroCents?.toString() ?? null;
+    values['funds_raised'] = latestOf(facts).raised.euroCents?.toString() ?? null;
+    return { ...actor, values };
+  });
+}
+
+/** Those of these ids that name an actor which the territory lists. */
+export async function listedIds(ctx: Reader, ids: readonly string[]): Promise<Set<string>> {
+  const { rows } = await sql<{ id: string }>`select id from register.actor
+    where id = any(${ids.filter(isId)}::uuid[]) and state = 'listed' and ${owned(ctx)}`.execute(ctx.db);
+  return new Set(rows.map((row) => row.id));
+}
+
+const batchSize = 500;
+
+/** The actors with these ranks, in that order. */
+export async function* actorBatches(
+  ctx: TableReader,
+  ranks: readonly number[],
+  keys: readonly string[],
+): AsyncGenerator<StoredActor[]> {
+  for (let from = 0; from < ranks.length; from += batchSize) {
+    const some = ranks.slice(from, from + batchSize);
+    const actors = new Map((await readActors(ctx, { ranks: some }, keys)).map((one) => [one.rank, one]));
+    yield some.flatMap((rank) => actors.get(rank) ?? []);
+  }
+}
+
+/** The filters that the search index answers, by column. */
+export const indexedFacets: Readonly<Record<string, Facet>> = {
+  kind: 'kind',
+  layer: 'layer',
+  domains: 'domain',
+  commune: 'commune',
+};
+
+/** The ranks of the actors that the query keeps, in its order. Only a filter or an order that the index lacks reads their values. */
+export async function matchingRanks(
+  ctx: TableReader,
+  list: List<StoredActor>,
+  query: ListQuery<StoredActor>,
+  lang: Lang,
+): Promise<readonly number[]> {
+  const chosen = query.choices.filter((one) => one.value !== '');
+  // The index does not know the territory's own kinds.
+  const indexed = chosen.filter(
+    ({ filter, value }) => filter.id in indexedFacets && !(filter.id === 'kind' && value.includes('.')),
+  );
+  const facets = Object.fromEntries(indexed.map((one) => [indexedFacets[one.filter.id], [one.value]]));
+  const { total, ranks } = await matchedActors(ctx, { ...everyActor, ...facets, q: query.search });
+  const byName = query.sort?.id === 'name';
+  const found = ranks(query.search !== '' && !query.sort ? 'relevance' : 'name', new Map(), 0, total);
+  if (byName && query.sort?.descending) found.reverse();
+  const rest: ListQuery<StoredActor> = {
+    ...query,
+    search: '',
+    choices: chosen.filter((one) => !indexed.includes(one)),
+    bounds: query.bounds.filter((one) => one.value !== null),
+    sort: byName ? null : query.sort,
+  };
+  const keys = [
+    ...rest.choices.map((one) => one.filter.id),
+    ...rest.bounds.map((one) => one.column.id),
+    ...(rest.sort ? [rest.sort.id] : []),
+  ];
+  if (keys.length === 0) return found;
+  const slim: StoredActor[] = [];
+  for await (const actors of actorBatches(ctx, found, keys))
+    for (const { rank, values } of actors) {
+      const needed = Object.fromEntries(keys.map((key) => [key, values[key] ?? null]));
+      slim.push({ id: '', slug: '', rank, values: needed });
+    }
+  return filteredRows(list, slim, rest, lang).map((one) => one.rank);
+}
+
+/** Whom a message to these actors goes to: the holders of a personal link who are confirmed. */
+export async function actorRecipients(
+  ctx: TableReader,
+  actors: readonly StoredActor[],
+): Promise<Recipient[]> {
+  const claimants = await listClaimants(ctx, ctx.now());
+  const confirmed = Map.groupBy(
+    claimants.filter((one) => one.state === 'by_domain' || one.state === 'by_team'),
+    (one) => one.slug,
+  );
+  return actors.map(({ slug, values }) => ({
+    name: String(values['name']),
+    addresses: [...new Set(confirmed.get(slug)?.map((one) => one.email))],
+    showAddresses: true,
+  }));
+}

@@ -1,0 +1,127 @@
+import { sql } from 'kysely';
+import { type Repeated, runAction } from '#journal/action.ts';
+import { isId } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { found } from '#kit/http/stop.ts';
+import { enterAgain, showValues, withdrawActors, withdrawValues } from '../actors/values.actions.ts';
+import { owned } from '../core/territory.queries.ts';
+import { type Field, type StoredActor, sameValue } from '../fields/field.rules.ts';
+import { writeFields } from '../fields/values.actions.ts';
+import { storeArchived } from './bulk.actions.ts';
+import { editors, openWriter, type Requester, type Writer, writeCells } from './change.actions.ts';
+import { addedActors, type CellPlace, type ChangedCell, effectOf } from './change.rules.ts';
+import { headcountField, headcountYear } from './columns.rules.ts';
+import { listedIds, readActors, readTableFields } from './rows.queries.ts';
+
+interface StoredChange {
+  readonly at: Date;
+  readonly mandateId: string;
+  readonly cells: readonly ChangedCell[];
+}
+
+/** Undoes a change, apart from the cells that changed again since, which the change then names. Returns the cells undone. */
+export function undoChange(
+  requester: Requester,
+  id: string,
+): Promise<Result<readonly ChangedCell[], Repeated>> {
+  return runAction<readonly ChangedCell[], Repeated>(requester.ctx, {
+    allowed: editors,
+    once: null,
+    events: { event: 'change.undone', subject: `register/change/${id}` },
+    work: async (tx) => {
+      const writer = await openWriter(tx, requester);
+      const { rows } = await sql<StoredChange & { isUndone: boolean }>`
+        select at, mandate_id as "mandateId", cells, undone_at is not null as "isUndone" from register.change
+        where id = ${isId(id) ? id : null}::uuid and ${owned(writer)}`.execute(tx);
+      const change = found(rows[0]);
+      if (change.isUndone) return refuse({ field: null, code: 'ALREADY_DONE' });
+      const undone = new Set([...(await undoCells(writer, change)), ...(await undoStates(writer, change))]);
+      const added = addedActors(change.cells);
+      const skipped = change.cells
+        .filter((cell) => !undone.has(cell) && (cell.key === 'added' || !added.has(cell.actorId)))
+        .map(({ actorId, key }): CellPlace => ({ actorId, key }));
+      await sql`update register.change set undone_at = ${writer.at}, undone_by = ${writer.acting.id},
+        skipped = ${JSON.stringify(skipped)}::jsonb where id = ${id}::uuid`.execute(tx);
+      return ok([...undone]);
+    },
+  });
+}
+
+/** Edited cells get their earlier value back. An added organisation is taken off the list, unless any of its cells changed. */
+async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedCell[]> {
+  const edited = change.cells.filter((cell) => effectOf(cell) === 'edited');
+  const byActor = Map.groupBy(edited, (cell) => cell.actorId);
+  const fields = new Map((await readTableFields(writer)).map((field) => [field.key, field]));
+  for (const year of new Set(edited.flatMap((cell) => headcountYear(cell.key) ?? [])))
+    fields.set(`headcount_${year}`, headcountField(year));
+  const ids = [...(await listedIds(writer, [...byActor.keys()]))];
+  const actors = new Map((await readActors(writer, { ids }, [...fields.keys()])).map((one) => [one.id, one]));
+  const isAsLeft = (actor: StoredActor, field: Field): boolean =>
+    sameValue(
+      field.read(actor),
+      byActor.get(actor.id)?.find((cell) => cell.key === field.key)?.value ?? null,
+    );
+  const added = addedActors(change.cells);
+  const undone = change.cells.filter(({ actorId, key }) => {
+    const [actor, field] = [actors.get(actorId), fields.get(key)];
+    if (!actor) return false;
+    if (key === 'added') return [...fields.values()].every((one) => isAsLeft(actor, one));
+    return !added.has(actorId) && field !== undefined && isAsLeft(actor, field);
+  });
+  const cells = undone.filter((cell) => cell.key !== 'added');
+  await withdrawActors(writer.db, [...addedActors(undone)], writer.at);
+  await restoreSources(writer, change, cells);
+  await writeCells(
+    writer,
+    cells.map((cell) => ({ ...cell, before: cell.value, value: cell.before })),
+    writeFields,
+  );
+  return undone;
+}
+
+/** Withdraws what the change entered and brings back what it replaced, so that an earlier value keeps its own source. */
+async function restoreSources(
+  writer: Writer,
+  change: StoredChange,
+  cells: readonly CellPlace[],
+): Promise<void> {
+  if (cells.length === 0) return;
+  const { db: tx, at, acting } = writer;
+  const places = sql`jsonb_to_recordset(${JSON.stringify(cells)}::jsonb) as cell ("actorId" uuid, key text)`;
+  const { rows } = await sql<{ id: string; actorId: string; isEntered: boolean }>`
+    select v.id, v.actor_id as "actorId", w.value_id is null as "isEntered" from ${places}
+    join register.field_value as v on v.actor_id = cell."actorId" and v.field = cell.key
+    left join register.value_withdrawal as w on w.value_id = v.id
+    where coalesce(w.at, v.entered_at) = ${change.at}::timestamptz
+      and coalesce(w.mandate_id, v.mandate_id) = ${change.mandateId}::uuid and (w.value_id is not null or v.import_id is null)`.execute(
+    tx,
+  );
+  if (rows.length === 0) return;
+  const idsOf = (isEntered: boolean): string[] =>
+    rows.filter((row) => row.isEntered === isEntered).map((row) => row.id);
+  await withdrawValues(tx, idsOf(true), acting.id, at);
+  await enterAgain(tx, idsOf(false), acting.id, at);
+  await sql`insert into register.value_choice (id, actor_id, field, value_id, at, mandate_id)
+    select distinct on (c.actor_id, c.field) gen_random_uuid(), c.actor_id, c.field, c.value_id, ${at}::timestamptz, ${acting.id}::uuid
+    from ${places} join register.value_choice as c on c.actor_id = cell."actorId" and c.field = cell.key
+    where not exists (select from register.value_withdrawal as w where w.value_id = c.value_id)
+    order by c.actor_id, c.field, c.rank desc`.execute(tx);
+  await showValues(
+    tx,
+    rows.map((row) => row.actorId),
+  );
+}
+
+async function undoStates(writer: Writer, { cells }: StoredChange): Promise<ChangedCell[]> {
+  const confirmed = cells.filter((cell) => cell.key === 'confirmed');
+  await sql`insert into register.actor_confirmation_undone (confirmation_id, at, mandate_id)
+    select unnest(${confirmed.map((cell) => cell.value)}::uuid[]), ${writer.at}::timestamptz, ${writer.acting.id}::uuid
+    on conflict do nothing`.execute(writer.db);
+  const archived = cells.filter((cell) => cell.key === 'archived');
+  const changed = await storeArchived(
+    writer,
+    archived.map(({ actorId, before }) => ({ actorId, value: before })),
+  );
+  const ids = new Set(changed.map((cell) => cell.actorId));
+  return [...confirmed, ...archived.filter((cell) => ids.has(cell.actorId))];
+}
