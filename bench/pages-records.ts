@@ -95,7 +95,12 @@ async function heldSitting(as: Site): Promise<SeenPage[]> {
     'Teneur des discussions': 'Le rapporteur présente le projet.',
   });
   const settled = await clerk.submit(await clerk.get(`${base}/proces-verbal`), 'Arrêter le projet');
-  return [settled, await clerk.get(base), await clerk.get('/conseil/echeances')];
+  return [
+    settled,
+    await clerk.get(base),
+    await clerk.get('/conseil/echeances'),
+    await clerk.get(`${base}/extraits`),
+  ];
 }
 
 async function inLabel(as: Site): Promise<SeenPage[]> {

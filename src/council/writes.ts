@@ -7,3 +7,4 @@ export {
   noteKnownInterests,
 } from './agenda/agenda.writes.ts';
 export { seatMembers, storeAssembly } from './assemblies/assembly.writes.ts';
+export { storeOutsideVote } from './past-votes/outside.writes.ts';

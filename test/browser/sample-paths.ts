@@ -156,6 +156,12 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/conseil/deliberations/:slug': voted,
   '/conseil/deliberations/:slug/extrait': `${voted}/extrait`,
   '/conseil/deliberations/:slug/extrait.pdf': null,
+  '/conseil/deliberations/:slug/extrait.docx': null,
+  '/conseil/seances/:slug/extraits': '/conseil/seances/repetition/extraits',
+  '/conseil/seances/:slug/extraits.zip': null,
+  // An item's id is drawn when it is added: test/browser/records.test.ts looks at one.
+  '/conseil/seances/:slug/textes/:id': null,
+  '/conseil/seances/:slug/textes/:id/projet.docx': null,
   '/conseil/deliberations/:slug/numero': `${voted}/numero`,
   '/sujets/label/candidature/:id': `/sujets/label/candidature/${exampleId('candidature/digital-grenoble-2014')}`,
   '/conseil/deliberations/:slug/complement': `${voted}/complement`,

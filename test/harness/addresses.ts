@@ -24,6 +24,7 @@ export function isOfLabel(pattern: string): boolean {
 
 /** Kinds of `hiddenId` by the word that comes before the identifier. */
 const kinds: Readonly<Record<string, string>> = {
+  deliberations: 'piece',
   ...{ demandes: 'request', visites: 'visit', pieces: 'piece', preuves: 'piece', photos: 'piece' },
   ...{
     lettres: 'signed',

@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { findPiece, type Piece } from '#evidence/public.ts';
 import { addPiece } from '#evidence/writes.ts';
 import { runAction } from '#journal/action.ts';
@@ -104,6 +105,9 @@ export async function storeCarried(
       .execute();
     if (note !== null)
       await db.insertInto('council.item_note').values({ item_id: id, version: 1, text: note, at }).execute();
+    await sql`insert into council.item_text
+      select ${id}, 1, report, visas, recitals, articles, ${at} from council.item_text
+      where item_id = ${item.id} order by version desc limit 1`.execute(tx);
     await carryKnownInterests(tx, { from: item.id, to: id }, at);
     for (const piece of pieces) {
       const { slot, filename, mediaType, bytes, sha256, addedBy } = piece;

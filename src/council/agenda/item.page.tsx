@@ -11,6 +11,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { listAssemblies } from '../assemblies/queries.ts';
 import { readFields, refusalsIn } from '../core/form.rules.ts';
 import { titleSaid } from '../core/wording.rules.ts';
 import type { DraftFault } from './form.rules.ts';
@@ -103,10 +104,17 @@ export function itemScreens(dossiers: Dossiers): ItemScreens {
     const { draft, item } = thing;
     const visit = { ...from, path: itemPath(thing) };
     const drafted = draft.state === 'drafted';
+    const own = (await listAssemblies(visit.ctx)).find((one) => one.id === draft.assembly.organisationId);
     return page(visit, {
       title: titleSaid(item.titleFr, item.titleEn)[visit.lang],
       heading: { kicker: w.itemTitle(item.rank), lead: !drafted && w.frozen },
       crumbs: draftCrumbs(visit, draft),
+      actions: [
+        own?.openTo === 'everybody' && {
+          path: `/conseil/seances/${draft.slug}/textes/${item.id}`,
+          label: w.resolutionText,
+        },
+      ],
       body: (
         <>
           {item.carriedFrom === null ? (

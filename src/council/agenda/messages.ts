@@ -130,6 +130,7 @@ export const preparationWords = {
   },
   matter: { fr: 'Matière de la nomenclature ACTES', en: 'ACTES subject category' },
   matterNone: { fr: 'À choisir plus tard', en: 'Choose later' },
+  resolutionText: { fr: 'Texte de la délibération', en: 'Text of the resolution' },
   saveItem: { fr: 'Enregistrer le point', en: 'Save the item' },
   carriedNote: {
     fr: 'Point repris de la séance sans quorum. Son texte n’est pas modifiable : ce serait une affaire nouvelle (L2121-17 CGCT).',

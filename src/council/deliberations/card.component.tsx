@@ -2,7 +2,7 @@ import { Mark } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import type { Deliberation } from '../model/deliberation.rules.ts';
+import type { CitedDeliberation, Deliberation } from '../model/deliberation.rules.ts';
 import { deliberationWords, outcomeWords, standingWords } from './messages.ts';
 
 type Dated = Pick<Deliberation, 'date' | 'bounds' | 'dateMark'>;
@@ -32,7 +32,7 @@ const tones = {
 
 interface Props {
   readonly visit: Pick<Visit, 'lang' | 'href'>;
-  readonly deliberation: Deliberation;
+  readonly deliberation: CitedDeliberation;
   /** Level of the heading in its page; 3 by default. */
   readonly level?: 2 | 3 | 4;
 }

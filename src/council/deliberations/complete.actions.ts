@@ -15,6 +15,7 @@ import type { DeliberationTables } from '../model/deliberation.tables.ts';
 import type { CompletionFault } from './complete.rules.ts';
 import { type Completion, completedCounts, completionFaults } from './complete.rules.ts';
 import { actsNumber } from './identifiers.rules.ts';
+import { storeTypedNumber } from './numbering.actions.ts';
 import { readDeliberation } from './queries.ts';
 
 export interface CompletionGiven extends Completion {
@@ -108,7 +109,7 @@ async function addVersion(tx: Tx, before: Deliberation, given: CompletionGiven, 
 
 export interface Numbering {
   readonly slug: string;
-  /** Left out when the deliberation bears a number already: a number is given once. */
+  /** Left blank, the number that it bears stays. */
   readonly number: string;
   readonly matterCode: string;
   /** How many times a matter had been chosen when the form was drawn. */
@@ -122,7 +123,7 @@ export type NumberingRefusal = Fault<
   | 'NUMBER_EMPTY'
   | 'NUMBER_OVER_15_CHARACTERS'
   | 'NUMBER_TAKEN'
-  | 'ALREADY_NUMBERED'
+  | 'NUMBER_PUBLISHED'
   | 'MATTER_REQUIRED'
   | 'MATTER_CHANGED'
   | 'SOURCE_REQUIRED'
@@ -130,60 +131,52 @@ export type NumberingRefusal = Fault<
 >;
 
 /**
- * Gives a deliberation its number, once (unique in its assembly, in the form @CTES sends), and its matter of the ACTES
+ * Sets a deliberation's number, until publication (unique in its assembly, in the form @CTES sends), and its matter of the ACTES
  * nomenclature, which may be chosen again. For the secretariat of that assembly; anybody else is told « introuvable ».
  */
 export async function numberDeliberation(
   ctx: Ctx,
   viewer: Viewer,
   given: Numbering,
-): Promise<Result<Deliberation, NumberingRefusal>> {
+): Promise<Result<unknown, NumberingRefusal>> {
   const deliberation = await readDeliberation(ctx, given.slug);
   if (
     !deliberation ||
     !may(viewer, deliberationPermissions, 'deliberation.number', deliberation.assembly.organisationId)
   )
     throw new Stop('NOT_FOUND');
-  const number = deliberation.number === null ? actsNumber(given.number) : null;
+  const isKept = deliberation.number !== null && ['', deliberation.number.text].includes(given.number);
+  const number = isKept ? null : actsNumber(given.number);
   const refusals = refusalsOf(deliberation, given, number);
   if (refusals.length > 0) return { ok: false, refusals };
   const sameMatter = deliberation.matter?.code === given.matterCode;
   if (number === null && sameMatter) return ok(deliberation);
   const at = ctx.now();
-  return runAction<Deliberation, NumberingRefusal>(ctx, {
+  return runAction<JournalEvent[], NumberingRefusal>(ctx, {
     allowed: those(deliberationPermissions, 'deliberation.number'),
     once: given.once,
-    events: eventsOf(deliberation, given, sameMatter),
+    events: (events) => events,
     work: async (tx) => {
-      const db = tx.withTables<DeliberationTables>();
-      const { id, assembly, standing } = deliberation;
-      if (number?.ok)
-        await db
-          .insertInto('council.deliberation_number')
-          .values({
-            deliberation_id: id,
-            assembly_id: assembly.id,
-            series: standing === 'rehearsal' ? 'rehearsal' : 'real',
-            number: given.number,
-            acts_number: number.value,
-            source: given.source === null ? null : JSON.stringify(given.source),
-            at,
-          })
-          .execute();
-      if (!sameMatter)
-        await db
-          .insertInto('council.deliberation_matter')
-          .values({ deliberation_id: id, rank: given.matterRank + 1, code: given.matterCode, at })
-          .execute();
-      return ok(deliberation);
+      const { id } = deliberation;
+      const numbered = number?.ok
+        ? await storeTypedNumber(tx, deliberation, { ...given, actsNumber: number.value }, at)
+        : ok([]);
+      if (!numbered.ok || sameMatter) return numbered;
+      const code = given.matterCode;
+      await tx
+        .withTables<DeliberationTables>()
+        .insertInto('council.deliberation_matter')
+        .values({ deliberation_id: id, rank: given.matterRank + 1, code, at })
+        .execute();
+      const subject = `council/deliberation/${id}`;
+      return ok([...numbered.value, { event: 'deliberation.classified', subject, data: { code } }]);
     },
     constraints,
   });
 }
 
 const constraints: Readonly<Record<string, NumberingRefusal>> = {
-  deliberation_numbered_once: { field: 'number', code: 'ALREADY_NUMBERED' },
-  deliberation_number_once: { field: 'number', code: 'NUMBER_TAKEN' },
+  register_number_once: { field: 'number', code: 'NUMBER_TAKEN' },
   deliberation_matter_once: { field: 'matterCode', code: 'MATTER_CHANGED' },
 };
 
@@ -201,14 +194,4 @@ function refusalsOf(
   if (number !== null && deliberation.standing === 'historical' && given.source === null)
     refusals.push({ field: 'sourceTitle', code: 'SOURCE_REQUIRED' });
   return refusals;
-}
-
-function eventsOf(deliberation: Deliberation, given: Numbering, sameMatter: boolean): JournalEvent[] {
-  const subject = `council/deliberation/${deliberation.id}`;
-  return [
-    ...(deliberation.number === null
-      ? [{ event: 'deliberation.numbered', subject, data: { number: given.number } }]
-      : []),
-    ...(sameMatter ? [] : [{ event: 'deliberation.classified', subject, data: { code: given.matterCode } }]),
-  ];
 }

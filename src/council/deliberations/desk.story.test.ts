@@ -34,7 +34,7 @@ story('proclaiming one vote twice is refused by a constraint', async (world) => 
   await assert.rejects(proclaimedDeliberation(world.ctx));
 });
 
-story('the secretariat numbers once and for all, and may choose the matter again', async (world) => {
+story('the secretariat may correct a number, and choose the matter again', async (world) => {
   const slug = await proclaimedDeliberation(world.ctx);
   const address = `/conseil/deliberations/${slug}/numero`;
   const secretariat = await world.enter('mandate/council-secretariat');
@@ -48,15 +48,19 @@ story('the secretariat numbers once and for all, and may choose the matter again
   assert.match(done.text, /Numéro 2026.00012/);
   assert.match(done.text, /7.5 finances locales\/subventions/);
   const again = await secretariat.get(address);
-  assert.match(again.text, /Il ne peut plus être modifié/);
-  assert.throws(() => again.form('Enregistrer').named(numberLabel));
-  const changed = await secretariat.submit(again, 'Enregistrer', { [matterLabel]: '9.4' });
+  assert.equal(again.form('Enregistrer').fields['number'], '2026.00012');
+  const changed = await secretariat.submit(again, 'Enregistrer', {
+    [numberLabel]: '2026.00013',
+    [matterLabel]: '9.4',
+  });
+  assert.match(changed.text, /Numéro 2026.00013/);
   assert.match(changed.text, /9.4 autres domaines de compétences\/vœux et motions/);
   const one = await findDeliberation(world.ctx, slug);
   const rows = await listEntries(world.ctx, { subject: `council/deliberation/${one?.id}`, limit: 10 });
   assert.deepEqual(rows.map((row) => row.event).sort(), [
     'deliberation.classified',
     'deliberation.classified',
+    'deliberation.numbered',
     'deliberation.numbered',
     'deliberation.recorded',
   ]);

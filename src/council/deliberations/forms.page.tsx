@@ -17,6 +17,7 @@ import { countNames } from '../model/deliberation.rules.ts';
 import { sourceFields, sourceOf, sourceTogether } from '../model/source.component.tsx';
 import { completeDeliberation, numberDeliberation } from './complete.actions.ts';
 import { blockWords, deliberationFormWords } from './messages.ts';
+import { isPublished } from './numbering.queries.ts';
 import { readDeliberation } from './queries.ts';
 import { enterSiret } from './siret.actions.ts';
 
@@ -32,8 +33,11 @@ const numberSchema = z
 
 /** /conseil/deliberations/:slug/numero: the form of the secretariat of that assembly, « introuvable » for others. */
 export const numberForm: ActScreens = actScreens({
-  load: ownDeliberation,
-  page: ({ lang }, { slug, title, number, matter, matterRank, standing }) => {
+  load: async (visit) => {
+    const act = await ownDeliberation(visit);
+    return { ...act, isFinal: act.number !== null && (await isPublished(visit.ctx.db, act.id)) };
+  },
+  page: ({ lang }, { slug, title, number, matter, matterRank, standing, isFinal }) => {
     const w = inLang(deliberationFormWords, lang);
     const choices = actsMatters.map(({ code, name }) => ({ value: code, label: `${code} ${name[lang]}` }));
     const matterCode: Question = {
@@ -54,20 +58,20 @@ export const numberForm: ActScreens = actScreens({
       ],
       before: (
         <>
-          {number !== null && <p>{w.numbered(number.text)}</p>}
+          {isFinal && number !== null && <p>{w.numbered(number.text)}</p>}
           {matter !== null && <p>{w.matterNow(matter.code, matter.name[lang])}</p>}
         </>
       ),
       hidden: { matterRank: String(matterRank) },
       values: { matterCode: matter?.code ?? '' },
-      questions:
-        number === null
-          ? [
-              { kind: 'text', name: 'number', label: w.number, hint: w.numberHint },
-              matterCode,
-              ...documentQuestions(lang, standing !== 'historical'),
-            ]
-          : [matterCode],
+      saved: isFinal || number === null ? undefined : { number: number.text },
+      questions: !isFinal
+        ? [
+            { kind: 'text', name: 'number', label: w.number, hint: w.numberHint },
+            matterCode,
+            ...documentQuestions(lang, standing !== 'historical'),
+          ]
+        : [matterCode],
     };
   },
   act: async (visit, { slug }, { form, once }) => {

@@ -154,7 +154,8 @@ export const deliberationWords = {
   journal: { fr: 'Voir dans le journal', en: 'View in the audit log' },
 } as const;
 
-export const standingWords: Readonly<Record<DeliberationStanding, Said>> = {
+export const standingWords: Readonly<Record<DeliberationStanding | 'outside', Said>> = {
+  outside: { fr: 'Saisie par l’équipe, d’après le PDF signé', en: 'Entered by the team from the signed PDF' },
   historical: deliberationWords.historical,
   rehearsal: deliberationWords.rehearsal,
   real: deliberationWords.real,
@@ -228,8 +229,8 @@ export const deliberationFormWords = {
   },
   number: { fr: 'Numéro de la délibération', en: 'Resolution number' },
   numberHint: {
-    fr: 'Le numéro ne pourra plus être modifié. Lettres, chiffres, points ou tirets, 15 caractères au plus pour la transmission à la préfecture. Par exemple : 2026_00012.',
-    en: 'The number cannot be changed later. Use up to 15 letters, digits, dots or dashes, as the préfecture requires. For example: 2026_00012.',
+    fr: 'Modifiable jusqu’à la publication. 15 lettres, chiffres, points ou tirets au plus. Si une autre délibération non publiée a reçu ce numéro automatiquement, les deux numéros sont échangés.',
+    en: 'It can be changed until publication. Use up to 15 letters, digits, dots or dashes. If another unpublished resolution was given this number automatically, the two numbers are swapped.',
   },
   numbered: {
     fr: (number: string) => `Numéro : ${number}. Il ne peut plus être modifié.`,
@@ -298,9 +299,9 @@ export const deliberationFormWords = {
     fr: 'Une autre délibération de cette assemblée porte déjà ce numéro, ou un numéro identique une fois transmis à la préfecture.',
     en: 'Another resolution of this assembly already has this number, or one that would be identical when sent to the préfecture.',
   },
-  ALREADY_NUMBERED: {
-    fr: 'Cette délibération vient de recevoir un numéro : rechargez la page pour le lire.',
-    en: 'This resolution has just been given a number: reload the page to read it.',
+  NUMBER_PUBLISHED: {
+    fr: 'Cette délibération est publiée : son numéro ne peut plus être modifié.',
+    en: 'This resolution is published: its number cannot be changed.',
   },
   MATTER_REQUIRED: {
     fr: 'Choisissez une matière de la nomenclature.',

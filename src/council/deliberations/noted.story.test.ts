@@ -80,12 +80,12 @@ story(
     const page = await world.visitor().get(`${act}/extrait`);
     assert.match(page.text, said);
     assert.match(page.text, /Mode de scrutin prise d’acte, sans vote/);
-    assert.match(page.text, /Présents 69 Représentés \(pouvoirs\) 0 Voix sans vote/);
+    assert.match(page.text, /Présents : 69 · Représentés \(pouvoirs\) : 0 (?!·)/);
     assert.match(page.text, /articles L2121-17 \(quorum\) et L5211-1/);
     assert.doesNotMatch(page.text, /L2121-20|après en avoir délibéré|Suffrages|nombre de voix/);
     const english = await world.visitor().get(`/en${act}/extrait`);
     assert.match(english.text, /The council takes note of "Approval/);
-    assert.match(english.text, /Votes no vote held/);
+    assert.match(english.text, /Voting method noted, without a vote/);
     const pdf = await world.visitor().raw(`${act}/extrait.pdf`);
     assert.equal(pdf.headers.get('content-type'), 'application/pdf');
   },
@@ -133,15 +133,15 @@ story(
     const examined = await world.visitor().get(`${play.base}/deliberations-examinees`);
     assert.match(
       examined.text,
-      /1 Approbation .* Il en est pris acte 2 Soutien .* Reportée 3 Vœu .* Retirée/,
+      /1 2026-001 Approbation .* Il en est pris acte 2 Soutien .* Reportée 3 Vœu .* Retirée/,
     );
     assert.ok(examined.root.querySelector(`a[href="${act}"]`));
 
     const minutes = await play.secretariat.get(`${play.base}/proces-verbal`);
     assert.match(
       minutes.text,
-      /1 non connu Approbation [^«]* le conseil prend acte de « /,
-      'its number is awaited',
+      /1 2026-001 Approbation [^«]* le conseil prend acte de « /,
+      'it is numbered at once',
     );
     assert.match(minutes.text, /Le conseil prend acte de « [^»]+ »\. Sans vote\./);
     assert.match(minutes.text, /les rapports au vu desquels elles ont été adoptées point 1/);

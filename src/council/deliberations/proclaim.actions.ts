@@ -37,6 +37,7 @@ import {
   storeItemStep,
 } from '../sittings/transaction.actions.ts';
 import { notedProse, prose } from '../votes/prose.rules.ts';
+import { giveNextNumber } from './numbering.actions.ts';
 import { deliberationRecorded, writeDeliberation, writeWithoutVote } from './store.actions.ts';
 
 /** Asks the module that referred a file why an adoption does not hold under its own rule; null when it holds. */
@@ -124,6 +125,7 @@ export function proclaimVote(
       const { represented } = proclamation;
       const own = { ...sitting, standing: standingOfActs(sitting) };
       await writeDeliberation(tx, { id, sitting: own, item, vote, proclamation, represented });
+      await giveNextNumber(tx, id, at);
       return ok([proclaimedEvent, deliberationRecorded(id)]);
     },
   });

@@ -182,7 +182,7 @@ export function readHeads(db: Db, filter: DeliberationFilter, reader: InsideRead
     .innerJoin('council.assembly as a', 'a.id', 'd.assembly_id')
     .leftJoin('council.sitting as s', 's.id', 'd.sitting_id')
     .leftJoin('council.item as i', 'i.id', 'd.item_id')
-    .leftJoin('council.deliberation_number as n', 'n.deliberation_id', 'd.id')
+    .leftJoin('council.register_number as n', 'n.deliberation_id', 'd.id')
     .select(['d.id', 'd.slug', 'd.standing', 'd.subject', 'd.assembly_id', 'n.number'])
     .select(['a.slug as assembly_slug', 'a.name as assembly_name', 'a.organisation_id', 'a.siret'])
     .select(['a.profile', 'a.open_to'])

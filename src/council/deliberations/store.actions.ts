@@ -14,6 +14,7 @@ import {
   type VoteNow,
 } from '../model/sitting.rules.ts';
 import { itemMinutes } from './duration.rules.ts';
+import { giveNextNumber } from './numbering.actions.ts';
 
 export interface ProclaimedVote {
   /** Id of the deliberation to be: `newId(at)`. */
@@ -58,7 +59,7 @@ export function deliberationSlug(given: Pick<ProclaimedVote, 'sitting' | 'item' 
 
 /**
  * Writes the deliberation that a proclaimed vote makes, inside the transaction that proclaims it: dated of the civil day
- * on which the sitting opened, without a number until the secretariat gives one. Answers its slug. Proclaiming twice
+ * on which the sitting opened, without a number until `giveNextNumber`. Answers its slug. Proclaiming twice
  * violates `deliberation_once_per_vote`, or `deliberation_once_without_vote`.
  */
 export async function writeDeliberation(tx: Tx, given: ProclaimedVote): Promise<string> {
@@ -109,6 +110,7 @@ export async function writeWithoutVote(
     proclamation: { ...decided, inOffice, present, counted: null },
     represented: room.represented,
   });
+  await giveNextNumber(tx, id, decided.at);
   return deliberationRecorded(id);
 }
 

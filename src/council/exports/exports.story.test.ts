@@ -260,12 +260,12 @@ story(
     const before = await secretariat.get(`${act}/actes`);
     assert.match(before.text, /Répétition, sans valeur juridique : à ne pas envoyer/);
     for (const reason of [
-      'le numéro de la délibération n’est pas connu',
       'la matière n’a pas été choisie',
       'le SIREN de l’assemblée n’est pas connu',
       'le département manque, ou ne s’écrit pas avec trois caractères',
     ])
       assert.ok(before.text.includes(reason), reason);
+    assert.doesNotMatch(before.text, /le numéro de la délibération n’est pas connu/);
     const query = '?departement=038&classification=2026-09-01';
     assert.equal((await secretariat.raw(`${act}.actes.xml${query}`)).status, 404);
     const source = { title: 'Numéro fictif, pour la répétition', url: 'https://example.org/siret' };

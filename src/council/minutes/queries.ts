@@ -188,13 +188,11 @@ export async function readWritten(
   );
 }
 
-async function readNumbers(
-  db: ReadDb<RecordTables>,
-  sittingId: string,
-): Promise<ReadonlyMap<string, string>> {
+export async function readNumbers(db: ReadDb, sittingId: string): Promise<ReadonlyMap<string, string>> {
   const rows = await db
+    .withTables<RecordTables>()
     .selectFrom('council.deliberation as d')
-    .innerJoin('council.deliberation_number as n', 'n.deliberation_id', 'd.id')
+    .innerJoin('council.register_number as n', 'n.deliberation_id', 'd.id')
     .select(['d.slug', 'n.number'])
     .where('d.sitting_id', '=', sittingId)
     .execute();

@@ -117,6 +117,16 @@ export interface Deliberation {
   readonly versions: readonly DeliberationVersion[];
 }
 
+/** What a dossier shows of a deliberation. `outside`: recorded by its team, for a council that does not use Totem. */
+export interface CitedDeliberation
+  extends Pick<
+    Deliberation,
+    'id' | 'slug' | 'title' | 'number' | 'date' | 'bounds' | 'dateMark' | 'outcome' | 'wording'
+  > {
+  readonly standing: DeliberationStanding | 'outside';
+  readonly assembly: { readonly name: string };
+}
+
 type Decided = Pick<Deliberation, 'mode' | 'outcome'>;
 
 /**

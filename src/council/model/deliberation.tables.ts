@@ -63,12 +63,23 @@ export type DeliberationTables = Omit<CouncilTables, 'council.assembly' | 'counc
     note_en: string | null;
     sources: Jsonb<readonly NamedSource[]>;
   };
-  'council.deliberation_number': {
+  'council.numbering': { assembly_id: string; pattern: string };
+  'council.item_text': {
+    item_id: string;
+    version: number;
+    report: string;
+    visas: string;
+    recitals: string;
+    articles: string;
+    at: Date;
+  };
+  'council.register_number': {
     deliberation_id: string;
     assembly_id: string;
     series: 'rehearsal' | 'real';
     number: string;
     acts_number: string;
+    origin: 'typed' | 'automatic';
     source: Jsonb<NamedSource> | null;
     at: Date;
   };

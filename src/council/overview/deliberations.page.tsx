@@ -29,6 +29,7 @@ import { DeliberationData, ScdlRefusals } from '../exports/files.component.tsx';
 import { exportWords } from '../exports/messages.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { SourceTitle } from '../model/source.component.tsx';
+import { outsideVoteId, showOutsideVote } from '../past-votes/outside.page.tsx';
 import { deadlineWords } from '../publication/messages.ts';
 import type { ActPublicity } from '../publication/publicity.rules.ts';
 import { findPublicity, readPublishedExtract } from '../publication/queries.ts';
@@ -41,6 +42,8 @@ export type MayOpenSubject = (visit: Visit, subject: string) => Promise<boolean>
 export const showDeliberation =
   (mayOpen: MayOpenSubject): Screen =>
   async (visit) => {
+    const outside = outsideVoteId(visit);
+    if (outside !== null) return showOutsideVote(visit, outside, mayOpen);
     const deliberation = found(
       await findDeliberation(visit.ctx, visit.params['slug'] ?? '', insideReader(visit.viewer)),
     );

@@ -42,6 +42,7 @@ import { NominationCandidates } from '../nominations/candidates.component.tsx';
 import { DeadlineTable } from '../publication/deadlines.component.tsx';
 import { deadlineWords } from '../publication/messages.ts';
 import { type SittingDeadlines, sittingDeadlines } from '../publication/queries.ts';
+import { preparingWords } from '../publication/register.messages.ts';
 import { replayWords } from '../replay/messages.ts';
 import { itemHeading } from '../sittings/item.component.tsx';
 import { followedSittingOf, liveOf } from '../sittings/request.page.ts';
@@ -52,7 +53,7 @@ import { EarlierRounds } from '../votes/round-result.component.tsx';
 
 /**
  * The secretaries of a sitting, then what remains of it once closed: list, minutes, deadlines. Seats are numbered here
- * as everywhere on this page; minutes name the members of a real sitting. Nothing before the opening.
+ * as everywhere on this page; minutes name the members of a real sitting. Before the opening, only the texts.
  */
 export function AfterSitting({
   visit,
@@ -71,8 +72,15 @@ export function AfterSitting({
   const { slug, assembly, state } = sitting;
   const mine = (verb: keyof typeof recordPermissions) =>
     mayWithAny(visit.viewer, recordPermissions, verb, assembly.organisationId);
-  if (state === 'drafted' || state === 'convened' || state === 'cancelled') return null;
   const base = `/conseil/seances/${slug}`;
+  const writesTexts = assembly.openTo === 'everybody' && mine('minutes.read');
+  if (state === 'convened' && writesTexts)
+    return (
+      <p>
+        <a href={visit.href(`${base}/extraits`)}>{preparingWords.extracts[lang]}</a>
+      </p>
+    );
+  if (state === 'drafted' || state === 'convened' || state === 'cancelled') return null;
   const named = secretaries.map((seat) => ({ seat, name: null }));
   const readable = after?.minutes === 'published' || mine('minutes.read');
   const links = [
@@ -81,6 +89,11 @@ export function AfterSitting({
       path: `${base}/proces-verbal`,
       label: after?.minutes === 'published' ? w.minutes : w.draftMinutes,
       shown: readable,
+    },
+    {
+      path: `${base}/extraits`,
+      label: preparingWords.extracts[lang],
+      shown: writesTexts,
     },
     { path: `${base}/secretaires`, label: w.nameThem, shown: mine('secretaries.name') },
     { path: '/conseil/echeances', label: deadlineWords.title[lang], shown: mine('deadlines.read') },

@@ -20,6 +20,7 @@ import { preparationWords } from '../agenda/messages.ts';
 import { assemblyWords, workspaceWords as w } from '../assemblies/messages.ts';
 import { assemblyOfOrganisation, listAssemblies } from '../assemblies/queries.ts';
 import { convocationPermissions, memberPermissions } from '../core/permissions.ts';
+import { numberingWords } from '../deliberations/numbering.messages.ts';
 import { profileWords } from '../law/profile.messages.ts';
 import type { ProfileName } from '../law/profile.rules.ts';
 import { profiles } from '../law/profiles.rules.ts';
@@ -83,6 +84,7 @@ async function tools(viewer: Viewer, ctx: Ctx): Promise<Tool[]> {
     [true, tab('sittings', '/conseil/regles', profileWords.title)],
     [keeps, setting('/conseil/deliberation-passee', pastWords.deliberationTitle, descriptions.past)],
     [keeps, setting('/conseil/groupes/description', pastWords.groupsTitle, descriptions.groups)],
+    [keeps, setting('/conseil/numerotation', numberingWords.title, numberingWords.about)],
     [keeps, setting('/conseil/siret', assemblyWords.enterSiret, descriptions.siret)],
     [keeps && !rehearses, setting('/conseil/repetition', rehearsalWords.title, descriptions.rehearsal)],
   ];

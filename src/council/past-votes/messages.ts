@@ -82,3 +82,22 @@ export const pastRefusals: Readonly<Record<PastRefusal, Said>> = {
     en: 'The selected result does not match the votes for and against.',
   },
 };
+
+/** The vote of a council that does not use Totem. */
+export const outsideWords = {
+  assembly: { fr: 'Nom de l’assemblée', en: 'Name of the council' },
+  assemblyHint: {
+    fr: 'Par exemple : Conseil communautaire du Pays de…',
+    en: 'For example: Conseil communautaire du Pays de…',
+  },
+  number: { fr: 'Numéro de la délibération', en: 'Resolution number' },
+  object: { fr: 'Objet', en: 'Subject' },
+  outcome: { fr: 'Résultat', en: 'Result' },
+  counts: { fr: 'Nombre de voix (facultatif)', en: 'Number of votes (optional)' },
+  lead: {
+    fr: 'Ces informations ont été saisies par l’équipe de la candidature, d’après la délibération signée.',
+    en: 'The applicant’s team entered these details from the signed resolution.',
+  },
+  file: { fr: 'Télécharger la délibération signée (PDF)', en: 'Download the signed resolution (PDF)' },
+  dossier: { fr: 'Voir la candidature', en: 'View the application' },
+} as const;

@@ -122,11 +122,7 @@ export function readPastDeliberation(
   const title = read.said('title', 300);
   const outcome = read.choice('outcome', ['adopted', 'rejected', 'not_adopted']);
   const counts = readCounts(read, today);
-  if (counts.for.value !== null && counts.against.value !== null) {
-    const lead = counts.for.value - counts.against.value;
-    if ((outcome === 'adopted' && lead < 0) || (outcome === 'rejected' && lead > 0))
-      read.object('outcome', 'OUTCOME_CONTRADICTED');
-  }
+  checkOutcome(read, outcome, counts.for.value, counts.against.value);
   const presentationMin = read.optional('count', 'presentationMin');
   const totalMin = read.optional('count', 'totalMin');
   if (totalMin !== null && totalMin < (presentationMin ?? 0)) read.object('totalMin', 'TOTAL_TOO_SHORT');
@@ -146,6 +142,17 @@ export function readPastDeliberation(
     sources: read.rows('source', 1).map((row) => readSource(read, row)),
     positions: read.rows('position').map((row) => readPosition(read, row, assembly)),
   });
+}
+
+export function checkOutcome(
+  read: PastReader,
+  outcome: OutcomeName,
+  inFavour: number | null,
+  against: number | null,
+): void {
+  if (inFavour === null || against === null) return;
+  if ((outcome === 'adopted' && inFavour < against) || (outcome === 'rejected' && inFavour > against))
+    read.object('outcome', 'OUTCOME_CONTRADICTED');
 }
 
 function readDays(

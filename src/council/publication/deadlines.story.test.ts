@@ -164,6 +164,7 @@ story(
     const one = await findDeliberation(world.ctx, slug);
     const rows = await listEntries(world.ctx, { subject: `council/deliberation/${one?.id}`, limit: 10 });
     assert.deepEqual(rows.map((row) => row.event).sort(), [
+      'deliberation.numbered',
       'deliberation.published',
       'deliberation.received_by_prefecture',
       'deliberation.recorded',

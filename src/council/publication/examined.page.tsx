@@ -13,15 +13,19 @@ import { letterheadOf } from '#people/public.ts';
 import { momentsOf } from '../minutes/build.rules.ts';
 import { type ExaminedList, examinedList } from '../minutes/examined.rules.ts';
 import { fateWords, recordWords } from '../minutes/messages.ts';
+import { readNumbers } from '../minutes/queries.ts';
 import { recordCrumbs } from '../minutes/request.page.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { addressOf, sittingOf } from '../sittings/request.page.ts';
 import { deadlineOf } from './deadlines.rules.ts';
+import { extractWords } from './messages.ts';
+import { registerWords } from './register.messages.ts';
 
 /** GET /conseil/seances/:slug/deliberations-examinees: from the close of the sitting; « introuvable » before. */
 export const showExamined: Screen = async (visit) => {
   const sitting = await sittingOf(visit);
   const list = found(examinedList(sitting));
+  const numbers = await readNumbers(visit.ctx.db, sitting.id);
   const w = inLang(recordWords, visit.lang);
   return page(visit, {
     title: w.listed,
@@ -44,7 +48,11 @@ export const showExamined: Screen = async (visit) => {
           </a>
           <a href={visit.href(addressOf(sitting))}>{w.back}</a>
         </div>
-        {list.lines.length === 0 ? <p>{w.nothingExamined}</p> : <Lines visit={visit} list={list} />}
+        {list.lines.length === 0 ? (
+          <p>{w.nothingExamined}</p>
+        ) : (
+          <Lines visit={visit} list={list} numbers={numbers} />
+        )}
         {list.notReached.length > 0 && <p>{w.notReached(list.notReached.join(', '))}</p>}
       </>
     ),
@@ -54,15 +62,25 @@ export const showExamined: Screen = async (visit) => {
 /** GET …/deliberations-examinees.pdf: the same list, to be displayed. */
 export const downloadExamined: Screen = async (visit) => {
   const sitting = await sittingOf(visit);
-  const document = examinedDocument(sitting, found(examinedList(sitting)), visit.lang);
+  const list = found(examinedList(sitting));
+  const letterhead = await letterheadOf(visit.ctx, sitting.assembly.organisationId, closedOf(sitting));
+  const numbers = letterhead === 'legacy' ? null : await readNumbers(visit.ctx.db, sitting.id);
   return download(
-    await renderPdf(document, await letterheadOf(visit.ctx, sitting.assembly.organisationId, document.at)),
+    await renderPdf(examinedDocument(sitting, list, visit.lang, numbers), letterhead),
     `deliberations-examinees-${sitting.slug}.pdf`,
     'application/pdf',
   );
 };
 
-function Lines({ visit, list }: { visit: Visit; list: ExaminedList }) {
+function Lines({
+  visit,
+  list,
+  numbers,
+}: {
+  visit: Visit;
+  list: ExaminedList;
+  numbers: ReadonlyMap<string, string>;
+}) {
   const w = inLang(recordWords, visit.lang);
   return (
     <DataTable
@@ -71,6 +89,7 @@ function Lines({ visit, list }: { visit: Visit; list: ExaminedList }) {
       rows={list.lines}
       columns={[
         { head: w.item, cell: (line) => line.rank },
+        { head: extractWords.number[visit.lang], cell: (line) => numbers.get(line.slug ?? '') ?? '' },
         {
           head: w.object,
           rowHeader: true,
@@ -97,14 +116,21 @@ function onlineLine(sitting: SittingNow, lang: Lang): string {
   return inLang(recordWords, lang).online(formatDay(closedAt, lang), formatPartialDate(due, lang));
 }
 
-function examinedDocument(sitting: SittingNow, list: ExaminedList, lang: Lang): PdfDocument {
+/** Without `numbers`, the list as it was issued before it bore them and the sitting's date. */
+function examinedDocument(
+  sitting: SittingNow,
+  list: ExaminedList,
+  lang: Lang,
+  numbers: ReadonlyMap<string, string> | null,
+): PdfDocument {
+  const day = formatDay(momentsOf(sitting).openedAt ?? closedOf(sitting), lang);
   const w = inLang(recordWords, lang);
   const rehearsal = sitting.standing === 'rehearsal' ? w.rehearsalFile : '';
   return {
     standard: 'a-2a',
     lang,
     title: w.listed,
-    subtitle: `${sitting.assembly.name}, ${sitting.title[lang]}`,
+    subtitle: `${sitting.assembly.name}, ${sitting.title[lang]}${numbers ? `\n${registerWords.meetingOf[lang](day)}` : ''}`,
     meta: [],
     blocks: [
       ...(rehearsal === '' ? [] : [{ kind: 'note', text: rehearsal } as const]),
@@ -115,8 +141,13 @@ function examinedDocument(sitting: SittingNow, list: ExaminedList, lang: Lang): 
         : {
             kind: 'table',
             caption: w.listed,
-            head: [w.item, w.object, w.fate],
-            rows: list.lines.map((line) => [String(line.rank), line.object, fateWords[line.fate][lang]]),
+            head: [w.item, ...(numbers ? [extractWords.number[lang]] : []), w.object, w.fate],
+            rows: list.lines.map((line) => [
+              String(line.rank),
+              ...(numbers ? [numbers.get(line.slug ?? '') ?? ''] : []),
+              line.object,
+              fateWords[line.fate][lang],
+            ]),
           },
       ...(list.notReached.length === 0
         ? []

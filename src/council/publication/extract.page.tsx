@@ -1,110 +1,84 @@
 import { type Piece, pieceStream } from '#evidence/public.ts';
 import { withCheckpoint } from '#journal/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
+import { mediaTypes } from '#kit/files/file-types.ts';
 import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { renderDocx } from '#kit/pdf/docx.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PdfFact } from '#kit/pdf/pdf-document.ts';
+import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
 import { letterheadOf } from '#people/public.ts';
 import { insideReader } from '../assemblies/closed-doors.rules.ts';
+import { convocationPermissions } from '../core/permissions.ts';
 import { findDeliberation } from '../deliberations/queries.ts';
 import { extractPath } from '../deliberations/scdl/mapping.rules.ts';
+import { DocumentBlocks } from '../minutes/document-blocks.component.tsx';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { extractCheckpoint } from './checkpoint.queries.ts';
-import { type Extract, extractOf, extractPdf } from './extract.component.ts';
+import { reportedExtract } from './extract.component.ts';
+import { type HeldRecord, readExtractDetails } from './extract.queries.ts';
 import { extractWords } from './messages.ts';
 import { extractFilename } from './publicity.rules.ts';
 import { findPublicity, readPublishedExtract } from './queries.ts';
+import { registerExtract } from './register.component.ts';
+import { preparingWords } from './register.messages.ts';
 import { FilePrint } from './stamp.component.tsx';
 
-/** The extract as a sheet on the page: same words as its PDF. */
-export function ExtractSheet({ extract }: { extract: Extract }) {
-  const w = inLang(extractWords, extract.lang);
-  return (
-    <article class="extract">
-      <header class="extract-head">
-        <h1>{extract.title}</h1>
-        <p>{extract.subtitle}</p>
-      </header>
-      <Facts rows={extract.meta} />
-      <h2>{w.members}</h2>
-      <Facts rows={extract.members} />
-      <h2>{w.decision}</h2>
-      {extract.recitals.length > 0 && (
-        <div class="extract-recitals">
-          {extract.recitals.map((text) => (
-            <p key={text}>{text}</p>
-          ))}
-        </div>
-      )}
-      <p class="extract-vote">{extract.sentence}</p>
-      {extract.positions.length > 0 && (
-        <>
-          <h2>{w.positions}</h2>
-          <p>{w.positionsNote}</p>
-          <Facts rows={extract.positions.map(([label, value]) => ({ label, value }))} />
-        </>
-      )}
-      {extract.stamp !== null && (
-        <>
-          <h2>{w.stamp}</h2>
-          <Facts rows={extract.stamp.rows} />
-          {extract.stamp.says.map((text) => (
-            <p key={text}>{text}</p>
-          ))}
-        </>
-      )}
-      {extract.unknown.length > 0 && <Listed title={w.unknownTitle} items={extract.unknown} />}
-      {extract.sources.length > 0 && <Listed title={w.sources} items={extract.sources} />}
-      <footer class="extract-foot">
-        <p>{extract.note}</p>
-      </footer>
-    </article>
-  );
+/** The extract with what is known today. Until publication, its names and its text are for the clerk and the president. */
+async function extractToday(
+  { ctx, viewer, lang }: Visit,
+  act: Deliberation,
+  held?: HeldRecord,
+): Promise<PdfDocument> {
+  if (act.standing === 'historical') return reportedExtract(lang, act);
+  const publicity = await findPublicity(ctx, act.id);
+  const { organisationId, openTo } = act.assembly;
+  const prepares = mayWithAny(viewer, convocationPermissions, 'sitting.prepare', organisationId);
+  const isShown = openTo === 'everybody' && (prepares || publicity.publishedAt !== null);
+  return registerExtract(lang, act, publicity, isShown ? await readExtractDetails(ctx, act, held) : null);
 }
 
-function Facts({ rows }: { rows: readonly PdfFact[] }) {
-  return (
-    <dl class="facts">
-      {rows.map(({ label, value }) => (
-        <div key={label}>
-          <dt>{label}</dt>
-          <dd>{value}</dd>
-        </div>
-      ))}
-    </dl>
-  );
+async function drawToday(visit: Visit, act: Deliberation, held?: HeldRecord): Promise<Uint8Array> {
+  const { ctx } = visit;
+  const document = withCheckpoint(await extractToday(visit, act, held), await extractCheckpoint(ctx, act.id));
+  return renderPdf(document, await letterheadOf(ctx, act.assembly.organisationId));
 }
 
-function Listed({ title, items }: { title: string; items: readonly string[] }) {
-  return (
-    <>
-      <h2>{title}</h2>
-      <ul>
-        {items.map((item) => (
-          <li key={item}>{item}</li>
-        ))}
-      </ul>
-    </>
-  );
+/** The published file, or else today's. Null when the store lost the file. */
+export async function extractBytes(
+  visit: Visit,
+  act: Deliberation,
+  held: HeldRecord,
+): Promise<Uint8Array | null> {
+  const published = await readPublishedExtract(visit.ctx, act.id, visit.lang);
+  if (published === null) return drawToday(visit, act, held);
+  const file = await pieceStream(visit.ctx, published);
+  return file && new Uint8Array(await file.arrayBuffer());
 }
 
 /** GET /conseil/deliberations/:slug/extrait: the extract as a sheet to read or to print, with what is known today. */
 export const showExtract: Screen = async (visit) => {
-  const w = inLang(extractWords, visit.lang);
   const deliberation = await deliberationHere(visit);
   const published = await readPublishedExtract(visit.ctx, deliberation.id, visit.lang);
-  const publicity = await findPublicity(visit.ctx, deliberation.id);
-  const path = `/conseil/deliberations/${deliberation.slug}`;
+  const { title, subtitle = '', meta, blocks } = await extractToday(visit, deliberation);
   return page(visit, {
-    title: w.extract,
-    crumbs: [{ path, label: deliberation.title[visit.lang] }],
+    title: extractWords.extract[visit.lang],
+    crumbs: [{ path: `/conseil/deliberations/${deliberation.slug}`, label: deliberation.title[visit.lang] }],
     body: (
       <>
         <Files visit={visit} deliberation={deliberation} published={published} />
-        <ExtractSheet extract={extractOf(visit.lang, deliberation, publicity)} />
+        <article class="extract">
+          <header class="extract-head">
+            <h1>{title}</h1>
+            {subtitle.split('\n').map((line) => (
+              <p key={line}>{line}</p>
+            ))}
+          </header>
+          <DocumentBlocks top={2} blocks={[{ kind: 'facts', rows: meta }, ...blocks]} />
+        </article>
       </>
     ),
   });
@@ -121,13 +95,16 @@ export const downloadExtract: Screen = async (visit) => {
   const published = await readPublishedExtract(visit.ctx, deliberation.id, visit.lang);
   if (published !== null && visit.url.searchParams.get('mentions') !== today)
     return found(await pieceStream(visit.ctx, published));
-  const publicity = await findPublicity(visit.ctx, deliberation.id);
-  const checkpoint = await extractCheckpoint(visit.ctx, deliberation.id);
-  const bytes = await renderPdf(
-    withCheckpoint(extractPdf(extractOf(visit.lang, deliberation, publicity)), checkpoint),
-    await letterheadOf(visit.ctx, deliberation.assembly.organisationId),
-  );
-  return download(bytes, extractFilename(deliberation.slug, visit.lang), 'application/pdf');
+  const bytes = await drawToday(visit, deliberation);
+  return download(bytes, extractFilename(deliberation.slug, visit.lang), mediaTypes.pdf);
+};
+
+/** GET /conseil/deliberations/:slug/extrait.docx: the words of the page, to edit. */
+export const downloadExtractDocx: Screen = async (visit) => {
+  const act = await deliberationHere(visit);
+  const letterhead = await letterheadOf(visit.ctx, act.assembly.organisationId);
+  const name = extractFilename(act.slug, visit.lang).replace(/pdf$/, 'docx');
+  return download(await renderDocx(await extractToday(visit, act), letterhead), name, mediaTypes.docx);
 };
 
 interface FilesProps {
@@ -145,6 +122,7 @@ function Files({ visit, deliberation, published }: FilesProps) {
         <a class="button" data-kind="secondary" href={visit.href(path)}>
           {published === null ? w.pdf : w.published}
         </a>
+        <a href={visit.href(path.replace(/pdf$/, 'docx'))}>{preparingWords.docx[visit.lang]}</a>
         <a href={visit.href(`/conseil/deliberations/${deliberation.slug}`)}>{w.back}</a>
       </div>
       {published !== null && (

@@ -29,10 +29,8 @@ story(
       sheet.text,
       /Pas encore publié : cet extrait n’est pas l’acte mis en ligne \(R2131-1 CGCT\)\./,
     );
-    assert.match(
-      sheet.text,
-      /Envoyé en préfecture non connu Reçu en préfecture non connu Mis en ligne pas encore/,
-    );
+    assert.doesNotMatch(sheet.text, /non connu|Envoyé en préfecture|Mis en ligne/);
+    assert.match(sheet.text, /Exemple, sans valeur juridique/);
     assert.doesNotMatch(sheet.text, /Empreinte|empreinte/);
     const before = await fileAt(world, `${address}/extrait.pdf`);
     assert.deepEqual(await fileAt(world, `${address}/extrait.pdf`), before, 'the same facts, the same bytes');
@@ -42,12 +40,13 @@ story(
     const form = await secretariat.get(`${address}/publicite`);
     const sent = await secretariat.submit(form, 'Noter la transmission', transmission);
     const stamped = await world.visitor().get(`${address}/extrait`);
-    assert.match(stamped.text, /Reçu en préfecture le 25 novembre 2026 .* Mis en ligne pas encore/);
-    assert.match(stamped.text, /Mentions connues le 26 novembre 2026\./);
+    assert.match(stamped.text, /Reçu en préfecture le 25 novembre 2026/);
+    assert.doesNotMatch(stamped.text, /Mis en ligne/);
     await secretariat.submit(sent, 'Publier', author);
 
     const published = await world.visitor().get(`${address}/extrait`);
     assert.doesNotMatch(published.text, /Pas encore publié/);
+    assert.match(published.text, /Délibération n° 2026-001/, 'publishing numbers what had no number');
     assert.match(
       published.text,
       /Envoyé en préfecture le 24 novembre 2026 Reçu en préfecture le 25 novembre 2026 Identifiant de l’acte 038-999901242-20261123-2026_00012-DE Mis en ligne le 26 novembre 2026 Auteur de l’acte Siège 1 \(fictif\), président Exécutoire depuis le 26 novembre 2026 \(L2131-1 CGCT\)/,

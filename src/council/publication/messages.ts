@@ -154,7 +154,6 @@ export const markWords: Readonly<Record<DeadlineRule['mark'], Said>> = {
 export const extractWords = {
   extract: { fr: 'Extrait', en: 'Extract' },
   assembly: { fr: 'Assemblée', en: 'Assembly' },
-  sitting: { fr: 'Séance', en: 'Meeting' },
   date: { fr: 'Date', en: 'Date' },
   number: { fr: 'Numéro', en: 'Number' },
   matter: { fr: 'Matière', en: 'Category' },
@@ -167,8 +166,6 @@ export const extractWords = {
     en: (after: string, before: string) => `not known (between ${after} and ${before})`,
   },
   noted: { fr: 'prise d’acte, sans vote', en: 'noted, without a vote' },
-  voices: { fr: 'Voix', en: 'Votes' },
-  noVoices: { fr: 'sans vote', en: 'no vote held' },
   members: { fr: 'Nombre de membres', en: 'Number of members' },
   decision: { fr: 'La délibération', en: 'The resolution' },
   recital: {
@@ -184,10 +181,6 @@ export const extractWords = {
     fr: 'Vu le code général des collectivités territoriales, notamment ses articles L2121-17 (quorum), L2121-21 (nominations) et L5211-1 ;',
     en: 'Having regard to the general code of local authorities, notably its articles L2121-17 (quorum), L2121-21 (appointments) and L5211-1;',
   },
-  presented: {
-    fr: (name: string) => `Sur le rapport de ${name} ;`,
-    en: (name: string) => `On the report of ${name};`,
-  },
   positions: { fr: 'Ce que les groupes ont dit', en: 'What the groups said' },
   positionsNote: {
     fr: 'La position d’un groupe ne préjuge pas du vote de ses membres.',
@@ -198,9 +191,7 @@ export const extractWords = {
   total: { fr: 'Durée totale', en: 'Total duration' },
   group: { fr: 'Groupe', en: 'Group' },
   position: { fr: 'Position', en: 'Position' },
-  unknownTitle: { fr: 'Ce qui n’est pas connu', en: 'What is not known' },
   sources: { fr: 'Sources', en: 'Sources' },
-  stamp: { fr: 'Publication et transmission', en: 'Publication and transmission' },
   sent: { fr: 'Envoyé en préfecture', en: 'Sent to the préfecture' },
   received: { fr: 'Reçu en préfecture', en: 'Received by the préfecture' },
   online: { fr: 'Mis en ligne', en: 'Put online' },
@@ -212,15 +203,7 @@ export const extractWords = {
     fr: (day: string) => `depuis le ${day} (L2131-1 CGCT)`,
     en: (day: string) => `since ${day} (L2131-1 CGCT)`,
   },
-  notOnline: { fr: 'pas encore', en: 'not yet' },
-  notExecutory: {
-    fr: (missing: string) => `pas encore : il manque ${missing} (L2131-1 CGCT)`,
-    en: (missing: string) => `not yet: ${missing} missing (L2131-1 CGCT)`,
-  },
-  knownOn: {
-    fr: (day: string) => `Mentions connues le ${day}.`,
-    en: (day: string) => `As known on ${day}.`,
-  },
+  draftFooter: { fr: 'Exemplaire avant publication', en: 'Copy before publication' },
   unpublished: {
     fr: 'Pas encore publié : cet extrait n’est pas l’acte mis en ligne (R2131-1 CGCT).',
     en: 'Not published yet: this is not the official published extract (R2131-1 CGCT).',
@@ -260,14 +243,10 @@ export const extractTitles: Readonly<Record<DeliberationStanding, Said>> = {
   },
 };
 
-export const extractNotes: Readonly<Record<DeliberationStanding, Said>> = {
+export const extractNotes: Readonly<Record<'historical' | 'rehearsal', Said>> = {
   historical: {
     fr: 'Sans valeur juridique : reconstitué d’après les sources citées. Ce n’est pas l’extrait du registre.',
     en: 'Without legal value: put together from the sources cited. It is not the extract of the register.',
   },
   rehearsal: { fr: 'Exemple, sans valeur juridique.', en: 'Example, without legal value.' },
-  real: {
-    fr: 'À signer par le président et le secrétaire de séance (L2121-23 CGCT).',
-    en: 'To be signed by the president and the secretary of the meeting (L2121-23 CGCT).',
-  },
 };

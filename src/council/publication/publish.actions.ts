@@ -1,5 +1,6 @@
 import { addPiece } from '#evidence/writes.ts';
 import { runAction } from '#journal/action.ts';
+import type { JournalEvent } from '#journal/record.ts';
 import { type Lang, languages } from '#kit/base/i18n.ts';
 import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -7,13 +8,18 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
+import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { recordPermissions } from '../core/permissions.ts';
+import { giveNextNumber } from '../deliberations/numbering.actions.ts';
+import { lockRegister } from '../deliberations/numbering.queries.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
 import { type RecordRefused, recordConstraints } from '../minutes/checks.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
+import { readText } from './extract.queries.ts';
+import type { ExtractDetails } from './extract.rules.ts';
 import {
   type ActPublicity,
   extractFilename,
@@ -23,8 +29,15 @@ import {
 } from './publicity.rules.ts';
 import { readPublicity } from './queries.ts';
 
-/** Draws the extract of an act, as it is published, into the bytes of a file. */
-export type DrawExtract = (lang: Lang, act: Deliberation, publicity: ActPublicity) => Promise<Uint8Array>;
+/** Reads what the extract of an act shows, and draws it, as it is published, into the bytes of a file. */
+export type PrepareExtract = (act: Deliberation) => Promise<PreparedExtract>;
+
+interface PreparedExtract {
+  readonly details: ExtractDetails | null;
+  draw(lang: Lang, publicity: ActPublicity): Promise<Uint8Array>;
+}
+
+export type PublicationRefusal = RecordRefused | Fault<'EXTRACT_CHANGED'>;
 
 interface KeptFile {
   readonly lang: Lang;
@@ -41,24 +54,32 @@ export async function publishAct(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly slug: string; readonly author: string; readonly capacity: string; readonly once: string },
-  draw: DrawExtract,
-): Promise<Result<null, RecordRefused>> {
-  const act = await readDeliberation(ctx, given.slug);
-  if (!act || act.standing === 'historical') throw new Stop('NOT_FOUND');
-  if (!may(viewer, recordPermissions, 'act.transmit', act.assembly.organisationId))
+  prepare: PrepareExtract,
+): Promise<Result<null, PublicationRefusal>> {
+  const asked = await readDeliberation(ctx, given.slug);
+  if (!asked || asked.standing === 'historical') throw new Stop('NOT_FOUND');
+  if (!may(viewer, recordPermissions, 'act.transmit', asked.assembly.organisationId))
     throw new Stop('NOT_FOUND');
   const refusals: RecordRefused[] = [];
   if (given.author === '') refusals.push({ field: 'author', code: 'AUTHOR_REQUIRED' });
   if (given.capacity === '') refusals.push({ field: 'capacity', code: 'CAPACITY_REQUIRED' });
   if (refusals.length > 0) return refuse(...refusals);
+  const act = asked.number ? asked : await withNextNumber(ctx, asked);
+  const { details, draw } = await prepare(act);
   const known = (await readPublicity(ctx.db, [act.id]))(act.id);
   const at = ctx.now();
   const author = { name: given.author, capacity: given.capacity };
-  const files = await keepFiles(ctx, act, publishedUnder(known, author, at), draw);
-  return runAction<null, RecordRefused>(ctx, {
+  const files = await keepFiles(ctx, publishedUnder(known, author, at), draw);
+  return runAction<null, PublicationRefusal>(ctx, {
     allowed: those(recordPermissions, 'act.transmit'),
     once: given.once,
     work: async (tx) => {
+      // The files were drawn before this transaction: they must still say what is stored.
+      await lockRegister(tx, act.assembly.id);
+      const number = (await readDeliberation({ db: tx }, act.slug))?.number;
+      const text = details && (await readText(tx, details.itemId));
+      if (number?.text !== act.number?.text || text?.version !== details?.text?.version)
+        return refuse({ field: null, code: 'EXTRACT_CHANGED' });
       await tx
         .withTables<RecordTables>()
         .insertInto('council.act_publication')
@@ -81,16 +102,26 @@ export async function publishAct(
   });
 }
 
+/** For a deliberation proclaimed before numbers were automatic. */
+async function withNextNumber(ctx: Ctx, act: Deliberation): Promise<Deliberation> {
+  await runAction<JournalEvent[]>(ctx, {
+    allowed: those(recordPermissions, 'act.transmit'),
+    once: null,
+    work: async (tx) => ok(await giveNextNumber(tx, act.id, ctx.now())),
+    events: (events) => events,
+  });
+  return (await readDeliberation(ctx, act.slug)) ?? act;
+}
+
 // The bytes are kept before the rows are written, so that no row ever lacks its file.
 async function keepFiles(
   ctx: Ctx,
-  act: Deliberation,
   publicity: ActPublicity,
-  draw: DrawExtract,
+  draw: PreparedExtract['draw'],
 ): Promise<KeptFile[]> {
   const kept: KeptFile[] = [];
   for (const lang of languages) {
-    const bytes = await draw(lang, act, publicity);
+    const bytes = await draw(lang, publicity);
     const file = { lang, sha256: sha256(bytes), bytes: bytes.byteLength };
     await ctx.files.put(file.sha256, bytes, mediaTypes.pdf);
     kept.push(file);

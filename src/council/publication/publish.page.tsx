@@ -1,7 +1,9 @@
 import { currentCheckpoint, withCheckpoint } from '#journal/public.ts';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Result } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
+import { declareForm, type Sent } from '#kit/forms/declare-form.tsx';
+import type { FormContent } from '#kit/forms/form-spec.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
@@ -13,11 +15,16 @@ import { readDeliberation } from '../deliberations/queries.ts';
 import { recordRefusals } from '../minutes/messages.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { extractCheckpoint } from './checkpoint.queries.ts';
-import { extractOf, extractPdf } from './extract.component.ts';
+import { type HeldRecord, readExtractDetails } from './extract.queries.ts';
+import { type ExtractDetails, lacksOf } from './extract.rules.ts';
+import { Lacks } from './lacks.component.tsx';
 import { deadlineWords } from './messages.ts';
-import { type DrawExtract, publishAct } from './publish.actions.ts';
+import { type PublicationRefusal, publishAct } from './publish.actions.ts';
 import { findPublicity, readPublishedExtract } from './queries.ts';
+import { registerExtract } from './register.component.ts';
+import { preparingRefusals, preparingWords } from './register.messages.ts';
 import { PublicityStamp, PublishedFile } from './stamp.component.tsx';
+import { extractsPath } from './text.rules.ts';
 import { recordTransmission } from './transmission.actions.ts';
 
 const transmissionForm = declareForm({
@@ -53,30 +60,53 @@ const transmissionForm = declareForm({
   back: (_visit, { act }) => addressOf(act),
 });
 
-const publicationForm = declareForm({
-  load: ownAct,
-  form: ({ lang }, act) => {
-    const w = inLang(deadlineWords, lang);
-    return {
-      path: `${addressOf(act)}/publication`,
-      intro: w.publishHint,
-      questions: [
-        { kind: 'text', name: 'author', label: w.author, maxlength: 200 },
-        { kind: 'text', name: 'capacity', label: w.capacity, hint: w.capacityHint, maxlength: 200 },
-      ],
-      button: w.publish,
-    };
-  },
-  act: async ({ ctx, viewer }, act, { form, once }) => {
-    const given = { slug: act.slug, author: form.text('author'), capacity: form.text('capacity'), once };
+export const publicationRefusals = { ...recordRefusals, ...preparingRefusals };
+
+/** The act's author (R2131-1 CGCT); the chair is suggested. */
+export function authorFields(lang: Lang, details: ExtractDetails | null): FormContent {
+  const w = inLang(deadlineWords, lang);
+  return {
+    values: { author: details?.chair?.name },
+    questions: [
+      { kind: 'text', name: 'author', label: w.author, maxlength: 200 },
+      { kind: 'text', name: 'capacity', label: w.capacity, hint: w.capacityHint, maxlength: 200 },
+    ],
+  };
+}
+
+export function publishExtract(
+  { ctx, viewer }: Visit,
+  { slug }: Deliberation,
+  { form, once }: Sent,
+  held?: HeldRecord,
+): Promise<Result<null, PublicationRefusal>> {
+  const given = { slug, author: form.text('author'), capacity: form.text('capacity'), once };
+  return publishAct(ctx, viewer, given, async (act) => {
     const checkpoint = (await extractCheckpoint(ctx, act.id)) ?? (await currentCheckpoint(ctx));
     const letterhead = await letterheadOf(ctx, act.assembly.organisationId);
-    const drawExtract: DrawExtract = (lang, published, publicity) =>
-      renderPdf(withCheckpoint(extractPdf(extractOf(lang, published, publicity)), checkpoint), letterhead);
-    return publishAct(ctx, viewer, given, drawExtract);
+    const details = await readExtractDetails(ctx, act, held);
+    return {
+      details,
+      draw: (lang, publicity) =>
+        renderPdf(withCheckpoint(registerExtract(lang, act, publicity, details), checkpoint), letterhead),
+    };
+  });
+}
+
+const publicationForm = declareForm({
+  load: async (visit) => {
+    const act = await ownAct(visit);
+    return { act, details: await readExtractDetails(visit.ctx, act) };
   },
-  refusals: recordRefusals,
-  back: (_visit, act) => addressOf(act),
+  form: ({ lang }, { act, details }) => ({
+    ...authorFields(lang, details),
+    path: `${addressOf(act)}/publication`,
+    intro: deadlineWords.publishHint[lang],
+    button: deadlineWords.publish[lang],
+  }),
+  act: (visit, { act }, sent) => publishExtract(visit, act, sent),
+  refusals: publicationRefusals,
+  back: (_visit, { act }) => addressOf(act),
 });
 
 /** POST …/publicite/transmission: sent to the préfecture, received there. */
@@ -105,6 +135,8 @@ export async function showPublicity(from: Visit): Promise<Response> {
   const w = inLang(deadlineWords, lang);
   const publicity = await findPublicity(visit.ctx, act.id);
   const file = await readPublishedExtract(visit.ctx, act.id, lang);
+  const details = await readExtractDetails(visit.ctx, act);
+  const p = inLang(preparingWords, lang);
   return page(visit, {
     title: w.publicity,
     crumbs: [
@@ -112,6 +144,10 @@ export async function showPublicity(from: Visit): Promise<Response> {
       { path: `/conseil/deliberations/${act.slug}`, label: act.title[lang] },
     ],
     heading: { kicker: act.title[lang], lead: w.publicityLead },
+    actions: [
+      { path: `/conseil/deliberations/${act.slug}/extrait`, label: p.checkExtract },
+      act.sitting !== null && { path: extractsPath(act.sitting.slug), label: p.extracts },
+    ],
     body: (
       <>
         {act.standing === 'rehearsal' && <Notice kind="info" text={w.rehearsal} />}
@@ -122,7 +158,9 @@ export async function showPublicity(from: Visit): Promise<Response> {
             <h2 class="panel-title" id="publication">
               {w.publishTitle}
             </h2>
-            <publicationForm.Form visit={visit} thing={act} />
+            {details && lacksOf(act, details).length > 0 && <h3>{p.lacking}</h3>}
+            {details && <Lacks visit={visit} act={act} details={details} />}
+            <publicationForm.Form visit={visit} thing={{ act, details }} />
           </section>
         )}
         <section class="panel" aria-labelledby="transmission">

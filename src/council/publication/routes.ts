@@ -1,15 +1,28 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody, those } from '#kit/http/route-line.ts';
-import { recordPermissions } from '../core/permissions.ts';
+import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { convocationPermissions, recordPermissions } from '../core/permissions.ts';
 import { postSending, showDeadlines } from './deadlines.page.tsx';
 import { downloadExamined, showExamined } from './examined.page.tsx';
-import { downloadExtract, showExtract } from './extract.page.tsx';
+import { downloadExtract, downloadExtractDocx, showExtract } from './extract.page.tsx';
 import { postPublication, postTransmission, showPublicity } from './publish.page.tsx';
+import {
+  downloadSittingExtracts,
+  postAllPublications,
+  showSittingExtracts,
+} from './sitting-extracts.page.tsx';
+import { downloadDraftText, textForm } from './text.page.tsx';
 
 const steady = { steady: true } as const;
 const transmit = those(recordPermissions, 'act.transmit');
+const prepare = those(convocationPermissions, 'sitting.prepare');
 
 export const publicationRoutes: readonly Route[] = [
+  ...form('/conseil/seances/:slug/textes/:id', prepare, textForm),
+  at('GET', '/conseil/seances/:slug/textes/:id/projet.docx', prepare, downloadDraftText),
+  at('GET', '/conseil/seances/:slug/extraits', prepare, showSittingExtracts),
+  at('POST', '/conseil/seances/:slug/extraits', transmit, postAllPublications),
+  at('GET', '/conseil/seances/:slug/extraits.zip', prepare, downloadSittingExtracts),
+  at('GET', '/conseil/deliberations/:slug/extrait.docx', everybody(), downloadExtractDocx, steady),
   at('GET', '/conseil/deliberations/:slug/extrait', everybody(), showExtract, steady),
   at('GET', '/conseil/deliberations/:slug/extrait.pdf', everybody(), downloadExtract, steady),
   at('GET', '/conseil/seances/:slug/deliberations-examinees', everybody(), showExamined),

@@ -38,7 +38,9 @@ export async function packDocx(document: PdfDocument, letterhead: Letterhead | n
   const alignment = document.centered ? 'center' : 'left';
   const children = [
     paragraph(document.title, { heading: 'Title', alignment }),
-    ...(document.subtitle ? [paragraph(document.subtitle, { alignment }, { size: 24 })] : []),
+    ...(document.subtitle
+      ? [paragraph(document.subtitle, { alignment, spacing: { after: 280 } }, { size: 24 })]
+      : []),
     ...facts(document.meta),
     ...document.blocks.flatMap((block) => partsOf(block, numberings)),
   ];
@@ -172,7 +174,13 @@ function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
     case 'paragraph':
       return block.text.split(/\n{2,}/).map((text) => paragraph(text));
     case 'note':
-      return [paragraph(block.text, { shading: { fill: 'E7EEEE' } }, { size: 19 })];
+      return [
+        paragraph(
+          block.text,
+          { shading: { fill: 'E7EEEE' }, spacing: { before: 160, after: 160 } },
+          { size: 19 },
+        ),
+      ];
     case 'markdown':
       return markdownTree(block.text).flatMap((node) => markdownParts(node, numberings, -1));
     case 'list':

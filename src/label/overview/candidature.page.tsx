@@ -1,5 +1,5 @@
 import { DeliberationCard } from '#council/parts.tsx';
-import { type Deliberation, deliberationsOf } from '#council/public.ts';
+import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
 import { Mark } from '#evidence/parts.tsx';
 import { commitmentsOf } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
@@ -65,7 +65,7 @@ export function CommitteeDay({ visit, day }: { visit: Visit; day: string | null 
   return <p>{agendaWords.heardOn[visit.lang](formatPartialDate(day, visit.lang))}</p>;
 }
 
-type CouncilSupportProps = { readonly visit: Visit; readonly deliberations: readonly Deliberation[] };
+type CouncilSupportProps = { readonly visit: Visit; readonly deliberations: readonly CitedDeliberation[] };
 
 /** What the council deliberated about this candidature, as the council's own pages say it. */
 export function CouncilSupport({ visit, deliberations }: CouncilSupportProps) {
@@ -237,7 +237,7 @@ export const showCandidature: Screen = async (visit) => {
   const waivers = await listWaivers(ctx, candidature.id);
   const deposits = await listDeposits(ctx, candidature.id);
   const subject = `label/candidature/${candidature.id}`;
-  const deliberations = await deliberationsOf(ctx, subject);
+  const deliberations = await citedDeliberations(ctx, subject);
   const commitments = await commitmentsOf(ctx, subject);
   const decisions = await readDecisions(ctx, [candidature.id]);
   const labelled = await grantedLabels(ctx, candidature.slug);

@@ -27,6 +27,7 @@ import { TeamVisits } from '../site-visits/plan.component.tsx';
 import { siteVisitsOf } from '../site-visits/queries.ts';
 import { requestedCouncils } from '../team/council-request.queries.ts';
 import { councilRequestWords, teamWords } from '../team/messages.ts';
+import { outsideVoteWords } from '../team/outside-vote.messages.ts';
 
 type Props = {
   readonly visit: Visit;
@@ -162,6 +163,11 @@ export const showDossier: Screen = async (visit) => {
                     </a>
                   </p>
                 )}
+              <p>
+                <a href={visit.href(`/candidatures/${slug}/dossier/deliberations`)}>
+                  {outsideVoteWords.title[lang]}
+                </a>
+              </p>
               <Team visit={visit} team={team} />
               <p>
                 <a href={visit.href(`/candidatures/${slug}/dossier/equipe`)}>{teamWords.manage[lang]}</a>

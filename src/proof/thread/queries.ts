@@ -1,4 +1,4 @@
-import { type Deliberation, deliberationsOf } from '#council/public.ts';
+import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
 import { type Commitment, commitmentsOf, figuresOf, type IndicatorFigures } from '#evidence/public.ts';
 import { type Award, readAwards } from '#funding/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -10,7 +10,7 @@ export interface Thread extends CandidatureThread {
   readonly territory: Scope | null;
   /** The territory's public figures for the call's indicators, read when the file cannot be. */
   readonly published: readonly IndicatorFigures[];
-  readonly deliberations: readonly Deliberation[];
+  readonly deliberations: readonly CitedDeliberation[];
   readonly commitments: readonly Commitment[];
   readonly awards: readonly Award[];
 }
@@ -27,7 +27,7 @@ export async function completeThread(ctx: Ctx, label: CandidatureThread): Promis
     ...label,
     territory,
     published: territory && !label.file ? await figuresOf({ ...ctx, territory }, slugs) : [],
-    deliberations: (await deliberationsOf(ctx, subject)).toReversed(),
+    deliberations: (await citedDeliberations(ctx, subject)).toReversed(),
     commitments: (await commitmentsOf(ctx, subject)).filter((one) => label.ours || one.publishedAt !== null),
     awards: awards.filter((one) => one.organisationId === organisationId),
   };

@@ -7,9 +7,8 @@ import { proclaimedDeliberation } from '../../../../test/harness/rehearsal-delib
 import { readJsonSchema, schemaAssertion } from '../../../../test/harness/schemas.ts';
 import { tableFaults } from '../../../../test/harness/table-schema.ts';
 import { story } from '../../../../test/harness/world.ts';
-import { extractOf, extractPdf } from '../../publication/extract.component.ts';
+import { reportedExtract } from '../../publication/extract.component.ts';
 import { extractTitles } from '../../publication/messages.ts';
-import { findPublicity } from '../../publication/queries.ts';
 import { findDeliberation } from '../queries.ts';
 import { deliberationScdl } from './mapping.rules.ts';
 import { scdlFaults, scdlFields } from './row.rules.ts';
@@ -162,11 +161,15 @@ story('the PDF says the same words as the page, in both languages', async (world
   const deliberation = await findDeliberation(world.ctx, slug);
   assert.ok(deliberation);
   for (const lang of ['fr', 'en'] as const) {
-    const extract = extractOf(lang, deliberation, await findPublicity(world.ctx, deliberation.id));
-    const said = JSON.stringify(extractPdf(extract));
-    for (const text of [extract.title, extract.note, ...extract.members.map((one) => one.value)])
-      assert.ok(said.includes(JSON.stringify(text).slice(1, -1)), text);
+    const extract = reportedExtract(lang, deliberation);
+    const said = JSON.stringify(extract);
+    const page = await world
+      .visitor()
+      .get(`${lang === 'en' ? '/en' : ''}/conseil/deliberations/${slug}/extrait`);
+    const facts = extract.blocks.flatMap((block) => (block.kind === 'facts' ? block.rows : []));
+    for (const text of [extract.title, extract.footer, ...facts.map((one) => `${one.label} ${one.value}`)])
+      assert.ok(page.text.includes(text.replace(/\s/g, ' ')), text);
     assert.ok(!/\b(122|86)\b/.test(said));
-    assert.ok((await renderPdf(extractPdf(extract), sampleLetterhead)).byteLength > 5000);
+    assert.ok((await renderPdf(extract, sampleLetterhead)).byteLength > 5000);
   }
 });

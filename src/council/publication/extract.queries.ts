@@ -1,0 +1,63 @@
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { ReadDb } from '#kit/db/database.ts';
+import { readDraft } from '../agenda/queries.ts';
+import type { SittingRecord } from '../minutes/minutes.rules.ts';
+import { readRecord } from '../minutes/queries.ts';
+import type { Deliberation } from '../model/deliberation.rules.ts';
+import type { RecordTables } from '../model/deliberation.tables.ts';
+import { findSitting } from '../sittings/sitting.queries.ts';
+import { type ExtractDetails, extractDetails } from './extract.rules.ts';
+import type { SavedText } from './text.rules.ts';
+
+export async function readText(db: ReadDb, itemId: string): Promise<SavedText | null> {
+  const row = await db
+    .withTables<RecordTables>()
+    .selectFrom('council.item_text')
+    .select(['version', 'report', 'visas', 'recitals', 'articles', 'at'])
+    .where('item_id', '=', itemId)
+    .orderBy('version', 'desc')
+    .limit(1)
+    .executeTakeFirst();
+  return row ?? null;
+}
+
+export async function isItemPublished(db: ReadDb, itemId: string): Promise<boolean> {
+  const row = await db
+    .withTables<RecordTables>()
+    .selectFrom('council.deliberation as d')
+    .innerJoin('council.act_publication as p', 'p.deliberation_id', 'd.id')
+    .select('d.id')
+    .where('d.item_id', '=', itemId)
+    .executeTakeFirst();
+  return row !== undefined;
+}
+
+/** What all the extracts of a sitting share. */
+export interface HeldRecord {
+  readonly record: SittingRecord;
+  readonly place: string | null;
+}
+
+export async function readHeldRecord(ctx: Pick<Ctx, 'db' | 'now'>, slug: string): Promise<HeldRecord | null> {
+  const sitting = await findSitting(ctx, slug);
+  if (!sitting) return null;
+  const record = await readRecord(ctx.db, sitting.id, civilDay(ctx.now()));
+  return { record, place: (await readDraft(ctx.db, slug))?.place || null };
+}
+
+/** Null for a deliberation that no sitting held here made. */
+export async function readExtractDetails(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  act: Deliberation,
+  known?: HeldRecord,
+): Promise<ExtractDetails | null> {
+  const held = known ?? (act.sitting && (await readHeldRecord(ctx, act.sitting.slug)));
+  const item = held?.record.sitting.items.find((one) => one.rank === act.sitting?.rank);
+  if (!held || !item) return null;
+  return {
+    ...extractDetails(held.record, item, act),
+    place: held.place,
+    text: await readText(ctx.db, item.id),
+  };
+}

@@ -1,0 +1,38 @@
+import type { VNode } from 'preact';
+import type { Visit } from '#kit/http/visit.ts';
+import type { Deliberation } from '../model/deliberation.rules.ts';
+import { type ExtractDetails, type Lack, lacksOf } from './extract.rules.ts';
+import { preparingWords } from './register.messages.ts';
+import { textPath } from './text.rules.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly act: Deliberation;
+  readonly details: ExtractDetails;
+}
+
+/** What the extract lacks, each with a link to the page that adds it. */
+export function Lacks({ visit, act, details }: Props): VNode {
+  const lacks = lacksOf(act, details);
+  if (lacks.length === 0) return <p>{preparingWords.ready[visit.lang]}</p>;
+  const sitting = act.sitting?.slug ?? '';
+  const text = textPath(sitting, details.itemId);
+  const number = `/conseil/deliberations/${act.slug}/numero`;
+  const paths: Readonly<Record<Lack, string | null>> = {
+    number,
+    matter: number,
+    visas: text,
+    articles: text,
+    amended: text,
+    chair: null,
+    secretary: `/conseil/seances/${sitting}/secretaires`,
+  };
+  return (
+    <ul>
+      {lacks.map((lack) => {
+        const [path, label] = [paths[lack], preparingWords.lacks[visit.lang][lack]];
+        return <li key={lack}>{path === null ? label : <a href={visit.href(path)}>{label}</a>}</li>;
+      })}
+    </ul>
+  );
+}

@@ -1,0 +1,137 @@
+import { counted } from '#kit/base/grammar.ts';
+
+/** The wording of an extract from the register. */
+export const registerWords = {
+  meetingOf: { fr: (day: string) => `Séance du ${day}`, en: (day: string) => `Meeting of ${day}` },
+  numbered: {
+    fr: (number: string) => `Délibération n° ${number}`,
+    en: (number: string) => `Resolution no. ${number}`,
+  },
+  draft: { fr: 'Projet de délibération', en: 'Draft resolution' },
+  opened: { fr: 'Ouverture', en: 'Opened' },
+  place: { fr: 'Lieu', en: 'Place' },
+  convened: { fr: 'Date de convocation', en: 'Date of the notice' },
+  chair: { fr: 'Présidence', en: 'Chair' },
+  secretary: { fr: 'Secrétaire de séance', en: 'Secretary of the meeting' },
+  present: { fr: 'Présents', en: 'Present' },
+  represented: { fr: 'Représentés', en: 'Represented' },
+  proxy: {
+    fr: (grantor: string, holder: string) => `${grantor} (pouvoir à ${holder})`,
+    en: (grantor: string, holder: string) => `${grantor} (proxy: ${holder})`,
+  },
+  absent: { fr: 'Absents', en: 'Absent' },
+  recused: { fr: 'Déports', en: 'Recused' },
+  nobody: { fr: 'aucun', en: 'none' },
+  closedSession: {
+    fr: 'Ce point a été examiné à huis clos.',
+    en: 'This item was discussed in closed session.',
+  },
+  notAdopted: { fr: 'Texte soumis au vote, non adopté', en: 'Text put to the vote and not adopted' },
+  vote: { fr: 'Vote', en: 'Vote' },
+  rollCall: { fr: 'Scrutin public (L2121-21 CGCT)', en: 'Roll-call vote (L2121-21 CGCT)' },
+  member: { fr: 'Membre', en: 'Member' },
+  choices: {
+    fr: { for: 'Pour', against: 'Contre', abstain: 'Abstention' },
+    en: { for: 'For', against: 'Against', abstain: 'Abstention' },
+  },
+  certified: {
+    fr: 'Fait et délibéré les jour, mois et an ci-dessus. Pour extrait conforme.',
+    en: 'Resolved on the date above. Certified true extract.',
+  },
+  chairSigns: { fr: 'Le président de séance', en: 'The chair of the meeting' },
+  secretarySigns: { fr: 'Le secrétaire de séance', en: 'The secretary of the meeting' },
+  appeal: {
+    fr: 'La présente délibération peut faire l’objet d’un recours devant le tribunal administratif dans un délai de deux mois à compter de sa publication ou de sa notification (R421-1 du code de justice administrative). Le tribunal peut être saisi sur www.telerecours.fr.',
+    en: 'This resolution may be challenged before the administrative court within two months of its publication or notification (R421-1 of the code of administrative justice). Claims can be made at www.telerecours.fr.',
+  },
+  untilPublished: {
+    fr: 'Le texte et les noms seront affichés après la publication.',
+    en: 'The text and the names will be shown after publication.',
+  },
+} as const;
+
+/** The pages where texts are written and a sitting's extracts are published. */
+export const preparingWords = {
+  text: { fr: 'Texte de la délibération', en: 'Text of the resolution' },
+  textLead: {
+    fr: 'Rédigez-le en français, avant ou après la séance. Il devient public à la publication, puis ne change plus.',
+    en: 'Write it in French, before or after the meeting. It becomes public on publication and cannot be changed after that.',
+  },
+  report: { fr: 'Rapport', en: 'Report' },
+  reportHint: {
+    fr: 'L’exposé du rapporteur. Il n’est pas imprimé si le point est examiné à huis clos.',
+    en: 'The rapporteur’s presentation. It is not printed if the item is discussed in closed session.',
+  },
+  visas: { fr: 'Visas', en: 'Legal references' },
+  visasHint: {
+    fr: 'Un par ligne. « Vu » est ajouté s’il manque.',
+    en: 'One per line. “Vu” is added if missing.',
+  },
+  recitals: { fr: 'Considérants', en: 'Recitals' },
+  recitalsHint: {
+    fr: 'Un par ligne. « Considérant » est ajouté s’il manque.',
+    en: 'One per line. “Considérant” is added if missing.',
+  },
+  articles: { fr: 'Articles', en: 'Articles' },
+  articlesHint: {
+    fr: 'Séparez les articles par une ligne vide : ils sont numérotés automatiquement.',
+    en: 'Leave a blank line between articles: they are numbered automatically.',
+  },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  saved: { fr: 'Texte enregistré.', en: 'Text saved.' },
+  preview: { fr: 'Aperçu du texte enregistré', en: 'Preview of the saved text' },
+  docx: { fr: 'Télécharger pour Word (DOCX)', en: 'Download for Word (DOCX)' },
+  extracts: { fr: 'Textes et extraits', en: 'Texts and extracts' },
+  extractsLead: {
+    fr: 'Rédigez le texte de chaque point, puis publiez les extraits une fois les résultats proclamés.',
+    en: 'Write the text of each item, then publish the extracts once the results are announced.',
+  },
+  item: { fr: 'Point', en: 'Item' },
+  state: { fr: 'État', en: 'Status' },
+  writeText: { fr: 'Rédiger le texte', en: 'Write the text' },
+  noDeliberation: { fr: 'Pas de délibération', en: 'No resolution' },
+  published: { fr: 'Publiée', en: 'Published' },
+  ready: { fr: 'Rien ne manque.', en: 'Nothing is missing.' },
+  lacking: { fr: 'À compléter avant de publier', en: 'To complete before publishing' },
+  lacks: {
+    fr: {
+      number: 'Choisir le numéro (sinon, le suivant sera attribué)',
+      visas: 'Rédiger les visas et les considérants',
+      articles: 'Rédiger les articles',
+      amended: 'Reporter les amendements adoptés dans le texte',
+      chair: 'Aucun président de séance n’est enregistré : son nom sera à écrire à la main',
+      secretary: 'Nommer le secrétaire de séance',
+      matter: 'Choisir la matière',
+    },
+    en: {
+      number: 'Choose the number (otherwise the next one is assigned)',
+      visas: 'Write the legal references and the recitals',
+      articles: 'Write the articles',
+      amended: 'Add the adopted amendments to the text',
+      chair: 'No chair is recorded: the name will have to be written by hand',
+      secretary: 'Name the secretary of the meeting',
+      matter: 'Choose the category',
+    },
+  },
+  checkExtract: { fr: 'Relire l’extrait', en: 'Check the extract' },
+  publishAll: { fr: 'Tout publier', en: 'Publish all' },
+  publishAllHint: {
+    fr: (count: number) =>
+      `${counted(count, 'fr', 'délibération')} à publier. Vérifiez le tableau : un extrait publié est définitif, même incomplet.`,
+    en: (count: number) =>
+      `${counted(count, 'en', 'resolution')} to publish. Check the table: a published extract is final, even if incomplete.`,
+  },
+  allPublished: { fr: 'Toutes les délibérations sont publiées.', en: 'All resolutions are published.' },
+  zip: { fr: 'Télécharger les extraits (ZIP)', en: 'Download the extracts (ZIP)' },
+} as const;
+
+export const preparingRefusals = {
+  TEXT_PUBLISHED: {
+    fr: 'Cette délibération est publiée : son texte ne peut plus être modifié.',
+    en: 'This resolution is published: its text cannot be changed.',
+  },
+  EXTRACT_CHANGED: {
+    fr: 'Le texte ou le numéro vient d’être modifié. Relisez l’extrait, puis publiez de nouveau.',
+    en: 'The text or the number has just been changed. Check the extract, then publish again.',
+  },
+} as const;

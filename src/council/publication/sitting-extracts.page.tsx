@@ -1,0 +1,143 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { ok, present } from '#kit/base/result.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { download } from '#kit/http/answers.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { recordPermissions } from '../core/permissions.ts';
+import { isPublished } from '../deliberations/numbering.queries.ts';
+import { readDeliberation } from '../deliberations/queries.ts';
+import { recordCrumbs } from '../minutes/request.page.ts';
+import type { Deliberation } from '../model/deliberation.rules.ts';
+import { deliberationSlugOf, type ItemNow, type SittingNow } from '../model/sitting.rules.ts';
+import { extractBytes } from './extract.page.tsx';
+import { type HeldRecord, readExtractDetails, readHeldRecord } from './extract.queries.ts';
+import type { ExtractDetails } from './extract.rules.ts';
+import { Lacks } from './lacks.component.tsx';
+import { extractWords } from './messages.ts';
+import { extractFilename } from './publicity.rules.ts';
+import { authorFields, publicationRefusals, publishExtract } from './publish.page.tsx';
+import { preparingWords } from './register.messages.ts';
+import { preparedSitting } from './text.page.tsx';
+import { extractsPath, textPath } from './text.rules.ts';
+
+interface Made {
+  readonly act: Deliberation;
+  readonly details: ExtractDetails;
+  readonly isPublished: boolean;
+}
+
+interface SittingExtracts {
+  readonly sitting: SittingNow;
+  readonly held: HeldRecord;
+  readonly rows: readonly { readonly item: ItemNow; readonly made: Made | null }[];
+  readonly all: readonly Made[];
+  readonly unpublished: readonly Made[];
+}
+
+async function loadExtracts(visit: Visit): Promise<SittingExtracts> {
+  const { ctx } = visit;
+  const sitting = await preparedSitting(visit);
+  if (sitting.state === 'drafted') throw new Stop('NOT_FOUND');
+  const held = found(await readHeldRecord(ctx, sitting.slug));
+  const rows = [];
+  for (const item of sitting.items) {
+    const slug = deliberationSlugOf(item);
+    const act = slug === null ? null : await readDeliberation(ctx, slug);
+    const details = act && (await readExtractDetails(ctx, act, held));
+    rows.push({
+      item,
+      made: act && details && { act, details, isPublished: await isPublished(ctx.db, act.id) },
+    });
+  }
+  const all = rows.flatMap((row) => row.made ?? []);
+  return { sitting, held, rows, all, unpublished: all.filter((one) => !one.isPublished) };
+}
+
+const publishAllForm = declareForm({
+  load: loadExtracts,
+  form: ({ lang }, { sitting, unpublished }) => ({
+    ...authorFields(lang, unpublished[0]?.details ?? null),
+    path: extractsPath(sitting.slug),
+    intro: preparingWords.publishAllHint[lang](unpublished.length),
+    button: preparingWords.publishAll[lang],
+  }),
+  // Each is published in its own transaction: after a refusal or a crash, the same button publishes the rest.
+  act: async (visit, { unpublished, held }, sent) => {
+    for (const { act } of unpublished) {
+      const done = await publishExtract(visit, act, { ...sent, once: `${sent.once}/${act.id}` }, held);
+      if (!done.ok) return done;
+    }
+    return ok(null);
+  },
+  refusals: publicationRefusals,
+  back: (_visit, { sitting }) => extractsPath(sitting.slug),
+});
+
+export const postAllPublications: Screen = publishAllForm.postOn(showSittingExtracts);
+
+/** GET /conseil/seances/:slug/extraits */
+export async function showSittingExtracts(visit: Visit): Promise<Response> {
+  const { lang, viewer } = visit;
+  const w = inLang(preparingWords, lang);
+  const extracts = await loadExtracts(visit);
+  const { sitting, rows, all, unpublished } = extracts;
+  const publishes = mayWithAny(viewer, recordPermissions, 'act.transmit', sitting.assembly.organisationId);
+  return page(visit, {
+    title: w.extracts,
+    crumbs: recordCrumbs(visit, sitting),
+    heading: { kicker: sitting.title[lang], lead: w.extractsLead },
+    actions: [all.length > 0 && { path: `${extractsPath(sitting.slug)}.zip`, label: w.zip }],
+    notice: all.length > 0 && unpublished.length === 0 && { kind: 'success', text: w.allPublished },
+    body: (
+      <>
+        <DataTable
+          caption={w.extracts}
+          scroll
+          rows={rows}
+          columns={[
+            { head: w.item, rowHeader: true, cell: ({ item }) => `${item.rank}. ${item.title[lang]}` },
+            { head: extractWords.number[lang], cell: ({ made }) => made?.act.number?.text ?? '' },
+            {
+              head: w.text,
+              cell: ({ item, made }) =>
+                !made?.isPublished && <a href={visit.href(textPath(sitting.slug, item.id))}>{w.writeText}</a>,
+            },
+            { head: w.state, cell: ({ made }) => <Status visit={visit} made={made} /> },
+          ]}
+        />
+        {publishes && unpublished.length > 0 && <publishAllForm.Form visit={visit} thing={extracts} />}
+      </>
+    ),
+  });
+}
+
+function Status({ visit, made }: { readonly visit: Visit; readonly made: Made | null }): VNode {
+  const w = inLang(preparingWords, visit.lang);
+  if (!made) return <>{w.noDeliberation}</>;
+  return (
+    <>
+      {!made.isPublished && <Lacks visit={visit} act={made.act} details={made.details} />}
+      <a href={visit.href(`/conseil/deliberations/${made.act.slug}/extrait`)}>
+        {made.isPublished ? w.published : w.checkExtract}
+      </a>
+    </>
+  );
+}
+
+/** GET …/extraits.zip: the published file of each deliberation, or its extract as it stands. */
+export const downloadSittingExtracts: Screen = async (visit) => {
+  const { sitting, all, held } = await loadExtracts(visit);
+  const files: Record<string, Uint8Array> = {};
+  for (const { act } of all)
+    files[extractFilename(act.slug, visit.lang)] = present(
+      await extractBytes(visit, act, held),
+      'a published extract has its file',
+    );
+  const { zipSync } = await import('fflate');
+  return download(zipSync(files, { level: 0 }), `extraits-${sitting.slug}.zip`, 'application/zip');
+};

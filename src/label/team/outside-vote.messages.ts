@@ -1,0 +1,24 @@
+export const outsideVoteWords = {
+  title: { fr: 'Enregistrer une délibération signée', en: 'Record a signed resolution' },
+  lead: {
+    fr: 'Pour une assemblée qui n’utilise pas Totem. La délibération et son PDF sont visibles de tous ceux qui peuvent voir votre candidature, donc du public une fois celle-ci publique.',
+    en: 'For a council that does not use Totem. Anyone who can see your application can see the resolution and its PDF, including the public once the application is public.',
+  },
+  editTitle: { fr: 'Modifier la délibération', en: 'Edit the resolution' },
+  file: { fr: 'Délibération signée (PDF)', en: 'Signed resolution (PDF)' },
+  fileHint: {
+    fr: '20 Mo au plus. Elle est aussi jointe aux pièces du dossier, tant qu’il peut être modifié.',
+    en: 'Up to 20 MB. It is also added to the application’s documents, while these can still be changed.',
+  },
+  keptHint: {
+    fr: 'Laissez vide pour garder le fichier actuel.',
+    en: 'Leave empty to keep the current file.',
+  },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  recorded: { fr: 'Délibérations enregistrées', en: 'Recorded resolutions' },
+  edit: { fr: 'Modifier', en: 'Edit' },
+  withdraw: { fr: 'Retirer', en: 'Withdraw' },
+  undo: { fr: 'Annuler le retrait', en: 'Undo the withdrawal' },
+  saved: { fr: 'Délibération enregistrée.', en: 'Resolution saved.' },
+  withdrawn: { fr: 'Délibération retirée.', en: 'Resolution withdrawn.' },
+} as const;
