@@ -16,7 +16,7 @@ const noPage = /\.|:token|^\/(api|en-direct|logos|integrer|connexion|entrer-comm
 
 /** The live desks and members' phones are fetched again at every ballot: they keep the public frame, which reads nothing. */
 const liveSitting =
-  /^\/conseil\/seances\/:slug(?!\/(preparation|convocation|seconde-convocation|annulation|nouvelle-date|diffusion|proces-verbal))/;
+  /^\/conseil\/seances\/:slug(?!\/(preparation|convocation|seconde-convocation|annulation|nouvelle-date|diffusion|proces-verbal|textes|extraits))/;
 
 const peopleKept = 256;
 
