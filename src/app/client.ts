@@ -2,6 +2,7 @@
 import '@hotwired/turbo';
 import { startClocks } from '#council/debate/clock.island.ts';
 import { startKeeping } from '#council/desks/keep-input.island.ts';
+import { startNameSearch } from '#council/desks/name-search.island.ts';
 import { startReplay } from '#council/replay/play.island.ts';
 import { startFields } from '#kit/forms/fields.island.ts';
 import { keepClicks } from '#kit/live/keep-click.island.ts';
@@ -24,6 +25,7 @@ startClocks();
 startFields();
 startGrid();
 startKeeping();
+startNameSearch();
 startReplay();
 startLiveMap();
 startMatchKeys();

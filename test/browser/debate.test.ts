@@ -112,7 +112,7 @@ test('a debate on five screens: code, floor, point of order, amendment, closed s
   await picture(president, 'chair-debate');
 
   await secretariat.getByRole('link', { name: 'Déposer un amendement' }).first().click();
-  await secretariat.getByLabel('Déposé par le siège').fill('12');
+  await secretariat.getByLabel('Déposé par le membre').selectOption('12');
   await secretariat.getByLabel('Texte de l’amendement').fill('Après l’article 2, ajouter un article.');
   assert.deepEqual(await axeViolations(secretariat), []);
   await picture(secretariat, 'amendment-form');

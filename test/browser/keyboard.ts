@@ -11,6 +11,8 @@ export interface Keyboard {
   enters(role: Role, name: string | RegExp, within?: Locator): Promise<void>;
   /** Goes to a field and types. */
   types(label: string, text: string, within?: Locator): Promise<void>;
+  /** Goes to a list and moves down to the option with this value. */
+  picks(label: string, value: string, within?: Locator): Promise<void>;
   /** Goes to a box, or to the group of a radio button, and ticks it with Space. */
   ticks(role: 'checkbox' | 'radio', name: string | RegExp): Promise<void>;
 }
@@ -49,6 +51,16 @@ export function keyboardOf(page: Page): Keyboard {
       await tabTo(named('textbox', label, within));
       await page.keyboard.press('ControlOrMeta+A');
       await page.keyboard.type(text);
+    },
+    picks: async (label, value, within) => {
+      const list = (within ?? page).getByRole('combobox', { name: label, exact: true });
+      await tabTo(list);
+      const values = await list.evaluate((one: HTMLSelectElement) =>
+        [...one.options].map((option) => option.value),
+      );
+      await page.keyboard.press('Home');
+      for (let step = 0; step < values.indexOf(value); step += 1) await page.keyboard.press('ArrowDown');
+      assert.equal(await list.inputValue(), value);
     },
     ticks: async (role, name) => {
       await tabTo(named(role, name));

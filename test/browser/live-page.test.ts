@@ -118,8 +118,8 @@ test('what is typed or unfolded stays while others act, until it is sent', async
   await secretariat.writes('au siège', '124', bulk);
   await president.presses('Annuler le scrutin du point 1');
   await president.unfolds('Inscrire un orateur');
-  await president.writes('Numéro du siège', '40');
-  await secretariat.page.getByRole('button', { name: 'Mettre aux voix le point 1' }).waitFor();
+  await president.writes('Nom de l’orateur', '40');
+  await secretariat.page.getByRole('button', { name: 'Reporter le point 1' }).waitFor();
   assert.equal(await bulk.getByLabel('Du siège').inputValue(), '64');
   await secretariat.presses('Ces sièges partent');
   await president.reads('63 présents sur 124. Quorum atteint : 63.');

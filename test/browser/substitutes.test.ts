@@ -83,8 +83,8 @@ test('a substitute is named, sits and gives the seat back, on a small phone', as
   await looked(second, 'waiting');
   await desk.goto(`${app.url}${base}/secretariat`);
   await looked(desk, 'before');
-  await desk.getByRole('button', { name: 'Le suppléant siège au siège 1' }).click();
-  await desk.getByRole('button', { name: 'Arrivée du titulaire du siège 1' }).waitFor();
+  await desk.getByRole('button', { name: /^Le suppléant siège/ }).click();
+  await desk.getByRole('button', { name: /^Arrivée du titulaire/ }).waitFor();
   await looked(desk, 'sitting');
   await second.reload();
   assert.match(await said(second), /Vous siégez à la place du titulaire/);
@@ -100,8 +100,11 @@ test('a substitute is named, sits and gives the seat back, on a small phone', as
   await desk.goto(`${app.url}/en/conseil/regles`);
   await looked(desk, 'rules-en');
   await desk.goto(`${app.url}${base}/secretariat`);
-  await desk.getByRole('button', { name: 'Arrivée du titulaire du siège 1' }).click();
-  await desk.getByRole('button', { name: 'Départ du siège 1' }).waitFor();
+  await desk.getByRole('button', { name: /^Arrivée du titulaire/ }).click();
+  await desk
+    .getByRole('button', { name: /^Départ ?,/ })
+    .first()
+    .waitFor();
   await second.reload();
   assert.match(await said(second), /Le titulaire siège/);
 });

@@ -96,7 +96,11 @@ function walker(page: Page): Walker {
     follows: (name, within) => link(name, within).click(),
     presses: (name, within) => (within ?? page).getByRole('button', exactly(name)).click(),
     sends: (name) => send(page, name),
-    writes: (label, text, within) => (within ?? page).getByLabel(label).fill(text),
+    writes: async (label, text, within) => {
+      const field = (within ?? page).getByLabel(label);
+      if (await field.evaluate((one) => one.tagName === 'SELECT')) await field.selectOption(text);
+      else await field.fill(text);
+    },
     ticks: (label) => page.getByLabel(label).check(),
     unfolds: (summary, within) =>
       (within ?? page).locator('summary').filter({ hasText: summary, visible: true }).first().click(),

@@ -30,20 +30,20 @@ test('proxy, interest, modes, two voices and a secret ballot, by keyboard alone'
 
   await backTo(secretariat, 'Pouvoirs, intérêts et demandes');
   await secretariat.walker.heading('Pouvoirs, intérêts et demandes');
-  await secretariat.keys.types('Siège de celui qui donne pouvoir', '100');
-  await secretariat.keys.types('Siège de celui qui le reçoit', '7');
+  await secretariat.keys.picks('Membre qui donne pouvoir', '100');
+  await secretariat.keys.picks('Membre qui reçoit le pouvoir', '7');
   // While it is being written, the president opens the sitting and item 1: neither the text nor the focus moves.
   await president.keys.enters('button', 'Ouvrir la séance');
   await president.keys.enters('button', 'Ouvrir le point 1');
   await secretariat.walker.reads(/Scrutin public\s: 0 demande/);
-  assert.equal(await focused(secretariat), 'voice-holder');
-  assert.equal(await secretariat.walker.page.locator('#voice-holder').inputValue(), '7');
+  assert.equal(await focused(secretariat), 'f-holder');
+  assert.equal(await secretariat.walker.page.locator('#f-holder').inputValue(), '7');
   await typesDay(secretariat, civilDay(new Date()));
   await secretariat.keys.enters('button', 'Noter ce pouvoir');
   await secretariat.walker.reads('En vigueur');
   await member.walker.reads(/Vous portez le pouvoir du siège 100/);
 
-  await secretariat.keys.types('Siège', '12', secretariat.walker.part('Intérêts déclarés'));
+  await secretariat.keys.picks('Membre', '12', secretariat.walker.part('Intérêts déclarés'));
   await secretariat.keys.ticks('radio', 'Intérêt personnel à l’affaire');
   await secretariat.keys.enters('button', 'Noter cette déclaration');
   await secretariat.walker.reads(/Point 1, siège 12\s: intérêt personnel à l’affaire/);
@@ -77,7 +77,7 @@ test('a secret ballot, asked for by a third and confirmed, by keyboard alone', a
   const member = await at('council-member-8', '/ma-place');
   await president.keys.enters('button', 'Ouvrir le point 2');
   await secretariat.walker.reads(/Scrutin secret\s: 0 demande/);
-  await secretariat.keys.types('Sièges qui demandent', '20-41');
+  for (let seat = 20; seat <= 41; seat += 1) await secretariat.keys.ticks('checkbox', `Siège ${seat}`);
   await secretariat.keys.ticks('radio', 'Le scrutin public');
   await secretariat.walker.page.keyboard.press('ArrowDown');
   await secretariat.keys.enters('button', 'Noter ces demandes');
@@ -118,7 +118,7 @@ async function typesDay({ walker: { page }, keys }: Hand, day: string): Promise<
   const [year = '', month = '', date = ''] = day.split('-');
   for (const parts of [month + date + year, date + month + year]) {
     // From the field before it, one Tab leads to its first part.
-    await keys.tabTo(page.getByLabel('Siège de celui qui le reçoit'), 'backwards');
+    await keys.tabTo(page.getByLabel('Membre qui reçoit le pouvoir'), 'backwards');
     await keys.tabTo(field);
     await page.keyboard.type(parts);
     if ((await field.inputValue()) === day) return;

@@ -60,16 +60,16 @@ moment('arrivals: the desk is warned until the code of the hall brings the quoru
 moment('voices: one gives a proxy from home, another’s is noted, a third declares an interest', async () => {
   const { secretariat, seats } = hall;
   await seats[100].unfolds('Donner pouvoir');
-  await seats[100].writes('Siège de celui qui le reçoit', '7');
+  await seats[100].writes('Membre qui reçoit le pouvoir', '7');
   await seats[100].presses('Donner pouvoir');
   await seats[100].reads('Vous avez donné pouvoir au siège 7. Il cesse dès que vous arrivez.');
-  await seats[7].reads('Vous portez le pouvoir du siège 100 : vous voterez aussi pour lui.');
+  await seats[7].reads('Vous portez le pouvoir du siège 100 : vous voterez aussi en son nom.');
   await secretariat.opens(`${sitting}/pouvoirs`);
-  await secretariat.writes('Siège de celui qui donne pouvoir', '90');
-  await secretariat.writes('Siège de celui qui le reçoit', '9');
+  await secretariat.writes('Membre qui donne pouvoir', '90');
+  await secretariat.writes('Membre qui reçoit le pouvoir', '9');
   await secretariat.writes('Pouvoir daté du', civilDay(new Date()));
   await secretariat.presses('Noter ce pouvoir');
-  await seats[9].reads('Vous portez le pouvoir du siège 90 : vous voterez aussi pour lui.');
+  await seats[9].reads('Vous portez le pouvoir du siège 90 : vous voterez aussi en son nom.');
   await seats[12].unfolds('Déclarer un intérêt');
   await seats[12].presses('Je déclare un intérêt au point 3');
   await secretariat.reads(/Point 3, siège 12\s: intérêt personnel à l’affaire/);
@@ -139,7 +139,7 @@ moment('the debate: a group’s time, the floor asked for from a phone, a point 
 moment('an amendment is voted before its text', async () => {
   const { president, secretariat, screen, seats } = hall;
   await secretariat.page.getByRole('link', { name: 'Déposer un amendement' }).first().click();
-  await secretariat.writes('Déposé par le siège', '12');
+  await secretariat.writes('Déposé par le membre', '12');
   await secretariat.writes('Texte de l’amendement', 'Après l’article 2, ajouter un article.');
   await secretariat.presses('Enregistrer l’amendement');
   await president.reads('Un amendement n’est ni voté ni retiré : les amendements passent avant le texte.');
@@ -256,7 +256,8 @@ moment(
   async () => {
     const { president, secretariat, screen, seats } = hall;
     await secretariat.opens(`${sitting}/pouvoirs`);
-    await secretariat.writes('Sièges qui demandent', '20-40');
+    for (let seat = 20; seat <= 40; seat += 1)
+      await secretariat.page.getByRole('checkbox', { name: `Siège ${seat}`, exact: true }).check();
     await secretariat.page.getByRole('radio', { name: 'Le scrutin secret', exact: true }).check();
     await secretariat.presses('Noter ces demandes');
     await secretariat.reads(/Scrutin secret\s: 21 demandes, il en faut 22\./);

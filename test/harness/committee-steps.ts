@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
 import { exampleId } from '#kit/base/ids.ts';
+import { arrive } from './convocation-steps.ts';
 import type { SeenPage, Visitor } from './visitor.ts';
 import type { World } from './world.ts';
 
@@ -102,10 +103,11 @@ export async function openCommittee(
   assert.equal(sent.status, 200, sent.text.slice(0, 1500));
   world.at(opening);
   const clerk = await seated(world, 'mandate/programme-office', 'council_secretariat');
-  for (const seat of experts.filter((one) => !away.includes(one))) {
-    const done = await clerk.submit(await clerk.get(`${base}/secretariat`), `Arrivée du siège ${seat}`);
-    assert.equal(done.status, 200, done.text.slice(0, 800));
-  }
+  await arrive(
+    clerk,
+    base,
+    experts.filter((one) => !away.includes(one)),
+  );
   const chair = await seated(world, `mandate/${personKey(president)}`, 'council_president');
   const press = async (button: string) => {
     const page = await chair.submit(await chair.get(`${base}/bureau`), button);

@@ -62,7 +62,9 @@ export async function personalLinks(visitor: Visitor): Promise<string[]> {
 export async function arrive(secretary: Visitor, base: string, seats: readonly number[]): Promise<void> {
   for (const seat of seats) {
     const page = await secretary.get(`${base}/secretariat`);
-    const done = await secretary.submit(page, `Arrivée du siège ${seat}`);
+    const button = page.root.querySelector(`button[name=arrived][value="${seat}"]`);
+    assert.ok(button, `seat ${seat} can arrive`);
+    const done = await secretary.submit(page, button.text.replace(/\s+/g, ' ').trim());
     assert.equal(done.status, 200, done.text.slice(0, 800));
   }
 }

@@ -6,6 +6,7 @@ import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { teamOf } from '#people/public.ts';
 import { linkTo } from './bank-steps.ts';
+import { arrive } from './convocation-steps.ts';
 import type { Visitor } from './visitor.ts';
 import type { World } from './world.ts';
 
@@ -58,8 +59,12 @@ export async function committeeVotes(
   const clerk = await world.enter('mandate/fund-manager');
   const desk = await clerk.get(linkTo(await clerk.get(path), 'Tenir la séance'));
   const there = [...members].slice(0, twist.ballots?.length);
-  for (let seat = 1; seat <= there.length; seat += 1)
-    await press(clerk, desk.path, `Arrivée du siège ${seat}`);
+  assert.equal(desk.path, `${base}/secretariat`);
+  await arrive(
+    clerk,
+    base,
+    there.map((_, index) => index + 1),
+  );
   const preside = (button: string) => press(chair, `${base}/bureau`, button);
   await preside('Ouvrir la séance');
   await press(clerk, `${base}/secretaires`, 'Nommer les secrétaires', { seats: '2' });

@@ -29,13 +29,9 @@ export async function councilVotes(
   await anna.open(await journey.signInLink(email));
   await anna.submit('Me connecter');
   await anna.follow('Mon espace', 'Tenir la séance');
-  await anna.submit('Arrivée du siège 1');
-  await anna.submit('Arrivée du siège 2');
+  await anna.submit('Tout le monde arrive');
   await anna.submit('Ouvrir la séance');
-  await anna.submit('Ouvrir le point 1');
-  await anna.submit('Mettre aux voix le point 1', { 'Vote ordinaire': true });
-  await anna.submit('Clore sur ce compte');
-  await anna.submit('Proclamer le résultat du point 1');
+  await anna.submit('Enregistrer et proclamer');
   await anna.submit('Lever la séance');
   await anna.goTo('Délibérations');
   await anna.follow('Soutien à la candidature');

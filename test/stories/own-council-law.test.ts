@@ -37,6 +37,6 @@ onEmpty('a new council reaches the rules of 2025 and 2026 by links alone', async
   await anna.open(convened);
   await anna.follow('Conseil communautaire', 'Pouvoirs, intérêts et demandes');
   anna.sees('Représentant non rémunéré', 'Congé de maternité');
-  await anna.submit('Noter cette déclaration', { Siège: '2', 'Représentant non rémunéré': true });
-  anna.sees('Point 1, siège 2 : représentant non rémunéré');
+  await anna.submit('Noter cette déclaration', { Membre: 'Denez', 'Représentant non rémunéré': true });
+  anna.sees('Point 1, Denez : représentant non rémunéré');
 });

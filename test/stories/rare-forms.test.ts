@@ -104,7 +104,7 @@ story('a member gives a proxy from their seat, then revokes it', async (world) =
   const given = await member.submit(
     await member.get('/conseil/seances/repetition/ma-place'),
     'Donner pouvoir',
-    { 'Siège de celui qui le reçoit': '7' },
+    { 'Membre qui reçoit le pouvoir': '7' },
   );
   says(given, 200, 'Vous avez donné pouvoir au siège 7');
   assert.doesNotMatch((await send(member, given.path, {}, /revocation/)).text, /Vous avez donné pouvoir/);

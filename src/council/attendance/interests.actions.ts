@@ -5,6 +5,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
 import { councilPermissions } from '../core/permissions.ts';
+import { canChair, isUnfinished } from '../model/chair.rules.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import {
   type Declaration,
@@ -170,6 +171,9 @@ export interface ItemChair {
   readonly slug: string;
   readonly rank: number;
   readonly seat: number;
+  /** Also for the other unfinished items that this member can chair, except the accounts, whose chair is elected. */
+  readonly forRest?: boolean;
+  readonly reason?: string;
   readonly once: string;
 }
 
@@ -182,14 +186,33 @@ export function setItemChair(ctx: Ctx, viewer: Viewer, given: ItemChair): Promis
     const item = sitting.items.find((one) => one.rank === given.rank) ?? null;
     const seat = sitting.seats.find((one) => one.number === given.seat) ?? null;
     const refusals = [...setItemChairRefusals(sitting, viewer, item, seat)];
+    const reason = given.reason || null;
+    if (reason && reason.length > 500) refusals.push({ code: 'REASON_TOO_LONG' });
     if (refusals.length > 0 || !item || !seat) return refuse(...refusals);
-    const cause = item.kind === 'accounts' ? 'elected_for_accounts' : 'replaces_president';
+    const follows = (other: ItemNow): boolean =>
+      given.forRest === true && isUnfinished(other) && other.kind !== 'accounts' && canChair(other, seat);
+    const items = sitting.items.filter((one) => one === item || follows(one));
+    const causeOf = (one: ItemNow): 'elected_for_accounts' | 'replaces_president' =>
+      one.kind === 'accounts' ? 'elected_for_accounts' : 'replaces_president';
     await tx
       .withTables<CouncilTables>()
       .insertInto('council.item_chair')
-      .values({ item_id: item.id, rank: item.chairChanges + 1, seat_id: seat.id, cause, at })
+      .values(
+        items.map((one) => ({
+          item_id: one.id,
+          rank: one.chairChanges + 1,
+          seat_id: seat.id,
+          cause: causeOf(one),
+          reason,
+          at,
+        })),
+      )
       .execute();
-    return ok([sittingEvent(sitting, 'chair.set', { item: item.rank, seat: seat.number, cause })]);
+    return ok(
+      items.map((one) =>
+        sittingEvent(sitting, 'chair.set', { item: one.rank, seat: seat.number, cause: causeOf(one) }),
+      ),
+    );
   });
 }
 
@@ -203,8 +226,7 @@ function* setItemChairRefusals(
     yield { code: 'ROLE_NOT_ALLOWED' };
   if (sitting.state === 'drafted' || sitting.state === 'closed') yield { code: 'VOICES_NOT_NOW' };
   if (!item) yield { code: 'ITEM_UNKNOWN' };
-  else if (item.state !== 'scheduled' && item.state !== 'under_discussion')
-    yield { code: 'EVENT_NOT_ALLOWED' };
+  else if (!isUnfinished(item)) yield { code: 'EVENT_NOT_ALLOWED' };
   if (!seat) yield { code: 'SEAT_UNKNOWN' };
   else if (item && (seat.presence === 'absent' || recusalOf(item, seat.id, seat.sits) !== null))
     yield { code: 'CHAIR_NOT_PRESENT' };

@@ -8,6 +8,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { signedIn } from '#kit/http/route-line.ts';
 import { murmurOf } from '#kit/live/live.ts';
 import { councilPermissions, debatePermissions } from '../core/permissions.ts';
+import { keepsProxy } from '../model/item-voices.rules.ts';
 import { lawOf, type Refused, sittingConstraints } from '../model/refusals.rules.ts';
 import { type SeatNow, type SittingNow, seatOf } from '../model/sitting.rules.ts';
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
@@ -76,7 +77,7 @@ export async function storePresenceTry(
 
 export type PresenceKind = 'arrived' | 'left';
 
-/** Whose presence: one seat, one's own, or, in a rehearsal only, many at once. */
+/** Whose presence: one seat, one's own, or many at once. */
 export type Whose =
   | { readonly by: 'seat'; readonly number: number }
   | {
@@ -85,6 +86,7 @@ export type Whose =
     }
   | { readonly by: 'range'; readonly first: number; readonly last: number }
   | { readonly by: 'group'; readonly groupId: string }
+  | { readonly by: 'ticked' | 'others'; readonly numbers: readonly number[] }
   | { readonly by: 'all' };
 
 interface Noted {
@@ -116,8 +118,10 @@ export async function notePresence(
     work: async (tx, sitting) => {
       const refusals = [...notePresenceRefusals(sitting, viewer, given.whose, given.kind)];
       if (refusals.length > 0) return refuse(...refusals);
-      const seats = seatsOf(sitting, viewer, given.whose).filter((seat) =>
-        changes(seat, given.whose, given.kind),
+      const isUnnamedArrival =
+        given.kind === 'arrived' && !['seat', 'own', 'ticked'].includes(given.whose.by);
+      const seats = seatsOf(sitting, viewer, given.whose).filter(
+        (seat) => changes(seat, given.whose, given.kind) && !(isUnnamedArrival && keepsProxy(sitting, seat)),
       );
       const [first] = seats;
       if (!first) return refuse<Refused>({ code: 'PRESENCE_ALREADY_NOTED' });
@@ -187,10 +191,9 @@ function* notePresenceRefusals(
   if (!may(viewer, councilPermissions, verb, sitting.assembly.organisationId))
     yield { code: 'ROLE_NOT_ALLOWED' };
   if (sitting.state === 'drafted' || sitting.state === 'closed') yield { code: 'PRESENCE_NOT_NOW' };
-  // In a real hall somebody looks at each face: nobody arrives by the dozen.
-  const atOnce = whose.by === 'range' || whose.by === 'group' || whose.by === 'all';
-  if (atOnce && sitting.standing !== 'rehearsal') yield { code: 'REHEARSAL_ONLY' };
-  if (seatsOf(sitting, viewer, whose).length === 0)
+  const ticked = 'numbers' in whose ? whose.numbers : [];
+  const isUnknown = ticked.some((number) => !sitting.seats.some((seat) => seat.number === number));
+  if (isUnknown || seatsOf(sitting, viewer, whose).length === 0)
     yield { code: whose.by === 'own' ? 'NO_SEAT' : 'SEAT_UNKNOWN' };
   // A member who arrives needs nobody's leave; a substitute comes by the secretariat, which holds the member's notice.
   const own = whose.by === 'own' ? seatOf(sitting, viewer.personId) : null;
@@ -210,6 +213,9 @@ function seatsOf(sitting: SittingNow, viewer: Viewer, whose: Whose): readonly Se
       return sitting.seats.filter((seat) => seat.number >= whose.first && seat.number <= whose.last);
     case 'group':
       return sitting.seats.filter((seat) => seat.groupId === whose.groupId);
+    case 'ticked':
+    case 'others':
+      return sitting.seats.filter((seat) => whose.numbers.includes(seat.number) === (whose.by === 'ticked'));
     case 'all':
       return sitting.seats;
   }

@@ -1,16 +1,18 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatHour } from '#kit/dates/instant.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { substituteWords } from '../members/substitutes.messages.ts';
-import { councilWords } from '../model/messages.ts';
+import { keepsProxy, proxiesInForce } from '../model/item-voices.rules.ts';
+import { nameOfSeat, seatName } from '../model/seat-names.rules.ts';
 import { presentSeats, type SeatNow, type SittingNow } from '../model/sitting.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
 import { sitterOf } from '../model/substitute.rules.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
+import { NameSearch } from '../sittings/name-search.component.tsx';
 
-/** Every seat with its presence and one button: arrival or departure. `group` is the rank of the group shown, or null. */
+/** Every member with a box to tick, their presence and one button: arrival or departure. `group` is the rank of the group shown, or null. */
 export function PresenceTable({
   visit,
   sitting,
@@ -24,6 +26,10 @@ export function PresenceTable({
   const shown = sitting.groups.filter((one) => group === null || one.rank === group);
   const seats = sitting.seats.filter((seat) => shown.some((one) => one.id === seat.groupId));
   const present = presentSeats({ seats }).length;
+  const closed = sittingIsOver(sitting.state);
+  const holders = new Map(proxiesInForce(sitting).map((one) => [one.grantorId, one.holderId]));
+  const holderOf = ({ id }: SeatNow): string | null =>
+    holders.has(id) ? nameOfSeat(sitting, holders.get(id) ?? null, visit.lang) : null;
   return (
     <form
       class="stack"
@@ -35,15 +41,22 @@ export function PresenceTable({
       {seats.some((seat) => seat.substitute) && !sittingIsOver(sitting.state) && (
         <p>{substituteWords.seatSubstituteHint[visit.lang]}</p>
       )}
+      {!closed && (
+        <div class="row" data-gap="small">
+          <Bulk kind="arrived" of="ticked" label={w.tickedArrive} />
+          {group === null && <Bulk kind="arrived" of="others" label={w.othersArrive} />}
+          {present > 0 && <Bulk kind="left" of="ticked" label={w.tickedLeave} />}
+        </div>
+      )}
+      <NameSearch lang={visit.lang} id="presence-search" rows=".presence tbody tr" />
       <section class="table-scroll" aria-labelledby="presence" tabindex={0}>
         <table class="table presence" data-density="dense">
           <caption id="presence">{w.seatsCaption(present, seats.length)}</caption>
           <thead>
             <tr>
-              <th scope="col">{w.seat}</th>
+              <th scope="col">{w.member}</th>
               <th scope="col">{w.state}</th>
               <th scope="col">{w.note}</th>
-              <th scope="col">{councilWords.group[visit.lang]}</th>
             </tr>
           </thead>
           <tbody>
@@ -53,7 +66,8 @@ export function PresenceTable({
                 visit={visit}
                 seat={seat}
                 group={shown.find((one) => one.id === seat.groupId)?.name ?? ''}
-                closed={sittingIsOver(sitting.state)}
+                closed={closed}
+                holder={holderOf(seat)}
               />
             ))}
           </tbody>
@@ -68,11 +82,14 @@ function SeatRow({
   seat,
   group,
   closed,
+  holder,
 }: {
   visit: Visit;
   seat: SeatNow;
   group: string;
   closed: boolean;
+  /** Who holds this member's proxy. */
+  holder: string | null;
 }) {
   const w = inLang(deskWords, visit.lang);
   const here = seat.presence === 'present';
@@ -82,48 +99,63 @@ function SeatRow({
   const sitter = sitterOf(seat);
   return (
     <tr data-state={state}>
-      <th scope="row">{seat.number}</th>
+      <th scope="row">
+        <div class="choice">
+          <input
+            type="checkbox"
+            id={`tick-${seat.number}`}
+            name="seats"
+            value={seat.number}
+            disabled={closed}
+          />
+          <label for={`tick-${seat.number}`}>
+            {seatName(seat, visit.lang)} <small>{group}</small>
+          </label>
+        </div>
+      </th>
       <td>
         <span class="badge" data-tone={here ? 'success' : undefined}>
           {sitter === 'substitute' ? s.present : said}
         </span>{' '}
         {seat.since && <small>{formatHour(seat.since, visit.lang)}</small>}
+        {holder && <small> {w.proxyTo(holder)}</small>}
       </td>
       <td>
         {!closed && (
-          <Note name={here ? 'left' : 'arrived'} number={seat.number} lang={visit.lang}>
+          <Note name={here ? 'left' : 'arrived'} seat={seat} lang={visit.lang}>
             {sitter === 'substitute' ? s.substituteLeaves : here ? w.departure : w.arrival}
           </Note>
         )}
         {!closed && sitter === 'substitute' && (
-          <Note name="arrived" number={seat.number} lang={visit.lang}>
+          <Note name="arrived" seat={seat} lang={visit.lang}>
             {s.titularArrives}
           </Note>
         )}
         {!closed && sitter === null && seat.substitute && (
-          <Note name="substitute" number={seat.number} lang={visit.lang}>
+          <Note name="substitute" seat={seat} lang={visit.lang}>
             {s.seatSubstitute}
           </Note>
         )}
       </td>
-      <td>{group}</td>
     </tr>
   );
 }
 
 interface NoteProps {
   readonly name: 'arrived' | 'left' | 'substitute';
-  readonly number: number;
+  readonly seat: SeatNow;
   readonly lang: Visit['lang'];
   readonly children: ComponentChildren;
 }
 
-function Note({ name, number, lang, children }: NoteProps) {
+function Note({ name, seat, lang, children }: NoteProps) {
   return (
-    <button class="button" data-kind="quiet" type="submit" name={name} value={number}>
+    <button class="button" data-kind="quiet" type="submit" name={name} value={seat.number}>
       {children}
       <span class="visually-hidden">
-        {(name === 'substitute' ? substituteWords.inSeat : deskWords.ofSeat)[lang](number)}
+        {seat.name
+          ? `, ${seat.name}`
+          : (name === 'substitute' ? substituteWords.inSeat : deskWords.ofSeat)[lang](seat.number)}
       </span>
     </button>
   );
@@ -146,10 +178,7 @@ export function BulkPresence({ visit, sitting }: { visit: Visit; sitting: Sittin
       <p>{w.bulkHint}</p>
       <form method="post" action={action}>
         <IdempotencyKey visit={visit} />
-        <div class="row">
-          <Bulk kind="arrived" of="all" label={w.everybodyArrives} />
-          <Bulk kind="left" of="all" label={w.everybodyLeaves} />
-        </div>
+        <Bulk kind="left" of="all" label={w.everybodyLeaves} />
       </form>
       <form class="form" method="post" action={action}>
         <IdempotencyKey visit={visit} />
@@ -174,18 +203,45 @@ export function BulkPresence({ visit, sitting }: { visit: Visit; sitting: Sittin
           <Bulk kind="left" of="range" label={w.rangeLeaves} />
         </div>
       </form>
-      <form method="post" action={action}>
-        <IdempotencyKey visit={visit} />
-        <ul class="stack" data-gap="small">
-          {sitting.groups.map((group) => (
-            <li key={group.id} class="row">
-              <Bulk kind="arrived" of={group.id} label={w.groupArrives(group.name)} />
-              <Bulk kind="left" of={group.id} label={w.groupLeaves(group.name)} />
-            </li>
-          ))}
-        </ul>
-      </form>
     </section>
+  );
+}
+
+/** Marks everybody, or a whole group, at once. */
+export function GroupPresence({ visit, sitting }: { visit: Visit; sitting: SittingNow }): VNode {
+  const w = inLang(deskWords, visit.lang);
+  const arrivesFrom = (groupId?: string): boolean =>
+    sitting.seats.some(
+      (seat) =>
+        seat.presence === 'absent' && (!groupId || seat.groupId === groupId) && !keepsProxy(sitting, seat),
+    );
+  const leavesFrom = (groupId: string): boolean =>
+    presentSeats(sitting).some((seat) => seat.groupId === groupId);
+  return (
+    <form
+      class="stack"
+      data-gap="small"
+      method="post"
+      action={visit.href(`/conseil/seances/${sitting.slug}/presences`)}
+    >
+      <IdempotencyKey visit={visit} />
+      {arrivesFrom() && (
+        <div>
+          <Bulk kind="arrived" of="all" label={w.everybodyArrives} />
+        </div>
+      )}
+      <details>
+        <summary>{w.byGroup}</summary>
+        {sitting.groups.map((group) => (
+          <div key={group.id} class="row">
+            {arrivesFrom(group.id) && (
+              <Bulk kind="arrived" of={group.id} label={w.groupArrives(group.name)} />
+            )}
+            {leavesFrom(group.id) && <Bulk kind="left" of={group.id} label={w.groupLeaves(group.name)} />}
+          </div>
+        ))}
+      </details>
+    </form>
   );
 }
 

@@ -1,27 +1,26 @@
+import type { ComponentChildren } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import { maternityRule } from '../law/dated-law.rules.ts';
 import { substituteWords } from '../members/substitutes.messages.ts';
 import { councilWords } from '../model/messages.ts';
+import { nameOfSeat, seatName } from '../model/seat-names.rules.ts';
 import type { ProxyNow, SittingNow } from '../model/sitting.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
 import { sitterOf } from '../model/substitute.rules.ts';
-import { sittingDay } from '../sittings/day.rules.ts';
 import { sayRefusal } from '../sittings/refusals.messages.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 
 export interface VoicesPanel {
   readonly visit: Visit;
   readonly sitting: SittingNow;
-  /** What a refused form held, by the name of the field. */
-  readonly typed: Readonly<Record<string, string>>;
+  /** The panel's form. */
+  readonly children?: ComponentChildren;
 }
 
 /** The proxies of the sitting, those ended included, and the form to note one. */
-export function ProxiesPanel({ visit, sitting, typed }: VoicesPanel) {
+export function ProxiesPanel({ visit, sitting, children }: VoicesPanel) {
   const w = inLang(voiceWords, visit.lang);
   return (
     <section class="panel stack" aria-labelledby="proxies">
@@ -31,9 +30,7 @@ export function ProxiesPanel({ visit, sitting, typed }: VoicesPanel) {
       <p>{sitting.personalVotes ? sayRefusal({ code: 'PERSONAL_VOTES_ONLY' }, visit.lang) : w.proxiesLead}</p>
       {sitting.rules.substitutes.value !== 'none' && <p>{substituteWords.proxyWarning[visit.lang]}</p>}
       {sitting.proxies.length === 0 ? <p>{w.noProxy}</p> : <ProxyTable visit={visit} sitting={sitting} />}
-      {!sittingIsOver(sitting.state) && !sitting.personalVotes && (
-        <ProxyForm visit={visit} sitting={sitting} typed={typed} />
-      )}
+      {!sittingIsOver(sitting.state) && !sitting.personalVotes && children}
     </section>
   );
 }
@@ -70,7 +67,7 @@ function ProxyRow({ visit, sitting, proxy }: { visit: Visit; sitting: SittingNow
   const seatOf = (id: string) => sitting.seats.find((seat) => seat.id === id);
   const s = inLang(substituteWords, visit.lang);
   const giver = seatOf(proxy.grantorSeatId);
-  const grantor = giver?.number ?? 0;
+  const grantor = nameOfSeat(sitting, proxy.grantorSeatId, visit.lang);
   const holder = seatOf(proxy.holderSeatId);
   const substituted = [giver, holder].some((seat) => seat && sitterOf(seat) === 'substitute');
   const asleep = holder?.presence !== 'present' || substituted;
@@ -85,7 +82,7 @@ function ProxyRow({ visit, sitting, proxy }: { visit: Visit; sitting: SittingNow
   return (
     <tr>
       <th scope="row">
-        {w.seat} {grantor}
+        {giver ? seatName(giver, visit.lang) : grantor}
         {giver?.substitute && proxy.state === 'in_force' && (
           <>
             <br />
@@ -93,9 +90,7 @@ function ProxyRow({ visit, sitting, proxy }: { visit: Visit; sitting: SittingNow
           </>
         )}
       </th>
-      <td>
-        {w.seat} {holder?.number ?? 0}
-      </td>
+      <td>{holder ? seatName(holder, visit.lang) : nameOfSeat(sitting, null, visit.lang)}</td>
       <td>{formatPartialDate(proxy.writtenOn, visit.lang)}</td>
       <td>
         {w.consecutive(proxy.consecutive)}
@@ -114,86 +109,11 @@ function ProxyRow({ visit, sitting, proxy }: { visit: Visit; sitting: SittingNow
             <IdempotencyKey visit={visit} />
             <button class="button" data-kind="quiet" type="submit">
               {w.revoke}
-              <span class="visually-hidden">{w.revokeOf(grantor)}</span>
+              <span class="visually-hidden">, {grantor}</span>
             </button>
           </form>
         )}
       </td>
     </tr>
-  );
-}
-
-function ProxyForm({ visit, sitting, typed }: VoicesPanel) {
-  const w = inLang(voiceWords, visit.lang);
-  return (
-    <form class="form" method="post" action={visit.href(`/conseil/seances/${sitting.slug}/pouvoirs`)}>
-      <IdempotencyKey visit={visit} />
-      <div class="row">
-        <SeatField name="grantor" label={w.grantorSeat} typed={typed} />
-        <SeatField name="holder" label={w.holderSeat} typed={typed} />
-        <div class="field">
-          <label for="voice-writtenOn">{w.writtenOn}</label>
-          <input id="voice-writtenOn" name="writtenOn" type="date" value={typed['writtenOn'] ?? ''} />
-        </div>
-      </div>
-      <div class="choice">
-        <input
-          type="checkbox"
-          id="voice-illness"
-          name="illness"
-          value="certified"
-          checked={typed['illness'] === 'certified'}
-          aria-describedby="voice-illness-hint"
-        />
-        <label for="voice-illness">{w.illness}</label>
-        <p class="field-hint" id="voice-illness-hint">
-          {w.illnessHint}
-        </p>
-      </div>
-      {maternityRule(sittingDay(sitting, civilDay(visit.ctx.now()))) && (
-        <div class="choice">
-          <input
-            type="checkbox"
-            id="voice-maternity"
-            name="maternity"
-            value="yes"
-            checked={Boolean(typed['maternity'])}
-            aria-describedby="voice-maternity-hint"
-          />
-          <label for="voice-maternity">{w.maternity}</label>
-          <p class="field-hint" id="voice-maternity-hint">
-            {w.maternityHint}
-          </p>
-        </div>
-      )}
-      <button class="button" data-kind="secondary" type="submit">
-        {w.giveProxy}
-      </button>
-    </form>
-  );
-}
-
-/** The number of a seat, as it was typed. */
-export function SeatField({
-  name,
-  label,
-  typed,
-}: {
-  name: string;
-  label: string;
-  typed: VoicesPanel['typed'];
-}) {
-  return (
-    <div class="field">
-      <label for={`voice-${name}`}>{label}</label>
-      <input
-        id={`voice-${name}`}
-        name={name}
-        type="text"
-        inputmode="numeric"
-        autocomplete="off"
-        value={typed[name] ?? ''}
-      />
-    </div>
   );
 }

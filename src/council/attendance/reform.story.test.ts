@@ -104,8 +104,8 @@ story('maternity leave lets a proxy serve a fourth sitting in a row', async (wor
     const play = await rehearsal(world, slug);
     const give = async (more: Record<string, string>) =>
       play.secretariat.submit(await play.secretariat.get(`${play.base}/pouvoirs`), 'Noter ce pouvoir', {
-        'Siège de celui qui donne': '7',
-        'Siège de celui qui le reçoit': '2',
+        'Membre qui donne': '7',
+        'Membre qui reçoit le pouvoir': '2',
         'Pouvoir daté du': '2026-11-20',
         ...more,
       });

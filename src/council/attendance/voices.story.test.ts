@@ -20,8 +20,8 @@ async function voices(play: Rehearsal, button: string, fields: Record<string, st
 }
 
 const proxy = (grantor: number, holder: number, day = '2026-11-20') => ({
-  'Siège de celui qui donne pouvoir': String(grantor),
-  'Siège de celui qui le reçoit': String(holder),
+  'Membre qui donne pouvoir': String(grantor),
+  'Membre qui reçoit le pouvoir': String(holder),
   'Pouvoir daté du': day,
 });
 
@@ -117,7 +117,7 @@ story(
     const play = await discussing(world, 64);
     await voices(play, 'Noter ce pouvoir', proxy(100, 5));
     const page = await play.secretariat.get(`${play.base}/pouvoirs`);
-    const revoked = await play.secretariat.submit(page, 'Révoquer le pouvoir du siège 100');
+    const revoked = await play.secretariat.submit(page, 'Révoquer, siège 100');
     assert.match(revoked.text, /Révoqué/);
     await callIn(play, 'public');
     const holder = await play.member(5);
@@ -141,7 +141,7 @@ story(
   async (world) => {
     const play = await discussing(world, 70);
     await voices(play, 'Noter ce pouvoir', proxy(100, 8));
-    const declared = await voices(play, 'Noter cette déclaration', { Siège: '8', 'Intérêt personnel': '' });
+    const declared = await voices(play, 'Noter cette déclaration', { Membre: '8', 'Intérêt personnel': '' });
     assert.match(declared.text, /Choisissez le type d’intérêt/);
     const form = declared.form('Noter cette déclaration');
     const noted = await play.secretariat.post(form.action, { ...form.fields, kind: 'personal_interest' });
@@ -269,9 +269,9 @@ story(
     await play.press('Ouvrir la séance');
     const early = (await play.desk()).text;
     assert.match(early, /Le conseil doit d’abord élire le président de séance[^.]*\. \(L2121-14 CGCT\)/);
-    const own = await voices(play, 'Noter qui préside', { 'Siège qui préside': '1' });
+    const own = await voices(play, 'Noter qui préside', { 'Président de séance': '1' });
     assert.match(own.text, /Le président de séance doit être présent et pouvoir prendre part à ce point/);
-    await voices(play, 'Noter qui préside', { 'Siège qui préside': '2' });
+    await voices(play, 'Noter qui préside', { 'Président de séance': '2' });
     const opened = await play.press('Ouvrir le point 1');
     assert.match(opened.text, /quorum de 63 atteint \(63 présents\)/, 'the president is not counted');
     const late = await voices(play, 'Noter la nature du point', {

@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
-import { convocationPermissions } from '../core/permissions.ts';
+import { convocationPermissions, councilPermissions } from '../core/permissions.ts';
+import { forChair } from '../sittings/request.page.ts';
 import { cancelForm } from './cancel.page.tsx';
 import { copyForm } from './copies.page.tsx';
 import { downloadConvenedPiece, showFrozenAgenda } from './files.page.ts';
@@ -14,7 +15,7 @@ import { rulingForm } from './urgency.page.tsx';
 const prepare = those(convocationPermissions, 'sitting.prepare');
 const sitting = '/conseil/seances/:slug';
 const cancel = those(convocationPermissions, 'sitting.cancel');
-const ruling = those(convocationPermissions, 'urgency.record');
+const ruling = those(councilPermissions, 'sitting.chair');
 const answer = those(convocationPermissions, 'convocation.answer');
 
 export const convocationRoutes: readonly Route[] = [
@@ -37,7 +38,8 @@ export const convocationRoutes: readonly Route[] = [
     postHandover,
   ),
   ...form(`${sitting}/nouvelle-date`, prepare, newDateForm),
-  ...form(`${sitting}/urgence`, ruling, rulingForm),
+  at('GET', `${sitting}/urgence`, ruling, forChair(rulingForm.show)),
+  at('POST', `${sitting}/urgence`, ruling, forChair(rulingForm.post)),
   at('GET', `${sitting}/ma-convocation`, answer, showOwnConvocation),
   at('POST', `${sitting}/ma-convocation/lecture`, answer, postReading),
   at('POST', `${sitting}/ma-convocation/reponse`, answer, postReply),

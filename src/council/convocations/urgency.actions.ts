@@ -2,13 +2,14 @@ import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
-import { convocationPermissions } from '../core/permissions.ts';
+import { councilPermissions } from '../core/permissions.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { quorumCountNow } from '../sittings/checks.rules.ts';
+import { conducts } from '../sittings/conduct.rules.ts';
 import { lockSitting, sittingEvent, storeItemStep } from '../sittings/transaction.actions.ts';
 import { type ConvocationRefusal, convocationConstraints, refusedFor } from './checks.rules.ts';
 
@@ -35,11 +36,11 @@ export function ruleUrgency(
 ): Promise<Result<readonly JournalEvent[], ConvocationRefusal>> {
   const at = ctx.now();
   return runAction(ctx, {
-    allowed: those(convocationPermissions, 'urgency.record'),
+    allowed: those(councilPermissions, 'sitting.chair'),
     once: given.once,
     lock: (tx) => lockSitting(tx, viewer, given.slug, at),
     work: async (tx, sitting): Promise<Result<readonly JournalEvent[], ConvocationRefusal>> => {
-      const allowed = may(viewer, convocationPermissions, 'urgency.record', sitting.assembly.organisationId);
+      const allowed = conducts(sitting, viewer);
       const refusals = [...(allowed ? [] : [refusedFor('ROLE_NOT_ALLOWED')]), ...refusalsOf(sitting, given)];
       if (given.outcome === null || refusals.length > 0) return refuse(...refusals);
       const { present, inOffice } = quorumCountNow(sitting);

@@ -1,12 +1,11 @@
 import { inLang } from '#kit/base/i18n.ts';
-import { may } from '#kit/context/viewer.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
 import type { ActScreens } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { acceptRepeat } from '../core/form.rules.ts';
-import { convocationPermissions } from '../core/permissions.ts';
+import { conducts } from '../sittings/conduct.rules.ts';
 import { addressOf, sittingOf } from '../sittings/request.page.ts';
 import { convocationRefusals, convocationWords, urgencyWords } from './messages.ts';
 import { findConvocation } from './queries.ts';
@@ -18,8 +17,7 @@ const rulings = ['accepted', 'postponed_in_part', 'postponed'] as const;
 export const rulingForm: ActScreens = actScreens({
   load: async (visit) => {
     const sitting = await sittingOf(visit);
-    if (!may(visit.viewer, convocationPermissions, 'urgency.record', sitting.assembly.organisationId))
-      throw new Stop('NOT_FOUND');
+    if (!conducts(sitting, visit.viewer)) throw new Stop('NOT_FOUND');
     const convocation = found(await findConvocation(visit.ctx, sitting.id));
     if (convocation.notice !== 'urgent') throw new Stop('NOT_FOUND');
     return { sitting, reason: convocation.urgencyReason };
@@ -82,7 +80,7 @@ export const rulingForm: ActScreens = actScreens({
     ),
   refusals: convocationRefusals,
   next: (_done, { viewer }, { sitting }) =>
-    addressOf(sitting, viewer.acting?.role === 'council_president' ? '/bureau' : '/secretariat'),
+    addressOf(sitting, viewer.acting?.role === 'council_secretariat' ? '/secretariat' : '/bureau'),
 });
 
 /** One box per item, named by its rank: `rank-3`. */

@@ -7,6 +7,9 @@ import type { PermissionTable } from '#kit/context/viewer.ts';
 export const councilPermissions = {
   'sitting.conduct': ['council_president', 'council_secretariat'],
   'chair_desk.keep': ['council_president'],
+  // A member passes these two only while recorded as chair: see `forChair`.
+  'sitting.chair': ['council_president', 'council_secretariat', 'council_member'],
+  'chair_desk.open': ['council_president', 'council_member'],
   'presence.note': ['council_secretariat'],
   'seat.take': ['council_member', 'council_president'],
   'ballot.cast': ['council_member', 'council_president'],
@@ -14,8 +17,8 @@ export const councilPermissions = {
 } as const satisfies PermissionTable;
 
 /**
- * Who prepares and sends: the secretariat, for the president who convokes (L2121-10 CGCT), or the president; who records
- * the ruling on the urgency: whoever conducts the sitting; who answers: whoever holds a seat.
+ * Who prepares and sends: the secretariat, for the president who convokes (L2121-10 CGCT), or the president;
+ * who answers: whoever holds a seat.
  */
 export const convocationPermissions = {
   'sitting.prepare': ['council_secretariat', 'council_president'],
@@ -26,16 +29,12 @@ export const convocationPermissions = {
   'semester.choose': ['council_secretariat', 'council_president'],
   // Who received, read and replied: for the secretariat alone, the president being a member among others.
   'sending.follow': ['council_secretariat'],
-  'urgency.record': ['council_secretariat', 'council_president'],
   'convocation.answer': ['council_member', 'council_president'],
 } as const satisfies PermissionTable;
 
 /** Who may do what in the debate; the president is a member too, and asks for the floor from their own seat. */
 export const debatePermissions = {
   'floor.ask': ['council_member', 'council_president'],
-  'debate.order': ['council_president', 'council_secretariat'],
-  'amendment.receive': ['council_president', 'council_secretariat'],
-  'closed_session.decide': ['council_president', 'council_secretariat'],
   'presence_code.draw': ['council_secretariat'],
 } as const satisfies PermissionTable;
 

@@ -2,13 +2,13 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
-import { debatePermissions } from '../core/permissions.ts';
 import { amendmentRank } from '../model/amendment-state.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import type { GroupNow, ItemNow, SeatNow, SittingNow } from '../model/sitting.rules.ts';
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
+import { conducts } from '../sittings/conduct.rules.ts';
 import { amendmentTitle } from '../sittings/item.rules.ts';
 import { runSittingAction, sittingEvent } from '../sittings/transaction.actions.ts';
 
@@ -88,8 +88,7 @@ function* refusalsOf(
   given: ReceivedAmendment,
   author: { readonly seat: SeatNow | null; readonly group: GroupNow | null },
 ): Generator<Refused> {
-  if (!may(viewer, debatePermissions, 'amendment.receive', sitting.assembly.organisationId))
-    yield { code: 'ROLE_NOT_ALLOWED' };
+  if (!conducts(sitting, viewer)) yield { code: 'ROLE_NOT_ALLOWED' };
   const open = item.state === 'scheduled' || item.state === 'under_discussion';
   if (!open || sitting.state === 'closed') yield { code: 'AMENDMENT_TOO_LATE' };
   if (item.nomination) yield { code: 'AMENDMENT_TO_NOMINATION' };

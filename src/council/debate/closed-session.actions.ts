@@ -2,14 +2,14 @@ import type { JournalEvent } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { debatePermissions } from '../core/permissions.ts';
 import { presentOrRepresented } from '../model/item-voices.rules.ts';
 import { lawOf, type Refused } from '../model/refusals.rules.ts';
 import { closedSessionNow, currentItem, type SeatNow, type SittingNow } from '../model/sitting.rules.ts';
 import type { DebateTables } from '../model/sitting.tables.ts';
 import { speechStateOf } from '../model/speech-state.rules.ts';
+import { conducts } from '../sittings/conduct.rules.ts';
 import { runSittingAction, sittingEvent } from '../sittings/transaction.actions.ts';
 import { type ClosedSessionCounts, closedSession, countsRefusals } from './closed-session.rules.ts';
 
@@ -54,8 +54,7 @@ function* refusalsOf(
   asked: AskedClosedSession,
   requesters: readonly SeatNow[],
 ): Generator<Refused> {
-  if (!may(viewer, debatePermissions, 'closed_session.decide', sitting.assembly.organisationId))
-    yield { code: 'ROLE_NOT_ALLOWED' };
+  if (!conducts(sitting, viewer)) yield { code: 'ROLE_NOT_ALLOWED' };
   if (sitting.state !== 'opened') yield { code: 'SITTING_NOT_OPEN' };
   if (closedSessionNow(sitting)) yield { code: 'CLOSED_SESSION_UNDER_WAY' };
   const item = currentItem(sitting);
@@ -132,8 +131,7 @@ export function endClosedSession(
 ): Promise<Result<readonly JournalEvent[], Refused>> {
   return runSittingAction(ctx, viewer, given, {
     work: async (tx, sitting, at) => {
-      if (!may(viewer, debatePermissions, 'closed_session.decide', sitting.assembly.organisationId))
-        return refuse<Refused>({ code: 'ROLE_NOT_ALLOWED' });
+      if (!conducts(sitting, viewer)) return refuse<Refused>({ code: 'ROLE_NOT_ALLOWED' });
       const closed = closedSessionNow(sitting);
       if (!closed) return refuse<Refused>({ code: 'CLOSED_SESSION_NONE' });
       if (currentItem(sitting)?.state === 'voting') return refuse<Refused>({ code: 'BALLOT_UNDER_WAY' });

@@ -3,6 +3,7 @@ import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { bracketed } from '../core/wording.rules.ts';
+import { namesOf } from '../model/seat-names.rules.ts';
 import { closedSessionNow, type SittingNow } from '../model/sitting.rules.ts';
 import { videoWords } from '../video/messages.ts';
 import { closedSessionWords } from './closed-session.messages.ts';
@@ -63,6 +64,10 @@ export function ClosedSessionDesk({ visit, sitting }: Given) {
 export function ClosedSessionHistory({ visit, sitting }: Given) {
   const { lang } = visit;
   const w = inLang(closedSessionWords, lang);
+  const askedBy = (numbers: readonly number[]): string => {
+    const names = namesOf(sitting, numbers);
+    return names === null ? w.askedBy(numbers) : w.askedByNames(names);
+  };
   if (sitting.closedSessions.length === 0) return null;
   return (
     <section class="stack" data-gap="small" aria-labelledby="closed-sessions">
@@ -70,7 +75,7 @@ export function ClosedSessionHistory({ visit, sitting }: Given) {
       <ul>
         {sitting.closedSessions.map((one) => (
           <li key={one.id}>
-            {w.title} {w[one.result]}, {w.fromTo(one.at, one.endedAt)}, {w.askedBy(one.requesterSeats)}
+            {w.title} {w[one.result]}, {w.fromTo(one.at, one.endedAt)}, {askedBy(one.requesterSeats)}
             {lang === 'fr' ? '\u00a0: ' : ': '}
             {w.voices(one)}
             {bracketed(sitting.rules.closedSessionMembers.article, lang)}.

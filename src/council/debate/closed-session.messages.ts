@@ -35,11 +35,7 @@ export const closedSessionWords = {
     fr: (members: number) => `Des membres du conseil, ${numberWords(members, 'masculine')} au moins`,
     en: (members: number) => `At least ${members} council members`,
   },
-  seats: { fr: 'Sièges des demandeurs', en: 'Seats of the requesting members' },
-  seatsHint: {
-    fr: 'Séparés par des virgules : 3, 8, 12, 40, 57.',
-    en: 'Separated by commas: 3, 8, 12, 40, 57.',
-  },
+  seats: { fr: 'Membres qui demandent', en: 'Requesting members' },
   counted: { fr: 'Voix comptées à main levée', en: 'Votes counted by show of hands' },
   base: {
     fr: (present: number, represented: number, required: number) =>
@@ -58,6 +54,10 @@ export const closedSessionWords = {
   history: { fr: 'Demandes de huis clos', en: 'Requests for a closed session' },
   granted: { fr: 'accordé', en: 'granted' },
   refused: { fr: 'refusé', en: 'refused' },
+  askedByNames: {
+    fr: (names: string) => `demandé par ${names}`,
+    en: (names: string) => `requested by ${names}`,
+  },
   askedBy: {
     fr: (seats: readonly number[]) =>
       seats.length === 0 ? 'demandé par le président' : `demandé par les sièges ${seats.join(', ')}`,

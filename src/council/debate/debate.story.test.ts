@@ -111,7 +111,7 @@ story(
     assert.throws(() => asked.form('Demander la parole'), 'once on the list, not twice');
     const twice = await seven.post(`${play.base}/ma-place/parole`, { kind: 'group' });
     assert.equal(twice.status, 422);
-    assert.match(twice.text, /Ce siège est déjà sur la liste des orateurs/);
+    assert.match(twice.text, /Ce membre est déjà sur la liste des orateurs/);
     await forty.submit(await forty.get(`${play.base}/ma-place`), 'Demander la parole');
     const absent = await (await play.member(100)).post(`${play.base}/ma-place/parole`, { kind: 'group' });
     assert.match(absent.text, /Ce membre n’est pas noté présent/);
@@ -212,10 +212,10 @@ story(
     assert.equal(nobody.status, 422);
     assert.match(nobody.text, /Indiquez qui dépose l’amendement.*Saisissez le texte de l’amendement/);
     const unknown = await play.secretariat.submit(form, 'Enregistrer l’amendement', {
-      'Déposé par le siège': '999',
+      'Déposé par le membre': '999',
       Texte: 'Un texte à garder.',
     });
-    assert.match(unknown.text, /Ce siège n’existe pas/);
+    assert.match(unknown.text, /Choisissez un membre de cette assemblée/);
     assert.match(unknown.body, /Un texte à garder\./);
     await play.secretariat.post(`${play.base}/points/2/amendements`, {
       seat: '12',
@@ -322,7 +322,9 @@ story('a closed session: asked, counted, granted; nothing of it is on the public
     /n’est pas noté présent.*cinq membres au moins.*5 membres présents ou représentés n’ont été comptés nulle part/,
   );
   assert.match(few.text, /L2121-18, L5211-11 CGCT/);
-  assert.match(few.body, /value="3, 8, 100"/);
+  const body = new URLSearchParams('by=members&seats=3&seats=8');
+  const ticked = await (await play.president.raw(`${play.base}/huis-clos`, { method: 'POST', body })).text();
+  assert.deepEqual(ticked.match(/(?<=name="seats" value=")\d+(?=" checked)/g), ['3', '8']);
   assert.match((await decide({ by: 'president', ...counts, for: '60' })).text, /15 voix de trop/);
   assert.match(
     (await decide({ by: 'president', for: 'x', against: '', abstain: '' })).text,

@@ -1,12 +1,12 @@
 import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import { found } from '#kit/http/stop.ts';
-import { debatePermissions } from '../core/permissions.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import type { DebateTables } from '../model/sitting.tables.ts';
+import { conducts } from '../sittings/conduct.rules.ts';
 import { runSittingAction, sittingEvent } from '../sittings/transaction.actions.ts';
 import { readMinutes, shareTime } from './group-times.rules.ts';
 
@@ -73,8 +73,7 @@ function* refusalsOf(
   viewer: Viewer,
   times: readonly Time[],
 ): Generator<Refused> {
-  if (!may(viewer, debatePermissions, 'debate.order', sitting.assembly.organisationId))
-    yield { code: 'ROLE_NOT_ALLOWED' };
+  if (!conducts(sitting, viewer)) yield { code: 'ROLE_NOT_ALLOWED' };
   const open = item.state === 'scheduled' || item.state === 'under_discussion';
   if (!open || sitting.state === 'closed') yield { code: 'ITEM_NOT_UNDER_DISCUSSION' };
   if (times.some((one) => one.quotaS === 'TIME_INVALID')) yield { code: 'TIME_INVALID' };

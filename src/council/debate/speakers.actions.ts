@@ -6,7 +6,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { found } from '#kit/http/stop.ts';
-import { councilPermissions, debatePermissions } from '../core/permissions.ts';
+import { debatePermissions } from '../core/permissions.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import {
   type InterventionNow,
@@ -23,7 +23,8 @@ import {
   speechStates,
 } from '../model/speech-state.rules.ts';
 import { sitterRefusal } from '../model/substitute.rules.ts';
-import { quorumCountNow, speechChecks } from '../sittings/checks.rules.ts';
+import { speechChecks } from '../sittings/checks.rules.ts';
+import { askingOf, conducts } from '../sittings/conduct.rules.ts';
 import { moveSpeaker } from '../sittings/speaker-order.rules.ts';
 import { takeStep } from '../sittings/steps.rules.ts';
 import { runSittingAction, sittingEvent, storeSpeechEvent } from '../sittings/transaction.actions.ts';
@@ -115,8 +116,7 @@ function* addInterventionRefusals(
   viewer: Viewer,
   kind: AskedIntervention['kind'],
 ): Generator<Refused> {
-  if (!may(viewer, councilPermissions, 'sitting.conduct', sitting.assembly.organisationId))
-    yield { code: 'ROLE_NOT_ALLOWED' };
+  if (!conducts(sitting, viewer)) yield { code: 'ROLE_NOT_ALLOWED' };
   if (item.state !== 'scheduled' && item.state !== 'under_discussion')
     yield { code: 'ITEM_NOT_UNDER_DISCUSSION' };
   if (!seat) yield { code: 'SEAT_UNKNOWN' };
@@ -183,8 +183,7 @@ export function moveSpeakerOnList(
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => interventionOf(sitting, given.interventionId),
     work: async (tx, sitting, at, { item, speech }) => {
-      if (!may(viewer, debatePermissions, 'debate.order', sitting.assembly.organisationId))
-        return refuse<Refused>({ code: 'ROLE_NOT_ALLOWED' });
+      if (!conducts(sitting, viewer)) return refuse<Refused>({ code: 'ROLE_NOT_ALLOWED' });
       const waiting = item.interventions.filter((one) => speechStateOf(one) === 'waiting');
       const order = moveSpeaker(ids(item.interventions), ids(waiting), speech.id, given.direction);
       if (order === null) return refuse<Refused>({ code: 'LIST_END' });
@@ -228,7 +227,7 @@ export function timeIntervention(
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => interventionOf(sitting, given.interventionId),
     work: async (tx, sitting, at, { item, speech }) => {
-      const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
+      const asking = askingOf(sitting, viewer);
       const checks = speechChecks(sitting, item, speech);
       const taken = takeStep(speechStates, speechStateOf(speech), given.event, checks, asking);
       if (!taken.ok) return taken;
@@ -257,7 +256,7 @@ export function withdrawIntervention(
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => interventionOf(sitting, given.interventionId),
     work: async (tx, sitting, at, { item, speech }) => {
-      const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
+      const asking = askingOf(sitting, viewer);
       const checks = speechChecks(sitting, item, speech);
       const taken = takeStep(speechStates, speechStateOf(speech), 'withdraw', checks, asking);
       const refusals = [...(taken.ok ? [] : taken.refusals), ...foreign(sitting, speech, viewer)];
@@ -271,7 +270,7 @@ export function withdrawIntervention(
 }
 
 function* foreign(sitting: SittingNow, speech: InterventionNow, viewer: Viewer): Generator<Refused> {
-  if (may(viewer, debatePermissions, 'debate.order', sitting.assembly.organisationId)) return;
+  if (conducts(sitting, viewer)) return;
   const seat = seatOf(sitting, viewer.personId);
   if (!seat || seat.id !== speech.seatId) yield { code: 'SPEECH_NOT_YOURS' };
   const other = seat && sitterRefusal(seat, viewer.personId);

@@ -4,12 +4,15 @@ import type { Visit } from '#kit/http/visit.ts';
 import { councilWords } from '../model/messages.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import type { InterventionNow, ItemNow, SeatNow, SittingNow } from '../model/sitting.rules.ts';
+import { presentSeats } from '../model/sitting.rules.ts';
 import { type SpeechEventName, speechStateOf, speechStates } from '../model/speech-state.rules.ts';
 import { ActButton, BlockedReason } from '../sittings/act-button.component.tsx';
-import { quorumCountNow, speechChecks } from '../sittings/checks.rules.ts';
+import { speechChecks } from '../sittings/checks.rules.ts';
 import { clockAt, speechOf } from '../sittings/clock.rules.ts';
+import { askingOf } from '../sittings/conduct.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
+import { MemberPicker } from '../sittings/member-picker.component.tsx';
 import { offeredSteps } from '../sittings/steps.rules.ts';
 import { type ClockInput, clockFace } from './clock-face.rules.ts';
 
@@ -177,7 +180,7 @@ function Speaker({
   speech: InterventionNow;
 }) {
   const w = inLang(deskWords, visit.lang);
-  const asking = { role: visit.viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
+  const asking = askingOf(sitting, visit.viewer);
   const steps = offeredSteps(
     speechStates,
     speechStateOf(speech),
@@ -245,10 +248,13 @@ function AddSpeaker({ visit, sitting, item }: { visit: Visit; sitting: SittingNo
         action={visit.href(`/conseil/seances/${sitting.slug}/points/${item.rank}/interventions`)}
       >
         <IdempotencyKey visit={visit} />
-        <div class="field" data-width="short">
-          <label for="speaker-seat">{w.seatNumber}</label>
-          <input id="speaker-seat" name="seat" type="text" inputmode="numeric" autocomplete="off" />
-        </div>
+        <MemberPicker
+          lang={visit.lang}
+          id="speaker-seat"
+          name="seat"
+          label={w.speaker}
+          seats={presentSeats(sitting)}
+        />
         <div class="field" data-width="short">
           <label for="speaker-minutes">
             {w.minutes} <span class="field-optional">{w.optional}</span>

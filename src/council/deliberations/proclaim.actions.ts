@@ -26,9 +26,11 @@ import {
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import { outcomeBy, tallyOf } from '../model/vote-count.rules.ts';
 import { effectProse, proposedRound } from '../nominations/proclamation.rules.ts';
-import { itemChecks, quorumCountNow } from '../sittings/checks.rules.ts';
+import { itemChecks } from '../sittings/checks.rules.ts';
+import { askingOf } from '../sittings/conduct.rules.ts';
 import { takeStep } from '../sittings/steps.rules.ts';
 import {
+  type ItemStep,
   inSitting,
   runSittingAction,
   type SittingActed,
@@ -99,36 +101,43 @@ export function proclaimVote(
   const { event = 'proclaim' } = given;
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(itemAt(sitting, given.rank)),
-    work: async (tx, sitting, at, item) => {
-      const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
-      const taken = takeStep(statesOf(item), item.state, event, itemChecks(sitting, item), asking);
-      if (!taken.ok) return taken;
-      const vote = lastVote(item);
-      if (!vote?.count) return refuse<Refused>({ code: 'BALLOT_NOT_CLOSED' });
-      const proclaimed = takeStep(ballotStates, vote.state, 'proclaim', {}, asking);
-      if (!proclaimed.ok) return proclaimed;
-      const proposed = proclamationOf(sitting, item, vote, vote.count, at);
-      const proclamation = await recountAdoption(tx, { sitting, item, vote }, proposed, recount);
-      await storeProclamation(tx, vote, proclamation);
-      await storeItemStep(tx, item, taken.value, at);
-      const { outcome, reason, counted } = proclamation;
-      const data = { item: item.rank, vote: vote.id, outcome, reason, counted: { ...counted } };
-      const elected = proposedRound(item, vote)?.elected ?? null;
-      const proclaimedEvent = sittingEvent(sitting, 'vote.proclaimed', {
-        ...data,
-        ...(item.nomination && { elected }),
-      });
-      if (event === 'proclaim_round') return ok([proclaimedEvent]);
-      // The one place where a vote makes a deliberation. An amendment makes none: the text it amends will.
-      if (item.amends !== null) return ok([proclaimedEvent]);
-      const id = newId(at);
-      const { represented } = proclamation;
-      const own = { ...sitting, standing: standingOfActs(sitting) };
-      await writeDeliberation(tx, { id, sitting: own, item, vote, proclamation, represented });
-      await giveNextNumber(tx, id, at);
-      return ok([proclaimedEvent, deliberationRecorded(id)]);
-    },
+    work: (tx, sitting, at, item) => proclaimStep({ tx, viewer, sitting, item, at }, event, recount),
   });
+}
+
+/** The work of `proclaimVote`. */
+export async function proclaimStep(
+  { tx, viewer, sitting, item, at }: ItemStep,
+  event: 'proclaim' | 'proclaim_round',
+  recount?: Recount,
+): Promise<SittingActed> {
+  const asking = askingOf(sitting, viewer);
+  const taken = takeStep(statesOf(item), item.state, event, itemChecks(sitting, item), asking);
+  if (!taken.ok) return taken;
+  const vote = lastVote(item);
+  if (!vote?.count) return refuse<Refused>({ code: 'BALLOT_NOT_CLOSED' });
+  const proclaimed = takeStep(ballotStates, vote.state, 'proclaim', {}, asking);
+  if (!proclaimed.ok) return proclaimed;
+  const proposed = proclamationOf(sitting, item, vote, vote.count, at);
+  const proclamation = await recountAdoption(tx, { sitting, item, vote }, proposed, recount);
+  await storeProclamation(tx, vote, proclamation);
+  await storeItemStep(tx, item, taken.value, at);
+  const { outcome, reason, counted } = proclamation;
+  const data = { item: item.rank, vote: vote.id, outcome, reason, counted: { ...counted } };
+  const elected = proposedRound(item, vote)?.elected ?? null;
+  const proclaimedEvent = sittingEvent(sitting, 'vote.proclaimed', {
+    ...data,
+    ...(item.nomination && { elected }),
+  });
+  if (event === 'proclaim_round') return ok([proclaimedEvent]);
+  // The one place where a vote makes a deliberation. An amendment makes none: the text it amends will.
+  if (item.amends !== null) return ok([proclaimedEvent]);
+  const id = newId(at);
+  const { represented } = proclamation;
+  const own = { ...sitting, standing: standingOfActs(sitting) };
+  await writeDeliberation(tx, { id, sitting: own, item, vote, proclamation, represented });
+  await giveNextNumber(tx, id, at);
+  return ok([proclaimedEvent, deliberationRecorded(id)]);
 }
 
 function proclamationOf(
@@ -199,7 +208,7 @@ export function settleItem(
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(itemAt(sitting, given.rank)),
     work: async (tx, sitting, at, item) => {
-      const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
+      const asking = askingOf(sitting, viewer);
       const taken = takeStep(statesOf(item), item.state, given.event, itemChecks(sitting, item), asking);
       if (!taken.ok) return taken;
       await stopSpeeches(tx, item, 'end', at);
@@ -223,7 +232,7 @@ export function appointSingle(
 ): Promise<SittingActed> {
   return inSitting(ctx, viewer, given, async (tx, sitting, at) => {
     const item = found(sitting.items.find((one) => one.rank === given.rank));
-    const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting, item) };
+    const asking = askingOf(sitting, viewer, item);
     const taken = takeStep(itemStates, item.state, 'appoint', itemChecks(sitting, item), asking);
     if (!taken.ok) return taken;
     const [candidacy] = standing(item.nomination);

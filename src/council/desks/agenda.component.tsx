@@ -18,7 +18,8 @@ import {
 } from '../model/sitting.rules.ts';
 import { nominationWords } from '../nominations/messages.ts';
 import { ActButton } from '../sittings/act-button.component.tsx';
-import { itemChecks, quorumCountNow } from '../sittings/checks.rules.ts';
+import { itemChecks } from '../sittings/checks.rules.ts';
+import { askingOf } from '../sittings/conduct.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
 import { actLabel } from '../sittings/item.component.tsx';
@@ -173,10 +174,8 @@ export function ItemActs({ visit, sitting, item, only }: ItemActsProps & { only?
     'chair_desk.keep',
     sitting.assembly.organisationId,
   );
-  const asking = {
-    role: presides ? 'council_president' : (visit.viewer.acting?.role ?? null),
-    quorum: quorumCountNow(sitting, item),
-  };
+  const own = askingOf(sitting, visit.viewer, item);
+  const asking = presides ? { ...own, role: 'council_president' } : own;
   const steps = offeredSteps(statesOf(item), item.state, itemChecks(sitting, item), asking)
     .filter((step) => step.event !== 'call_vote' && concerns(item, step.event))
     .toSorted((a, b) => shownOrder.indexOf(a.event) - shownOrder.indexOf(b.event));
@@ -231,7 +230,7 @@ export function BallotActs({ visit, sitting, item }: ItemActsProps) {
   const w = inLang(deskWords, visit.lang);
   const vote = lastVote(item);
   if (!vote) return null;
-  const asking = { role: visit.viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
+  const asking = askingOf(sitting, visit.viewer);
   const steps = offeredSteps(ballotStates, vote.state, {}, asking);
   return (
     <div class="row">

@@ -24,6 +24,7 @@ import { expectedBallots, votedSeatIds } from '../model/vote-count.rules.ts';
 import { nominationWords } from '../nominations/messages.ts';
 import { ActButton, fromDesk } from '../sittings/act-button.component.tsx';
 import { itemChecks, quorumCountNow } from '../sittings/checks.rules.ts';
+import { roleIn } from '../sittings/conduct.rules.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
 import { itemHeading } from '../sittings/item.component.tsx';
 import { quorumAlarm } from '../sittings/quorum-alarm.rules.ts';
@@ -32,6 +33,7 @@ import { BroadcastDesk } from '../video/broadcast.component.tsx';
 import { CallVote } from '../votes/call.component.tsx';
 import { Derived, OrdinaryCountForm } from '../votes/ordinary-count.component.tsx';
 import { VoteResult } from '../votes/result.component.tsx';
+import { rollCallWords } from '../votes/roll-call.messages.ts';
 import { Agenda, BallotActs, ItemActs } from './agenda.component.tsx';
 import { AmendmentsDesk } from './amendments.component.tsx';
 import { NominationDiscussed } from './nomination.component.tsx';
@@ -201,6 +203,8 @@ function Simulation({ visit, sitting, item }: BallotPanelProps) {
 interface ConductProps {
   readonly visit: Visit;
   readonly sitting: SittingNow;
+  /** The clerk's form for a whole vote is on the page: the other ways to vote are folded. */
+  readonly hasVoteForm?: boolean;
 }
 
 const sittingNouns: Readonly<Record<SittingEvent, string>> = {
@@ -214,7 +218,7 @@ const sittingNouns: Readonly<Record<SittingEvent, string>> = {
 };
 
 /** Everything that runs a sitting: the sitting, the item under discussion, who speaks, the ballot, the agenda. */
-export function Conduct({ visit: request, sitting }: ConductProps) {
+export function Conduct({ visit: request, sitting, hasVoteForm = false }: ConductProps) {
   const visit = fromDesk(request);
   const w = inLang(deskWords, visit.lang);
   const item = currentItem(sitting);
@@ -227,7 +231,7 @@ export function Conduct({ visit: request, sitting }: ConductProps) {
         {item?.state === 'under_discussion' ? (
           <>
             <div class="stack">
-              <ItemPanel visit={visit} sitting={sitting} item={item} />
+              <ItemPanel visit={visit} sitting={sitting} item={item} hasVoteForm={hasVoteForm} />
               <SittingPanel visit={visit} sitting={sitting} />
             </div>
             <Speakers visit={visit} sitting={sitting} item={item} />
@@ -241,7 +245,7 @@ export function Conduct({ visit: request, sitting }: ConductProps) {
         )}
         <section class="panel" data-wide="yes">
           <h2 class="panel-title">{councilWords.agenda[visit.lang]}</h2>
-          {!item && sitting.state === 'opened' && <p>{w.noItem}</p>}
+          {!item && !hasVoteForm && sitting.state === 'opened' && <p>{w.noItem}</p>}
           <Agenda
             visit={visit}
             items={sitting.items}
@@ -266,7 +270,7 @@ function ScheduledActs({ visit, sitting, item }: ConductProps & { item: ItemNow 
   );
 }
 
-function ItemPanel({ visit, sitting, item }: ConductProps & { item: ItemNow }) {
+function ItemPanel({ visit, sitting, item, hasVoteForm }: ConductProps & { item: ItemNow }) {
   const w = inLang(councilWords, visit.lang);
   return (
     <section class="panel" data-state="live">
@@ -275,6 +279,11 @@ function ItemPanel({ visit, sitting, item }: ConductProps & { item: ItemNow }) {
       <QuorumFoundLine lang={visit.lang} sitting={sitting} item={item} />
       {item.nomination ? (
         <NominationDiscussed visit={visit} sitting={sitting} item={item} />
+      ) : hasVoteForm ? (
+        <details>
+          <summary>{rollCallWords.otherWays[visit.lang]}</summary>
+          <CallVote visit={visit} sitting={sitting} item={item} />
+        </details>
       ) : (
         <CallVote visit={visit} sitting={sitting} item={item} />
       )}
@@ -286,7 +295,7 @@ function ItemPanel({ visit, sitting, item }: ConductProps & { item: ItemNow }) {
 
 function SittingPanel({ visit, sitting }: ConductProps) {
   if (sittingIsOver(sitting.state)) return null;
-  const offered = sittingSteps(sitting, visit.viewer.acting?.role ?? null, visit.ctx.now());
+  const offered = sittingSteps(sitting, roleIn(sitting, visit.viewer), visit.ctx.now());
   // Cancelling wants a reason: it has a page of its own.
   const steps = offered.filter((step) => step.event !== 'cancel');
   const label = (event: SittingEvent) => {

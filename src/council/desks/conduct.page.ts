@@ -1,4 +1,4 @@
-import { isId } from '#kit/base/ids.ts';
+import { isId, sha256 } from '#kit/base/ids.ts';
 import { type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
@@ -32,6 +32,7 @@ import { moveSitting, type SittingMove } from '../sittings/sitting.actions.ts';
 import { annulVote, callVote } from '../votes/call.actions.ts';
 import { closeVote } from '../votes/close.actions.ts';
 import { answerAct } from './desks.page.tsx';
+import { numberIn } from './form-reading.page.ts';
 import { drawOwnSeat } from './member.page.tsx';
 
 /** POST /conseil/seances/:slug/ouverture */
@@ -124,7 +125,8 @@ function act(
 }
 
 /**
- * POST /conseil/seances/:slug/presences: `arrived` or `left` says whose (a seat, « all », « range », a group's id);
+ * POST /conseil/seances/:slug/presences: `arrived` or `left` says whose (a seat, « all », « range », a group's id,
+ * « ticked » for those in `seats`, « others » for all but those);
  * `substitute` the seat in which its substitute sits.
  */
 export const postPresences: Screen = async (visit) => {
@@ -139,23 +141,19 @@ export const postPresences: Screen = async (visit) => {
   const kind: PresenceKind = form.text('arrived') === '' ? 'left' : 'arrived';
   const whose = whoseOf(form, form.text(kind));
   // All the seats share one form: two arrivals noted one right after the other are two acts, not one sent twice.
-  const once = `${await onceOf(visit)} ${kind} ${JSON.stringify(whose)}`;
+  const once = `${await onceOf(visit)} ${kind} ${sha256(JSON.stringify(whose))}`;
   const given = { slug, kind, whose, once };
   return answerAct(visit, await notePresence(visit.ctx, visit.viewer, given));
 };
 
 function whoseOf(form: Form, text: string): Whose {
   if (text === 'all') return { by: 'all' };
+  if (text === 'ticked' || text === 'others') return { by: text, numbers: form.all('seats').map(numberIn) };
   if (text === 'range')
     return { by: 'range', first: numberIn(form.text('first')), last: numberIn(form.text('last')) };
   if (isId(text)) return { by: 'group', groupId: text };
   if (text === '') throw new Stop('BODY_UNREADABLE');
   return { by: 'seat', number: numberIn(text) };
-}
-
-/** What is not the number of a seat is 0, which no seat has: the act says so. */
-function numberIn(text: string): number {
-  return /^\d{1,4}$/.test(text) ? Number(text) : 0;
 }
 
 /** POST /conseil/seances/:slug/interventions/:id/depart */

@@ -1,16 +1,14 @@
 import type { ComponentChildren } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { type Result, refuse } from '#kit/base/result.ts';
-import { may, type PermissionTable } from '#kit/context/viewer.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import type { Result } from '#kit/base/result.ts';
 import { byField, declareForm, type Sent } from '#kit/forms/declare-form.tsx';
 import type { WordedRefusal } from '#kit/forms/faults.ts';
 import { wasRefusedWith } from '#kit/forms/page-forms.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Form } from '#kit/http/form.ts';
-import { found, Stop } from '#kit/http/stop.ts';
+import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { debatePermissions } from '../core/permissions.ts';
 import { citation } from '../core/wording.rules.ts';
 import { receiveAmendment } from '../debate/amendments.actions.ts';
 import { minutesAndSeconds } from '../debate/clock-face.rules.ts';
@@ -21,37 +19,22 @@ import { type ClosedSessionCounts, closedSession } from '../debate/closed-sessio
 import { giveGroupTimes } from '../debate/group-times.actions.ts';
 import { presentOrRepresented } from '../model/item-voices.rules.ts';
 import { councilWords } from '../model/messages.ts';
-import { lawBehind, type Refused } from '../model/refusals.rules.ts';
-import { closedSessionNow, type ItemNow, type SittingNow } from '../model/sitting.rules.ts';
+import { seatChoices } from '../model/seat-names.rules.ts';
+import { closedSessionNow, type ItemNow, presentSeats, type SittingNow } from '../model/sitting.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
-import { sayRefusal } from '../sittings/refusals.messages.ts';
-import { addressOf, rankOf, sittingOf } from '../sittings/request.page.ts';
-import type { SittingActed } from '../sittings/transaction.actions.ts';
+import { namedSittingOf } from '../sittings/names.page.ts';
+import { addressOf, deskOf, rankOf } from '../sittings/request.page.ts';
 import { Amendments } from './amendments.component.tsx';
-
-/** The desk where this person came from: the chair's, else the secretariat's. */
-function deskOf(visit: Visit): '/bureau' | '/secretariat' {
-  return visit.viewer.acting?.role === 'council_president' ? '/bureau' : '/secretariat';
-}
-
-/** The sitting of the address for somebody who may do this in its own assembly; else « introuvable ». */
-async function deskSittingOf<T extends PermissionTable>(
-  visit: Visit,
-  table: T,
-  verb: keyof T & string,
-): Promise<SittingNow> {
-  const sitting = await sittingOf(visit);
-  if (!may(visit.viewer, table, verb, sitting.assembly.organisationId)) throw new Stop('NOT_FOUND');
-  return sitting;
-}
+import { numberIn, seatNumbersIn, withLaw } from './form-reading.page.ts';
+import { memberTicks } from './voices-forms.page.tsx';
 
 interface Place {
   readonly sitting: SittingNow;
   readonly item: ItemNow;
 }
 
-async function sittingAndItem(visit: Visit, verb: keyof typeof debatePermissions): Promise<Place> {
-  const sitting = await deskSittingOf(visit, debatePermissions, verb);
+async function sittingAndItem(visit: Visit): Promise<Place> {
+  const sitting = await namedSittingOf(visit, 'sitting.chair');
   return { sitting, item: found(sitting.items.find((one) => one.rank === rankOf(visit))) };
 }
 
@@ -78,24 +61,8 @@ function deskPage(
   });
 }
 
-/** Gives each refusal its sentence, followed by the article of law behind it. */
-function withLaw(done: SittingActed, lang: Lang): Result<unknown, WordedRefusal> {
-  if (done.ok) return done;
-  const worded = (refused: Refused): WordedRefusal => {
-    const law = lawBehind(refused);
-    const cited = law ? ` ${citation(law.article, lang)}${lang === 'fr' ? '\u00a0' : ''}: ${law[lang]}.` : '';
-    return { code: refused.code, sentence: sayRefusal(refused, lang) + cited };
-  };
-  return refuse(...done.refusals.map(worded));
-}
-
-/** A text that is not a number names no seat, and the action refuses it. */
-function seatNumberOf(text: string): number {
-  return /^\d{1,4}$/.test(text) ? Number(text) : 0;
-}
-
 const amendmentForm = declareForm({
-  load: (visit) => sittingAndItem(visit, 'amendment.receive'),
+  load: sittingAndItem,
   form: ({ lang, path }, { sitting }) => {
     const w = inLang(debateWords, lang);
     const groups = sitting.groups.map((group) => ({ value: group.id, label: group.name }));
@@ -103,7 +70,13 @@ const amendmentForm = declareForm({
       path,
       intro: <h2>{w.amendmentsLink}</h2>,
       questions: [
-        { kind: 'number', name: 'seat', label: w.authorSeat, width: 'short' },
+        {
+          kind: 'picker',
+          name: 'seat',
+          label: w.authorSeat,
+          choices: seatChoices(sitting.seats, lang),
+          optional: true,
+        },
         {
           kind: 'choice',
           name: 'group',
@@ -121,7 +94,7 @@ const amendmentForm = declareForm({
     const done = await receiveAmendment(ctx, viewer, {
       slug: sitting.slug,
       rank: item.rank,
-      seatNumber: form.text('seat') === '' ? null : seatNumberOf(form.text('seat')),
+      seatNumber: form.text('seat') === '' ? null : numberIn(form.text('seat')),
       groupId: form.text('group') || null,
       text: form.text('text'),
       once,
@@ -134,7 +107,7 @@ const amendmentForm = declareForm({
 
 /** GET /conseil/seances/:slug/points/:rank/amendements: those received, and the form for one more. */
 export const showAmendments: Screen = async (visit) => {
-  const place = await sittingAndItem(visit, 'amendment.receive');
+  const place = await sittingAndItem(visit);
   const { sitting, item } = place;
   const w = inLang(debateWords, visit.lang);
   return deskPage(visit, sitting, {
@@ -175,7 +148,7 @@ async function saveGroupTimes(
 }
 
 const timesBySeatsForm = declareForm({
-  load: (visit) => sittingAndItem(visit, 'debate.order'),
+  load: sittingAndItem,
   form: ({ lang, path }) => {
     const w = inLang(debateWords, lang);
     return {
@@ -191,7 +164,7 @@ const timesBySeatsForm = declareForm({
 });
 
 const timesByGroupForm = declareForm({
-  load: (visit) => sittingAndItem(visit, 'debate.order'),
+  load: sittingAndItem,
   form: ({ lang, path }, { sitting, item }) => {
     const w = inLang(debateWords, lang);
     const questions: Question[] = [{ kind: 'note', name: 'hint', label: w.byGroupHint }];
@@ -218,7 +191,7 @@ const timesByGroupForm = declareForm({
 
 /** GET /conseil/seances/:slug/points/:rank/temps: the time of each group on this item. */
 export const showGroupTimes: Screen = async (visit) => {
-  const place = await sittingAndItem(visit, 'debate.order');
+  const place = await sittingAndItem(visit);
   const w = inLang(debateWords, visit.lang);
   return deskPage(visit, place.sitting, {
     title: w.timesTitle,
@@ -241,7 +214,7 @@ export const postGroupTimes: Screen = byField('by', {
 });
 
 const closedSessionForm = declareForm({
-  load: (visit) => deskSittingOf(visit, debatePermissions, 'closed_session.decide'),
+  load: (visit) => namedSittingOf(visit, 'sitting.chair'),
   form: (visit, sitting) => {
     const w = inLang(closedSessionWords, visit.lang);
     const { present, represented } = presentOrRepresented(sitting);
@@ -263,7 +236,10 @@ const closedSessionForm = declareForm({
       path: visit.path,
       questions: [
         { kind: 'radio', name: 'by', label: w.whoAsks, choices: requesters },
-        { kind: 'text', name: 'seats', label: w.seats, hint: w.seatsHint, width: 'medium' },
+        ...memberTicks(visit.lang, w.seats, presentSeats(sitting)).map((one) => ({
+          ...one,
+          when: { name: 'by', is: ['members'] },
+        })),
         {
           kind: 'section',
           name: 'counts',
@@ -272,6 +248,7 @@ const closedSessionForm = declareForm({
           questions: counts,
         },
       ],
+      data: { members: 'yes' },
       values: { by: 'president' },
       button: w.record,
     };
@@ -280,11 +257,7 @@ const closedSessionForm = declareForm({
     const done = await decideClosedSession(ctx, viewer, {
       slug,
       requestedBy: form.text('by') === 'members' ? 'members' : 'president',
-      requesters: form
-        .text('seats')
-        .split(/[\s,;]+/)
-        .filter((text) => text !== '')
-        .map(seatNumberOf),
+      requesters: seatNumbersIn(form),
       counts: countsOf(form),
       confirmed: form.text('rest') === 'yes' ? 'confirmed' : 'asked',
       once,
@@ -304,7 +277,7 @@ function countsOf(form: Form): ClosedSessionCounts | null {
 
 /** GET /conseil/seances/:slug/huis-clos: who asks, and the votes counted. */
 export const showClosedSession: Screen = async (visit) => {
-  const sitting = await deskSittingOf(visit, debatePermissions, 'closed_session.decide');
+  const sitting = await namedSittingOf(visit, 'sitting.chair');
   const w = inLang(closedSessionWords, visit.lang);
   const rule = sitting.rules.closedSessionMembers;
   return deskPage(visit, sitting, {

@@ -5,29 +5,34 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { PresenceCodeDesk } from '../attendance/own-presence.component.tsx';
-import { BulkPresence, filterOf, PresenceTable } from '../attendance/presence.component.tsx';
+import { BulkPresence, filterOf, GroupPresence, PresenceTable } from '../attendance/presence.component.tsx';
 import { findPresenceCode } from '../attendance/queries.ts';
 import { councilWords } from '../model/messages.ts';
 import type { Refused } from '../model/refusals.rules.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
 import { keepsBothDesks, RefusalNotice } from '../sittings/act-button.component.tsx';
+import { isActingChair } from '../sittings/conduct.rules.ts';
 import { deskWords } from '../sittings/desk.messages.ts';
-import { addressOf, liveOf, ownSittingOf, sittingOf } from '../sittings/request.page.ts';
+import { withNames } from '../sittings/names.page.ts';
+import { addressOf, deskOf, followedSittingOf, liveOf, ownSittingOf } from '../sittings/request.page.ts';
+import { ChairPanel, chairChoiceOf } from './chair-form.page.tsx';
 import { Conduct } from './conduct.component.tsx';
+import { itemToEnter, LastResult, VoteEntry } from './enter-vote.page.tsx';
 import { DeskLinks, SittingHead } from './head.component.tsx';
 
 /** GET /conseil/seances/:slug/bureau: the president runs the sitting; buttons come from the tables of states. */
 export const showChairDesk: Screen = async (visit) =>
-  drawChairDesk(visit, await ownSittingOf(visit, 'chair_desk.keep'), [], 200);
+  drawChairDesk(visit, await ownSittingOf(visit, 'chair_desk.open'), [], 200);
 
 /** The chair's desk, with the refusals of the act that led here, if any. */
-export function drawChairDesk(
+export async function drawChairDesk(
   from: Visit,
-  sitting: SittingNow,
+  stored: SittingNow,
   refusals: readonly Refused[],
   status: number,
-): Response {
+): Promise<Response> {
+  const sitting = await withNames(from, stored);
   // A refused act is shown on the desk: its links lead to the desk, not to the address of the act.
   const visit = { ...from, path: addressOf(sitting, '/bureau') };
   const w = inLang(deskWords, visit.lang);
@@ -58,12 +63,18 @@ export const showSecretariat: Screen = async (visit) =>
 /** The secretariat's desk, with the refusals of the act that led here, if any. */
 export async function drawSecretariat(
   from: Visit,
-  sitting: SittingNow,
+  stored: SittingNow,
   refusals: readonly Refused[],
   status: number,
 ): Promise<Response> {
-  const visit = { ...from, path: addressOf(sitting, '/secretariat') };
-  const code = await findPresenceCode(visit.ctx, sitting.id);
+  const visit = { ...from, path: addressOf(stored, '/secretariat') };
+  const [sitting, code] = await Promise.all([
+    withNames(from, stored),
+    findPresenceCode(visit.ctx, stored.id),
+  ]);
+  const choice = await chairChoiceOf(visit, sitting, true);
+  const toEnter = itemToEnter(visit, sitting);
+  const isOver = sittingIsOver(sitting.state);
   const w = inLang(deskWords, visit.lang);
   return page(visit, {
     title: w.secretariatTitle,
@@ -76,19 +87,28 @@ export async function drawSecretariat(
     body: (
       <>
         <SittingHead visit={visit} sitting={sitting} title={w.secretariatTitle} />
-        <p class="lead">{w.secretariatLead}</p>
         <DeskLinks visit={visit} sitting={sitting} />
         <RefusalNotice lang={visit.lang} refusals={refusals} />
-        <PresenceCodeDesk visit={visit} sitting={sitting} code={code} />
-        <Conduct visit={visit} sitting={sitting} />
-        <section class="stack" aria-labelledby="presences">
-          <h2 id="presences">{w.presence}</h2>
-          {sitting.standing === 'rehearsal' && !sittingIsOver(sitting.state) && (
-            <BulkPresence visit={visit} sitting={sitting} />
-          )}
-          <GroupFilter visit={visit} sitting={sitting} />
-          <PresenceTable visit={visit} sitting={sitting} group={groupShown(visit, sitting)} />
-        </section>
+        <div class="clerk-desk">
+          <div class="stack">
+            <LastResult visit={visit} sitting={sitting} />
+            <ChairPanel visit={visit} choice={choice} />
+            {toEnter && <VoteEntry visit={visit} sitting={sitting} item={toEnter} />}
+            <Conduct visit={visit} sitting={sitting} hasVoteForm={toEnter !== null} />
+          </div>
+          <div class="stack">
+            <section class="stack" data-gap="small" aria-labelledby="presences">
+              <h2 id="presences">{w.presence}</h2>
+              {!isOver && <GroupPresence visit={visit} sitting={sitting} />}
+              {sitting.standing === 'rehearsal' && !isOver && (
+                <BulkPresence visit={visit} sitting={sitting} />
+              )}
+              <GroupFilter visit={visit} sitting={sitting} />
+              <PresenceTable visit={visit} sitting={sitting} group={groupShown(visit, sitting)} />
+            </section>
+            <PresenceCodeDesk visit={visit} sitting={sitting} code={code} />
+          </div>
+        </div>
       </>
     ),
   });
@@ -132,16 +152,22 @@ export function groupShown(visit: Visit, sitting: SittingNow): number | null {
 export async function answerAct(visit: Visit, done: Result<unknown, Refused>): Promise<Response> {
   const query = new URLSearchParams(visit.url.search);
   const fromSecretariat = query.get('depuis') === 'secretariat' && keepsBothDesks(visit.viewer);
-  const chair = visit.viewer.acting?.role === 'council_president' && !fromSecretariat;
+  const chair = deskOf(visit) === '/bureau' && !fromSecretariat;
   query.delete('depuis');
   if (done.ok || done.refusals.every((one) => one.code === 'ALREADY_DONE')) {
     const slug = visit.params['slug'] ?? '';
+    // A member who chaired one item only goes back to their seat.
+    if (
+      visit.viewer.acting?.role === 'council_member' &&
+      !isActingChair(await followedSittingOf(visit), visit.viewer)
+    )
+      return redirect(visit, addressOf({ slug }, '/ma-place'));
     return redirect(
       visit,
       addressOf({ slug }, chair ? '/bureau' : '/secretariat') + (query.size > 0 ? `?${query}` : ''),
     );
   }
-  const sitting = await sittingOf(visit);
+  const sitting = await followedSittingOf(visit);
   if (sitting.assembly.organisationId !== visit.viewer.acting?.organisationId) throw new Stop('NOT_FOUND');
   return chair
     ? drawChairDesk(visit, sitting, done.refusals, 422)

@@ -12,6 +12,7 @@ import { type SittingNow, seatOf } from '../model/sitting.rules.ts';
 import { sittingStates } from '../model/sitting-state.rules.ts';
 import { isSubstituteOf } from '../model/substitute.rules.ts';
 import { nominationWords } from '../nominations/messages.ts';
+import { isActingChair } from '../sittings/conduct.rules.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 
 /** The head of every page of a sitting: what it is, where it stands, and its quorum. */
@@ -87,7 +88,11 @@ export function DeskLinks({ visit, sitting }: { visit: Visit; sitting: SittingNo
   const links = [
     { path: base, label: isOpen ? w.publicPage : w.sittingPage, shown: true },
     { path: `${base}/ecran`, label: w.hallScreen, shown: true },
-    { path: `${base}/bureau`, label: w.chairDesk, shown: mine('chair_desk.keep') },
+    {
+      path: `${base}/bureau`,
+      label: w.chairDesk,
+      shown: mine('chair_desk.keep') || isActingChair(sitting, visit.viewer),
+    },
     { path: `${base}/secretariat`, label: w.secretariat, shown: mine('presence.note') },
     { path: `${base}/pouvoirs`, label: voiceWords.title[visit.lang], shown: mine('presence.note') },
     {

@@ -19,14 +19,18 @@ export function startKeeping(): void {
     if (!(target instanceof HTMLElement)) return;
     const filled = target.dataset['touched'] === 'yes' && fresh !== undefined && target.id === fresh.id;
     const refused = target.dataset['keep'] === 'refusal' && fresh === undefined;
-    if (filled || refused) event.preventDefault();
+    const isSearchBox =
+      target.matches('.picker-search') && target.nextElementSibling?.tagName === 'SELECT' && !fresh;
+    if (filled || refused || isSearchBox) event.preventDefault();
   });
 }
 
 function keepFields(): void {
   const touched = new WeakSet<EventTarget>();
   document.addEventListener('input', ({ target }) => {
-    for (const field of answerOf(target)) touched.add(field);
+    // The search box of a picker chooses in the list that follows it.
+    const list = target instanceof Element && target.closest('.picker-search')?.nextElementSibling;
+    for (const field of answerOf(list || target)) touched.add(field);
   });
   document.addEventListener('turbo:submit-start', ({ target }) => {
     if (!(target instanceof HTMLFormElement)) return;

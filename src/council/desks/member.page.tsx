@@ -5,7 +5,7 @@ import type { Result } from '#kit/base/result.ts';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { declareInterest } from '../attendance/interests.actions.ts';
+import { declareInterest, interestIn } from '../attendance/interests.actions.ts';
 import { OtherSits, OwnPresence } from '../attendance/own-presence.component.tsx';
 import { notePresence } from '../attendance/presence.actions.ts';
 import { endProxy, giveProxy } from '../attendance/proxies.actions.ts';
@@ -32,6 +32,7 @@ import { RefusalNotice } from '../sittings/act-button.component.tsx';
 import { debateWords } from '../sittings/debate.messages.ts';
 import { seatWords } from '../sittings/desk.messages.ts';
 import { itemName } from '../sittings/item.component.tsx';
+import { withNames } from '../sittings/names.page.ts';
 import { addressOf, liveOf, onceOf, ownSittingOf } from '../sittings/request.page.ts';
 import { castBallot } from '../votes/ballot.actions.ts';
 import { chosenName, OwnBallots, type PickedBallot } from '../votes/ballot.component.tsx';
@@ -41,9 +42,9 @@ import { resultWords } from '../votes/messages.ts';
 import { OwnVoices } from '../votes/own-voices.component.tsx';
 import { ItemEnded } from './agenda.component.tsx';
 import { AmendmentText } from './amendments.component.tsx';
+import { numberIn } from './form-reading.page.ts';
 import { hallScene } from './hall-scene.rules.ts';
 import { DeskLinks } from './head.component.tsx';
-import { interestOf, numberIn } from './voices.page.tsx';
 
 interface OwnItemProps {
   readonly visit: Visit;
@@ -156,12 +157,16 @@ function changingOf(visit: Visit): number | null {
   return /^\d{1,4}$/.test(asked) ? Number(asked) : null;
 }
 
-export function drawOwnSeat(
+export async function drawOwnSeat(
   from: Visit,
-  sitting: SittingNow,
+  stored: SittingNow,
   trouble: SeatTrouble,
   status: number,
-): Response {
+): Promise<Response> {
+  // A full hall reloads this page at every vote: names are read only for a member who may give or holds a proxy.
+  const own = seatOf(stored, from.viewer.personId);
+  const needsNames = own?.presence === 'absent' || stored.proxies.some((one) => one.holderSeatId === own?.id);
+  const sitting = needsNames ? await withNames(from, stored) : stored;
   const visit = { ...from, path: addressOf(sitting, '/ma-place') };
   const w = inLang(seatWords, visit.lang);
   const { personId } = visit.viewer;
@@ -257,7 +262,7 @@ export const postOwnInterest: Screen = async (visit) => {
     slug: visit.params['slug'] ?? '',
     rank: numberIn(form.text('rank')),
     seat: 'own',
-    kind: interestOf(form.text('kind')),
+    kind: interestIn(form.text('kind')),
     once: await onceOf(visit),
   } as const;
   return answer(visit, await declareInterest(visit.ctx, visit.viewer, given), null);

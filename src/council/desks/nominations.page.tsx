@@ -1,11 +1,11 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { SelectField } from '#kit/forms/fields.tsx';
 import { IdempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { ItemField } from '../attendance/interests.component.tsx';
 import type { VoicesPanel } from '../attendance/proxies.component.tsx';
 import { appointSingle, proclaimVote } from '../deliberations/proclaim.actions.ts';
 import { councilWords } from '../model/messages.ts';
@@ -23,15 +23,23 @@ import { birthTyped, candidaciesOpen } from '../nominations/candidates.rules.ts'
 import { nominationWords } from '../nominations/messages.ts';
 import { simulateRound } from '../rehearsal/simulate.actions.ts';
 import { RefusalNotice } from '../sittings/act-button.component.tsx';
+import { MemberPicker } from '../sittings/member-picker.component.tsx';
+import { withNames } from '../sittings/names.page.ts';
 import { addressOf, liveOf, onceOf, ownSittingOf, rankOf } from '../sittings/request.page.ts';
 import type { SittingActed } from '../sittings/transaction.actions.ts';
+import { voiceWords } from '../sittings/voices.messages.ts';
 import { ItemBadge } from './agenda.component.tsx';
 import { answerAct } from './desks.page.tsx';
+import { countIn, numberIn } from './form-reading.page.ts';
 import { DeskLinks, SittingHead } from './head.component.tsx';
-import { countIn, numberIn, type Typed } from './voices.page.tsx';
+import { itemChoices } from './voices-forms.page.tsx';
+
+/** What was typed in a form that was refused, by the name of its field. */
+type Typed = Readonly<Record<string, string>>;
+type Desk = VoicesPanel & { readonly typed: Typed };
 
 /** The form that says an item is a nomination, while it can still be said. */
-export function DeclareNomination({ visit, sitting, typed }: VoicesPanel) {
+export function DeclareNomination({ visit, sitting, typed }: Desk) {
   const w = inLang(nominationWords, visit.lang);
   const free = (item: ItemNow) => item.state === 'scheduled' && item.kind === 'deliberation';
   return (
@@ -44,7 +52,14 @@ export function DeclareNomination({ visit, sitting, typed }: VoicesPanel) {
       {sitting.items.some(free) && (
         <form class="form" method="post" action={visit.href(`/conseil/seances/${sitting.slug}/nominations`)}>
           <IdempotencyKey visit={visit} />
-          <ItemField visit={visit} sitting={sitting} typed={typed} id="nomination-item" only={free} />
+          <SelectField
+            id="nomination-item"
+            name="rank"
+            label={voiceWords.item[visit.lang]}
+            state={{ values: typed, faults: [] }}
+            sentences={{}}
+            choices={itemChoices(visit.lang, sitting.items.filter(free))}
+          />
           <div class="field">
             <label for="nomination-post">{w.post}</label>
             <p class="field-hint" id="nomination-post-hint">
@@ -68,7 +83,7 @@ export function DeclareNomination({ visit, sitting, typed }: VoicesPanel) {
   );
 }
 
-type Given = VoicesPanel & { readonly item: ItemNow; readonly nomination: NominationNow };
+type Given = Desk & { readonly item: ItemNow; readonly nomination: NominationNow };
 
 /** One nomination: its post, its candidacies, what can still be done with them. */
 export function NominationPanel(props: Given) {
@@ -205,17 +220,14 @@ function CandidacyForm({ visit, sitting, item, typed }: Given) {
           value={mine['name'] ?? ''}
         />
       </div>
-      <div class="field" data-width="short">
-        <label for={id('seat')}>{w.seatNumber}</label>
-        <input
-          id={id('seat')}
-          name="seat"
-          type="text"
-          inputmode="numeric"
-          autocomplete="off"
-          value={mine['seat'] ?? ''}
-        />
-      </div>
+      <MemberPicker
+        lang={visit.lang}
+        id={id('seat')}
+        name="seat"
+        label={w.seatNumber}
+        seats={sitting.seats}
+        value={mine['seat']}
+      />
       <div class="field" data-width="short">
         <label for={id('born')}>{w.bornOptional}</label>
         <p class="field-hint" id={id('born-hint')}>
@@ -241,13 +253,14 @@ function CandidacyForm({ visit, sitting, item, typed }: Given) {
 export const showNominations: Screen = async (visit) =>
   drawNominations(visit, await ownSittingOf(visit, 'presence.note'), [], {}, 200);
 
-export function drawNominations(
+export async function drawNominations(
   from: Visit,
-  sitting: SittingNow,
+  stored: SittingNow,
   refusals: readonly Refused[],
   typed: Typed,
   status: number,
-): Response {
+): Promise<Response> {
+  const sitting = await withNames(from, stored);
   const visit = { ...from, path: addressOf(sitting, '/nominations') };
   const w = inLang(nominationWords, visit.lang);
   const nominations = sitting.items.filter((item) => item.nomination !== null);

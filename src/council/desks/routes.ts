@@ -1,6 +1,8 @@
-import type { Route } from '#kit/http/route.ts';
+import type { Method, Route } from '#kit/http/route.ts';
 import { at, everybody, those } from '#kit/http/route-line.ts';
+import type { Screen } from '#kit/http/visit.ts';
 import { councilPermissions, debatePermissions } from '../core/permissions.ts';
+import { forChair } from '../sittings/request.page.ts';
 import type { Recount } from './conduct.page.ts';
 import {
   postClosedSessionEnd,
@@ -40,6 +42,7 @@ import {
   showGroupTimes,
 } from './debate-forms.page.tsx';
 import { showChairDesk, showSecretariat } from './desks.page.tsx';
+import { voteForm } from './enter-vote.page.tsx';
 import { showHall } from './hall.page.tsx';
 import {
   postBallot,
@@ -77,17 +80,17 @@ import {
 const live = { steady: 'for a moment' } as const;
 const seat = those(councilPermissions, 'seat.take');
 const clerk = those(councilPermissions, 'presence.note');
-const conduct = those(councilPermissions, 'sitting.conduct');
 const code = those(debatePermissions, 'presence_code.draw');
 const floor = those(debatePermissions, 'floor.ask');
-const order = those(debatePermissions, 'debate.order');
-const amend = those(debatePermissions, 'amendment.receive');
-const close = those(debatePermissions, 'closed_session.decide');
 const base = '/conseil/seances/:slug';
+
+function chaired(method: Method, path: string, screen: Screen): Route {
+  return at(method, base + path, those(councilPermissions, 'sitting.chair'), forChair(screen));
+}
 
 export const deskRoutes = (recount: Recount): readonly Route[] => [
   at('GET', `${base}/ecran`, everybody(), showHall, live),
-  at('GET', `${base}/bureau`, those(councilPermissions, 'chair_desk.keep'), showChairDesk),
+  at('GET', `${base}/bureau`, those(councilPermissions, 'chair_desk.open'), forChair(showChairDesk)),
   at('GET', `${base}/secretariat`, those(councilPermissions, 'presence.note'), showSecretariat),
   at('POST', `${base}/presences`, those(councilPermissions, 'presence.note'), postPresences),
   at('GET', `${base}/ma-place`, seat, showOwnSeat),
@@ -104,47 +107,48 @@ export const deskRoutes = (recount: Recount): readonly Route[] => [
   at('POST', `${base}/demandes`, clerk, postRequests),
   at('POST', `${base}/presidence`, clerk, postItemChair),
   at('POST', `${base}/natures`, clerk, postItemKind),
-  at('POST', `${base}/points/:rank/compte`, conduct, postCount),
-  at('POST', `${base}/ouverture`, conduct, postSittingOpening),
-  at('POST', `${base}/suspension`, conduct, postSittingSuspension),
-  at('POST', `${base}/reprise`, conduct, postSittingResumption),
-  at('POST', `${base}/levee`, conduct, postSittingClosing),
-  at('POST', `${base}/defaut-de-quorum`, conduct, postLackOfQuorum),
-  at('POST', `${base}/points/:rank/ouverture`, conduct, postItemOpening),
-  at('POST', `${base}/points/:rank/reouverture`, conduct, postItemReopening),
-  at('POST', `${base}/points/:rank/scrutin`, conduct, postVote),
-  at('POST', `${base}/points/:rank/cloture`, conduct, postVoteClosing),
-  at('POST', `${base}/points/:rank/annulation`, conduct, postVoteAnnulment),
-  at('POST', `${base}/points/:rank/proclamation`, conduct, postProclamation(recount)),
-  at('POST', `${base}/points/:rank/prise-acte`, conduct, postItemNoting),
-  at('POST', `${base}/points/:rank/retrait`, conduct, postItemWithdrawal),
-  at('POST', `${base}/points/:rank/report`, conduct, postItemPostponement),
-  at('POST', `${base}/points/:rank/simulation`, conduct, postSimulation),
-  at('POST', `${base}/points/:rank/interventions`, conduct, postIntervention),
-  at('POST', `${base}/interventions/:id/depart`, conduct, postSpeechStart),
-  at('POST', `${base}/interventions/:id/pause`, conduct, postSpeechPause),
-  at('POST', `${base}/interventions/:id/reprise`, conduct, postSpeechResumption),
-  at('POST', `${base}/interventions/:id/fin`, conduct, postSpeechEnd),
+  at('POST', `${base}/points/:rank/vote`, clerk, voteForm.postOn(showSecretariat)),
+  chaired('POST', '/points/:rank/compte', postCount),
+  chaired('POST', '/ouverture', postSittingOpening),
+  chaired('POST', '/suspension', postSittingSuspension),
+  chaired('POST', '/reprise', postSittingResumption),
+  chaired('POST', '/levee', postSittingClosing),
+  chaired('POST', '/defaut-de-quorum', postLackOfQuorum),
+  chaired('POST', '/points/:rank/ouverture', postItemOpening),
+  chaired('POST', '/points/:rank/reouverture', postItemReopening),
+  chaired('POST', '/points/:rank/scrutin', postVote),
+  chaired('POST', '/points/:rank/cloture', postVoteClosing),
+  chaired('POST', '/points/:rank/annulation', postVoteAnnulment),
+  chaired('POST', '/points/:rank/proclamation', postProclamation(recount)),
+  chaired('POST', '/points/:rank/prise-acte', postItemNoting),
+  chaired('POST', '/points/:rank/retrait', postItemWithdrawal),
+  chaired('POST', '/points/:rank/report', postItemPostponement),
+  chaired('POST', '/points/:rank/simulation', postSimulation),
+  chaired('POST', '/points/:rank/interventions', postIntervention),
+  chaired('POST', '/interventions/:id/depart', postSpeechStart),
+  chaired('POST', '/interventions/:id/pause', postSpeechPause),
+  chaired('POST', '/interventions/:id/reprise', postSpeechResumption),
+  chaired('POST', '/interventions/:id/fin', postSpeechEnd),
   at('POST', `${base}/code`, code, postPresenceCode),
   at('POST', `${base}/ma-place/parole`, floor, postFloorRequest),
   at('POST', `${base}/ma-place/parole/:id/retrait`, floor, postFloorWithdrawal),
-  at('POST', `${base}/interventions/:id/ordre`, order, postSpeakerOrder),
-  at('POST', `${base}/interventions/:id/retrait`, order, postSpeakerRemoval),
-  at('GET', `${base}/points/:rank/temps`, order, showGroupTimes),
-  at('POST', `${base}/points/:rank/temps`, order, postGroupTimes),
-  at('GET', `${base}/points/:rank/amendements`, amend, showAmendments),
-  at('POST', `${base}/points/:rank/amendements`, amend, postAmendment),
-  at('GET', `${base}/huis-clos`, close, showClosedSession),
-  at('POST', `${base}/huis-clos`, close, postClosedSession),
-  at('POST', `${base}/huis-clos/fin`, close, postClosedSessionEnd),
+  chaired('POST', '/interventions/:id/ordre', postSpeakerOrder),
+  chaired('POST', '/interventions/:id/retrait', postSpeakerRemoval),
+  chaired('GET', '/points/:rank/temps', showGroupTimes),
+  chaired('POST', '/points/:rank/temps', postGroupTimes),
+  chaired('GET', '/points/:rank/amendements', showAmendments),
+  chaired('POST', '/points/:rank/amendements', postAmendment),
+  chaired('GET', '/huis-clos', showClosedSession),
+  chaired('POST', '/huis-clos', postClosedSession),
+  chaired('POST', '/huis-clos/fin', postClosedSessionEnd),
   at('GET', `${base}/nominations`, clerk, showNominations),
   at('POST', `${base}/nominations`, clerk, postNomination),
   at('POST', `${base}/candidatures`, clerk, postCandidacy),
   at('POST', `${base}/candidatures/:id/retrait`, clerk, postCandidacyWithdrawal),
   at('POST', `${base}/candidatures/:id/retour`, clerk, postCandidacyReturn),
   at('POST', `${base}/candidatures/:id/naissance`, clerk, postBirth),
-  at('POST', `${base}/points/:rank/secret`, conduct, postSecrecy),
-  at('POST', `${base}/points/:rank/effet`, conduct, postEffect),
-  at('POST', `${base}/points/:rank/tour`, conduct, postRound),
-  at('POST', `${base}/points/:rank/simulation-tour`, conduct, postRoundSimulation),
+  chaired('POST', '/points/:rank/secret', postSecrecy),
+  chaired('POST', '/points/:rank/effet', postEffect),
+  chaired('POST', '/points/:rank/tour', postRound),
+  chaired('POST', '/points/:rank/simulation-tour', postRoundSimulation),
 ];

@@ -24,8 +24,8 @@ export const ballotStates: StateTable<BallotState, BallotEvent, never> = {
   },
   transitions: [
     { from: ['open'], event: 'close', to: 'closed', who: desk, guards: [] },
-    { from: ['closed'], event: 'proclaim', to: 'proclaimed', who: ['council_president'], guards: [] },
-    { from: ['open', 'closed'], event: 'annul', to: 'annulled', who: ['council_president'], guards: [] },
+    { from: ['closed'], event: 'proclaim', to: 'proclaimed', who: desk, guards: [] },
+    { from: ['open', 'closed'], event: 'annul', to: 'annulled', who: desk, guards: [] },
   ],
 };
 

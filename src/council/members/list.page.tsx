@@ -14,6 +14,7 @@ import type { HoldingNow } from '../model/assembly.rules.ts';
 import { HoldingsTable, RehearsalNotice, seatHref } from './members.component.tsx';
 import { membersList } from './members-list.page.tsx';
 import { memberWords } from './messages.ts';
+import { precedenceWords } from './precedence.messages.ts';
 import type { MembersFound } from './queries.ts';
 import { mayKeep, membersOf, membersPath } from './request.page.ts';
 
@@ -175,6 +176,9 @@ function Keeping({ visit, members }: Props) {
       )}
       <a class="button" data-kind="secondary" href={visit.href('/conseil/groupes/nouveau')}>
         {w.createGroup}
+      </a>
+      <a class="button" data-kind="secondary" href={visit.href('/conseil/vice-presidents')}>
+        {precedenceWords.title[visit.lang]}
       </a>
     </div>
   );

@@ -12,6 +12,7 @@ import {
   showImport,
 } from './import.page.tsx';
 import { loadMembersList, showMembers } from './list.page.tsx';
+import { precedenceForm } from './precedence.page.ts';
 import { presidentForm } from './president.page.ts';
 import { showSeat } from './seat.page.tsx';
 import { departureForm, groupChangeForm, installationForm, replacementForm } from './seat-forms.page.tsx';
@@ -22,6 +23,7 @@ const keep = those(memberPermissions, 'members.keep');
 
 export const memberRoutes: readonly Route[] = [
   ...form('/conseil/president', those(memberPermissions, 'members.keep'), presidentForm),
+  ...form('/conseil/vice-presidents', keep, precedenceForm),
   at('GET', '/conseil/assemblee', create, showAssemblyForm),
   at('POST', '/conseil/assemblee', create, postAssemblyForm),
   ...form('/conseil/groupes/nouveau', keep, groupForm),

@@ -85,7 +85,10 @@ story('the substitute makes the quorum and votes; the member who arrives ends it
   assert.match(short.text, /Quorum de 63 non atteint \(62 présents\)/);
   const noted = await sits(play);
   assert.equal(noted.status, 200, noted.text.slice(0, 900));
-  assert.match(noted.text, /12 Suppléant 18:00 Départ du suppléant du siège 12 ?Arrivée du titulaire/);
+  assert.match(
+    noted.text,
+    /Siège 12 Groupe \d+ \(fictif\) Suppléant 18:00 Départ du suppléant du siège 12 ?Arrivée du titulaire/,
+  );
   await play.press('Ouvrir la séance');
   world.at('2026-11-23T17:05:00Z');
   const opened = await play.press('Ouvrir le point 1');
@@ -107,7 +110,10 @@ story('the substitute makes the quorum and votes; the member who arrives ends it
   const late = await second.post(form.action, { ...form.fields, choice: 'abstain', once: 'too-late-now' });
   assert.equal(late.status, 422);
   assert.match(late.text, /Le suppléant ne siège pas en ce moment.*Le titulaire siège/);
-  assert.match((await play.secretary()).text, /12 Présent 18:10 Départ du siège 12/);
+  assert.match(
+    (await play.secretary()).text,
+    /Siège 12 Groupe \d+ \(fictif\) Présent 18:10 Départ du siège 12/,
+  );
   const refused = await play.secretariat.post(`${play.base}/presences`, {
     substitute: '12',
     once: 'not-now-12',
@@ -130,8 +136,8 @@ story(
     await play.arrive(20, 90);
     const note = async (grantor: number, holder: number) =>
       play.secretariat.submit(await play.secretariat.get(`${play.base}/pouvoirs`), 'Noter ce pouvoir', {
-        'Siège de celui qui donne pouvoir': String(grantor),
-        'Siège de celui qui le reçoit': String(holder),
+        'Membre qui donne pouvoir': String(grantor),
+        'Membre qui reçoit le pouvoir': String(holder),
         'Pouvoir daté du': '2026-11-21',
       });
     const given = await note(12, 20);
@@ -226,8 +232,8 @@ story('a nomination that a substitute votes counts again, in secret as with name
   const play = await nominating(world, names);
   await play.leave(12, 12);
   await play.secretariat.submit(await play.secretariat.get(`${play.base}/pouvoirs`), 'Noter ce pouvoir', {
-    'Siège de celui qui donne pouvoir': '100',
-    'Siège de celui qui le reçoit': '12',
+    'Membre qui donne pouvoir': '100',
+    'Membre qui reçoit le pouvoir': '12',
     'Pouvoir daté du': '2026-11-21',
   });
   await sits(play);

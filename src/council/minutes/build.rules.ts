@@ -8,6 +8,7 @@ import { deliberationSlugOf, type ItemNow, type SittingNow, type VoteNow } from 
 import { elapsedAt, speechOf } from '../sittings/clock.rules.ts';
 import { presentAt, sitsAt } from '../sittings/history.rules.ts';
 import { requestsNow } from '../votes/callable-modes.rules.ts';
+import { namedPositions } from '../votes/roll-call.rules.ts';
 import type {
   Minutes,
   MinutesItem,
@@ -143,6 +144,12 @@ function voteOf(vote: VoteNow, member: Named): MinutesVote[] {
             }))
             .toSorted((a, b) => a.member.seat - b.member.seat)
         : null,
+      ...(vote.entered?.named && {
+        named: namedPositions(vote).map(({ position, seatIds }) => ({
+          position,
+          members: seatIds.map((id) => member(id, closed)),
+        })),
+      }),
       left: open ? (vote.count?.leftSeatIds ?? []).map((id) => member(id)) : null,
       silent: open ? (vote.count?.silentSeatIds ?? []).map((id) => member(id, closed)) : null,
     },
@@ -195,8 +202,11 @@ export function memberBy(record: Pick<SittingRecord, 'sitting' | 'names' | 'pres
 }
 
 /** The seat of the president of the sitting: whoever chairs the items that nobody else was elected to chair. */
-export function presidentSeatId(sitting: Pick<SittingNow, 'items'>): string | null {
-  return sitting.items.find((item) => item.presidentSeatId !== null)?.presidentSeatId ?? null;
+export function presidentSeatId(sitting: Pick<SittingNow, 'items' | 'seats'>): string | null {
+  const president = sitting.items.find((item) => item.presidentSeatId !== null)?.presidentSeatId ?? null;
+  if (sitting.seats.some((seat) => seat.id === president && seat.since !== null)) return president;
+  // There is no president yet, or they never came: the first member recorded as chair presided.
+  return sitting.items.find((item) => item.chairSeatId !== president)?.chairSeatId ?? president;
 }
 
 function presidentOf(sitting: SittingNow, member: (seatId: string) => Member): Member | null {

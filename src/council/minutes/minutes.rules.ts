@@ -5,7 +5,7 @@ import type { Choice, OutcomeName } from '../law/outcome.rules.ts';
 import type { Declaration } from '../model/declarations.rules.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
 import type { Member } from '../model/member-list.rules.ts';
-import type { Counted, NominationOutcome, SittingNow } from '../model/sitting.rules.ts';
+import type { Counted, NominationOutcome, Position, SittingNow } from '../model/sitting.rules.ts';
 import type { PresenceStep } from '../sittings/history.rules.ts';
 
 // The minutes of a sitting as data: the twelve fields that L2121-15 CGCT wants. Null is what nobody recorded.
@@ -79,6 +79,8 @@ export interface MinutesVote {
   } | null;
   /** Public ballots only: each voter and the sense. Null for the others, whatever is known of them. */
   readonly voices: readonly MinutesVoice[] | null;
+  /** A show of hands: those whom the clerk named as not voting for. */
+  readonly named?: readonly { readonly position: Position; readonly members: readonly Member[] }[];
   /** Public ballots only: who left after the opening of the item without voting, deemed abstaining. */
   readonly left: readonly Member[] | null;
   /** Public ballots only: who was there and gave no voice, and so took no part. */

@@ -181,7 +181,12 @@ function countTable(
   return { kind: 'table', caption: w.count, head: [w.count, w.howMany], rows };
 }
 
-function voiceBlocks({ voices, left, silent }: MinutesVote, lang: Lang): PdfBlock[] {
+function voiceBlocks({ voices, left, silent, named: hands = [] }: MinutesVote, lang: Lang): PdfBlock[] {
+  const row = ({ position, members }: (typeof hands)[number]): { label: string; value: string } => ({
+    label: (position === 'none' ? minutesPhrases.silent : senses[position])[lang],
+    value: memberList(members, lang),
+  });
+  if (hands.length > 0) return [{ kind: 'facts', rows: hands.map(row) }];
   if (voices === null) return [];
   const w = inLang(minutesPhrases, lang);
   const sides = (['for', 'against', 'abstain'] as const).filter(

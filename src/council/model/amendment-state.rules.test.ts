@@ -33,7 +33,7 @@ test('an amendment: every state by every event', () => {
     refusals: ['SITTING_NOT_OPEN', 'PARENT_NOT_UNDER_DISCUSSION', 'AMENDMENT_VOTING'],
   });
   const proclaim = eventsFrom(amendmentStates, 'voting').find((row) => row.event === 'proclaim');
-  assert.deepEqual(proclaim?.who, ['council_president']);
+  assert.deepEqual(proclaim?.who, ['council_president', 'council_secretariat']);
 });
 
 function item(id: string, state: ItemState, given: Partial<ItemNow> = {}): ItemNow {

@@ -51,7 +51,7 @@ const desk = ['council_president', 'council_secretariat'] as const;
 /**
  * The life of an item on the agenda. The quorum is judged when it is put under discussion, not at the vote
  * (L2121-17 CGCT; CE Ass., 11 December 1987, n° 77054): opening takes the snapshot, and reopening takes another
- * where the first was wrong. The president proclaims (L2121-16); « prend acte » is no vote. A round of a nomination that
+ * where the first was wrong. The chair proclaims (L2121-16), or the clerk records it; « prend acte » is no vote. A round of a nomination that
  * elects nobody goes back to the discussion; a single candidacy takes effect without a ballot (L2121-21).
  */
 export const itemStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
@@ -111,28 +111,28 @@ export const itemStates: StateTable<ItemState, ItemEvent, ItemGuard> = {
       from: ['voting'],
       event: 'annul_vote',
       to: 'under_discussion',
-      who: ['council_president'],
+      who: desk,
       guards: ['BALLOT_NOT_ANNULLED'],
     },
     {
       from: ['voting'],
       event: 'proclaim',
       to: 'voted',
-      who: ['council_president'],
+      who: desk,
       guards: ['SITTING_NOT_OPEN', 'BALLOT_NOT_CLOSED', 'BIRTH_DATE_UNKNOWN', 'NOBODY_ELECTED'],
     },
     {
       from: ['voting'],
       event: 'proclaim_round',
       to: 'under_discussion',
-      who: ['council_president'],
+      who: desk,
       guards: ['SITTING_NOT_OPEN', 'BALLOT_NOT_CLOSED', 'BIRTH_DATE_UNKNOWN', 'ROUND_ELECTS'],
     },
     {
       from: ['under_discussion'],
       event: 'appoint',
       to: 'appointed',
-      who: ['council_president'],
+      who: desk,
       guards: ['SITTING_NOT_OPEN', 'CANDIDACY_NOT_SINGLE', 'VIDEO_ITEM_EXCLUDED'],
     },
     {

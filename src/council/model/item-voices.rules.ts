@@ -66,3 +66,8 @@ export function presentOrRepresented(sitting: Pick<SittingNow, 'seats' | 'proxie
   const { own, represented } = itemVoices(sitting, null);
   return { present: own.length, represented: represented.length };
 }
+
+/** In a real sitting, a member who gave a proxy is marked present by name only, since arriving ends the proxy. */
+export function keepsProxy(sitting: Pick<SittingNow, 'proxies' | 'standing'>, seat: SeatNow): boolean {
+  return sitting.standing === 'real' && proxiesInForce(sitting).some((one) => one.grantorId === seat.id);
+}

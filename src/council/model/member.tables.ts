@@ -23,3 +23,12 @@ export type ProfileTables = MemberTables & {
     at: Date;
   };
 };
+
+export type PrecedenceTables = {
+  'council.member_precedence': {
+    assembly_id: string;
+    person_id: string;
+    vice_president_rank: number | null;
+    born: string | null;
+  };
+};

@@ -392,12 +392,18 @@ export type RefusalCode =
   | 'INTEREST_KNOWN'
   | 'REQUEST_NOT_NOW'
   | 'CHAIR_NOT_PRESENT'
+  | 'CHAIR_MISSING'
+  | 'REASON_TOO_LONG'
+  | 'VOTE_ALREADY_STARTED'
+  | 'NO_VOICE'
   | 'ITEM_UNKNOWN'
   | 'KIND_UNKNOWN';
 
 /** One refusal; `quorum` says the count where the quorum is the reason. */
 export interface Refused {
   readonly code: RefusalCode;
+  /** The form field at fault, where the action knows it. */
+  readonly field?: string | null;
   /** Where a number is the reason: members, voices, tries left. */
   readonly count?: number;
   readonly quorum?: QuorumCount;
@@ -508,6 +514,10 @@ const own: Readonly<Record<Exclude<RefusalCode, CouncilRefusal>, Article | null>
   },
   ...nominationArticles,
   CHAIR_NOT_PRESENT: order,
+  CHAIR_MISSING: order,
+  REASON_TOO_LONG: null,
+  VOTE_ALREADY_STARTED: null,
+  NO_VOICE: voteInPerson,
   ITEM_UNKNOWN: null,
   KIND_UNKNOWN: null,
   ...debateArticles,

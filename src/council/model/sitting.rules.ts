@@ -156,6 +156,9 @@ export interface RequestNow {
   readonly number: number;
 }
 
+/** A member's answer in a vote; `none` takes no part. */
+export type Position = Choice | 'none';
+
 /** What the clerk counted in an ordinary vote; those for are derived. */
 export interface OrdinaryCount {
   readonly rank: number;
@@ -165,6 +168,8 @@ export interface OrdinaryCount {
   readonly notTakingPart: number;
   /** Null: the chair took no part, or it was not noted. */
   readonly chairChoice: Choice | null;
+  /** By seat id, those who did not vote for. Absent when the clerk entered numbers only. */
+  readonly named?: Readonly<Record<string, Position>>;
   readonly at: Date;
 }
 
@@ -179,8 +184,8 @@ export interface BallotNow {
   readonly castAt: Date;
   /** The seat that gave this voice through a proxy; null when the member did. */
   readonly castBySeatId: string | null;
-  /** Simulated: given by the program for a fictitious seat of a rehearsal. */
-  readonly origin: 'member' | 'simulated';
+  /** Simulated: given by the program for a fictitious seat of a rehearsal. Clerk: said aloud in a roll call. */
+  readonly origin: 'member' | 'simulated' | 'clerk';
 }
 
 /** The voices as they are proclaimed: all of them add up to the members present and represented. */
@@ -254,9 +259,15 @@ export interface SeatNow {
   readonly id: string;
   readonly number: number;
   readonly personId: string;
+  /** On the desks only: see `withNames`. */
+  readonly name?: string | undefined;
   readonly groupId: string;
   /** The substitute named for this seat on the day of the sitting (L5211-6 CGCT); null when there is none. */
-  readonly substitute: { readonly id: string; readonly personId: string } | null;
+  readonly substitute: {
+    readonly id: string;
+    readonly personId: string;
+    readonly name?: string | undefined;
+  } | null;
   readonly presence: 'present' | 'absent';
   /** Who arrived last in it: the presence is theirs. */
   readonly sits: 'titular' | 'substitute';
@@ -332,6 +343,8 @@ export interface ItemNow {
   /** Who chairs this item (L2121-14 CGCT): the chair is a property of the item, not of the sitting. */
   readonly chairSeatId: string | null;
   readonly chairChanges: number;
+  /** Why this chair was chosen, when the clerk gave a reason. */
+  readonly chairReason?: string | null;
   /** Declared interests in force on this item. */
   readonly recusals: readonly RecusalNow[];
   /** Seats that declared an unpaid designation in the body concerned, and take part (L1111-6 I CGCT). */

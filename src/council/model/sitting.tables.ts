@@ -8,7 +8,7 @@ import type { Choice } from '../law/outcome.rules.ts';
 import type { OpenTo, ProfileName } from '../law/profile.rules.ts';
 import type { PlannedItem } from './draft.rules.ts';
 import type { ItemState } from './item-state.rules.ts';
-import type { Counted, ItemKind, ProclamationNow } from './sitting.rules.ts';
+import type { Counted, ItemKind, OrdinaryCount, ProclamationNow } from './sitting.rules.ts';
 import type { SittingState } from './sitting-state.rules.ts';
 import type { SubstituteEnding } from './substitute.rules.ts';
 
@@ -82,6 +82,7 @@ export type VoiceTables = {
     rank: number;
     seat_id: string;
     cause: 'elected_for_accounts' | 'replaces_president';
+    reason: Defaulted<string | null>;
     at: Date;
   };
   'council.proxy': {
@@ -129,6 +130,7 @@ export type VoiceTables = {
     abstain: number;
     not_taking_part: number;
     chair_choice: Choice | null;
+    named: Jsonb<OrdinaryCount['named'] | null>;
     at: Date;
   };
 };
@@ -283,7 +285,7 @@ export type CouncilTables = {
     attempt: number;
     choice: Choice | 'candidate';
     cast_at: Date;
-    origin: 'member' | 'simulated';
+    origin: 'member' | 'simulated' | 'clerk';
     cast_by_seat_id: string | null;
     candidacy_id: Defaulted<string | null>;
   };

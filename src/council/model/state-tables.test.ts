@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { type CouncilRole, eventsFrom, type StateTable } from '../core/state-table.rules.ts';
-import { type BallotEvent, ballotStates, ballotTransition } from '../law/ballot-state.rules.ts';
-import { type ItemEvent, type ItemState, itemStates, itemTransition } from './item-state.rules.ts';
+import { ballotStates, ballotTransition } from '../law/ballot-state.rules.ts';
+import { type ItemState, itemStates, itemTransition } from './item-state.rules.ts';
 import {
   type SittingEvent,
   type SittingState,
@@ -106,22 +106,14 @@ test('a ballot: every state by every event', () => {
   }
 });
 
-test('who may: no member moves a sitting, and only the president proclaims or annuls', () => {
+test('who may: no member moves a sitting, and the clerk can record every decision of the chair', () => {
   const who = <S extends string, E extends string>(table: StateTable<S, E, never>, role: CouncilRole) =>
     new Set(table.transitions.filter((row) => row.who.includes(role)).map((row) => row.event as string));
   for (const table of [sittingStates, itemStates, ballotStates] as StateTable<string, string, never>[]) {
     assert.deepEqual(who(table, 'council_member'), new Set());
     assert.deepEqual(who(table, 'council_president'), new Set(keysOf(table.events)));
+    assert.deepEqual(who(table, 'council_secretariat'), new Set(keysOf(table.events)));
   }
-  const desk = (table: StateTable<string, string, never>) => who(table, 'council_secretariat');
-  assert.deepEqual(desk(sittingStates as StateTable<string, string, never>).size, 7);
-  assert.equal(
-    desk(itemStates as StateTable<string, string, never>).has('proclaim' satisfies ItemEvent),
-    false,
-  );
-  for (const event of ['proclaim_round', 'appoint'] satisfies ItemEvent[])
-    assert.equal(desk(itemStates as StateTable<string, string, never>).has(event), false);
-  assert.deepEqual(desk(ballotStates as StateTable<string, string, never>), new Set<BallotEvent>(['close']));
 });
 
 test('a guard nobody checked counts as raised, and every raised guard is said', () => {

@@ -11,6 +11,7 @@ import type { Refused } from '../model/refusals.rules.ts';
 import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import { fitsRoom } from '../model/vote-count.rules.ts';
+import { conducts } from '../sittings/conduct.rules.ts';
 import { inSitting, type SittingActed, sittingEvent } from '../sittings/transaction.actions.ts';
 import { type BirthTyped, birthRefusals, candidaciesOpen, candidacyOf } from './candidates.rules.ts';
 
@@ -234,8 +235,7 @@ function* decideSecrecyRefusals(
   item: ItemNow,
   given: DecidedSecrecy,
 ): Generator<Refused> {
-  if (!may(viewer, councilPermissions, 'sitting.conduct', sitting.assembly.organisationId))
-    yield { code: 'ROLE_NOT_ALLOWED' };
+  if (!conducts(sitting, viewer)) yield { code: 'ROLE_NOT_ALLOWED' };
   if (!item.nomination) yield { code: 'NOT_A_NOMINATION' };
   else if (item.state !== 'under_discussion' || sitting.state !== 'opened') yield { code: 'SECRECY_NOT_NOW' };
   if (given.noText === 'unchecked') yield { code: 'SECRECY_TEXT_UNCHECKED' };

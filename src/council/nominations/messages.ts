@@ -38,7 +38,10 @@ export const nominationWords = {
     fr: 'Tel qu’il sera lu. Écrivez « Mme … » pour l’accord au féminin.',
     en: 'As it will be read out. For a woman, start with “Mme” so that the French wording is feminine.',
   },
-  seatNumber: { fr: 'Siège, si c’est un membre', en: 'Seat (if the candidate is a member)' },
+  seatNumber: {
+    fr: 'Membre de l’assemblée, si c’en est un',
+    en: 'Member of the assembly, if the candidate is one',
+  },
   seat: { fr: 'Siège', en: 'Seat' },
   notMember: { fr: 'aucun', en: 'none' },
   born: { fr: 'Jour de naissance', en: 'Date of birth' },

@@ -99,8 +99,8 @@ story(
     const play = await nominating(world, [first, second], 64);
     const proxies = await play.secretariat.get(`${play.base}/pouvoirs`);
     await play.secretariat.submit(proxies, 'Noter ce pouvoir', {
-      'Siège de celui qui donne pouvoir': '100',
-      'Siège de celui qui le reçoit': '5',
+      'Membre qui donne pouvoir': '100',
+      'Membre qui reçoit le pouvoir': '5',
       'Pouvoir daté du': '2026-11-20',
     });
     await call(play, 'secret');
@@ -162,8 +162,10 @@ story(
       vote.text,
       /Moins de deux candidatures sont enregistrées\. Ajoutez les candidats\.[^.]*\. L2121-21 CGCT/,
     );
-    const clerks = await play.secretariat.post(`${play.base}/points/1/effet`, { once: 'clerk-effect' });
-    assert.equal(clerks.status, 422, 'the president alone');
+    const member = await (await play.member(7)).post(`${play.base}/points/1/effet`, {
+      once: 'member-effect',
+    });
+    assert.equal(member.status, 403, 'not a member who does not chair');
     const noted = await play.president.post(`${play.base}/points/1/prise-acte`, { once: 'take-note-of-it' });
     assert.match(noted.text, /ne peut pas prendre acte d’une nomination/);
     assert.doesNotMatch(desk.body, /points\/1\/amendements/, 'a candidacy is not amended');
@@ -215,7 +217,7 @@ story(
       /Aucun point de cette séance/,
     );
     await clerk(play, 'Définir comme nomination', { 'Poste à pourvoir': post });
-    await note(play, first, { 'Siège, si c’est un membre': '12' });
+    await note(play, first, { 'Membre de l’assemblée': '12' });
     const twin = await note(play, ` ${first.toUpperCase()}`, { 'Date de naissance': '1970-01-02' });
     assert.equal(twin.status, 422);
     assert.match(twin.text, /Ce candidat est déjà enregistré pour ce poste/);
@@ -225,13 +227,13 @@ story(
       'nothing is lost',
     );
     const wrong = await note(play, '', {
-      'Siège, si c’est un membre': '999',
+      'Membre de l’assemblée': '999',
       'Date de naissance': '1970-13-02',
     });
     for (const sentence of [
       /Saisissez le nom du candidat/,
       /Saisissez une date de naissance valide/,
-      /Ce siège n’existe pas/,
+      /Choisissez un membre de cette assemblée/,
     ])
       assert.match(wrong.text, sentence);
     await note(play, second);

@@ -2,7 +2,7 @@ import { runAction } from '#journal/action.ts';
 import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
@@ -10,6 +10,7 @@ import { councilPermissions } from '../core/permissions.ts';
 import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
 import { itemAt, lastVote, type SittingNow, type VoteNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
+import { conducts } from '../sittings/conduct.rules.ts';
 import { inSitting, lockSitting, type SittingActed, sittingEvent } from '../sittings/transaction.actions.ts';
 import { type MissingVoice, missingVoices } from '../votes/ballot.rules.ts';
 
@@ -33,7 +34,7 @@ export function simulateBallots(
 ): Promise<Result<readonly JournalEvent[], Refused>> {
   const at = ctx.now();
   return runAction(ctx, {
-    allowed: those(councilPermissions, 'sitting.conduct'),
+    allowed: those(councilPermissions, 'sitting.chair'),
     once: given.once,
     lock: async (tx) => {
       const sitting = await lockSitting(tx, viewer, given.slug, at);
@@ -99,8 +100,7 @@ function* simulateBallotsRefusals(
   vote: VoteNow | null,
   viewer: Viewer,
 ): Generator<Refused> {
-  if (!may(viewer, councilPermissions, 'sitting.conduct', sitting.assembly.organisationId))
-    yield { code: 'ROLE_NOT_ALLOWED' };
+  if (!conducts(sitting, viewer)) yield { code: 'ROLE_NOT_ALLOWED' };
   if (sitting.standing !== 'rehearsal') yield { code: 'REHEARSAL_ONLY' };
   if (vote?.state !== 'open') yield { code: 'BALLOT_NOT_OPEN' };
   if (vote?.mode === 'ordinary') yield { code: 'BALLOT_BY_HAND' };
@@ -187,8 +187,7 @@ function* simulateRoundRefusals(
   given: SimulatedRound,
   missing: number,
 ): Generator<Refused> {
-  if (!may(viewer, councilPermissions, 'sitting.conduct', sitting.assembly.organisationId))
-    yield { code: 'ROLE_NOT_ALLOWED' };
+  if (!conducts(sitting, viewer)) yield { code: 'ROLE_NOT_ALLOWED' };
   if (sitting.standing !== 'rehearsal') yield { code: 'REHEARSAL_ONLY' };
   if (vote?.state !== 'open') yield { code: 'BALLOT_NOT_OPEN' };
   else if (vote.candidates.length === 0) yield { code: 'NOT_A_NOMINATION' };

@@ -78,7 +78,7 @@ export const debateWords = {
   },
   amendmentsNone: { fr: 'Aucun amendement.', en: 'No amendments.' },
   amendmentText: { fr: 'Texte de l’amendement', en: 'Text of the amendment' },
-  authorSeat: { fr: 'Déposé par le siège', en: 'Submitted by seat' },
+  authorSeat: { fr: 'Déposé par le membre', en: 'Submitted by member' },
   authorGroup: { fr: 'ou par le groupe', en: 'or by group' },
   noGroup: { fr: 'aucun', en: 'none' },
   receive: { fr: 'Enregistrer l’amendement', en: 'Save the amendment' },

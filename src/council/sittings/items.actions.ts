@@ -15,8 +15,10 @@ import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
 import type { ItemKind, ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import { itemChecks, quorumCountNow } from './checks.rules.ts';
+import { askingOf } from './conduct.rules.ts';
 import { takeStep } from './steps.rules.ts';
 import {
+  type ItemStep,
   inSitting,
   lockSitting,
   type SittingActed,
@@ -93,27 +95,33 @@ export async function openItem(
       const item = found(sitting.items.find((one) => one.rank === given.rank));
       return { sitting, item };
     },
-    work: async (tx, { sitting, item }) => {
-      const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting, item) };
-      const taken = takeStep(itemStates, item.state, given.event, itemChecks(sitting, item), asking);
-      const missing = !taken.ok && taken.refusals.every((one) => one.code === 'QUORUM_NOT_REACHED');
-      if (!taken.ok && !missing) return taken;
-      const data = await storeQuorum(tx, sitting, item, at);
-      if (!taken.ok) {
-        return ok({
-          refusals: taken.refusals,
-          events: [sittingEvent(sitting, 'quorum.not_reached', data)],
-        });
-      }
-      await storeItemStep(tx, item, taken.value, at);
-      const event = given.event === 'open' ? 'item.opened' : 'item.reopened';
-      return ok({ refusals: [], events: [sittingEvent(sitting, event, data)] });
-    },
+    work: (tx, { sitting, item }) => openItemStep({ tx, viewer, sitting, item, at }, given.event),
     events: (opened) => opened.events,
     constraints: sittingConstraints,
   });
   if (!done.ok) return done;
   return done.value.refusals.length > 0 ? refuse(...done.value.refusals) : ok(null);
+}
+
+/** The work of `openItem`. */
+export async function openItemStep(
+  { tx, viewer, sitting, item, at }: ItemStep,
+  event: 'open' | 'reopen',
+): Promise<Result<Opened, Refused>> {
+  const asking = askingOf(sitting, viewer, item);
+  const taken = takeStep(itemStates, item.state, event, itemChecks(sitting, item), asking);
+  const missing = !taken.ok && taken.refusals.every((one) => one.code === 'QUORUM_NOT_REACHED');
+  if (!taken.ok && !missing) return taken;
+  const data = await storeQuorum(tx, sitting, item, at);
+  if (!taken.ok) {
+    return ok({
+      refusals: taken.refusals,
+      events: [sittingEvent(sitting, 'quorum.not_reached', data)],
+    });
+  }
+  await storeItemStep(tx, item, taken.value, at);
+  const name = event === 'open' ? 'item.opened' : 'item.reopened';
+  return ok({ refusals: [], events: [sittingEvent(sitting, name, data)] });
 }
 
 async function storeQuorum(tx: Tx, sitting: SittingNow, item: ItemNow, at: Date) {

@@ -33,8 +33,8 @@ export const debateRefusalWords: Readonly<Record<DebateRefusal | AmendmentGuard 
     en: 'You entered five incorrect codes. Ask the secretariat to record your arrival or generate a new code.',
   },
   ALREADY_ON_LIST: {
-    fr: 'Ce siège est déjà sur la liste des orateurs.',
-    en: 'This seat is already on the list of speakers.',
+    fr: 'Ce membre est déjà sur la liste des orateurs.',
+    en: 'This member is already on the list of speakers.',
   },
   SPEECH_NOT_YOURS: {
     fr: 'Cette inscription n’est pas la vôtre. Vous ne pouvez retirer que votre propre demande.',
@@ -57,8 +57,8 @@ export const debateRefusalWords: Readonly<Record<DebateRefusal | AmendmentGuard 
     en: 'The text is longer than 20,000 characters. Attach it as a document and summarise it here.',
   },
   AMENDMENT_AUTHOR_MISSING: {
-    fr: 'Indiquez qui dépose l’amendement : soit un siège, soit un groupe.',
-    en: 'Enter either a seat or a group as the author of the amendment.',
+    fr: 'Indiquez qui dépose l’amendement : soit un membre, soit un groupe.',
+    en: 'Choose either a member or a group as the author of the amendment.',
   },
   AMENDMENT_TO_NOMINATION: {
     fr: 'Une nomination ne peut pas être amendée. Pour proposer une personne, ajoutez une candidature.',
@@ -353,8 +353,8 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'This seat is not yours. You can only vote for your own seat.',
   },
   SEAT_UNKNOWN: {
-    fr: 'Ce siège n’existe pas dans cette assemblée.',
-    en: 'This seat does not exist in this assembly.',
+    fr: 'Choisissez un membre de cette assemblée.',
+    en: 'Choose a member of this assembly.',
   },
   NO_SEAT: {
     fr: 'Vous n’avez pas de siège dans cette assemblée.',
@@ -442,8 +442,8 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   PROXY_ENDED: { fr: 'Ce pouvoir a déjà pris fin.', en: 'This proxy has already ended.' },
   HOLDER_UNKNOWN: {
-    fr: 'Le siège de celui qui reçoit le pouvoir n’existe pas.',
-    en: 'The proxy holder’s seat does not exist.',
+    fr: 'Choisissez le membre qui reçoit le pouvoir.',
+    en: 'Choose the member who holds the proxy.',
   },
   DATE_INVALID: { fr: 'Saisissez une date valide pour le pouvoir.', en: 'Enter a valid date for the proxy.' },
   WRITTEN_LATER: {
@@ -465,6 +465,22 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   REQUEST_NOT_NOW: {
     fr: 'Seul un membre présent peut faire cette demande, pendant la discussion du point.',
     en: 'Only a member who is present can request this, while the item is under discussion.',
+  },
+  REASON_TOO_LONG: {
+    fr: 'Saisissez un motif de 500 caractères au plus.',
+    en: 'Enter a reason of 500 characters or fewer.',
+  },
+  VOTE_ALREADY_STARTED: {
+    fr: 'Des voix sont déjà enregistrées pour ce scrutin. Terminez-le, ou annulez-le pour saisir le vote.',
+    en: 'Votes are already recorded in this ballot. Finish it, or cancel it to enter the vote.',
+  },
+  NO_VOICE: {
+    fr: 'Ce membre ne vote pas sur ce point : il est absent sans pouvoir, ou en déport.',
+    en: 'This member has no vote on this item: they are absent without a proxy, or recused.',
+  },
+  CHAIR_MISSING: {
+    fr: 'Personne ne préside ce point. Notez d’abord qui préside.',
+    en: 'Nobody is chairing this item. Record the chair first.',
   },
   CHAIR_NOT_PRESENT: {
     fr: 'Le président de séance doit être présent et pouvoir prendre part à ce point.',

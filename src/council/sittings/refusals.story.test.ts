@@ -122,7 +122,7 @@ story(
 );
 
 story(
-  'who may: others are turned away, the secretariat does not proclaim, a member does not conduct',
+  'who may: others are turned away, the secretariat records the proclamation, a member does not conduct',
   async (world) => {
     const play = await voting(world);
     const pages = ['bureau', 'secretariat', 'ma-place'];
@@ -148,11 +148,9 @@ story(
     assert.equal((await member.post(`${play.base}/points/1/cloture`, {})).status, 403);
     assert.equal((await member.post(`${play.base}/presences`, { arrived: '8' })).status, 403);
     await play.secretariat.submit(await play.secretary(), 'Clore le scrutin du point 1');
-    const refused = await play.secretariat.post(`${play.base}/points/1/proclamation`, {});
-    assert.equal(refused.status, 422);
-    assert.match(refused.text, /Votre rôle ne permet pas cette action\. L2121-16 CGCT/);
-    const annulled = await play.secretariat.post(`${play.base}/points/1/annulation`, {});
-    assert.equal(annulled.status, 422);
+    for (const act of ['proclamation', 'annulation'])
+      assert.equal((await member.post(`${play.base}/points/1/${act}`, {})).status, 403);
+    assert.equal((await play.secretariat.post(`${play.base}/points/1/proclamation`, {})).status, 200);
   },
 );
 
@@ -194,7 +192,7 @@ story('acts out of place are refused with the reason, all at once', async (world
   const twice = await play.secretariat.post(`${play.base}/presences`, { arrived: '5' });
   assert.match(twice.text, /C’est déjà noté/);
   const unknown = await play.secretariat.post(`${play.base}/presences`, { arrived: '125' });
-  assert.match(unknown.text, /Ce siège n’existe pas dans cette assemblée/);
+  assert.match(unknown.text, /Choisissez un membre de cette assemblée/);
   assert.equal((await play.secretariat.post(`${play.base}/presences`, {})).status, 400);
   await play.arrive(63, 70);
   await play.press('Ouvrir la séance');
@@ -230,12 +228,12 @@ story('one speaker at a time; a point of order comes in while the speaker is pau
   );
   assert.throws(() => first.form('Donner la parole : Orateur 1 (fictif)'));
   const wrong = await play.president.submit(first, 'Inscrire', {
-    'Numéro du siège': '124',
+    'Nom de l’orateur': '124',
     'Durée en minutes': '0',
   });
   assert.equal(wrong.status, 422);
   assert.match(wrong.text, /Saisissez une durée de 1 à 240 minutes/);
-  const absent = await play.president.submit(first, 'Inscrire', { 'Numéro du siège': '124' });
+  const absent = await play.president.submit(first, 'Inscrire', { 'Nom de l’orateur': '124' });
   assert.match(absent.text, /Ce membre n’est pas noté présent/);
   const added = await play.president.post(`${play.base}/points/2/interventions`, {
     seat: '30',

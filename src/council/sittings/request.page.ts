@@ -1,10 +1,12 @@
 import { may, mayWithAny } from '#kit/context/viewer.ts';
 import { idempotencyKey } from '#kit/forms/idempotency-key.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
-import type { Visit } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { withMandate } from '#kit/http/with-mandate.ts';
 import { placeIn, withoutOwnInterests } from '../assemblies/closed-doors.rules.ts';
 import { councilPermissions } from '../core/permissions.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
+import { isActingChair } from './conduct.rules.ts';
 import { findSitting } from './sitting.queries.ts';
 
 /**
@@ -63,4 +65,25 @@ export function rankOf(visit: Visit): number {
   const text = visit.params['rank'] ?? '';
   if (!/^[1-9]\d{0,5}$/.test(text)) throw new Stop('NOT_FOUND');
   return Number(text);
+}
+
+/** Guards a route of the chair's: of the members, only the one who is recorded as chair passes. */
+export function forChair(screen: Screen): Screen {
+  return async (visit) => {
+    const { acting } = visit.viewer;
+    if (acting?.role !== 'council_member') return screen(visit);
+    // A president also holds a member's mandate, and conducts under the president's.
+    const presiding = withMandate(visit, (one) =>
+      may(one, councilPermissions, 'chair_desk.keep', acting.organisationId),
+    );
+    if (presiding !== visit) return screen(presiding);
+    const sitting = await findSitting(visit.ctx, visit.params['slug'] ?? '');
+    if (!sitting || !isActingChair(sitting, visit.viewer)) throw new Stop('FORBIDDEN');
+    return screen(visit);
+  };
+}
+
+/** The desk from which this person conducts. */
+export function deskOf({ viewer }: Visit): '/bureau' | '/secretariat' {
+  return viewer.acting?.role === 'council_secretariat' ? '/secretariat' : '/bureau';
 }

@@ -6,6 +6,7 @@ import type { Refused } from '../model/refusals.rules.ts';
 import { currentItem } from '../model/sitting.rules.ts';
 import type { SittingEvent } from '../model/sitting-state.rules.ts';
 import { quorumCountNow } from './checks.rules.ts';
+import { roleIn } from './conduct.rules.ts';
 import { sittingSteps } from './steps.rules.ts';
 import { runSittingAction, sittingEvent, stopSpeeches, storeSittingStep } from './transaction.actions.ts';
 
@@ -30,7 +31,7 @@ export function moveSitting(
   return runSittingAction(ctx, viewer, given, {
     work: async (tx, sitting, at) => {
       const quorum = quorumCountNow(sitting);
-      const step = sittingSteps(sitting, viewer.acting?.role ?? null, at).find(
+      const step = sittingSteps(sitting, roleIn(sitting, viewer), at).find(
         (one) => one.event === given.event,
       );
       if (!step) return refuse<Refused>({ code: 'EVENT_NOT_ALLOWED' });

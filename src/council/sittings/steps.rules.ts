@@ -12,7 +12,12 @@ import { quorumCountNow, sittingChecks } from './checks.rules.ts';
 export interface Asking {
   readonly role: string | null;
   readonly quorum: QuorumCount;
+  /** Nobody in the room is recorded as chair. */
+  readonly chairMissing?: boolean;
 }
+
+/** The clerk records these in the chair's name, so somebody must chair. */
+const announcements: readonly string[] = ['proclaim', 'proclaim_round', 'appoint'];
 
 /** One thing that can be done in a state: with its refusals when it cannot be done now, or not by this person. */
 export interface Step<State extends string, Event extends string> {
@@ -30,9 +35,9 @@ export function offeredSteps<State extends string, Event extends string, Guard e
 ): readonly Step<State, Event>[] {
   return eventsFrom(table, state).map((row) => {
     const raised = row.guards.filter((guard) => checks[guard] !== 'clear');
-    const role: readonly RefusalCode[] = row.who.some((one) => one === asking.role)
-      ? []
-      : ['ROLE_NOT_ALLOWED'];
+    const role: RefusalCode[] = row.who.some((one) => one === asking.role) ? [] : ['ROLE_NOT_ALLOWED'];
+    if (asking.role === 'council_secretariat' && asking.chairMissing && announcements.includes(row.event))
+      role.push('CHAIR_MISSING');
     return {
       event: row.event,
       to: row.to,

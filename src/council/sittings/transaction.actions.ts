@@ -8,9 +8,10 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { signedIn } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { chairOf } from '../model/chair.rules.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
 import { type Refused, sittingConstraints } from '../model/refusals.rules.ts';
-import type { InterventionNow, ItemNow, SittingNow } from '../model/sitting.rules.ts';
+import { type InterventionNow, type ItemNow, itemAt, type SittingNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import type { SittingState } from '../model/sitting-state.rules.ts';
 import { type SpeechEventName, speechEventKinds, speechStateOf } from '../model/speech-state.rules.ts';
@@ -84,13 +85,40 @@ export function inSitting(
  * sitting behind closed doors it tells that something was done and when, never what nor by whom.
  */
 export function sittingEvent(
-  sitting: Pick<SittingNow, 'id'> & { readonly assembly?: Pick<SittingNow['assembly'], 'openTo'> },
+  sitting:
+    | SittingNow
+    | (Pick<SittingNow, 'id'> & { readonly assembly?: Pick<SittingNow['assembly'], 'openTo'> }),
   event: string,
-  data: JournalEvent['data'] = {},
+  data: Readonly<Record<string, NonNullable<JournalEvent['data']> | null>> = {},
 ): JournalEvent {
-  const told = sitting.assembly?.openTo === 'members' ? veiled() : data;
-  return { event, subject: `council/sitting/${sitting.id}`, data: told };
+  const subject = `council/sitting/${sitting.id}`;
+  if (sitting.assembly?.openTo === 'members') return { event, subject, data: veiled() };
+  if (!chairDecisions.has(event) || !('items' in sitting)) return { event, subject, data };
+  const chair = chairOf(sitting, itemAt(sitting, Number(data['item'])));
+  return { event, subject, data: { ...data, decidedBy: chair?.number ?? null } };
 }
+
+/** The author of these rows is who entered them; `decidedBy` is the seat of the chair, or null if none was in the room. */
+const chairDecisions: ReadonlySet<string> = new Set([
+  'sitting.opened',
+  'sitting.suspended',
+  'sitting.resumed',
+  'sitting.closed',
+  'sitting.lack_of_quorum_recorded',
+  'item.opened',
+  'item.reopened',
+  'item.noted',
+  'item.withdrawn',
+  'item.postponed',
+  'quorum.not_reached',
+  'vote.opened',
+  'count.entered',
+  'roll_call.entered',
+  'vote.closed',
+  'vote.annulled',
+  'vote.proclaimed',
+  'nomination.effected',
+]);
 
 export async function storeSittingStep(
   tx: Tx,
@@ -196,4 +224,13 @@ export async function endProxies(
     grantor: numberOf(row.grantor_seat_id),
     holder: numberOf(row.holder_seat_id),
   }));
+}
+
+/** One step on an item, inside the transaction that locked its sitting. Several may follow in one action. */
+export interface ItemStep {
+  readonly tx: Tx;
+  readonly viewer: Viewer;
+  readonly sitting: SittingNow;
+  readonly item: ItemNow;
+  readonly at: Date;
 }

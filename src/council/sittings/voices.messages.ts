@@ -1,3 +1,14 @@
+import { counted, de } from '#kit/base/grammar.ts';
+
+interface Named {
+  readonly number: number;
+  readonly name?: string | undefined;
+}
+
+function inEnglish({ name, number }: Named): string {
+  return name ?? `seat ${number}`;
+}
+
 /** What is said of proxies, interests, requests, the chair of an item and the modes of ballot. */
 export const voiceWords = {
   title: { fr: 'Pouvoirs, intérêts et demandes', en: 'Proxies, interests and requests' },
@@ -15,8 +26,8 @@ export const voiceWords = {
   noProxy: { fr: 'Aucun pouvoir n’est noté.', en: 'No proxy is on record.' },
   grantor: { fr: 'Donne pouvoir', en: 'Given by' },
   holder: { fr: 'Reçoit le pouvoir', en: 'Held by' },
-  grantorSeat: { fr: 'Siège de celui qui donne pouvoir', en: 'Seat of the member giving the proxy' },
-  holderSeat: { fr: 'Siège de celui qui le reçoit', en: 'Seat of the proxy holder' },
+  grantorSeat: { fr: 'Membre qui donne pouvoir', en: 'Member giving the proxy' },
+  holderSeat: { fr: 'Membre qui reçoit le pouvoir', en: 'Proxy holder' },
   writtenOn: { fr: 'Pouvoir daté du', en: 'Proxy dated' },
   rankInRun: { fr: 'Séance', en: 'Meeting' },
   consecutive: {
@@ -39,10 +50,6 @@ export const voiceWords = {
   stateLapsed: { fr: 'Caduc : son auteur est arrivé', en: 'Ended: the member has arrived' },
   giveProxy: { fr: 'Noter ce pouvoir', en: 'Record this proxy' },
   revoke: { fr: 'Révoquer', en: 'Revoke' },
-  revokeOf: {
-    fr: (grantor: number) => ` le pouvoir du siège ${grantor}`,
-    en: (grantor: number) => ` the proxy of seat ${grantor}`,
-  },
   interests: { fr: 'Intérêts déclarés', en: 'Declared interests' },
   interestsLead: {
     fr: 'Chaque membre déclare ses intérêts, point par point, avant le vote. Totem n’exclut personne automatiquement (L2131-11 CGCT).',
@@ -89,14 +96,10 @@ export const voiceWords = {
     en: 'The member is not counted among the members in office either (L1111-6 II).',
   },
   item: { fr: 'Point', en: 'Item' },
-  seat: { fr: 'Siège', en: 'Seat' },
+  member: { fr: 'Membre', en: 'Member' },
   kind: { fr: 'Intérêt', en: 'Interest' },
   declare: { fr: 'Noter cette déclaration', en: 'Record this declaration' },
   takeBack: { fr: 'Retirer', en: 'Withdraw' },
-  takeBackOf: {
-    fr: (seat: number, rank: number) => ` la déclaration du siège ${seat} au point ${rank}`,
-    en: (seat: number, rank: number) => ` the declaration of seat ${seat} on item ${rank}`,
-  },
   requests: { fr: 'Demandes de scrutin', en: 'Ballot requests' },
   requestsLead: {
     fr: 'Un scrutin public doit être demandé par un quart des membres présents, un scrutin secret par un tiers, pouvoirs exclus. Le scrutin secret est prioritaire (L2121-21 CGCT).',
@@ -116,8 +119,7 @@ export const voiceWords = {
       `Secret ballot: ${asking} request${asking === 1 ? '' : 's'}, ${required} needed.`,
   },
   granted: { fr: 'Accordé.', en: 'Granted.' },
-  askingSeats: { fr: 'Sièges qui demandent', en: 'Requesting seats' },
-  askingHint: { fr: 'Par exemple : 3, 12-18, 40.', en: 'For example: 3, 12-18, 40.' },
+  askingSeats: { fr: 'Membres qui demandent', en: 'Requesting members' },
   wanted: { fr: 'Ce qu’ils demandent', en: 'Request' },
   wantPublic: { fr: 'Le scrutin public', en: 'A public ballot' },
   wantSecret: { fr: 'Le scrutin secret', en: 'A secret ballot' },
@@ -128,14 +130,57 @@ export const voiceWords = {
     fr: 'Le président préside la séance. Pour le vote des comptes, le conseil élit un président de séance et le président se retire (L2121-14 CGCT). En cas d’égalité, la voix du président de séance est prépondérante.',
     en: 'The president chairs the meeting. For the accounts, the council elects another chair and the president leaves during the vote (L2121-14 CGCT). The chair of the item has the casting vote.',
   },
-  chairSeat: { fr: 'Siège qui préside', en: 'Seat of the chair' },
-  chairOf: {
-    fr: (rank: number, seat: number) => `Point ${rank} : siège ${seat}.`,
-    en: (rank: number, seat: number) => `Item ${rank}: seat ${seat}.`,
+  chairSeat: { fr: 'Président de séance', en: 'Chair' },
+  chairIs: { fr: (name: string) => `Présidence : ${name}.`, en: (name: string) => `Chair: ${name}.` },
+  changeChair: { fr: 'Changer de président de séance', en: 'Change the chair' },
+  chairUnknown: { fr: 'non noté', en: 'not recorded' },
+  chairMissing: {
+    fr: (rank: number) => `Personne ne préside le point ${rank}`,
+    en: (rank: number) => `Nobody is chairing item ${rank}`,
   },
-  chairUnknown: {
-    fr: (rank: number) => `Point ${rank} : non noté.`,
-    en: (rank: number) => `Item ${rank}: not recorded.`,
+  proposedPresident: {
+    fr: (name: string) => `${name} préside l’assemblée et peut présider ce point.`,
+    en: (name: string) => `${name} is the president and can chair this item.`,
+  },
+  proposedDeputy: {
+    fr: (name: string) =>
+      `Proposition : ${name}, premier dans l’ordre des vice-présidents pouvant siéger (L2122-17, L5211-2 CGCT).`,
+    en: (name: string) =>
+      `Suggested: ${name}, the highest-ranking vice-president available (L2122-17, L5211-2 CGCT).`,
+  },
+  proposedEldest: {
+    fr: (name: string) =>
+      `Proposition : ${name}, doyen d’âge, jusqu’à l’élection du président (L2122-8, L5211-9 CGCT).`,
+    en: (name: string) =>
+      `Suggested: ${name}, the eldest member, until the president is elected (L2122-8, L5211-9 CGCT).`,
+  },
+  birthsUnknown: {
+    fr: (count: number) =>
+      `À vérifier : la date de naissance manque pour ${counted(count, 'fr', 'présent')}.`,
+    en: (count: number) =>
+      `Please check: the date of birth is missing for ${counted(count, 'en', 'member')} present.`,
+  },
+  orderUnconfirmed: {
+    fr: 'En cas de déport du président, l’application de cet ordre reste à confirmer.',
+    en: 'Whether this order applies when the president is recused is not confirmed.',
+  },
+  electedForAccounts: {
+    fr: 'Pour les comptes, notez le membre élu par le conseil (L2121-14 CGCT).',
+    en: 'For the accounts, record the member elected by the council (L2121-14 CGCT).',
+  },
+  noProposal: {
+    fr: 'Aucun vice-président connu ne peut présider. Notez le membre choisi par le conseil (L2122-17 CGCT).',
+    en: 'No known vice-president can chair. Record the member chosen by the council (L2122-17 CGCT).',
+  },
+  noEldest: {
+    fr: 'Jusqu’à l’élection du président, le doyen d’âge préside (L2122-8, L5211-9 CGCT). Aucune date de naissance n’est connue.',
+    en: 'The eldest member chairs until the president is elected (L2122-8, L5211-9 CGCT). No date of birth is known.',
+  },
+  chairRest: { fr: 'Et pour les autres points restants', en: 'And for the other remaining items' },
+  chairReason: { fr: 'Motif', en: 'Reason' },
+  chairReasonHint: {
+    fr: 'À indiquer si vous choisissez un autre membre : écarter un vice-président disponible peut rendre les délibérations irrégulières.',
+    en: 'Give one if you choose another member: passing over an available vice-president can make the resolutions unlawful.',
   },
   setChair: { fr: 'Noter qui préside', en: 'Save the chair' },
   kinds: { fr: 'Nature des points', en: 'Item types' },
@@ -195,13 +240,16 @@ export const voiceWords = {
     en: 'Show of hands: raise your hand, the secretariat counts.',
   },
   onBehalf: {
-    fr: (seat: number) => `Par pouvoir, pour le siège ${seat}`,
-    en: (seat: number) => `By proxy, for seat ${seat}`,
+    fr: (seat: Named) => `Par pouvoir, pour ${seat.name ?? `le siège ${seat.number}`}`,
+    en: (seat: Named) => `By proxy, for ${inEnglish(seat)}`,
   },
-  forSeat: { fr: (seat: number) => ` pour le siège ${seat}`, en: (seat: number) => ` for seat ${seat}` },
+  forSeat: {
+    fr: (seat: Named) => ` pour ${seat.name ?? `le siège ${seat.number}`}`,
+    en: (seat: Named) => ` for ${inEnglish(seat)}`,
+  },
   castBy: {
     fr: (holder: number) =>
-      `Donné par le siège ${holder}, qui portait votre pouvoir ; vous pouvez le remplacer.`,
+      `Donné par le siège ${holder}, qui portait votre pouvoir ; vous pouvez le remplacer.`,
     en: (holder: number) => `Cast by seat ${holder}, who held your proxy; you can replace it.`,
   },
   secretLegend: { fr: 'Votre bulletin, secret', en: 'Your secret ballot' },
@@ -226,12 +274,14 @@ export const voiceWords = {
   },
   ownProxy: { fr: 'Pouvoir', en: 'Proxy' },
   ownGiven: {
-    fr: (holder: number) => `Vous avez donné pouvoir au siège ${holder}. Il cesse dès que vous arrivez.`,
-    en: (holder: number) => `You gave a proxy to seat ${holder}. It lapses as soon as you arrive.`,
+    fr: ({ name, number }: Named) =>
+      `Vous avez donné pouvoir ${name ? `à ${name}` : `au siège ${number}`}. Il cesse dès que vous arrivez.`,
+    en: (holder: Named) => `You gave a proxy to ${inEnglish(holder)}. It lapses as soon as you arrive.`,
   },
   ownHeld: {
-    fr: (grantor: number) => `Vous portez le pouvoir du siège ${grantor} : vous voterez aussi pour lui.`,
-    en: (grantor: number) => `You hold the proxy of seat ${grantor}: you will vote for them too.`,
+    fr: ({ name, number }: Named) =>
+      `Vous portez le pouvoir ${name ? de(name) : `du siège ${number}`} : vous voterez aussi en son nom.`,
+    en: (grantor: Named) => `You hold the proxy of ${inEnglish(grantor)}: you will vote for them too.`,
   },
   ownGive: { fr: 'Donner pouvoir', en: 'Give a proxy' },
   ownRevoke: { fr: 'Révoquer mon pouvoir', en: 'Revoke my proxy' },
@@ -252,8 +302,9 @@ export const voiceWords = {
   ownAskedSecret: { fr: 'Vous avez demandé le scrutin secret.', en: 'You asked for a secret ballot.' },
   represented: { fr: 'Membres représentés', en: 'Members represented' },
   representedBy: {
-    fr: (grantor: number, holder: number) => `siège ${grantor} par le siège ${holder}`,
-    en: (grantor: number, holder: number) => `seat ${grantor} by seat ${holder}`,
+    fr: (grantor: Named, holder: Named) =>
+      `${grantor.name ?? `siège ${grantor.number}`} par ${holder.name ?? `le siège ${holder.number}`}`,
+    en: (grantor: Named, holder: Named) => `${inEnglish(grantor)} by ${inEnglish(holder)}`,
   },
   blanks: { fr: 'Blancs', en: 'Blank' },
   nulls: { fr: 'Nuls', en: 'Spoilt' },

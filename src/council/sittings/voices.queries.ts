@@ -31,7 +31,7 @@ export async function readProxies(
   }));
 }
 
-type ItemVoices = Pick<ItemNow, 'recusals' | 'representatives' | 'requests'> & {
+type ItemVoices = Pick<ItemNow, 'recusals' | 'representatives' | 'requests' | 'chairReason'> & {
   /** The seat that chairs the item instead of the president; null when nobody does. */
   readonly chair: string | null;
   readonly chairChanges: number;
@@ -74,6 +74,7 @@ export async function readItemVoices(
     return {
       chair: chaired.at(-1)?.seat_id ?? null,
       chairChanges: chaired.length,
+      chairReason: chaired.at(-1)?.reason ?? null,
       recusals: recusals.flatMap((row) =>
         row.item_id === itemId && row.kind !== 'withdrawn' && row.kind !== 'representative'
           ? [
@@ -139,6 +140,7 @@ export async function readOrdinaryCounts(
         abstain: row.abstain,
         notTakingPart: row.not_taking_part,
         chairChoice: row.chair_choice,
+        ...(row.named && { named: row.named }),
         at: row.at,
       },
     ]),

@@ -302,7 +302,7 @@ function* refusalsOf(
 function accepted(
   room: BallotRoom,
   row: BallotRow,
-  data: JournalEvent['data'],
+  data: Readonly<Record<string, string | number>>,
 ): Result<Accepted<BallotRow>, never> {
   const { sittingId: id, openTo } = room;
   const event = sittingEvent({ id, assembly: { openTo } }, 'ballot.cast', data);

@@ -61,7 +61,7 @@ export function BallotShell({ visit, sitting, vote, seat, own, chosen, legend, b
       <input type="hidden" name="vote" value={vote.id} />
       <input type="hidden" name="seat" value={seat.number} />
       <fieldset>
-        <legend>{own ? legend : v.onBehalf(seat.number)}</legend>
+        <legend>{own ? legend : v.onBehalf(seat)}</legend>
         {before}
         <div class="ballot-choices">
           {lines.map(({ value, sense, label }) => (
@@ -87,7 +87,7 @@ export function BallotShell({ visit, sitting, vote, seat, own, chosen, legend, b
       )}
       <button class="button" data-size="large" type="submit">
         {replacing ? w.voteAgain : w.vote}
-        {!own && <span class="visually-hidden">{v.forSeat(seat.number)}</span>}
+        {!own && <span class="visually-hidden">{v.forSeat(seat)}</span>}
       </button>
     </form>
   );
@@ -166,7 +166,7 @@ export function BallotReceipt({
       <p>
         {own
           ? receipt
-          : `${voiceWords.onBehalf[visit.lang](seat.number)}, ${w.receipt.toLocaleLowerCase(visit.lang)}`}
+          : `${voiceWords.onBehalf[visit.lang](seat)}, ${w.receipt.toLocaleLowerCase(visit.lang)}`}
       </p>
       <p class="ballot-sense">{chosenName(visit.lang, vote, ballot)}</p>
       <p>
@@ -181,7 +181,7 @@ export function BallotReceipt({
         <input type="hidden" name="changer" value={seat.number} />
         <button class="button" data-kind="secondary" type="submit">
           {w.change}
-          {!own && <span class="visually-hidden">{voiceWords.forSeat[visit.lang](seat.number)}</span>}
+          {!own && <span class="visually-hidden">{voiceWords.forSeat[visit.lang](seat)}</span>}
         </button>{' '}
         <span>{w.untilClose}</span>
       </form>
@@ -306,7 +306,7 @@ function InTheBox({ visit, voice, own }: { visit: Visit; voice: SeatNow; own: bo
   const v = inLang(voiceWords, visit.lang);
   return (
     <section class="ballot-receipt" data-sense="none" role="status">
-      {!own && <p>{v.onBehalf(voice.number)}</p>}
+      {!own && <p>{v.onBehalf(voice)}</p>}
       <p class="ballot-sense">{v.inTheBox}</p>
       <p>{v.inTheBoxHint}</p>
     </section>

@@ -22,9 +22,11 @@ import {
 } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import { sitterRefusal } from '../model/substitute.rules.ts';
-import { itemChecks, quorumCountNow } from '../sittings/checks.rules.ts';
+import { itemChecks } from '../sittings/checks.rules.ts';
+import { askingOf } from '../sittings/conduct.rules.ts';
 import { takeStep } from '../sittings/steps.rules.ts';
 import {
+  type ItemStep,
   inSitting,
   runSittingAction,
   type SittingActed,
@@ -52,41 +54,47 @@ export function callVote(
 ): Promise<Result<readonly JournalEvent[], Refused>> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(itemAt(sitting, given.rank)),
-    work: async (tx, sitting, at, item) => {
-      const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting, item) };
-      const taken = takeStep(statesOf(item), item.state, 'call_vote', itemChecks(sitting, item), asking);
-      const unlawful = callableModes(sitting, item)[given.mode].map((code) => ({ code }));
-      if (!taken.ok) return refuse(...taken.refusals, ...unlawful);
-      if (unlawful.length > 0) return refuse<Refused>(...unlawful);
-      const vote = { id: newId(at), number: item.votes.length + 1 };
-      await stopSpeeches(tx, item, 'end', at);
-      // The debate on the text waits while its amendment is voted.
-      const parent = item.amends && itemAt(sitting, item.amends.parentRank);
-      if (parent) await stopSpeeches(tx, parent, 'pause', at);
-      await storeItemStep(tx, item, taken.value, at);
-      await tx
-        .withTables<CouncilTables>()
-        .insertInto('council.vote')
-        .values({
-          ...vote,
-          item_id: item.id,
-          mode: given.mode,
-          state: 'open',
-          opened_at: at,
-          closed_at: null,
-        })
-        .execute();
-      const candidates = standing(item.nomination).map((one) => one.id);
-      await storeCandidates(tx, vote.id, candidates);
-      const data = {
-        item: item.rank,
-        vote: vote.id,
-        mode: given.mode,
-        ...(item.nomination && { round: nextRound(item), candidates }),
-      };
-      return ok([sittingEvent(sitting, 'vote.opened', data)]);
-    },
+    work: (tx, sitting, at, item) => callVoteStep({ tx, viewer, sitting, item, at }, given.mode),
   });
+}
+
+/** The work of `callVote`. */
+export async function callVoteStep(
+  { tx, viewer, sitting, item, at }: ItemStep,
+  mode: BallotMode,
+): Promise<SittingActed> {
+  const asking = askingOf(sitting, viewer, item);
+  const taken = takeStep(statesOf(item), item.state, 'call_vote', itemChecks(sitting, item), asking);
+  const unlawful = callableModes(sitting, item)[mode].map((code) => ({ code }));
+  if (!taken.ok) return refuse(...taken.refusals, ...unlawful);
+  if (unlawful.length > 0) return refuse<Refused>(...unlawful);
+  const vote = { id: newId(at), number: item.votes.length + 1 };
+  await stopSpeeches(tx, item, 'end', at);
+  // The debate on the text waits while its amendment is voted.
+  const parent = item.amends && itemAt(sitting, item.amends.parentRank);
+  if (parent) await stopSpeeches(tx, parent, 'pause', at);
+  await storeItemStep(tx, item, taken.value, at);
+  await tx
+    .withTables<CouncilTables>()
+    .insertInto('council.vote')
+    .values({
+      ...vote,
+      item_id: item.id,
+      mode,
+      state: 'open',
+      opened_at: at,
+      closed_at: null,
+    })
+    .execute();
+  const candidates = standing(item.nomination).map((one) => one.id);
+  await storeCandidates(tx, vote.id, candidates);
+  const data = {
+    item: item.rank,
+    vote: vote.id,
+    mode,
+    ...(item.nomination && { round: nextRound(item), candidates }),
+  };
+  return ok([sittingEvent(sitting, 'vote.opened', data)]);
 }
 
 /** The ballot of a nomination holds who stands now; nobody joins nor leaves it before the close. */
@@ -110,7 +118,7 @@ export function annulVote(
     work: async (tx, sitting, at, item) => {
       const vote = lastVote(item);
       if (!vote) return refuse<Refused>({ code: 'BALLOT_NOT_OPEN' });
-      const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
+      const asking = askingOf(sitting, viewer);
       const annulled = takeStep(ballotStates, vote.state, 'annul', {}, asking);
       if (!annulled.ok) return annulled;
       const back = takeStep(statesOf(item), item.state, 'annul_vote', itemChecks(sitting, item), asking);

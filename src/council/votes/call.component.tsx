@@ -7,7 +7,8 @@ import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import { statesOf } from '../model/amendment-state.rules.ts';
 import { currentItem, type ItemNow, type SittingNow } from '../model/sitting.rules.ts';
 import { ActButton, BlockedReason } from '../sittings/act-button.component.tsx';
-import { itemChecks, quorumCountNow } from '../sittings/checks.rules.ts';
+import { itemChecks } from '../sittings/checks.rules.ts';
+import { askingOf } from '../sittings/conduct.rules.ts';
 import { actLabel } from '../sittings/item.component.tsx';
 import { offeredSteps } from '../sittings/steps.rules.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
@@ -25,7 +26,7 @@ const order: readonly BallotMode[] = ['public', 'ordinary', 'secret'];
 export function CallVote({ visit, sitting, item }: Given) {
   const w = inLang(voiceWords, visit.lang);
   const action = `/conseil/seances/${sitting.slug}/points/${item.rank}/scrutin`;
-  const asking = { role: visit.viewer.acting?.role ?? null, quorum: quorumCountNow(sitting, item) };
+  const asking = askingOf(sitting, visit.viewer, item);
   const steps = offeredSteps(statesOf(item), item.state, itemChecks(sitting, item), asking);
   const step = steps.find((one) => one.event === 'call_vote');
   if (!step) return null;
@@ -98,7 +99,7 @@ export function RequestCounters({ visit, sitting, item }: Given) {
 }
 
 /** Who asks for a particular ballot on the item under discussion, against the two thresholds. */
-export function RequestsPanel({ visit, sitting, typed }: VoicesPanel) {
+export function RequestsPanel({ visit, sitting, children }: VoicesPanel) {
   const w = inLang(voiceWords, visit.lang);
   if (sitting.personalVotes) return null;
   const item = currentItem(sitting);
@@ -112,59 +113,11 @@ export function RequestsPanel({ visit, sitting, typed }: VoicesPanel) {
       {discussed ? (
         <>
           <RequestCounters visit={visit} sitting={sitting} item={discussed} />
-          <RequestForm visit={visit} sitting={sitting} typed={typed} item={discussed} />
+          {children}
         </>
       ) : (
         <p>{w.noDiscussion}</p>
       )}
     </section>
-  );
-}
-
-function RequestForm({ visit, sitting, typed, item }: VoicesPanel & { item: ItemNow }) {
-  const w = inLang(voiceWords, visit.lang);
-  const wishes = [
-    ['public', w.wantPublic],
-    ['secret', w.wantSecret],
-    ['none', w.wantNone],
-  ] as const;
-  const wanted = typed['wanted'] ?? 'public';
-  return (
-    <form class="form" method="post" action={visit.href(`/conseil/seances/${sitting.slug}/demandes`)}>
-      <IdempotencyKey visit={visit} />
-      <input type="hidden" name="rank" value={item.rank} />
-      <div class="field">
-        <label for="voice-seats">{w.askingSeats}</label>
-        <p class="field-hint" id="voice-seats-hint">
-          {w.askingHint}
-        </p>
-        <input
-          id="voice-seats"
-          name="seats"
-          type="text"
-          autocomplete="off"
-          aria-describedby="voice-seats-hint"
-          value={typed['seats'] ?? ''}
-        />
-      </div>
-      <fieldset>
-        <legend>{w.wanted}</legend>
-        {wishes.map(([value, label]) => (
-          <div class="choice" key={value}>
-            <input
-              type="radio"
-              name="wanted"
-              value={value}
-              id={`wanted-${value}`}
-              checked={wanted === value}
-            />
-            <label for={`wanted-${value}`}>{label}</label>
-          </div>
-        ))}
-      </fieldset>
-      <button class="button" data-kind="secondary" type="submit">
-        {w.noteRequest}
-      </button>
-    </form>
   );
 }

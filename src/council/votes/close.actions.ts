@@ -1,20 +1,27 @@
 import type { JournalEvent } from '#journal/record.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { found } from '#kit/http/stop.ts';
-import { councilPermissions } from '../core/permissions.ts';
 import { statutesOf } from '../law/association.rules.ts';
 import { ballotStates } from '../law/ballot-state.rules.ts';
 import type { Choice } from '../law/outcome.rules.ts';
 import type { Refused } from '../model/refusals.rules.ts';
-import { type ItemNow, itemAt, lastVote, type SittingNow, type VoteNow } from '../model/sitting.rules.ts';
+import {
+  type ItemNow,
+  itemAt,
+  lastVote,
+  type OrdinaryCount,
+  type SittingNow,
+  type VoteNow,
+} from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import { countVote, fitsRoom, type SecretBox } from '../model/vote-count.rules.ts';
-import { quorumCountNow } from '../sittings/checks.rules.ts';
+import { askingOf, conducts } from '../sittings/conduct.rules.ts';
 import { takeStep } from '../sittings/steps.rules.ts';
 import {
+  type ItemStep,
   inSitting,
   runSittingAction,
   type SittingActed,
@@ -64,56 +71,59 @@ export function closeVote(
 ): Promise<Result<readonly JournalEvent[], Refused>> {
   return runSittingAction(ctx, viewer, given, {
     find: (sitting) => found(itemAt(sitting, given.rank)),
-    work: async (tx, sitting, at, item) => {
-      const vote = lastVote(item);
-      if (!vote) return refuse<Refused>({ code: 'BALLOT_NOT_OPEN' });
-      const asking = { role: viewer.acting?.role ?? null, quorum: quorumCountNow(sitting) };
-      const taken = takeStep(ballotStates, vote.state, 'close', {}, asking);
-      if (!taken.ok) return taken;
-      const refusals = [...countRefusals(sitting, item, vote)];
-      if (refusals.length > 0) return refuse(...refusals);
-      const box = vote.mode === 'secret' ? await openBox(tx, vote.id) : null;
-      const count = countVote(sitting, item, vote, box);
-      const db = tx.withTables<CouncilTables>();
-      await db
-        .updateTable('council.vote')
-        .set({ state: taken.value.to, closed_at: at })
-        .where('id', '=', vote.id)
-        .execute();
-      await db
-        .insertInto('council.vote_count')
-        .values({
-          vote_id: vote.id,
-          at,
-          present: count.present,
-          represented: count.represented,
-          represented_seats: JSON.stringify(count.representedSeats),
-          recused_seats: JSON.stringify(count.recusedSeatIds),
-          counted: JSON.stringify(count.counted),
-          left_seats: JSON.stringify(count.leftSeatIds),
-          silent_seats: JSON.stringify(count.silentSeatIds),
-          chair_choice: count.chairChoice,
-        })
-        .execute();
-      const candidates = await storeCandidateCounts(tx, vote);
-      const statutes = sitting.profile === 'association' ? statutesOf(sitting.rules) : null;
-      return ok([
-        sittingEvent(sitting, 'vote.closed', {
-          item: item.rank,
-          vote: vote.id,
-          mode: vote.mode,
-          present: count.present,
-          represented: count.represented,
-          counted: { ...count.counted },
-          ...(candidates && { candidates }),
-          ballots: ballotsBySeat(sitting, vote),
-          // By which law it was counted, so that a file which tells another is found out.
-          profile: sitting.profile,
-          statutes: statutes && { ...statutes },
-        }),
-      ]);
-    },
+    work: (tx, sitting, at, item) => closeVoteStep({ tx, viewer, sitting, item, at }),
   });
+}
+
+/** The work of `closeVote`. */
+export async function closeVoteStep({ tx, viewer, sitting, item, at }: ItemStep): Promise<SittingActed> {
+  const vote = lastVote(item);
+  if (!vote) return refuse<Refused>({ code: 'BALLOT_NOT_OPEN' });
+  const asking = askingOf(sitting, viewer);
+  const taken = takeStep(ballotStates, vote.state, 'close', {}, asking);
+  if (!taken.ok) return taken;
+  const refusals = [...countRefusals(sitting, item, vote)];
+  if (refusals.length > 0) return refuse(...refusals);
+  const box = vote.mode === 'secret' ? await openBox(tx, vote.id) : null;
+  const count = countVote(sitting, item, vote, box);
+  const db = tx.withTables<CouncilTables>();
+  await db
+    .updateTable('council.vote')
+    .set({ state: taken.value.to, closed_at: at })
+    .where('id', '=', vote.id)
+    .execute();
+  await db
+    .insertInto('council.vote_count')
+    .values({
+      vote_id: vote.id,
+      at,
+      present: count.present,
+      represented: count.represented,
+      represented_seats: JSON.stringify(count.representedSeats),
+      recused_seats: JSON.stringify(count.recusedSeatIds),
+      counted: JSON.stringify(count.counted),
+      left_seats: JSON.stringify(count.leftSeatIds),
+      silent_seats: JSON.stringify(count.silentSeatIds),
+      chair_choice: count.chairChoice,
+    })
+    .execute();
+  const candidates = await storeCandidateCounts(tx, vote);
+  const statutes = sitting.profile === 'association' ? statutesOf(sitting.rules) : null;
+  return ok([
+    sittingEvent(sitting, 'vote.closed', {
+      item: item.rank,
+      vote: vote.id,
+      mode: vote.mode,
+      present: count.present,
+      represented: count.represented,
+      counted: { ...count.counted },
+      ...(candidates && { candidates }),
+      ballots: ballotsBySeat(sitting, vote),
+      // By which law it was counted, so that a file which tells another is found out.
+      profile: sitting.profile,
+      statutes: statutes && { ...statutes },
+    }),
+  ]);
 }
 
 /** What was voted in secret, in numbers; the box says nothing else. */
@@ -167,22 +177,37 @@ export function enterCount(ctx: Ctx, viewer: Viewer, given: EnteredCount): Promi
     const refusals = [...refusalsOf(sitting, item, viewer, given)];
     if (refusals.length > 0 || !vote || against === null || abstain === null || notTakingPart === null)
       return refuse(...refusals);
-    await tx
-      .withTables<CouncilTables>()
-      .insertInto('council.ordinary_count')
-      .values({
-        vote_id: vote.id,
-        rank: (vote.entered?.rank ?? 0) + 1,
-        against,
-        abstain,
-        not_taking_part: notTakingPart,
-        chair_choice: chairChoice,
-        at,
-      })
-      .execute();
-    const data = { item: item.rank, vote: vote.id, against, abstain, notTakingPart, chair: chairChoice };
-    return ok([sittingEvent(sitting, 'count.entered', data)]);
+    return storeCount({ tx, viewer, sitting, item, at }, vote, {
+      against,
+      abstain,
+      notTakingPart,
+      chairChoice,
+    });
   });
+}
+
+export async function storeCount(
+  { tx, sitting, item, at }: ItemStep,
+  vote: VoteNow,
+  count: Omit<OrdinaryCount, 'rank' | 'at'>,
+): Promise<SittingActed> {
+  const { against, abstain, notTakingPart, chairChoice, named } = count;
+  await tx
+    .withTables<CouncilTables>()
+    .insertInto('council.ordinary_count')
+    .values({
+      vote_id: vote.id,
+      rank: (vote.entered?.rank ?? 0) + 1,
+      against,
+      abstain,
+      not_taking_part: notTakingPart,
+      chair_choice: chairChoice,
+      named: JSON.stringify(named ?? null),
+      at,
+    })
+    .execute();
+  const data = { item: item.rank, vote: vote.id, against, abstain, notTakingPart, chair: chairChoice };
+  return ok([sittingEvent(sitting, 'count.entered', data)]);
 }
 
 function* refusalsOf(
@@ -191,8 +216,7 @@ function* refusalsOf(
   viewer: Viewer,
   given: EnteredCount,
 ): Generator<Refused> {
-  if (!may(viewer, councilPermissions, 'sitting.conduct', sitting.assembly.organisationId))
-    yield { code: 'ROLE_NOT_ALLOWED' };
+  if (!conducts(sitting, viewer)) yield { code: 'ROLE_NOT_ALLOWED' };
   const vote = lastVote(item);
   if (vote?.state !== 'open' || vote.mode !== 'ordinary') yield { code: 'BALLOT_NOT_OPEN' };
   if (sitting.state !== 'opened') yield { code: 'SITTING_NOT_OPEN' };

@@ -9,6 +9,7 @@ import { sittingIsOver } from '../model/sitting-state.rules.ts';
 import { isSubstituteOf } from '../model/substitute.rules.ts';
 import { ActButton } from '../sittings/act-button.component.tsx';
 import { sittingDay } from '../sittings/day.rules.ts';
+import { MemberPicker } from '../sittings/member-picker.component.tsx';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { RequestCounters } from './call.component.tsx';
 import { requestsNow } from './callable-modes.rules.ts';
@@ -49,15 +50,15 @@ function OwnProxy({ visit, sitting, seat }: Given) {
   const inForce = sitting.proxies.filter((proxy) => proxy.state === 'in_force');
   const given = inForce.find((proxy) => proxy.grantorSeatId === seat.id);
   const held = inForce.find((proxy) => proxy.holderSeatId === seat.id);
-  const numberOf = (id: string) => sitting.seats.find((one) => one.id === id)?.number ?? 0;
+  const seatOf = (id: string) => sitting.seats.find((one) => one.id === id) ?? { number: 0 };
   const base = visit.href(`/conseil/seances/${sitting.slug}/ma-place`);
   return (
     <>
-      {held && <p>{w.ownHeld(numberOf(held.grantorSeatId))}</p>}
+      {held && <p>{w.ownHeld(seatOf(held.grantorSeatId))}</p>}
       {given && (
         <form method="post" action={`${base}/revocation`} class="stack" data-gap="small">
           <IdempotencyKey visit={visit} />
-          <p>{w.ownGiven(numberOf(given.holderSeatId))}</p>
+          <p>{w.ownGiven(seatOf(given.holderSeatId))}</p>
           <button class="button" data-kind="quiet" type="submit">
             {w.ownRevoke}
           </button>
@@ -70,10 +71,13 @@ function OwnProxy({ visit, sitting, seat }: Given) {
             <IdempotencyKey visit={visit} />
             <p>{w.proxiesLead}</p>
             {seat.substitute && <p>{substituteWords.proxyWarning[visit.lang]}</p>}
-            <div class="field" data-width="short">
-              <label for="own-holder">{w.holderSeat}</label>
-              <input id="own-holder" name="holder" type="text" inputmode="numeric" autocomplete="off" />
-            </div>
+            <MemberPicker
+              lang={visit.lang}
+              id="own-holder"
+              name="holder"
+              label={w.holderSeat}
+              seats={sitting.seats.filter((one) => one.id !== seat.id)}
+            />
             <button class="button" data-kind="secondary" type="submit">
               {w.ownGive}
             </button>

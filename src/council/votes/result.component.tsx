@@ -3,6 +3,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { type Outcome, outcomeOf } from '../law/outcome.rules.ts';
 import { RuleSaid } from '../law/rule.component.tsx';
 import { councilWords } from '../model/messages.ts';
+import { nameOfSeat, namesOf } from '../model/seat-names.rules.ts';
 import {
   type Counted,
   type ItemNow,
@@ -19,6 +20,8 @@ import { Hemicycle } from './hemicycle.component.tsx';
 import { groupVotes } from './hemicycle.rules.ts';
 import { resultWords } from './messages.ts';
 import { prose } from './prose.rules.ts';
+import { rollCallWords } from './roll-call.messages.ts';
+import { namedPositions } from './roll-call.rules.ts';
 import { RoundResult } from './round-result.component.tsx';
 
 /** What the hemicycle shows, by group, as a table. */
@@ -201,7 +204,7 @@ export function VoteResult(props: CountedVote) {
           />
         </div>
       )}
-      {vote.mode === 'public' && <Names visit={visit} votes={votes} />}
+      {vote.mode === 'public' && <Names sitting={sitting} visit={visit} votes={votes} />}
     </section>
   );
 }
@@ -252,6 +255,12 @@ function CountFacts({
             </div>
           </>
         )}
+        {namedPositions(vote).map(({ position, seatIds }) => (
+          <div key={position}>
+            <dt>{rollCallWords[position][visit.lang]}</dt>
+            <dd>{seatIds.map((id) => nameOfSeat(sitting, id, visit.lang)).join(', ')}</dd>
+          </div>
+        ))}
         <div>
           <dt>{w.cast}</dt>
           <dd>{outcome.votesCast}</dd>
@@ -271,6 +280,7 @@ function CountFacts({
           {silent > 0 && w.silentNote(silent)} {recused > 0 && v.recusedNote(recused)}{' '}
           {vote.mode === 'secret' && v.secretNote}
           {vote.mode === 'ordinary' && v.ordinaryNote} {simulated > 0 && w.simulatedNote(simulated)}
+          {vote.ballots.some((ballot) => ballot.origin === 'clerk') && rollCallWords.note[visit.lang]}
         </small>
       </p>
     </>
@@ -288,15 +298,13 @@ function RepresentedSeats({
   count: VoteCount;
 }) {
   const v = inLang(voiceWords, visit.lang);
-  const numberOf = (id: string) => sitting.seats.find((seat) => seat.id === id)?.number ?? 0;
-  const pairs = count.representedSeats.map((one) =>
-    v.representedBy(numberOf(one.grantor), numberOf(one.holder)),
-  );
+  const seatOf = (id: string) => sitting.seats.find((seat) => seat.id === id) ?? { number: 0 };
+  const pairs = count.representedSeats.map((one) => v.representedBy(seatOf(one.grantor), seatOf(one.holder)));
   return <small>({pairs.join(', ')})</small>;
 }
 
 /** The public ballot seat by seat: L2121-21 CGCT wants the names and how each voted. */
-function Names({ visit, votes }: { visit: Visit; votes: readonly SeatVote[] }) {
+function Names({ visit, sitting, votes }: { visit: Visit; sitting: SittingNow; votes: readonly SeatVote[] }) {
   const w = inLang(resultWords, visit.lang);
   const lines: readonly (readonly [SeatSense, string])[] = [
     ['for', w.for],
@@ -316,7 +324,7 @@ function Names({ visit, votes }: { visit: Visit; votes: readonly SeatVote[] }) {
           return (
             <div key={sense}>
               <dt>{label}</dt>
-              <dd>{numbers.length === 0 ? w.noSeat : w.seats(numbers)}</dd>
+              <dd>{numbers.length === 0 ? w.noSeat : (namesOf(sitting, numbers) ?? w.seats(numbers))}</dd>
             </div>
           );
         })}

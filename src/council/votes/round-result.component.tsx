@@ -1,6 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { answerOf, roundOf } from '../model/nomination-round.rules.ts';
+import { namesOf } from '../model/seat-names.rules.ts';
 import {
   type ItemNow,
   lastVote,
@@ -139,7 +140,7 @@ function Names({
         {lines.map(([label, numbers]) => (
           <div key={label}>
             <dt>{label}</dt>
-            <dd>{numbers.length === 0 ? w.nobody : r.seats(numbers)}</dd>
+            <dd>{numbers.length === 0 ? w.nobody : (namesOf(sitting, numbers) ?? r.seats(numbers))}</dd>
           </div>
         ))}
       </dl>

@@ -79,6 +79,7 @@ story('proxies, shows of hands and secret ballots are neither offered nor accept
       ['demandes', { rank: '1', seats: '1-3', wanted: 'secret' }],
       ['points/1/scrutin', { mode: 'ordinary' }],
       ['points/1/scrutin', { mode: 'secret' }],
+      ['points/1/vote', { mode: 'public', proclaim: 'yes' }],
     ] as const) {
       const page = await clerk.post(`${base}/${to}`, fields);
       assert.equal(page.status, 422, to);

@@ -2,7 +2,10 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { ErasedKind, KeptKind, NameGround } from './inventory.rules.ts';
 
 export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
-  account: { fr: 'Le nom et l’adresse électronique du compte', en: 'The account’s name and e-mail address' },
+  account: {
+    fr: 'Le nom et l’adresse électronique du compte, la date de naissance et le rang d’un élu',
+    en: 'The account’s name and e-mail address, a councillor’s date of birth and rank',
+  },
   sign_in: {
     fr: 'Les sessions et les moyens de connexion',
     en: 'Sessions and means of signing in',

@@ -1,0 +1,137 @@
+import type { JournalEvent } from '#journal/record.ts';
+import { ok, present, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { found } from '#kit/http/stop.ts';
+import { councilPermissions } from '../core/permissions.ts';
+import { proclaimStep } from '../deliberations/proclaim.actions.ts';
+import type { Refused } from '../model/refusals.rules.ts';
+import { type ItemNow, itemAt, lastVote, type Position, type SittingNow } from '../model/sitting.rules.ts';
+import type { CouncilTables } from '../model/sitting.tables.ts';
+import { askingOf } from '../sittings/conduct.rules.ts';
+import { openItemStep } from '../sittings/items.actions.ts';
+import { readSitting } from '../sittings/sitting.queries.ts';
+import {
+  type ItemStep,
+  runSittingAction,
+  type SittingActed,
+  sittingEvent,
+} from '../sittings/transaction.actions.ts';
+import { type BallotRow, storeBallots } from '../votes/ballot.actions.ts';
+import { callVoteStep } from '../votes/call.actions.ts';
+import { closeVoteStep, storeCount } from '../votes/close.actions.ts';
+import {
+  type Exceptions,
+  entryRefusals,
+  needsOpening,
+  positionOf,
+  type SpokenMode,
+  votersOn,
+} from '../votes/roll-call.rules.ts';
+
+export interface EnteredVote extends Exceptions {
+  readonly slug: string;
+  readonly rank: number;
+  readonly mode: SpokenMode;
+  /** False leaves the result proposed, so that it can be checked, then proclaimed or cancelled. */
+  readonly proclaims: boolean;
+  readonly once: string;
+}
+
+/**
+ * Records a show of hands or a roll call in one transaction: opens the item and calls the vote where that is still to do,
+ * stores the votes, closes, and proclaims if asked. Each step is the one that its own button runs.
+ */
+export function enterVote(ctx: Ctx, viewer: Viewer, given: EnteredVote): Promise<SittingActed> {
+  return runSittingAction(ctx, viewer, given, {
+    find: (sitting) => found(itemAt(sitting, given.rank)),
+    work: async (tx, locked, _at, item) => {
+      const refusals = [...refusalsOf(locked, viewer, item, given)];
+      if (refusals.length > 0) return refuse(...refusals);
+      const events: JournalEvent[] = [];
+      for (const [index, run] of stepsOf(item, given).entries()) {
+        const at = ctx.now();
+        const sitting =
+          index === 0 ? locked : await readSitting(tx.withTables<CouncilTables>(), locked.id, civilDay(at));
+        const done = await run({ tx, viewer, sitting, item: found(itemAt(sitting, given.rank)), at });
+        if (!done.ok) return done;
+        events.push(...done.value);
+      }
+      return ok(events);
+    },
+  });
+}
+
+function* refusalsOf(
+  sitting: SittingNow,
+  viewer: Viewer,
+  item: ItemNow,
+  given: EnteredVote,
+): Generator<Refused> {
+  if (!may(viewer, councilPermissions, 'presence.note', sitting.assembly.organisationId))
+    yield { code: 'ROLE_NOT_ALLOWED' };
+  yield* entryRefusals(sitting, item, askingOf(sitting, viewer, item));
+  if (item.state === 'voting' && lastVote(item)?.mode !== given.mode) yield { code: 'EVENT_NOT_ALLOWED' };
+  const voters = new Set(votersOn(sitting, item).map(({ seat }) => seat.number));
+  for (const number of given.bySeat.keys())
+    if (!voters.has(number)) yield { code: 'NO_VOICE', field: `seat-${number}` };
+}
+
+type Run = (step: ItemStep) => Promise<SittingActed>;
+
+function stepsOf(item: ItemNow, given: EnteredVote): Run[] {
+  const steps: Run[] = [];
+  if (needsOpening(item)) steps.push(open);
+  if (item.state !== 'voting') steps.push((step) => callVoteStep(step, given.mode));
+  steps.push((step) => (given.mode === 'public' ? storeRollCall(step, given) : storeHands(step, given)));
+  steps.push(closeVoteStep);
+  if (given.proclaims) steps.push((step) => proclaimStep(step, 'proclaim'));
+  return steps;
+}
+
+async function open(step: ItemStep): Promise<SittingActed> {
+  const opened = await openItemStep(step, 'open');
+  return opened.ok ? ok(opened.value.events) : opened;
+}
+
+async function storeRollCall(
+  { tx, sitting, item, at }: ItemStep,
+  exceptions: Exceptions,
+): Promise<SittingActed> {
+  const vote = present(lastVote(item), 'the vote was called');
+  const ballots = votersOn(sitting, item).flatMap((voter): BallotRow[] => {
+    const choice = positionOf(voter, exceptions);
+    if (choice === 'none') return [];
+    const row = {
+      vote_id: vote.id,
+      seat_id: voter.seat.id,
+      cast_by_seat_id: voter.holder?.id ?? null,
+      attempt: 1,
+      choice,
+      candidacy_id: null,
+      cast_at: at,
+      origin: 'clerk',
+    } as const;
+    return [{ mode: 'public', row }];
+  });
+  await storeBallots(tx, ballots);
+  const data = { item: item.rank, vote: vote.id, ballots: ballots.length };
+  return ok([sittingEvent(sitting, 'roll_call.entered', data)]);
+}
+
+function storeHands(step: ItemStep, exceptions: Exceptions): Promise<SittingActed> {
+  const { sitting, item } = step;
+  const answers = votersOn(sitting, item).map(
+    (voter) => [voter.seat.id, positionOf(voter, exceptions)] as const,
+  );
+  const count = (position: Position): number => answers.filter((one) => one[1] === position).length;
+  const chair = answers.find(([seatId]) => seatId === item.chairSeatId)?.[1] ?? 'none';
+  return storeCount(step, present(lastVote(item), 'the vote was called'), {
+    against: count('against'),
+    abstain: count('abstain'),
+    notTakingPart: count('none'),
+    chairChoice: chair === 'none' ? null : chair,
+    named: Object.fromEntries(answers.filter((one) => one[1] !== 'for')),
+  });
+}

@@ -1,0 +1,188 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { refuse } from '#kit/base/result.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
+import type { Form } from '#kit/http/form.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { itemVoices } from '../model/item-voices.rules.ts';
+import type { Refused } from '../model/refusals.rules.ts';
+import { nameOfSeat, seatName } from '../model/seat-names.rules.ts';
+import {
+  type ItemNow,
+  itemAt,
+  lastVote,
+  type Position,
+  type SittingNow,
+  withAmendments,
+} from '../model/sitting.rules.ts';
+import { askingOf } from '../sittings/conduct.rules.ts';
+import { itemHeading } from '../sittings/item.component.tsx';
+import { NameSearch } from '../sittings/name-search.component.tsx';
+import { namedSittingOf } from '../sittings/names.page.ts';
+import { addressOf, rankOf } from '../sittings/request.page.ts';
+import { voiceWords } from '../sittings/voices.messages.ts';
+import { resultWords } from '../votes/messages.ts';
+import { rollCallWords } from '../votes/roll-call.messages.ts';
+import { entryRefusals, nextToVote, positions, spokenModes, votersOn } from '../votes/roll-call.rules.ts';
+import { enterVote } from './enter-vote.actions.ts';
+import { withLaw } from './form-reading.page.ts';
+
+interface Place {
+  readonly sitting: SittingNow;
+  readonly item: ItemNow;
+}
+
+function questionsOf({ sitting, item }: Place, lang: Lang): Question[] {
+  const w = inLang(rollCallWords, lang);
+  const voters = votersOn(sitting, item);
+  const choices = [
+    { value: '', label: w.noException },
+    ...positions.map((value) => ({ value, label: w[value] })),
+  ];
+  const groups = sitting.groups
+    .filter((group) => voters.some(({ seat }) => seat.groupId === group.id))
+    .map((group): Question => ({ kind: 'radio', name: `group-${group.rank}`, label: group.name, choices }));
+  const members = voters.map(({ seat, holder }): Question => {
+    const group = sitting.groups.find((one) => one.id === seat.groupId)?.name ?? '';
+    const about = holder ? `${group}, ${w.heldBy(nameOfSeat(sitting, holder.id, lang))}` : group;
+    return {
+      kind: 'radio',
+      name: `seat-${seat.number}`,
+      label: `${seatName(seat, lang)} – ${about}`,
+      choices,
+    };
+  });
+  const box = <NameSearch lang={lang} id="roll-search" rows=".roll fieldset:has([name^=seat-])" />;
+  const search: Question = { kind: 'note', name: 'search', label: w.byName, content: box };
+  const modes = spokenModes(sitting, item).map((value) => ({ value, label: w[value] }));
+  return [
+    { kind: 'radio', name: 'mode', label: voiceWords.mode[lang], choices: modes },
+    { kind: 'group', name: 'groups', label: w.byGroup, folded: true, questions: groups },
+    {
+      kind: 'group',
+      name: 'members',
+      label: w.byName,
+      hint: w.byNameHint,
+      folded: true,
+      questions: [search, ...members],
+    },
+  ];
+}
+
+/** The answers named `<prefix>-<number>`, by that number. What is no answer goes to `faults`. */
+function answersIn(form: Form, prefix: string, faults: Refused[]): Map<number, Position> {
+  const answers = new Map<number, Position>();
+  for (const field of Object.keys(form.values)) {
+    if (!field.startsWith(`${prefix}-`) || form.text(field) === '') continue;
+    const position = positions.find((one) => one === form.text(field));
+    if (position) answers.set(Number(field.slice(prefix.length + 1)), position);
+    else faults.push({ code: 'CHOICE_MISSING', field });
+  }
+  return answers;
+}
+
+/** POST …/points/:rank/vote: `mode`, `group-<rank>` and `seat-<number>` for the exceptions, `proclaim`. */
+export const voteForm = declareForm({
+  load: async (visit): Promise<Place> => {
+    const sitting = await namedSittingOf(visit, 'presence.note');
+    return { sitting, item: found(itemAt(sitting, rankOf(visit))) };
+  },
+  form: ({ lang }, place) => {
+    const w = inLang(rollCallWords, lang);
+    const { sitting, item } = place;
+    const questions = questionsOf(place, lang);
+    const blank = Object.fromEntries(fieldsOf(questions, lang).map(({ name }) => [name, '']));
+    return {
+      path: addressOf(sitting, `/points/${item.rank}/vote`),
+      questions,
+      values: { ...blank, mode: spokenModes(sitting, item)[0] },
+      // Enter presses the first button, and a proclamation cannot be taken back.
+      button: [
+        { label: w.save, kind: 'secondary' },
+        { label: w.proclaim, name: 'proclaim', value: 'yes' },
+      ],
+    };
+  },
+  act: async ({ ctx, viewer, lang }, { sitting, item }, { form, once }) => {
+    const faults: Refused[] = [];
+    const bySeat = answersIn(form, 'seat', faults);
+    const byGroup = new Map<string, Position>();
+    for (const [rank, position] of answersIn(form, 'group', faults)) {
+      const group = sitting.groups.find((one) => one.rank === rank);
+      if (group) byGroup.set(group.id, position);
+      else faults.push({ code: 'GROUP_UNKNOWN' });
+    }
+    const mode = form.text('mode');
+    if (mode !== 'ordinary' && mode !== 'public')
+      return withLaw(refuse<Refused>({ code: 'MODE_UNKNOWN', field: 'mode' }, ...faults), lang);
+    if (faults.length > 0) return withLaw(refuse(...faults), lang);
+    const proclaims = form.text('proclaim') === 'yes';
+    const given = { slug: sitting.slug, rank: item.rank, mode, bySeat, byGroup, proclaims, once } as const;
+    const done = await enterVote(ctx, viewer, given);
+    const worded = withLaw(done, lang);
+    if (worded.ok) return worded;
+    // A member who has just left has no row in the form any more: the sentence names them.
+    return refuse(
+      ...worded.refusals.map((one) => {
+        const seat =
+          one.code === 'NO_VOICE' && sitting.seats.find(({ number }) => one.field === `seat-${number}`);
+        return seat ? { code: one.code, sentence: `${seatName(seat, lang)} — ${one.sentence}` } : one;
+      }),
+    );
+  },
+  refusals: {},
+  back: (_visit, { sitting }) => addressOf(sitting, '/secretariat'),
+});
+
+/** The item whose vote the clerk can enter now, if any. */
+export function itemToEnter(visit: Visit, sitting: SittingNow): ItemNow | null {
+  const item = nextToVote(sitting);
+  if (!item || entryRefusals(sitting, item, askingOf(sitting, visit.viewer, item)).length > 0) return null;
+  return spokenModes(sitting, item).length > 0 ? item : null;
+}
+
+export function VoteEntry({ visit, sitting, item }: Place & { readonly visit: Visit }): VNode {
+  const { lang } = visit;
+  const w = inLang(rollCallWords, lang);
+  const { own, represented, recused, idle } = itemVoices(sitting, item);
+  const excluded = [...recused, ...idle.map((one) => one.grantorId)].map((id) =>
+    nameOfSeat(sitting, id, lang),
+  );
+  return (
+    <section class="panel stack roll" data-gap="small" data-state="live" aria-labelledby="vote-title">
+      <h2 class="panel-title" id="vote-title">
+        {itemHeading(item, lang)}
+      </h2>
+      <p>
+        {voiceWords.countRoom[lang](own.length, represented.length)} {w.lead}{' '}
+        {excluded.length > 0 && <strong>{w.recused(excluded.join(', '))}</strong>}
+      </p>
+      <voteForm.Form visit={visit} thing={{ sitting, item }} />
+    </section>
+  );
+}
+
+/** One line on the result that was proclaimed last. */
+export function LastResult({ visit, sitting }: { visit: Visit; sitting: SittingNow }): VNode | null {
+  const { lang } = visit;
+  const last = withAmendments(sitting.items)
+    .flatMap((item) => {
+      const vote = lastVote(item);
+      return vote?.proclamation ? [{ item, slug: vote.deliberationSlug, result: vote.proclamation }] : [];
+    })
+    .toSorted((a, b) => a.result.at.getTime() - b.result.at.getTime())
+    .at(-1);
+  if (!last) return null;
+  return (
+    <p class="notice" data-kind="info" role="status">
+      <span>
+        {itemHeading(last.item, lang)} – <strong>{resultWords.verdict[lang](last.result.prose[lang])}</strong>{' '}
+        {last.slug && (
+          <a href={visit.href(`/conseil/deliberations/${last.slug}`)}>{resultWords.deliberation[lang]}</a>
+        )}
+      </span>
+    </p>
+  );
+}

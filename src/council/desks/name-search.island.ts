@@ -1,0 +1,23 @@
+import { plainWords } from '#kit/base/text.ts';
+
+const boxes = '.name-search input';
+
+/** Hides the rows of a list of members that do not hold every typed word. Hidden answers are still sent. */
+export function startNameSearch(): void {
+  // A live page is redrawn whenever somebody acts.
+  for (const event of ['input', 'turbo:render']) document.addEventListener(event, filter);
+  document.addEventListener('keydown', (event) => {
+    if (event.key === 'Enter' && event.target instanceof Element && event.target.matches(boxes))
+      event.preventDefault();
+  });
+}
+
+function filter(): void {
+  for (const box of document.querySelectorAll<HTMLInputElement>(boxes)) {
+    const typed = plainWords(box.value).split(' ').filter(Boolean);
+    for (const row of document.querySelectorAll<HTMLElement>(box.dataset['rows'] ?? '')) {
+      const name = plainWords((row.querySelector('th, legend') ?? row).textContent ?? '');
+      row.hidden = !typed.every((word) => name.includes(word));
+    }
+  }
+}

@@ -1,0 +1,31 @@
+import type { Said } from '#kit/base/i18n.ts';
+
+export const precedenceWords = {
+  title: { fr: 'Vice-présidents et doyen d’âge', en: 'Vice-presidents and eldest member' },
+  lead: {
+    fr: 'Totem s’en sert pour proposer un président de séance quand le président est absent ou n’est pas encore élu. Tout est facultatif.',
+    en: 'Totem uses this to suggest a chair when the president is away or not yet elected. Everything is optional.',
+  },
+  deputies: {
+    fr: 'Vice-présidents, dans l’ordre des nominations',
+    en: 'Vice-presidents, in order of appointment',
+  },
+  moreDeputies: { fr: 'Autres vice-présidents', en: 'More vice-presidents' },
+  deputy: { fr: (rank: number) => `Vice-président ${rank}`, en: (rank: number) => `Vice-president ${rank}` },
+  nobody: { fr: 'Personne', en: 'Nobody' },
+  births: { fr: 'Dates de naissance', en: 'Dates of birth' },
+  birthsHint: {
+    fr: 'Celles des membres les plus âgés suffisent. Seul le secrétariat les voit.',
+    en: 'Those of the oldest members are enough. Only the secretariat sees them.',
+  },
+  save: { fr: 'Enregistrer', en: 'Save' },
+} as const;
+
+export const precedenceRefusals = {
+  MEMBER_UNKNOWN: { fr: 'Choisissez un membre en exercice.', en: 'Choose a member in office.' },
+  RANKED_TWICE: { fr: 'Ce membre a déjà un autre rang.', en: 'This member already has another rank.' },
+  BIRTH_INVALID: {
+    fr: 'Saisissez une date passée, par exemple 21/03/1950.',
+    en: 'Enter a date in the past, such as 1950-03-21.',
+  },
+} as const satisfies Record<string, Said>;

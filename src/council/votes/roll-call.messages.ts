@@ -1,0 +1,35 @@
+/** The form in which the clerk enters a whole vote. */
+export const rollCallWords = {
+  lead: {
+    fr: 'Toutes les voix sont comptées pour, sauf les exceptions que vous cochez.',
+    en: 'Every vote counts as in favour, except those you tick.',
+  },
+  ordinary: { fr: 'À main levée', en: 'Show of hands' },
+  public: { fr: 'Appel nominal (scrutin public)', en: 'Roll call (public ballot)' },
+  byGroup: { fr: 'Exceptions par groupe', en: 'Exceptions by group' },
+  byName: { fr: 'Exceptions par nom, appel nominal', en: 'Exceptions by name, roll call' },
+  byNameHint: {
+    fr: 'Un membre suit l’exception cochée pour son groupe. À défaut, un membre représenté vote comme le porteur de son pouvoir.',
+    en: 'A member follows the exception ticked for their group. Otherwise, a represented member votes like their proxy holder.',
+  },
+  noException: { fr: 'Sans exception', en: 'No exception' },
+  for: { fr: 'Pour', en: 'For' },
+  against: { fr: 'Contre', en: 'Against' },
+  abstain: { fr: 'Abstention', en: 'Abstention' },
+  none: { fr: 'Ne prend pas part', en: 'Not taking part' },
+  heldBy: { fr: (name: string) => `pouvoir : ${name}`, en: (name: string) => `proxy: ${name}` },
+  recused: {
+    fr: (names: string) => `Ne votent pas, en raison d’un déport : ${names}.`,
+    en: (names: string) => `Not voting because of a recusal: ${names}.`,
+  },
+  save: { fr: 'Enregistrer et vérifier', en: 'Save and check' },
+  proclaim: { fr: 'Enregistrer et proclamer', en: 'Save and announce' },
+  otherWays: {
+    fr: 'Vote électronique ou décompte sans noms',
+    en: 'Electronic vote, or a count without names',
+  },
+  note: {
+    fr: 'Appel nominal : les votes ont été saisis par le secrétariat.',
+    en: 'Roll call: the votes were entered by the secretariat.',
+  },
+} as const;
