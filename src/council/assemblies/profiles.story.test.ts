@@ -57,7 +57,11 @@ story('a commune grants a closed session that three members ask; an EPCI refuses
     four.text,
     /Le huis clos doit être demandé par cinq membres au moins.*L2121-18, L5211-11 CGCT : le huis clos est demandé par cinq membres/,
   );
-  assert.match(four.body, /value="3, 8, 12, 40"/);
+  const body = new URLSearchParams('by=members&seats=3&seats=40');
+  const ticked = await (
+    await play.secretariat.raw(`${play.base}/huis-clos`, { method: 'POST', body })
+  ).text();
+  assert.deepEqual(ticked.match(/(?<=name="seats" value=")\d+(?=" checked)/g), ['3', '40']);
   await run(world, "update council.assembly set profile = 'commune'");
   const two = await decide('3, 8');
   assert.equal(two.status, 422);
