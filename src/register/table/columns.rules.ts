@@ -84,5 +84,13 @@ export function listColumn(field: Field, lang: Lang, year: number): DataColumn<S
   if (amountKeys.includes(key)) return { ...base, type: 'money', filter: true, value: as(BigInt) };
   if (type === 'number') return { ...base, type, filter: true, value: as(Number) };
   if (type === 'date') return { ...base, type, filter: true, value: as(String) };
-  return { ...base, type: 'text', value: (actor) => base.cell(actor) || null };
+  if (key !== 'commune') return { ...base, type: 'text', value: (actor) => base.cell(actor) || null };
+  // Showing a town looks for its namesakes, and many actors share one.
+  const towns = new Map<string, string>();
+  const showTown = (town: string): string => {
+    const text = towns.get(town) ?? field.show(town, lang);
+    towns.set(town, text);
+    return text;
+  };
+  return { ...base, type: 'text', value: as(showTown) };
 }

@@ -6,9 +6,11 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { List, Recipient } from '#kit/lists/list.ts';
 import type { ListQuery } from '#kit/lists/query.ts';
 import { filteredRows } from '#kit/lists/rows.ts';
+import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { CellValue, Field, StoredActor } from '../fields/field.rules.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
+import { figureDependencies } from '../figure-data/cache.queries.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
 import { everyActor, type Facet } from '../model/filters.rules.ts';
@@ -113,14 +115,32 @@ export async function matchingRanks(
     ...(rest.sort ? [rest.sort.id] : []),
   ];
   if (keys.length === 0) return found;
-  const slim: StoredActor[] = [];
-  for await (const actors of actorBatches(ctx, found, keys))
-    for (const { rank, values } of actors) {
-      const needed = Object.fromEntries(keys.map((key) => [key, values[key] ?? null]));
-      slim.push({ id: '', slug: '', rank, values: needed });
-    }
-  return filteredRows(list, slim, rest, lang).map((one) => one.rank);
+  const values = await columnValues(ctx, [...new Set(keys)], currentYear(ctx));
+  const byRank = new Map(values.map((one) => [one.rank, one]));
+  const actors = found.flatMap((rank) => byRank.get(rank) ?? []);
+  return filteredRows(list, actors, rest, lang).map((one) => one.rank);
 }
+
+/** Every listed actor with only these values, to filter and sort by. */
+const columnValues = cachedRows(
+  async (ctx: Reader, those: Those, keys: readonly string[], year: number): Promise<StoredActor[]> => {
+    const { rows } = await sql<{ rank: number }>`select rank from register.actor
+      where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
+    const reader = { db: ctx.db, territory: ctx.territory, now: () => new Date(Date.UTC(year, 6)) };
+    const ranks = rows.map((row) => row.rank);
+    const slim: StoredActor[] = [];
+    for await (const actors of actorBatches(reader, ranks, keys))
+      for (const { id, rank, values } of actors)
+        slim.push({
+          id,
+          slug: '',
+          rank,
+          values: Object.fromEntries(keys.map((key) => [key, values[key] ?? null])),
+        });
+    return slim;
+  },
+  figureDependencies,
+);
 
 /** Whom a message to these actors goes to: the holders of a personal link who are confirmed. */
 export async function actorRecipients(

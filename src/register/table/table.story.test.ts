@@ -145,6 +145,13 @@ onPeople('without scripts: filters, columns, views, exports, bulk actions and th
   assert.deepEqual(await names('commune=29019&col_1-min=10'), ['Algolab']);
   assert.deepEqual(await names('domains=unknown'), ['Cobalt']);
   assert.deepEqual(await names('q=biox'), ['Bioxa']);
+  const headcount = Object.keys(cobalt?.cells ?? {}).find((key) => key.startsWith('headcount')) ?? '';
+  assert.deepEqual(await names(`${headcount}-min=1`), []);
+  await save(lead, [cobalt, { col_1: '2' }]);
+  await save(lead, [bioxa, { [headcount]: '3' }]);
+  assert.deepEqual(await names('tri=col_1'), ['Cobalt', 'Bioxa', 'Algolab']);
+  assert.deepEqual(await names(`${headcount}-min=1`), ['Bioxa']);
+  assert.deepEqual(await names('tri=-commune'), ['Bioxa', 'Algolab', 'Cobalt']);
 
   const query = 'col_1-min=10&colonne=name&colonne=col_1';
   const view = await lead.submit(await lead.get(`${table}/vues/nouvelle?${query}`), words.saveView.fr, {
