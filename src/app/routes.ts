@@ -2,6 +2,7 @@ import { apiRoutes } from '#app/api/routes.ts';
 import { openDataFiles } from '#app/open-data/files.ts';
 import { withPasskeys } from '#app/passkey-routes.ts';
 import { homesOf } from '#app/workspace.ts';
+import { ruleSetsUsing } from '#champions/public.ts';
 import { championsRoutes } from '#champions/routes.ts';
 import { championSection } from '#champions/showcase/membership.component.tsx';
 import { showcaseRoutes } from '#champions/showcase/routes.ts';
@@ -71,7 +72,7 @@ export function routesWith(
   const declared = [
     ...fixedRoutes,
     ...peopleRoutes(provider),
-    ...registerRoutes(online, [championSection, acceleratorSection]),
+    ...registerRoutes(online, [championSection, acceleratorSection], ruleSetsUsing),
   ];
   const all = withPasskeys([...declared, ...mailingRoutes(declared)]);
   const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));

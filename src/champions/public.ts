@@ -1,2 +1,4 @@
 export { cohortsOfActor, findCohort, listCohorts } from './cohorts/queries.ts';
 export { type Cohort, type CohortMember, type CohortWithMembers, cohortPath } from './core/cohort.rules.ts';
+
+export { ruleSetsUsing } from './rule-sets/queries.ts';

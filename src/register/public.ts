@@ -26,6 +26,10 @@ export {
 } from './core/vocabulary.rules.ts';
 export { websiteStanding } from './core/website.rules.ts';
 export { figureTotals } from './dashboards/numbers.queries.ts';
+export { isOrdered, meets } from './fields/condition.rules.ts';
+export { shippedField } from './fields/describe.rules.ts';
+export type { CellValue, Field, StoredActor } from './fields/field.rules.ts';
+export { actorFields, storedActors } from './fields/queries.ts';
 export {
   type Company,
   type CompanyFact,

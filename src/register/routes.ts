@@ -2,6 +2,8 @@ import type { Route } from '#kit/http/route.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { chartsRoutes } from './charts/routes.ts';
 import { allowingTiles } from './charts/tile-policy.page.ts';
+import type { FindRuleSets } from './columns/column.page.tsx';
+import { columnRoutes } from './columns/routes.ts';
 import { companyFactsRoutes } from './company-facts/routes.ts';
 import { dashboardsRoutes } from './dashboards/routes.ts';
 import { directoryRoutes } from './directory/routes.ts';
@@ -27,10 +29,12 @@ import { checkOwner } from './workspace/owner-guard.page.ts';
 export function registerRoutes(
   online: OnlineRegister | null,
   profileSections: readonly ProfileSection[] = [],
+  findRuleSets: FindRuleSets = async () => [],
 ): Route[] {
   return withActorChecks([
     ...editingRoutes,
     ...settingsRoutes,
+    ...columnRoutes(findRuleSets),
     ...figuresRoutes,
     ...companyFactsRoutes,
     ...openDataRoutes,

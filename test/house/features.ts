@@ -65,6 +65,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'directory',
     'saved-views',
     'table',
+    'columns',
     'profile',
     'workspace',
     'example',

@@ -16,7 +16,7 @@ import { actorSirens } from '#register/public.ts';
 import { type Cohort, type CohortWithMembers, cohortPath } from '../core/cohort.rules.ts';
 import { cohortsPath } from '../core/paths.rules.ts';
 import { championsPermissions } from '../core/permissions.ts';
-import { rulesOfCohort } from '../rule-sets/queries.ts';
+import { publicRules } from '../rule-sets/queries.ts';
 import { RulesSection } from '../rule-sets/rules.component.tsx';
 import { verdictCounts } from '../selection/messages.ts';
 import { cohortsCsv, cohortsJson } from './export.rules.ts';
@@ -89,7 +89,7 @@ export const showCohort: Screen = async (visit) => {
             { head: w.track, cell: (one) => one.track.title[lang] },
           ]}
         />
-        <RulesSection visit={visit} rules={await rulesOfCohort(ctx, cohort)} />
+        <RulesSection visit={visit} rules={await publicRules(ctx, cohort)} />
       </>
     ),
   });

@@ -4,7 +4,7 @@ import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { readConfidentiality } from '#register/public.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
-import { rulesOfCohort } from '../rule-sets/queries.ts';
+import { publicRules, rulesOfCohort } from '../rule-sets/queries.ts';
 import { type Admission, admissionsOf, type Run, runSelection, withVerdict } from '../selection/run.rules.ts';
 import { type Trace, traceOf } from '../selection/trace.rules.ts';
 import { maskedToday } from './masking.rules.ts';
@@ -55,7 +55,8 @@ const frozenRun = cached({
   key: (_ctx: Reader, cohort: Cohort) => cohort.hash,
   limit: 2,
   load: async (ctx, cohort): Promise<Run> => {
-    const { rules, snapshot } = await readFrozen(ctx, cohort);
+    const { snapshot } = await readFrozen(ctx, cohort);
+    const rules = await publicRules(ctx, cohort);
     const { companies }: Snapshot = JSON.parse(snapshot);
     return runSelection(rules, maskedToday(companies, rules, await readConfidentiality(ctx)));
   },

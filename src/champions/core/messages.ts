@@ -22,6 +22,11 @@ export const refusals = {
     fr: 'Ces règles ont été modifiées entre-temps. Vérifiez-les, puis renvoyez le formulaire.',
     en: 'These rules were changed in the meantime. Check them, then send the form again.',
   },
+  FIELD_VALUE: { fr: '{text}', en: '{text}' },
+  EQUALS_ONLY_FIELD: {
+    fr: 'Pour ce champ, choisissez « égal à ».',
+    en: 'For this field, choose “equal to”.',
+  },
   UNKNOWN_FACT: {
     fr: 'La donnée « {text} » n’existe pas. Choisissez dans la liste.',
     en: 'There is no data field named “{text}”. Choose one from the list.',

@@ -119,11 +119,16 @@ const table = {
   priority_sector: assessed('Secteur ou objectif prioritaire', 'Priority sector or objective'),
   validated_technology: assessed('Technologie validée', 'Validated technology'),
   committee: assessed('Avis favorable du comité', 'Approved by the committee'),
+  // `field:<number>`: whether a field of the actor passes a test. This name is shown when the field is private or removed.
+  field: {
+    name: { fr: 'Critère interne au territoire', en: 'The territory’s internal criterion' },
+    unit: 'yes_no',
+  },
 } as const satisfies Record<string, Metric>;
 
 export type MetricKey = keyof typeof table;
 export const metrics: Readonly<Record<MetricKey, Metric>> = table;
-export const metricKeys = Object.keys(table) as MetricKey[];
+export const metricKeys = Object.keys(table).filter((key) => key !== 'field') as MetricKey[];
 
 /** A metric with its period, if it has one: `turnover`, `growth:3`, `raised:2023`. */
 export type FactName = MetricKey | `${MetricKey}:${number}`;

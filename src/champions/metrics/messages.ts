@@ -40,7 +40,7 @@ export function gapText({ gap, year }: Measure, lang: Lang): string {
 export function factText(fact: FactName, lang: Lang): string {
   const { key, period } = splitFact(fact);
   const name = metrics[key].name[lang];
-  if (period === null) return name;
+  if (period === null || key === 'field') return name;
   if (isYear(period)) return `${name} ${lang === 'fr' ? 'depuis' : 'since'} ${period}`;
   const plural = period > 1 ? 's' : '';
   if (lang === 'en') return `${name} over ${period} year${plural}`;

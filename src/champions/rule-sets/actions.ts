@@ -8,6 +8,7 @@ import { recordForm, type Saved } from '../core/actions.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import type { Refusal } from '../core/messages.ts';
 import { readCriteria, readHeading, readTrack } from './form.rules.ts';
+import { testableFields } from './queries.ts';
 import { type Edition, type RuleContent, type RuleSet, tracksMax } from './rule-set.rules.ts';
 
 /** An empty rule set, or a copy of an edition. */
@@ -30,24 +31,26 @@ export function saveHeading(ctx: Ctx, ruleSet: RuleSet, sent: Sent): Saved<RuleS
   return revise(ctx, ruleSet, sent, readHeading);
 }
 
-export function saveEligibility(ctx: Ctx, ruleSet: RuleSet, sent: Sent, lang: Lang): Saved<RuleSet> {
-  return revise(ctx, ruleSet, sent, (read) => ({ eligibility: readCriteria(read, lang) }));
+export async function saveEligibility(ctx: Ctx, ruleSet: RuleSet, sent: Sent, lang: Lang): Saved<RuleSet> {
+  const fields = await testableFields(ctx, ruleSet.owner);
+  return revise(ctx, ruleSet, sent, (read) => ({ eligibility: readCriteria(read, lang, fields) }));
 }
 
 /** Edits, moves or removes a track; adds one when `id` is null. */
-export function saveTrack(
+export async function saveTrack(
   ctx: Ctx,
   ruleSet: RuleSet,
   id: string | null,
   sent: Sent,
   lang: Lang,
 ): Saved<RuleSet> {
+  const fields = await testableFields(ctx, ruleSet.owner);
   const others = ruleSet.content.tracks.filter((one) => one.id !== id);
   return revise(ctx, ruleSet, sent, (read) => {
     if (id !== null && read.has('remove')) return { tracks: others };
     if (others.length >= tracksMax) read.object(null, 'TOO_MANY_TRACKS', { text: String(tracksMax) });
     // A version adds one track at most, so its number makes a fresh id.
-    const track = readTrack(read, id ?? `track-${ruleSet.version + 1}`, lang);
+    const track = readTrack(read, id ?? `track-${ruleSet.version + 1}`, lang, fields);
     const position = read.has('position') ? read.count('position', 1, others.length + 1) : others.length + 1;
     return { tracks: others.toSpliced(position - 1, 0, track) };
   });

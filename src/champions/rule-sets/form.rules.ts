@@ -1,9 +1,11 @@
 // Reads the forms of a rule set, and gives the values that fill them.
+
 import { parseBoolean } from '#kit/base/boolean.ts';
 import { namesOtherCurrency, parseDecimal } from '#kit/base/decimal.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { tidyValue } from '#kit/base/text.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
+import { type Field, isOrdered } from '#register/public.ts';
 import { operators, type Reading } from '../evaluator/condition.rules.ts';
 import { decimalOf } from '../evaluator/decimal.rules.ts';
 import {
@@ -15,6 +17,7 @@ import {
   splitFact,
   type Unit,
 } from '../metrics/catalogue.rules.ts';
+import { fieldCriterion, testedField } from './field-criteria.rules.ts';
 import { alternatives, type Criterion, type RuleContent, type TrackRules } from './rule-set.rules.ts';
 
 type RuleFault =
@@ -25,6 +28,8 @@ type RuleFault =
   | 'WRONG_UNIT'
   | 'YES_OR_NO'
   | 'EQUALS_ONLY'
+  | 'EQUALS_ONLY_FIELD'
+  | 'FIELD_VALUE'
   | 'SOURCES_DIFFER'
   | 'NEEDS_RANKING'
   | 'YEAR_AFTER_DATE';
@@ -88,6 +93,24 @@ export function typedValue(value: string, unit: Unit, lang: Lang): string {
   return decimals ? `${grouped}${lang === 'fr' ? ',' : '.'}${decimals}` : grouped;
 }
 
+function readFieldCriterion(read: RuleReader, prefix: string, field: Field, lang: Lang): Criterion {
+  const op = read.choice(`${prefix}op`, operators);
+  if (op !== '=' && !isOrdered(field)) read.object(`${prefix}op`, 'EQUALS_ONLY_FIELD');
+  if (read.has(`${prefix}period`)) read.object(`${prefix}period`, 'PERIOD_UNUSED');
+  const parsed = field.parse(read.text(`${prefix}value`, 500), lang);
+  if (!parsed.ok)
+    read.object(`${prefix}value`, 'FIELD_VALUE', { text: parsed.refusals[0]?.message[lang] ?? '' });
+  const value = parsed.ok ? parsed.value : null;
+  if (value === null) read.object(`${prefix}value`, 'REQUIRED');
+  return fieldCriterion({
+    key: field.key,
+    type: field.type,
+    op,
+    value,
+    blankFails: read.has(`${prefix}blankFails`),
+  });
+}
+
 function readCriterion(read: RuleReader, prefix: string, lang: Lang): Criterion {
   const fact = readFact(read, prefix);
   const op = read.choice(`${prefix}op`, operators);
@@ -107,24 +130,31 @@ function readCriterion(read: RuleReader, prefix: string, lang: Lang): Criterion 
   if (first && second && !first.source) read.object(`${prefix}source`, 'SOURCES_DIFFER');
   if (second && (!second.source || second.source === first?.source))
     read.object(`${prefix}rivalSource`, 'SOURCES_DIFFER');
-  const letter = `${prefix}alternative`;
-  return {
-    fact,
-    op,
-    thresholds,
-    ...(read.has(letter) && { alternative: read.choice(letter, alternatives) }),
-  };
+  return { fact, op, thresholds };
 }
 
-export function readCriteria(read: RuleReader, lang: Lang): Criterion[] {
+/** `fields`: those of the actors that a criterion may test. */
+export function readCriteria(read: RuleReader, lang: Lang, fields: readonly Field[] = []): Criterion[] {
   return read
     .rows('criterion')
     .filter((prefix) => !read.has(`${prefix}remove`))
-    .map((prefix) => readCriterion(read, prefix, lang));
+    .map((prefix) => {
+      const field = fields.find(({ key }) => read.text(`${prefix}fact`) === `field:${key}`);
+      const criterion = field
+        ? readFieldCriterion(read, prefix, field, lang)
+        : readCriterion(read, prefix, lang);
+      const letter = `${prefix}alternative`;
+      return read.has(letter) ? { ...criterion, alternative: read.choice(letter, alternatives) } : criterion;
+    });
 }
 
-export function readTrack(read: RuleReader, id: string, lang: Lang): TrackRules {
-  const track = { id, title: read.said('title', 120), criteria: readCriteria(read, lang) };
+export function readTrack(
+  read: RuleReader,
+  id: string,
+  lang: Lang,
+  fields: readonly Field[] = [],
+): TrackRules {
+  const track = { id, title: read.said('title', 120), criteria: readCriteria(read, lang, fields) };
   if (!read.has('rank-fact')) {
     for (const field of ['places', 'tie-fact', 'minimum'])
       if (read.has(field)) read.object(field, 'NEEDS_RANKING');
@@ -146,8 +176,12 @@ function factValues(fact: FactName, prefix: string): Values {
   return { [`${prefix}fact`]: key, [`${prefix}period`]: String(period ?? '') };
 }
 
-export function criteriaValues(criteria: readonly Criterion[], lang: Lang): Values {
-  const rows = criteria.flatMap(({ fact, op, thresholds, alternative = '' }, index) => {
+export function criteriaValues(
+  criteria: readonly Criterion[],
+  lang: Lang,
+  fields: readonly Field[] = [],
+): Values {
+  const rows = criteria.flatMap(({ fact, op, thresholds, test, alternative = '' }, index) => {
     const [first, second] = thresholds ?? [];
     const typed = (one?: Reading): string => (one ? typedValue(one.value, metricOf(fact).unit, lang) : '');
     return Object.entries({
@@ -159,16 +193,27 @@ export function criteriaValues(criteria: readonly Criterion[], lang: Lang): Valu
       rivalSource: second?.source ?? '',
       unknown: thresholds ? '' : 'yes',
       alternative,
+      ...(test && {
+        fact: `field:${test.key}`,
+        period: '',
+        op: test.op,
+        value: testedField(fields, test)?.show(test.value, lang) ?? '',
+        blankFails: test.blankFails ? 'yes' : '',
+      }),
     }).map(([name, value]) => [`criterion-${index + 1}-${name}`, value]);
   });
   return Object.fromEntries(rows);
 }
 
-export function trackValues({ title, criteria, ranking }: TrackRules, lang: Lang): Values {
+export function trackValues(
+  { title, criteria, ranking }: TrackRules,
+  lang: Lang,
+  fields: readonly Field[] = [],
+): Values {
   return {
     titleFr: title.fr,
     titleEn: title.en,
-    ...criteriaValues(criteria, lang),
+    ...criteriaValues(criteria, lang, fields),
     ...(ranking && {
       ...factValues(ranking.by, 'rank-'),
       places: String(ranking.places ?? ''),

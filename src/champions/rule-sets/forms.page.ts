@@ -10,7 +10,7 @@ import { ruleSetPath } from '../core/paths.rules.ts';
 import { createRuleSet, saveEligibility, saveHeading, saveTrack } from './actions.ts';
 import { criteriaValues, trackValues } from './form.rules.ts';
 import { ruleWords } from './messages.ts';
-import { findEdition, findRuleSet } from './queries.ts';
+import { findEdition, findRuleSet, testableFields } from './queries.ts';
 import { criteriaQuestion, headingQuestions, rankingQuestion } from './questions.component.ts';
 import type { RuleSet } from './rule-set.rules.ts';
 
@@ -72,15 +72,18 @@ export const headingForm = actScreens({
 });
 
 export const eligibilityForm = actScreens({
-  load: loadRuleSet,
-  page: ({ lang }, ruleSet) => ({
+  load: async (visit) => ({
+    ruleSet: await loadRuleSet(visit),
+    fields: await testableFields(visit.ctx, ownerOf(visit)),
+  }),
+  page: ({ lang }, { ruleSet, fields }) => ({
     ...revision(ruleSet, lang),
     title: ruleWords.editEligibility[lang],
     lead: ruleWords.eligibilityLead[lang],
-    questions: [criteriaQuestion(lang)],
-    values: criteriaValues(ruleSet.content.eligibility, lang),
+    questions: [criteriaQuestion(lang, fields)],
+    values: criteriaValues(ruleSet.content.eligibility, lang, fields),
   }),
-  act: (visit, ruleSet, sent) => saveEligibility(visit.ctx, ruleSet, sent, visit.lang),
+  act: (visit, { ruleSet }, sent) => saveEligibility(visit.ctx, ruleSet, sent, visit.lang),
   refusals,
 });
 
@@ -90,10 +93,11 @@ export const trackForm = actScreens({
     const [ruleSet, id] = [await loadRuleSet(visit), visit.params['track']];
     return {
       ruleSet,
+      fields: await testableFields(visit.ctx, ruleSet.owner),
       track: id === undefined ? null : found(ruleSet.content.tracks.find((one) => one.id === id)),
     };
   },
-  page: ({ lang }, { ruleSet, track }) => {
+  page: ({ lang }, { ruleSet, track, fields }) => {
     const w = inLang(ruleWords, lang);
     const { tracks } = ruleSet.content;
     return {
@@ -102,13 +106,13 @@ export const trackForm = actScreens({
       lead: w.trackLead,
       questions: [
         { kind: 'said', name: 'title', label: w.title, maxlength: 120 },
-        criteriaQuestion(lang),
+        criteriaQuestion(lang, fields),
         rankingQuestion(lang),
         { kind: 'number', name: 'position', label: w.position },
         ...(track ? [{ kind: 'tick' as const, name: 'remove', label: w.removeTrack }] : []),
       ],
       values: {
-        ...(track && trackValues(track, lang)),
+        ...(track && trackValues(track, lang, fields)),
         position: String((track ? tracks.indexOf(track) : tracks.length) + 1),
       },
     };

@@ -51,7 +51,15 @@ export const ruleWords = {
   },
   operator: { fr: 'Comparaison', en: 'Comparison' },
   threshold: { fr: 'Seuil', en: 'Threshold' },
-  thresholdHint: { fr: 'Par exemple 5 M€, 25 %, 50 ou oui.', en: 'For example €5 M, 25%, 50 or yes.' },
+  thresholdHint: {
+    fr: 'Par exemple 5 M€, 25 %, 50, oui ou Sète.',
+    en: 'For example €5 M, 25%, 50, yes or Sète.',
+  },
+  profileField: { fr: (name: string) => `Fiche : ${name}`, en: (name: string) => `Profile: ${name}` },
+  blankFails: {
+    fr: 'Pour un champ de la fiche : une case vide ne remplit pas la condition',
+    en: 'For a profile field: an empty value does not meet the condition',
+  },
   more: { fr: 'Alternative, source, seuil incertain', en: 'Alternative, source, uncertain threshold' },
   alternative: { fr: 'Alternative', en: 'Alternative' },
   alternativeHint: {
@@ -112,7 +120,8 @@ export const ruleWords = {
 } as const;
 
 /** « Fonds levés sur 2 ans : plus de 10 000 000 € ou 20 000 000 €, selon la source ». */
-export function criterionText({ fact, op, thresholds }: Criterion, lang: Lang): string {
+export function criterionText({ fact, op, thresholds, test, label }: Criterion, lang: Lang): string {
+  if (test) return label?.[lang] ?? factText(fact, lang);
   const { unit } = metricOf(fact);
   const name = factText(fact, lang) + ruleWords.colon[lang];
   if (!thresholds) return name + { fr: 'seuil non connu', en: 'threshold not known' }[lang];

@@ -1,10 +1,15 @@
 import { readdir, readFile } from 'node:fs/promises';
 import { sql } from 'kysely';
+import type { Said } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { findScope } from '#people/public.ts';
+import { actorFields, type Field, shippedField } from '#register/public.ts';
 import type { Cohort, Owner } from '../core/cohort.rules.ts';
-import type { Edition, RuleContent, RuleSet } from './rule-set.rules.ts';
+import { ruleSetPath } from '../core/paths.rules.ts';
+import { withFieldLabels } from './field-criteria.rules.ts';
+import { type Edition, everyCriterion, type RuleContent, type RuleSet } from './rule-set.rules.ts';
 
 type Reader = Pick<Ctx, 'db'>;
 
@@ -32,6 +37,40 @@ export async function rulesOfCohort({ db }: Reader, cohort: Cohort): Promise<Rul
   const { rows } = await sql<{ content: RuleContent }>`select content from champions.rule_version
     where rule_set_id = ${cohort.ruleSetId} and version = ${cohort.ruleVersion}`.execute(db);
   return present(rows[0], 'a cohort has its rules').content;
+}
+
+const testableKeys = ['commune', 'kind', 'domains'] as const;
+
+/** The fields that an owner's criteria may test, private ones included. The programme has no columns, sectors or kinds of its own. */
+export async function testableFields({ db }: Reader, owner: Owner): Promise<Field[]> {
+  const territory = owner.kind === 'territory' ? await findScope({ db }, 'territory', owner.id) : null;
+  if (!territory) return testableKeys.map((key) => shippedField(key));
+  return (await actorFields({ db, territory })).filter(
+    (field) => field.own || testableKeys.some((key) => key === field.key),
+  );
+}
+
+/** A cohort's rules as anybody may read them: a criterion on a column that is private today stays unnamed. */
+export async function publicRules(ctx: Reader, cohort: Cohort): Promise<RuleContent> {
+  const rules = await rulesOfCohort(ctx, cohort);
+  if (!everyCriterion(rules).some((one) => one.test)) return rules;
+  const fields = await testableFields(ctx, cohort.owner);
+  return withFieldLabels(
+    rules,
+    fields.filter((field) => field.public),
+  );
+}
+
+/** The territory's rule sets that test this field. */
+export async function ruleSetsUsing(
+  ctx: Pick<Ctx, 'db' | 'territory'>,
+  key: string,
+): Promise<{ name: Said; path: string }[]> {
+  const { territory } = ctx;
+  const ruleSets = territory ? await listRuleSets(ctx, { ...territory, kind: 'territory', name: '' }) : [];
+  return ruleSets
+    .filter(({ content }) => everyCriterion(content).some((one) => one.test?.key === key))
+    .map((ruleSet) => ({ name: ruleSet.content.title, path: ruleSetPath(ruleSet) }));
 }
 
 /** One file each; the file's name is the edition's id. */

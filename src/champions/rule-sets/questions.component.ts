@@ -1,6 +1,7 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import type { Field } from '#register/public.ts';
 import { type MetricKey, metricKeys, metrics } from '../metrics/catalogue.rules.ts';
 import { operatorNames } from '../metrics/messages.ts';
 import { ruleWords } from './messages.ts';
@@ -19,10 +20,14 @@ export function headingQuestions(lang: Lang): Question[] {
   ];
 }
 
-export function criteriaQuestion(lang: Lang): Question {
+export function criteriaQuestion(lang: Lang, fields: readonly Field[]): Question {
   const w = inLang(ruleWords, lang);
   const optional = true;
   const letters = alternatives.map((value) => ({ value, label: value }));
+  const tested = fields.map(({ key, label }) => ({
+    value: `field:${key}`,
+    label: w.profileField(label[lang]),
+  }));
   const details: Question[] = [
     {
       kind: 'choice',
@@ -36,6 +41,7 @@ export function criteriaQuestion(lang: Lang): Question {
     { kind: 'text', name: 'rival', label: w.rival, optional },
     { kind: 'text', name: 'rivalSource', label: w.rivalSource, optional },
     { kind: 'tick', name: 'unknown', label: w.thresholdUnknown },
+    { kind: 'tick', name: 'blankFails', label: w.blankFails },
   ];
   return {
     kind: 'rows',
@@ -43,7 +49,7 @@ export function criteriaQuestion(lang: Lang): Question {
     label: w.condition,
     more: w.addCondition,
     questions: [
-      { kind: 'choice', name: 'fact', label: w.fact, choices: factChoices(lang) },
+      { kind: 'choice', name: 'fact', label: w.fact, choices: [...factChoices(lang), ...tested] },
       { kind: 'number', name: 'period', label: w.period, hint: w.periodHint, optional },
       { kind: 'choice', name: 'op', label: w.operator, choices: choicesOf(inLang(operatorNames, lang)) },
       { kind: 'text', name: 'value', label: w.threshold, hint: w.thresholdHint },

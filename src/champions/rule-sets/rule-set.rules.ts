@@ -1,5 +1,7 @@
 // A rule set as its forms write it, and its translation for the evaluator.
+
 import type { Said } from '#kit/base/i18n.ts';
+import type { CellValue, Field } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import type { Comparison, Condition, Operator, Reading } from '../evaluator/condition.rules.ts';
 import type { SortKey } from '../evaluator/places.rules.ts';
@@ -10,6 +12,16 @@ import type { Reference } from '../metrics/measure.rules.ts';
 export const alternatives = ['A', 'B', 'C', 'D'] as const;
 export const tracksMax = 12;
 
+/** A test of an actor's field. It holds keys and codes, and no name: a column may be private, or become so. */
+export interface FieldTest {
+  readonly key: string;
+  readonly type: Field['type'];
+  readonly op: Operator;
+  readonly value: CellValue;
+  /** An empty cell fails the test instead of leaving it undecided. */
+  readonly blankFails: boolean;
+}
+
 export interface Criterion {
   readonly fact: FactName;
   readonly op: Operator;
@@ -17,6 +29,9 @@ export interface Criterion {
   readonly thresholds: readonly Reading[] | null;
   /** Criteria without a letter must all hold; so must all those of at least one letter. */
   readonly alternative?: (typeof alternatives)[number];
+  readonly test?: FieldTest;
+  /** The test in words. Added for display by `withFieldLabels`, and never stored. */
+  readonly label?: Said;
 }
 
 export interface TrackRules {

@@ -156,7 +156,7 @@ function reasonDetails({ reason, missing, eligibility, tracks }: Trace, lang: La
     case 'missing_facts':
       return missing.map(
         (one) =>
-          factText(one.fact, lang) +
+          (one.label?.[lang] ?? factText(one.fact, lang)) +
           (one.measure.gap === 'not_recorded' ? '' : ` (${measureText(one, lang)})`),
       );
     case 'not_eligible':

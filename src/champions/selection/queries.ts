@@ -5,16 +5,20 @@ import { recentResults } from '#kit/base/recent-results.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { findScope, listOrganisations } from '#people/public.ts';
 import {
+  actorFields,
   type Company,
   companiesWithConfidentialFacts,
   placeOf,
   sharedSirenHolders,
+  storedActors,
 } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import type { Decision } from '../evaluator/select.rules.ts';
 import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
 import { isActiveOn, type Measure, measurerOf } from '../metrics/measure.rules.ts';
-import { factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
+import { measureField, testedField, withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
+import { testableFields } from '../rule-sets/queries.ts';
+import { type Criteria, everyCriterion, factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { contendersOf, type Measured, type Run, runSelection } from './run.rules.ts';
 import { leftOutHolders, type SharedSiren, type SirenChoice, sharedSirensOf } from './shared-sirens.rules.ts';
 
@@ -43,15 +47,20 @@ async function computeRun(ctx: Reader, { owner, content }: RuleSet): Promise<Cur
   const companies = listed.filter((one) => !leftOut.has(one.id) && isActiveOn(one, content.asOf));
   const isAssessed = factsNamed(content).some((fact) => metricOf(fact).assessed);
   const assessed = isAssessed ? await readAssessments(ctx, owner) : null;
+  const fields = await testableFields(ctx, owner);
+  const tested = await measureFields(ctx, owner, content);
   const measure = measurers(JSON.stringify(content), () => companyMeasurer(content));
   const measured = companies.map((company): Measured => {
     const [own, answers] = [measure(company), assessed?.get(company.id)];
-    if (answers === undefined) return own;
-    const named = Object.entries(answers).filter(([fact]) => Object.hasOwn(own.measures, fact));
+    const tests = tested.get(company.id);
+    if (answers === undefined && tests === undefined) return own;
+    const named = Object.entries({ ...answers, ...tests }).filter(([fact]) =>
+      Object.hasOwn(own.measures, fact),
+    );
     return { ...own, measures: { ...own.measures, ...Object.fromEntries(named) } };
   });
   const actors = new Map(companies.map(({ id, slug, name, siren }) => [id, { slug, name, siren }]));
-  const run = runSelection(content, measured);
+  const run = runSelection(withFieldLabels(content, fields), measured);
   return { ...run, contenders: contendersOf(run), actors, sharedSirens };
 }
 
@@ -66,6 +75,31 @@ function companyMeasurer(content: RuleSet['content']): (company: Company) => Mea
     for (const { fact, measure } of facts) measures[fact] = measure(company);
     return { id: company.id, region: needsRegion ? regionOf(company) : null, measures };
   });
+}
+
+/** The results of the criteria on fields, by actor id and fact. */
+async function measureFields(
+  { db }: Reader,
+  owner: Owner,
+  rules: Criteria,
+): Promise<Map<string, Measured['measures']>> {
+  const tests = everyCriterion(rules).flatMap(({ fact, test }) => (test ? [{ fact, test }] : []));
+  const measures = new Map<string, Measured['measures']>();
+  if (tests.length === 0) return measures;
+  for (const { id, kind } of owner.kind === 'territory' ? [owner] : await listOrganisations({ db })) {
+    const territory = kind === 'territory' ? await findScope({ db }, 'territory', id) : null;
+    if (!territory) continue;
+    const [fields, actors] = [
+      await actorFields({ db, territory }),
+      await storedActors({ db, territory }, 'listed'),
+    ];
+    for (const { fact, test } of tests) {
+      const field = testedField(fields, test);
+      for (const actor of actors)
+        measures.set(actor.id, { ...measures.get(actor.id), [fact]: measureField(field, actor, test) });
+    }
+  }
+  return measures;
 }
 
 function regionOf({ communeCode }: Company): string | null {

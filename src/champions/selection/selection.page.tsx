@@ -13,8 +13,9 @@ import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
 import { toolCrumb } from '../core/layout.page.tsx';
 import { editionsPath, ruleSetPath } from '../core/paths.rules.ts';
+import { withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
 import { loadRuleSet } from '../rule-sets/forms.page.ts';
-import { findEdition } from '../rule-sets/queries.ts';
+import { findEdition, testableFields } from '../rule-sets/queries.ts';
 import { isIncomplete } from '../rule-sets/rule-set.rules.ts';
 import { RulesSection } from '../rule-sets/rules.component.tsx';
 import { DecisionTable, SameSirenNotice } from './decisions.component.tsx';
@@ -32,6 +33,7 @@ export const showSelection: Screen = async (visit) => {
   const ruleSet = await loadRuleSet(visit);
   const { content } = ruleSet;
   const [path, hasTracks] = [ruleSetPath(ruleSet), content.tracks.length > 0];
+  const fields = await testableFields(visit.ctx, ruleSet.owner);
   const edition = await findEdition(content.edition);
   const run = hasTracks ? await currentRun(visit.ctx, ruleSet) : null;
   return page(visit, {
@@ -70,7 +72,7 @@ export const showSelection: Screen = async (visit) => {
             </Fact>
           )}
         </dl>
-        <RulesSection visit={visit} rules={content} editPath={path} />
+        <RulesSection visit={visit} rules={withFieldLabels(content, fields)} editPath={path} />
         {run && <Results visit={visit} run={run} path={path} />}
         {run && <SharedSirenTable visit={visit} shared={run.sharedSirens} path={path} />}
       </>

@@ -1,16 +1,25 @@
 // The explanation of one decision. Pages show nothing else of a run's values, so this is where confidential ones are removed.
+import type { Said } from '#kit/base/i18n.ts';
 import { distanceOf, evaluate, type Truth, unmetComparisons } from '../evaluator/condition.rules.ts';
 import { distanceBetween } from '../evaluator/decimal.rules.ts';
 import { type Decision, type Reason, type Standing, type Verdict, whyOf } from '../evaluator/select.rules.ts';
 import type { FactName } from '../metrics/catalogue.rules.ts';
 import type { Measure } from '../metrics/measure.rules.ts';
-import { type Criterion, comparisonOf, conditionOf, type TrackRules } from '../rule-sets/rule-set.rules.ts';
+import {
+  type Criterion,
+  comparisonOf,
+  conditionOf,
+  everyCriterion,
+  type TrackRules,
+} from '../rule-sets/rule-set.rules.ts';
 import type { Run } from './run.rules.ts';
 
 /** A confidential measure has no value, gap or source. */
 export interface Shown {
   readonly fact: FactName;
   readonly measure: Measure;
+  /** Of a criterion on a field. */
+  readonly label?: Said | undefined;
 }
 
 export interface Check extends Shown {
@@ -85,7 +94,10 @@ export function traceOf(run: Run, decision: Decision): Trace {
   return {
     verdict: decision.verdict,
     reason,
-    missing: missing.map((fact) => shown(fact as FactName)),
+    missing: missing.map((fact) => {
+      const label = everyCriterion(run.criteria).find((one) => one.fact === fact)?.label;
+      return { ...shown(fact as FactName), ...(label && { label }) };
+    }),
     eligibility: checksOf(run.criteria.eligibility),
     tracks,
   };

@@ -12,8 +12,10 @@ import { page } from '#kit/ui/page.tsx';
 import { type Refusal, refusals } from '../core/messages.ts';
 import { ruleSetPath } from '../core/paths.rules.ts';
 import { changesBetween } from '../evaluator/select.rules.ts';
+import { withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
 import { loadRuleSet, ruleSetCrumbs } from '../rule-sets/forms.page.ts';
 import { criterionText } from '../rule-sets/messages.ts';
+import { testableFields } from '../rule-sets/queries.ts';
 import type { Criteria, Criterion } from '../rule-sets/rule-set.rules.ts';
 import { DecisionTable } from './decisions.component.tsx';
 import { selectionWords } from './messages.ts';
@@ -32,7 +34,8 @@ export const showWhatIf: Screen = async (visit) => {
   const ruleSet = await loadRuleSet(visit);
   const form = formOf(visit.url.searchParams);
   const read = new FormReader<Refusal>(form);
-  const asked = read.result(readWhatIf(read, ruleSet.content, lang));
+  const criteria = withFieldLabels(ruleSet.content, await testableFields(visit.ctx, ruleSet.owner));
+  const asked = read.result(readWhatIf(read, criteria, lang));
   const faults = asked.ok
     ? []
     : asked.refusals.map((one) => ({ ...one, code: worded(sentences[one.code], one, lang) }));
@@ -88,11 +91,11 @@ export const showWhatIf: Screen = async (visit) => {
 function questionsOf(criteria: Criteria, lang: Lang): Question[] {
   const w = inLang(selectionWords, lang);
   const thresholds = (all: readonly Criterion[], trackId: string | null): Question[] =>
-    all.map((one, index) => ({
-      kind: 'text',
-      name: thresholdField(trackId, index),
-      label: criterionText(one, lang),
-    }));
+    all.flatMap((one, index): Question[] =>
+      one.test
+        ? []
+        : [{ kind: 'text', name: thresholdField(trackId, index), label: criterionText(one, lang) }],
+    );
   const sections = [
     { name: 'eligibility', label: w.eligibility, questions: thresholds(criteria.eligibility, null) },
     ...criteria.tracks.map(({ id, title, criteria: own, ranking }) => {

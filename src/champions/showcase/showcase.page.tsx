@@ -16,7 +16,7 @@ import { findCohortEvenWithdrawn, listCohorts } from '../cohorts/queries.ts';
 import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
 import { toolPaths } from '../core/paths.rules.ts';
 import { championsPermissions } from '../core/permissions.ts';
-import { rulesOfCohort } from '../rule-sets/queries.ts';
+import { publicRules } from '../rule-sets/queries.ts';
 import type { Criteria } from '../rule-sets/rule-set.rules.ts';
 import { RulesSection } from '../rule-sets/rules.component.tsx';
 import { ChampionCard } from './card.component.tsx';
@@ -82,7 +82,7 @@ export async function showShowcase(visit: Visit, cardLinks?: CardLinks): Promise
           )}
           {cards}
         </section>
-        <Selection view={view} rules={await rulesOfCohort(visit.ctx, cohort)} />
+        <Selection view={view} rules={await publicRules(visit.ctx, cohort)} />
         <About view={view} />
       </>
     ),

@@ -2,16 +2,30 @@ import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { prepared } from '#kit/db/connection.ts';
-import type { Actor, ActorRelation, FactSource, Mark } from '../core/actor.rules.ts';
+import type { Actor, ActorRelation, ColumnValue, FactSource, Mark, OwnField } from '../core/actor.rules.ts';
 import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
-import type { Domain, Kind, Layer, RelationType } from '../core/vocabulary.rules.ts';
+import type { RelationType } from '../core/vocabulary.rules.ts';
+import { type ActorColumns, storedColumns } from '../model/actor-fields.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
 import { standingFields } from './display.rules.ts';
 import { facetNames } from './subdomains.queries.ts';
 
-const own: RawBuilder<unknown> = sql`a.slug, a.name, a.other_names, a.kind, a.siren,
-  to_jsonb(ss) as siren_source, a.commune, a.commune_code, a.layer, a.domains, a.subdomains, a.active_from, a.active_until, a.website,
-  a.summary_fr, a.summary_en, to_jsonb(s) as source, a.mark`;
+// Each `exists` is computed once in a statement, so an instance without own kinds or public columns pays nothing for them.
+const ownKind: RawBuilder<unknown> = sql`case when exists (select from register.own_kind) then (
+  select jsonb_build_object('code', k.code, 'name', jsonb_build_object('fr', k.name_fr, 'en', k.name_en))
+  from register.standing_own_value as v join register.own_kind as k on to_jsonb(k.code) = v.value
+  where v.actor_id = a.id and v.field = 'kind' and k.territory_id = a.territory_id and k.kind = a.kind and k.removed_at is null) end`;
+const choiceNames: RawBuilder<unknown> = sql`(select jsonb_agg(choice -> 'name') from jsonb_array_elements(c.choices) as choice
+  where choice -> 'removed' = 'false' and jsonb_exists(v.value, choice ->> 'code'))`;
+const publicColumns: RawBuilder<unknown> = sql`case when exists (select from register.own_column where public) then (
+  select jsonb_agg(jsonb_build_object('key', key, 'name', name, 'type', type, 'value', value) order by position) from (
+    select c.key, c.type, c.position, jsonb_build_object('fr', c.name_fr, 'en', c.name_en) as name,
+      case c.type when 'choices' then ${choiceNames} when 'choice' then ${choiceNames} -> 0 else v.value end as value
+    from register.standing_own_value as v join register.own_column as c on c.key = v.field
+    where v.actor_id = a.id and c.territory_id = a.territory_id and c.public and c.removed_at is null
+  ) as shown where value is not null) end`;
+const own: RawBuilder<unknown> = sql`a.slug, ${sql.join(storedColumns.map((name) => sql.ref(`a.${name}`)))},
+  to_jsonb(ss) as siren_source, to_jsonb(s) as source, ${ownKind} as own_kind, ${publicColumns} as columns`;
 const linked: RawBuilder<unknown> = sql`(select count(*)::int from register.standing_relation as r
   where r.from_id = a.id or r.to_id = a.id) as relation_count`;
 const reason: RawBuilder<string> = sql`i.reason || coalesce(': ' || i.detail, '')`;
@@ -48,25 +62,12 @@ export interface SourceJson {
 }
 
 /** An actor as the statements of this module select it. */
-export interface ActorDbRow {
+export interface ActorDbRow extends ActorColumns {
   readonly slug: string;
-  readonly name: string;
-  readonly other_names: readonly string[];
-  readonly kind: Kind;
-  readonly siren: string | null;
   readonly siren_source: SourceJson | null;
-  readonly commune: string | null;
-  readonly commune_code: string | null;
-  readonly layer: Layer | null;
-  readonly domains: readonly Domain[];
-  readonly subdomains: readonly string[];
-  readonly active_from: PartialDate | null;
-  readonly active_until: PartialDate | null;
-  readonly website: string | null;
-  readonly summary_fr: string | null;
-  readonly summary_en: string | null;
   readonly source: SourceJson;
-  readonly mark: Mark;
+  readonly own_kind: OwnField | null;
+  readonly columns: readonly ColumnValue[] | null;
   readonly inclusion: readonly string[];
   readonly relation_count: number;
 }
@@ -78,6 +79,8 @@ export function readActor(row: ActorDbRow, nameOf: FacetNames): Actor {
     name: row.name,
     otherNames: row.other_names,
     kind: row.kind,
+    ...(row.own_kind && { ownKind: row.own_kind }),
+    ...(row.columns && { columns: row.columns }),
     siren: row.siren,
     sirenSource: row.siren_source === null ? null : readSource(row.siren_source),
     commune: row.commune,

@@ -1,6 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Actor, ActorRelation, OwnField } from '../core/actor.rules.ts';
-import { domains, type Kind } from '../core/vocabulary.rules.ts';
+import { domains, type Kind, kinds } from '../core/vocabulary.rules.ts';
 import { reconciliationTypes } from '../model/entity-types.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
 import { domainOfOwn } from '../model/subdomain.rules.ts';
@@ -62,4 +62,9 @@ export function fieldsInOrder(actor: Pick<Actor, 'domains' | 'subdomains'>): Own
     { code: domain, name: domains[domain] },
     ...actor.subdomains.filter((own) => domainOfOwn(own.code) === domain),
   ]);
+}
+
+/** The shipped kind, then the territory's own if the actor has one. */
+export function kindText({ kind, ownKind }: Pick<Actor, 'kind' | 'ownKind'>, lang: Lang): string {
+  return ownKind ? `${kinds[kind][lang]} · ${ownKind.name[lang]}` : kinds[kind][lang];
 }

@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { ActorField } from '../model/actor-fields.rules.ts';
+import { type ActorField, actorFields } from '../model/actor-fields.rules.ts';
 import type { ImportField, LinkField, SourceField } from '../model/import-fields.rules.ts';
+import { shippedFields } from '../model/shipped-fields.rules.ts';
 
 /** What columns of links, and of the source that each row cites, are called where columns are chosen. */
 export const linkFieldNames: Readonly<Record<LinkField | SourceField, Said>> = {
@@ -27,35 +28,22 @@ export const linkFieldNames: Readonly<Record<LinkField | SourceField, Said>> = {
   },
 };
 
+/** The facts of an actor, as its profile names them. */
+export const actorFieldNames = Object.fromEntries(
+  actorFields.map((field) => [field, shippedFields[field].label]),
+) as Readonly<Record<ActorField, Said>>;
+
 /** What each field of a list is called where columns are chosen. */
 export const importFieldNames: Readonly<Record<ImportField, Said>> = {
-  name: { fr: 'Nom', en: 'Name' },
+  ...actorFieldNames,
   other_names: { fr: 'Autres noms, sigle, enseigne', en: 'Other names, acronym, trading name' },
-  kind: { fr: 'Type d’acteur', en: 'Type of organisation' },
-  siren: { fr: 'SIREN', en: 'SIREN' },
   siret: { fr: 'SIRET', en: 'SIRET' },
-  commune: { fr: 'Commune', en: 'Town' },
   commune_code: { fr: 'Code INSEE de la commune', en: 'INSEE code of the town' },
   postcode: { fr: 'Code postal', en: 'Postcode' },
   department: { fr: 'Département', en: 'Department' },
   address: { fr: 'Adresse (vérifiée, non publiée)', en: 'Address (checked, not published)' },
   latitude: { fr: 'Latitude', en: 'Latitude' },
   longitude: { fr: 'Longitude', en: 'Longitude' },
-  position: { fr: 'Position (latitude, longitude)', en: 'Position (latitude, longitude)' },
-  website: { fr: 'Site', en: 'Website' },
-  layer: { fr: 'Couche', en: 'Layer' },
-  domains: { fr: 'Domaines', en: 'Sectors' },
-  active_from: { fr: 'Début d’activité', en: 'Active from' },
-  active_until: { fr: 'Fin d’activité', en: 'Active until' },
-  summary_fr: { fr: 'Résumé en français', en: 'Summary in French' },
-  summary_en: { fr: 'Résumé en anglais', en: 'Summary in English' },
   slug: { fr: 'Identifiant de la fiche', en: 'Profile ID' },
-  inclusion: { fr: 'Motif d’inclusion', en: 'Reason for inclusion' },
   ...linkFieldNames,
-};
-
-/** The facts of an actor, as its profile names them. */
-export const actorFieldNames: Readonly<Record<ActorField, Said>> = {
-  ...importFieldNames,
-  other_names: { fr: 'Autres noms', en: 'Other names' },
 };

@@ -1,5 +1,6 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import type { Actor, ActorRelation, FactSource, Mark } from '../core/actor.rules.ts';
+import { isReleasedDomain } from '../core/vocabulary.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import type { ActorSite } from '../model/site.rules.ts';
 import { summaryIn } from './display.rules.ts';
@@ -9,6 +10,8 @@ export function actorJson(actor: Actor, publicUrl: string) {
   const { source, sirenSource, relationCount, ...facts } = actor;
   return {
     ...facts,
+    domains: actor.domains.filter(isReleasedDomain),
+    sectors: actor.domains,
     source: source.slug,
     sirenSource: sirenSource?.slug ?? null,
     relationCount,

@@ -1,8 +1,13 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Mark } from '../core/actor.rules.ts';
-import type { ActorColumns, ActorField, ValueContent } from '../model/actor-fields.rules.ts';
+import {
+  type ActorColumns,
+  type ActorField,
+  storedColumns,
+  type ValueContent,
+} from '../model/actor-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
 import { storeSource } from '../sources/actions.ts';
@@ -77,13 +82,8 @@ export interface NewActor {
 export async function storeActors(tx: Tx, territoryId: string, actors: readonly NewActor[]): Promise<void> {
   for (let from = 0; from < actors.length; from += atOnce) {
     const rows = actors.slice(from, from + atOnce).map(({ id, slug, columns }) => ({ id, slug, ...columns }));
-    await sql`insert into register.actor
-        (id, slug, name, other_names, kind, siren, siren_source_id, commune, commune_code, layer, domains, subdomains,
-          active_from, active_until, website, summary_fr, summary_en, source_id, mark, state, territory_id)
-      select one.id, one.slug, one.name, register.texts(one.other_names), one.kind, one.siren, one.siren_source_id, one.commune,
-        one.commune_code, one.layer, register.texts(one.domains), register.texts(one.subdomains), one.active_from, one.active_until, one.website,
-        one.summary_fr, one.summary_en, one.source_id, one.mark, 'listed', ${territoryId}::uuid
-      from ${columnsOf(JSON.stringify(rows))}`.execute(tx);
+    await sql`insert into register.actor (id, slug, ${columnNames}, state, territory_id)
+      select id, slug, ${columnNames}, 'listed', ${territoryId}::uuid from ${actorRows(rows)}`.execute(tx);
   }
 }
 
@@ -102,22 +102,19 @@ export async function showValues(tx: Tx, actorIds: readonly string[]): Promise<v
   );
   const shown = [...standing].flatMap(([id, { values, choices }]) => {
     const columns = shownColumns(values, choices);
-    return columns === null ? [] : [{ id, slug: '', ...columns }];
+    return columns === null ? [] : [{ id, ...columns }];
   });
   for (let from = 0; from < shown.length; from += atOnce) {
-    await sql`update register.actor as a set name = one.name, other_names = register.texts(one.other_names), kind = one.kind,
-        siren = one.siren, siren_source_id = one.siren_source_id, commune = one.commune, commune_code = one.commune_code,
-        layer = one.layer, domains = register.texts(one.domains), subdomains = register.texts(one.subdomains), active_from = one.active_from,
-        active_until = one.active_until, website = one.website, summary_fr = one.summary_fr, summary_en = one.summary_en,
-        source_id = one.source_id, mark = one.mark
-      from ${columnsOf(JSON.stringify(shown.slice(from, from + atOnce)))} where a.id = one.id`.execute(tx);
+    await sql`update register.actor as a set ${assignments}
+      from ${actorRows(shown.slice(from, from + atOnce))} where a.id = one.id`.execute(tx);
   }
 }
 
-function columnsOf(rows: string) {
-  return sql`jsonb_to_recordset(${rows}::jsonb) as one (id uuid, slug text, name text, other_names jsonb, kind text, siren text,
-    siren_source_id uuid, commune text, commune_code text, layer text, domains jsonb, subdomains jsonb, active_from text, active_until text,
-    website text, summary_fr text, summary_en text, source_id uuid, mark text)`;
+const columnNames = sql.join(storedColumns.map((name) => sql.ref(name)));
+const assignments = sql.join(storedColumns.map((name) => sql`${sql.ref(name)} = ${sql.ref(`one.${name}`)}`));
+
+function actorRows(rows: readonly ActorColumns[]): RawBuilder<unknown> {
+  return sql`jsonb_populate_recordset(null::register.actor, ${JSON.stringify(rows)}::jsonb) as one`;
 }
 
 /** Withdraws values that still stand, each by a row; answers those that did. What actors show of it is for `showValues`. */

@@ -12,6 +12,7 @@ import {
   type FieldValue,
   isDenial,
   sourceKey,
+  textColumns,
   type ValueContent,
 } from '../model/actor-fields.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
@@ -226,20 +227,9 @@ export async function shownActor(db: ReadDb, slug: string): Promise<ShownActor |
     .executeTakeFirst();
   if (row === undefined) return null;
   const facts = new Map<ActorField, readonly FieldContent[]>();
-  const single = [
-    'name',
-    'kind',
-    'siren',
-    'layer',
-    'active_from',
-    'active_until',
-    'website',
-    'summary_fr',
-    'summary_en',
-  ] as const;
-  for (const field of single) {
-    const content = row[field];
-    if (content !== null) facts.set(field, [content]);
+  for (const field of textColumns) {
+    const content = (row as Partial<Record<ActorField, unknown>>)[field];
+    if (typeof content === 'string') facts.set(field, [content]);
   }
   if (row.commune !== null && row.commune_code !== null)
     facts.set('commune', [{ name: row.commune, code: row.commune_code }]);

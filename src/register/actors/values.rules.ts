@@ -1,7 +1,6 @@
-import { present } from '#kit/base/result.ts';
 import { communesByDistrict } from '#sirene/public.ts';
 import type { Mark } from '../core/actor.rules.ts';
-import type { Domain, Kind, Layer } from '../core/vocabulary.rules.ts';
+import type { Domain } from '../core/vocabulary.rules.ts';
 import {
   type ActorColumns,
   type ActorField,
@@ -11,6 +10,7 @@ import {
   isDenial,
   manyFields,
   sameContent,
+  textColumns,
   type ValueContent,
 } from '../model/actor-fields.rules.ts';
 import type { Difference } from '../model/import-plan.rules.ts';
@@ -126,21 +126,13 @@ export function shownColumns(values: readonly FieldValue[], choices: Choices): A
   const fields = gathered('domains').map(readField);
   const told = shown('summary_fr') ?? shown('summary_en') ?? name;
   return {
-    name: present(text('name'), 'a shown name is a text'),
+    ...(Object.fromEntries(textColumns.map((field) => [field, text(field)])) as unknown as ActorColumns),
     other_names: gathered('other_names').filter((one) => one !== name.content),
-    kind: kind as Kind,
-    siren: text('siren'),
     siren_source_id: siren?.sourceId ?? null,
     commune: commune?.name ?? null,
     commune_code: commune?.code ?? null,
-    layer: text('layer') as Layer | null,
     domains: [...new Set(fields.map((one) => one.domain))] as Domain[],
     subdomains: [...new Set(fields.flatMap((one) => (one.own === null ? [] : [one.own.code])))],
-    active_from: text('active_from'),
-    active_until: text('active_until'),
-    website: text('website'),
-    summary_fr: text('summary_fr'),
-    summary_en: text('summary_en'),
     source_id: told.sourceId,
     mark: told.mark,
   };

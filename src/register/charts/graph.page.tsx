@@ -10,8 +10,7 @@ import { datePhrase } from '../core/date-phrase.rules.ts';
 import { territoryUrl } from '../core/territory.page.ts';
 import { relationTypes } from '../core/vocabulary.rules.ts';
 import { relationFileColumns } from '../model/export-columns.rules.ts';
-import { figureLimits } from '../model/figure-filters.rules.ts';
-import { type ActorFilters, facets } from '../model/filters.rules.ts';
+import { type ActorFilters, facets, otherFilters } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Position } from '../places/contours.rules.ts';
 import { SourceLink } from '../sources/citation.component.tsx';
@@ -52,8 +51,8 @@ export function GraphForm({ visit, filters, request, view, today }: FormProps) {
       aria-label={w.typeLegend}
     >
       {filters.q !== '' && <input type="hidden" name="q" value={filters.q} />}
-      {figureLimits(filters).map(([name, limit]) => (
-        <input key={name} type="hidden" name={name} value={limit} />
+      {otherFilters(filters).map(([name, value]) => (
+        <input key={`${name} ${value}`} type="hidden" name={name} value={value} />
       ))}
       {facets.flatMap((facet) =>
         filters[facet].map((value) => (

@@ -23,12 +23,24 @@ export interface OwnField {
   readonly name: Said;
 }
 
+/** An actor's value in one of the territory's public columns. Choices are given by name. */
+export interface ColumnValue {
+  readonly key: string;
+  readonly name: Said;
+  readonly type: string;
+  readonly value: string | readonly string[];
+}
+
 /** An actor as listed. Null is « non connu »; `domains` empty too. */
 export interface Actor {
   readonly slug: string;
   readonly name: string;
   readonly otherNames: readonly string[];
   readonly kind: Kind;
+  /** Absent unless it has one of the territory's own kinds. */
+  readonly ownKind?: OwnField;
+  /** Absent unless it has a value in a public column. */
+  readonly columns?: readonly ColumnValue[];
   readonly siren: string | null;
   readonly sirenSource: FactSource | null;
   readonly commune: string | null;

@@ -42,8 +42,19 @@ export const domains = {
   environment: { fr: 'Environnement', en: 'Environment' },
   mobility: { fr: 'Mobilité', en: 'Mobility' },
   sport: { fr: 'Sport', en: 'Sport' },
+  software: { fr: 'Logiciel', en: 'Software' },
+  ai: { fr: 'Intelligence artificielle', en: 'Artificial intelligence' },
+  cybersecurity: { fr: 'Cybersécurité', en: 'Cybersecurity' },
+  agriculture: { fr: 'Agriculture', en: 'Agriculture' },
 } as const satisfies Record<string, Said>;
 export type Domain = keyof typeof domains;
+
+/** The API's field `domains` was released as a closed list, without these; its field `sectors` gives them too. */
+const laterDomains: readonly Domain[] = ['software', 'ai', 'cybersecurity', 'agriculture'];
+
+export function isReleasedDomain(domain: Domain): boolean {
+  return !laterDomains.includes(domain);
+}
 
 /** How one actor is linked to another, said from each end. */
 export const relationTypes = {

@@ -1,8 +1,7 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { figureLimits } from '../model/figure-filters.rules.ts';
-import { facets } from '../model/filters.rules.ts';
+import { facets, otherFilters } from '../model/filters.rules.ts';
 import { picturePaths } from '../model/pictures.rules.ts';
 import type { Board } from './dashboard.queries.ts';
 import { dashboardWords } from './messages.ts';
@@ -29,8 +28,8 @@ export function DashboardForm({ visit, board, years, views }: FormProps) {
       aria-label={w.perimeter}
     >
       {asked.q !== '' && <input type="hidden" name="q" value={asked.q} />}
-      {figureLimits(asked).map(([name, limit]) => (
-        <input key={name} type="hidden" name={name} value={limit} />
+      {otherFilters(asked).map(([name, value]) => (
+        <input key={`${name} ${value}`} type="hidden" name={name} value={value} />
       ))}
       {facets.flatMap((facet) =>
         asked[facet].map((value) => (

@@ -54,7 +54,7 @@ export function ActorCard({ visit, actor, logo, namesake, facts }: CardProps) {
       {summary !== null && <p lang={summary.lang === lang ? undefined : summary.lang}>{summary.text}</p>}
       <ul class="tags">
         <li class="tag" data-kind={tagKind(actor.kind)}>
-          {kinds[actor.kind][lang]}
+          {(actor.ownKind?.name ?? kinds[actor.kind])[lang]}
         </li>
         {fieldsInOrder(actor).map(({ code, name }) => (
           <li key={code} class="tag">

@@ -104,7 +104,7 @@ export function showPictureSvg(picture: Drawn): Screen {
     const { filters } = request;
     const drawing = await draw[picture](visit, filters, (path) => site.publicUrl + visit.href(path));
     const sketch = found(drawing.sketch);
-    const said = filtersSaid(filters, lang, namesIn(counts.facets));
+    const said = filtersSaid(filters, lang, namesIn(counts.facets), counts.own);
     const lines = [
       ...(drawing.said === undefined ? [] : [`${drawing.said}.`]),
       w.filtersSaid(said === '' ? w.noFilter : said),
@@ -137,7 +137,7 @@ export const showFrame: Screen = async (visit) => {
   const { request, counts } = await readLooking(visit.ctx, visit.url.searchParams);
   const { filters } = request;
   const drawing = await draw[picture](visit, filters, visit.href);
-  const said = filtersSaid(filters, lang, namesIn(counts.facets));
+  const said = filtersSaid(filters, lang, namesIn(counts.facets), counts.own);
   const lines = creditLines(visit, await registerDate(visit.ctx), drawing.credits);
   const count = (said === '' ? w.all : w.shown)(counts.total, formatNumber(counts.total, lang));
   return page(visit, {

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -21,6 +22,8 @@ import { type ShownFacts, shownColumns } from '../actors/values.rules.ts';
 import { newSlug } from '../core/actor.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { sameValue } from '../fields/field.rules.ts';
+import { writeFields } from '../fields/values.actions.ts';
 import type { FieldValue } from '../model/actor-fields.rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import {
@@ -31,11 +34,12 @@ import {
   sourceOf,
 } from '../sources/rules.ts';
 import { type EditableActor, editableActor } from './queries.ts';
-import { type ActorFormCode, readActorForm } from './rules.ts';
+import { type ActorFormCode, readActorForm, readOwnAnswers } from './rules.ts';
 
 export type SaveActorCode =
   | ActorFormCode
   | SourceFaultCode
+  | 'FIELD_INVALID'
   | 'SIREN_IS_PERSON'
   | 'CHANGED_MEANWHILE'
   | 'ALREADY_LISTED'
@@ -47,6 +51,7 @@ interface GivenActor {
   /** Null to add an actor. */
   readonly slug: string | null;
   readonly form: Form;
+  readonly lang: Lang;
   readonly source: GivenSource;
   readonly once: string;
 }
@@ -81,8 +86,10 @@ export async function saveActor(
       const reader = { ...ctx, db: tx };
       const actor = await editableActor(reader, given.slug);
       const { wanted, faults } = readActorForm(given.form, actor.shown, actor.domains);
+      const own = readOwnAnswers(given.form, actor.fields, given.lang);
       const refusals = [
         ...faults,
+        ...own.faults.filter(({ field }) => !faults.some((fault) => fault.field === field)),
         ...sourceFaults(cited, civilDay(at)),
         ...(await conflicts(reader, actor, wanted, given.form)),
       ];
@@ -95,7 +102,14 @@ export async function saveActor(
         readOn: source.readOn,
       };
       const { entered, withdrawn } = planEdit(actor.standing, wanted, origin);
-      const fields = [...new Set([...entered, ...withdrawn].map((one) => one.field))];
+      const ownKeys = actor.fields
+        .filter(
+          (field) =>
+            own.values.has(field.key) &&
+            !sameValue(field.read(actor.stored), own.values.get(field.key) ?? null),
+        )
+        .map((field) => field.key);
+      const fields = [...new Set([...[...entered, ...withdrawn].map((one) => one.field), ...ownKeys])];
       if (fields.length === 0) return refuse({ field: null, code: 'NOTHING_CHANGED' });
       const { id, slug } = actor.profile ?? (await createActor(tx, acting.organisationId, entered, at));
       await withdrawValues(
@@ -113,6 +127,8 @@ export async function saveActor(
       }));
       await enterFacts(tx, facts, { mandateId: acting.id, at, shown: actor.profile ? 'pinned' : 'by rule' });
       await showValues(tx, [id]);
+      const edits = ownKeys.map((key) => ({ actorId: id, key, value: own.values.get(key) ?? null }));
+      await writeFields(tx, ctx, edits, { acting, at, source });
       return ok({ id, slug, fields });
     },
   });

@@ -1,10 +1,10 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { choicesOf, type Question } from '#kit/forms/questions.tsx';
-import { actorFieldNames, importFieldNames } from '../actors/fields.messages.ts';
+import type { Question } from '#kit/forms/questions.tsx';
+import { importFieldNames } from '../actors/fields.messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { kinds, layers } from '../core/vocabulary.rules.ts';
-import type { ActorField } from '../model/actor-fields.rules.ts';
+import { formValue } from '../fields/form.rules.ts';
+import { fieldQuestion } from '../fields/question.component.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
 import { givenSource } from '../sources/form.page.ts';
 import { sourceQuestions } from '../sources/questions.page.ts';
@@ -19,6 +19,8 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
   page: ({ lang }, actor) => {
     const w = inLang(editWords, lang);
     const { profile } = actor;
+    const own = actor.fields.filter((field) => field.own || field.key === 'kind');
+    const ticked = own.filter((field) => field.many).map((field) => field.key);
     const distinct: Question = { kind: 'tick', name: 'distinct', label: w.distinct, optional: true };
     const source: Question = {
       ...sourceQuestions(lang, true),
@@ -33,27 +35,36 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
       questions: [...factQuestions(actor, lang), source, ...(profile ? [] : [distinct])],
       values: {
         ...actorFormValues(actor.shown, lang),
+        ...Object.fromEntries(
+          own.map((field) => [field.key, formValue(field, field.read(actor.stored), lang)]),
+        ),
       },
-      hidden: { version: actor.version },
+      hidden: { version: actor.version, ...(ticked.length > 0 && { ticked: ticked.join(' ') }) },
       button: w.save,
     };
   },
-  act: ({ ctx, viewer }, { profile }, { form, once }) =>
-    saveActor(ctx, viewer, { slug: profile?.slug ?? null, form, source: givenSource(form), once }),
+  act: ({ ctx, viewer, lang }, { profile }, { form, once }) =>
+    saveActor(ctx, viewer, { slug: profile?.slug ?? null, form, lang, source: givenSource(form), once }),
   refusals: editRefusals,
   next: ({ slug }) => `/acteurs/${slug}`,
 });
 
-function factQuestions({ domains }: EditableActor, lang: Lang): Question[] {
+/** A shipped field that is not named here is asked under « Autres informations ». */
+const mainKeys = ['name', 'kind', 'summary_fr', 'commune', 'website', 'siren'];
+const moreKeys = ['summary_en', 'other_names', 'active_from', 'active_until', 'layer', 'inclusion'];
+
+function factQuestions({ fields, domains, domainNames }: EditableActor, lang: Lang): Question[] {
   const w = inLang(editWords, lang);
-  const names = inLang(actorFieldNames, lang);
-  const optional = (name: ActorField, kind: 'text' | 'long' | 'date', hint = ''): Question => ({
-    kind,
-    name,
-    label: names[name],
-    hint,
-    optional: true,
-  });
+  const hints: Readonly<Record<string, string>> = {
+    position: w.positionHint,
+    other_names: w.onePerLine,
+    active_from: w.dateHint,
+    inclusion: w.inclusionHint,
+  };
+  const ask = (keys: readonly string[]): Question[] =>
+    keys
+      .flatMap((key) => fields.filter((field) => field.key === key))
+      .map((field) => fieldQuestion(field, lang, field.public ? hints[field.key] : w.privateHint));
   const folded = (name: string, label: string, questions: Question[]): Question => ({
     kind: 'group',
     name,
@@ -61,41 +72,27 @@ function factQuestions({ domains }: EditableActor, lang: Lang): Question[] {
     folded: 'always',
     questions,
   });
+  const placed = [...mainKeys, ...moreKeys, 'domains', 'position'];
+  const others = fields
+    .filter((field) => !field.own && !placed.includes(field.key))
+    .map((field) => field.key);
   const postcode = importFieldNames.postcode[lang];
   return [
-    { kind: 'text', name: 'name', label: names.name },
-    { kind: 'choice', name: 'kind', label: names.kind, choices: choicesOf(inLang(kinds, lang)) },
-    optional('summary_fr', 'long'),
-    optional('commune', 'text'),
-    optional('website', 'text'),
-    optional('siren', 'text'),
+    ...ask([...mainKeys, ...fields.filter((field) => field.own).map((field) => field.key)]),
     folded(
       'domains',
-      names.domains,
+      importFieldNames.domains[lang],
       domains.map((one) => ({
         kind: 'tick',
         name: domainBox(one),
-        label: fieldText(one, lang),
+        label: domainNames.get(one)?.[lang] ?? fieldText(one, lang),
         optional: true,
       })),
     ),
     folded('place', w.place, [
       { kind: 'number', name: 'postcode', label: postcode, hint: w.postcodeHint, optional: true },
-      optional('position', 'text', w.positionHint),
+      ...ask(['position']),
     ]),
-    folded('more', w.more, [
-      optional('summary_en', 'long'),
-      optional('other_names', 'long', w.onePerLine),
-      optional('active_from', 'date', w.dateHint),
-      optional('active_until', 'date'),
-      {
-        kind: 'choice',
-        name: 'layer',
-        label: names.layer,
-        choices: choicesOf(inLang(layers, lang)),
-        optional: true,
-      },
-      optional('inclusion', 'long', w.inclusionHint),
-    ]),
+    folded('more', w.more, ask([...moreKeys, ...others])),
   ];
 }

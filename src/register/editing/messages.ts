@@ -16,6 +16,7 @@ export const editWords = {
   },
   save: { fr: 'Enregistrer', en: 'Save' },
   place: { fr: 'Localisation précise', en: 'Exact location' },
+  privateHint: { fr: 'Visible seulement par l’équipe.', en: 'Only the team sees it.' },
   more: { fr: 'Autres informations', en: 'More details' },
   onePerLine: { fr: 'Un par ligne.', en: 'One per line.' },
   positionHint: {
@@ -74,6 +75,7 @@ export const editWords = {
 export const editRefusals = {
   ...importFaultWords,
   ...claimWords,
+  FIELD_INVALID: { fr: '{text}', en: '{text}' },
   REQUIRED: { fr: 'Ce champ est obligatoire.', en: 'This field is required.' },
   TEXT_TOO_LONG: {
     fr: 'Trop long : 2 000 caractères au plus pour un résumé, 200 pour un éditeur, 300 ailleurs.',

@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import type { Said } from '#kit/base/i18n.ts';
 import { sha256 } from '#kit/base/ids.ts';
 import { found } from '#kit/http/stop.ts';
 import { shownFacts } from '../actors/edit-plan.rules.ts';
@@ -9,6 +10,8 @@ import type { ShownFacts, Standing } from '../actors/values.rules.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf, domains } from '../core/vocabulary.rules.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
+import { actorFields, storedActors } from '../fields/queries.ts';
 import { domainBox } from './rules.ts';
 
 export interface EditableActor {
@@ -20,23 +23,40 @@ export interface EditableActor {
   readonly version: string;
   /** The domains and subdomains to offer, as values store them. */
   readonly domains: readonly string[];
+  /** The current names of the territory's own among them. */
+  readonly domainNames: ReadonlyMap<string, Said>;
+  readonly fields: readonly Field[];
+  readonly stored: Pick<StoredActor, 'values'>;
 }
 
 /** What the actor form starts from. Stops with NOT_FOUND unless the territory lists this actor. */
 export async function editableActor(ctx: Reader, slug: string | null): Promise<EditableActor> {
   const profiles = await profilesNow(ctx, slug === null ? [] : [slug]);
   const profile = slug === null ? null : found([...profiles.values()].find((one) => one.state === 'listed'));
-  const stored = profile && (await standingValues(ctx.db, [profile.id])).get(profile.id);
-  const standing = stored ?? { values: [], choices: new Map() };
+  const [stored = { values: {} }] = profile ? await storedActors(ctx, { ids: [profile.id] }) : [];
+  const values = profile && (await standingValues(ctx.db, [profile.id])).get(profile.id);
+  const standing = values ?? { values: [], choices: new Map() };
   const shown = shownFacts(standing);
-  const own = (await subdomains(ctx)).map((one) => one.content);
-  const offered = [...codesOf(domains), ...own, ...(shown.get('domains') ?? []).map(String)];
+  const own = await subdomains(ctx);
+  const offered = [
+    ...codesOf(domains),
+    ...own.map((one) => one.content),
+    ...(shown.get('domains') ?? []).map(String),
+  ];
   const byBox = new Map(offered.map((one) => [domainBox(one), one]));
   return {
     profile,
     standing,
     shown,
-    version: sha256(JSON.stringify([...shown])),
+    version: sha256(JSON.stringify([...shown, ...Object.entries(stored.values).sort()])),
+    fields: await actorFields(ctx),
+    stored,
+    domainNames: new Map(
+      own.map(({ content, domain, nameFr, nameEn }) => [
+        content,
+        { fr: `${domains[domain].fr}\u00a0: ${nameFr}`, en: `${domains[domain].en}: ${nameEn}` },
+      ]),
+    ),
     domains: [...byBox.values()],
   };
 }

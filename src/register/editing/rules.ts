@@ -1,11 +1,15 @@
 import { type Lang, languages } from '#kit/base/i18n.ts';
 import type { Fault, Form } from '#kit/http/form.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { isNoName } from '#sirene/public.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
 import { cleanCell } from '../core/cells.rules.ts';
+import type { CellValue, Field } from '../fields/field.rules.ts';
+import { readAnswer } from '../fields/form.rules.ts';
 import { type ActorField, actorFields, type FieldContent } from '../model/actor-fields.rules.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
 import { inclusionText, readInclusion } from '../model/inclusion.rules.ts';
+import { shippedFields } from '../model/shipped-fields.rules.ts';
 import { type CorrectionFaultCode, mayBeRemoved, readField } from '../updates/corrections.rules.ts';
 
 export type ActorFormCode = CorrectionFaultCode | 'REQUIRED' | 'INCLUSION_INVALID' | 'DATES_REVERSED';
@@ -37,7 +41,9 @@ export function readActorForm(
   const wanted = new Map<ActorField, FieldContent[]>();
   const faults = new Map<ActorField, ActorFormCode>();
   for (const field of typedFields) {
-    const typed = addsUp(field) ? form.text(field).split('\n') : [form.text(field)];
+    const typed = addsUp(field)
+      ? form.text(field).split('\n')
+      : [field === 'kind' ? shippedKind(form) : form.text(field)];
     const read = typed
       .map((text) => cleanCell(text).text)
       .filter((text) => text !== '')
@@ -67,7 +73,7 @@ function readText(
   );
   // A postcode may point to another commune of the same name.
   if (same !== undefined && (field !== 'commune' || postcode === '')) return { content: same };
-  if (text.length > (field.startsWith('summary') ? 2000 : 300)) return { fault: 'TEXT_TOO_LONG' };
+  if (text.length > (shippedFields[field].long ? 2000 : 300)) return { fault: 'TEXT_TOO_LONG' };
   if (field === 'name' || field === 'other_names')
     return isNoName(text) ? { fault: 'NAME_INVALID' } : { content: text };
   if (field !== 'inclusion') return readField(field, text, postcode);
@@ -84,4 +90,33 @@ function endsBeforeItStarts(facts: ShownFacts): boolean {
   const from = String(facts.get('active_from')?.[0] ?? '');
   const until = String(facts.get('active_until')?.[0] ?? '');
   return until.slice(0, from.length) < from.slice(0, until.length);
+}
+
+/** The code of an own kind starts with that of the shipped one. */
+function shippedKind(form: Form): string {
+  return form.text('kind').split('.')[0] ?? '';
+}
+
+/**
+ * The answers for the own kind and the own columns. A column that the form did not have is left alone; `ticked` names those whose
+ * boxes send nothing when none is ticked.
+ */
+export function readOwnAnswers(
+  form: Form,
+  fields: readonly Field[],
+  lang: Lang,
+): {
+  readonly values: ReadonlyMap<string, CellValue>;
+  readonly faults: readonly Objection<'FIELD_INVALID'>[];
+} {
+  const sent = [...Object.keys(form.values), ...form.text('ticked').split(' ')];
+  const values = new Map<string, CellValue>();
+  const faults: Objection<'FIELD_INVALID'>[] = [];
+  for (const field of fields.filter(({ key, own }) => (own || key === 'kind') && sent.includes(key))) {
+    const read = readAnswer(field, form, lang);
+    if (read.ok) values.set(field.key, read.value);
+    else
+      faults.push({ field: field.key, code: 'FIELD_INVALID', text: read.refusals[0]?.message[lang] ?? '' });
+  }
+  return { values, faults };
 }

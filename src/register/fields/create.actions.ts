@@ -14,6 +14,8 @@ import { actorFields } from './queries.ts';
 import type { FieldAuthor } from './values.actions.ts';
 
 export interface NewTerm {
+  /** For a caller whose journal entry names it. */
+  readonly id?: string;
   readonly field: 'domains' | 'kind';
   /** The code of the shipped sector or kind that it belongs to. */
   readonly parent: string;
@@ -25,7 +27,7 @@ export interface NewTerm {
 export async function createTerm(
   tx: Tx,
   { territory }: Pick<Reader, 'territory'>,
-  { field, parent, label, definition }: NewTerm,
+  { id: givenId, field, parent, label, definition }: NewTerm,
   { acting, at }: FieldAuthor,
 ): Promise<Result<string, NameFault | 'PARENT_UNKNOWN'>> {
   if (nameOf(shippedFields[field].vocabulary ?? {}, parent) === null) return refuse('PARENT_UNKNOWN');
@@ -38,7 +40,7 @@ export async function createTerm(
   const code = `${parent}.${key.replaceAll(' ', '-')}`;
   // A renamed one keeps the code of its first name.
   if (choices.some((choice) => choice.code === code)) return refuse('NAME_TAKEN');
-  const [id, nameEn] = [newId(at), label.en || label.fr];
+  const [id, nameEn] = [givenId ?? newId(at), label.en || label.fr];
   if (field === 'kind') {
     await sql`insert into register.own_kind (id, territory_id, code, kind, name_fr, name_en, name_key)
       values (${id}, ${territoryOf(reader)}, ${code}, ${parent}, ${label.fr}, ${nameEn}, ${key})

@@ -76,7 +76,7 @@ function describe(field: Declared): Field {
 }
 
 /** A choice that was removed is left out; a shipped sector or kind is left out when one of the territory's own under it says more. */
-function read({ key, choices, many, type }: Declared, actor: StoredActor): CellValue {
+function read({ key, choices, many, type }: Declared, actor: Pick<StoredActor, 'values'>): CellValue {
   const value = actor.values[key] ?? null;
   if (type !== 'choice' && type !== 'choices') return value;
   const held = valueList(value).flatMap((code) => choices.find((choice) => choice.code === code) ?? []);

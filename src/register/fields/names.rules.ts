@@ -26,3 +26,6 @@ export function withChoices(choices: readonly OwnChoice[], names: readonly strin
   }
   return all;
 }
+
+export const choicesMax = 200;
+export const choiceNameMax = 100;

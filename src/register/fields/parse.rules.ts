@@ -12,7 +12,7 @@ import { headingKey } from '../model/import-fields.rules.ts';
 import { readInclusion } from '../model/inclusion.rules.ts';
 import { parsePosition } from '../model/position.rules.ts';
 import type { FieldType, ShippedKey } from '../model/shipped-fields.rules.ts';
-import { readKind } from '../model/taxonomy.rules.ts';
+import { readDomain, readKind } from '../model/taxonomy.rules.ts';
 import type { FieldChoice, FieldFault } from './field.rules.ts';
 
 const faultMessages = {
@@ -122,7 +122,10 @@ export function choiceParser(choices: readonly FieldChoice[], key: string): Pars
   ]);
   const exact = new Map(choices.map(({ code, label }) => [label.fr, code]));
   return (text) => {
-    const code = exact.get(text) ?? codes.get(wordsOf(text)) ?? (key === 'kind' ? readKind(text) : null);
+    const code =
+      exact.get(text) ??
+      codes.get(wordsOf(text)) ??
+      (key === 'kind' ? readKind(text) : key === 'domains' ? readDomain(text) : null);
     return code === null ? refuse(unknownChoices([text])) : ok(code);
   };
 }

@@ -26,6 +26,11 @@ export async function ownColumns(ctx: Reader): Promise<OwnColumn[]> {
   return rows;
 }
 
+/** Its own columns as fields, private ones included. */
+export async function ownFields(ctx: Reader): Promise<Field[]> {
+  return (await ownColumns(ctx)).filter((column) => !column.removed).map(ownField);
+}
+
 /** The territory's fields: the shipped ones, then its own columns. Private ones are included: a public page keeps those that are `public`. */
 export async function actorFields(ctx: Reader): Promise<Field[]> {
   const own: Readonly<Record<string, readonly FieldChoice[]>> = {
@@ -36,8 +41,7 @@ export async function actorFields(ctx: Reader): Promise<Field[]> {
       parent: one.domain,
     })),
   };
-  const columns = (await ownColumns(ctx)).filter((column) => !column.removed);
-  return [...codesOf(shippedFields).map((key) => shippedField(key, own[key])), ...columns.map(ownField)];
+  return [...codesOf(shippedFields).map((key) => shippedField(key, own[key])), ...(await ownFields(ctx))];
 }
 
 const columnKeys = codesOf(shippedFields).filter((key) => shippedFields[key].column);
@@ -57,13 +61,14 @@ type Which =
   | { readonly ids: readonly string[] }
   | { readonly slugs: readonly string[] }
   | { readonly ranks: readonly number[] }
-  | 'listed';
+  | 'listed'
+  | 'all';
 
 /** The territory's actors with all their values, by name, in two statements. Archived actors are found too, unless `listed` is asked. */
 export async function storedActors(ctx: Reader, which: Which): Promise<StoredActor[]> {
   const condition =
-    which === 'listed'
-      ? sql`state = 'listed'`
+    typeof which === 'string'
+      ? sql`(state = 'listed' or ${which === 'all'})`
       : 'ids' in which
         ? sql`id = any(${which.ids}::uuid[])`
         : 'slugs' in which

@@ -84,3 +84,18 @@ export interface ActorColumns {
   readonly source_id: string;
   readonly mark: Mark;
 }
+
+/** The columns of `register.actor` that the values decide: one for each field that has one, and those that go with a field. */
+export const storedColumns: readonly string[] = [
+  ...actorFields.filter((field) => shippedFields[field].column),
+  'siren_source_id',
+  'commune_code',
+  'subdomains',
+  'source_id',
+  'mark',
+];
+
+/** The fields whose column holds the one text that is shown. */
+export const textColumns: readonly ActorField[] = actorFields.filter(
+  (field) => shippedFields[field].column === 'text' && field !== 'commune',
+);

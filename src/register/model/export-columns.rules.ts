@@ -90,6 +90,38 @@ export const actorFileColumns: readonly Column<Actor>[] = [
   column('profile', 'Adresse de la fiche', 'Address of the profile', (a, url) => `${url}/acteurs/${a.slug}`),
 ];
 
+/** What a territory has added: they follow the released columns, which keep their places. */
+export interface OwnFileColumns {
+  readonly hasKinds: boolean;
+  /** Its public columns. */
+  readonly columns: readonly { readonly key: string; readonly label: Said; readonly many: boolean }[];
+}
+
+export function actorColumnsWith({ hasKinds, columns }: OwnFileColumns): readonly Column<Actor>[] {
+  const kindColumns = [
+    column<Actor>(
+      'own_kind',
+      'Type propre au territoire, en code',
+      'The territory’s own kind, as a code',
+      (a) => a.ownKind?.code ?? null,
+    ),
+    column<Actor>(
+      'own_kind_fr',
+      'Type propre au territoire, en français',
+      'The territory’s own kind, in French',
+      (a) => a.ownKind?.name.fr ?? null,
+    ),
+  ];
+  const own = columns.map(({ key, label, many }) => {
+    const values = (actor: Actor): readonly string[] =>
+      [actor.columns?.find((one) => one.key === key)?.value ?? []].flat();
+    return many
+      ? listColumn(key, label.fr, label.en, values)
+      : column<Actor>(key, label.fr, label.en, (actor) => several(values(actor)));
+  });
+  return [...actorFileColumns, ...(hasKinds ? kindColumns : []), ...own];
+}
+
 /** The columns of /relations.csv, in order. */
 export const relationFileColumns: readonly Column<ActorRelation>[] = [
   column(

@@ -3,6 +3,7 @@ import { codesOf, domains, kinds, layers, nameOf, unknownValue } from '../core/v
 import { figureLimits, limitText } from './figure-filters.rules.ts';
 import { type ActorFilters, type Facet, facets } from './filters.rules.ts';
 import { reasonKinds } from './inclusion.rules.ts';
+import { type OwnFacet, ownFilterText } from './own-filters.rules.ts';
 import { domainOfOwn, ownFieldSaid } from './subdomain.rules.ts';
 
 const unknownSaid: Readonly<Record<Facet, Said>> = {
@@ -81,7 +82,12 @@ export function inReadingOrder<T extends Counted>(facet: Facet, values: readonly
 }
 
 /** The filters in words, one after the other; an empty text when there is none. */
-export function filtersSaid(filters: ActorFilters, lang: Lang, nameOf: FacetNames): string {
+export function filtersSaid(
+  filters: ActorFilters,
+  lang: Lang,
+  nameOf: FacetNames,
+  own?: readonly OwnFacet[],
+): string {
   const quoted = lang === 'fr' ? `« ${filters.q} »` : `"${filters.q}"`;
   return [
     ...(filters.q === '' ? [] : [quoted]),
@@ -92,6 +98,7 @@ export function filtersSaid(filters: ActorFilters, lang: Lang, nameOf: FacetName
       }),
     ),
     ...figureLimits(filters).map(([name, limit]) => limitText(name, limit, lang)),
+    ...(filters.own ?? []).map((one) => ownFilterText(one, own, lang)),
   ].join(', ');
 }
 

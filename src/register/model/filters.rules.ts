@@ -5,13 +5,14 @@ import {
   figureFilters,
   figureLimits,
 } from './figure-filters.rules.ts';
+import type { OwnFilter } from './own-filters.rules.ts';
 
 /** The ways to narrow the list, in the order of the page. */
 export const facets = ['kind', 'layer', 'domain', 'commune', 'inclusion'] as const;
 export type Facet = (typeof facets)[number];
 
 /** What is asked of the list: a search, and for each facet the values accepted (none: all of them). */
-export type ActorFilters = { readonly q: string } & {
+export type ActorFilters = { readonly q: string; readonly own?: readonly OwnFilter[] } & {
   readonly [F in Facet]: readonly string[];
 } & FigureFilters;
 
@@ -39,10 +40,18 @@ export function defaultSort(filters: ActorFilters): ActorSort {
   return filters.q === '' ? 'name' : 'relevance';
 }
 
+/** The address's parameters for the filters that are neither the search nor a facet. */
+export function otherFilters(filters: ActorFilters): OwnFilter[] {
+  return [
+    ...figureLimits(filters).map(([name, limit]): OwnFilter => [name, String(limit)]),
+    ...(filters.own ?? []),
+  ];
+}
+
 /** How many filters are on, the search counted as one. */
 export function countFilters(filters: ActorFilters): number {
   const values = facets.reduce((sum, facet) => sum + filters[facet].length, 0);
-  return (filters.q === '' ? 0 : 1) + values + figureLimits(filters).length;
+  return (filters.q === '' ? 0 : 1) + values + otherFilters(filters).length;
 }
 
 /** The same filters without one value, or without the whole search. */
@@ -73,7 +82,7 @@ export function addressOf(path: string, request: Partial<ActorRequest>): string 
   const query = new URLSearchParams();
   if (filters.q !== '') query.set('q', filters.q);
   for (const facet of facets) for (const value of filters[facet]) query.append(facet, value);
-  for (const [name, limit] of figureLimits(filters)) query.set(name, String(limit));
+  for (const [name, value] of otherFilters(filters)) query.append(name, value);
   if (request.sort !== undefined && request.sort !== defaultSort(filters)) query.set('sort', request.sort);
   if (page > 1) query.set('page', String(page));
   const text = query.toString();
@@ -86,4 +95,9 @@ const byFacet = Object.fromEntries(facets.map((one) => [one, values])) as Record
 const limits = Object.fromEntries(figureFilters.map((one) => [one, z.int().min(0).optional()]));
 
 /** What was asked of a list, as its file repeats it. */
-export const filtersShape = z.object({ q: z.string(), ...byFacet, ...limits });
+export const filtersShape = z.object({
+  q: z.string(),
+  ...byFacet,
+  ...limits,
+  own: z.array(z.array(z.string())).optional(),
+});

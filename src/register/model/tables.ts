@@ -4,8 +4,8 @@ import type { Jsonb } from '#kit/db/parameters.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import type { SheetKind } from '#kit/tables/upload.ts';
 import type { Mark } from '../core/actor.rules.ts';
-import type { Kind, Layer, RelationType } from '../core/vocabulary.rules.ts';
-import type { ActorField, FieldContent, ValueContent } from './actor-fields.rules.ts';
+import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
+import type { ActorColumns, ActorField, FieldContent, ValueContent } from './actor-fields.rules.ts';
 import type { ImportField, MappedColumn } from './import-fields.rules.ts';
 import type { Difference, ImportSource, Outcome, PlannedLink } from './import-plan.rules.ts';
 import type { ImportState, RowRemark } from './import-row.rules.ts';
@@ -34,26 +34,10 @@ export type RegisterTables = {
     consulted_on: string;
     licence: string | null;
   };
-  'register.actor': {
+  'register.actor': ActorColumns & {
     territory_id: string;
     id: string;
     slug: string;
-    name: string;
-    other_names: readonly string[];
-    kind: Kind;
-    siren: string | null;
-    siren_source_id: string | null;
-    commune: string | null;
-    commune_code: string | null;
-    layer: Layer | null;
-    domains: readonly string[];
-    active_from: PartialDate | null;
-    active_until: PartialDate | null;
-    website: string | null;
-    summary_fr: string | null;
-    summary_en: string | null;
-    source_id: string;
-    mark: Mark;
     state: 'listed' | 'withdrawn' | 'merged';
     withdrawn_at: Date | null;
     /** Null unless the team archived it. */

@@ -60,6 +60,16 @@ export function readLayer(cell: string): Layer | null {
   return codeOf(cell, layers);
 }
 
+const otherDomains: ReadonlyMap<string, Domain> = new Map([
+  ['ia', 'ai'],
+  ['logiciels', 'software'],
+  ['cyber', 'cybersecurity'],
+]);
+
+export function readDomain(cell: string): Domain | null {
+  return codeOf(cell, domains) ?? otherDomains.get(headingKey(cell)) ?? null;
+}
+
 export interface ReadDomains {
   /** As values are kept: a code of the vocabulary, or the territory’s own (`subdomain.rules.ts`). */
   readonly domains: readonly string[];
@@ -72,7 +82,8 @@ export function readDomains(cell: string, own: ReadonlyMap<string, string> = new
   const known = new Set<string>();
   const unknown: string[] = [];
   for (const part of partsOf(cell)) {
-    const domain = codeOf(part, domains) ?? own.get(headingKey(part)) ?? null;
+    // The territory's own come first: one may be older than a shipped sector of the same name.
+    const domain = own.get(headingKey(part)) ?? readDomain(part);
     if (domain === null) unknown.push(part);
     else known.add(domain);
   }
@@ -157,6 +168,13 @@ export const domainDefinitions: Readonly<Record<Domain, Said>> = {
   },
   mobility: { fr: 'Se déplacer et transporter.', en: 'Travel and transport.' },
   sport: { fr: 'Pratique sportive et loisirs de plein air.', en: 'Sport and outdoor leisure.' },
+  software: {
+    fr: 'Éditer des logiciels et des services en ligne.',
+    en: 'Publishing software and online services.',
+  },
+  ai: { fr: 'Apprentissage automatique et analyse de données.', en: 'Machine learning and data analysis.' },
+  cybersecurity: { fr: 'Protéger les systèmes informatiques.', en: 'Protecting computer systems.' },
+  agriculture: { fr: 'Cultiver, élever, nourrir.', en: 'Crops, livestock and food.' },
 };
 
 /** Does a name say a field of the vocabulary already? A field of the territory’s own may not bear it. */

@@ -1,5 +1,12 @@
 import { z } from 'zod';
-import { codesOf, domains, kinds, layers, relationTypes } from '../core/vocabulary.rules.ts';
+import {
+  codesOf,
+  domains,
+  isReleasedDomain,
+  kinds,
+  layers,
+  relationTypes,
+} from '../core/vocabulary.rules.ts';
 import { figureShape, indicatorShape } from '../figures/export.rules.ts';
 import { actorFileColumns } from '../model/export-columns.rules.ts';
 import { filtersShape } from '../model/filters.rules.ts';
@@ -35,7 +42,20 @@ export const actorShape = z.object({
   commune: z.string().nullable(),
   communeCode: z.string().nullable(),
   layer: z.enum(codesOf(layers)).nullable(),
-  domains: z.array(z.enum(codesOf(domains))),
+  domains: z.array(z.enum(codesOf(domains).filter(isReleasedDomain))),
+  /** `domains`, with the sectors added since: an open list. */
+  sectors: z.array(z.string()),
+  ownKind: z.object({ code: z.string(), name: saidShape }).optional(),
+  columns: z
+    .array(
+      z.object({
+        key: z.string(),
+        name: saidShape,
+        type: z.string(),
+        value: z.union([z.string(), z.array(z.string())]),
+      }),
+    )
+    .optional(),
   subdomains: z.array(z.object({ code: z.string(), name: saidShape })),
   activeFrom: partialDate.nullable(),
   activeUntil: partialDate.nullable(),
@@ -153,7 +173,7 @@ export const actorsGeoJsonShape = z.object({
       geometry: z
         .object({ type: z.literal('Point'), coordinates: z.tuple([z.number(), z.number()]) })
         .nullable(),
-      properties,
+      properties: properties.catchall(z.union([z.string(), z.array(z.string())]).nullable()),
     }),
   ),
 });

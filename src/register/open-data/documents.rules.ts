@@ -9,6 +9,7 @@ import { actorFileColumns, type Column } from '../model/export-columns.rules.ts'
 /** What a list of actors holds, whole. */
 export interface ListedActors {
   readonly counts: { readonly match: 'exact' | 'near'; readonly total: number };
+  readonly columns: readonly Column<Actor>[];
   readonly actors: readonly Actor[];
   readonly relations: readonly ActorRelation[];
 }
@@ -79,7 +80,12 @@ export const noPoints: CommunePoints = new Map();
  * The actors as GeoJSON (RFC 7946): one feature each, with the columns of the CSV, lists as lists. A feature stands at the
  * point of its commune when that point is known; otherwise its geometry is null, as the standard says of an unlocated one.
  */
-export function actorsGeoJson(actors: readonly Actor[], points: CommunePoints, publicUrl: string) {
+export function actorsGeoJson(
+  actors: readonly Actor[],
+  points: CommunePoints,
+  publicUrl: string,
+  columns = actorFileColumns,
+) {
   return {
     type: 'FeatureCollection' as const,
     attributions: attributionsOf(sourcesOf(actors, [])),
@@ -88,7 +94,7 @@ export function actorsGeoJson(actors: readonly Actor[], points: CommunePoints, p
       id: actor.slug,
       geometry: pointOf(actor, points),
       properties: Object.fromEntries(
-        actorFileColumns.map(({ name, list, cell }) => [name, list ? list(actor) : cell(actor, publicUrl)]),
+        columns.map(({ name, list, cell }) => [name, list ? list(actor) : cell(actor, publicUrl)]),
       ),
     })),
   };

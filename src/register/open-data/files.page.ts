@@ -3,13 +3,13 @@ import { download, json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listRelations } from '../actors/actor.queries.ts';
 import { attributionsOf, sourcesOf } from '../actors/json.rules.ts';
-import type { FactSource } from '../core/actor.rules.ts';
+import type { Actor, FactSource } from '../core/actor.rules.ts';
 import { registerMediaTypes } from '../core/media-types.rules.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import { registerTexts, territoryUrl } from '../core/territory.page.ts';
 import { figureFileColumns, figureSchema, figuresDocument } from '../figures/export.rules.ts';
 import { listFigures } from '../figures/figures.queries.ts';
-import { actorFileColumns, type Column, relationFileColumns } from '../model/export-columns.rules.ts';
+import { type Column, relationFileColumns } from '../model/export-columns.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { listActors } from '../search/list.queries.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
@@ -23,13 +23,13 @@ import {
   tableSchema,
 } from './documents.rules.ts';
 import { readmeWords } from './messages.ts';
-import { registerFile } from './queries.ts';
+import { actorColumnsOf, registerFile } from './queries.ts';
 
 /** GET /acteurs.csv: the list of the page with the same filters, whole, one line an actor. */
 export const showActorsCsv: Screen = async (visit) => {
   const { request } = readFilters(visit.url.searchParams);
   const { actors } = await listActors(visit.ctx, request, 'all');
-  const text = registerCsv(actorFileColumns, actors, territoryUrl(visit));
+  const text = registerCsv(await actorColumnsOf(visit.ctx), actors, territoryUrl(visit));
   return download(text, 'acteurs.csv', registerMediaTypes.csv);
 };
 
@@ -58,14 +58,18 @@ export const showRelationsCsv: Screen = async (visit) => {
 export const showActorsGeoJson: Screen = async (visit) => {
   const { request } = readFilters(visit.url.searchParams);
   const { actors } = await listActors(visit.ctx, request, 'all');
-  return json(actorsGeoJson(actors, noPoints, territoryUrl(visit)), 200, registerMediaTypes.geojson);
+  return json(
+    actorsGeoJson(actors, noPoints, territoryUrl(visit), await actorColumnsOf(visit.ctx)),
+    200,
+    registerMediaTypes.geojson,
+  );
 };
 
 /** GET /acteurs.parquet: the list of the page with the same filters. */
 export const showActorsParquet: Screen = async (visit) => {
   const { request } = readFilters(visit.url.searchParams);
   const { actors } = await listActors(visit.ctx, request, 'all');
-  const bytes = registerParquet(actorFileColumns, actors, territoryUrl(visit));
+  const bytes = registerParquet(await actorColumnsOf(visit.ctx), actors, territoryUrl(visit));
   return download(bytes, 'acteurs.parquet', registerMediaTypes.parquet);
 };
 
@@ -81,7 +85,8 @@ export const showRelationsParquet: Screen = async (visit) => {
 };
 
 /** GET /acteurs.schema.json: what the columns of /acteurs.csv hold and promise. */
-export const showActorsSchema: Screen = (visit) => json(tableSchema('acteurs', actorFileColumns, visit.lang));
+export const showActorsSchema: Screen = async (visit) =>
+  json(tableSchema('acteurs', await actorColumnsOf(visit.ctx), visit.lang));
 
 /** GET /relations.schema.json */
 export const showRelationsSchema: Screen = (visit) =>
@@ -113,12 +118,17 @@ export const showFiguresSchema: Screen = (visit) => json(figureSchema(visit.lang
 export const showActorsReadme: Screen = async (visit) => {
   const file = await registerFile(visit.ctx, { filters: everyActor, sort: 'name', page: 1 });
   const { about } = await registerTexts(visit.ctx, visit.lang);
-  const text = readmeText(sourcesOf(file.actors, file.relations), visit.lang, about);
+  const text = readmeText(sourcesOf(file.actors, file.relations), visit.lang, about, file.columns);
   return new Response(text, { headers: { 'content-type': 'text/plain; charset=utf-8' } });
 };
 
 /** What stands beside the files, in one language. */
-export function readmeText(sources: readonly FactSource[], lang: Lang, about: readonly string[]): string {
+export function readmeText(
+  sources: readonly FactSource[],
+  lang: Lang,
+  about: readonly string[],
+  actorColumns: readonly Column<Actor>[],
+): string {
   const w = inLang(readmeWords, lang);
   const columnLines = <Row>(columns: readonly Column<Row>[]) =>
     columns.map((one) => `  ${one.name.padEnd(18)}${one.meaning[lang]}`);
@@ -130,7 +140,7 @@ export function readmeText(sources: readonly FactSource[], lang: Lang, about: re
     w.format,
     '',
     'acteurs.csv',
-    ...columnLines(actorFileColumns),
+    ...columnLines(actorColumns),
     '',
     'relations.csv',
     ...columnLines(relationFileColumns),

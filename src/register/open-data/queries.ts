@@ -1,8 +1,11 @@
 import { type RawBuilder, sql } from 'kysely';
 import { type Piece, piecesOf } from '#evidence/public.ts';
 import { listRelations } from '../actors/actor.queries.ts';
+import { ownKinds } from '../actors/own-kinds.queries.ts';
 import type { Actor, ActorRelation } from '../core/actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { ownFields } from '../fields/queries.ts';
+import { actorColumnsWith, type Column } from '../model/export-columns.rules.ts';
 import type { ActorRequest } from '../model/filters.rules.ts';
 import type { ActorCounts } from '../search/filters.queries.ts';
 import { listActors } from '../search/list.queries.ts';
@@ -10,6 +13,7 @@ import { type PublishedVersion, versionSubject } from './versions.rules.ts';
 
 export interface RegisterFile {
   readonly counts: ActorCounts;
+  readonly columns: readonly Column<Actor>[];
   readonly actors: readonly Actor[];
   /** The links that touch at least one of these actors. */
   readonly relations: readonly ActorRelation[];
@@ -22,7 +26,13 @@ export async function registerFile(ctx: Reader, request: ActorRequest): Promise<
     ctx,
     actors.map((actor) => actor.slug),
   );
-  return { counts, actors, relations };
+  return { counts, columns: await actorColumnsOf(ctx), actors, relations };
+}
+
+/** The columns of the territory's public files. */
+export async function actorColumnsOf(ctx: Reader): Promise<readonly Column<Actor>[]> {
+  const columns = (await ownFields(ctx)).filter((field) => field.public);
+  return actorColumnsWith({ hasKinds: (await ownKinds(ctx)).length > 0, columns });
 }
 
 /** The version published last; null before the first. */

@@ -110,7 +110,7 @@ async function draw(visit: Visit): Promise<DrawnRegister> {
     await listFigures(visit.ctx, request.filters),
     {
       notes: { about, filters: request.filters, ignored: [] },
-      readme: readmeText(sourcesOf(file.actors, file.relations), 'fr', about),
+      readme: readmeText(sourcesOf(file.actors, file.relations), 'fr', about, file.columns),
       title: w.datasetTitle,
       description: about.join(' '),
     },

@@ -9,7 +9,7 @@ import {
   figureSchema,
   figuresDocument,
 } from '../figures/export.rules.ts';
-import { actorFileColumns, relationFileColumns } from '../model/export-columns.rules.ts';
+import { relationFileColumns } from '../model/export-columns.rules.ts';
 import {
   actorsDocument,
   actorsGeoJson,
@@ -128,17 +128,17 @@ export function drawRegister(
   said: RegisterSayings,
   publicUrl: string,
 ): DrawnRegister {
-  const { actors, relations } = file;
+  const { columns, actors, relations } = file;
   const schemas = {
-    'acteurs.csv': tableSchema('acteurs', actorFileColumns, 'fr'),
+    'acteurs.csv': tableSchema('acteurs', columns, 'fr'),
     'relations.csv': tableSchema('relations', relationFileColumns, 'fr'),
     'acteurs-chiffres.csv': figureSchema('fr'),
   };
   const files = [
-    textFile('acteurs.csv', registerCsv(actorFileColumns, actors, publicUrl)),
+    textFile('acteurs.csv', registerCsv(columns, actors, publicUrl)),
     textFile('acteurs.json', jsonText(actorsDocument(file, said.notes, publicUrl))),
-    textFile('acteurs.geojson', jsonText(actorsGeoJson(actors, noPoints, publicUrl))),
-    bytesFile('acteurs.parquet', registerParquet(actorFileColumns, actors, publicUrl)),
+    textFile('acteurs.geojson', jsonText(actorsGeoJson(actors, noPoints, publicUrl, columns))),
+    bytesFile('acteurs.parquet', registerParquet(columns, actors, publicUrl)),
     textFile('acteurs.schema.json', jsonText(schemas['acteurs.csv'])),
     textFile('relations.csv', registerCsv(relationFileColumns, relations, publicUrl)),
     textFile('relations.json', jsonText(relationsDocument(relations))),

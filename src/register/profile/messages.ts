@@ -8,5 +8,7 @@ export const overviewWords = {
     fr: 'Chaque valeur avec sa source, l’unité légale, le motif d’inclusion',
     en: 'Each value with its source, the legal unit, the reason for inclusion',
   },
+  ownValues: { fr: 'Informations complémentaires', en: 'More information' },
+  private: { fr: 'privé', en: 'private' },
   about: { fr: 'À propos de cette fiche', en: 'About this profile' },
 } as const;

@@ -1,9 +1,8 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { fieldsInOrder, summaryIn } from '../actors/display.rules.ts';
+import { fieldsInOrder, kindText, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
-import { kinds } from '../core/vocabulary.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
@@ -30,7 +29,7 @@ export function ProfileOverview({ visit, actor, logo, figures }: OverviewProps):
       <div class="profile-identity">
         <Logo name={actor.name} logo={logo} size="large" />
         <div>
-          <p class="page-kicker">{kinds[actor.kind][lang]}</p>
+          <p class="page-kicker">{kindText(actor, lang)}</p>
           <h1>{actor.name}</h1>
           {summary !== null && (
             <p class="lead" lang={summary.lang === lang ? undefined : summary.lang}>

@@ -54,6 +54,7 @@ import { activitiesOf, lastConfirmed } from '../updates/review.queries.ts';
 import { keyFigures } from './key-figures.rules.ts';
 import { overviewWords } from './messages.ts';
 import { CompanyCharts, ProfileOverview } from './overview.component.tsx';
+import { ownValuesSection } from './own-values.component.tsx';
 import {
   ActorFacts,
   ProfileActivities,
@@ -143,6 +144,7 @@ async function drawProfile(
   const { slug } = actor;
   const whole = await wholeProfile(visit, profile);
   const logo = (await actorLogos(visit.ctx, [slug])).get(slug);
+  const ownValues = await ownValuesSection(visit, slug);
   const added = await Promise.all(sections.map((section) => section(visit, actor)));
   const facts = (await publicFacts(visit.ctx, [slug])).get(slug) ?? noFacts;
   const today = civilDay(visit.ctx.now());
@@ -163,6 +165,7 @@ async function drawProfile(
         <CompanyCharts lang={lang} facts={facts} today={today} />
         <div class="with-aside">
           <div class="profile-sections">
+            {ownValues}
             {added}
             <CompanyFacts visit={visit} facts={facts} slug={slug} />
             <ProfileFigures visit={visit} slug={slug} told={whole.figures} enters={whole.may.enterFigures} />

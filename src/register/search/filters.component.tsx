@@ -17,10 +17,12 @@ import {
   withoutFilter,
   withoutLimit,
 } from '../model/filters.rules.ts';
+import { ownFilterText } from '../model/own-filters.rules.ts';
 import type { Extra } from '../model/pictures.rules.ts';
 import { domainOfOwn } from '../model/subdomain.rules.ts';
 import type { ActorCounts, FacetValue } from './filters.queries.ts';
 import { suggestWords } from './messages.ts';
+import { OwnFacetFields } from './own-filters.component.tsx';
 import type { FilterNotice } from './read-filters.rules.ts';
 
 type SearchProps = { visit: Visit; typed: string; suggests: boolean; children?: ComponentChildren };
@@ -86,6 +88,9 @@ export function FacetForm({ visit, request, counts, action = listAction, extra =
           values={counts.facets[facet]}
           chosen={filters[facet]}
         />
+      ))}
+      {counts.own.map((facet) => (
+        <OwnFacetFields key={facet.key} facet={facet} lang={visit.lang} />
       ))}
       <FigureLimits visit={visit} filters={filters} />
       {extra.map(([name, value]) => (
@@ -218,6 +223,11 @@ export function FiltersOn({
         left: withoutFilter(filters, facet, value),
       })),
     ),
+    ...(filters.own ?? []).map((one, _, all) => ({
+      key: one.join(' '),
+      said: ownFilterText(one, counts.own, lang),
+      left: { ...filters, own: all.filter((other) => other !== one) },
+    })),
     ...figureLimits(filters).map(([name, limit]) => ({
       key: name,
       said: limitText(name, limit, lang),

@@ -8,10 +8,12 @@ import {
   facets,
   withoutValues,
 } from '../model/filters.rules.ts';
+import type { OwnFacet } from '../model/own-filters.rules.ts';
 import { domainOfOwn } from '../model/subdomain.rules.ts';
 import { searchIndex } from '../search-index/queries.ts';
 import { type Selection, selectActors } from '../search-index/select-actors.rules.ts';
 import { withinLimits } from './figure-filters.queries.ts';
+import { ownFacets, withOwnFilters } from './own-filters.queries.ts';
 import { type FilterNotice, ignoredNotices, readFilters } from './read-filters.rules.ts';
 
 /**
@@ -19,7 +21,7 @@ import { type FilterNotice, ignoredNotices, readFilters } from './read-filters.r
  * same actors everywhere. To be read at once: another visitor’s reading may change the index afterwards.
  */
 export async function matchedActors(ctx: Reader, filters: ActorFilters): Promise<Selection> {
-  const only = await withinLimits(ctx, filters);
+  const only = await withOwnFilters(ctx, filters.own, await withinLimits(ctx, filters));
   const { index, ownFields } = await searchIndex(ctx);
   return selectActors(index, filters, ownFields, only);
 }
@@ -43,17 +45,29 @@ export interface ActorCounts {
   readonly without: Readonly<Record<Facet, number>>;
   /** What was asked for and does not exist (a commune where nobody is listed, a field that was withdrawn): ignored. */
   readonly ignored: readonly FacetAsked[];
+  /** The territory's own kinds and public columns. */
+  readonly own: readonly OwnFacet[];
 }
 
 /** Every count of a list, each facet under all the others. */
 export async function countActors(ctx: Reader, filters: ActorFilters): Promise<ActorCounts> {
-  return readCounts(await matchedActors(ctx, filters), filters);
+  const own = await countOwnFacets(ctx, filters);
+  return readCounts(await matchedActors(ctx, filters), filters, own);
+}
+
+/** It searches too, so call it before `matchedActors`, whose result holds only until the next search. */
+export function countOwnFacets(ctx: Reader, { own = [], ...others }: ActorFilters): Promise<OwnFacet[]> {
+  return ownFacets(ctx, own, async () => {
+    const { total, ranks } = await matchedActors(ctx, others);
+    return ranks('name', new Map(), 0, total);
+  });
 }
 
 /** The counts of a selection as the pages show them. */
 export function readCounts(
   { counts, match, ignored, nameOf }: Selection,
   filters: ActorFilters,
+  own: readonly OwnFacet[],
 ): ActorCounts {
   const heard = withoutValues(filters, ignored);
   const values = (facet: Facet): FacetValue[] => {
@@ -78,6 +92,7 @@ export function readCounts(
     cells: counts.crossings,
     without: counts.without,
     ignored,
+    own,
   };
 }
 

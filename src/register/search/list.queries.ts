@@ -18,7 +18,7 @@ import { type ActorRequest, type ActorSort, everyActor } from '../model/filters.
 import { linkCounts } from '../search-index/queries.ts';
 import { matchedName, wordsOf } from '../search-index/words.rules.ts';
 import { sortableFigures } from './figure-filters.queries.ts';
-import { type ActorCounts, matchedActors, readCounts } from './filters.queries.ts';
+import { type ActorCounts, countOwnFacets, matchedActors, readCounts } from './filters.queries.ts';
 
 interface Named {
   readonly slug: string;
@@ -65,8 +65,9 @@ export async function listActors(
   extent: 'page' | 'all' = 'page',
 ): Promise<ActorList> {
   const values = await sortValues(ctx, sort);
+  const own = await countOwnFacets(ctx, filters);
   const selection = await matchedActors(ctx, filters);
-  const counts = readCounts(selection, filters);
+  const counts = readCounts(selection, filters, own);
   const pages = extent === 'all' ? 1 : Math.max(1, Math.ceil(counts.total / pageSize));
   const page = Math.min(asked, pages);
   const limit = extent === 'all' ? counts.total : pageSize;

@@ -12,6 +12,7 @@ import {
   sorts,
 } from '../model/filters.rules.ts';
 import { inclusionReasons } from '../model/inclusion.rules.ts';
+import { readOwnFilters } from '../model/own-filters.rules.ts';
 import { domainOfOwn } from '../model/subdomain.rules.ts';
 
 /** Something in the address that was not understood, and was left out rather than guessed. */
@@ -37,8 +38,10 @@ export function readFilters(params: URLSearchParams): { request: ActorRequest; n
   const typed = (params.get('q') ?? '').replace(/[\p{Cc}\p{Cf}\p{Cs}\s]+/gu, ' ').trim();
   if (typed.length > queryLengthMax) notices.push(notice('QUERY_CUT', null, typed));
   const lists = Object.fromEntries(facets.map((facet) => [facet, valuesOf(params, facet, notices)]));
+  const own = readOwnFilters(params);
   const filters = {
     ...lists,
+    ...(own.length > 0 && { own }),
     ...limitsOf(params, notices),
     q: typed.slice(0, queryLengthMax).trim(),
   } as ActorFilters;

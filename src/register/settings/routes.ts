@@ -7,6 +7,7 @@ import { descriptionForm } from './description.page.ts';
 import { mapSettingsForm } from './map.page.tsx';
 import { perimeterForm, showPerimeter } from './perimeter.page.tsx';
 import { showTaxonomy, subdomainForm, subdomainWithdrawal } from './taxonomy.page.tsx';
+import { mergeForm, newKindForm, termForm } from './terms.page.tsx';
 
 const configure = those(registerPermissions, 'register.configure');
 const keepTaxonomy = those(taxonomyPermissions, 'taxonomy.keep');
@@ -21,5 +22,8 @@ export const settingsRoutes: readonly Route[] = [
   at('GET', '/territoire/perimetre', everybody(), showPerimeter, { steady: true }),
   at('GET', '/territoire/taxonomie', everybody(), showTaxonomy),
   at('POST', '/territoire/taxonomie', keepTaxonomy, subdomainForm.postOn(showTaxonomy)),
+  ...form('/territoire/taxonomie/types/nouveau', keepTaxonomy, newKindForm),
+  ...form('/territoire/taxonomie/:id', keepTaxonomy, termForm),
+  at('POST', '/territoire/taxonomie/:id/fusion', keepTaxonomy, mergeForm.postOn(termForm.show)),
   at('POST', '/territoire/taxonomie/:id/retrait', keepTaxonomy, subdomainWithdrawal.postOn(showTaxonomy)),
 ];

@@ -2,14 +2,15 @@ import { sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { isId, newId } from '#kit/base/ids.ts';
-import { ok, type Result } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { taxonomyPermissions } from '../core/permissions.ts';
-import { owned, territoryOf } from '../core/territory.queries.ts';
+import { owned } from '../core/territory.queries.ts';
+import { createTerm } from '../fields/create.actions.ts';
 import { headingKey } from '../model/import-fields.rules.ts';
 import { isDomain, isDomainName } from '../model/taxonomy.rules.ts';
 
@@ -38,7 +39,6 @@ export async function addSubdomain(
   if (refusals.length > 0) return { ok: false, refusals };
   const at = ctx.now();
   const id = newId(at);
-  const key = headingKey(given.nameFr);
   const event = {
     event: 'subdomain.added',
     subject: `register/subdomain/${id}`,
@@ -49,13 +49,15 @@ export async function addSubdomain(
     once: given.once,
     events: event,
     work: async (tx) => {
-      await sql`insert into register.subdomain
-          (id, domain, name_fr, name_en, definition_fr, definition_en, key, turn, added_at, mandate_id, territory_id)
-        select ${id}::uuid, ${given.domain}, ${given.nameFr}, ${given.nameEn || given.nameFr}, ${given.definitionFr || null},
-          ${given.definitionEn || given.definitionFr || null}, ${key}, 1 + count(w.subdomain_id)::int, ${at}::timestamptz, ${acting.id}::uuid, ${territoryOf(ctx)}
-        from register.subdomain as s join register.subdomain_withdrawal as w on w.subdomain_id = s.id
-        where s.key = ${key} and ${owned(ctx, 's')}`.execute(tx);
-      return ok(id);
+      const term = {
+        id,
+        field: 'domains',
+        parent: given.domain,
+        label: { fr: given.nameFr, en: given.nameEn },
+        definition: { fr: given.definitionFr, en: given.definitionEn },
+      } as const;
+      const made = await createTerm(tx, ctx, term, { acting, at });
+      return made.ok ? ok(id) : refuse({ field: 'nameFr', code: 'NAME_TAKEN' });
     },
     constraints: { subdomain_once: { field: 'nameFr', code: 'NAME_TAKEN' } },
   });

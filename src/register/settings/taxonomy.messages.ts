@@ -1,3 +1,5 @@
+import { counted } from '#kit/base/grammar.ts';
+
 /** What the page of the taxonomy says. */
 export const taxonomyWords = {
   title: { fr: 'Couches et domaines', en: 'Layers and sectors' },
@@ -36,6 +38,23 @@ export const taxonomyWords = {
   definitionFr: { fr: 'Définition en français', en: 'Definition in French' },
   definitionEn: { fr: 'Définition en anglais', en: 'Definition in English' },
   save: { fr: 'Ajouter ce sous-domaine', en: 'Add this sub-sector' },
+  kinds: { fr: 'Types d’acteur du territoire', en: 'Local types of organisation' },
+  noKind: {
+    fr: 'Ajoutez vos propres types, par exemple « Deeptech » parmi les start-up.',
+    en: 'Add your own types, for example “Deeptech” among startups.',
+  },
+  addKind: { fr: 'Ajouter un type d’acteur', en: 'Add a type of organisation' },
+  parentKind: { fr: 'Fait partie de', en: 'Belongs to' },
+  saveName: { fr: 'Enregistrer', en: 'Save' },
+  merge: { fr: 'Fusionner ou supprimer', en: 'Merge or remove' },
+  mergeLead: {
+    fr: (count: number) =>
+      `Ce nom est utilisé sur ${counted(count, 'fr', 'fiche')}. Il sera retiré de la liste : modifiez ensuite les vues enregistrées et les sélections de champions qui le citent.`,
+    en: (count: number) =>
+      `This name is used on ${counted(count, 'en', 'profile')}. It will leave the list: afterwards, edit the saved views and champion selections that name it.`,
+  },
+  mergeInto: { fr: 'Déplacer les fiches vers', en: 'Move the profiles to' },
+  mergeButton: { fr: 'Déplacer les fiches et supprimer', en: 'Move the profiles and remove' },
   withdraw: { fr: 'Retirer', en: 'Remove' },
 } as const;
 
@@ -45,4 +64,11 @@ export const taxonomyRefusals = {
   TEXT_TOO_LONG: { fr: 'Texte trop long.', en: 'Text too long.' },
   NAME_OF_DOMAIN: { fr: 'Un domaine porte déjà ce nom.', en: 'A sector already has this name.' },
   NAME_TAKEN: { fr: 'Un sous-domaine porte déjà ce nom.', en: 'A sub-sector already has this name.' },
+} as const;
+
+export const termRefusals = {
+  NAME_REQUIRED: taxonomyRefusals.NAME_REQUIRED,
+  TEXT_TOO_LONG: taxonomyRefusals.TEXT_TOO_LONG,
+  NAME_TAKEN: { fr: 'Ce nom est déjà dans la liste.', en: 'This name is already in the list.' },
+  PARENT_UNKNOWN: { fr: 'Choisissez dans la liste.', en: 'Choose from the list.' },
 } as const;

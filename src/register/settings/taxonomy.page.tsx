@@ -6,17 +6,18 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { ownKinds } from '../actors/own-kinds.queries.ts';
 import { type Subdomain, subdomains } from '../actors/subdomains.queries.ts';
 import { territoryWords } from '../core/messages.ts';
 import { taxonomyPermissions } from '../core/permissions.ts';
 import { registerTexts } from '../core/territory.page.ts';
 import { codesOf, domains, layers, unknownValue } from '../core/vocabulary.rules.ts';
 import { addressOf, everyActor, type Facet } from '../model/filters.rules.ts';
-import { ownFieldCode } from '../model/subdomain.rules.ts';
 import { domainDefinitions, layerDefinitions } from '../model/taxonomy.rules.ts';
 import { type ActorCounts, countActors } from '../search/filters.queries.ts';
 import { addSubdomain, withdrawSubdomain } from './taxonomy.actions.ts';
 import { taxonomyRefusals, taxonomyWords } from './taxonomy.messages.ts';
+import { KindTable, taxonomyPath as path } from './terms.page.tsx';
 
 type Props = { visit: Visit; counts: ActorCounts };
 
@@ -98,20 +99,14 @@ function OwnFields({ visit, counts, own, keeps }: Props & { own: readonly Subdom
   if (own.length === 0) return <span class="muted">{w.noOwn}</span>;
   return (
     <ul>
-      {own.map(({ id, domain, nameFr, nameEn, definitionFr, definitionEn }) => {
+      {own.map(({ id, code, nameFr, nameEn, definitionFr, definitionEn }) => {
         const name = lang === 'fr' ? nameFr : nameEn;
         const definition = lang === 'fr' ? definitionFr : definitionEn;
         return (
           <li key={id}>
-            <bdi>{name}</bdi>
+            <bdi>{keeps ? <a href={visit.href(`${path}/${id}`)}>{name}</a> : name}</bdi>
             {definition !== null && <small class="muted"> {definition}</small>}{' '}
-            <Count
-              visit={visit}
-              counts={counts}
-              facet="domain"
-              value={ownFieldCode(domain, nameFr)}
-              said={w.filed}
-            />
+            <Count visit={visit} counts={counts} facet="domain" value={code} said={w.filed} />
             {keeps && <subdomainWithdrawal.Form visit={visit} thing={{ id }} about={name} />}
           </li>
         );
@@ -134,8 +129,6 @@ function Count({ visit, counts, facet, value, said = (_count, text) => text }: C
   const filters = { ...everyActor, [facet]: [value] };
   return <a href={visit.href(addressOf('/acteurs', { filters }))}>{told}</a>;
 }
-
-const path = '/territoire/taxonomie';
 
 /** A field of the territory’s own, in both languages, under one of the vocabulary. */
 export const subdomainForm: DeclaredForm<null> = declareForm({
@@ -205,6 +198,7 @@ export async function showTaxonomy(visit: Visit): Promise<Response> {
             <subdomainForm.Form visit={visit} thing={null} />
           </section>
         )}
+        <KindTable visit={visit} own={await ownKinds(visit.ctx)} keeps={keeps} />
       </>
     ),
   });

@@ -4,7 +4,6 @@ import { nameAlerts } from '../actors/name-alerts.rules.ts';
 import { readCommune } from '../actors/read-commune.rules.ts';
 import { addsUp, type ShownFacts } from '../actors/values.rules.ts';
 import { cleanCell, holdsContact, readDate } from '../core/cells.rules.ts';
-import { codesOf, domains, kinds, layers } from '../core/vocabulary.rules.ts';
 import { readWebsite } from '../core/website.rules.ts';
 import {
   type ActorField,
@@ -15,6 +14,7 @@ import {
 } from '../model/actor-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { parsePosition } from '../model/position.rules.ts';
+import { shippedFields } from '../model/shipped-fields.rules.ts';
 
 export interface AskedChange {
   readonly field: ActorField;
@@ -43,7 +43,6 @@ export interface CorrectionFault {
   readonly code: CorrectionFaultCode;
 }
 
-const lengths: Readonly<Partial<Record<ActorField, number>>> = { summary_fr: 2000, summary_en: 2000 };
 const lengthMax = 300;
 export const reasonMax = 2000;
 
@@ -70,7 +69,7 @@ export function readCorrection(
     for (const [rank, one] of gone.entries()) changes.push({ field, item: rank + 1, ...one });
     if (text === '') continue;
     const read =
-      text.length > (lengths[field] ?? lengthMax)
+      text.length > (shippedFields[field].long ? 2000 : lengthMax)
         ? ({ fault: 'TEXT_TOO_LONG' } as const)
         : readField(field, text, given('postcode'));
     if ('fault' in read) {
@@ -92,7 +91,7 @@ type CorrectableField = Exclude<ActorField, 'inclusion'>;
 
 /** May this fact be said to be none? Everybody has a name, and is something. */
 export function mayBeRemoved(field: ActorField): boolean {
-  return field !== 'name' && field !== 'kind';
+  return !shippedFields[field].required;
 }
 
 /** What the box of a shown content sends, so that what changed since the form was drawn is not taken off unseen. */
@@ -121,29 +120,22 @@ export function readField(field: CorrectableField, text: string, postcode: strin
     case 'name':
     case 'other_names':
       return or(isOfNoBody(text) ? null : text, 'NAME_INVALID');
-    case 'kind':
-      return or(codesOf(kinds).find((one) => one === text) ?? null, 'CODE_UNKNOWN');
-    case 'layer':
-      return or(codesOf(layers).find((one) => one === text) ?? null, 'CODE_UNKNOWN');
-    case 'domains':
-      return or(codesOf(domains).find((one) => one === text) ?? null, 'CODE_UNKNOWN');
     case 'siren':
       return or(readSiren(text, '').siren, 'SIREN_INVALID');
     case 'commune': {
       const cells = { commune: text, communeCode: '', postcode: cleanCell(postcode).text, department: '' };
       return or(readCommune(cells).commune, 'COMMUNE_UNKNOWN');
     }
-    case 'active_from':
-    case 'active_until':
-      return or(readDate(text).date, 'DATE_INVALID');
     case 'position':
       return or(parsePosition(text), 'POSITION_INVALID');
-    case 'website':
-      return or(readWebsite(text), 'WEBSITE_INVALID');
     case 'summary_fr':
     case 'summary_en':
       return holdsContact(text) ? { fault: 'CONTACT_IN_SUMMARY' } : { content: text };
   }
+  const { type, vocabulary } = shippedFields[field];
+  if (vocabulary) return or(Object.hasOwn(vocabulary, text) ? text : null, 'CODE_UNKNOWN');
+  if (type === 'date') return or(readDate(text).date, 'DATE_INVALID');
+  return type === 'link' ? or(readWebsite(text), 'WEBSITE_INVALID') : { content: text };
 }
 
 /** An address, a sentence, nothing that names: no name. One that looks like a person's goes on, and the team is told. */

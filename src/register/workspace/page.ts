@@ -12,6 +12,7 @@ import {
   tab,
   type WorkspaceSource,
 } from '#kit/http/workspace.ts';
+import { columnWords } from '../columns/messages.ts';
 import { overviewWords } from '../company-facts/messages.ts';
 import { waitingRequests } from '../company-facts/requests.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
@@ -56,9 +57,13 @@ const tools: readonly Tool[] = [
     fr: 'Le titre, l’éditeur et la licence de l’annuaire.',
     en: 'The directory’s title, publisher and licence.',
   }),
+  setting('/territoire/colonnes', columnWords.title, {
+    fr: 'Ajoutez vos propres colonnes aux fiches, privées ou publiques.',
+    en: 'Add your own columns to profiles, private or public.',
+  }),
   setting('/territoire/taxonomie', taxonomyWords.title, {
-    fr: 'Ajoutez vos propres secteurs pour classer les fiches.',
-    en: 'Add your own sectors to classify profiles.',
+    fr: 'Ajoutez vos propres secteurs et types d’acteur pour classer les fiches.',
+    en: 'Add your own sectors and types of organisation to classify profiles.',
   }),
   setting(
     '/acteurs/indicateurs',

@@ -1,0 +1,147 @@
+import { counted } from '#kit/base/grammar.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import type { FieldType } from '../model/shipped-fields.rules.ts';
+
+export const typeNames: Readonly<Record<FieldType, Said>> = {
+  text: { fr: 'Texte', en: 'Text' },
+  number: { fr: 'Nombre', en: 'Number' },
+  date: { fr: 'Date', en: 'Date' },
+  boolean: { fr: 'Oui ou non', en: 'Yes or no' },
+  choice: { fr: 'Un choix dans une liste', en: 'One choice from a list' },
+  choices: { fr: 'Plusieurs choix dans une liste', en: 'Several choices from a list' },
+  link: { fr: 'Lien', en: 'Link' },
+};
+
+export const columnWords = {
+  title: { fr: 'Colonnes personnalisées', en: 'Custom columns' },
+  lead: {
+    fr: 'Ajoutez aux fiches les informations que vous suivez. Une colonne est privée tant que vous ne la rendez pas publique.',
+    en: 'Add the information you track to profiles. A column is private until you make it public.',
+  },
+  none: {
+    fr: 'Aucune colonne pour l’instant. Exemples : adhérent, date de cotisation, chargé de suivi.',
+    en: 'No columns yet. Examples: member, subscription date, account manager.',
+  },
+  add: { fr: 'Ajouter une colonne', en: 'Add a column' },
+  name: { fr: 'Nom', en: 'Name' },
+  nameEn: { fr: 'Nom en anglais', en: 'Name in English' },
+  type: { fr: 'Type', en: 'Type' },
+  visibility: { fr: 'Visibilité', en: 'Visibility' },
+  public: { fr: 'Publique', en: 'Public' },
+  private: { fr: 'Privée', en: 'Private' },
+  filled: { fr: 'Fiches renseignées', en: 'Profiles with a value' },
+  order: { fr: 'Ordre', en: 'Order' },
+  up: { fr: 'Monter', en: 'Move up' },
+  down: { fr: 'Descendre', en: 'Move down' },
+  choices: { fr: 'Choix', en: 'Choices' },
+  choice: { fr: (rank: number) => `Choix ${rank}`, en: (rank: number) => `Choice ${rank}` },
+  choiceUse: {
+    fr: (count: number) => `Utilisé sur ${counted(count, 'fr', 'fiche')}.`,
+    en: (count: number) => `Used on ${counted(count, 'en', 'profile')}.`,
+  },
+  choicesHint: {
+    fr: 'Videz un choix pour le retirer des fiches. Ajoutez-le de nouveau pour retrouver ses valeurs.',
+    en: 'Clear a choice to remove it from profiles. Add it again to get its values back.',
+  },
+  newChoices: { fr: 'Nouveaux choix', en: 'New choices' },
+  onePerLine: { fr: 'Un par ligne.', en: 'One per line.' },
+  showPublicly: {
+    fr: 'Afficher cette colonne sur le site public et dans les données ouvertes',
+    en: 'Show this column on the public site and in open data',
+  },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  settings: { fr: 'Nom et choix', en: 'Name and choices' },
+  saved: {
+    fr: (name: string) => `La colonne « ${name} » est enregistrée.`,
+    en: (name: string) => `Column “${name}” saved.`,
+  },
+  removedNotice: {
+    fr: (name: string) => `La colonne « ${name} » est supprimée.`,
+    en: (name: string) => `Column “${name}” removed.`,
+  },
+  undo: { fr: 'Annuler', en: 'Undo' },
+  values: {
+    fr: (count: number) => `Cette colonne contient ${counted(count, 'fr', 'valeur')}.`,
+    en: (count: number) => `This column has ${counted(count, 'en', 'value')}.`,
+  },
+  examples: { fr: 'Exemples de valeurs', en: 'Sample values' },
+  profile: { fr: 'Fiche', en: 'Profile' },
+  value: { fr: 'Valeur', en: 'Value' },
+  ruleSets: { fr: 'Sélections de champions qui l’utilisent', en: 'Champion selections that use it' },
+  views: { fr: 'Vues enregistrées qui l’utilisent', en: 'Saved views that use it' },
+  unused: {
+    fr: 'Aucune sélection de champions ni vue enregistrée ne l’utilise.',
+    en: 'No champion selection or saved view uses it.',
+  },
+  usesBreak: {
+    fr: 'Dans ces sélections, la donnée deviendra inconnue. Ces vues perdront ce filtre. Les promotions déjà publiées ne changent pas.',
+    en: 'In these selections the value will become unknown. These views will lose this filter. Published cohorts do not change.',
+  },
+  makePublic: { fr: 'Rendre publique', en: 'Make public' },
+  makePublicLead: {
+    fr: 'Son nom et ses valeurs seront visibles de tous : fiches, filtres de l’annuaire, fichiers, API et règles des promotions publiées. Vérifiez qu’elle ne contient pas de données personnelles.',
+    en: 'Anyone will see its name and values: on profiles, in directory filters, files, the API and the rules of published cohorts. Check that it holds no personal data.',
+  },
+  makePrivate: { fr: 'Rendre privée', en: 'Make private' },
+  makePrivateLead: {
+    fr: 'Seule l’équipe verra cette colonne. Les versions du registre déjà publiées ne changent pas.',
+    en: 'Only the team will see this column. Versions of the register already published do not change.',
+  },
+  remove: { fr: 'Supprimer la colonne', en: 'Remove the column' },
+  removeTab: { fr: 'Suppression', en: 'Removal' },
+  removeLead: {
+    fr: 'La colonne disparaît des fiches, des filtres et des exports. Vous pourrez la restaurer avec ses valeurs.',
+    en: 'The column disappears from profiles, filters and exports. You can restore it with its values.',
+  },
+  removed: { fr: 'Colonnes supprimées', en: 'Removed columns' },
+  restore: { fr: 'Restaurer', en: 'Restore' },
+  restoreHint: { fr: 'Une colonne restaurée est privée.', en: 'A restored column is private.' },
+  action: { fr: 'Action', en: 'Action' },
+  retype: { fr: 'Changer le type', en: 'Change the type' },
+  currentType: {
+    fr: (type: string) => `Type actuel : ${type}.`,
+    en: (type: string) => `Current type: ${type}.`,
+  },
+  pickType: {
+    fr: 'Choisissez le nouveau type pour voir ce qui changera.',
+    en: 'Pick the new type to see what will change.',
+  },
+  newType: { fr: (type: string) => `Nouveau type : ${type}.`, en: (type: string) => `New type: ${type}.` },
+  allConvert: { fr: 'Aucune valeur ne sera perdue.', en: 'No value will be lost.' },
+  lost: {
+    fr: (count: number) =>
+      `Impossible de convertir ${counted(count, 'fr', 'valeur')}. Sans correction de votre part, l’effacement sera définitif.`,
+    en: (count: number) =>
+      `${counted(count, 'en', 'value')} cannot be converted and will be deleted for good unless you correct them first.`,
+  },
+  lostCaption: { fr: 'Valeurs qui seront effacées', en: 'Values that will be deleted' },
+  more: {
+    fr: (count: number) => `Et ${counted(count, 'fr', 'autre')}.`,
+    en: (count: number) => `And ${count} more.`,
+  },
+} as const;
+
+export const columnRefusals = {
+  NAME_REQUIRED: { fr: 'Saisissez un nom.', en: 'Enter a name.' },
+  TEXT_TOO_LONG: {
+    fr: 'Saisissez un nom de 100 caractères au plus.',
+    en: 'Enter a name of 100 characters or fewer.',
+  },
+  NAME_TAKEN: { fr: 'Une autre colonne porte déjà ce nom.', en: 'Another column already has this name.' },
+  RESTORED_NAME_TAKEN: {
+    fr: 'Une autre colonne porte déjà ce nom. Renommez-la, puis restaurez celle-ci.',
+    en: 'Another column already has this name. Rename it, then restore this one.',
+  },
+  TYPE_REQUIRED: { fr: 'Choisissez un type.', en: 'Choose a type.' },
+  CHOICES_REQUIRED: { fr: 'Saisissez au moins un choix.', en: 'Enter at least one choice.' },
+  CHOICE_INVALID: {
+    fr: 'Un choix compte 100 caractères au plus, sans point-virgule ni barre verticale.',
+    en: 'A choice has at most 100 characters, with no semicolon or vertical bar.',
+  },
+  CHOICE_TWICE: { fr: 'Deux choix portent le même nom.', en: 'Two choices have the same name.' },
+  TOO_MANY_CHOICES: { fr: 'Une liste compte 200 choix au plus.', en: 'A list has at most 200 choices.' },
+  CHANGED_MEANWHILE: {
+    fr: 'Les valeurs ont changé entre-temps. Relisez ce qui sera effacé, puis confirmez de nouveau.',
+    en: 'The values have changed in the meantime. Check what will be deleted, then confirm again.',
+  },
+} as const;

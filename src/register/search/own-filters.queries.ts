@@ -1,0 +1,119 @@
+import { sql } from 'kysely';
+import { ownKinds } from '../actors/own-kinds.queries.ts';
+import { cachedRows } from '../core/cache.queries.ts';
+import { keptUntilAct } from '../core/last-change.queries.ts';
+import { plainText } from '../core/plain-text.rules.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
+import { isOrdered, meets } from '../fields/condition.rules.ts';
+import { shippedField } from '../fields/describe.rules.ts';
+import { type CellValue, type Field, valueList } from '../fields/field.rules.ts';
+import { ownFields } from '../fields/queries.ts';
+import type { OwnFacet, OwnFilter } from '../model/own-filters.rules.ts';
+
+interface ValuesRow {
+  readonly id: string;
+  readonly rank: number;
+  readonly values: Readonly<Record<string, CellValue>>;
+}
+
+/** Private values included: only `publicFields` may read them. */
+const valueRows = cachedRows(async (ctx, those): Promise<ValuesRow[]> => {
+  const { rows } = await sql<ValuesRow>`
+    select a.id, a.rank, jsonb_object_agg(case v.field when 'kind' then 'ownKind' else v.field end, v.value) as "values"
+    from register.standing_own_value as v join register.actor as a on a.id = v.actor_id
+    where ${owned(ctx, 'a')} and ${those('v.actor_id')} and (v.field <> 'kind' or starts_with(v.value #>> '{}', a.kind || '.'))
+    group by a.id`.execute(ctx.db);
+  return rows;
+});
+
+/** The directory is the same for everybody, so it filters on public columns only, even for the team. */
+const publicFields: (ctx: Reader) => Promise<Field[]> = keptUntilAct(async (ctx) => {
+  const choices = await ownKinds(ctx);
+  const kind = {
+    ...shippedField('kind'),
+    key: 'ownKind',
+    label: { fr: 'Type précis', en: 'Detailed type' },
+    choices,
+  };
+  return [...(choices.length > 0 ? [kind] : []), ...(await ownFields(ctx)).filter((field) => field.public)];
+});
+
+interface FieldFilter {
+  readonly field: Field;
+  readonly applied: readonly OwnFilter[];
+  passes(row: ValuesRow): boolean;
+}
+
+/** Of several choices any will do; bounds and words must all hold. An unknown value passes no filter. */
+function filterOn(field: Field, asked: readonly OwnFilter[]): FieldFilter {
+  const { key, choices } = field;
+  const hasChoices = choices.length > 0;
+  const applied = asked.filter(([name, text]) => {
+    if (isOrdered(field)) return name.startsWith(`${key}.`) && bound(field, text) !== null;
+    return name === key && (!hasChoices || choices.some(({ code }) => code === text));
+  });
+  const tests = applied.map(([name, text]) => {
+    const condition = {
+      op: name.endsWith('.min') ? '>=' : '<=',
+      value: isOrdered(field) ? bound(field, text) : null,
+    } as const;
+    return (value: CellValue): boolean => {
+      if (hasChoices) return valueList(value).includes(text);
+      return isOrdered(field)
+        ? meets(field, value, condition) === true
+        : plainText(String(value ?? '')).includes(plainText(text));
+    };
+  });
+  const passes = ({ values }: ValuesRow): boolean =>
+    tests.length === 0 || tests[hasChoices ? 'some' : 'every']((test) => test(values[key] ?? null));
+  return { field, applied, passes };
+}
+
+function bound(field: Field, text: string): CellValue {
+  const read = field.parse(text);
+  return read.ok ? read.value : null;
+}
+
+/** The ranks that pass the filters on own columns, among `within` if it is not null. Null when nothing narrows the list. */
+export async function withOwnFilters(
+  ctx: Reader,
+  asked: readonly OwnFilter[] | undefined,
+  within: ReadonlySet<number> | null,
+): Promise<ReadonlySet<number> | null> {
+  if (!asked?.length) return within;
+  const filters = (await publicFields(ctx)).map((field) => filterOn(field, asked));
+  if (filters.every(({ applied }) => applied.length === 0)) return within;
+  const rows = (await valueRows(ctx)).filter(
+    (row) => (within?.has(row.rank) ?? true) && filters.every((filter) => filter.passes(row)),
+  );
+  return new Set(rows.map((row) => row.rank));
+}
+
+/** `ranksOf` gives the actors that pass every other filter; it is called only if the territory has something to offer. */
+export async function ownFacets(
+  ctx: Reader,
+  asked: readonly OwnFilter[],
+  ranksOf: () => Promise<readonly number[]>,
+): Promise<OwnFacet[]> {
+  const filters = (await publicFields(ctx)).map((field) => filterOn(field, asked));
+  if (filters.length === 0) return [];
+  const ranks = new Set(await ranksOf());
+  const rows = (await valueRows(ctx)).filter((row) => ranks.has(row.rank));
+  return filters.map(({ field, applied }) => {
+    const { key, label } = field;
+    const counts = new Map<string, number>();
+    for (const row of field.choices.length > 0 ? rows : [])
+      if (filters.every((other) => other.field === field || other.passes(row)))
+        for (const code of valueList(row.values[key] ?? null)) counts.set(code, (counts.get(code) ?? 0) + 1);
+    const choices = field.choices
+      .map((choice) => ({ code: choice.code, label: choice.label, count: counts.get(choice.code) ?? 0 }))
+      .filter(({ code, count }) => count > 0 || applied.some(([, value]) => value === code));
+    return {
+      key,
+      label,
+      input: field.choices.length > 0 ? 'choices' : isOrdered(field) ? 'range' : 'text',
+      choices,
+      applied,
+    };
+  });
+}

@@ -1,0 +1,94 @@
+import { sql } from 'kysely';
+import { type Repeated, runAction } from '#journal/action.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import { holdValues } from '../actors/values.queries.ts';
+import { taxonomyPermissions } from '../core/permissions.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { createTerm } from '../fields/create.actions.ts';
+import { valueList } from '../fields/field.rules.ts';
+import { type NameFault, nameFault } from '../fields/names.rules.ts';
+import { type FieldAuthor, writeFields } from '../fields/values.actions.ts';
+import { headingKey } from '../model/import-fields.rules.ts';
+import { findTerm } from './terms.queries.ts';
+
+type TermCode = NameFault | 'PARENT_UNKNOWN';
+type Outcome = Result<string, TermCode | Repeated>;
+
+interface TermRequest {
+  readonly ctx: Ctx;
+  readonly viewer: Viewer;
+  readonly once: string;
+}
+
+function change(
+  { ctx, viewer, once }: TermRequest,
+  event: string,
+  work: (tx: Tx, reader: Reader, author: FieldAuthor) => Promise<Result<string, TermCode>>,
+): Promise<Outcome> {
+  const [{ acting }, territory] = [viewer, found(ctx.territory)];
+  if (acting === null || !may(viewer, taxonomyPermissions, 'taxonomy.keep', territory.id))
+    throw new Stop('NOT_FOUND');
+  return runAction<string, TermCode>(ctx, {
+    allowed: those(taxonomyPermissions, 'taxonomy.keep'),
+    once,
+    events: (code) => ({ event, subject: `register/taxonomy/${territory.id}`, data: { code } }),
+    work: async (tx) => {
+      await holdValues(tx);
+      return work(tx, { db: tx, territory }, { acting, at: ctx.now() });
+    },
+  });
+}
+
+export function addKind(request: TermRequest, parent: string, label: Said): Promise<Outcome> {
+  return change(request, 'kind.added', (tx, reader, author) =>
+    createTerm(tx, reader, { field: 'kind', parent, label }, author),
+  );
+}
+
+/** Renames an own sector or kind. Its code stays, so addresses, files and rules go on working. */
+export function renameTerm(request: TermRequest, id: string, label: Said): Promise<Outcome> {
+  return change(request, 'term.renamed', async (tx, reader) => {
+    const { field, code, actors } = found(await findTerm(reader, id));
+    const fault = nameFault(
+      label,
+      field.choices.filter((choice) => choice.code !== code),
+    );
+    if (fault) return refuse(fault);
+    const nameEn = label.en || label.fr;
+    await (field.key === 'kind'
+      ? sql`update register.own_kind set name_fr = ${label.fr}, name_en = ${nameEn}, name_key = ${headingKey(label.fr)} where id = ${id}`
+      : sql`insert into register.subdomain_name (subdomain_id, name_fr, name_en) values (${id}, ${label.fr}, ${nameEn})
+          on conflict (subdomain_id) do update set name_fr = excluded.name_fr, name_en = excluded.name_en`
+    ).execute(tx);
+    await sql`select register.note_actors(${actors.map((actor) => actor.id)}::uuid[])`.execute(tx);
+    return ok(code);
+  });
+}
+
+/** Moves the actors of an own sector or kind to another, own or shipped, and removes it. */
+export function mergeTerm(request: TermRequest, id: string, into: string): Promise<Outcome> {
+  return change(request, 'term.merged', async (tx, reader, author) => {
+    const { field, code, actors } = found(await findTerm(reader, id));
+    if (into === code || !field.choices.some((choice) => choice.code === into))
+      return refuse('PARENT_UNKNOWN');
+    const edits = actors.map((actor) => ({
+      actorId: actor.id,
+      key: field.key,
+      value: field.many
+        ? [...new Set(valueList(field.read(actor)).map((one) => (one === code ? into : one)))]
+        : into,
+    }));
+    await writeFields(tx, reader, edits, author);
+    await (field.key === 'kind'
+      ? sql`update register.own_kind set removed_at = ${author.at} where id = ${id}`
+      : sql`insert into register.subdomain_withdrawal (subdomain_id, at, mandate_id) values (${id}, ${author.at}, ${author.acting.id})`
+    ).execute(tx);
+    return ok(code);
+  });
+}

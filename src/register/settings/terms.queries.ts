@@ -1,0 +1,26 @@
+import { ownKinds } from '../actors/own-kinds.queries.ts';
+import { subdomains } from '../actors/subdomains.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { type Field, type FieldChoice, type StoredActor, valueList } from '../fields/field.rules.ts';
+import { actorFields, storedActors } from '../fields/queries.ts';
+
+/** One of the territory's own sectors or kinds. */
+export interface Term extends FieldChoice {
+  readonly id: string;
+  readonly field: Field;
+  /** Those that have it, archived ones included. */
+  readonly actors: readonly StoredActor[];
+}
+
+/** Null when it was removed, or is another territory's. */
+export async function findTerm(ctx: Reader, id: string): Promise<Term | null> {
+  const sector = (await subdomains(ctx)).find((one) => one.id === id);
+  const code = (sector ?? (await ownKinds(ctx)).find((one) => one.id === id))?.code;
+  const field = (await actorFields(ctx)).find(({ key }) => key === (sector ? 'domains' : 'kind'));
+  const choice = field?.choices.find((one) => one.code === code);
+  if (!field || !choice) return null;
+  const actors = (await storedActors(ctx, 'all')).filter((actor) =>
+    valueList(field.read(actor)).includes(choice.code),
+  );
+  return { ...choice, id, field, actors };
+}
