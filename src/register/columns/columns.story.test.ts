@@ -173,7 +173,8 @@ onPeople('own sectors and kinds are renamed and merged; own values survive a mer
     return links.find((link) => link.text === name)?.getAttribute('href') ?? assert.fail(name);
   };
   await save(lead, `${taxonomy}/types/nouveau`, { nameFr: 'Deeptech', kind: 'startup' });
-  await lead.submit(await lead.get(taxonomy), t.save, { [t.nameFr]: 'Biotech', [t.domain]: 'Santé' });
+  const form = (await lead.get(taxonomy)).form(t.save);
+  shows(await lead.post(form.action, { ...form.fields, nameFr: 'Biotech', domain: 'health' }), 'Biotech');
   await save(lead, `${columns}/nouvelle`, { nameFr: 'Adhérent', type: 'boolean' });
   await save(lead, '/acteurs/beta/modifier', {
     kind: 'startup.deeptech',
