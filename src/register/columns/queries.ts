@@ -31,11 +31,11 @@ export interface ColumnUse {
 
 /** The saved views whose address names the column. */
 export async function viewsUsing(ctx: Reader, key: string): Promise<ColumnUse[]> {
-  const { rows } =
-    await sql<ColumnUse>`select jsonb_build_object('fr', name_fr, 'en', name_en) as name, '/vues/' || slug as path
+  const { rows } = await sql<ColumnUse>`select jsonb_build_object('fr', name_fr, 'en', name_en) as name,
+      case picture when 'table' then '/territoire/acteurs?' || query else '/vues/' || slug end as path
     from register.saved_view as v where ${owned(ctx)} and query ~ ${`${key}(\\D|$)`}
       and not exists (select from register.saved_view_withdrawal as w where w.view_id = v.id) order by name_fr`.execute(
-      ctx.db,
-    );
+    ctx.db,
+  );
   return rows;
 }

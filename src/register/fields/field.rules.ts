@@ -45,7 +45,7 @@ export interface Field {
   readonly own: boolean;
   readonly public: boolean;
   readonly editable: boolean;
-  read(actor: Pick<StoredActor, 'values'>): CellValue;
+  read(actor: Pick<StoredActor, 'values'> & Partial<StoredActor>): CellValue;
   /** Reads typed or pasted text. A blank gives null. `lang` settles "1,234"; without it such a number is refused. */
   parse(text: string, lang?: Lang): Result<CellValue, FieldFault>;
   /** The text for a cell or a page, which `parse` reads back; empty for null. */
