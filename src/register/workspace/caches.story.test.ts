@@ -53,9 +53,10 @@ story(
   'after random edits, merges, archives and undos, each cached value equals a fresh load',
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
-    const { db, writer } = world.ctx;
+    const { writer } = world.ctx;
+    // Caches are kept by handle. Like another process, this one learns of the writes from the database alone.
+    const db = world.ctx.db.withTables();
     const assertFresh = async (after: string) => {
-      // Caches are kept by handle, and this one is new.
       const fresh = db.withTables();
       for (const [name, read] of Object.entries(reads))
         assert.deepEqual(await read({ db }), await read({ db: fresh }), `${name} after ${after}`);
