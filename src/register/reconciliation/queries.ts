@@ -1,6 +1,8 @@
 import { setImmediate } from 'node:timers/promises';
 import { sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import {
   buildUnitIndex,
@@ -17,6 +19,7 @@ import {
   type UnitIndex,
 } from '#sirene/public.ts';
 import { findActors } from '../actors/actor.queries.ts';
+import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
@@ -36,13 +39,28 @@ export interface KnownActors {
 /** The listed actors as they are now. Cheap when nothing happened to the register since the last call. */
 export const knownActors = keptUntilAct(readActors);
 
+const actorRows = cachedRows(
+  async (ctx: Reader, those: Those) => {
+    const { rows } = await sql<KnownActor & { id: string }>`
+      select id, slug, name, other_names as "otherNames", kind, siren, commune, commune_code as "communeCode", website
+      from register.actor where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
+    return rows;
+  },
+  { compare: (a, b) => compareTexts(a.slug, b.slug) },
+);
+
+const indexOf = memoize((rows: readonly KnownActor[]) => buildUnitIndex(rows.map(asUnit)));
+
+const startsOf = memoize((rows: readonly KnownActor[]) =>
+  nameStarts(
+    rows.flatMap((actor, rank) =>
+      [actor.name, ...actor.otherNames].flatMap((name) => wordStarts(foldName(name), rank)),
+    ),
+  ),
+);
+
 async function readActors(ctx: Reader): Promise<KnownActors> {
-  const { rows } = await sql<KnownActor>`
-    select slug, name, other_names as "otherNames", kind, siren, commune, commune_code as "communeCode", website
-    from register.actor where state = 'listed' and ${owned(ctx)} order by slug collate "C"`.execute(ctx.db);
-  const starts = rows.flatMap((actor, rank) =>
-    [actor.name, ...actor.otherNames].flatMap((name) => wordStarts(foldName(name), rank)),
-  );
+  const rows = await actorRows(ctx);
   const { rows: merged } = await sql<{ slug: string; into: string }>`select m.slug, a.slug as into
     from register.actor as m join register.actor as a on a.id = m.survivor_id`.execute(ctx.db);
   const bySlug = new Map(rows.map((actor) => [actor.slug, actor]));
@@ -54,8 +72,13 @@ async function readActors(ctx: Reader): Promise<KnownActors> {
     actors: rows,
     bySlug,
     bySiren: new Map(rows.flatMap((actor) => (actor.siren === null ? [] : [[actor.siren, actor] as const]))),
-    index: buildUnitIndex(rows.map(asUnit)),
-    starts: nameStarts(starts),
+    // Costly, and needed only to look for a name.
+    get index() {
+      return indexOf(rows);
+    },
+    get starts() {
+      return startsOf(rows);
+    },
   };
 }
 

@@ -14,10 +14,13 @@ import { listDuplicates } from '../duplicates/pairs.queries.ts';
 import { actorLinks } from '../links/links.queries.ts';
 import { matchQueue, matchTotals } from '../matching/queue.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
+import { knownActors } from '../reconciliation/queries.ts';
+import { sortableFigures } from '../search/figure-filters.queries.ts';
 import { countActors } from '../search/filters.queries.ts';
 import { linkCounts } from '../search-index/queries.ts';
 import { perimeter } from '../settings/inclusion.queries.ts';
 import { listedSources } from '../sources/queries.ts';
+import type { GridRow } from '../table/grid.rules.ts';
 import { listStale } from '../updates/review.queries.ts';
 
 const now = () => new Date('2026-11-27');
@@ -29,6 +32,8 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
   listDuplicates,
   listedSources,
   matchTotals,
+  sortableFigures,
+  reconciled: async (ctx) => (await knownActors(ctx)).bySlug,
   companiesWithPublicFacts,
   companiesWithConfidentialFacts,
   counts: async (ctx) =>
@@ -128,6 +133,18 @@ story(
       await step('an archive', send(`/acteurs/${archived}/archiver`, /archiver$/, { reason: 'Essai' }));
       await step('an archive undone', send('/territoire/archives', new RegExp(`${archived}/restaurer`)));
     }
+
+    const table = '/territoire/acteurs';
+    const lines: GridRow[] = JSON.parse((await lead.get(`${table}/lignes.json`)).body).rows.slice(0, 12);
+    const headcount = Object.keys(lines[0]?.cells ?? {}).find((key) => key.startsWith('headcount')) ?? '';
+    const pasted = lines.map(({ id, cells }, rank) => {
+      const [column, text] = rank % 2 === 0 ? ['commune', 'Sète'] : [headcount, '4242'];
+      return { id, cells: [{ column, text, seen: cells[column] }] };
+    });
+    const paste = lead.post(`${table}/cellules.json`, { rows: JSON.stringify(pasted) });
+    await step('a paste in one journal row', paste);
+    assert.ok([...(await sortableFigures({ db })).headcount.values()].includes(4242));
+    await step('a paste undone', lead.post(JSON.parse((await paste).body).undo, {}));
 
     const [rows, before] = [await listedRows({ db }), await listDuplicates({ db })];
     await step('a summary', saveForm(lead, '/acteurs/minalogic/modifier', { summary_fr: 'Un pôle.' }));
