@@ -40,7 +40,7 @@ export {
   isYearly,
 } from './figure-data/fact.rules.ts';
 export { currentFact, isStale, latestFact, openOffices, totalOf } from './figure-data/summary.rules.ts';
-export { actorFigures } from './figures/figures.queries.ts';
+export { actorFigures, portraitFigures } from './figures/figures.queries.ts';
 export { totalledIndicators } from './figures/indicators.queries.ts';
 export { latestTotal, sumSaid } from './figures/totals.rules.ts';
 export { actorLogos, logoBytes } from './logos/queries.ts';

@@ -6,12 +6,12 @@ import type { Scope } from '#kit/context/scope.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
 import {
   type Actor,
-  actorFigures,
   everyActor,
   figureTotals,
   findActor,
   latestTotal,
   listActors,
+  portraitFigures,
   publicFacts,
   survivorOf,
   totalledIndicators,
@@ -150,15 +150,14 @@ export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: 
   const mostLinked = actors.filter((one) => one.activeUntil === null).slice(0, portraitsMax);
   const shown = mission ? delegationOf(mission) : choice ? await pickedActors(ctx, choice) : mostLinked;
   const places = await cohortsByActor(ctx, shown);
-  const facts = await publicFacts(
-    ctx,
-    shown.map((one) => one.slug),
-  );
+  const slugs = shown.map((one) => one.slug);
+  const facts = await publicFacts(ctx, slugs);
+  const { bySlug } = await portraitFigures(ctx, slugs);
   const portraits = [];
   for (const actor of shown) {
     const { slug } = actor;
     const [cohorts, rounds] = [places.get(slug) ?? [], facts.get(slug)?.round ?? []];
-    portraits.push({ actor, cohorts, rounds, figures: await actorFigures(ctx, slug) });
+    portraits.push({ actor, cohorts, rounds, figures: bySlug.get(slug) ?? [] });
   }
   return { mission, cohort: choice?.cohort ?? null, counts, totals, portraits };
 }

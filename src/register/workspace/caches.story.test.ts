@@ -11,6 +11,7 @@ import { listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { dashboardNumbers } from '../dashboards/numbers.queries.ts';
 import { listDuplicates } from '../duplicates/pairs.queries.ts';
+import { portraitFigures } from '../figures/figures.queries.ts';
 import { actorLinks } from '../links/links.queries.ts';
 import { matchQueue, matchTotals } from '../matching/queue.queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
@@ -33,6 +34,11 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
   listedSources,
   matchTotals,
   sortableFigures,
+  portraits: async (ctx) =>
+    portraitFigures(
+      ctx,
+      (await listedRows(ctx)).slice(0, 2).map(({ slug }) => slug),
+    ),
   reconciled: async (ctx) => (await knownActors(ctx)).bySlug,
   companiesWithPublicFacts,
   companiesWithConfidentialFacts,
