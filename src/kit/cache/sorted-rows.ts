@@ -25,8 +25,9 @@ export function replaceRows<Row>(
   return merged.concat(kept.slice(from));
 }
 
-function placeOf<Row>(
-  rows: readonly Row[],
+/** Where `row` belongs in sorted `rows`, at `from` or after. */
+export function placeOf<Row>(
+  rows: ArrayLike<Row>,
   row: Row,
   from: number,
   compare: (a: Row, b: Row) => number,

@@ -1,3 +1,4 @@
+import { placeOf } from '#kit/cache/sorted-rows.ts';
 import { nameOf, unknownValue } from '../core/vocabulary.rules.ts';
 import type { ActorFilters, Facet } from '../model/filters.rules.ts';
 import { inclusionReasons, isIncluded } from '../model/inclusion.rules.ts';
@@ -219,14 +220,14 @@ export function mergedOrder(
   };
   const sorted = isInOrder(fresh, compare) ? fresh : [...fresh].sort(compare);
   const merged = new Uint32Array(before.length + sorted.length);
-  let [one, two] = [0, 0];
-  for (let at = 0; at < merged.length; at += 1) {
-    const [a, b] = [before[one], sorted[two]];
-    const takeFirst = b === undefined || (a !== undefined && compare(a, b) <= 0);
-    merged[at] = (takeFirst ? a : b) ?? 0;
-    if (takeFirst) one += 1;
-    else two += 1;
-  }
+  let from = 0;
+  sorted.forEach((doc, added) => {
+    const until = placeOf(before, doc, from, compare);
+    if (until > from) merged.set(before.subarray(from, until), from + added);
+    merged[until + added] = doc;
+    from = until;
+  });
+  merged.set(before.subarray(from), from + sorted.length);
   return merged;
 }
 
