@@ -5,23 +5,23 @@ import type { AdviceOutcome } from '../model/advice.rules.ts';
 export const outcomeNames: Readonly<Record<AdviceOutcome, Said>> = {
   favourable: { fr: 'Favorable', en: 'Favourable' },
   favourable_with_reservations: { fr: 'Favorable avec réserves', en: 'Favourable with reservations' },
-  back_to_co_construction: { fr: 'Retour en co-construction', en: 'Back to co-construction' },
+  back_to_co_construction: { fr: 'Retour en co-construction', en: 'Sent back for further work' },
   unfavourable: { fr: 'Défavorable', en: 'Unfavourable' },
 };
 
 /** What the pages of the committee's advice say, and its PDF. */
 export const adviceWords = {
-  title: { fr: 'Avis du comité', en: 'Advice of the committee' },
+  title: { fr: 'Avis du comité', en: 'Committee’s opinion' },
   lead: {
     fr: 'L’avis du comité destiné à l’autorité qui décide, avec ses motifs pour chaque critère.',
-    en: 'The committee’s advice to the deciding authority, with reasons for each criterion.',
+    en: 'The committee’s opinion for the deciding authority, with reasons for each criterion.',
   },
   sitting: { fr: 'Séance du comité', en: 'Committee meeting' },
   inDraft: { fr: 'En projet', en: 'Draft' },
   final: { fr: 'Définitif', en: 'Final' },
   notGiven: {
     fr: 'Le comité n’a pas encore rendu son avis',
-    en: 'The committee has not given its advice yet',
+    en: 'The committee has not given its opinion yet',
   },
   notGivenHint: {
     fr: 'Il sera affiché ici dès qu’il sera définitif.',
@@ -41,7 +41,7 @@ export const adviceWords = {
   byVote: { fr: 'Par un vote', en: 'By a vote' },
   byConsensus: { fr: 'Par consensus, sans vote', en: 'By consensus, without a vote' },
   manner: { fr: 'Comment', en: 'How' },
-  on: { fr: 'Séance du', en: 'Sitting of' },
+  on: { fr: 'Séance du', en: 'Meeting date' },
   result: { fr: 'Résultat', en: 'Result' },
   counts: {
     fr: (a: string, b: string, c: string) => `pour : ${a}, contre : ${b}, abstention : ${c}`,
@@ -57,8 +57,8 @@ export const adviceWords = {
   },
   unknown: { fr: 'non connu', en: 'not known' },
   // The text.
-  outcome: { fr: 'Avis', en: 'Advice' },
-  synthesis: { fr: 'Synthèse des débats', en: 'Synthesis of the debate' },
+  outcome: { fr: 'Avis', en: 'Opinion' },
+  synthesis: { fr: 'Synthèse des débats', en: 'Summary of the discussion' },
   synthesisHint: {
     fr: 'L’équipe candidate lira ce texte avec la décision. N’y nommez aucun expert.',
     en: 'The applicant will read this with the decision. Do not name any expert.',
@@ -78,13 +78,13 @@ export const adviceWords = {
   },
   settled: { fr: 'Point arbitré par le comité', en: 'Point settled by the committee' },
   score: { fr: 'Note retenue, sur 100', en: 'Final score, out of 100' },
-  scoreKept: { fr: 'Note retenue', en: 'Score kept' },
+  scoreKept: { fr: 'Note retenue', en: 'Final score' },
   scoreOf: { fr: (n: number) => `${n} sur 100`, en: (n: number) => `${n} out of 100` },
   save: { fr: 'Enregistrer le projet', en: 'Save the draft' },
-  give: { fr: 'Rendre l’avis définitif', en: 'Submit the final advice' },
+  give: { fr: 'Rendre l’avis définitif', en: 'Submit the final opinion' },
   giveHint: {
     fr: 'L’avis définitif est transmis à l’autorité qui décide et ne peut plus être modifié. Le public et l’équipe candidate n’y ont pas accès avant la décision.',
-    en: 'The final advice is sent to the deciding authority and cannot be edited. The public and the applicant cannot see it before the decision.',
+    en: 'The final opinion is sent to the deciding authority and cannot be edited. The public and the applicant cannot see it before the decision.',
   },
   saved: {
     fr: (at: string) => `Version enregistrée le ${at}.`,
@@ -92,19 +92,19 @@ export const adviceWords = {
   },
   theirs: { fr: 'Version actuellement enregistrée', en: 'Current saved version' },
   given: { fr: (at: string) => `Rendu le ${at}.`, en: (at: string) => `Given on ${at}.` },
-  print: { fr: 'Empreinte', en: 'Fingerprint' },
-  pdf: { fr: 'Télécharger l’avis (PDF)', en: 'Download the advice (PDF)' },
+  print: { fr: 'Empreinte', en: 'Checksum' },
+  pdf: { fr: 'Télécharger l’avis (PDF)', en: 'Download the opinion (PDF)' },
   pdfFooter: {
     fr: 'Avis consultatif : la décision appartient à l’autorité.',
-    en: 'An advice: the decision is the authority’s.',
+    en: 'This opinion is advisory. The authority makes the decision.',
   },
   call: { fr: 'Appel', en: 'Call' },
-  carrier: { fr: 'Porteur', en: 'Carrier' },
+  carrier: { fr: 'Porteur', en: 'Lead organisation' },
   session: { fr: 'Session', en: 'Session' },
 } as const;
 
 export const adviceRefusals = {
-  OUTCOME_REQUIRED: { fr: 'Choisissez l’avis du comité.', en: 'Choose the committee’s advice.' },
+  OUTCOME_REQUIRED: { fr: 'Choisissez l’avis du comité.', en: 'Choose the committee’s opinion.' },
   SYNTHESIS_REQUIRED: { fr: 'Saisissez la synthèse des débats.', en: 'Enter a summary of the discussion.' },
   REASON_REQUIRED: {
     fr: 'Saisissez les motifs pour ce critère.',
@@ -137,18 +137,18 @@ export const adviceRefusals = {
   },
   NO_QUORUM: {
     fr: 'Le quorum n’était pas atteint pour ce dossier : il est reporté, il n’y a pas d’avis.',
-    en: 'The quorum was not reached for this application. It is postponed and no advice can be given.',
+    en: 'The quorum was not reached for this application. It is postponed and no opinion can be given.',
   },
   AGAINST_THE_VOTE: {
     fr: 'Cet avis contredit le vote du comité.',
-    en: 'This advice contradicts the committee’s vote.',
+    en: 'This opinion contradicts the committee’s vote.',
   },
   CHANGED_MEANWHILE: {
     fr: 'Quelqu’un d’autre a enregistré l’avis entre-temps : les deux textes sont sur cette page.',
-    en: 'Someone else saved the advice while you were editing. Both versions are shown on this page.',
+    en: 'Someone else saved the opinion while you were editing. Both versions are shown on this page.',
   },
   ALREADY_FINAL: {
     fr: 'Cet avis est définitif et ne peut plus être modifié.',
-    en: 'This advice is final and cannot be edited.',
+    en: 'This opinion is final and cannot be edited.',
   },
 } as const;

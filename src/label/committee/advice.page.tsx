@@ -161,10 +161,8 @@ async function adviceEyes(ctx: Pick<Ctx, 'db'>, viewer: Viewer): Promise<AdviceE
 export const downloadAdvice: Screen = async (visit) => {
   const { dossier } = await adviceOfVisit(visit);
   const given = found((await givenAdvices(visit.ctx, { placeId: dossier.placeId }))[0]);
-  const bytes = await renderPdf(
-    adviceDocument(visit.lang, given),
-    await programmeLetterhead(visit.ctx, given.at),
-  );
+  const head = await programmeLetterhead(visit.ctx, given.at);
+  const bytes = await renderPdf(adviceDocument(visit.lang, given, head), head);
   return download(bytes, `avis-${dossier.slug}.pdf`, 'application/pdf');
 };
 

@@ -6,13 +6,14 @@ import { download } from '#kit/http/answers.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
-import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import type { PageHead, PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { findMandate, type MandateHeld, personName, programmeLetterhead } from '#people/public.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { annexSlot } from '../model/completeness.rules.ts';
+import { legacyReceiptWords } from './legacy-receipt.messages.ts';
 import { receiptWords } from './messages.ts';
 
 /** Everything a receipt is made of. Nothing else enters it: the same deposit gives the same paper. */
@@ -22,11 +23,15 @@ export interface ReceiptFacts {
   /** Null once the person's name was erased. */
   readonly filedBy: string | null;
   readonly mandate: MandateHeld | null;
+  readonly head: PageHead;
 }
+
+const wordsOf = (lang: Lang, head: PageHead) =>
+  inLang(head === 'legacy' ? { ...receiptWords, ...legacyReceiptWords } : receiptWords, lang);
 
 /** The receipt of a deposit: number, moment, who under which mandate, and the fingerprint of all that was frozen. */
 export function receiptDocument(lang: Lang, facts: ReceiptFacts): PdfDocument {
-  const w = inLang(receiptWords, lang);
+  const w = wordsOf(lang, facts.head);
   const { candidature, deposit, mandate } = facts;
   const { content } = deposit;
   const rehearsal = candidature.standing === 'rehearsal';
@@ -60,8 +65,8 @@ export function receiptDocument(lang: Lang, facts: ReceiptFacts): PdfDocument {
   };
 }
 
-function pieceBlocks(lang: Lang, { candidature, deposit }: ReceiptFacts): PdfBlock[] {
-  const w = inLang(receiptWords, lang);
+function pieceBlocks(lang: Lang, { candidature, deposit, head }: ReceiptFacts): PdfBlock[] {
+  const w = wordsOf(lang, head);
   const nameOf = (slot: string) =>
     candidature.call.content.pieces.find((one) => one.slot === slot)?.name[lang] ??
     (slot === annexSlot ? w.annex : slot);
@@ -82,8 +87,8 @@ function pieceBlocks(lang: Lang, { candidature, deposit }: ReceiptFacts): PdfBlo
   ];
 }
 
-function letterBlocks(lang: Lang, { deposit }: ReceiptFacts): PdfBlock[] {
-  const w = inLang(receiptWords, lang);
+function letterBlocks(lang: Lang, { deposit, head }: ReceiptFacts): PdfBlock[] {
+  const w = wordsOf(lang, head);
   const rows = deposit.content.letters.map((one) => [
     one.structure,
     formatDay(new Date(one.signedAt), lang),
@@ -109,7 +114,9 @@ export const downloadReceipt: Screen = async (visit) => {
   const number = /^\d{1,6}$/.test(visit.params['number'] ?? '') ? Number(visit.params['number']) : 0;
   const deposit = found(await findDeposit(ctx, candidature.id, number));
   const names = await personName(ctx, [deposit.personId]);
+  const head = await programmeLetterhead(ctx, deposit.at);
   const document = receiptDocument(lang, {
+    head,
     candidature,
     deposit,
     filedBy: names.get(deposit.personId) ?? null,
@@ -122,7 +129,7 @@ export const downloadReceipt: Screen = async (visit) => {
     (rows) => rows.find((row) => row.data['number'] === number),
   );
   return download(
-    await renderPdf(withCheckpoint(document, checkpoint), await programmeLetterhead(ctx, deposit.at)),
+    await renderPdf(withCheckpoint(document, checkpoint), head),
     `recepisse-${candidature.slug}-${number}.pdf`,
     'application/pdf',
   );
