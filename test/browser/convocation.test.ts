@@ -104,10 +104,10 @@ test('a member replies by keyboard alone, with scripts on, and nothing is noted 
   const context = await windowAs('mandate/council-member-9');
   const page = await context.newPage();
   await page.goto(`${app.url}${base}/ma-convocation`);
-  assert.equal(await page.getByText('Lecture notée').count(), 0);
+  assert.equal(await page.getByText('Lecture confirmée').count(), 0);
   await page.getByRole('button', { name: 'J’ai lu la convocation' }).focus();
   await page.keyboard.press('Enter');
-  await page.getByText('Lecture notée').waitFor();
+  await page.getByText('Lecture confirmée').waitFor();
   await page.getByLabel('Votre réponse').focus();
   await page.keyboard.type('Absent');
   await page.getByRole('button', { name: 'Répondre' }).focus();

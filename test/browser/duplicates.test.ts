@@ -105,7 +105,7 @@ test('with the keyboard alone, a pair is found, said to be two, taken back, merg
   await walker.reads(/marquées comme distinctes/);
   await look(page);
   await keys.enters('link', 'Revoir cette paire');
-  await walker.reads(/que ce sont deux organisations\./);
+  await walker.reads(/que ce sont deux organisations différentes\./);
   await look(page);
   await keys.enters('button', 'Annuler cette décision');
   await walker.reads(/de nouveau à vérifier/);

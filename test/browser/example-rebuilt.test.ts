@@ -179,12 +179,12 @@ async function matchesAndReviews(walker: Walker): Promise<void> {
     ['4DViews', /^1\. 4D VIEW SOLUTIONS/],
     ['Apix Technology', /^1\. ANALYTICAL PIXELS TECHNOLOGY/],
   ] as const) {
-    await walker.heading(`Quelle unité légale est ${name} ?`);
+    await walker.heading(`Quelle unité légale correspond à ${name} ?`);
     await walker.page.getByLabel(unit).check();
     await walker.presses('Accepter le candidat choisi');
   }
   for (const name of ['Atos', 'Le Phare', 'IVèS', 'Artis']) {
-    await walker.heading(`Quelle unité légale est ${name} ?`);
+    await walker.heading(`Quelle unité légale correspond à ${name} ?`);
     await walker.presses(/^Aucun/);
   }
   await walker.reads(/aucun des candidats/, 'Aucun acteur');

@@ -80,7 +80,7 @@ test('by single keys: choose, accept, refuse, put off; never while typing, and n
   const walker = await street.silently('territory-lead', { reducedMotion: 'reduce' });
   const { page } = walker;
   const keys = keyboardOf(page);
-  const title = (name: string) => walker.heading(`Quelle unité légale est ${name} ?`);
+  const title = (name: string) => walker.heading(`Quelle unité légale correspond à ${name} ?`);
   await walker.opens(queue);
   await keys.enters('button', 'Chercher les SIREN');
   await page

@@ -66,7 +66,7 @@ test('without scripts: links alone, and no button that would do nothing', async 
 test('it unrolls by itself when asked to, stops when asked to, and is not offered to who wants less motion', async () => {
   const page = await open(null);
   await page.goto(`${base}/rejeu?etape=4`);
-  const play = page.getByRole('button', { name: 'Dérouler' });
+  const play = page.getByRole('button', { name: 'Lecture automatique' });
   await play.focus();
   await page.keyboard.press('Enter');
   const stop = page.getByRole('button', { name: 'Arrêter' });

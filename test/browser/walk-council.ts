@@ -90,7 +90,7 @@ export async function councilVotes(street: Street): Promise<void> {
   await hall.reads('3 bulletins reçus sur 63 attendus.');
   await president.reads(
     '3 bulletins reçus sur 63 attendus.',
-    'Le sens des votes n’est connu de personne avant la clôture.',
+    'Personne ne peut voir les votes avant la clôture du scrutin.',
   );
 
   await president.writes('Contre', '0');

@@ -142,7 +142,9 @@ moment('an amendment is voted before its text', async () => {
   await secretariat.writes('Déposé par le membre', '12');
   await secretariat.writes('Texte de l’amendement', 'Après l’article 2, ajouter un article.');
   await secretariat.presses('Enregistrer l’amendement');
-  await president.reads('Un amendement n’est ni voté ni retiré : les amendements passent avant le texte.');
+  await president.reads(
+    'Un amendement est encore en attente. Mettez-le aux voix ou retirez-le avant de voter le texte.',
+  );
   await callsVote(hall, 'Vote ordinaire', 'Mettre aux voix l’amendement 1');
   await seats[7].reads('Amendement 1 au point 2, scrutin ouvert', 'Après l’article 2, ajouter un article.');
   await secretariat.opens(`${sitting}/secretariat`);
@@ -162,7 +164,7 @@ moment('a latecomer takes their voice back: the proxy lapses before the eyes of 
   await screen.reads('66 présents sur 124.');
   await seats[9].page.getByText('Vous portez le pouvoir').waitFor({ state: 'detached' });
   await secretariat.opens(`${sitting}/pouvoirs`);
-  await secretariat.reads('Caduc : son auteur est arrivé');
+  await secretariat.reads('Caduc : le mandant est arrivé');
 });
 
 moment(

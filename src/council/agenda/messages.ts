@@ -231,7 +231,7 @@ export const preparationWords = {
     en: 'Another meeting has already been prepared to replace this one.',
   },
   NOTHING_LEFT: {
-    fr: 'Aucun point n’est resté sans quorum dans cette séance (L2121-17 CGCT).',
+    fr: 'Aucun point de cette séance n’est à reprendre faute de quorum (L2121-17 CGCT).',
     en: 'No item from this meeting needs to be carried over for lack of a quorum (L2121-17 CGCT).',
   },
   ADDRESS_TAKEN: {

@@ -98,5 +98,8 @@ export const workspaceWords = {
     fr: 'Envoyer le procès-verbal aux communes',
     en: 'Send the minutes to the communes',
   },
-  publish: { fr: 'Publier et transmettre la délibération', en: 'Publish and transmit the resolution' },
+  publish: {
+    fr: 'Publier et transmettre la délibération',
+    en: 'Publish the resolution and send it to the préfecture',
+  },
 } as const;

@@ -12,21 +12,24 @@ story('the page of the rules: each with its value, its article, and what is infe
   assert.match(page.text, /Régime : droit commun Les règles appliquées/);
   assert.match(
     page.text,
-    /Première convocation 5 jours francs Cinq jours francs au moins.*L2121-12 et L5211-1 CGCT lu dans le texte/,
+    /Première convocation 5 jours francs Cinq jours francs au moins.*L2121-12 et L5211-1 CGCT vérifié dans le texte de loi/,
   );
-  assert.match(page.text, /Demander le huis clos 5 membres .*L2121-18, L5211-11 CGCT lu dans le texte/);
   assert.match(
     page.text,
-    /Alerte de quorum 3 membres .*Aucun texte inférence, à confirmer Pourquoi : aucun texte ne fixe/,
+    /Demander le huis clos 5 membres .*L2121-18, L5211-11 CGCT vérifié dans le texte de loi/,
+  );
+  assert.match(
+    page.text,
+    /Alerte de quorum 3 membres .*Aucun texte déduit, à confirmer Pourquoi : cette marge n’est pas fixée par la loi/,
   );
   const english = await world.visitor().get('/en/conseil/regles');
   assert.match(
     english.text,
-    /Requesting a secret ballot 1 member present in 3, rounded up .*L2121-21 CGCT read in the text/,
+    /Requesting a secret ballot 1 in 3 members present, rounded up .*L2121-21 CGCT checked in the legal text/,
   );
-  assert.match(english.text, /First meeting notice .*L2121-12 and L5211-1 CGCT read in the text/);
+  assert.match(english.text, /First meeting notice .*L2121-12 and L5211-1 CGCT checked in the legal text/);
   assert.doesNotMatch(english.text, /\d et [LRD]\d/);
-  assert.match(english.text, /inference, to be confirmed Why: no court decision was found/);
+  assert.match(english.text, /inferred, to be confirmed Why: no court decision was found/);
   assert.equal((await world.visitor().get('/conseil/regles?assemblee=nulle-part')).status, 404);
   const council = await world.visitor().get('/conseil');
   assert.match(council.body, /href="\/conseil\/regles\?assemblee=grenoble-alpes-metropole"/);
@@ -138,7 +141,7 @@ story(
     );
     const rules = await world.visitor().get('/conseil/regles');
     assert.match(rules.text, /Quorum un tiers .*articles 9 et 11 des statuts déclaré d’après les statuts/);
-    assert.match(rules.text, /Voix prépondérante non .*inférence, à confirmer/);
+    assert.match(rules.text, /Voix prépondérante non .*déduit, à confirmer/);
   },
 );
 
@@ -146,7 +149,7 @@ story('an association declares its statutes with their article, and nobody else 
   const secretariat = await newCouncil(world, 'Association d’essai');
   const form = await secretariat.get('/conseil/assemblee');
   assert.match(form.text, /Commune de moins de 3 500 habitants : trois jours francs/);
-  assert.match(form.text, /Association : les statuts font la loi ; une personne, une voix/);
+  assert.match(form.text, /Association : les statuts fixent les règles ; une voix par personne/);
   const typed = {
     'Nombre de sièges': '7',
     'Acte qui fixe': 'Statuts d’essai',
@@ -165,11 +168,11 @@ story('an association declares its statutes with their article, and nobody else 
   const rules = await secretariat.get('/conseil/regles');
   assert.match(
     rules.text,
-    /Régime : association \(loi de 1901\).*Majorité de tous, et de chaque collège .*articles 9 et 11 des statuts déclaré/,
+    /Régime : association \(loi de 1901\).*Majorité de l’ensemble des membres et de chaque collège .*articles 9 et 11 des statuts déclaré/,
   );
   assert.match(
     rules.text,
-    /Quorum aucun Aucun quorum n’est exigé\. loi du 1er juillet 1901, art\. 1 et 5 ; statuts inférence, à confirmer/,
+    /Quorum aucun Aucun quorum n’est exigé\. loi du 1er juillet 1901, art\. 1 et 5 ; statuts déduit, à confirmer/,
   );
 });
 
@@ -222,13 +225,13 @@ story(
     const rules = await world.visitor().get('/conseil/regles');
     assert.match(
       rules.text,
-      /La moitié des membres intéressés sans quorum .*L2541-4 2° CGCT lu dans le texte/,
+      /Si la moitié des membres sont intéressés à l’affaire sans quorum .*L2541-4 2° CGCT vérifié dans le texte de loi/,
     );
     await run(world, "update council.assembly set profile = 'commune'");
     const elsewhere = await world.visitor().get('/conseil/regles?lu=commune');
     assert.match(
       elsewhere.text,
-      /La moitié des membres intéressés le quorum reste exigé .*1er mars 2007 source secondaire/,
+      /Si la moitié des membres sont intéressés à l’affaire le quorum reste exigé .*1er mars 2007 source secondaire/,
     );
   },
 );

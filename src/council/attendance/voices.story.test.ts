@@ -63,13 +63,13 @@ story(
     assert.equal((await voices(play, 'Noter ce pouvoir', proxy(100, 5))).status, 200);
     const second = await voices(play, 'Noter ce pouvoir', proxy(101, 5));
     assert.equal(second.status, 422);
-    assert.match(second.text, /Ce membre porte déjà un pouvoir\. L2121-20 CGCT/);
+    assert.match(second.text, /Ce membre détient déjà un pouvoir\. L2121-20 CGCT/);
     assert.equal(second.form('Noter ce pouvoir').fields['grantor'], '101', 'what was typed stays');
     const wrong = await voices(play, 'Noter ce pouvoir', proxy(100, 5, '2026-13-45'));
     assert.match(wrong.text, /Saisissez une date valide pour le pouvoir/);
     const here = await voices(play, 'Noter ce pouvoir', proxy(7, 5));
     assert.match(here.text, /Le mandant est présent et vote lui-même/);
-    assert.match(here.text, /Ce membre porte déjà un pouvoir/);
+    assert.match(here.text, /Ce membre détient déjà un pouvoir/);
     assert.match(
       (await voices(play, 'Noter ce pouvoir', proxy(9, 9))).text,
       /pas se donner pouvoir à lui-même/,
@@ -86,7 +86,7 @@ story('H11, the holder votes twice and differently; the grantor who arrives vote
   const both = await cast(holder, play, 'Voter pour le siège 100', 'for');
   assert.match(both.text, /Par pouvoir, pour le siège 100, votre vote est enregistré/);
   await play.secretariat.submit(await play.secretary(), 'Arrivée du siège 100');
-  assert.match((await voices(play, 'Noter ce pouvoir', proxy(101, 6))).text, /Caduc : son auteur est arrivé/);
+  assert.match((await voices(play, 'Noter ce pouvoir', proxy(101, 6))).text, /Caduc : le mandant est arrivé/);
   const late = await holder.post(`${play.base}/ma-place/bulletin`, {
     ...both.form('Modifier ce vote').fields,
     vote: await voteId(play),
@@ -98,7 +98,10 @@ story('H11, the holder votes twice and differently; the grantor who arrives vote
   assert.match(late.text, /Le mandant est présent et vote lui-même/);
   const grantor = await play.member(100);
   const mine = await grantor.get(`${play.base}/ma-place`);
-  assert.match(mine.text, /Donné par le siège 5, qui portait votre pouvoir ; vous pouvez le remplacer/);
+  assert.match(
+    mine.text,
+    /Vote exprimé par le siège 5, qui détenait votre pouvoir ; vous pouvez le remplacer/,
+  );
   const again = (await grantor.get(`${play.base}/ma-place?changer=100`)).form('Remplacer mon vote');
   await grantor.post(again.action, { ...again.fields, choice: 'abstain' });
   const text = await proclaimed(play);

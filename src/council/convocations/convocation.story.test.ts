@@ -200,11 +200,11 @@ story('each member gets a sending; reading is said by a button, never by a mere 
   const seen = await reader.get(link);
   assert.match(seen.text, /Votre convocation/);
   assert.match(seen.text, /Note sur : Vœu/);
-  assert.doesNotMatch((await secretary.get(`${base}/convocation`)).text, /Lecture notée/);
+  assert.doesNotMatch((await secretary.get(`${base}/convocation`)).text, /Lecture confirmée/);
   const seat = Number(/Siège (\d+)/.exec(seen.text)?.[1]);
   assert.match(row(await secretary.get(`${base}/convocation`), seat), /Non confirmée/);
   const said = await reader.submit(seen, 'J’ai lu la convocation');
-  assert.match(said.text, /Lecture notée le 23 novembre 2026 à 10:00/);
+  assert.match(said.text, /Lecture confirmée le 23 novembre 2026 à 10:00/);
   assert.doesNotMatch(row(await secretary.get(`${base}/convocation`), seat), /Non confirmée/);
   assert.equal((await reader.get(`/convocations/${'x'.repeat(43)}`)).status, 404);
 
@@ -213,7 +213,7 @@ story('each member gets a sending; reading is said by a button, never by a mere 
     const page = await colleague.get(path);
     // The list from which to choose a representative names every colleague, whether they read or not.
     page.root.querySelector('select[name="holder"]')?.remove();
-    assert.doesNotMatch(page.text, new RegExp(`Siège ${seat} |Lecture notée`), path);
+    assert.doesNotMatch(page.text, new RegExp(`Siège ${seat} |Lecture confirmée`), path);
   }
   assert.notEqual((await colleague.get(`${base}/convocation`)).status, 200);
   const journal = (await world.visitor().get('/journal')).body;
@@ -242,7 +242,7 @@ story('members reply until the opening; what is expected is no quorum', async (w
   assert.match(self.text, /Choisissez un autre membre que vous/);
   const given = await member.submit(self, 'Répondre', { 'Par qui': '5' });
   assert.match(given.text, /Représenté, par le siège 5, répondu le 23 novembre 2026/);
-  assert.match(given.text, /Lecture notée/, 'who replies has read');
+  assert.match(given.text, /Lecture confirmée/, 'who replies has read');
   const changed = await member.submit(given, 'Changer ma réponse', { 'Votre réponse': 'late' });
   assert.match(changed.text, /En retard, répondu/);
   assert.match(changed.text, /Réponses précédentes Représenté, par le siège 5/);

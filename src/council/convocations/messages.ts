@@ -117,7 +117,7 @@ export const convocationWords = {
     en: 'sent after the legal deadline',
   },
   retrying: {
-    fr: 'Échec de l’envoi, qui sera réessayé : remettez-la aussi par écrit',
+    fr: 'Échec de l’envoi, un nouvel essai est prévu : remettez aussi le document sur papier',
     en: 'Sending failed and will be retried: also deliver it on paper',
   },
   undelivered: {
@@ -182,7 +182,7 @@ export const convocationWords = {
     en: 'Confirm that you have read the meeting notice. Only you and the secretariat can see this.',
   },
   readAt: {
-    fr: (at: string) => `Lecture notée le ${at}.`,
+    fr: (at: string) => `Lecture confirmée le ${at}.`,
     en: (at: string) => `Confirmed as read on ${at}.`,
   },
   replyTitle: { fr: 'Serez-vous là ?', en: 'Will you be there?' },
@@ -373,7 +373,7 @@ export const convocationRefusals: Readonly<Record<ConvocationCode, Said>> = {
     fr: 'Saisissez une date comprise entre l’envoi et aujourd’hui.',
     en: 'Enter a date between the day it was sent and today.',
   },
-  ALREADY_READ: { fr: 'Votre lecture est déjà notée.', en: 'You have already confirmed reading it.' },
+  ALREADY_READ: { fr: 'Vous avez déjà confirmé la lecture.', en: 'You have already confirmed reading it.' },
   ANSWER_MISSING: { fr: 'Choisissez une réponse.', en: 'Choose a reply.' },
   HOLDER_MISSING: {
     fr: 'Choisissez le membre qui vous représentera.',

@@ -23,7 +23,7 @@ story(
     assert.doesNotMatch((await secretary.get(`${base}/convocation`)).text, /devait être communiqué/);
     await edit('');
     const late =
-      /communiqué le 17 novembre 2026 au plus tard, et ne l’est que le 23 novembre 2026.*L1612-26 CGCT.*Depuis le 1er janvier 2026/;
+      /communiqué le 17 novembre 2026 au plus tard \(date d’envoi : 23 novembre 2026.*L1612-26 CGCT.*Depuis le 1er janvier 2026/;
     assert.match((await secretary.get(`${base}/convocation`)).text, late);
     assert.equal((await convene(secretary, base)).status, 200);
     assert.match((await secretary.get(`${base}/secretariat`)).text, late);

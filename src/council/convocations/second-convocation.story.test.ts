@@ -76,7 +76,7 @@ story(
     assert.equal((await secretary.get(`${base}/seconde-convocation`)).status, 200);
     assert.match(
       (await secretary.get(`${base}/seconde-convocation`)).text,
-      /Aucun point n’est resté sans quorum/,
+      /Aucun point de cette séance n’est à reprendre/,
     );
     let president = await world.enter('mandate/council-president');
     const closed = await president.submit(
@@ -160,7 +160,7 @@ story(
     assert.deepEqual(await deliverOutbox(world.ctx, mailer), { sent: 5, failed: 2 });
     assert.match(await row(2), /Accepté par le serveur de courriel le 23 novembre 2026/);
     assert.doesNotMatch(await row(2), /après le délai légal/);
-    assert.match(await row(4), /Échec de l’envoi, qui sera réessayé/);
+    assert.match(await row(4), /Échec de l’envoi, un nouvel essai est prévu/);
     await sql`update people.outbox_message set state = 'given_up' where recipient = ${refused[0]}`.execute(
       world.parts.database,
     );

@@ -10,7 +10,7 @@ type Sentence = (rank: number, sent: string, last: string) => string;
 const sentences: Readonly<Record<NoticeWarning['code'], Said<Sentence>>> = {
   BUDGET_LATE: {
     fr: (rank, sent, last) =>
-      `Point ${rank} : le projet de budget devait être communiqué le ${last} au plus tard, et ne l’est que le ${sent}. La délibération pourrait être annulée.`,
+      `Point ${rank} : le projet de budget devait être communiqué le ${last} au plus tard (date d’envoi : ${sent}). La délibération pourrait être annulée.`,
     en: (rank, sent, last) =>
       `Item ${rank}: the draft budget had to be sent by ${last} (sending date: ${sent}). The resolution could be annulled.`,
   },

@@ -51,7 +51,7 @@ story(
     const mistaken = await arrive(wrong);
     assert.match(mistaken.text, /Ce n’est pas le code de la salle.*4 essais encore\./);
     assert.doesNotMatch(mistaken.body, new RegExp(code));
-    await play.secretariat.submit(await play.secretary(), 'Tirer un nouveau code');
+    await play.secretariat.submit(await play.secretary(), 'Générer un nouveau code');
     const fresh = await play.code();
     const old = await arrive(code);
     if (fresh !== code) assert.match(old.text, /Ce code n’est plus valable\. Saisissez le nouveau code/);
@@ -232,7 +232,7 @@ story(
     assert.equal(early.status, 422);
     assert.match(
       early.text,
-      /Un amendement n’est ni voté ni retiré.*L2121-8 CGCT \[I\] : le règlement intérieur/,
+      /Un amendement est encore en attente.*L2121-8 CGCT \[I\] : le règlement intérieur/,
     );
 
     await play.press('Donner la parole : Rapporteur 1 (fictif)');
@@ -246,7 +246,11 @@ story(
     for (const act of ['prise-acte', 'retrait', 'report', 'reouverture', 'scrutin']) {
       const blocked = await play.president.post(`${play.base}/points/2/${act}`, {});
       assert.equal(blocked.status, 422, act);
-      assert.match(blocked.text, /Un amendement (est au vote|n’est ni voté ni retiré)/, act);
+      assert.match(
+        blocked.text,
+        /Un (vote est en cours sur un amendement|amendement est encore en attente)/,
+        act,
+      );
     }
     assert.match(
       (await play.president.post(`${play.base}/points/1/ouverture`, {})).text,
@@ -254,7 +258,7 @@ story(
     );
     assert.match(
       (await play.president.post(`${play.base}/points/2002/scrutin`, {})).text,
-      /Un amendement est au vote/,
+      /Un vote est en cours sur un amendement/,
     );
     await play.vote([1, 2, 3], 'for');
     await play.press('Clore le scrutin de l’amendement 1');
@@ -271,7 +275,7 @@ story(
       seat: '12',
       text: 'Trop tard.',
     });
-    assert.match(late.text, /Le point est au vote ou terminé/);
+    assert.match(late.text, /Ce point ne peut plus être amendé/);
     await play.vote([1, 2], 'for');
     await play.press('Clore le scrutin du point 2');
     await play.press('Proclamer le résultat du point 2');

@@ -15,7 +15,7 @@ export const deliberationWords = {
     fr: 'Une délibération est créée quand le président proclame le résultat d’un vote, ou quand le conseil prend acte d’un point.',
     en: 'A resolution is created when the chair announces the result of a vote, or when the council takes note of an item.',
   },
-  historical: { fr: 'Délibération connue par récit', en: 'Resolution reported by a source' },
+  historical: { fr: 'Délibération rapportée par une source', en: 'Resolution reported by a source' },
   rehearsal: {
     fr: 'Répétition : exemple, sans valeur juridique',
     en: 'Practice run: example with no legal effect',

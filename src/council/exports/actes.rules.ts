@@ -92,7 +92,7 @@ export const actesRefusalWords: Readonly<Record<ActesRefusal, Said>> = {
     en: 'the number must contain a letter or a digit',
   },
   NUMBER_OVER_15_CHARACTERS: {
-    fr: 'le numéro dépasse quinze caractères : @CTES le refuse, et le couper en ferait celui d’un autre acte',
+    fr: 'le numéro dépasse 15 caractères, le maximum accepté par @CTES',
     en: 'the number is longer than the 15 characters that @CTES accepts',
   },
   MATTER_MISSING: { fr: 'la matière n’a pas été choisie', en: 'no subject category has been chosen' },

@@ -23,7 +23,7 @@ export const exportNames: Readonly<Record<ExportFormat, Said>> = {
   popolo: { fr: 'Popolo (JSON)', en: 'Popolo (JSON)' },
   ocd: { fr: 'Open Civic Data, vote_event (JSON)', en: 'Open Civic Data, vote_event (JSON)' },
   akn: { fr: 'Akoma Ntoso 1.0 (XML)', en: 'Akoma Ntoso 1.0 (XML)' },
-  votes: { fr: 'Votes à recompter (JSON)', en: 'Votes to count again (JSON)' },
+  votes: { fr: 'Votes à recompter (JSON)', en: 'Votes for a recount (JSON)' },
 };
 
 export interface ExportLine {
@@ -70,7 +70,7 @@ const noDate: Said = {
   fr: 'le jour n’est pas connu, et ce standard en exige un',
   en: 'the day is not known, and this standard requires one',
 };
-const notOpened: Said = { fr: 'la séance n’a pas été ouverte', en: 'the sitting was not opened' };
+const notOpened: Said = { fr: 'la séance n’a pas été ouverte', en: 'the meeting was not opened' };
 
 /**
  * A deliberation as /conseil/deliberations.json gives it: null for what is not known, with a mark for each count. A count

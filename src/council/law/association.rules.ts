@@ -4,8 +4,8 @@ import { videoInAssociation } from './video-law.rules.ts';
 
 const statutes = 'loi du 1er juillet 1901, art. 1 et 5 ; statuts';
 const undeclared = {
-  fr: 'la loi de 1901 laisse ce point aux statuts, et aucune clause n’a été déclarée',
-  en: 'the law of 1901 leaves this to the statutes, and no clause was declared',
+  fr: 'la loi de 1901 renvoie aux statuts sur ce point, et aucune clause n’a été saisie',
+  en: 'the law of 1901 leaves this to the articles of association, and no clause has been entered',
 };
 
 /** What the statutes of an association may hold and cannot be declared here yet: substitutes, members interested, video. */
@@ -25,7 +25,10 @@ export const associationRest: Pick<
     value: 'none',
     article: statutes,
     mark: 'I',
-    says: { fr: 'sans suppléant, la règle ne sert pas', en: 'without substitutes, the rule is not used' },
+    says: {
+      fr: 'cette règle ne s’applique pas, car il n’y a pas de suppléants',
+      en: 'this rule does not apply, because there are no substitutes',
+    },
     why: undeclared,
   },
   interestedHalf: {
@@ -34,7 +37,7 @@ export const associationRest: Pick<
     mark: 'I',
     says: {
       fr: 'le quorum que les statuts demandent reste exigé même si la moitié des membres sont intéressés à l’affaire',
-      en: 'the quorum set by the statutes still applies even if half of the members have an interest in the matter',
+      en: 'the quorum set by the articles of association still applies even if half of the members have an interest in the matter',
     },
     why: undeclared,
   },
@@ -44,11 +47,11 @@ const contract = 'loi du 1er juillet 1901, art. 1 et 5 ; statuts';
 
 const byAnalogy: Said = {
   fr: 'la loi de 1901 laisse ce point aux statuts ; faute de clause déclarée, Totem reprend la règle des conseils',
-  en: 'the law of 1901 leaves this to the statutes; with no clause declared, Totem takes up the rule of councils',
+  en: 'the law of 1901 leaves this to the articles of association; if no clause is entered, Totem applies the rule for councils',
 };
 const silent: Said = {
-  fr: 'la loi de 1901 laisse ce point aux statuts, et aucune clause n’a été déclarée',
-  en: 'the law of 1901 leaves this to the statutes, and no clause was declared',
+  fr: 'la loi de 1901 renvoie aux statuts sur ce point, et aucune clause n’a été saisie',
+  en: 'the law of 1901 leaves this to the articles of association, and no clause has been entered',
 };
 
 /**
@@ -58,8 +61,8 @@ const silent: Said = {
 export const association: Profile = {
   name: { fr: 'association (loi de 1901)', en: 'association (law of 1901)' },
   offers: {
-    fr: 'Association : les statuts font la loi ; une personne, une voix ; collèges possibles ; ni préfet ni données SCDL.',
-    en: 'Association: the statutes are the law; one person, one vote; colleges are possible; neither préfet nor SCDL data.',
+    fr: 'Association : les statuts fixent les règles ; une voix par personne ; collèges possibles ; pas de transmission au préfet ni de données SCDL.',
+    en: 'Association: the articles of association set the rules; one vote per person; member categories are possible; nothing is sent to the préfet and there is no SCDL data.',
   },
   notice: {
     first: {
@@ -88,7 +91,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'faute de quorum, nouvelle convocation à trois jours francs',
-        en: 'where the quorum was missed, a new meeting notice with three clear days',
+        en: 'if the quorum was not reached, a new meeting notice is sent three clear days ahead',
       },
       why: byAnalogy,
     },
@@ -118,7 +121,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'convoqué de nouveau faute de quorum, le conseil délibère sans quorum sur les points repris',
-        en: 'convened again for lack of a quorum, the board deliberates without one on the items carried over',
+        en: 'when reconvened for lack of a quorum, the board can decide the postponed items without a quorum',
       },
       why: byAnalogy,
     },
@@ -135,7 +138,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'le pouvoir vaut pour trois réunions consécutives au plus, sauf maladie constatée',
-        en: 'a proxy holds for three consecutive meetings at most, except for certified illness',
+        en: 'a proxy is valid for up to three consecutive meetings, except in case of certified illness',
       },
       why: byAnalogy,
     },
@@ -155,7 +158,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'le vote nominatif est de droit si le quart des membres présents le demande',
-        en: 'a vote by name is due if a quarter of the members present ask for it',
+        en: 'a roll-call vote must be held if a quarter of the members present ask for it',
       },
       why: byAnalogy,
     },
@@ -165,7 +168,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'le scrutin est secret si le tiers des membres présents le demande, sauf majorité par collège',
-        en: 'the ballot is secret if a third of the members present ask for it, except where each college must have its majority',
+        en: 'the ballot is secret if a third of the members present ask for it, unless a majority is required in each member category',
       },
       why: byAnalogy,
     },
@@ -185,7 +188,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'une personne, une voix ; majorité des suffrages exprimés de tous les membres, tous collèges confondus',
-        en: 'one person, one vote; majority of the votes cast by all members, colleges taken together',
+        en: 'one vote per person; majority of the votes cast by all members, whatever their category',
       },
       why: silent,
     },
@@ -198,8 +201,8 @@ export const association: Profile = {
         en: 'in a tie, nobody has a casting vote: the text is not adopted',
       },
       why: {
-        fr: 'une personne a une voix : une seconde ne se présume pas, il faut que les statuts la donnent',
-        en: 'one person has one vote: a second one is not presumed, the statutes must give it',
+        fr: 'chaque personne a une seule voix, sauf si les statuts lui en donnent une seconde',
+        en: 'each person has one vote, unless the articles of association give a second one',
       },
     },
     secretTie: {
@@ -208,7 +211,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'au scrutin secret, le partage des voix vaut rejet',
-        en: 'in a secret ballot, a tie amounts to rejection',
+        en: 'in a secret ballot, a tie means rejection',
       },
       why: byAnalogy,
     },
@@ -250,12 +253,12 @@ export const association: Profile = {
       article: null,
       mark: 'I',
       says: {
-        fr: 'le quorum est dit fragile quand trois départs au plus le feraient manquer',
+        fr: 'un avertissement s’affiche quand trois départs ou moins feraient perdre le quorum',
         en: 'a warning is shown when three departures or fewer would break the quorum',
       },
       why: {
-        fr: 'aucun texte ne fixe cette marge : elle ne sert qu’à avertir avant l’ouverture d’un point',
-        en: 'no text sets this margin: it only serves to warn before an item opens',
+        fr: 'cette marge n’est pas fixée par la loi : elle sert à vous avertir avant l’ouverture d’un point',
+        en: 'this margin is not set by law: it is only used to warn you before an item is opened',
       },
     },
     blanksInScdl: {
@@ -264,7 +267,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'pas de données SCDL : ce schéma est celui des délibérations publiques',
-        en: 'no SCDL data: that schema is for public deliberations',
+        en: 'no SCDL data: that format is for the resolutions of public bodies',
       },
       why: {
         fr: 'le schéma vise les collectivités ; une association n’est pas tenue de publier ses votes',
@@ -277,11 +280,11 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'ni transmission au préfet ni contrôle de légalité',
-        en: 'no sending to the préfet, no legality review',
+        en: 'not sent to the préfet, and no legality check',
       },
       why: {
         fr: 'le contrôle de légalité vise les actes des collectivités (L2131-1 CGCT), pas ceux d’une association',
-        en: 'the legality review is about acts of public bodies (L2131-1 CGCT), not those of an association',
+        en: 'the legality check applies to public bodies (L2131-1 CGCT), not to associations',
       },
     },
   },
@@ -317,17 +320,17 @@ export const statutesSay: Clauses = {
   majority: {
     all: {
       fr: 'majorité des suffrages exprimés de tous les membres, tous collèges confondus',
-      en: 'majority of the votes cast by all members, colleges taken together',
+      en: 'majority of the votes cast by all members, whatever their category',
     },
     each_college: {
       fr: 'majorité des suffrages exprimés de tous les membres, et aussi dans chaque collège',
-      en: 'majority of the votes cast by all members, and in each college too',
+      en: 'majority of the votes cast by all members, and in each member category',
     },
   },
   castingVote: {
     yes: {
       fr: 'à égalité, la voix du président de séance l’emporte, sauf au scrutin secret',
-      en: 'in a tie, the vote of the chair prevails, except in a secret ballot',
+      en: 'in a tie, the chair has the casting vote, except in a secret ballot',
     },
     no: {
       fr: 'à égalité, personne n’a de voix prépondérante : le texte n’est pas adopté',

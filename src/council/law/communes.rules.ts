@@ -59,15 +59,15 @@ export const communeUnder3500: Profile = {
       mark: 'S',
       says: {
         fr: 'en cas d’urgence, le maire peut abréger le délai, jamais à moins d’un jour franc ; il en rend compte à l’ouverture et le conseil se prononce',
-        en: 'in an emergency the mayor may shorten the notice, never below one clear day; he accounts for it at the opening and the council rules',
+        en: 'in an emergency the mayor may shorten the notice to no less than one clear day; the mayor explains why when the meeting opens, and the council decides',
       },
     },
   },
 };
 
 const uncounted = {
-  fr: 'le texte dit « trois jours au moins » sans dire francs : les compter francs n’est jamais trop court ; l’effet de L2121-12 sur les communes de 3 500 habitants et plus n’a pas été établi',
-  en: 'the text says "three days at least" without saying clear: counting clear days is never too short; the effect of L2121-12 on communes of 3,500 inhabitants and more was not established',
+  fr: 'le texte dit « trois jours au moins », sans préciser « francs » : Totem compte des jours francs par prudence ; l’effet de L2121-12 sur les communes de 3 500 habitants et plus reste à confirmer',
+  en: 'the law says "at least three days" without specifying clear days: Totem counts clear days to be safe; the effect of L2121-12 on communes of 3,500 inhabitants or more is still to be confirmed',
 };
 
 /** Strasbourg, Metz: local law where L2541-1 to -7 CGCT differ, the common law for all the rest. */
@@ -97,8 +97,8 @@ export const alsaceMoselle: Profile = {
         en: 'in an emergency, the day before at the latest',
       },
       why: {
-        fr: 'la veille est lue comme le jour qui précède la séance, quelle que soit l’heure',
-        en: 'the day before is read as the day preceding the meeting, whatever the hour',
+        fr: '« la veille » désigne le jour qui précède la séance, quelle que soit l’heure',
+        en: '"the day before" means the day preceding the meeting, at any time of day',
       },
     },
     second: {
@@ -111,7 +111,7 @@ export const alsaceMoselle: Profile = {
       },
       why: {
         fr: 'le second alinéa de L2121-17 ne s’applique pas ici et L2541-4 ne fixe pas de délai',
-        en: 'the second paragraph of L2121-17 does not apply here and L2541-4 sets no delay',
+        en: 'the second paragraph of L2121-17 does not apply here and L2541-4 sets no notice period',
       },
     },
   },
@@ -132,7 +132,7 @@ export const alsaceMoselle: Profile = {
       mark: 'L',
       says: {
         fr: 'convoqué une seconde fois sur le même objet, le conseil délibère sans quorum',
-        en: 'convened a second time on the same object, the council deliberates without a quorum',
+        en: 'when convened a second time on the same subject, the council can decide without a quorum',
       },
     },
     interestedHalf: {
@@ -141,7 +141,7 @@ export const alsaceMoselle: Profile = {
       mark: 'L',
       says: {
         fr: 'la moitié des membres ou plus sont intéressés à l’affaire : le conseil délibère quel que soit le nombre des présents',
-        en: 'half of the members or more are interested in the matter: the council deliberates whatever the number present',
+        en: 'if half of the members or more have an interest in the matter, the council can decide whatever the number present',
       },
     },
   },

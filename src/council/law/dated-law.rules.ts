@@ -25,7 +25,7 @@ const representativesBefore: DatedRule = {
   since: null,
   says: {
     fr: 'le représentant désigné en application de la loi dans un organisme ne participe pas aux décisions qui lui attribuent un contrat de la commande publique, une garantie d’emprunt ou une aide ; il sort alors du nombre de membres en exercice',
-    en: 'a representative designated by law in a body takes no part in decisions that give it a public contract, a loan guarantee or an aid, and then leaves the number in office',
+    en: 'a member appointed by law to represent the council on a body takes no part in decisions that award it a public contract, a loan guarantee or a grant, and is then not counted among the members in office',
   },
 };
 const representatives: DatedRule = {
@@ -34,7 +34,7 @@ const representatives: DatedRule = {
   since: reformDay,
   says: {
     fr: 'le représentant désigné dans un organisme, sans rémunération ni avantage particulier, vote et compte dans le quorum, même pour une subvention ; il ne se retire, et ne sort du nombre de membres en exercice, que pour l’attribution d’un contrat de la commande publique',
-    en: 'a representative designated in a body, without pay or special benefit, votes and counts in the quorum, even on a subsidy; they withdraw, and leave the number in office, only for the award of a public contract',
+    en: 'a member appointed to a body without pay or special benefit votes and counts in the quorum, even on a grant; they withdraw, and are not counted among the members in office, only when a public contract is awarded',
   },
 };
 
@@ -50,7 +50,7 @@ const maternity: DatedRule = {
   since: reformDay,
   says: {
     fr: 'sauf maladie dûment constatée ou congé de maternité, le pouvoir vaut pour trois séances consécutives au plus',
-    en: 'except for duly certified illness or maternity leave, a proxy holds for three consecutive meetings at most',
+    en: 'a proxy is valid for up to three consecutive meetings, except in case of certified illness or maternity leave',
   },
 };
 
@@ -96,7 +96,7 @@ export const smallCommuneRule: DatedRule = {
   since: null,
   says: {
     fr: 'une commune de moins de 3 500 habitants ne doit la note explicative et les cinq jours francs que pour une installation classée (L511-1 du code de l’environnement)',
-    en: 'a commune under 3,500 inhabitants owes the explanatory note and five clear days only for a classified installation (L511-1 of the environment code)',
+    en: 'in a commune under 3,500 inhabitants, the explanatory note and five clear days are required only for a classified installation (L511-1 of the environment code)',
   },
 };
 

@@ -25,7 +25,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'en cas d’urgence, le président peut abréger le délai, jamais à moins d’un jour franc ; il en rend compte à l’ouverture et le conseil se prononce',
-        en: 'in an emergency the president may shorten the notice, never below one clear day; he accounts for it at the opening and the council rules',
+        en: 'in an emergency the president may shorten the notice to no less than one clear day; the president explains why when the meeting opens, and the council decides',
       },
     },
     second: {
@@ -34,7 +34,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'faute de quorum, nouvelle convocation à trois jours francs au moins',
-        en: 'where the quorum was missed, a new meeting notice with at least three clear days',
+        en: 'if the quorum was not reached, a new meeting notice is sent at least three clear days ahead',
       },
     },
   },
@@ -65,7 +65,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'convoqué de nouveau faute de quorum, le conseil délibère sans quorum sur les points repris, et sur eux seuls',
-        en: 'convened again for lack of a quorum, the council deliberates without one on the items carried over, and on those alone',
+        en: 'when reconvened for lack of a quorum, the council can decide the postponed items, and only those, without a quorum',
       },
     },
     interestedHalf: {
@@ -92,7 +92,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'sauf maladie dûment constatée, le pouvoir vaut pour trois séances consécutives au plus',
-        en: 'except for duly certified illness, a proxy holds for three consecutive meetings at most',
+        en: 'a proxy is valid for up to three consecutive meetings, except in case of certified illness',
       },
     },
     closedSessionMembers: {
@@ -119,7 +119,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'le scrutin est secret si le tiers des membres présents le demande ; le secret l’emporte sur le public',
-        en: 'the ballot is secret if a third of the members present ask for it; secret prevails over public',
+        en: 'the ballot is secret if a third of the members present ask for it; a request for a secret ballot takes priority',
       },
     },
     nominationSecret: {
@@ -128,7 +128,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'une nomination ou une présentation se vote au scrutin secret',
-        en: 'an appointment or a presentation is decided by secret ballot',
+        en: 'an appointment or a nomination is decided by secret ballot',
       },
     },
     majority: {
@@ -136,7 +136,7 @@ export const epci: Profile = {
       article: 'L2121-20 CGCT',
       mark: 'L',
       says: {
-        fr: 'majorité absolue des suffrages exprimés ; les abstentions n’en sont pas',
+        fr: 'majorité absolue des suffrages exprimés ; les abstentions ne sont pas comptées',
         en: 'absolute majority of the votes cast; abstentions are not votes cast',
       },
     },
@@ -146,7 +146,7 @@ export const epci: Profile = {
       mark: 'L',
       says: {
         fr: 'à égalité, la voix du président de séance l’emporte, sauf au scrutin secret',
-        en: 'in a tie, the vote of the chair prevails, except in a secret ballot',
+        en: 'in a tie, the chair has the casting vote, except in a secret ballot',
       },
     },
     secretTie: {
@@ -155,7 +155,7 @@ export const epci: Profile = {
       mark: 'S',
       says: {
         fr: 'au scrutin secret, le partage des voix vaut rejet',
-        en: 'in a secret ballot, a tie amounts to rejection',
+        en: 'in a secret ballot, a tie means rejection',
       },
     },
     accountsTie: {
@@ -164,11 +164,11 @@ export const epci: Profile = {
       mark: 'I',
       says: {
         fr: 'les comptes sont arrêtés si aucune majorité ne s’est dégagée contre : l’égalité les adopte, avant toute voix prépondérante',
-        en: 'the accounts pass unless a majority is against: a tie adopts them, before any casting vote',
+        en: 'the accounts are approved unless a majority votes against; in a tie they are approved, without a casting vote',
       },
       why: {
-        fr: 'le cas d’un président de séance élu qui vote contre n’est pas tranché ; l’article n’a pas été relu depuis le compte financier unique',
-        en: 'the case of an elected chair who votes against is not settled; the article was not read again since the single financial account',
+        fr: 'le cas d’un président de séance élu qui vote contre n’est pas tranché ; l’article reste à vérifier depuis la création du compte financier unique',
+        en: 'the law is unclear when an elected chair votes against; the article has not been checked since the single financial account was introduced',
       },
     },
     silentChairTie: {
@@ -202,12 +202,12 @@ export const epci: Profile = {
       article: null,
       mark: 'I',
       says: {
-        fr: 'le quorum est dit fragile quand trois départs au plus le feraient manquer',
+        fr: 'un avertissement s’affiche quand trois départs ou moins feraient perdre le quorum',
         en: 'a warning is shown when three departures or fewer would break the quorum',
       },
       why: {
-        fr: 'aucun texte ne fixe cette marge : elle ne sert qu’à avertir avant l’ouverture d’un point',
-        en: 'no text sets this margin: it only serves to warn before an item opens',
+        fr: 'cette marge n’est pas fixée par la loi : elle sert à vous avertir avant l’ouverture d’un point',
+        en: 'this margin is not set by law: it is only used to warn you before an item is opened',
       },
     },
     blanksInScdl: {
@@ -216,11 +216,11 @@ export const epci: Profile = {
       mark: 'I',
       says: {
         fr: 'dans les données ouvertes (SCDL), les bulletins blancs et nuls d’un scrutin secret restent hors de VOTE_REEL',
-        en: 'in open data (SCDL), the blank and null ballots of a secret vote are left out of VOTE_REEL',
+        en: 'in open data (SCDL), blank and spoilt ballots of a secret vote are left out of VOTE_REEL',
       },
       why: {
         fr: 'le schéma SCDL n’a de colonne ni pour les blancs ni pour les nuls et ne dit pas où les compter',
-        en: 'the SCDL schema has no column for blank or null ballots and does not say where they count',
+        en: 'the SCDL schema has no column for blank or spoilt ballots and does not say where to count them',
       },
     },
     legalityControl: {
@@ -229,7 +229,7 @@ export const epci: Profile = {
       mark: 'S',
       says: {
         fr: 'l’acte est exécutoire une fois publié et transmis au préfet',
-        en: 'an act takes effect once published and sent to the préfet',
+        en: 'a resolution takes effect once published and sent to the préfet',
       },
     },
   },
@@ -240,11 +240,11 @@ export const community: Profile = {
   ...epci,
   name: {
     fr: 'communauté de communes ou d’agglomération',
-    en: 'community of communes or of agglomeration',
+    en: 'communauté de communes or d’agglomération',
   },
   offers: {
     fr: 'Communauté de communes ou d’agglomération : comme une métropole, et un suppléant pour la commune qui n’a qu’un siège.',
-    en: 'Community of communes or of agglomeration: as a métropole, and a substitute for a commune with one seat only.',
+    en: 'Communauté de communes or d’agglomération: same rules as a métropole, with a substitute for each commune that has only one seat.',
   },
   rules: { ...epci.rules, ...communitySubstitutes },
 };

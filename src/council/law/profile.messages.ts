@@ -65,7 +65,7 @@ const members = (count: number): Said => ({
 });
 const oneIn = (count: number): Said => ({
   fr: `1 membre présent sur ${count}, arrondi à l’entier supérieur`,
-  en: `1 member present in ${count}, rounded up`,
+  en: `1 in ${count} members present, rounded up`,
 });
 
 const shares: Readonly<Record<ProfileRules['quorum']['value'], Said>> = {
@@ -85,7 +85,7 @@ export const ruleWords: RuleWords = {
   },
   interestedHalf: {
     title: {
-      fr: 'La moitié des membres intéressés',
+      fr: 'Si la moitié des membres sont intéressés à l’affaire',
       en: 'If half of the members have a conflict of interest',
     },
     value: (value) =>
@@ -139,7 +139,7 @@ export const ruleWords: RuleWords = {
     value: (of) =>
       of === 'all'
         ? { fr: 'des suffrages exprimés', en: 'of the votes cast' }
-        : { fr: 'de tous, et de chaque collège', en: 'overall and in each voting group' },
+        : { fr: 'de l’ensemble des membres et de chaque collège', en: 'overall and in each voting group' },
   },
   castingVote: { title: { fr: 'Voix prépondérante', en: 'Casting vote' }, value: yesNo },
   secretTie: { title: { fr: 'Égalité au scrutin secret', en: 'Tie in a secret ballot' }, value: notAdopted },
@@ -208,10 +208,10 @@ export const ruleSections: readonly { readonly title: Said; readonly rules: read
 ];
 
 export const markWords: Readonly<Record<LawMark, Said>> = {
-  L: { fr: 'lu dans le texte', en: 'read in the text' },
+  L: { fr: 'vérifié dans le texte de loi', en: 'checked in the legal text' },
   S: { fr: 'source secondaire', en: 'secondary source' },
   D: { fr: 'déclaré d’après les statuts', en: 'as declared from the articles of association' },
-  I: { fr: 'inférence, à confirmer', en: 'inference, to be confirmed' },
+  I: { fr: 'déduit, à confirmer', en: 'inferred, to be confirmed' },
 };
 
 /** What the page of the rules and the form that chooses them say. */
@@ -253,7 +253,7 @@ export const profileWords = {
     fr: (days: number) => (days === 0 ? 'la veille' : `${days} jour${days > 1 ? 's francs' : ' franc'}`),
     en: (days: number) => (days === 0 ? 'the day before' : `${days} clear day${days === 1 ? '' : 's'}`),
   },
-  noArticle: { fr: 'aucun texte', en: 'no text' },
+  noArticle: { fr: 'aucun texte', en: 'no legal reference' },
   why: { fr: 'Pourquoi', en: 'Why' },
   check: {
     fr: 'La commande « totem council check » applique toujours le droit commun des EPCI : chacun peut y vérifier les calculs.',

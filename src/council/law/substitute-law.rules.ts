@@ -3,8 +3,8 @@ import type { ProfileRules } from './profile.rules.ts';
 type SubstituteRules = Pick<ProfileRules, 'substitutes' | 'substituteQuorum'>;
 
 const nobodySubstitutes = {
-  fr: 'sans suppléant, la règle ne sert pas',
-  en: 'without substitutes, the rule is not used',
+  fr: 'cette règle ne s’applique pas, car il n’y a pas de suppléants',
+  en: 'this rule does not apply, because there are no substitutes',
 };
 
 /** L5211-6 al. 4 CGCT, in force on 1 September 2020: the two kinds of community, and no other assembly. */
@@ -44,8 +44,8 @@ export const metropoleSubstitutes: SubstituteRules = {
       en: 'a métropole has no substitutes: a member who cannot attend gives a proxy to a colleague',
     },
     why: {
-      fr: 'le texte lu, en vigueur le 1er septembre 2020, ne nomme que les communautés de communes et d’agglomération ; une réponse ministérielle du 14 janvier 2021 le cite sans ces mots, et il n’a pas été relu depuis',
-      en: 'the text we read, in force on 1 September 2020, names communities of communes and of agglomeration only; a ministerial answer of 14 January 2021 quotes it without these words, and it was not read again since',
+      fr: 'le texte consulté, en vigueur le 1er septembre 2020, ne cite que les communautés de communes et d’agglomération ; une réponse ministérielle du 14 janvier 2021 le cite sans cette restriction ; sa version actuelle reste à vérifier',
+      en: 'the text consulted, in force on 1 September 2020, only mentions communautés de communes and d’agglomération; a ministerial answer of 14 January 2021 quotes it without this limit; its current version has not been checked',
     },
   },
   substituteQuorum: {

@@ -7,8 +7,8 @@ type VideoRules = Pick<ProfileRules, 'videoSittings' | 'liveBroadcast' | 'record
 
 const article = 'L5211-11-1 CGCT';
 const unsettled: Said = {
-  fr: 'l’article dit « une fois par semestre » sans dire si le semestre est civil ou glissant ; il a été lu dans une traduction',
-  en: 'the article says "once per semester" without saying whether it is a calendar or a rolling one; it was read in a translation',
+  fr: 'l’article dit « une fois par semestre » sans préciser si le semestre est civil ou glissant ; il a été consulté dans une traduction',
+  en: 'the article says "once every six months" without saying whether these are calendar or rolling periods; only a translation was consulted',
 };
 
 /** The two readings of « au moins une fois par semestre » (L5211-11-1 CGCT); the calendar one is the default. */
@@ -19,7 +19,7 @@ export const semesterReadings: Readonly<Record<SemesterReading, ProfileRules['se
     mark: 'I',
     says: {
       fr: 'une séance au moins par semestre civil (de janvier à juin, de juillet à décembre) réunit tous les membres en un seul lieu',
-      en: 'one meeting at least in each calendar half-year (January to June, July to December) gathers all members in one place',
+      en: 'at least one meeting in each half of the year (January to June, July to December) is held with all members in one place',
     },
     why: unsettled,
   },
@@ -29,7 +29,7 @@ export const semesterReadings: Readonly<Record<SemesterReading, ProfileRules['se
     mark: 'I',
     says: {
       fr: 'six mois au plus, de date à date, séparent deux séances qui réunissent tous les membres en un seul lieu',
-      en: 'six months at most, date to date, separate two meetings that gather all members in one place',
+      en: 'meetings with all members in one place are at most six months apart',
     },
     why: unsettled,
   },
@@ -51,7 +51,7 @@ export const videoInEpci: VideoRules = {
     mark: 'L',
     says: {
       fr: 'une séance en visioconférence, même en partie, est diffusée en direct sur le site internet de l’établissement ; les autres peuvent l’être (L2121-18 al. 3)',
-      en: 'a meeting by video, even in part, is broadcast live on the website of the establishment; others may be (L2121-18 para. 3)',
+      en: 'a meeting held wholly or partly by video is broadcast live on the authority’s website; other meetings may be (L2121-18 para. 3)',
     },
   },
   recording: {
@@ -63,8 +63,8 @@ export const videoInEpci: VideoRules = {
       en: 'the recording of a meeting by video is kept, as the rules of procedure provide',
     },
     why: {
-      fr: 'lu dans des commentaires du décret du 24 juillet 2020, antérieur à la loi du 21 février 2022 ; l’article n’a pas été relu depuis',
-      en: 'read in comments on the decree of 24 July 2020, older than the law of 21 February 2022; the article was not read again since',
+      fr: 'd’après des commentaires du décret du 24 juillet 2020, antérieur à la loi du 21 février 2022 ; la version actuelle de l’article reste à vérifier',
+      en: 'based on commentaries on the decree of 24 July 2020, which predates the law of 21 February 2022; the current article has not been checked',
     },
   },
   semester: semesterReadings.half_year,
@@ -87,14 +87,14 @@ export const videoInCommune: VideoRules = {
     mark: 'S',
     says: {
       fr: 'un conseil municipal siège en un seul lieu de la commune : la loi du 21 février 2022 (art. 170) n’a pas ouvert la visioconférence aux communes',
-      en: 'a municipal council sits in one place of the commune: the law of 21 February 2022 (art. 170) did not open video to communes',
+      en: 'a municipal council meets in one place in the commune: the law of 21 February 2022 (art. 170) does not allow video meetings for communes',
     },
   },
   liveBroadcast: {
     value: 'optional',
     article: 'L2121-18 al. 3 CGCT',
     mark: 'L',
-    says: { fr: 'les séances publiques peuvent être retransmises', en: 'public sittings may be broadcast' },
+    says: { fr: 'les séances publiques peuvent être retransmises', en: 'public meetings may be broadcast' },
   },
   recording: {
     value: 'not_asked',
@@ -106,7 +106,7 @@ export const videoInCommune: VideoRules = {
     },
     why: {
       fr: 'l’article permet de retransmettre et ne dit rien de l’enregistrement',
-      en: 'the article allows broadcasting and says nothing of the recording',
+      en: 'the article allows broadcasting and does not mention recording',
     },
   },
   semester: inOneRoom,
@@ -114,8 +114,8 @@ export const videoInCommune: VideoRules = {
 
 const statutes = 'loi du 1er juillet 1901, art. 1 et 5 ; statuts';
 const silent: Said = {
-  fr: 'la loi de 1901 laisse ce point aux statuts, et Totem n’en lit pas de clause',
-  en: 'the law of 1901 leaves this to the statutes, and Totem reads no clause of them on it',
+  fr: 'la loi de 1901 renvoie aux statuts sur ce point, et Totem ne les vérifie pas',
+  en: 'the law of 1901 leaves this to the articles of association, which Totem does not check',
 };
 
 export const videoInAssociation: VideoRules = {
@@ -125,7 +125,7 @@ export const videoInAssociation: VideoRules = {
     mark: 'I',
     says: {
       fr: 'le conseil peut se réunir en visioconférence si ses statuts ne l’excluent pas',
-      en: 'the board may meet by video unless its statutes exclude it',
+      en: 'the board may meet by video unless its articles of association forbid it',
     },
     why: silent,
   },

@@ -193,13 +193,13 @@ const replaced: MemberArticle = {
   article: 'L5211-8 CGCT, L273-10 et L273-12 du code électoral',
   mark: 'S',
   fr: 'le siège vacant est pourvu selon la taille de la commune : le suivant de la liste, ou le tableau du conseil municipal ; Totem ne vérifie pas qui est appelé à siéger',
-  en: 'the vacant seat is filled according to the size of the commune: the next on the list, or the municipal order; Totem does not check who is called to sit',
+  en: 'depending on the size of the commune, the vacant seat goes to the next person on the list or in the council’s order of precedence; Totem does not check who that is',
 };
 const group: MemberArticle = {
   article: 'L2121-28 CGCT',
   mark: 'I',
   fr: 'le règlement intérieur organise les groupes ; le siège et le mandat ne changent pas',
-  en: 'the internal rules organise the groups; the seat and the term of office do not change',
+  en: 'groups are governed by the rules of procedure; the seat and the term of office do not change',
 };
 
 export const beginningArticles: Readonly<Record<Beginning, MemberArticle>> = {

@@ -60,7 +60,7 @@ export const recordWords = {
   },
   missing: { fr: 'Mentions obligatoires', en: 'Mandatory fields' },
   nothingMissing: {
-    fr: 'Les douze mentions obligatoires y sont (L2121-15 CGCT).',
+    fr: 'Les douze mentions obligatoires sont renseignées (L2121-15 CGCT).',
     en: 'All twelve mandatory fields are complete (L2121-15 CGCT).',
   },
   missingCount: {
@@ -103,7 +103,7 @@ export const recordWords = {
   adopting: { fr: 'Séance qui l’adopte', en: 'Meeting that adopted the minutes' },
   choose: { fr: 'Choisir une séance', en: 'Choose a meeting' },
   noLater: {
-    fr: 'Aucune séance ne s’est ouverte depuis : l’adoption se note pendant une séance suivante.',
+    fr: 'Aucune séance n’a été ouverte depuis. Vous pourrez enregistrer l’adoption lors d’une prochaine séance.',
     en: 'No later meeting has opened yet. Record the adoption during a later meeting.',
   },
   corrections: { fr: 'Corrections demandées', en: 'Corrections asked for' },

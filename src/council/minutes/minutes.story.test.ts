@@ -130,7 +130,7 @@ story(
     await write(play, 2, 'Présentation, sans débat.', 'Rapport n° 2 (fictif)');
     assert.match(
       (await play.secretariat.get(minutesOf(play))).text,
-      /Les douze mentions obligatoires y sont/,
+      /Les douze mentions obligatoires sont renseignées/,
     );
   },
 );
@@ -220,7 +220,7 @@ story(
     await hidden();
     assert.match((await visitor.get(play.base)).text, /projet arrêté, pas encore adopté/);
     const tooEarly = await play.secretariat.get(`${address}/approbation`);
-    assert.match(tooEarly.text, /Aucune séance ne s’est ouverte depuis/);
+    assert.match(tooEarly.text, /Aucune séance n’a été ouverte depuis/);
 
     world.at('2026-12-14T17:00:00Z');
     // Three weeks later everybody signs in again.

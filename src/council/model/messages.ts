@@ -95,7 +95,7 @@ export const councilWords = {
       `${received} ballot${received === 1 ? '' : 's'} received of ${expected} expected.`,
   },
   noPartial: {
-    fr: 'Le sens des votes n’est connu de personne avant la clôture.',
+    fr: 'Personne ne peut voir les votes avant la clôture du scrutin.',
     en: 'Votes are not shown to anyone until the ballot is closed.',
   },
   hallNotOpen: { fr: 'La séance n’est pas encore ouverte.', en: 'The meeting is not open yet.' },

@@ -30,12 +30,12 @@ export type NominationRefusal =
 export const nominationArticle: Text = {
   article: 'L2121-21 CGCT',
   fr: 'majorité absolue aux deux premiers tours, relative au troisième, au plus âgé à égalité ; une seule candidature prend effet sans scrutin',
-  en: 'absolute majority at the first two rounds, relative at the third, the oldest in a tie; only one candidate takes effect without a ballot',
+  en: 'absolute majority in the first two rounds, simple majority in the third; in a tie the older candidate wins; a sole candidate is appointed without a ballot',
 };
 export const secrecyArticle: Text = {
   article: 'L2121-21 CGCT',
   fr: 'le conseil peut décider, à l’unanimité, de ne pas voter au scrutin secret, sauf si un texte l’impose',
-  en: 'the council may decide, unanimously, not to vote in secret, unless a text imposes it',
+  en: 'the council may decide unanimously not to hold a secret ballot, unless the law requires one',
 };
 
 /** The article behind each; null where no text of the law is at stake. */
@@ -106,22 +106,22 @@ const interestedVote: Article = {
 const ballotRequests: Article = {
   article: 'L2121-21 CGCT',
   fr: 'scrutin public à la demande du quart des membres présents, secret à celle du tiers ; le secret l’emporte',
-  en: 'a public ballot if a quarter of the members present ask, a secret one if a third do; secret prevails',
+  en: 'the ballot is public if a quarter of the members present ask for it, and secret if a third do; a secret ballot takes priority',
 };
 const video: Article = {
   article: 'L5211-11-1 CGCT',
-  fr: 'en visioconférence : ni élection ni budget primitif, scrutin public seulement, un secret accordé reporte le point',
-  en: 'by video: no election, no initial budget, public ballots only; a granted secret ballot postpones the item',
+  fr: 'en visioconférence : ni élection ni budget primitif, et scrutin public seulement ; si le scrutin secret est accordé, le point est reporté',
+  en: 'by video: no election or initial budget, and public ballots only; if a secret ballot is granted, the item is postponed',
 };
 const broadcast: Article = {
   article: 'L5211-11-1 CGCT',
   fr: 'une séance en visioconférence, même en partie, est diffusée en direct sur le site internet de l’établissement',
-  en: 'a meeting by video, even in part, is broadcast live on the website of the establishment',
+  en: 'a meeting held wholly or partly by video is broadcast live on the authority’s website',
 };
 const internalRules: Article = {
   article: 'L2121-8 CGCT [I]',
   fr: 'le règlement intérieur règle le dépôt et l’ordre des amendements ; ils sont votés avant le texte',
-  en: 'the rules of procedure settle how amendments are tabled and ordered; they are voted before the text',
+  en: 'the rules of procedure set how amendments are submitted and ordered; they are voted on before the main text',
 };
 
 const articles: Readonly<Record<CouncilRefusal, Article>> = {
@@ -136,12 +136,12 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   QUORUM_NOT_REQUIRED: {
     article: 'L2121-17 al. 2 CGCT',
     fr: 'convoqué de nouveau faute de quorum, le conseil délibère sans condition de quorum sur les points repris',
-    en: 'convened again for lack of a quorum, the council deliberates without one on the items carried over',
+    en: 'when reconvened for lack of a quorum, the council can decide the postponed items without a quorum',
   },
   URGENCY_NOT_RULED: {
     article: 'L2121-12 al. 3 CGCT',
     fr: 'le président rend compte de l’urgence dès l’ouverture et le conseil se prononce définitivement sur elle',
-    en: 'the president accounts for the urgency at the opening and the council rules on it',
+    en: 'the president explains the urgency when the meeting opens, and the council decides on it',
   },
   ITEM_UNFINISHED: police,
   SITTING_NOT_OPEN: police,
@@ -149,12 +149,12 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   CHAIR_NOT_ELECTED: {
     article: 'L2121-14 CGCT',
     fr: 'pour les comptes, le conseil élit son président de séance ; le président se retire au moment du vote',
-    en: 'for the accounts the council elects its chair; the president withdraws while they are voted',
+    en: 'for the accounts, the council elects a chair; the president leaves the room during the vote',
   },
   ITEM_NEEDS_VOTE: {
     article: 'L1612-12, L2312-2, L2121-21 CGCT',
     fr: 'les comptes et le budget sont votés, une élection ou une désignation se fait par un scrutin',
-    en: 'the accounts and the budget are voted, an election or a designation is made by ballot',
+    en: 'the accounts and the budget require a vote; an election or an appointment requires a ballot',
   },
   PUBLIC_BALLOT_GRANTED: ballotRequests,
   SECRET_BALLOT_GRANTED: ballotRequests,
@@ -162,12 +162,12 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   NOMINATION_SECRET: {
     article: 'L2121-21 CGCT',
     fr: 'une nomination ou une présentation se vote au scrutin secret',
-    en: 'an appointment or a presentation is decided by secret ballot',
+    en: 'an appointment or a nomination is decided by secret ballot',
   },
   NOMINATION_BY_PAPER: {
     article: 'L2121-21 CGCT',
     fr: 'une nomination est secrète, ou publique si le conseil, unanime, a écarté le secret',
-    en: 'an appointment is secret, or public where the council, unanimous, has set secrecy aside',
+    en: 'an appointment is made by secret ballot, unless the council unanimously decides otherwise',
   },
   NOMINATION_NEEDS_TWO: nominationArticle,
   NOMINATION_NOT_NOTED: nominationArticle,
@@ -178,7 +178,7 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   COLLEGES_BY_NAME: {
     article: 'loi du 1er juillet 1901 ; statuts [I]',
     fr: 'quand la majorité se compte par collège, seul un vote nominatif dit de quel collège vient chaque voix',
-    en: 'where the majority is counted by college, only a vote by name tells which college each vote comes from',
+    en: 'when a majority is required in each member category, a roll-call vote is needed to count the votes by category',
   },
   VIDEO_ITEM_EXCLUDED: video,
   VIDEO_SECRET_POSTPONED: video,
@@ -206,7 +206,7 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   GRANTOR_PRESENT: {
     article: 'L2121-20 CGCT',
     fr: 'le pouvoir cesse dès que celui qui l’a donné est présent : il vote lui-même',
-    en: 'a proxy lapses as soon as its grantor is present and votes in person',
+    en: 'a proxy ends as soon as the member who gave it is present; they then vote in person',
   },
   GRANTOR_RECUSED: interestedVote,
   PROXY_MISSING: ownVoice,
@@ -218,7 +218,7 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   PROXY_FOURTH_CONSECUTIVE_SITTING: {
     article: 'L2121-20 CGCT',
     fr: 'sauf maladie dûment constatée, le pouvoir vaut pour trois séances consécutives au plus',
-    en: 'except for duly certified illness, a proxy holds for three consecutive meetings at most',
+    en: 'a proxy is valid for up to three consecutive meetings, except in case of certified illness',
   },
 };
 
@@ -276,7 +276,7 @@ type RefusedByConstraint =
 const floor: Article = {
   article: 'L2121-16 CGCT',
   fr: 'le président a seul la police de l’assemblée : il donne la parole et tient la liste des orateurs',
-  en: 'the president alone keeps order: gives the floor and keeps the list of speakers',
+  en: 'only the president keeps order, gives the floor and keeps the list of speakers',
 };
 const closed: Article = {
   article: 'L2121-18, L5211-11 CGCT',
@@ -446,7 +446,7 @@ const voteInPerson: Article = {
 const order: Article = {
   article: 'L2121-16 CGCT',
   fr: 'le président a seul la police de l’assemblée : il donne la parole, ouvre et proclame',
-  en: 'the president alone keeps order, gives the floor, opens and announces',
+  en: 'only the president keeps order, gives the floor, opens votes and announces results',
 };
 
 const secrecy: Article = {
@@ -467,7 +467,7 @@ const oneProxy: Article = {
 const interestDeclaration: Article = {
   article: 'L2131-11 CGCT',
   fr: 'la délibération à laquelle prend part un membre intéressé est illégale : il le déclare avant le vote',
-  en: 'a resolution in which an interested member takes part is unlawful: they declare it before the vote',
+  en: 'a resolution is unlawful if a member with an interest takes part; they must declare it before the vote',
 };
 
 /** Refusals of ours that a text of the law explains too; null for those that are only about the tool. */
@@ -510,7 +510,7 @@ const own: Readonly<Record<Exclude<RefusalCode, CouncilRefusal>, Article | null>
   REQUEST_NOT_NOW: {
     article: 'L2121-21 CGCT',
     fr: 'le scrutin public ou secret se demande avant l’ouverture du vote, par des membres présents',
-    en: 'a public or secret ballot is asked for before the vote opens, by members present',
+    en: 'members who are present must ask for a public or secret ballot before the vote opens',
   },
   ...nominationArticles,
   CHAIR_NOT_PRESENT: order,

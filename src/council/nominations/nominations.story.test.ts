@@ -37,7 +37,7 @@ story(
       once: 'forced-proclamation',
     });
     assert.equal(forced.status, 422);
-    assert.match(forced.text, /Personne n’est élu à ce tour : proclamez le tour[^.]*\. L2121-21 CGCT/);
+    assert.match(forced.text, /Personne n’est élu à ce tour : proclamez le résultat[^.]*\. L2121-21 CGCT/);
     await play.press('Proclamer le tour du point 1');
     const followed = (await world.visitor().get(play.base)).text;
     assert.match(

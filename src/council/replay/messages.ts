@@ -20,7 +20,7 @@ export const replayWords = {
   previous: { fr: 'Précédente', en: 'Previous' },
   next: { fr: 'Suivante', en: 'Next' },
   last: { fr: 'Fin', en: 'End' },
-  play: { fr: 'Dérouler', en: 'Play' },
+  play: { fr: 'Lecture automatique', en: 'Play' },
   pause: { fr: 'Arrêter', en: 'Stop' },
   allSteps: { fr: 'Toutes les étapes', en: 'All steps' },
   item: { fr: (rank: number) => `Point ${rank}`, en: (rank: number) => `Item ${rank}` },
@@ -47,7 +47,7 @@ export const replayWords = {
     en: (mode: string) => `Put to the vote, ${mode}`,
   },
   calledNote: {
-    fr: 'Le sens des votes n’est connu de personne avant la clôture.',
+    fr: 'Personne ne peut voir les votes avant la clôture du scrutin.',
     en: 'Votes are not shown to anyone until the ballot is closed.',
   },
   annulledNote: {

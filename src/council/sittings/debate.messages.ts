@@ -11,7 +11,7 @@ export const debateWords = {
     fr: 'Aucun code n’est affiché. Enregistrez les arrivées sur cette page.',
     en: 'No code is shown. Record arrivals on this page.',
   },
-  drawCode: { fr: 'Tirer un nouveau code', en: 'Generate a new code' },
+  drawCode: { fr: 'Générer un nouveau code', en: 'Generate a new code' },
   drawCodeHint: {
     fr: 'L’ancien code ne sera plus valable. Les présences déjà enregistrées sont conservées.',
     en: 'The old code will stop working. Members who have already arrived stay present.',

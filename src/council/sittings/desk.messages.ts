@@ -212,7 +212,7 @@ export const seatWords = {
   recordedAt: { fr: (hour: string) => `Enregistré à ${hour}.`, en: (hour: string) => `Recorded at ${hour}.` },
   attempt: {
     fr: (attempt: number) => `C’est votre ${attempt}e bulletin ; seul le dernier compte.`,
-    en: (attempt: number) => `This is your vote no. ${attempt}. Only the last one counts.`,
+    en: (attempt: number) => `You have voted ${attempt} times. Only your last vote counts.`,
   },
   simulated: {
     fr: 'Ce vote a été simulé pour la répétition. Vous pouvez le remplacer.',

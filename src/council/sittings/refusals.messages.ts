@@ -65,15 +65,15 @@ export const debateRefusalWords: Readonly<Record<DebateRefusal | AmendmentGuard 
     en: 'An appointment cannot be amended. To propose someone, add a candidate.',
   },
   AMENDMENT_TOO_LATE: {
-    fr: 'Le point est au vote ou terminé : il ne peut plus être amendé.',
+    fr: 'Ce point ne peut plus être amendé, car le vote a commencé ou le point est terminé.',
     en: 'This item can no longer be amended because voting has started or the item is finished.',
   },
   AMENDMENT_PENDING: {
-    fr: 'Un amendement n’est ni voté ni retiré : les amendements passent avant le texte.',
+    fr: 'Un amendement est encore en attente. Mettez-le aux voix ou retirez-le avant de voter le texte.',
     en: 'An amendment is still pending. Vote on it or withdraw it before the main text.',
   },
   AMENDMENT_VOTING: {
-    fr: 'Un amendement est au vote : proclamez-le ou annulez son scrutin d’abord.',
+    fr: 'Un vote est en cours sur un amendement. Proclamez d’abord le résultat ou annulez le scrutin.',
     en: 'An amendment is being voted on. Announce the result or cancel the ballot first.',
   },
   PARENT_NOT_UNDER_DISCUSSION: {
@@ -109,7 +109,7 @@ export const debateRefusalWords: Readonly<Record<DebateRefusal | AmendmentGuard 
     en: 'There are more votes than members present or represented: count again.',
   },
   COUNTS_TO_CONFIRM: {
-    fr: 'Des membres présents ou représentés ne sont comptés nulle part : recomptez, ou confirmez qu’ils n’ont pas pris part au vote.',
+    fr: 'Des membres présents ou représentés n’ont pas été comptés : recomptez, ou confirmez qu’ils n’ont pas pris part au vote.',
     en: 'Some members present or represented have not been counted. Count again, or confirm that they did not take part in the vote.',
   },
 };
@@ -161,7 +161,7 @@ export const nominationRefusalWords: Readonly<
     en: 'An appointment without a ballot is only possible with a sole candidate, before the first round.',
   },
   NOBODY_ELECTED: {
-    fr: 'Personne n’est élu à ce tour : proclamez le tour, puis appelez le suivant.',
+    fr: 'Personne n’est élu à ce tour : proclamez le résultat, puis lancez le tour suivant.',
     en: 'Nobody was elected in this round. Announce the result, then start the next round.',
   },
   ROUND_ELECTS: {
@@ -253,7 +253,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'In this committee each member votes in person by public ballot: no proxy, show of hands or secret ballot.',
   },
   BROADCAST_MISSING: {
-    fr: 'Saisissez l’adresse de la diffusion en direct avant d’ouvrir une séance en visioconférence.',
+    fr: 'Saisissez le lien de la diffusion en direct avant d’ouvrir une séance en visioconférence.',
     en: 'Enter the live broadcast link before opening a video meeting.',
   },
   URGENCY_NOT_RULED: {
@@ -316,7 +316,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   PROXY_MISSING: { fr: 'Aucun pouvoir écrit n’est enregistré.', en: 'No written proxy is on record.' },
   PROXY_HOLDER_HAS_ANOTHER: {
-    fr: 'Ce membre porte déjà un pouvoir.',
+    fr: 'Ce membre détient déjà un pouvoir.',
     en: 'This member already holds a proxy.',
   },
   PROXY_FOURTH_CONSECUTIVE_SITTING: {
@@ -328,7 +328,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'This item is not under discussion.',
   },
   ANOTHER_SPEAKING: {
-    fr: 'Un orateur a déjà la parole : mettez-le en pause ou terminez d’abord.',
+    fr: 'Un orateur a déjà la parole : mettez d’abord son intervention en pause ou terminez-la.',
     en: 'Someone is already speaking. Pause or end their speech first.',
   },
   EVENT_NOT_ALLOWED: {

@@ -224,7 +224,7 @@ story('one speaker at a time; a point of order comes in while the speaker is pau
   const first = await play.press('Donner la parole : Rapporteur 1 (fictif)');
   assert.match(
     first.text,
-    /Un orateur a déjà la parole : mettez-le en pause ou terminez d’abord\. \(L2121-16 CGCT\)/,
+    /Un orateur a déjà la parole : mettez d’abord son intervention en pause ou terminez-la\. \(L2121-16 CGCT\)/,
   );
   assert.throws(() => first.form('Donner la parole : Orateur 1 (fictif)'));
   const wrong = await play.president.submit(first, 'Inscrire', {

@@ -47,7 +47,7 @@ export const voiceWords = {
   stateInForce: { fr: 'En vigueur', en: 'In force' },
   stateAsleep: { fr: 'Inactif : le mandataire est absent', en: 'Inactive: the holder is absent' },
   stateRevoked: { fr: 'Révoqué', en: 'Revoked' },
-  stateLapsed: { fr: 'Caduc : son auteur est arrivé', en: 'Ended: the member has arrived' },
+  stateLapsed: { fr: 'Caduc : le mandant est arrivé', en: 'Ended: the member has arrived' },
   giveProxy: { fr: 'Noter ce pouvoir', en: 'Record this proxy' },
   revoke: { fr: 'Révoquer', en: 'Revoke' },
   interests: { fr: 'Intérêts déclarés', en: 'Declared interests' },
@@ -249,7 +249,7 @@ export const voiceWords = {
   },
   castBy: {
     fr: (holder: number) =>
-      `Donné par le siège ${holder}, qui portait votre pouvoir ; vous pouvez le remplacer.`,
+      `Vote exprimé par le siège ${holder}, qui détenait votre pouvoir ; vous pouvez le remplacer.`,
     en: (holder: number) => `Cast by seat ${holder}, who held your proxy; you can replace it.`,
   },
   secretLegend: { fr: 'Votre bulletin, secret', en: 'Your secret ballot' },

@@ -82,7 +82,7 @@ export const videoWords = {
   },
   endedWithout: {
     fr: (from: string, to: string) =>
-      `Le semestre du ${said(from, 'fr')} au ${said(to, 'fr')} s’est achevé sans séance tenue en un seul lieu, d’après les séances connues ici.`,
+      `Le semestre du ${said(from, 'fr')} au ${said(to, 'fr')} s’est achevé sans séance tenue en un seul lieu, d’après les séances enregistrées.`,
     en: (from: string, to: string) =>
       `The half-year from ${said(from, 'en')} to ${said(to, 'en')} ended without a meeting held in one place, according to the meetings on record.`,
   },

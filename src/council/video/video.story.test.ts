@@ -54,9 +54,12 @@ story('the reading of « semester » is the assembly’s choice, on the page of 
   const rules = await secretary.get('/conseil/regles');
   assert.match(
     rules.text,
-    /Se réunir en un seul lieu semestre civil Une séance au moins par semestre civil.*L5211-11-1 CGCT inférence, à confirmer Pourquoi : l’article dit « une fois par semestre »/,
+    /Se réunir en un seul lieu semestre civil Une séance au moins par semestre civil.*L5211-11-1 CGCT déduit, à confirmer Pourquoi : l’article dit « une fois par semestre »/,
   );
-  assert.match(rules.text, /Diffusion en direct obligatoire en visioconférence .*lu dans le texte/);
+  assert.match(
+    rules.text,
+    /Diffusion en direct obligatoire en visioconférence .*vérifié dans le texte de loi/,
+  );
   assert.doesNotMatch((await world.visitor().get('/conseil/regles')).text, /Interprétation de «/);
   const blank = await secretary.post('/conseil/regles/semestre', { once: 'sans-lecture' });
   assert.equal(blank.status, 422);
@@ -69,7 +72,7 @@ story('the reading of « semester » is the assembly’s choice, on the page of 
   assert.equal(kept.path, '/conseil/regles');
   assert.match(
     kept.text,
-    /Se réunir en un seul lieu six mois glissants Six mois au plus, de date à date.*inférence, à confirmer/,
+    /Se réunir en un seul lieu six mois glissants Six mois au plus, de date à date.*déduit, à confirmer/,
   );
   assert.match(
     (await secretary.get(`${base}/preparation`)).text,
@@ -99,7 +102,7 @@ story('a half-year that ended without a meeting in one place is said in red', as
   const page = await later.get(`${next}/preparation`);
   assert.match(
     page.text,
-    /Le semestre du 1er juillet 2026 au 31 décembre 2026 s’est achevé sans séance tenue en un seul lieu, d’après les séances connues ici\./,
+    /Le semestre du 1er juillet 2026 au 31 décembre 2026 s’est achevé sans séance tenue en un seul lieu, d’après les séances enregistrées\./,
   );
   assert.ok(page.root.querySelector('.notice[data-kind=error]'));
   assert.match(page.text, /pour le semestre du 1er janvier 2027 au 30 juin 2027/);
@@ -124,7 +127,7 @@ story('a sitting by video does not open before the public can follow it', async 
   assert.equal(refused.status, 422);
   assert.match(
     refused.text,
-    /Saisissez l’adresse de la diffusion en direct.*L5211-11-1 CGCT : une séance en visioconférence, même en partie, est diffusée en direct/,
+    /Saisissez le lien de la diffusion en direct.*L5211-11-1 CGCT : une séance en visioconférence, même en partie, est diffusée en direct/,
   );
   const given = await give(president, base, live);
   assert.equal(given.path, `${base}/bureau`);

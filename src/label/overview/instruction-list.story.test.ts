@@ -42,7 +42,7 @@ story('fifty a page, the latest first, and a draft on none', async (world) => {
   assert.equal(first.root.querySelector('tbody th a')?.text, 'Essai 1');
   const next = await office.get(first.root.querySelector('a[rel=next]')?.getAttribute('href') ?? '');
   assert.equal(next.root.querySelectorAll('tbody tr').length, 9);
-  assert.match((await office.get('/en/instruction?tri=nom')).text, /59 files/);
+  assert.match((await office.get('/en/instruction?tri=nom')).text, /59 applications/);
 });
 
 story(

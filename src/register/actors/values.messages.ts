@@ -18,12 +18,12 @@ export const valueWords = {
     en: 'An organisation can deny a piece of information. The denial has the source "Déclaration de l’acteur" (or the one the team cites) and follows the same order of priority. If it has priority, the information shows as not known and the other values remain available here. In a field with several values, only the denied value is hidden, unless a more reliable or more recent source gives it.',
   },
   denied: {
-    fr: 'aucune valeur : ce fait n’est pas, ou n’est plus, vrai',
-    en: 'no value: this fact is not, or is no longer, true',
+    fr: 'aucune valeur : cette information est fausse ou périmée',
+    en: 'no value: this information is wrong or out of date',
   },
   deniedOne: {
-    fr: (text: string) => `à retirer : « ${text} » n’est pas, ou n’est plus, vrai`,
-    en: (text: string) => `to remove: "${text}" is not, or is no longer, true`,
+    fr: (text: string) => `à retirer : « ${text} » est faux ou périmé`,
+    en: (text: string) => `to remove: "${text}" is wrong or out of date`,
   },
   hidden: { fr: 'n’est plus affichée', en: 'no longer shown' },
   shownUnknown: {
@@ -104,7 +104,7 @@ export const valueWords = {
   withdrawn: { fr: 'Fiche retirée', en: 'Profile withdrawn' },
   withdrawnOn: {
     fr: (day: string) =>
-      `Cette fiche a quitté le registre le ${day} : l’import qui l’avait créée a été annulé.`,
+      `Cette fiche a été retirée de l’annuaire le ${day} : l’import qui l’avait créée a été annulé.`,
     en: (day: string) => `This profile was removed on ${day}: the import that created it was undone.`,
   },
   backToList: { fr: 'Voir l’annuaire', en: 'See the directory' },

@@ -52,7 +52,7 @@ onPeople('without any file or service, communes are placed and named for a citiz
     ]);
     assert.deepEqual([textsOf('[data-scale]').length, textsOf('[data-locator]').length], [3, 2]);
   }
-  assert.match(page.text, /Altier \(position approchée\).*Rapa \(non placée sur la carte\)/);
+  assert.match(page.text, /Altier \(position approximative\).*Rapa \(non placée sur la carte\)/);
   assert.match(page.text, /GeoNames \(CC BY 4\.0\).*MapSVG \(CC BY 4\.0\)/);
   assert.doesNotMatch(page.text, /totem register|Dessiner les limites/);
   assert.match((await lead.get('/acteurs/carte')).text, /Dessiner les limites/);
@@ -179,7 +179,7 @@ onPeople('addresses become points; each doubtful line is named', async (world) =
     /Algolab : écrivez le nom/,
   ])
     assert.match(refused, said);
-  assert.match(await send('a;b\n'.repeat(51)), /50 lignes au plus/);
+  assert.match(await send('a;b\n'.repeat(51)), /au plus 50 lignes/);
   await saveForm(lead, '/acteurs/algolab/modifier', { position: '48.4, -4.5' });
   assert.deepEqual((await points())[0].centre, [-4.5, 48.4]);
   await saveForm(lead, '/acteurs/algolab/modifier', { position: '' });

@@ -130,7 +130,7 @@ export const mapWords = {
     fr: 'Au clavier : flèches pour se déplacer, + et − pour zoomer, Tabulation pour passer d’une commune à l’autre. Le tableau contient les mêmes données.',
     en: 'Keyboard: arrows to move, + and − to zoom, Tab to go from one town to the next. The table has the same data.',
   },
-  approximate: { fr: 'position approchée', en: 'approximate position' },
+  approximate: { fr: 'position approximative', en: 'approximate position' },
   approximateCount: {
     fr: (count: number) =>
       count === 1
@@ -277,7 +277,7 @@ export const graphWords = {
   rowsCut: {
     fr: (shown: string) =>
       `Seuls les ${shown} premiers sont affichés ; le fichier CSV contient la liste complète.`,
-    en: (shown: string) => `The first ${shown}; the CSV has them all.`,
+    en: (shown: string) => `Only the first ${shown} are shown. The CSV file has the full list.`,
   },
   node: {
     fr: (name: string, count: string) => `${name}, liens : ${count}`,

@@ -60,7 +60,7 @@ export const inclusionWords = {
     fr: 'Un acteur compte sous chacun de ses motifs : la somme dépasse le total.',
     en: 'An organisation is counted under each of its reasons, so the sum exceeds the total.',
   },
-  none: { fr: 'sans motif énoncé', en: 'no reason stated' },
+  none: { fr: 'sans motif indiqué', en: 'no reason stated' },
   activityAlone: { fr: 'code d’activité seul, insuffisant', en: 'activity code only, not enough' },
   withReason: {
     fr: (known: string, total: string) => `Motif connu pour ${known} acteurs sur ${total}.`,

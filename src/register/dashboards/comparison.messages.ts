@@ -49,7 +49,7 @@ export const comparisonWords = {
     en: 'These two figures have different definitions and cannot be compared.',
   },
   YEAR_NOT_OVER: {
-    fr: 'Une de ces années n’est pas finie. Choisissez des années complètes.',
+    fr: 'Une de ces années n’est pas terminée. Choisissez des années complètes.',
     en: 'One of these years is not over. Choose complete years.',
   },
   definitionsAre: { fr: 'Leurs définitions', en: 'Their definitions' },

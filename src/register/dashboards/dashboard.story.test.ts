@@ -168,7 +168,7 @@ story(
     const refused = await visitor.get(
       `/acteurs/comparaison?a=${metropole}&annee-a=2013&chiffre-a=etudiants&b=commune-38185&annee-b=2026&chiffre-b=etudiants-et-doubles-inscriptions-cpge`,
     );
-    for (const why of [/ne sont pas de même nature/, /n’ont pas la même définition/, /n’est pas finie/])
+    for (const why of [/ne sont pas de même nature/, /n’ont pas la même définition/, /n’est pas terminée/])
       assert.match(refused.text, why);
     assert.match(refused.text, /sans ceux qu’une classe préparatoire/);
     assert.equal(refused.root.querySelectorAll('table').length, 0);

@@ -36,7 +36,7 @@ export const dashboardWords = {
   },
   activeCoverage: {
     fr: (known: string, total: string) => `dates connues : ${known} organisations sur ${total}`,
-    en: (known: string, total: string) => `dates known: ${known} organisations of ${total}`,
+    en: (known: string, total: string) => `dates known for ${known} of ${total} organisations`,
   },
   created: { fr: 'Organisations créées', en: 'Organisations created' },
   createdDefinition: {
@@ -113,7 +113,7 @@ export const dashboardWords = {
   creations: { fr: 'Créations par année', en: 'New organisations by year' },
   creationsNote: {
     fr: (known: string, total: string) => `année connue pour ${known} organisations sur ${total}`,
-    en: (known: string, total: string) => `year known for ${known} organisations of ${total}`,
+    en: (known: string, total: string) => `year known for ${known} of ${total} organisations`,
   },
   columnNote: {
     fr: (total: string) =>

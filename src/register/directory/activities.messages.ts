@@ -14,7 +14,7 @@ export const activityWords = {
   naf2025: { fr: 'NAF 2025 (en vigueur le 1er janvier 2027)', en: 'NAF 2025 (in force on 1 January 2027)' },
   coverage: {
     fr: (known: string, listed: string) => `Code connu pour ${known} fiches sur ${listed}.`,
-    en: (known: string, listed: string) => `Code known for ${known} profiles of ${listed}.`,
+    en: (known: string, listed: string) => `Code known for ${known} of ${listed} profiles.`,
   },
   sections: { fr: 'Sections', en: 'Sections' },
   all: { fr: 'Toutes les sections', en: 'All sections' },

@@ -20,7 +20,7 @@ export const mergeActWords = {
   sayLater: { fr: 'Plus tard', en: 'Later' },
   sayOpen: { fr: 'Annuler cette décision', en: 'Undo this decision' },
   isApart: {
-    fr: (day: string) => `L’équipe a indiqué le ${day} que ce sont deux organisations.`,
+    fr: (day: string) => `L’équipe a indiqué le ${day} que ce sont deux organisations différentes.`,
     en: (day: string) => `The team marked them as different organisations on ${day}.`,
   },
   isLater: {

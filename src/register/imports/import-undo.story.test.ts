@@ -38,7 +38,7 @@ story(
 
     const gone = await world.visitor().get('/acteurs/corolle');
     assert.equal(gone.status, 410);
-    assert.match(gone.text, /Fiche retirée Cette fiche a quitté le registre le 24 novembre 2026/);
+    assert.match(gone.text, /Fiche retirée Cette fiche a été retirée de l’annuaire le 24 novembre 2026/);
     assert.doesNotMatch(gone.text, /Corolle/);
     assert.equal((await world.visitor().raw('/acteurs/corolle.json')).status, 410);
     assert.match(

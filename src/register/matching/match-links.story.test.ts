@@ -44,7 +44,7 @@ story(
     });
     assert.equal(faulty.status, 422);
     for (const sentence of [
-      'Ce n’est pas un SIREN',
+      'Ce SIREN n’est pas valide',
       'Depuis — Saisissez une date',
       'Jusqu’à — Saisissez une date',
     ])

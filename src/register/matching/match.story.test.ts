@@ -30,7 +30,7 @@ story('matching is the team’s; without a reference the page says how to read o
   const lead = await team(world);
   const page = await lead.get(queue);
   assert.match(page.text, /Aucun répertoire importé .*totem register import --legal-units/);
-  assert.match(page.text, /Pas encore rapproché \(159\)/);
+  assert.match(page.text, /SIREN pas encore recherché \(159\)/);
   assert.equal(page.headers.get('cache-control'), 'private, no-store');
   const early = await lead.post(queue, { once: 'une-cle-sans-repertoire' });
   assert.equal(early.status, 422);
@@ -91,7 +91,7 @@ story(
     const lead = await team(world);
     await runMatching(lead);
     const page = await lead.submit(await lead.get(queue), 'Commencer la vérification (1)');
-    assert.match(page.text, /Quelle unité légale est Soitec \?/);
+    assert.match(page.text, /Quelle unité légale correspond à Soitec \?/);
     assert.match(page.text, /Type Grande entreprise ou ETI Commune Bernin/);
     assert.match(page.text, /1\. SOITEC Score 96 % .*même commune proche aussi : 500 000 039 .*État active/);
     assert.match(page.text, /2\. SOITEC .*SIREN 500 000 039 État cessée le 31 mars 2019/);
@@ -104,7 +104,7 @@ story(
     assert.match(done.text, /Lié par l’équipe \(1\)/);
     const profile = await world.visitor().get('/acteurs/soitec');
     assert.match(profile.text, /SIREN 500 000 021 d’après : Base Sirene, StockUniteLegale/);
-    assert.match(profile.text, /par une personne, parmi les candidats, score 96 %/);
+    assert.match(profile.text, /manuelle, parmi les unités proposées, score 96 %/);
     assert.doesNotMatch(profile.text, /Responsable 1/, 'the public is not told who');
     assert.match((await lead.get('/acteurs/soitec/valeurs')).text, /INSEE.* décision du 23 novembre 2026/);
     const data = await (await world.visitor().raw('/acteurs/soitec.json')).json();
@@ -130,16 +130,16 @@ story('what is typed is checked: the key, the reference, and nobody in their own
   const typed = (siren: string) => answer(lead, page, 'Lier à ce SIREN', { typed: siren });
   const wrong = await typed('123 456 789');
   assert.equal(wrong.status, 422);
-  assert.match(wrong.text, /Ce n’est pas un SIREN/);
+  assert.match(wrong.text, /Ce SIREN n’est pas valide/);
   assert.equal(wrong.root.querySelector('#f-typed')?.getAttribute('value'), '123 456 789', 'nothing is lost');
-  assert.match((await typed('732829320')).text, /Aucune unité légale de ce SIREN/);
+  assert.match((await typed('732829320')).text, /Ce SIREN ne figure ni dans le répertoire/);
   const person = await typed(sirenOf.person);
   assert.equal(person.status, 422);
-  assert.match(person.text, /elle n’est pas diffusible \(personne physique\)/);
+  assert.match(person.text, /il n’est pas diffusible \(personne physique\)/);
   assert.doesNotMatch(person.text, /CAMILLE|EXEMPLE/);
   assert.equal((await typed(sirenOf.elsewhere)).status, 200);
   const profile = await lead.get('/acteurs/soitec');
-  assert.match(profile.text, /ATELIER DU TEST SIREN 500 000 062 active par une personne, SIREN saisi/);
+  assert.match(profile.text, /ATELIER DU TEST SIREN 500 000 062 active manuelle, SIREN saisi/);
 });
 
 story(
@@ -154,7 +154,7 @@ story(
     const editor = await world.enter('mandate/territory-editor');
     await runMatching(lead);
     const first = await lead.submit(await lead.get(queue), 'Commencer la vérification (2)');
-    assert.match(first.text, /Quelle unité légale est Soitec/);
+    assert.match(first.text, /Quelle unité légale correspond à Soitec/);
     world.at('2026-11-23T09:02:00Z');
     const seen = await editor.get(queue);
     assert.match(
@@ -162,11 +162,11 @@ story(
       /Responsable 1 \(fictif\), responsable de la candidature, Digital Grenoble depuis 10:00/,
     );
     const given = await editor.submit(seen, 'Commencer la vérification (2)');
-    assert.match(given.text, /Quelle unité légale est Kalray/);
+    assert.match(given.text, /Quelle unité légale correspond à Kalray/);
     const same = await editor.get(questionOf('soitec'));
     assert.match(
       same.text,
-      /Responsable 1 \(fictif\), responsable de la candidature, Digital Grenoble regarde cette question depuis 10:00/,
+      /Responsable 1 \(fictif\), responsable de la candidature, Digital Grenoble consulte cette question depuis 10:00/,
     );
     await answer(lead, first, accept, { siren: sirenOf.soitec });
     const late = await answer(editor, same, accept, { siren: sirenOf.oldSoitec });
@@ -179,7 +179,7 @@ story(
     assert.equal(await count(world, 'unit_link'), 4);
     // Ten minutes later, what the editor opened is anybody's.
     world.at('2026-11-23T09:15:00Z');
-    assert.doesNotMatch((await lead.get(questionOf('kalray'))).text, /regarde cette question/);
+    assert.doesNotMatch((await lead.get(questionOf('kalray'))).text, /consulte cette question/);
   },
 );
 
@@ -211,7 +211,7 @@ story(
     assert.match(none.text, /Il n’y a aucun candidat à refuser/);
     const denied = await answer(lead, lab, 'N’est pas une unité légale');
     assert.match(denied.text, /Institut Néel : n’est pas une unité légale/);
-    assert.match(denied.text, /Quelle unité légale est/, 'the next of the same list');
+    assert.match(denied.text, /Quelle unité légale correspond à/, 'the next of the same list');
     const profile = await world.visitor().get('/acteurs/institut-neel');
     assert.match(profile.text, /SIREN N’est pas une unité légale/);
     const data = await (await world.visitor().raw('/acteurs/institut-neel.json')).json();

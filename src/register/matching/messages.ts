@@ -165,10 +165,10 @@ export const rankWords: Readonly<Record<RankReason, Said<(count: number) => stri
 export const methodWords: Readonly<Record<LinkMethod | 'answer', Said>> = {
   identifier: { fr: 'automatique, SIREN déjà renseigné', en: 'automatic, SIREN already provided' },
   rule: { fr: 'automatique, par le nom et le lieu', en: 'automatic, by name and location' },
-  candidate: { fr: 'par une personne, parmi les candidats', en: 'manual, chosen from the suggestions' },
-  typed: { fr: 'par une personne, SIREN saisi', en: 'manual, SIREN entered by hand' },
+  candidate: { fr: 'manuelle, parmi les unités proposées', en: 'manual, chosen from the suggestions' },
+  typed: { fr: 'manuelle, SIREN saisi', en: 'manual, SIREN entered by hand' },
   online: {
-    fr: 'par une personne, d’après le répertoire en ligne',
+    fr: 'manuelle, d’après le répertoire en ligne',
     en: 'manual, from the online register',
   },
   answer: { fr: 'par une personne', en: 'by a person' },

@@ -81,7 +81,7 @@ story(
     assert.match(profile.text, /SIREN 123 456 782 d’après : API Recherche d’entreprises/);
     assert.match(
       profile.text,
-      /SIREN 123 456 782 absente du répertoire importé par une personne, d’après le répertoire en ligne, score \d+ % le nom du site est le sien dite par le répertoire en ligne le 23 novembre 2026, active décidé le 23 novembre 2026 d’après : API Recherche d’entreprises, consultée le 23 novembre 2026/,
+      /SIREN 123 456 782 absente du répertoire importé manuelle, d’après le répertoire en ligne, score \d+ % le nom du site est le sien dite par le répertoire en ligne le 23 novembre 2026, active décidé le 23 novembre 2026 d’après : API Recherche d’entreprises, consultée le 23 novembre 2026/,
     );
     const data = await (await world.visitor().raw(`/acteurs/${slug}.json`)).json();
     const [link] = data.legalUnits.links;
@@ -124,7 +124,7 @@ story(
     );
     const chosen = await answer(lead, page, accept, { siren: sirenOf.soitec });
     assert.match(chosen.text, /lié au SIREN 500 000 021/);
-    assert.match((await lead.get('/acteurs/soitec')).text, /par une personne, parmi les candidats/);
+    assert.match((await lead.get('/acteurs/soitec')).text, /manuelle, parmi les unités proposées/);
     await server.close();
   },
 );
@@ -154,7 +154,7 @@ story(
     for (const siren of [person.siren, partial.siren]) {
       const refused = await typed(siren);
       assert.equal(refused.status, 422);
-      assert.match(refused.text, /Aucune unité légale de ce SIREN/);
+      assert.match(refused.text, /Ce SIREN ne figure ni dans le répertoire/);
       assert.equal(
         (await answer(lead, page, accept, { siren })).status,
         422,
@@ -310,7 +310,7 @@ story('a further unit is asked for in the same way, and linked with its dates', 
   assert.match(both.text, /choisi un candidat et saisi un autre SIREN/);
   assert.match(both.text, /Depuis — Saisissez une date/, 'and the date is said at the same time');
   const done = await lead.post(action, { ...fields, entendue: found, from: '2014-06' });
-  assert.match(done.text, /par une personne, d’après le répertoire en ligne, .*depuis juin 2014/);
+  assert.match(done.text, /manuelle, d’après le répertoire en ligne, .*depuis juin 2014/);
   await server.close();
 });
 

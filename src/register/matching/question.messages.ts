@@ -1,14 +1,14 @@
 /** What the page of one question says, its reasons and its refusals. */
 export const questionWords = {
   title: {
-    fr: (name: string) => `Quelle unité légale est ${name} ?`,
+    fr: (name: string) => `Quelle unité légale correspond à ${name} ?`,
     en: (name: string) => `Which legal unit matches ${name}?`,
   },
   kicker: { fr: 'Recherche des SIREN', en: 'SIREN matching' },
   actorTitle: { fr: 'Fiche de l’acteur', en: 'Organisation profile' },
   candidatesTitle: {
     fr: 'Unités proposées par le répertoire Sirene',
-    en: 'Candidates from the SIRENE register',
+    en: 'Possible matches in the SIRENE register',
   },
   otherNames: { fr: 'Autres noms', en: 'Other names' },
   kind: { fr: 'Type', en: 'Type' },
@@ -79,7 +79,7 @@ export const questionWords = {
     en: 'This organisation has not been matched yet. Run the search from the list.',
   },
   held: {
-    fr: (who: string, hour: string) => `${who} regarde cette question depuis ${hour}.`,
+    fr: (who: string, hour: string) => `${who} consulte cette question depuis ${hour}.`,
     en: (who: string, hour: string) => `${who} has been looking at this question since ${hour}.`,
   },
   heldWhy: {
@@ -146,11 +146,11 @@ export const answerRefusals = {
     en: 'Choose a candidate or enter a SIREN.',
   },
   SIREN_KEY_WRONG: {
-    fr: 'Ce n’est pas un SIREN : 9 chiffres, dont une clé de contrôle. Vérifiez la saisie.',
+    fr: 'Ce SIREN n’est pas valide. Vérifiez ses 9 chiffres.',
     en: 'This SIREN is not valid. Check its 9 digits.',
   },
   NOT_IN_REFERENCE: {
-    fr: 'Aucune unité légale de ce SIREN ne figure dans le répertoire importé ni dans une recherche en ligne de moins d’un jour, ou elle n’est pas diffusible (personne physique).',
+    fr: 'Ce SIREN ne figure ni dans le répertoire importé, ni dans une recherche en ligne de moins d’un jour, ou il n’est pas diffusible (personne physique).',
     en: 'This SIREN is not in the imported data or in an online search less than a day old, or it is not public (natural person).',
   },
   NO_CANDIDATES: {

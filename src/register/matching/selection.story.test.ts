@@ -51,7 +51,7 @@ story('the team accepts or refuses a page of proposals in one action, and undoes
   assert.match(accepted.text, /Lié par l’équipe \(2\)/);
   assert.match(
     (await world.visitor().get('/acteurs/minalogic')).text,
-    /MINALOGIC CAPTEURS NORD.*parmi les candidats/,
+    /MINALOGIC CAPTEURS NORD.*parmi les unités proposées/,
   );
 
   const all = stale.root.querySelectorAll('input[name=take]').map((box) => box.getAttribute('value') ?? '');

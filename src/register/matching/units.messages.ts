@@ -120,11 +120,11 @@ export const unitRefusals = {
   },
   NOTHING_CHOSEN: { fr: 'Saisissez un SIREN.', en: 'Enter a SIREN.' },
   SIREN_KEY_WRONG: {
-    fr: 'Ce n’est pas un SIREN : 9 chiffres, dont une clé de contrôle.',
+    fr: 'Ce SIREN n’est pas valide. Vérifiez ses 9 chiffres.',
     en: 'This SIREN is not valid. Check its 9 digits.',
   },
   NOT_IN_REFERENCE: {
-    fr: 'Aucune unité légale de ce SIREN ne figure dans le répertoire importé ni dans une recherche en ligne de moins d’un jour, ou elle n’est pas diffusible (personne physique).',
+    fr: 'Ce SIREN ne figure ni dans le répertoire importé, ni dans une recherche en ligne de moins d’un jour, ou il n’est pas diffusible (personne physique).',
     en: 'This SIREN is not in the imported data or in an online search less than a day old, or it is not public (natural person).',
   },
   FROM_UNREAD: {

@@ -8,7 +8,7 @@ export type Vocabulary = Readonly<Record<string, Said>>;
 
 /** The types of each service. The first holds every entity. */
 export const reconciliationTypes: Readonly<Record<ServiceName, Vocabulary>> = {
-  acteurs: { actor: { fr: 'Acteur du registre', en: 'Actor of the register' }, ...kinds },
+  acteurs: { actor: { fr: 'Acteur du registre', en: 'Organisation in the directory' }, ...kinds },
   // Legal forms at level I (INSEE, catégories juridiques).
   siren: {
     legal_unit: { fr: 'Unité légale (SIREN)', en: 'Legal unit (SIREN)' },

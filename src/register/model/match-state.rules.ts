@@ -5,10 +5,10 @@ import type { Candidate, MatchReason, TellableUnit } from '#sirene/public.ts';
 export const matchStates = {
   to_review: { fr: 'À examiner', en: 'To review' },
   no_unit: { fr: 'Aucune unité trouvée', en: 'No unit found' },
-  not_asked: { fr: 'Pas encore rapproché', en: 'Not matched yet' },
+  not_asked: { fr: 'SIREN pas encore recherché', en: 'Not matched yet' },
   linked_by_rule: { fr: 'Lié automatiquement', en: 'Linked automatically' },
   linked_by_team: { fr: 'Lié par l’équipe', en: 'Linked by the team' },
-  none_of_these: { fr: 'Candidats refusés', en: 'Candidates refused' },
+  none_of_these: { fr: 'Candidats refusés', en: 'Suggestions rejected' },
   not_a_unit: { fr: 'N’est pas une unité légale', en: 'Not a legal unit' },
 } as const satisfies Record<string, Said>;
 export type MatchState = keyof typeof matchStates;

@@ -118,7 +118,7 @@ export const perimeterHint: Said = {
 export const perimeterRefusals: Readonly<Record<PerimeterRefusal, Said>> = {
   PLACE_UNKNOWN: {
     fr: '« {text} » n’est ni une intercommunalité, ni une commune, ni un département. Vérifiez l’orthographe ou donnez le code Insee.',
-    en: '“{text}” is not a group of communes, a commune or a department. Check the spelling or give the INSEE code.',
+    en: '“{text}” is not a group of towns, a town or a department. Check the spelling or enter the INSEE code.',
   },
   PLACE_NEAR: {
     fr: 'Aucun lieu ne porte exactement ce nom. Noms proches : {text}.',

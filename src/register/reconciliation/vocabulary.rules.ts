@@ -8,7 +8,7 @@ export const askedProperties = {
   siren: { fr: 'SIREN ou SIRET', en: 'SIREN or SIRET' },
   kind: {
     fr: 'Nature selon la liste (laboratoire, projet…)',
-    en: 'What the list calls it (laboratory, project…)',
+    en: 'Type as given in the list (laboratory, project…)',
   },
 } as const satisfies Vocabulary;
 export type AskedProperty = keyof typeof askedProperties;
@@ -31,14 +31,17 @@ export const fetchedProperties = {
     summary_fr: { fr: 'Résumé en français', en: 'Summary in French' },
     summary_en: { fr: 'Résumé en anglais', en: 'Summary in English' },
     source: { fr: 'Source', en: 'Source' },
-    source_url: { fr: 'Adresse de la source', en: 'Address of the source' },
+    source_url: { fr: 'Adresse de la source', en: 'Link to the source' },
     source_licence: { fr: 'Licence de la source', en: 'Licence of the source' },
     profile: { fr: 'Fiche', en: 'Profile' },
   },
   siren: {
     legal_name: { fr: 'Dénomination', en: 'Legal name' },
     acronym: { fr: 'Sigle', en: 'Acronym' },
-    names: { fr: 'Noms d’usage, noms commerciaux et enseignes', en: 'Usual names, trade names and signs' },
+    names: {
+      fr: 'Noms d’usage, noms commerciaux et enseignes',
+      en: 'Usual names, trade names and shop signs',
+    },
     legal_form: { fr: 'Catégorie juridique (code)', en: 'Legal form (code)' },
     naf: { fr: 'Code NAF', en: 'NAF code' },
     naf_nomenclature: { fr: 'Nomenclature du code NAF', en: 'Nomenclature of the NAF code' },
@@ -50,7 +53,7 @@ export const fetchedProperties = {
     postcode: { fr: 'Code postal du siège', en: 'Postcode of the head office' },
     commune: { fr: 'Commune du siège', en: 'Town of the head office' },
     commune_code: { fr: 'Code INSEE de la commune', en: 'INSEE code of the town' },
-    actor: { fr: 'Fiche dans le registre', en: 'Profile in the register' },
+    actor: { fr: 'Fiche dans le registre', en: 'Profile in the directory' },
   },
 } as const satisfies Readonly<Record<ServiceName, Vocabulary>>;
 
@@ -61,24 +64,24 @@ export const featureNames = {
     en: 'true: the row gives the identifier of this entity',
   },
   name: {
-    fr: 'de 0 à 100 : ce que valent les noms à eux seuls',
-    en: '0 to 100: what the names are worth by themselves',
+    fr: 'de 0 à 100 : ressemblance des noms, sans tenir compte du reste',
+    en: '0 to 100: how similar the names are, ignoring everything else',
   },
   same_name: {
     fr: 'vrai : le même nom, aux accents, à la ponctuation et à la forme juridique près',
-    en: 'true: the same name, but for accents, punctuation and legal form',
+    en: 'true: the same name, ignoring accents, punctuation and legal form',
   },
   place: {
-    fr: '100 même commune, 80 même département, 40 même région, 0 ailleurs ; absent quand l’un des deux ne dit rien',
-    en: '100 same town, 80 same department, 40 same region, 0 elsewhere; absent when one of the two says nothing',
+    fr: '100 même commune, 80 même département, 40 même région, 0 ailleurs ; absent si l’un des deux lieux n’est pas renseigné',
+    en: '100 same town, 80 same department, 40 same region, 0 elsewhere; absent if either place is not provided',
   },
   website: {
-    fr: '100 même site, 60 le nom du site est le sien, 0 un autre site ; absent quand l’un des deux ne dit rien',
-    en: '100 same website, 60 the website bears its name, 0 another website; absent when one of the two says nothing',
+    fr: '100 même site, 60 site au nom de l’entité, 0 autre site ; absent si l’un des deux sites n’est pas renseigné',
+    en: '100 same website, 60 website named after the entity, 0 another website; absent if either website is not provided',
   },
   type: {
     fr: 'vrai ou faux : du type demandé ; absent quand aucun n’est demandé',
-    en: 'true or false: of the type asked for; absent when none is',
+    en: 'true or false: whether it is of the requested type; absent if no type is requested',
   },
 } as const satisfies Vocabulary;
 export type FeatureName = keyof typeof featureNames;

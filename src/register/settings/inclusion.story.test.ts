@@ -12,7 +12,7 @@ story(
     assert.match(page.text, /Motif connu pour \d+ acteurs sur 159/);
     assert.ok(counted(page.text, 'Membre de') > 60);
     assert.equal(counted(page.text, 'Lauréat de'), 40);
-    const none = counted(page.text, 'sans motif énoncé');
+    const none = counted(page.text, 'sans motif indiqué');
     assert.ok(none > 0, 'unknown is said, and counted');
     const listed = page.root.querySelectorAll('section[aria-labelledby="actors"] li').length;
     assert.equal(listed, none, 'those without a reason are those shown first');
@@ -72,5 +72,5 @@ onPeople('an empty register has a perimeter of nobody, and says so', async (worl
   assert.match(page.text, /Motif connu pour 0 acteurs? sur 0.*Aucun acteur ici/);
   const lead = await team(world);
   await confirmImport(lead, await judgeList(lead, 'Nom;Type\nCorolle (fictif);PME\n'));
-  assert.match((await world.visitor().get('/territoire/perimetre')).text, /sans motif énoncé 1 /);
+  assert.match((await world.visitor().get('/territoire/perimetre')).text, /sans motif indiqué 1 /);
 });

@@ -74,7 +74,7 @@ export const addressRefusals = {
     en: 'First switch the online services on in the map settings.',
   },
   TOO_MANY_ADDRESSES: {
-    fr: 'Donnez {text} lignes au plus à la fois.',
+    fr: 'Saisissez au plus {text} lignes à la fois.',
     en: 'Enter at most {text} lines at a time.',
   },
   ADDRESS_INVALID: {
@@ -86,8 +86,8 @@ export const addressRefusals = {
     en: '{text}: no listed organisation has this name.',
   },
   ACTOR_AMBIGUOUS: {
-    fr: '{text} : plusieurs acteurs portent ce nom. Écrivez à la place la fin du lien de sa fiche, comme /algolab-2.',
-    en: '{text}: several organisations have this name. Write the end of the link to its page instead, such as /algolab-2.',
+    fr: '{text} : plusieurs acteurs portent ce nom. Remplacez le nom par la fin du lien de la fiche voulue, comme /algolab-2.',
+    en: '{text}: several organisations have this name. Replace the name with the end of the profile’s link, such as /algolab-2.',
   },
   ADDRESS_NOT_FOUND: {
     fr: '{text} : adresse introuvable. Vérifiez le numéro et la rue.',

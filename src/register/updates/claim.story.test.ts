@@ -138,7 +138,7 @@ story(
     const refused = await askLink(visitor, 'cea-grenoble', 'jeandupont+3@gmail.com');
     assert.equal(refused.status, 429);
     assert.equal(refused.headers.get('retry-after'), String(23 * 3600));
-    assert.match(refused.text, /Trop de liens ont été demandés pour cette boîte/);
+    assert.match(refused.text, /Trop de liens ont été demandés pour cette adresse/);
     assert.match(refused.body, /value="jeandupont\+3@gmail\.com"/);
     assert.equal(await contacts(world), 3);
     world.at('2026-11-24T09:00:00Z');
@@ -270,7 +270,7 @@ story('a person in their own name does not enter by a correction', async (world)
     Site: 'pas un site',
   });
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /l’adresse d’un site.*celui d’une personne en son nom propre/is);
+  assert.match(refused.text, /l’adresse d’un site.*celui d’un entrepreneur individuel/is);
 });
 
 story('« tout est exact », accepted, dates the profile; taken back, no longer', async (world) => {
@@ -301,7 +301,7 @@ story(
     const done = await answers(lead, asked, { 'answer-profile': 'accepted' });
     const gone = await visitor.get(profile);
     assert.equal(gone.status, 410);
-    assert.match(gone.text, /a quitté le registre le 23 novembre 2026, à la demande de l’organisation/);
+    assert.match(gone.text, /a été retirée du registre le 23 novembre 2026, à la demande de l’organisation/);
     assert.doesNotMatch(gone.text, /Minalogic/);
     assert.equal((await visitor.get(`${profile}/revendication`)).status, 404);
     assert.deepEqual(await filesWith(world, 'minalogic'), []);
@@ -387,7 +387,7 @@ story(
     // The same day as the source that stands: the first entered goes on being shown.
     await ask('https://minalogic.eu');
     const done = await answers(lead, await openFirst(lead), { 'answer-website': 'accepted' });
-    assert.match(done.text, /La fiche montre encore « https:\/\/www\.minalogic\.com »/);
+    assert.match(done.text, /La fiche affiche encore « https:\/\/www\.minalogic\.com »/);
     world.at('2026-11-23T10:00:00Z');
     await ask('https://minalogic.org');
     await answers(lead, await openFirst(lead), { 'answer-website': 'accepted', show: 'chosen' });

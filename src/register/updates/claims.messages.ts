@@ -40,7 +40,7 @@ export const claimWords = {
     en: 'This address is not at the domain of the website shown on the profile. Enter an address at that domain, or ask a colleague who has one.',
   },
   MAILBOX_LIMIT: {
-    fr: 'Trop de liens ont été demandés pour cette boîte en 24 heures. Utilisez un lien déjà reçu, ou réessayez demain.',
+    fr: 'Trop de liens ont été demandés pour cette adresse en 24 heures. Utilisez un lien déjà reçu, ou réessayez demain.',
     en: 'Too many links were requested for this e-mail address in 24 hours. Use a link you have received, or try again tomorrow.',
   },
   sentTitle: { fr: 'Consultez votre messagerie', en: 'Check your e-mail' },
@@ -157,7 +157,7 @@ export const claimWords = {
     en: 'This SIREN is not valid. Enter its 9 digits, or the 14 digits of a SIRET.',
   },
   SIREN_IS_PERSON: {
-    fr: 'Ce SIREN est celui d’une personne en son nom propre, que le registre ne peut pas lister. Expliquez votre situation dans le motif.',
+    fr: 'Ce SIREN est celui d’un entrepreneur individuel. Le registre ne liste pas les personnes physiques. Expliquez votre situation dans le motif.',
     en: 'This SIREN belongs to a sole trader, and the register does not list individuals. Explain your situation in the reason field.',
   },
   COMMUNE_UNKNOWN: {

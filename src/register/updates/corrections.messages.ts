@@ -116,7 +116,7 @@ export const correctionWords = {
     en: (day: string) => `The accepted changes were undone on ${day}.`,
   },
   instead: {
-    fr: (text: string) => `La fiche montre encore « ${text} ».`,
+    fr: (text: string) => `La fiche affiche encore « ${text} ».`,
     en: (text: string) => `The profile still shows "${text}".`,
   },
   choose: { fr: 'Voir les valeurs et choisir', en: 'See the values and choose' },
@@ -135,7 +135,7 @@ export const correctionWords = {
     en: 'Other profiles were merged into this one and would be removed too. Undo the merge first.',
   },
   leftOn: {
-    fr: (day: string) => `Cette fiche a quitté le registre le ${day}, à la demande de l’organisation.`,
+    fr: (day: string) => `Cette fiche a été retirée du registre le ${day}, à la demande de l’organisation.`,
     en: (day: string) =>
       `This profile was removed from the register on ${day}, at the organisation’s request.`,
   },

@@ -52,10 +52,10 @@ story(
     const asked = await openFirst(lead);
     assert.match(
       asked.text,
-      /Valeur au moment de la demande https:\/\/www\.minalogic\.com Valeur demandée aucune valeur : ce fait n’est pas, ou n’est plus, vrai/,
+      /Valeur au moment de la demande https:\/\/www\.minalogic\.com Valeur demandée aucune valeur : cette information est fausse ou périmée/,
     );
     const done = await answers(lead, asked, { 'answer-website': 'accepted' });
-    assert.doesNotMatch(done.text, /La fiche montre encore/);
+    assert.doesNotMatch(done.text, /La fiche affiche encore/);
     assert.match((await visitor.get('/boite-locale')).text, /Site, retirer ce qui est affiché : accepté/);
 
     assert.match((await visitor.get('/acteurs/minalogic')).text, /Site non connu/);
@@ -69,7 +69,10 @@ story(
       values.text,
       /https:\/\/www\.minalogic\.com .*aucune valeur .* affichée .*Déclaration de l’acteur, Minalogic/,
     );
-    assert.match((await visitor.get('/en/acteurs/minalogic/valeurs')).text, /no value: this fact is not/);
+    assert.match(
+      (await visitor.get('/en/acteurs/minalogic/valeurs')).text,
+      /no value: this information is wrong/,
+    );
 
     await lead.submit(done, 'Annuler les modifications acceptées');
     assert.match((await visitor.get('/acteurs/minalogic')).text, /Site https:\/\/www\.minalogic\.com/);
@@ -89,7 +92,7 @@ story(
     world.at('2026-12-02T09:00:00Z');
     const lead = await team(world);
     const checked = await judgeList(lead, 'Nom;Site\nMinalogic;https://www.minalogic.com\n', later);
-    assert.match(checked.text, /aucune valeur : ce fait n’est pas, ou n’est plus, vrai/);
+    assert.match(checked.text, /aucune valeur : cette information est fausse ou périmée/);
     await confirmImport(lead, checked);
     assert.match((await visitor.get('/acteurs/minalogic')).text, /Site https:\/\/www\.minalogic\.com/);
     const choice = await lead.get('/acteurs/minalogic/valeurs/website');
@@ -114,13 +117,13 @@ story('of several other names one goes and one comes, each answered apart', asyn
   assert.match(sent.text, /Votre demande a été envoyée/);
   const lead = await team(world);
   const asked = await openFirst(lead);
-  assert.match(asked.text, /à retirer : « GIFT » n’est pas, ou n’est plus, vrai/);
+  assert.match(asked.text, /à retirer : « GIFT » est faux ou périmé/);
   const done = await answers(lead, asked, {
     'answer-other_names': 'accepted',
     'answer-other_names-2': 'refused',
     'reason-other_names-2': 'Nom d’usage interne.',
   });
-  assert.match(done.text, /« GIFT » n’est pas, ou n’est plus, vrai accepté/);
+  assert.match(done.text, /« GIFT » est faux ou périmé accepté/);
   assert.match(done.text, /Linksium Alpes refusé Nom d’usage interne\./);
   assert.match((await visitor.get('/boite-locale')).text, /Autres noms, retirer « GIFT » : accepté/);
   assert.deepEqual((await json(visitor, 'linksium'))['otherNames'], ['SATT Linksium Grenoble Alpes']);

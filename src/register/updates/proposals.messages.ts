@@ -155,7 +155,7 @@ export const proposalWords = {
     en: (kind: string, answer: string, day: string) => `${kind}, ${answer} on ${day}`,
   },
   instead: {
-    fr: (text: string) => `La fiche montre encore « ${text} ».`,
+    fr: (text: string) => `La fiche affiche encore « ${text} ».`,
     en: (text: string) => `The profile still shows "${text}".`,
   },
   choose: { fr: 'Choisir la valeur affichée', en: 'Choose the value shown' },

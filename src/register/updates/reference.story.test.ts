@@ -171,7 +171,7 @@ story('a move that the rule of values would not show says so, and the team may c
   assert.match(page.text, /Déménagées \(1\).*Saint-Martin-d['’]Hères/);
   assert.match(page.text, /La fiche afficherait encore « Grenoble \(38185\) »/);
   const done = await tick(editor, page, ['Grenoble-Alpes Métropole'], 'Accepter les lignes cochées');
-  assert.match(done.text, /La fiche montre encore « Grenoble \(38185\) »\. Choisir la valeur affichée/);
+  assert.match(done.text, /La fiche affiche encore « Grenoble \(38185\) »\. Choisir la valeur affichée/);
   const undone = await answer(editor, done, 'Annuler cette réponse, Grenoble-Alpes Métropole');
   const form = undone.form('Accepter : Grenoble-Alpes Métropole');
   await editor.post(form.action, { ...form.fields, show: 'chosen' });

@@ -30,11 +30,11 @@ export const scdlFaultWords: Readonly<Record<ScdlFault, Said>> = {
     fr: 'le nom de matière n’a pas été choisi',
     en: 'the matter name has not been chosen',
   },
-  DELIB_OBJET_REQUIRED: { fr: 'l’objet manque', en: 'the object is missing' },
+  DELIB_OBJET_REQUIRED: { fr: 'l’objet manque', en: 'the subject is missing' },
   COLL_SIRET_PATTERN: { fr: 'le SIRET n’a pas quatorze chiffres', en: 'the SIRET is not fourteen digits' },
   COLL_SIRET_LUHN: {
     fr: 'le SIRET est erroné : sa clé de contrôle ne convient pas',
-    en: 'the SIRET is wrong: its check digit does not fit',
+    en: 'the SIRET is not valid: its check digit is wrong',
   },
   DELIB_DATE_FORMAT: {
     fr: 'la date de la délibération n’est pas connue au jour près',
@@ -88,8 +88,8 @@ export const scdlFaultWords: Readonly<Record<ScdlFault, Said>> = {
     en: 'for, against and abstentions do not add up to the voters',
   },
   DELIB_URL_FORMAT: {
-    fr: 'l’adresse du document n’en est pas une',
-    en: 'the address of the document is not one',
+    fr: 'le lien vers le document n’est pas valide',
+    en: 'the link to the document is not valid',
   },
   UNKNOWN_FIELD: { fr: 'un champ n’est pas du schéma', en: 'a field is not in the schema' },
 };
