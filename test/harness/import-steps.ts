@@ -23,6 +23,19 @@ export async function sendList(
   return new SeenPage(answer.status, '/acteurs/imports/nouveau', await answer.text(), answer.headers);
 }
 
+/** Sends one of the team's own files, and answers the page of its choices. */
+export async function sendOwnFile(
+  visitor: Visitor,
+  content: string | Uint8Array<ArrayBuffer>,
+  name = 'liste.csv',
+): Promise<SeenPage> {
+  const body = new FormData();
+  body.append('origin', 'own');
+  body.append('file', new Blob([content]), name);
+  const answer = await visitor.raw('/acteurs/imports/nouveau', { method: 'POST', body });
+  return visitor.get(answer.headers.get('location') ?? '');
+}
+
 /** Sends a list and says where it comes from: the page of its columns. */
 export async function beginImport(
   visitor: Visitor,

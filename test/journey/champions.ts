@@ -34,16 +34,20 @@ export async function publishCohort(journey: Cast): Promise<void> {
 
   await anna.goTo('Annuaire', 'Levées et comptes');
   await anna.follow('Importer des levées de fonds et chiffres');
-  await anna.submit('Voir l’aperçu', {
+  await anna.submit('Envoyer le fichier', {
     Fichier: csv('levees.csv', [
       'Entreprise;Date;Montant levé',
       'Aberia (fictive);12/03/2024;6 M€',
       'Kerlum (fictive);20/06/2025;2 M€',
       'Vilaine Robotique (fictive);15/09/2025;4 M€',
     ]),
-    Titre: 'Levées fictives',
+  });
+  await anna.submit('Continuer vers les colonnes', {
+    'Titre de la liste': 'Levées fictives',
     Éditeur: 'Armor Numérique',
   });
+  await anna.submit('Aperçu');
+  await untilDone(anna);
   anna.sees('6 000 000 €');
   await anna.submit('Importer ces données');
 

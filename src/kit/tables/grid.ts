@@ -1,4 +1,4 @@
-import { noNotes, type Sheet, SheetFault, type SheetRow, sheetLimits } from './sheet.ts';
+import { type CellUnit, noNotes, type Sheet, SheetFault, type SheetRow, sheetLimits } from './sheet.ts';
 
 /** What the workbooks of one file may still put in memory. A few bytes can declare millions of repeated or merged cells. */
 export class Budget {
@@ -21,6 +21,7 @@ export class Budget {
 export interface CellValue {
   readonly text: string;
   readonly isDecimal?: boolean;
+  readonly unit?: CellUnit;
 }
 
 /** Lines count from 1 and columns from 0; both ends are included. */
@@ -35,6 +36,8 @@ interface GridRow {
   readonly cells: string[];
   decimals?: number[];
   links?: Record<number, string>;
+  units?: Record<number, CellUnit>;
+  hidden?: boolean;
 }
 
 /** A row or a link takes about as much memory as this many cells. */
@@ -65,9 +68,19 @@ export class Grid {
     this.#budget.spend(Math.max(1, column + 1 - row.cells.length) + (value.isDecimal ? 1 : 0), text.length);
     while (row.cells.length < column) row.cells.push('');
     row.cells[column] = text;
+    if (value.unit) {
+      this.#budget.spend(1);
+      row.units ??= {};
+      row.units[column] = value.unit;
+    }
     if (!value.isDecimal) return;
     row.decimals ??= [];
     row.decimals.push(column);
+  }
+
+  /** Marks rows as hidden, once their cells are set. */
+  hide(top: number, bottom: number): void {
+    for (const row of this.#rowsIn({ top, bottom, column: 0 })) row.hidden = true;
   }
 
   link(range: Range, target: string): void {
@@ -93,6 +106,7 @@ export class Grid {
       const value = {
         text: top?.cells[range.column] ?? '',
         isDecimal: top?.decimals?.includes(range.column),
+        unit: top?.units?.[range.column],
       };
       for (const row of this.#rowsIn({ ...range, top: range.top + 1 }))
         this.set(row.line, range.column, value);

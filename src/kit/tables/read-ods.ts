@@ -1,6 +1,7 @@
+import { dateAsShown, unitOfShown } from './cell-format.ts';
 import { type Budget, type CellValue, dateCell, Grid, gridSheet, numberCell, percentCell } from './grid.ts';
 import { type Attribute, scanXml, type XmlListener } from './scan-xml.ts';
-import { type Sheet, SheetFault, sheetLimits } from './sheet.ts';
+import { notCalculated, type Sheet, SheetFault, sheetLimits } from './sheet.ts';
 import type { Archive } from './zip.ts';
 
 /** The sheets of an OpenDocument spreadsheet (OpenDocument 1.3, part 3, §9). A formula gives its saved result. */
@@ -21,6 +22,8 @@ const manifest = 'META-INF/manifest.xml';
 interface OpenCell {
   readonly type: string;
   readonly value: string;
+  readonly currency: string;
+  readonly hasFormula: boolean;
   readonly repeated: number;
   readonly rowsSpanned: number;
   shown: string;
@@ -44,6 +47,7 @@ class ContentListener implements XmlListener {
   #grid: Grid | null = null;
   #line = 1;
   #rowsRepeated = 1;
+  #rowHidden = false;
   #column = 0;
   #cell: OpenCell | null = null;
   #inParagraph = false;
@@ -63,6 +67,7 @@ class ContentListener implements XmlListener {
     } else if (name === 'table-row') {
       this.#rowsRepeated = count(attribute('table:number-rows-repeated'));
       this.#column = 0;
+      this.#rowHidden = /collapse|filter/.test(attribute('table:visibility'));
     } else if (name === 'table') this.#openSheet(attribute);
     else if (name === 'style') this.#style = attribute('style:name');
     else if (name === 'table-properties' && attribute('table:display') === 'false') {
@@ -80,8 +85,10 @@ class ContentListener implements XmlListener {
     else if (name === 'p' && this.#cell !== null) {
       append(this.#cell, '\n');
       this.#inParagraph = false;
-    } else if (name === 'table-row') this.#line += this.#rowsRepeated;
-    else if (name === 'table-cell' && this.#cell !== null) {
+    } else if (name === 'table-row') {
+      if (this.#rowHidden) this.#grid?.hide(this.#line, this.#line + this.#rowsRepeated - 1);
+      this.#line += this.#rowsRepeated;
+    } else if (name === 'table-cell' && this.#cell !== null) {
       if (this.#grid !== null) this.#place(this.#grid, this.#cell);
       this.#column += this.#cell.repeated;
       this.#cell = null;
@@ -133,6 +140,8 @@ function cellOf(attribute: Attribute): OpenCell {
     value: attribute(
       /^(?:date|boolean|string)$/.test(type) ? `office:${type}-value` : 'office:value',
     ).replaceAll('\u0000', ''),
+    currency: attribute('office:currency'),
+    hasFormula: attribute('table:formula') !== '',
     repeated: count(attribute('table:number-columns-repeated')),
     rowsSpanned: count(attribute('table:number-rows-spanned')),
     shown: '',
@@ -140,14 +149,17 @@ function cellOf(attribute: Attribute): OpenCell {
   };
 }
 
-function cellValue({ type, value, shown }: OpenCell): CellValue {
+function cellValue({ type, value, shown, currency, hasFormula }: OpenCell): CellValue {
+  // A formula whose result is an empty text has an empty paragraph.
+  if (hasFormula && type !== 'string' && value === '' && shown === '') return { text: notCalculated };
   if (value === '' || type === 'string') return { text: shown || value };
-  if (type === 'date') return dateCell(value);
+  if (type === 'date') return dateCell(dateAsShown(value, shown));
   if (type === 'boolean') return { text: value === 'true' ? 'oui' : 'non' };
   const number = Number(value);
   if (!Number.isFinite(number)) return { text: shown };
   if (type === 'percentage') return percentCell(number);
   // A format may show the leading zero of a SIREN or a postcode.
   const digits = shown.replace(/\s/g, '');
-  return /^0\d+$/.test(digits) && Number(digits) === number ? { text: digits } : numberCell(number);
+  if (/^0\d+$/.test(digits) && Number(digits) === number) return { text: digits };
+  return { ...numberCell(number), unit: unitOfShown(shown.slice(0, 100), number, currency) };
 }

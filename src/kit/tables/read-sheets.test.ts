@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { packedZip, workbookOf } from '../../../test/harness/workbook.ts';
-import { lookAtSheets, openSheets } from './read-sheets.ts';
+import { headRows, lookAtSheets, openSheets } from './read-sheets.ts';
 import { columnLetters, columnNumber, type SheetFault, type SheetRow, sheetLimits } from './sheet.ts';
 
 const text = (value: string) => new TextEncoder().encode(value);
@@ -101,9 +101,9 @@ test('what cannot be read says why and where', async () => {
     'SHEET_CELL_TOO_LONG',
     { line: 2, column: 2 },
   ]);
-  assert.deepEqual(await faultOf(text(`a\n${'x\n'.repeat(sheetLimits.rows)}`)), [
+  assert.deepEqual(await faultOf(text(`a\n${'x\n'.repeat(sheetLimits.rows + headRows)}`)), [
     'SHEET_TOO_MANY_ROWS',
-    { line: sheetLimits.rows + 1 },
+    { line: sheetLimits.rows + headRows + 1 },
   ]);
 });
 

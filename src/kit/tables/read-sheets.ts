@@ -1,6 +1,7 @@
 import { buffer } from 'node:stream/consumers';
 import { bufferOf } from './encoding.ts';
 import { Budget } from './grid.ts';
+import { filledCount } from './layout.ts';
 import { noNotes, type ReadingNotes, type Sheet, SheetFault, type SheetRow, sheetLimits } from './sheet.ts';
 import { type Allowance, type Archive, isZip, openZip } from './zip.ts';
 
@@ -9,7 +10,9 @@ import { type Allowance, type Archive, isZip, openZip } from './zip.ts';
  * Throws a `SheetFault`, as reading the rows may. Each format's code is loaded when it is needed.
  */
 export function openSheets(bytes: Uint8Array, rowsMax: number = sheetLimits.rows): Promise<Sheet[]> {
-  return open(bytes, '', new Budget(rowsMax), { bytes: sheetLimits.expandedBytes }, rowsMax);
+  // Titles and the header do not count: whoever finds the header applies the exact limit.
+  const withHead = rowsMax + headRows;
+  return open(bytes, '', new Budget(withHead), { bytes: sheetLimits.expandedBytes }, withHead);
 }
 
 async function open(
@@ -18,6 +21,7 @@ async function open(
   budget: Budget,
   allowance: Allowance,
   rowsMax: number,
+  depth = 0,
 ): Promise<Sheet[]> {
   const signature = bufferOf(bytes).toString('hex', 0, 4);
   if (signature === 'd0cf11e0') throw new SheetFault('SHEET_OLD_EXCEL');
@@ -27,12 +31,14 @@ async function open(
   const sheets = await openWorkbook(archive, budget);
   if (sheets !== null)
     return sheets.map((one) => (name === '' ? one : { ...one, name: `${name}, ${one.name}` }));
-  // An archive inside an archive is not opened.
-  const files = name === '' ? archive.names.filter(isTableName) : [];
+  // Notion puts its tables in a zip inside a zip. Nothing deeper is opened.
+  const tables =
+    depth === 0 || (depth === 1 && /\.zip$/i.test(name)) ? archive.names.filter(isTableName) : [];
+  const files = tables.length === 0 && depth === 0 ? archive.names.filter(isZipName) : tables;
   if (files.length === 0) throw new SheetFault('SHEET_ZIP_NO_TABLE');
   const found: Sheet[][] = [];
   for (const file of files)
-    found.push(await open(await buffer(archive.read(file)), file, budget, allowance, rowsMax));
+    found.push(await open(await buffer(archive.read(file)), file, budget, allowance, rowsMax, depth + 1));
   return found.flat();
 }
 
@@ -47,12 +53,20 @@ function isTableName(path: string): boolean {
   return /\.(?:csv|tsv|txt|xlsx|ods)$/i.test(path) && !/(?:^|\/)(?:\.|~\$)[^/]*$/.test(path);
 }
 
+function isZipName(path: string): boolean {
+  return isTableName(path.replace(/\.zip$/i, '.csv'));
+}
+
 /** The beginning of a sheet, kept to choose the header and the columns by. */
 export interface SheetHead {
   readonly name: string;
   readonly hidden?: boolean;
   readonly rowCount: number;
   readonly head: readonly SheetRow[];
+  /** Set for a table in text. */
+  readonly separator?: string;
+  /** The last rows that hold one cell: a note there may give the unit. */
+  readonly footnotes?: readonly string[];
 }
 
 export interface SheetsSeen {
@@ -71,12 +85,21 @@ export async function lookAtSheets(bytes: Uint8Array): Promise<SheetsSeen> {
   for (const sheet of opened) {
     const head: SheetRow[] = [];
     let rowCount = 0;
+    let footnotes: string[] = [];
     for await (const row of sheet.rows()) {
       rowCount += 1;
+      footnotes = filledCount(row.cells) === 1 ? [...footnotes.slice(-5), row.cells.join('')] : [];
       if (head.length < headRows)
         head.push({ ...row, cells: row.cells.map((cell) => cell.slice(0, headCellLength).toWellFormed()) });
     }
-    sheets.push({ name: sheet.name, hidden: sheet.hidden, rowCount, head });
+    sheets.push({
+      name: sheet.name,
+      hidden: sheet.hidden,
+      rowCount,
+      head,
+      separator: sheet.notes.separator ?? undefined,
+      footnotes: footnotes.map((note) => note.slice(0, headCellLength).toWellFormed()),
+    });
   }
   if (sheets.every((sheet) => sheet.rowCount === 0)) throw new SheetFault('SHEET_EMPTY');
   return { sheets, notes: opened[0]?.notes ?? noNotes };

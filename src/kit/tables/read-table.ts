@@ -8,7 +8,7 @@ import {
   trailingNoteCount,
 } from './layout.ts';
 import { headRows, openSheets } from './read-sheets.ts';
-import { type Sheet, SheetFault, type SheetRow } from './sheet.ts';
+import { notCalculated, type Sheet, SheetFault, type SheetRow, sheetLimits } from './sheet.ts';
 
 export interface TableOptions {
   /** Finds the sheet and its header. */
@@ -48,7 +48,7 @@ export async function openTable(bytes: Uint8Array, options: TableOptions): Promi
     sheet,
     otherSheets: others.map((one) => one.sheet.name),
     header,
-    rows: (setAside) => bodyOf(sheet, header, key, setAside),
+    rows: (setAside) => bodyOf(sheet, header, key, setAside, options.rowsMax ?? sheetLimits.rows),
   };
 }
 
@@ -59,6 +59,7 @@ async function* bodyOf(
   header: SheetRow,
   key: number,
   setAside: (row: SheetRow) => void,
+  rowsMax: number,
 ): AsyncGenerator<SheetRow, void, undefined> {
   const isWide = filledCount(header.cells) > 1;
   const hasKey = ({ cells }: SheetRow): boolean =>
@@ -67,8 +68,14 @@ async function* bodyOf(
     header.cells.every((heading, at) => sameWords(heading, cells[at] ?? ''));
   // The last rows are held back until it is known whether they are notes.
   const tail: SheetRow[] = [];
+  let count = 0;
   for await (const row of sheet.rows()) {
     if (row.line <= header.line) continue;
+    const place = { sheet: sheet.name, line: row.line };
+    count += 1;
+    if (count > rowsMax) throw new SheetFault('SHEET_TOO_MANY_ROWS', place);
+    const column = row.cells.indexOf(notCalculated) + 1;
+    if (column > 0) throw new SheetFault('SHEET_CELL_UNREADABLE', { ...place, column });
     if (isWide && (isHeader(row) || (!hasKey(row) && isSummaryRow(row.cells)))) setAside(row);
     else if (tail.push(row) > tailRows) yield tail.shift() as SheetRow;
   }

@@ -1,4 +1,5 @@
 import { posix } from 'node:path';
+import { isTypedYear, unitOfFormat } from './cell-format.ts';
 import {
   type Budget,
   type CellValue,
@@ -10,11 +11,11 @@ import {
   type Range,
 } from './grid.ts';
 import { type Attribute, scanXml, type XmlListener } from './scan-xml.ts';
-import { columnNumber, type Sheet, SheetFault, sheetLimits } from './sheet.ts';
+import { type CellUnit, columnNumber, notCalculated, type Sheet, SheetFault, sheetLimits } from './sheet.ts';
 import type { Archive } from './zip.ts';
 
 /** What a number format says about a value. A number is the count of digits that zeros pad it to. */
-type Format = 'date' | 'time' | 'percent' | number;
+type Format = 'date' | 'month' | 'year' | 'time' | 'percent' | number | CellUnit;
 
 interface Workbook {
   readonly archive: Archive;
@@ -22,6 +23,8 @@ interface Workbook {
   readonly strings: readonly string[];
   readonly formats: readonly Format[];
   readonly from1904: boolean;
+  /** Written by a program that asks for its formulas to be calculated on opening: their zeros are placeholders. */
+  readonly awaitsCalculation: boolean;
 }
 
 /** A relationship, a style or a sheet takes about as much memory as this many cells. */
@@ -31,9 +34,11 @@ const entryCost = 20;
 export async function openXlsx(archive: Archive, budget: Budget, path: string): Promise<Sheet[]> {
   const listed: { name: string; id: string; hidden: boolean }[] = [];
   let from1904 = false;
+  let awaitsCalculation = false;
   await scanXml(archive.read(path), {
     open(name, attribute) {
       if (name === 'workbookPr') from1904 ||= /^(?:1|true)$/.test(attribute('date1904'));
+      if (name === 'calcPr') awaitsCalculation = /^(?:1|true)$/.test(attribute('fullCalcOnLoad'));
       if (name !== 'sheet') return;
       budget.spend(entryCost);
       listed.push({
@@ -49,7 +54,7 @@ export async function openXlsx(archive: Archive, budget: Budget, path: string): 
     partOf([...related.values()].find((one) => one.type.endsWith(`/${type}`))?.target ?? `${type}.xml`);
   const strings = await sharedStrings(archive, part('sharedStrings'), budget);
   const formats = await cellFormats(archive, part('styles'), budget);
-  const workbook = { archive, budget, strings, formats, from1904 };
+  const workbook = { archive, budget, strings, formats, from1904, awaitsCalculation };
   const paths = listed.map(({ id }) => partOf(related.get(id)?.target ?? ''));
   // One part listed many times would be unpacked many times.
   if (new Set(paths.map((one) => one.toLowerCase())).size < paths.length)
@@ -130,15 +135,20 @@ async function cellFormats(archive: Archive, path: string, budget: Budget): Prom
 /** Part 1, §18.8.30. */
 function builtInFormat(id: number): Format {
   if (id === 9 || id === 10) return 'percent';
+  if (id === 17) return 'month';
   if ((id >= 18 && id <= 21) || (id >= 45 && id <= 47)) return 'time';
   return (id >= 14 && id <= 22) || (id >= 27 && id <= 36) || (id >= 50 && id <= 58) ? 'date' : 0;
 }
 
 function customFormat(code: string): Format {
   const [bare = ''] = code.replace(/"[^"]*"|\[[^\]]*\]|[\\_*].|general/gi, '').split(';');
-  if (/^[0 -]+$/.test(bare)) return bare.replace(/[ -]/g, '').length;
   if (bare.includes('%')) return 'percent';
-  if (/[#?]|^0/.test(bare)) return 0;
+  const isNumber = /[#?]|^[^hs]*0/i.test(bare) || !/[dyhs]|mmm/i.test(bare);
+  const unit = isNumber ? unitOfFormat(code) : undefined;
+  if (unit) return unit;
+  if (/^[0 -]+$/.test(bare)) return bare.replace(/[ -]/g, '').length;
+  if (isNumber) return 0;
+  if (/y/i.test(bare) && !/d/i.test(bare)) return /m/i.test(bare) ? 'month' : 'year';
   if (/[dy]|mmm/i.test(bare)) return 'date';
   return /[hs]/i.test(bare) ? 'time' : 0;
 }
@@ -166,6 +176,7 @@ class SheetListener implements XmlListener {
   #cell: OpenCell | null = null;
   #element = '';
   #phonetic = false;
+  #hidden = false;
 
   constructor(workbook: Workbook, grid: Grid, links: Relationships) {
     this.#workbook = workbook;
@@ -183,6 +194,7 @@ class SheetListener implements XmlListener {
     } else if (name === 'row') {
       this.#line = Number(attribute('r')) || this.#line + 1;
       this.#column = -1;
+      this.#hidden = /^(?:1|true)$/.test(attribute('hidden'));
     } else if (name === 'f' && this.#cell) this.#cell.formula = '';
     else if (name === 'rPh') this.#phonetic = true;
     else if (name === 'mergeCell') this.#grid.merge(rangeOf(attribute('ref')));
@@ -200,6 +212,7 @@ class SheetListener implements XmlListener {
   close(name: string): void {
     this.#element = '';
     if (name === 'rPh') this.#phonetic = false;
+    if (name === 'row' && this.#hidden) this.#grid.hide(this.#line, this.#line);
     if (name !== 'c' || this.#cell === null) return;
     const [line, column] = [this.#line, this.#column];
     const value = cellValue(this.#cell, this.#workbook);
@@ -218,10 +231,11 @@ function rangeOf(reference: string): Range {
   return { top: Number(top), bottom: Number(bottom), column: columnNumber(letters) - 1 };
 }
 
-/** Null for a formula without a result, or a value that is not of its type. */
+/** Null for a value that is not of its type. */
 function cellValue({ type, style, value, formula }: OpenCell, workbook: Workbook): CellValue | null {
   if (type === 'str' || type === 'inlineStr' || type === 'e') return { text: withoutEscapes(value) };
-  if (value.trim() === '') return formula === null ? { text: '' } : null;
+  if (value.trim() === '') return { text: formula === null ? '' : notCalculated };
+  if (formula !== null && workbook.awaitsCalculation && Number(value) === 0) return { text: notCalculated };
   if (type === 'b') return { text: /1|true/i.test(value) ? 'oui' : 'non' };
   if (type === 'd') return dateCell(value);
   const number = Number(value);
@@ -235,13 +249,16 @@ const lastDay = 2_957_000;
 
 function formatted(value: number, format: Format, { from1904 }: Workbook): CellValue {
   if (format === 'percent') return percentCell(value);
+  if (typeof format === 'object') return { ...numberCell(value), unit: format };
   if (typeof format === 'number')
     return Number.isSafeInteger(value) && value >= 0
       ? { text: String(value).padStart(format, '0') }
       : numberCell(value);
   if (value < 0 || value > lastDay || (format === 'time' && value >= 1)) return numberCell(value);
+  if (isTypedYear(value)) return numberCell(value);
   // The 1900 system counts a 29 February 1900 that never was (§18.17.4.1).
   const origin = from1904 ? Date.UTC(1904, 0, 1) : Date.UTC(1899, 11, value < 60 ? 31 : 30);
   const iso = new Date(origin + Math.round(value * 86_400) * 1000).toISOString();
+  if (format === 'year' || format === 'month') return { text: iso.slice(0, format === 'year' ? 4 : 7) };
   return format === 'time' ? { text: iso.slice(11, 19) } : dateCell(iso);
 }

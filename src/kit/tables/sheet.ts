@@ -7,6 +7,7 @@ export const sheetLimits = {
   expandedBytes: 250_000_000,
   /** How many times larger a part may become; real sheets stay under thirty. */
   expansionRatio: 200,
+  /** Below the header. */
   rows: 100_000,
   columns: 1_000,
   /** In a workbook, counting the empty cells to the left of a value. */
@@ -14,6 +15,19 @@ export const sheetLimits = {
   /** Excel's own limit. */
   cellLength: 32_767,
 } as const;
+
+/** The text of a formula that was saved without its result. */
+export const notCalculated = '#NOT-CALCULATED';
+
+/** What a number format writes beside a number. */
+export interface CellUnit {
+  /** Of ten: 3 for « k€ ». */
+  readonly power?: number;
+  /** An ISO 4217 code, or the label itself when it is not understood. */
+  readonly currency?: string;
+  /** The power of ten by which the format divides the number to show it. */
+  readonly scale: number;
+}
 
 /** A row that is not empty. `line` counts from 1, as the file does; cells are trimmed text. */
 export interface SheetRow {
@@ -23,6 +37,10 @@ export interface SheetRow {
   readonly decimals?: readonly number[];
   /** In a workbook, the targets of hyperlinks, by column. */
   readonly links?: Readonly<Record<number, string>>;
+  /** In a workbook, the units that number formats show, by column. */
+  readonly units?: Readonly<Record<number, CellUnit>>;
+  /** In a workbook, a row that is hidden or filtered out. */
+  readonly hidden?: boolean;
 }
 
 /** How a text file was read. It is shown, so that a wrong guess is seen before anything is written. */

@@ -4,6 +4,8 @@ import { caseBytes } from '../../../test/harness/cases.ts';
 import { odsOf, xlsxOf } from '../../../test/harness/table-forms.ts';
 import { packedZip } from '../../../test/harness/workbook.ts';
 import { lookAtSheets } from './read-sheets.ts';
+import { openTable } from './read-table.ts';
+import { notCalculated } from './sheet.ts';
 
 const rowsOf = async (bytes: Uint8Array) => (await lookAtSheets(bytes)).sheets[0]?.head ?? [];
 const cellsOf = async (bytes: Uint8Array) => (await rowsOf(bytes)).map((row) => row.cells);
@@ -34,13 +36,17 @@ test('XLSX: number formats, rich text, escapes, and cells without a reference', 
       line: 1,
       cells: ['01000', '2012-03-04 18:00:00', '1.275', '25.5%', '12:00:00', '0.3'],
       decimals: [2, 3, 5],
+      units: { 2: { power: 3, currency: 'EUR', scale: 0 } },
     },
     { line: 4, cells: ['', 'R&D 🚀\nfin', 'oui', '#N/A', 'Voir'], links: { 4: 'https://a.example' } },
   ]);
 });
 
-test('XLSX: a formula that was never computed is refused at its cell', async () => {
-  await assert.rejects(rowsOf(xlsxOf('<row r="2"><c r="C2"><f>A1</f><v/></c></row>')), {
+test('XLSX: a formula that was never computed is marked, and refused at its cell where there is no preview', async () => {
+  const bytes = xlsxOf('<row><c><v>1</v></c></row><row r="2"><c r="C2"><f>A1</f><v/></c></row>');
+  assert.deepEqual(await cellsOf(bytes), [['1'], ['', '', notCalculated]]);
+  const table = await openTable(bytes, { known: () => null });
+  await assert.rejects(table.rows(() => {}).next(), {
     code: 'SHEET_CELL_UNREADABLE',
     place: { sheet: 'Liste', line: 2, column: 3 },
   });
@@ -70,7 +76,13 @@ test('ODS: header rows, groups, repeats, merges, comments, links and hidden shee
   assert.deepEqual(list?.head, [
     { line: 1, cells: ['A  B', 'x', 'x'] },
     { line: 4, cells: ['Gap', '059900100', '2012-03-04'] },
-    { line: 5, cells: ['Gap', '1.275', 'Voir'], decimals: [1], links: { 2: 'https://a.example' } },
+    {
+      line: 5,
+      cells: ['Gap', '1.275', 'Voir'],
+      decimals: [1],
+      units: { 1: { power: undefined, currency: 'EUR', scale: 0 } },
+      links: { 2: 'https://a.example' },
+    },
   ]);
   assert.deepEqual([list?.hidden, archives?.hidden], [false, true]);
 });

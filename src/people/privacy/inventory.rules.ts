@@ -249,7 +249,7 @@ const publishing: readonly Reference[] = [
     'publishing',
     'register',
     'count',
-    `import_mapping import_file field_value value_withdrawal value_choice
+    `import_mapping import_choice import_file field_value value_withdrawal value_choice
     match_question unit_decision unit_decision_end match_deferral match_lease reference_decision reference_decision_undone
     unit_reading actor_confirmation actor_confirmation_undone correction_answer correction_undone indicator
     indicator_withdrawal actor_figure figure_withdrawal relation relation_withdrawal actor_site actor_site_withdrawal

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readFacts } from '../../../test/harness/facts-file.ts';
 import type { KnownActor } from '../actors/name-index.rules.ts';
 import { countOnce } from '../figure-data/count-once.rules.ts';
 import type { Company, FactReport, FactType } from '../figure-data/fact.rules.ts';
@@ -11,11 +12,10 @@ import {
   statusPeriods,
   totalOf,
 } from '../figure-data/summary.rules.ts';
+import { templateText } from '../imports/facts.messages.ts';
+import { type FactsPlan, planFacts } from '../imports/facts-plan.rules.ts';
 import { factText } from './display.rules.ts';
 import { factsCsv } from './export.rules.ts';
-import { templateText } from './import.messages.ts';
-import { readFactsFile } from './import-file.rules.ts';
-import { type FactsPlan, planFacts } from './import-plan.rules.ts';
 import { overviewOf } from './overview.rules.ts';
 import { factAsGiven, type GivenFact, givenFact, readFact } from './read-fact.rules.ts';
 
@@ -72,7 +72,7 @@ test('each bad value names its cause', () => {
     ['round', { value: '1,23E+07' }, 'NUMBER_ROUNDED'],
     ['round', { value: '10-20 M€' }, 'VALUE_NOT_EXACT'],
     ['round', { value: '¥ 5000000' }, 'CURRENCY_UNKNOWN'],
-    ['round', { value: 'C$ 5 000 000' }, 'NUMBER_UNREAD'],
+    ['round', { value: 'Z$ 5 000 000' }, 'NUMBER_UNREAD'],
     ['round', { value: '5 M€', currency: 'usd' }, 'CURRENCY_CONFLICT'],
     ['round', { value: '5 M€', euros: '4 M€' }, 'EUROS_UNEXPECTED'],
     ['round', { kind: 'IPO' }, 'KIND_UNKNOWN'],
@@ -201,11 +201,11 @@ function company(slug: string, reports: readonly FactReport[], siren: string | n
 }
 
 async function plan(text: string, companies: readonly Company[] = []): Promise<FactsPlan> {
-  const table = await readFactsFile(new TextEncoder().encode(text));
-  assert.ok(table.ok);
+  const { table, questions } = await readFacts(text);
+  assert.deepEqual(questions, []);
   const actors = [actor('Exemple', '552032534'), actor('Example'), actor('Fund A')];
   const list = { ...source, readOn: today, mark: 'S' } as const;
-  return planFacts({ table: table.value, source: list, confidential: false }, { actors, companies }, today);
+  return planFacts({ table, source: list, confidential: false }, { actors, companies }, today);
 }
 
 const lines = ({ facts }: FactsPlan): string[] =>
@@ -286,16 +286,16 @@ test('an import can make a fact confidential, and never makes one public', async
   ]);
 });
 
-test('a file that cannot be understood is refused whole', async () => {
-  for (const [text, code] of [
-    ['Date;Montant\n2024;5000', 'NO_COMPANY_COLUMN'],
-    ['Nom;Date\nA;2024', 'NO_FACT_COLUMN'],
-    ['Nom;CA 2024;Chiffre d’affaires 2024\nA;1;2', 'COLUMN_TWICE'],
-    ['Nom;Date;Montant en centimes\nA;2024;1', 'UNIT_UNKNOWN'],
-    ['Nom;Date;Montant\n', 'NO_ROWS'],
-  ]) {
-    const table = await readFactsFile(new TextEncoder().encode(text));
-    assert.deepEqual(table.ok ? [] : table.refusals.map((one) => one.code), [code]);
+test('a file that cannot be understood is asked about', async () => {
+  for (const [text, question] of [
+    ['Date;Montant\n2024;5000', /company’s name or its SIREN/],
+    ['Nom;Date\nA;2024', /type of the entries/],
+    ['Nom;CA 2024;Chiffre d’affaires 2024\nA;1000;2000', /same figure for the same year/],
+    ['Nom;Date;Montant en centimes\nA;2024;100000', /unit of column C/],
+  ] as const) {
+    const { questions } = await readFacts(text);
+    assert.equal(questions.length, 1, text);
+    assert.match(questions[0] ?? '', question);
   }
 });
 

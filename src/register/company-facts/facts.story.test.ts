@@ -74,7 +74,7 @@ onPeople(
     const lead = await leadWithCompanies(world);
     assert.match(
       (await sendFacts(lead, 'Date;Montant\n2024;5000\n')).text,
-      /Il manque une colonne « Entreprise »/,
+      /Choisissez la colonne qui contient le nom de l’entreprise/,
     );
     const file = `Entreprise;Date;Montant (M€);Tour;Effectif;Couleur
 Alpha;2023-03-14;60;Série B;40;bleu

@@ -100,6 +100,7 @@ export const overviewWords = {
     fr: 'Le registre ne compte aucune entreprise : importez-les d’abord.',
     en: 'The directory has no companies. Import them first.',
   },
+  importFacts: { fr: 'Importer des levées de fonds et chiffres', en: 'Import funding and figures' },
   importActors: { fr: 'Importer des acteurs', en: 'Import organisations' },
 } as const;
 

@@ -9,8 +9,6 @@ import { registerCrumbs } from '../core/layout.page.tsx';
 import { type Company, factTypes } from '../figure-data/fact.rules.ts';
 import { factText } from './display.rules.ts';
 import { Latest, Total } from './facts.component.tsx';
-import { factImportWords } from './import.messages.ts';
-import { earlierImports } from './import.page.tsx';
 import { factWords, overviewWords } from './messages.ts';
 import { factsOverview } from './overview.queries.ts';
 import type { DuplicateAlert } from './overview.rules.ts';
@@ -67,7 +65,7 @@ export const showOverview: Screen = async (visit) => {
     heading: { lead: w.lead },
     crumbs: registerCrumbs(visit),
     actions: [
-      { path: '/acteurs/faits-entreprises/import', label: factImportWords.title[lang], main: true },
+      { path: '/acteurs/imports/nouveau?contenu=facts', label: w.importFacts, main: true },
       companies.length === 0 && { path: '/acteurs/imports/nouveau', label: w.importActors },
       { path: '/acteurs/faits-entreprises.csv', label: f.download },
     ],
@@ -113,7 +111,6 @@ export const showOverview: Screen = async (visit) => {
             })),
           ]}
         />
-        {await earlierImports(visit)}
       </>
     ),
   });

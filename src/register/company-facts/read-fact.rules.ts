@@ -1,4 +1,5 @@
 import { parseBoolean } from '#kit/base/boolean.ts';
+import { splitCurrency } from '#kit/base/currency.ts';
 import { type DecimalMark, namesOtherCurrency } from '#kit/base/decimal.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { type Cents, decimalEuros } from '#kit/base/money.ts';
@@ -7,6 +8,7 @@ import { plainWords, tidyValue } from '#kit/base/text.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
 import { type DateOrder, parseDate, parseDayNumber } from '#kit/dates/parse-date.ts';
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
+import { splitNames } from '#kit/imports/rows.ts';
 import {
   type FactContent,
   type FactKind,
@@ -106,46 +108,35 @@ export const parseFactType: (text: string) => FactType | null = lookUp(factTypes
   turnover:
     'CA, CA HT, chiffre d’affaires HT, chiffres d’affaires, chiffre affaires, revenue, revenues, sales',
   net_turnover: 'CA hors volume d’affaires, net revenue',
-  headcount: 'effectifs, salariés, nombre de salariés, employees, staff',
+  headcount:
+    'effectifs, salariés, nombre de salariés, effectif moyen, effectif salarié, number of employees, employees, staff',
   held_share: 'part détenue, share held',
   listed: 'cotée, coté',
   office: 'bureau, implantation',
 });
 
 export const parseFactKind: (text: string) => FactKind | null = lookUp(factKinds, {
-  seed: 'pre-seed, pré-amorçage, angel, love money',
+  seed: 'pre-seed, preseed, business angels, pré-amorçage, angel, love money',
   series_a: 'A',
   series_b: 'B',
   series_c: 'C',
   late_stage: 'série D, série E, série F, series D, series E, series F, D, E, F, growth',
   convertible: 'OC, BSA AIR, convertible note',
-  crowdfunding: 'crowdequity',
+  crowdfunding: 'crowdequity, crowdfunding',
   acquisition: 'M&A, fusion, merger',
   buyout: 'LBO',
+  secondary: 'secondary market, secondary',
 });
-
-const currencies = new Set(Intl.supportedValuesOf('currency'));
-const symbols: readonly (readonly [RegExp, string])[] = [
-  // Not the end of « valeur ».
-  [/(?:d['’])?(?:€|(?<=(?:^|[^a-z])(?:k|m|mds?)?)eur(?:os?)?\b)/i, 'EUR'],
-  [/(?:us ?)?\$(?: ?us\b)?|(?:de )?dollars?/i, 'USD'],
-  [/£/, 'GBP'],
-];
-
-/** The currency that a text names, and the text without it. */
-export function splitCurrency(text: string): { currency: string | null; rest: string } {
-  for (const [pattern, currency] of symbols)
-    if (pattern.test(text)) return { currency, rest: text.replace(pattern, ' ').trim() };
-  const code = text.match(/[A-Z]{3}(?![a-zA-Z])/g)?.find((one) => currencies.has(one));
-  return code ? { currency: code, rest: text.replace(code, ' ').trim() } : { currency: null, rest: text };
-}
 
 const undisclosed =
   /^(?:|nc|n c|nd|n d|na|n a|inconnu|unknown|undisclosed|not disclosed|confidenti[ae]l|(?:montant )?non (?:connu|communique|divulgue|renseigne|public)e?)$/;
 
 /** True for an empty cell, a dash, « n.c. » and the like. */
 export function saysNothing(text: string): boolean {
-  return undisclosed.test(plainWords(text)) && !/[^\p{Script=Latin}\P{L}]/u.test(text);
+  // « #N/A » is a formula that failed.
+  return (
+    !text.startsWith('#') && undisclosed.test(plainWords(text)) && !/[^\p{Script=Latin}\P{L}]/u.test(text)
+  );
 }
 
 type Money = { readonly cents: Cents; readonly currency: string | null };
@@ -180,7 +171,7 @@ function readAmount(type: FactType, given: GivenFact, conventions: Conventions, 
   if (!read.ok) return fail('value', read.refusals[0] ?? 'NUMBER_UNREAD');
   const { cents } = read.value;
   if (cents < smallestDeal && !isYearly(type)) return fail('value', 'AMOUNT_TOO_SMALL');
-  const stated = splitCurrency(given.currency.toUpperCase());
+  const stated = splitCurrency(given.currency.replace(/^[a-z]{3}$/, (code) => code.toUpperCase()));
   if (stated.rest !== '') return fail('currency', 'CURRENCY_UNKNOWN');
   const currency = stated.currency ?? read.value.currency ?? 'EUR';
   if ((read.value.currency ?? currency) !== currency) return fail('currency', 'CURRENCY_CONFLICT');
@@ -226,8 +217,7 @@ const partiesMax = 40;
 
 function readParties(text: string, fail: Fail): Party[] {
   if (saysNothing(text)) return [];
-  const separator = /[;|]/.test(text) ? /[;|]/ : /,(?! ?(?:inc|ltd|llc|l\.?p|sas?|gmbh)\b)/i;
-  const names = [...new Set(text.split(separator).map((name) => name.trim()))].filter(Boolean);
+  const names = [...new Set(splitNames(text))];
   if (names.length > partiesMax) fail('parties', 'TOO_MANY_PARTIES');
   if (names.some((name) => name.length > 200)) fail('parties', 'FACT_TEXT_TOO_LONG');
   return names.map((name) => ({ name, slug: null }));

@@ -12,6 +12,7 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { listedActor } from '../actors/lookup.queries.ts';
+import { registerCrumbs } from '../core/layout.page.tsx';
 import { noFacts } from '../figure-data/count-once.rules.ts';
 import { allReports, type FactReport, type FactsByType } from '../figure-data/fact.rules.ts';
 import { type ClaimFound, findClaim } from '../updates/corrections.queries.ts';
@@ -20,8 +21,7 @@ import { factText } from './display.rules.ts';
 import { FactTables, hasFacts } from './facts.component.tsx';
 import { publicFacts, teamFacts } from './facts.queries.ts';
 import { askedType, factQuestions, formParameter, TypeLinks } from './form.component.tsx';
-import { overviewCrumbs } from './import.page.tsx';
-import { factDefinitions, factFaultWords, factFormWords, factWords } from './messages.ts';
+import { factDefinitions, factFaultWords, factFormWords, factWords, overviewWords } from './messages.ts';
 import { factAsGiven, givenFact } from './read-fact.rules.ts';
 import { answerFactRequest, sendFactRequest } from './requests.actions.ts';
 import { requestFaultWords, requestWords } from './requests.messages.ts';
@@ -207,7 +207,10 @@ export const answerForm: ActScreens = actScreens({
       kicker: request.name,
       title: w.answerTitle,
       lead: w.answerLead,
-      crumbs: overviewCrumbs(visit.lang),
+      crumbs: registerCrumbs(visit, {
+        path: '/acteurs/faits-entreprises',
+        label: overviewWords.title[visit.lang],
+      }),
       before: <RequestDetails visit={visit} request={request} disputed={disputed} />,
       closed: request.answer && w.answered,
       questions: [

@@ -9,7 +9,6 @@ import {
   showFactsSchema,
   showManagedFacts,
 } from './facts.page.tsx';
-import { previewForm, showTemplate, uploadForm } from './import.page.tsx';
 import { showOverview } from './overview.page.tsx';
 import { answerForm, proposalForm } from './requests.page.tsx';
 
@@ -25,8 +24,5 @@ export const companyFactsRoutes: readonly Route[] = [
   at('GET', '/acteurs/faits-entreprises', team, showOverview),
   at('GET', '/acteurs/faits-entreprises.csv', everybody(), showFactsCsv, steady),
   at('GET', '/acteurs/faits-entreprises.schema.json', everybody(), showFactsSchema, steady),
-  at('GET', '/acteurs/faits-entreprises/modele.csv', team, showTemplate),
-  ...form('/acteurs/faits-entreprises/import', team, uploadForm),
-  ...form('/acteurs/faits-entreprises/import/:id', team, previewForm),
   ...form('/acteurs/faits-entreprises/demandes/:id', team, answerForm),
 ];

@@ -9,7 +9,6 @@ import { page } from '#kit/ui/page.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow } from '../actors/lookup.queries.ts';
 import { registerCrumbs } from '../core/layout.page.tsx';
-import { importsPath } from '../imports/layout.page.tsx';
 import type { ActorField } from '../model/actor-fields.rules.ts';
 import { importWords } from '../sources/messages.ts';
 import { unmergeActors } from './actions.ts';
@@ -72,7 +71,7 @@ function Blocker({ visit, one }: { visit: Visit; one: MergeBlocker }) {
   const w = inLang(mergeActWords, lang);
   const said = one.field === null ? '' : ` (${actorFieldNames[one.field as ActorField][lang]})`;
   const path =
-    one.importId === null ? `/acteurs/${one.slug}/valeurs/${one.field}` : `${importsPath}/${one.importId}`;
+    one.importId === null ? `/acteurs/${one.slug}/valeurs/${one.field}` : `/acteurs/imports/${one.importId}`;
   return (
     <li>
       <a href={visit.href(path)}>

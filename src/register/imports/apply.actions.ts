@@ -18,10 +18,11 @@ import type { ImportSource } from '../model/import-plan.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import type { ImportTables, OutcomeCounts } from '../model/tables.ts';
 import { storeSource } from '../sources/actions.ts';
+import { createOwn, writeOwn } from './own.actions.ts';
 import { type PlanOrigin, placePlan } from './place-plan.rules.ts';
 import { type ImportPlan, planOfImport } from './plan.queries.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
-import { readStoredRows, settleRows } from './preview.actions.ts';
+import { readStoredRows, settleRows, storeJudged } from './preview.actions.ts';
 import { holdImport, type ImportNow } from './queries.ts';
 
 /** Keeps the source of the list and those that its rows cite; answers which is the source of a row. */
@@ -97,7 +98,17 @@ export async function applyImport(
         const plan = judged.value;
         if (plan.counts.created + plan.counts.updated === 0) return refuse('NOTHING_TO_IMPORT');
         tell('writing', 0, plan.rows.length);
-        const sourceId = await writePlan(tx, held, plan, { mandateId: acting.id, at }, given.accepted);
+        const chosen = present(held.judged, 'a plan comes from chosen columns');
+        const columns = await createOwn(tx, ctx, chosen.columns, plan.rows, { acting, at });
+        const { sourceId, rows } = await writePlan(
+          tx,
+          held,
+          plan,
+          { mandateId: acting.id, at },
+          given.accepted,
+        );
+        await writeOwn(tx, columns, rows, { acting, at });
+        await storeJudged(tx, held.id, { ...chosen, columns });
         await settleImport(tx, held.id, plan.counts, sourceId, acting.id, at);
         if (plan.counts.created > 0 && plan.slugs.size + plan.counts.created >= analysedFrom)
           await sql`analyze register.actor (territory_id, state, survivor_id)`.execute(tx);
@@ -114,7 +125,7 @@ async function judgedAgain(
   given: Confirmation,
   tell: () => void,
 ): Promise<Result<ImportPlan, ApplyRefusal>> {
-  if (held.judged === null) return refuse('NOT_JUDGED');
+  if (held.judged === null || held.holdsFacts) return refuse('NOT_JUDGED');
   tell();
   const rows = await readStoredRows(ctx.db, held.id);
   const plan = await planOfImport(ctx, held.source, held.judged, rows);
@@ -129,7 +140,7 @@ async function writePlan(
   plan: ImportPlan,
   by: { readonly mandateId: string; readonly at: Date },
   accepted: ReadonlySet<number>,
-): Promise<string> {
+): Promise<{ readonly sourceId: string; readonly rows: readonly PlannedRow[] }> {
   const { mark, readOn } = held.source;
   const { listId, originOf } = await storeRowSources(tx, held.source, plan.rows, by.at);
   const placed = placePlan(plan.rows, plan.slugs, originOf, () => newId(by.at));
@@ -151,7 +162,7 @@ async function writePlan(
   const settled =
     accepted.size > 0 ? placed.rows : placed.rows.filter((row) => row.actor !== judged.get(row.line));
   await settleRows(tx, held.id, settled);
-  return listId;
+  return { sourceId: listId, rows: placed.rows };
 }
 
 function figuresOfRow({ actor, line, figures = [] }: PlannedRow): NewFigure[] {
@@ -159,7 +170,7 @@ function figuresOfRow({ actor, line, figures = [] }: PlannedRow): NewFigure[] {
   return figures.map((one) => ({ ...one, actorId: actor, note: null, replaces: null, line }));
 }
 
-async function settleImport(
+export async function settleImport(
   tx: Tx,
   id: string,
   counts: OutcomeCounts,

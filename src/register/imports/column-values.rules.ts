@@ -1,5 +1,6 @@
-import { decimalMarkOf, parseDecimal } from '#kit/base/decimal.ts';
+import { decimalMarkOf } from '#kit/base/decimal.ts';
 import { dateOrderOf, dependsOnOrder, parseDate } from '#kit/dates/parse-date.ts';
+import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { readWebsite } from '../core/website.rules.ts';
 import type { ImportField, MappedColumn } from '../model/import-fields.rules.ts';
@@ -13,8 +14,8 @@ const dateFields: readonly (ImportField | null)[] = [
   'source_published',
 ];
 
-export function holdsDates(column: MappedColumn): boolean {
-  return dateFields.includes(column.field);
+export function holdsDates(column: Pick<MappedColumn, 'field' | 'own'>): boolean {
+  return column.own?.type === 'date' || dateFields.includes(column.field);
 }
 
 /** Notes on each column what only all its values can tell: the order of day and month, and the decimal mark. */
@@ -24,23 +25,35 @@ export function withConventions(columns: readonly MappedColumn[], rows: readonly
     const texts = (): string[] =>
       rows.map((row) => (row.decimals?.includes(index) ? '' : (row.cells[index] ?? '')));
     if (holdsDates(column)) return { ...column, foundOrder: dateOrderOf(texts()) };
-    return column.figure ? { ...column, decimalMark: decimalMarkOf(texts()) } : column;
+    return column.figure || column.own?.type === 'number'
+      ? { ...column, decimalMark: decimalMarkOf(texts()) }
+      : column;
   });
 }
 
 /** Only the text of a row is stored, so what a workbook knows beyond it is written into the cells that need it. */
-export function asText(row: SheetRow, columns: readonly MappedColumn[]): SheetRow {
-  if (row.links === undefined && row.decimals === undefined) return row;
+export function asText(row: ChosenRow, columns: readonly MappedColumn[]): ChosenRow {
   const cells = row.cells.map((cell, index) => {
-    const column = columns[index];
-    if (column?.field === 'website' || column?.field === 'source_url')
-      return readWebsite(cell) === null ? (row.links?.[index] ?? cell) : cell;
-    // 1.2750 cannot be taken for a thousand.
-    const isDoubtful =
-      column?.figure && row.decimals?.includes(index) && !parseDecimal(cell.replace(/[-%]/g, '')).ok;
-    return isDoubtful ? cell.replace(/\.\d{3}\b/, '$&0') : cell;
+    const { field, own } = columns[index] ?? {};
+    // A workbook's 1.275 is a decimal: a fourth digit keeps it from being taken for thousands.
+    if (own?.type === 'number' && row.decimals?.includes(index)) return cell.replace(/\.\d{3}$/, '$&0');
+    // Crunchbase writes "Grenoble, Rhone-Alpes, France".
+    if (field === 'commune') return cell.replace(/,.*\bFrance$/, '');
+    const isLink = field === 'website' || field === 'source_url' || own?.type === 'link';
+    return isLink && readWebsite(cell) === null ? (row.links?.[index] ?? cell) : cell;
   });
-  return { line: row.line, cells };
+  return { line: row.line, cells, hidden: row.hidden, ragged: row.ragged };
+}
+
+/** The years that a heading names. A financial year such as « 2023/2024 », « 2023-24 » or "FY24" is the year in which it ends. */
+export function yearsOfHeading(heading: string): string[] {
+  const text = heading
+    .replace(/\bfy ?(\d\d)\b/i, '20$1')
+    .replace(/((?:19|20)\d\d) ?[/–_-] ?(\d\d(?:\d\d)?)(?!\d)/g, (whole, first: string, last: string) => {
+      const next = String(Number(first) + 1);
+      return next.endsWith(last) ? next : whole;
+    });
+  return text.match(/(?<!\d)(?:19|20)\d\d(?!\d)/g) ?? [];
 }
 
 /** A cell of a date column in ISO form, by the order of its column. Empty, with a remark, when it could be two dates. */

@@ -7,6 +7,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inAMoment } from '../core/progress.page.ts';
 import { isAcceptable, isAlert } from '../model/import-row.rules.ts';
 import { applyImport } from './apply.actions.ts';
+import { draftChoices } from './choices.queries.ts';
 import { nameInRow } from './detail.component.tsx';
 import { importsPath, ownImport } from './layout.page.tsx';
 import { judgeImport } from './preview.actions.ts';
@@ -62,13 +63,15 @@ export const confirmForm = declareForm({
           : w.confirm(created, updated, [formatNumber(created, lang), formatNumber(updated, lang)]),
     };
   },
-  act: async ({ ctx, viewer }, { draft: { id, judged } }, { form, once }) => {
+  act: async ({ ctx, viewer }, { draft }, { form, once }) => {
+    const { id } = draft;
     const accepted = new Set(form.all('accept').map(Number).filter(Number.isSafeInteger));
     const difference = form.text('difference');
     const done = await inAMoment(applyImport(ctx, viewer, { id, difference, accepted, once }));
     if (done === 'later' || done.ok) return ok(`${importsPath}/${id}`);
-    if (!done.refusals.includes('REGISTER_MOVED') || judged === null) return done;
-    await inAMoment(judgeImport(ctx, viewer, { id, ...judged }));
+    const choices = await draftChoices(ctx.db, draft);
+    if (!done.refusals.includes('REGISTER_MOVED') || choices === null) return done;
+    await inAMoment(judgeImport(ctx, viewer, id, choices));
     return ok(`${importsPath}/${id}?registre=change`);
   },
   refusals: importRefusals,

@@ -3,6 +3,7 @@ import { Mark } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatBytes, formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { choiceWords } from '#kit/imports/messages.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { formatSiret } from '#sirene/public.ts';
@@ -216,9 +217,8 @@ function RowName({
   row: ImportRow;
   columns: readonly MappedColumn[];
 }) {
-  const w = inLang(importStepsWords, visit.lang);
   const name = nameInRow(row.cells, columns).slice(0, 200);
-  if (name === '') return <span class="unknown">{w.noSample}</span>;
+  if (name === '') return <span class="unknown">{choiceWords.noSample[visit.lang]}</span>;
   if (row.slug === null) return <bdi>{name}</bdi>;
   return (
     <a href={visit.href(`/acteurs/${row.slug}`)}>

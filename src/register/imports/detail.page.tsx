@@ -16,7 +16,7 @@ import { importWords } from '../sources/messages.ts';
 import { ChangeCounts, ImportRows, ImportSource, OutcomeLinks, UndoBlockers } from './detail.component.tsx';
 import { abandonForm, confirmForm, type Preview, previewOf, undoForm } from './detail-forms.page.ts';
 import { SameFile } from './file-notes.component.tsx';
-import { importCrumbs, importsPath, ownImport } from './layout.page.tsx';
+import { factsImportPath, importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import {
   countChanges,
   type ImportNow,
@@ -34,6 +34,7 @@ const pageSize = 50;
 export const showImport: Screen = async (visit) => {
   const one = await ownImport(visit);
   const progress = importProgress(visit.ctx, one.id);
+  if (one.holdsFacts && progress === null) return redirect(visit, `${factsImportPath}/${one.id}`);
   if (one.judged === null && (progress === null || progress.phase === 'failed') && one.state === 'draft')
     return redirect(visit, `${importsPath}/${one.id}/colonnes`);
   return drawImport(visit, one);
@@ -61,7 +62,7 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
       <>
         <SameFile visit={visit} before={before} />
         <ImportSource visit={visit} one={one} />
-        {judged !== null && (await drawJudged(visit, one, judged, isUnderWay(progress)))}
+        {judged !== null && !one.holdsFacts && (await drawJudged(visit, one, judged, isUnderWay(progress)))}
         {one.state === 'applied' && (await undoSection(visit, one))}
       </>
     ),

@@ -3,10 +3,11 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { choiceWords } from '#kit/imports/messages.ts';
 import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { importWords } from '../sources/messages.ts';
-import { importStepsWords } from './steps.messages.ts';
+import { factImportWords } from './facts.messages.ts';
 
 /** How a file was understood: encoding, separator, sheets, and the lines that are in another encoding. */
 export function FileNotes({ visit, seen }: { visit: Visit; seen: SheetsSeen }) {
@@ -15,7 +16,7 @@ export function FileNotes({ visit, seen }: { visit: Visit; seen: SheetsSeen }) {
   const { encoding, separator, oddLines, oddLineCount } = seen.notes;
   const sheets = seen.sheets.map(({ name, hidden, rowCount }) =>
     w.sheetRows(
-      hidden ? importStepsWords.hiddenSheet[lang](name) : name,
+      hidden ? choiceWords.hiddenSheet[lang](name) : name,
       w.rowsCount(rowCount, formatNumber(rowCount, lang)),
     ),
   );
@@ -47,4 +48,14 @@ export function SameFile({ visit, before }: { visit: Visit; before: EarlierImpor
   if (before === null) return null;
   const text = importWords.sameFile[visit.lang](before.number, formatDay(before.at, visit.lang));
   return <Notice kind="info" text={<a href={visit.href(`/acteurs/imports/${before.id}`)}>{text}</a>} />;
+}
+
+/** How to lay out a file of facts, with its template. */
+export function FactsLayouts({ visit }: { visit: Visit }): VNode {
+  const w = inLang(factImportWords, visit.lang);
+  return (
+    <p>
+      {w.layouts} <a href={visit.href('/acteurs/faits-entreprises/modele.csv')}>{w.template}</a>
+    </p>
+  );
 }

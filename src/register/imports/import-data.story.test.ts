@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { sql } from 'kysely';
-import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { plainWords } from '#kit/base/text.ts';
+import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../test/harness/import-steps.ts';
+import { territoryLead } from '../../../test/harness/territories.ts';
 import { storyWithData, type World } from '../../../test/harness/world.ts';
 
 // Real lists as they were published, read in place where they are; nothing of them is kept here.
@@ -62,5 +64,27 @@ storyWithData(
     const remarks = await remarksOf(world);
     assert.ok(remarks.includes('SIREN_FROM_SIRET 901979211'), remarks.join('\n'));
     assert.ok(remarks.includes('SIREN_KEY_WRONG 741165001'));
+  },
+);
+
+storyWithData(
+  laureates,
+  'a new territory imports its region’s laureates, and each keeps its sector',
+  async (world, path) => {
+    const lead = await territoryLead(world, 'Occitanie', 'occitanie@exemple.invalid');
+    const columns = await sendOwnFile(lead, readFileSync(path));
+    const filter = { kind: 'startup', filterColumn: '9', filterValues: 'Occitanie' };
+    assert.match((await confirmImport(lead, await checkColumns(lead, columns, filter))).text, /Importé le/);
+    const { rows } = await sql<{ sector: string; domains: string[]; subdomains: string[] }>`
+    select r.cells ->> 7 as sector, a.domains, a.subdomains from register.import_row as r
+    join register.actor as a on a.id = r.actor_id where r.cells ->> 9 = 'Occitanie' and r.cells ->> 7 <> ''`.execute(
+      world.parts.database,
+    );
+    assert.ok(rows.length > 200, String(rows.length));
+    const lost = rows.filter(
+      ({ sector, subdomains }) =>
+        !subdomains.some((code) => code.endsWith(`.${plainWords(sector).replaceAll(' ', '-')}`)),
+    );
+    assert.deepEqual([...new Set(lost.map((one) => one.sector))], []);
   },
 );

@@ -3,7 +3,7 @@ import { test } from 'node:test';
 import { beginImport, checkColumns, confirmImport } from '../../../test/harness/import-steps.ts';
 import type { SeenPage, Visitor } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
-import { yearOfHeading } from './columns.rules.ts';
+import { yearsOfHeading } from './column-values.rules.ts';
 
 const list = [
   'Nom;Effectif 2013;Effectif 2014;CA 2014 (k€)',
@@ -79,7 +79,10 @@ story(
 );
 
 test('a heading tells its year', () => {
-  assert.equal(yearOfHeading('CA 2014 (k€)'), '2014');
-  assert.equal(yearOfHeading('Effectif'), null);
-  assert.equal(yearOfHeading('ca_2014'), '2014');
+  assert.deepEqual(
+    ['CA 2014 (k€)', 'Effectif', 'ca_2014', 'CA 2013/2014', 'CA 2013-14', 'Revenue FY14', 'CA 2012-2014'].map(
+      yearsOfHeading,
+    ),
+    [['2014'], [], ['2014'], ['2014'], ['2014'], ['2014'], ['2012', '2014']],
+  );
 });

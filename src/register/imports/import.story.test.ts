@@ -99,10 +99,7 @@ story(
     const lines = file.replace('\ufeff', '').trim().split('\r\n');
     assert.equal(lines[0], 'Nom,SIREN,SIRET,Ville,CP,Type,Site,Adresse,,Ligne,Motif');
     assert.equal(lines[1], ',200040715,,Meylan,38240,PME,,,,5,pas de nom');
-    assert.match(
-      lines.at(-1) ?? '',
-      /^'=1\+1\u202e,.*,trop,10,"type d’acteur absent, et aucun type par défaut/,
-    );
+    assert.match(lines.at(-1) ?? '', /^'=1\+1\u202e,.*,trop,10,"?cellules au-delà de la dernière colonne/);
     const corrected = file.replace(',200040715', 'La Métro bis,200040715').replace(',trop,', ',,');
     const again = await judgeList(lead, corrected, { kind: 'sme' });
     assert.match(again.text, /Lignes refusées \(0\)/);
@@ -207,7 +204,7 @@ story(
       ['A1:D1'],
     );
     const columns = await beginImport(lead, new Uint8Array(book), { name: 'membres.xlsx' });
-    assert.match(columns.text, /FeuilleNoticeMembres/);
+    assert.match(columns.text, /Feuille ?NoticeMembres/);
     assert.match(columns.text, /2 : Nom, N° SIREN, Depuis, Nom/);
     const page = await checkColumns(lead, columns, { kind: 'sme', c2: 'active_from' });
     assert.match(page.text, /Fiches créées \(3\)/);

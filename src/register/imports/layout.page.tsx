@@ -6,6 +6,7 @@ import { importWords } from '../sources/messages.ts';
 import { findImport, type ImportNow } from './queries.ts';
 
 export const importsPath = '/acteurs/imports';
+export const factsImportPath = '/acteurs/faits-entreprises/import';
 
 /** The import at this address, of the viewer's own team; « introuvable » for any other, and for a draft that was given up. */
 export async function ownImport(visit: Visit): Promise<ImportNow> {

@@ -7,6 +7,7 @@ import { page } from '#kit/ui/page.tsx';
 import { registerCrumbs } from '../core/layout.page.tsx';
 import { outcomes } from '../model/import-plan.rules.ts';
 import { importWords } from '../sources/messages.ts';
+import { earlierImports } from './facts.page.tsx';
 import { importsPath } from './layout.page.tsx';
 import { type ImportNow, listImports } from './queries.ts';
 
@@ -19,7 +20,12 @@ export const showImports: Screen = async (visit) => {
     heading: { lead: w.lead },
     crumbs: registerCrumbs(visit),
     actions: [{ path: `${importsPath}/nouveau`, label: w.new, main: true }],
-    body: imports.length === 0 ? <NoImport visit={visit} /> : <ImportTable visit={visit} imports={imports} />,
+    body: (
+      <>
+        {imports.length === 0 ? <NoImport visit={visit} /> : <ImportTable visit={visit} imports={imports} />}
+        {await earlierImports(visit)}
+      </>
+    ),
   });
 };
 

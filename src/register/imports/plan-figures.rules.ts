@@ -1,3 +1,4 @@
+import { notCalculated } from '#kit/tables/sheet.ts';
 import { cleanCell } from '../core/cells.rules.ts';
 import { type NumberFault, readNumber } from '../figures/read-number.rules.ts';
 import {
@@ -45,6 +46,7 @@ export function withFigures(
     const figures: PlannedFigure[] = [];
     const remarks: RowRemark[] = [];
     for (const { figure, index, heading, indicator, decimalMark } of held) {
+      if (row.cells[index] === notCalculated) continue;
       const { text } = cleanCell(row.cells[index] ?? '');
       const read = readNumber(
         indicator.unit.fr.includes('%') ? text.replace(/ ?%$/, '') : text,

@@ -3,8 +3,11 @@ import { test } from 'node:test';
 import type { KnownActor } from '../actors/name-index.rules.ts';
 import { newSlug } from '../core/actor.rules.ts';
 import type { ActorField, FieldContent, FieldValue } from '../model/actor-fields.rules.ts';
-import { proposeColumns } from '../model/import-fields.rules.ts';
+import { fieldOfHeading } from '../model/import-fields.rules.ts';
 import { type ImportTerms, matchRows, type PlannedRow, planRows } from './plan-import.rules.ts';
+
+const columnsOf = (header: readonly string[]) =>
+  header.map((heading, index) => ({ index, heading, field: fieldOfHeading(heading) }));
 
 const header = ['Nom', 'SIREN', 'Commune', 'CP', 'Type', 'Adresse', 'Site'];
 
@@ -18,7 +21,7 @@ function plan(
   } = {},
 ): PlannedRow[] {
   const terms: ImportTerms = {
-    columns: proposeColumns(header, new Map()),
+    columns: columnsOf(header),
     defaultKind: 'sme',
     defaultInclusion: null,
     ownDomains: new Map(),
@@ -194,7 +197,7 @@ test('without a kind, a new actor is refused and a known one is not', () => {
 });
 
 test('an e-mail or a telephone in a summary is not published by a list', () => {
-  const columns = proposeColumns(['Nom', 'Résumé'], new Map());
+  const columns = columnsOf(['Nom', 'Résumé']);
   const [mail, phone, none] = plan(
     [
       ['Acme', 'Contact : camille@exemple.invalid'],

@@ -24,7 +24,7 @@ import { type FoundLink, findLinks, planLinks } from './resolve-links.rules.ts';
 /** A header that comes again further down, as printed lists have on each page. */
 export function isHeaderAgain(
   row: { readonly cells: readonly string[] },
-  columns: readonly MappedColumn[],
+  columns: readonly Pick<MappedColumn, 'index' | 'heading'>[],
 ): boolean {
   const read = columns.filter((column) => column.heading !== '');
   return (
@@ -109,6 +109,8 @@ export interface ImportTerms {
   readonly source: CitedSource & Pick<ImportSource, 'mark' | 'readOn'>;
   /** The fields of the territory’s own as they are kept, by the key of each name. */
   readonly ownDomains: ReadonlyMap<string, string>;
+  /** The codes of the territory's own kinds, and of the kinds chosen for the list's words, by the key of each name. */
+  readonly ownKinds?: ReadonlyMap<string, string>;
   /** Lines set aside that the team decided to import even so. */
   readonly accepted: ReadonlySet<number>;
 }
@@ -132,7 +134,7 @@ export function matchRows(
   known: readonly KnownActor[],
   standingOf: (siren: string) => 'natural_person' | 'legal_person' | null,
 ): MatchedRow[] {
-  const read = rows.map((row) => readRow(row, terms.columns, terms.ownDomains));
+  const read = rows.map((row) => readRow(row, terms.columns, terms.ownDomains, terms.ownKinds));
   const shared = sharedAddresses(read);
   const namesOfSiren = namesBySiren(read);
   const index = new ActorIndex(known);

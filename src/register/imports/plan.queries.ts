@@ -10,14 +10,20 @@ import { subdomainWords } from '../actors/subdomains.queries.ts';
 import { standingValues } from '../actors/values.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { actorFields, ownColumns, storedActors } from '../fields/queries.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
 import { standingLinks } from '../links/links.queries.ts';
 import { standingSites } from '../links/sites.queries.ts';
 import { sourceKey } from '../model/actor-fields.rules.ts';
 import { type ContentColumns, contentOf } from '../model/figure.rules.ts';
-import type { MappedColumn } from '../model/import-fields.rules.ts';
+import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
 import { outcomes } from '../model/import-plan.rules.ts';
+import { ownFieldContent } from '../model/subdomain.rules.ts';
 import type { OutcomeCounts } from '../model/tables.ts';
+import { isDomain } from '../model/taxonomy.rules.ts';
+import { filledColumns, withOwnValues } from './own-columns.rules.ts';
+import { chosenTerms } from './own-terms.rules.ts';
 import { type StandingFigure, withFigures } from './plan-figures.rules.ts';
 import {
   type ImportTerms,
@@ -69,6 +75,46 @@ export interface ChosenColumns {
   readonly defaultInclusion: string | null;
 }
 
+/** The sectors and kinds that a list's words stand for: the territory's own, and those that the team chose or asked to create. */
+async function termsOf(
+  ctx: Reader,
+  columns: readonly MappedColumn[],
+  fields: readonly Field[],
+): Promise<Pick<Required<ImportTerms>, 'ownDomains' | 'ownKinds'>> {
+  const ownDomains = new Map(await subdomainWords(ctx));
+  for (const { key, name, code, parent } of chosenTerms(columns, 'domains')) {
+    const content =
+      parent !== null && isDomain(parent)
+        ? ownFieldContent(parent, name)
+        : (ownDomains.get(headingKey(code)) ?? code);
+    if (!ownDomains.has(key) && (parent !== null || content !== code || isDomain(code)))
+      ownDomains.set(key, content);
+  }
+  const own = fields.find(({ key }) => key === 'kind')?.choices.filter(({ parent }) => parent !== null) ?? [];
+  const ownKinds = new Map([
+    ...chosenTerms(columns, 'kind').map(({ key, code }) => [key, code] as const),
+    ...own.flatMap(({ code, label }) =>
+      [code, label.en, label.fr].map((name) => [headingKey(name), code] as const),
+    ),
+  ]);
+  return { ownDomains, ownKinds };
+}
+
+async function ownValuesOf(
+  ctx: Reader,
+  rows: readonly PlannedRow[],
+  { columns, ownKinds = new Map() }: ImportTerms,
+  fields: readonly Field[],
+): Promise<readonly PlannedRow[]> {
+  if (ownKinds.size === 0 && !columns.some((one) => one.own)) return rows;
+  const ids = rows.flatMap(({ actor }) => (actor === null || actor.startsWith('line:') ? [] : [actor]));
+  return withOwnValues(rows, {
+    columns: filledColumns(columns, await ownColumns(ctx), fields),
+    kind: { column: columns.find((one) => one.field === 'kind'), codes: ownKinds },
+    actors: await storedActors(ctx, { ids }),
+  });
+}
+
 const nobodyAccepted: ReadonlySet<number> = new Set();
 
 /** What these rows would change in the register as it is now: the same for the preview and for the act. */
@@ -79,10 +125,11 @@ export async function planOfImport(
   rows: readonly SheetRow[],
   accepted: ReadonlySet<number> = nobodyAccepted,
 ): Promise<ImportPlan> {
+  const fields = await actorFields(ctx);
   const terms: ImportTerms = {
     ...chosen,
     source,
-    ownDomains: await subdomainWords(ctx),
+    ...(await termsOf(ctx, chosen.columns, fields)),
     accepted,
   };
   const known = await knownActors(ctx);
@@ -107,7 +154,7 @@ export async function planOfImport(
     (actor) => links.get(actor) ?? [],
     (actor) => sites.get(actor) ?? [],
   );
-  const planned = await figuresOf(ctx, values, chosen.columns, source);
+  const planned = await ownValuesOf(ctx, await figuresOf(ctx, values, chosen.columns, source), terms, fields);
   return {
     rows: planned,
     counts: countOutcomes(planned),

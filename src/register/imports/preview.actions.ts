@@ -1,31 +1,23 @@
-import { buffer } from 'node:stream/consumers';
 import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
-import { newId } from '#kit/base/ids.ts';
-import { assert, ok, present, type Result, refuse } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
-import { Stop } from '#kit/http/stop.ts';
-import { openSheets } from '#kit/tables/read-sheets.ts';
-import type { SheetRow } from '#kit/tables/sheet.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import { type ChosenRow, cellWriter, rowFilter } from '#kit/imports/rows.ts';
+import type { Choices } from '#kit/imports/target.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { withProgress } from '../core/progress.actions.ts';
-import type { Kind } from '../core/vocabulary.rules.ts';
-import {
-  columnMemory,
-  type MappedColumn,
-  type MappingFault,
-  mappingFaults,
-} from '../model/import-fields.rules.ts';
+import { codesOf, kinds } from '../core/vocabulary.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
 import type { ImportTables } from '../model/tables.ts';
-import { sourceWords } from '../sources/rules.ts';
+import { mappedColumns } from './actors-target.rules.ts';
+import { actorsTargetOf, clearPreview, rowsOfFile, storeChoices } from './choices.actions.ts';
 import { asText, withConventions } from './column-values.rules.ts';
-import { type FigureMappingFault, figureMappingFaults, rowFilter } from './columns.rules.ts';
-import { type ChosenColumns, type ImportPlan, planOfImport } from './plan.queries.ts';
+import { planOfImport } from './plan.queries.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
-import { findImport, holdImport, type ImportNow } from './queries.ts';
+import { findImport, holdImport, type Judged } from './queries.ts';
 
 const atOnce = 1_000;
 
@@ -36,7 +28,7 @@ export async function storeRows(
   rows: readonly PlannedRow[],
   tell: (done: number) => void,
 ): Promise<void> {
-  await sql`delete from register.import_row where import_id = ${importId}::uuid`.execute(tx);
+  await clearPreview(tx, importId);
   for (let from = 0; from < rows.length; from += atOnce) {
     const some = rows.slice(from, from + atOnce).map((row) => ({ ...rowJson(row), cells: row.cells }));
     await sql`insert into register.import_row (import_id, line, cells, outcome, remarks, changes, links, site, source, actor_id)
@@ -61,8 +53,9 @@ export async function settleRows(tx: Tx, importId: string, rows: readonly Planne
 }
 
 /** The rows of a draft as they were read, in the order of the file. */
-export async function readStoredRows(db: ReadDb, importId: string): Promise<SheetRow[]> {
-  const { rows } = await sql<SheetRow>`select line, cells from register.import_row
+export async function readStoredRows(db: ReadDb, importId: string): Promise<ChosenRow[]> {
+  const { rows } = await sql<ChosenRow>`select line, cells, remarks @> '[{"code": "ROW_HIDDEN"}]' as hidden,
+      remarks @> '[{"code": "CELLS_BEYOND"}]' as ragged from register.import_row
     where import_id = ${importId}::uuid order by line`.execute(db);
   return rows;
 }
@@ -86,121 +79,65 @@ function recordsOf(rows: string) {
       actor_id uuid)`;
 }
 
-export type JudgeRefusal =
-  | MappingFault
-  | FigureMappingFault
-  | { readonly code: 'SHEET_UNKNOWN' | 'NO_ROW_BELOW' | 'NO_ROW_KEPT' | 'NO_LONGER_A_DRAFT' };
-
-export interface GivenColumns {
-  readonly id: string;
-  readonly sheet: string;
-  readonly headerLine: number;
-  readonly columns: readonly MappedColumn[];
-  readonly defaultKind: Kind | null;
-  readonly defaultInclusion: string | null;
-}
-
 /**
- * Reads every row of the sheet by the columns chosen, and keeps what each would become: nothing enters the register. The columns
- * are remembered for the next list of this source. Judging again replaces what was judged.
+ * Reads a list of actors with these choices, and keeps what each row would become: nothing enters the register. A new preview
+ * replaces the previous one. `read` spares reading the file again.
  */
 export async function judgeImport(
   ctx: Ctx,
   viewer: Viewer,
-  given: GivenColumns,
-): Promise<Result<null, JudgeRefusal>> {
-  if (!may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
-  const draft = await findImport(ctx.db, viewer.acting?.organisationId ?? '', given.id);
-  if (draft === null) throw new Stop('NOT_FOUND');
-  const refusals: JudgeRefusal[] = [...mappingFaults(given.columns), ...figureMappingFaults(given.columns)];
-  if (!mayImport(draft.state, 'judge')) refusals.push({ code: 'NO_LONGER_A_DRAFT' });
-  if (!draft.seen.sheets.some((sheet) => sheet.name === given.sheet))
-    refusals.push({ code: 'SHEET_UNKNOWN' });
-  if (refusals.length > 0) return { ok: false, refusals };
-  return withProgress(ctx, given.id, async (tell) => {
-    const all = await readRows(ctx, draft, given, (done) => tell('reading', done, null));
-    if (all.length === 0) return refuse({ code: 'NO_ROW_BELOW' as const });
-    const isKept = rowFilter(given.columns);
-    const rows = all.filter((row) => isKept(row.cells)).map((row) => asText(row, given.columns));
-    if (rows.length === 0) return refuse({ code: 'NO_ROW_KEPT' as const });
+  id: string,
+  choices: Choices,
+  read?: readonly ChosenRow[],
+): Promise<Result<null, 'NO_LONGER_A_DRAFT'>> {
+  const { acting } = viewer;
+  if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
+  const draft = found(await findImport(ctx.db, acting.organisationId, id));
+  if (!mayImport(draft.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
+  return withProgress(ctx, id, async (tell) => {
+    const target = await actorsTargetOf(ctx);
+    const all = read ?? (await rowsOfFile(ctx, draft, target, choices));
+    const columns = withConventions(mappedColumns(choices), all);
+    const rows = all
+      .filter(rowFilter(choices.columns))
+      .map(cellWriter(target, choices))
+      .map((row) => asText(row, columns));
     tell('judging', 0, rows.length);
-    const chosen = { ...given, columns: withConventions(given.columns, all) };
+    const defaultKind = codesOf(kinds).find((kind) => kind === choices.answers['kind']) ?? null;
+    const chosen = { columns, defaultKind, defaultInclusion: choices.answers['inclusion'] || null };
     const plan = await planOfImport(ctx, draft.source, chosen, rows);
-    return record<null, JudgeRefusal>(ctx, eventOf(given.id, plan), async (tx) => {
-      const held = await holdImport(tx, viewer.acting?.organisationId ?? '', given.id);
-      if (held === null || !mayImport(held.state, 'judge')) return refuse({ code: 'NO_LONGER_A_DRAFT' });
-      await storeRows(tx, given.id, plan.rows, (done) => tell('writing', done, rows.length));
-      await storeJudged(tx, chosen, plan);
-      await remember(
-        tx,
-        held,
-        given,
-        present(viewer.acting, 'who judges acts under a mandate').id,
-        ctx.now(),
-      );
+    const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };
+    return record<null, 'NO_LONGER_A_DRAFT'>(ctx, event, async (tx) => {
+      const held = await holdImport(tx, acting.organisationId, id);
+      if (held === null || !mayImport(held.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
+      await storeRows(tx, id, plan.rows, (done) => tell('writing', done, rows.length));
+      const { sheet, headerLine } = choices;
+      await storeJudged(tx, id, {
+        ...chosen,
+        sheet,
+        headerLine,
+        counts: plan.counts,
+        difference: plan.difference,
+      });
+      await storeChoices(tx, held, choices, acting.id, ctx.now());
       return ok(null);
     });
   });
 }
 
-async function readRows(
-  ctx: Ctx,
-  draft: ImportNow,
-  given: Pick<GivenColumns, 'sheet' | 'headerLine'>,
-  tell: (done: number) => void,
-): Promise<SheetRow[]> {
-  const bytes = await ctx.files.get(draft.fileSha256);
-  assert(bytes !== null, 'the file of an import is in the store');
-  const rows: SheetRow[] = [];
-  const sheet = (await openSheets(await buffer(bytes))).find((one) => one.name === given.sheet);
-  for await (const row of sheet?.rows() ?? []) {
-    if (row.line > given.headerLine) rows.push(row);
-    if (rows.length % 1000 === 0) tell(rows.length);
-  }
-  return rows;
-}
-
-async function storeJudged(tx: Tx, given: GivenColumns, plan: ImportPlan): Promise<void> {
+export async function storeJudged(tx: Tx, id: string, judged: Judged): Promise<void> {
   await tx
     .withTables<ImportTables>()
     .updateTable('register.import')
     .set({
-      sheet: given.sheet,
-      header_line: given.headerLine,
-      columns: JSON.stringify(given.columns),
-      default_kind: given.defaultKind,
-      default_inclusion: given.defaultInclusion,
-      counts: JSON.stringify(plan.counts),
-      difference: plan.difference,
+      sheet: judged.sheet,
+      header_line: judged.headerLine,
+      columns: JSON.stringify(judged.columns),
+      default_kind: judged.defaultKind,
+      default_inclusion: judged.defaultInclusion,
+      counts: JSON.stringify(judged.counts),
+      difference: judged.difference,
     })
-    .where('id', '=', given.id)
+    .where('id', '=', id)
     .execute();
-}
-
-async function remember(
-  tx: Tx,
-  { source, territoryId }: ImportNow,
-  { columns, defaultKind, defaultInclusion }: ChosenColumns,
-  mandateId: string,
-  at: Date,
-): Promise<void> {
-  const memory = Object.fromEntries(columns.map((column) => [columnMemory(column), column.field]));
-  await tx
-    .withTables<ImportTables>()
-    .insertInto('register.import_mapping')
-    .values({
-      id: newId(at),
-      source_words: sourceWords(source),
-      columns: JSON.stringify(memory),
-      default_kind: defaultKind,
-      default_inclusion: defaultInclusion,
-      at,
-      mandate_id: mandateId,
-      territory_id: territoryId,
-    })
-    .execute();
-}
-
-function eventOf(id: string, plan: ImportPlan) {
-  return { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };
 }

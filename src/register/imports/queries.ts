@@ -7,9 +7,8 @@ import type { SheetsSeen } from '#kit/tables/read-sheets.ts';
 import type { SheetKind } from '#kit/tables/upload.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import type { Mark } from '../core/actor.rules.ts';
-import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
-import type { ImportField, MappedColumn } from '../model/import-fields.rules.ts';
+import type { MappedColumn } from '../model/import-fields.rules.ts';
 import type {
   Difference,
   DifferenceKind,
@@ -20,7 +19,6 @@ import type {
 import type { ImportState, RowRemark } from '../model/import-row.rules.ts';
 import type { GivenSite } from '../model/site.rules.ts';
 import type { ImportTables, OutcomeCounts } from '../model/tables.ts';
-import { sourceWords } from '../sources/rules.ts';
 
 /** How a sheet was read, once somebody chose. */
 export interface Judged {
@@ -53,6 +51,8 @@ export interface ImportNow {
     readonly mark: Mark;
   };
   readonly judged: Judged | null;
+  /** It was previewed as company facts, which `company_fact_import` keeps under the same id. */
+  readonly holdsFacts: boolean;
   readonly startedAt: Date;
   readonly appliedAt: Date | null;
   readonly undoneAt: Date | null;
@@ -82,6 +82,7 @@ interface Row {
   readonly default_inclusion: string | null;
   readonly counts: OutcomeCounts | null;
   readonly difference: string | null;
+  readonly holds_facts: boolean;
   readonly started_at: Date;
   readonly applied_at: Date | null;
   readonly undone_at: Date | null;
@@ -89,7 +90,8 @@ interface Row {
 
 const importColumns = sql`i.id, i.organisation_id, i.number::text as number, i.state, i.file_name, i.file_sha256, i.file_bytes, i.file_kind, i.seen,
   i.source_title, i.source_publisher, i.source_url, i.source_published, i.read_on, i.licence, i.mark, i.sheet, i.header_line,
-  i.columns, i.default_kind, i.default_inclusion, i.counts, i.difference, i.started_at, i.applied_at, i.undone_at`;
+  i.columns, i.default_kind, i.default_inclusion, i.counts, i.difference, i.started_at, i.applied_at, i.undone_at,
+  exists (select from register.company_fact_import as f where f.id = i.id) as holds_facts`;
 
 /** An import of this organisation; null for any other, which is not told to exist. */
 export async function findImport(db: ReadDb, organisationId: string, id: string): Promise<ImportNow | null> {
@@ -151,6 +153,7 @@ function importOf(row: Row): ImportNow {
       mark: row.mark,
     },
     judged,
+    holdsFacts: row.holds_facts,
     startedAt: row.started_at,
     appliedAt: row.applied_at,
     undoneAt: row.undone_at,
@@ -177,37 +180,6 @@ export async function findKeptFile(db: ReadDb, organisationId: string, id: strin
     .where('organisation_id', '=', organisationId)
     .executeTakeFirst();
   return row === undefined ? null : { ...row, size: Number(row.bytes) };
-}
-
-export interface Remembered {
-  readonly columns: ReadonlyMap<string, ImportField | null>;
-  readonly defaultKind: Kind | null;
-  readonly defaultInclusion: string | null;
-  readonly at: Date;
-}
-
-/** How the columns of this source were chosen the last time; null for a source never imported. */
-export async function rememberedColumns(
-  ctx: Reader,
-  source: { readonly title: string; readonly publisher: string },
-): Promise<Remembered | null> {
-  const row = await ctx.db
-    .withTables<ImportTables>()
-    .selectFrom('register.import_mapping')
-    .select(['columns', 'default_kind', 'default_inclusion', 'at'])
-    .where('source_words', '=', sourceWords(source))
-    .where(owned(ctx))
-    .orderBy('at', 'desc')
-    .orderBy('id', 'desc')
-    .limit(1)
-    .executeTakeFirst();
-  if (row === undefined) return null;
-  return {
-    columns: new Map(Object.entries(row.columns)),
-    defaultKind: row.default_kind,
-    defaultInclusion: row.default_inclusion,
-    at: row.at,
-  };
 }
 
 export interface EarlierImport {

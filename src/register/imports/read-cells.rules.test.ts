@@ -1,12 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { choiceFaults } from '#kit/imports/answers.ts';
+import { importFieldNames } from '../actors/fields.messages.ts';
 import { nameAlerts } from '../actors/name-alerts.rules.ts';
 import { cleanCell, isGarbled, readDate } from '../core/cells.rules.ts';
 import { readWebsite } from '../core/website.rules.ts';
-import { mappingFaults, proposeColumns } from '../model/import-fields.rules.ts';
 import { ownFieldContent } from '../model/subdomain.rules.ts';
 import { partsOf, readDomains, readKind, readLayer } from '../model/taxonomy.rules.ts';
-import { headerLine, headingsOf } from './columns.rules.ts';
+import { actorsColumnFaults, actorsTarget } from './actors-target.rules.ts';
+import { proposeChoices } from './choices.rules.ts';
 
 for (const [cell, date] of [
   ['2014', '2014'],
@@ -102,24 +104,33 @@ test('the header is found under titles, and its repeated and empty headings kept
     { line: 3, cells: ['Nom', 'SIREN', 'Site', 'Nom', ''] },
     { line: 4, cells: ['Élan', '200040715', 'elan.fr', '', '', 'trop'] },
   ];
-  assert.equal(headerLine(head), 3);
-  assert.deepEqual(headingsOf(head, 3), ['Nom', 'SIREN', 'Site', 'Nom', '', '']);
-  const columns = proposeColumns(headingsOf(head, 3), new Map());
+  const target = actorsTarget({ names: importFieldNames, indicators: [], fields: [] });
+  const sheets = [{ name: '', rowCount: 3, head }];
+  const { choices } = proposeChoices(target, sheets);
+  assert.equal(choices.headerLine, 3);
   assert.deepEqual(
-    columns.map((one) => one.field),
+    choices.columns.map((one) => one.heading),
+    ['Nom', 'SIREN', 'Site', 'Nom', '', ''],
+  );
+  assert.deepEqual(
+    choices.columns.map((one) => one.field),
     ['name', 'siren', 'website', null, null, null],
   );
-  const remembered = new Map([
-    ['nom', null],
-    ['nom #2', 'name' as const],
-  ]);
+  const withFields = (fields: (string | null)[]) => ({
+    ...choices,
+    columns: choices.columns.map((one, at) => ({ ...one, field: fields[at] ?? null })),
+  });
+  const chosen = [null, 'siren', 'website', 'name', null, null];
+  const again = proposeChoices(target, sheets, {}, [{ ...withFields(chosen), isSameSource: false }]);
   assert.deepEqual(
-    proposeColumns(headingsOf(head, 3), remembered).map((one) => one.field),
-    [null, 'siren', 'website', 'name', null, null],
+    again.choices.columns.map((one) => one.field),
+    chosen,
   );
-  assert.deepEqual(mappingFaults(columns), []);
+  assert.deepEqual([actorsColumnFaults(choices), choiceFaults(target, choices)], [[], []]);
+  const wrong = withFields(Array(6).fill('siren'));
+  assert.deepEqual(actorsColumnFaults(wrong), [{ code: 'NAME_NOT_MAPPED' }]);
   assert.deepEqual(
-    mappingFaults(columns.map((one) => ({ ...one, field: 'siren' as const }))).map((one) => one.code),
-    ['NAME_NOT_MAPPED', 'FIELD_TWICE'],
+    choiceFaults(target, wrong).map((one) => one.field),
+    ['c1'],
   );
 });

@@ -1,5 +1,6 @@
 import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
-import type { SheetRow } from '#kit/tables/sheet.ts';
+import type { ChosenRow } from '#kit/imports/rows.ts';
+import { notCalculated } from '#kit/tables/sheet.ts';
 import { isNoName } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { readCommune } from '../actors/read-commune.rules.ts';
@@ -9,6 +10,7 @@ import { readWebsite } from '../core/website.rules.ts';
 import type { ActorField, FieldContent } from '../model/actor-fields.rules.ts';
 import {
   gatheredFields,
+  headingKey,
   type ImportField,
   linkTypes,
   type MappedColumn,
@@ -121,9 +123,10 @@ const markedFields: readonly ImportField[] = ['name', 'other_names', 'summary_fr
 
 /** Reads one row by the columns that were chosen: every value that is sure, and everything to say about the others. */
 export function readRow(
-  row: SheetRow,
+  row: ChosenRow,
   columns: readonly MappedColumn[],
   ownDomains: ReadonlyMap<string, string> = new Map(),
+  ownKinds: ReadonlyMap<string, string> = new Map(),
 ): ReadRow {
   const remarks: RowRemark[] = [];
   const cell = cellsOf(row, columns, remarks);
@@ -138,7 +141,8 @@ export function readRow(
   give('name', name);
   for (const other of partsOf(cell('other_names'), 'bars only'))
     if (other !== name && !isNoName(other)) give('other_names', other.slice(0, nameLengthMax));
-  give('kind', coded(readKind(cell('kind')), cell('kind'), 'KIND_UNKNOWN', remarks));
+  const chosenKind = ownKinds.get(headingKey(cell('kind')))?.split('.')[0];
+  give('kind', coded(readKind(chosenKind || cell('kind')), cell('kind'), 'KIND_UNKNOWN', remarks));
   const identifier = readSiren(cell('siren'), cell('siret'));
   give('siren', identifier.siren);
   const place = readCommune({
@@ -184,14 +188,16 @@ export function readRow(
 
 /** The cleaned text of a field; several columns of one field are read one after the other. */
 function cellsOf(
-  row: SheetRow,
+  row: ChosenRow,
   columns: readonly MappedColumn[],
   remarks: RowRemark[],
 ): (field: ImportField) => string {
   const texts = new Map<ImportField, string[]>();
   for (const column of columns) {
     const { field, index } = column;
-    if (field === null) continue;
+    if (row.cells[index] === notCalculated && (field !== null || column.figure || column.own))
+      remarks.push({ code: 'NOT_CALCULATED', text: column.heading });
+    if (field === null || row.cells[index] === notCalculated) continue;
     const cleaned: CleanCell = cleanCell(row.cells[index] ?? '');
     if (cleaned.marks === 'removed') remarks.push({ code: 'HIDDEN_MARKS', field });
     if (markedFields.includes(field) && isGarbled(cleaned.text))
@@ -200,7 +206,9 @@ function cellsOf(
       cleaned.text !== '' && holdsDates(column) ? dateText(cleaned.text, column, remarks) : cleaned.text;
     if (text !== '') texts.set(field, [...(texts.get(field) ?? []), text]);
   }
-  if (row.cells.slice(columns.length).some((cell) => cell !== '')) remarks.push({ code: 'CELLS_BEYOND' });
+  if (row.ragged || row.cells.slice(columns.length).some((cell) => cell !== ''))
+    remarks.push({ code: 'CELLS_BEYOND' });
+  if (row.hidden) remarks.push({ code: 'ROW_HIDDEN' });
   return (field) => (texts.get(field) ?? []).join(gatheredFields.includes(field) ? ' | ' : ' ');
 }
 

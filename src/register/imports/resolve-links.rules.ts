@@ -1,3 +1,4 @@
+import { splitNames } from '#kit/imports/rows.ts';
 import type { ActorIndex, KnownActor } from '../actors/name-index.rules.ts';
 import type { PlannedLink, StandingLink } from '../model/import-plan.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
@@ -23,7 +24,11 @@ export function findLinks(
   const found: FoundLink[] = [];
   const remarks: RowRemark[] = [];
   const here = (one: KnownActor) => one.state === 'listed' || back.has(one.id);
-  for (const link of links) {
+  // Airtable and Notion separate linked records with commas, which a name may hold too.
+  const apart = links.flatMap((link) =>
+    index.named(link.to).length > 0 ? [link] : splitNames(link.to).map((to) => ({ ...link, to })),
+  );
+  for (const link of apart) {
     const ends = index.named(link.to).filter(here);
     const [end] = ends;
     if (end === undefined) remarks.push({ code: 'LINK_UNKNOWN', text: link.to });

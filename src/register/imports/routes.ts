@@ -1,12 +1,14 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, those } from '#kit/http/route-line.ts';
-import { importPermissions } from '../core/permissions.ts';
+import { at, form, those } from '#kit/http/route-line.ts';
+import { figurePermissions, importPermissions } from '../core/permissions.ts';
 import { postColumns, showColumns } from './columns.page.tsx';
 import { downloadRefused, postAbandon, postApplication, postUndo, showImport } from './detail.page.tsx';
+import { previewForm, showTemplate, uploadForm } from './facts.page.tsx';
 import { showImports } from './list.page.tsx';
 import { postNewImport, postSource, showNewImport } from './upload.page.tsx';
 
 const keep = those(importPermissions, 'import.keep');
+const enter = those(figurePermissions, 'figure.enter');
 
 export const importsRoutes: readonly Route[] = [
   at('GET', '/acteurs/imports', keep, showImports),
@@ -20,4 +22,7 @@ export const importsRoutes: readonly Route[] = [
   at('POST', '/acteurs/imports/:id/annulation', keep, postUndo),
   at('POST', '/acteurs/imports/:id/abandon', keep, postAbandon),
   at('GET', '/acteurs/imports/:id/refus.csv', keep, downloadRefused),
+  at('GET', '/acteurs/faits-entreprises/modele.csv', enter, showTemplate),
+  ...form('/acteurs/faits-entreprises/import', enter, uploadForm),
+  ...form('/acteurs/faits-entreprises/import/:id', enter, previewForm),
 ];

@@ -113,6 +113,16 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'plusieurs fiches portent ce nom : précisez la commune, le SIREN ou l’identifiant de la fiche',
     en: 'several profiles bear this name: give the town, the SIREN or the name of the profile',
   },
+  ROW_HIDDEN: {
+    fr: 'la ligne est masquée ou filtrée dans le classeur',
+    en: 'the row is hidden or filtered out in the workbook',
+  },
+  NOT_CALCULATED: {
+    fr: 'formule non calculée, laissée de côté : ouvrez le classeur dans un tableur et enregistrez-le',
+    en: 'formula not calculated, ignored: open the workbook in a spreadsheet program and save it',
+  },
+  OWN_VALUE: { fr: 'valeur enregistrée', en: 'value saved' },
+  OWN_VALUE_UNREAD: { fr: 'valeur illisible, laissée de côté', en: 'invalid value, ignored' },
   NOT_AN_ACTOR: { fr: 'la ligne paraît un total ou une note', en: 'the row looks like a total or a note' },
   NAME_IS_URL: { fr: 'le nom est une adresse', en: 'the name is an address' },
   NAME_IS_SENTENCE: { fr: 'le nom est une phrase', en: 'the name is a sentence' },

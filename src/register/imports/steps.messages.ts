@@ -6,54 +6,19 @@ export const importStepsWords = {
     en: 'Choose what each column contains. Columns that are not imported stay in the file.',
   },
   howRead: { fr: 'Comment le fichier est lu', en: 'How the file is read' },
-  sheet: { fr: 'Feuille', en: 'Sheet' },
-  hiddenSheet: { fr: (name: string) => `${name} (masquée)`, en: (name: string) => `${name} (hidden)` },
-  valuesLegend: { fr: 'Dates et unités', en: 'Dates and units' },
-  dateOrder: {
-    fr: (name: string) => `Ordre des dates de la colonne ${name}`,
-    en: (name: string) => `Date order of column ${name}`,
-  },
-  orderFromColumn: {
-    fr: 'Automatique (par défaut, jour puis mois)',
-    en: 'Detect automatically (day then month by default)',
-  },
-  dayFirst: { fr: 'Jour puis mois : 03/04 est le 3 avril', en: 'Day then month: 03/04 is 3 April' },
-  monthFirst: { fr: 'Mois puis jour : 03/04 est le 4 mars', en: 'Month then day: 03/04 is 4 March' },
-  unit: {
-    fr: (name: string) => `Unité de la colonne ${name}`,
-    en: (name: string) => `Unit of column ${name}`,
-  },
-  unitNames: {
-    fr: { 0: 'Unités (euros, emplois…)', 3: 'Milliers', 6: 'Millions', 9: 'Milliards' },
-    en: { 0: 'Units (euros, jobs…)', 3: 'Thousands', 6: 'Millions', 9: 'Billions' },
-  },
   storedAs: { fr: (value: string) => `, soit ${value}`, en: (value: string) => `, stored as ${value}` },
-  headerLine: { fr: 'Ligne de l’en-tête', en: 'Header row' },
-  headerLineHint: {
-    fr: 'Les lignes au-dessus ne sont pas importées.',
-    en: 'The rows above it are not imported.',
-  },
-  headerChoice: {
-    fr: (line: string, cells: string) => `${line} : ${cells}`,
-    en: (line: string, cells: string) => `${line}: ${cells}`,
-  },
-  readSo: { fr: 'Actualiser les colonnes', en: 'Update the columns' },
   remembered: {
     fr: (day: string) => `Colonnes reprises du dernier import de cette source, ${day}.`,
     en: (day: string) => `Columns taken from the last import of this source, ${day}.`,
+  },
+  rememberedHeadings: {
+    fr: (day: string) => `Colonnes reprises d’un fichier aux mêmes en-têtes, ${day}.`,
+    en: (day: string) => `Columns taken from a file with the same headings, ${day}.`,
   },
   guessed: {
     fr: 'Colonnes proposées d’après leurs titres : vérifiez-les.',
     en: 'The columns were suggested from their headings. Please check them.',
   },
-  tableCaption: { fr: 'Colonnes du fichier', en: 'Columns in the file' },
-  column: { fr: 'Colonne', en: 'Column' },
-  samples: { fr: 'Premières valeurs', en: 'First values' },
-  holds: { fr: 'Contient', en: 'Contains' },
-  holdsOf: { fr: (name: string) => `Contenu de ${name}`, en: (name: string) => `Content of ${name}` },
-  noHeading: { fr: 'sans titre', en: 'no heading' },
-  ignored: { fr: 'non importée', en: 'not imported' },
-  noSample: { fr: 'vide', en: 'empty' },
   defaultKind: {
     fr: 'Type d’acteur par défaut',
     en: 'Default organisation type',
@@ -63,47 +28,7 @@ export const importStepsWords = {
     en: 'Used for new profiles with no recognised type. Without a default, these rows are rejected.',
   },
   noKind: { fr: 'Aucun : refuser ces lignes', en: 'None: reject these rows' },
-  check: { fr: 'Aperçu', en: 'Preview' },
-  NAME_NOT_MAPPED: {
-    fr: 'Une colonne doit contenir le nom. C’est celui de l’organisation, pas celui d’un contact.',
-    en: 'Choose the column with the organisation’s name (not a contact’s name).',
-  },
-  figure: { fr: (name: string) => `chiffre : ${name}`, en: (name: string) => `figure: ${name}` },
-  FIGURE_WITHOUT_YEAR: {
-    fr: 'L’en-tête d’une colonne de chiffres doit indiquer l’année, par exemple « Effectif 2013 ».',
-    en: 'The heading of a figure column must include the year, for example "Staff 2013".',
-  },
-  FIGURE_UNIT: {
-    fr: 'L’en-tête indique une autre devise, ou une unité non prise en charge. Convertissez la colonne en euros, milliers, millions ou milliards.',
-    en: 'The heading states another currency, or an unsupported unit. Convert the column to euros, thousands, millions or billions.',
-  },
-  FIGURE_TWICE: {
-    fr: 'Deux colonnes contiennent le même chiffre de la même année.',
-    en: 'Two columns contain the same figure for the same year.',
-  },
-  FIELD_TWICE: {
-    fr: 'Deux colonnes ont le même contenu',
-    en: 'The same content is selected for two columns',
-  },
-  SHEET_UNKNOWN: { fr: 'Cette feuille n’est pas dans le fichier.', en: 'This sheet is not in the file.' },
-  filter: { fr: 'N’importer qu’une partie des lignes', en: 'Import only some of the rows' },
-  filterColumn: { fr: 'Colonne à filtrer', en: 'Column to filter on' },
-  filterNone: { fr: 'Aucune : toutes les lignes', en: 'None: all rows' },
-  filterValues: { fr: 'Valeurs à garder', en: 'Values to keep' },
-  filterHint: {
-    fr: 'Par exemple votre région dans un fichier national. Séparez plusieurs valeurs par un point-virgule.',
-    en: 'For instance your region in a national file. Separate several values with a semicolon.',
-  },
   filtered: { fr: 'Lignes retenues', en: 'Rows kept' },
-  FILTER_INCOMPLETE: {
-    fr: 'Pour filtrer les lignes, indiquez la colonne et les valeurs à garder.',
-    en: 'To filter rows, enter both the column and the values to keep.',
-  },
-  NO_ROW_KEPT: {
-    fr: 'Aucune ligne n’a l’une de ces valeurs dans la colonne à filtrer.',
-    en: 'No row has one of these values in the column to filter on.',
-  },
-  NO_ROW_BELOW: { fr: 'Il n’y a aucune ligne sous cet en-tête.', en: 'There is no row below this header.' },
   NO_LONGER_A_DRAFT: { fr: 'Cet import n’est plus un brouillon.', en: 'This import is no longer a draft.' },
 
   dryRun: { fr: 'Aperçu : rien n’est encore importé', en: 'Preview: nothing has been imported yet' },

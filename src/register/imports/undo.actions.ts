@@ -12,6 +12,8 @@ import { importPermissions } from '../core/permissions.ts';
 import { withdrawLinks, withdrawSites } from '../links/store.actions.ts';
 import { endDecisions } from '../matching/decisions.actions.ts';
 import { mayImport } from '../model/import-row.rules.ts';
+import { clearPreview } from './choices.actions.ts';
+import { undoOwn } from './own.actions.ts';
 import { holdImport, linksOfImport, undoBlockers } from './queries.ts';
 
 export type UndoRefusal = Repeated | 'NOT_APPLIED' | 'DECISIONS_REST_ON_IT';
@@ -46,9 +48,10 @@ export async function undoImport(
     work: async (tx) => {
       const held = await holdImport(tx, acting.organisationId, given.id);
       if (held === null) throw new Stop('NOT_FOUND');
-      if (!mayImport(held.state, 'undo')) return refuse('NOT_APPLIED');
+      if (!mayImport(held.state, 'undo') || held.holdsFacts) return refuse('NOT_APPLIED');
       if ((await undoBlockers(tx, held.id)).length > 0) return refuse('DECISIONS_REST_ON_IT');
       await endDecisions(tx, await linksOfImport(tx, held.id), held.id, { mandateId: acting.id, at });
+      await undoOwn(tx, ctx, held.id, held.judged?.columns ?? [], { acting, at });
       const touched = await withdrawValues(tx, held.id, acting.id, at);
       const links = await withdrawLinks(tx, held.id, acting.id, at);
       await withdrawSites(tx, held.id, acting.id, at);
@@ -60,11 +63,15 @@ export async function undoImport(
         tx,
         [...new Set(touched)].filter((actor) => !gone.has(actor)),
       );
-      await sql`update register.import set state = 'undone', undone_at = ${at}, undone_by = ${acting.id}::uuid
-        where id = ${held.id}::uuid`.execute(tx);
+      await markUndone(tx, held.id, acting.id, at);
       return ok({ values: touched.length, links, actors: created.length });
     },
   });
+}
+
+export async function markUndone(tx: Tx, id: string, mandateId: string, at: Date): Promise<void> {
+  await sql`update register.import set state = 'undone', undone_at = ${at}, undone_by = ${mandateId}::uuid
+    where id = ${id}::uuid`.execute(tx);
 }
 
 /** Answers the actor that showed each value withdrawn. */
@@ -109,7 +116,7 @@ export async function abandonImport(
       const held = await holdImport(tx, acting.organisationId, id);
       if (held === null) throw new Stop('NOT_FOUND');
       if (!mayImport(held.state, 'abandon')) return refuse('NOT_A_DRAFT');
-      await sql`delete from register.import_row where import_id = ${id}::uuid`.execute(tx);
+      await clearPreview(tx, id);
       await sql`update register.import set state = 'abandoned' where id = ${id}::uuid`.execute(tx);
       return ok(null);
     },

@@ -16,7 +16,7 @@ import type { SheetKind } from '#kit/tables/upload.ts';
 import { importPermissions } from '../core/permissions.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { ImportTables } from '../model/tables.ts';
-import { type GivenSource, type SourceFault, sourceFaults, sourceOf } from '../sources/rules.ts';
+import { type GivenSource, type SourceFault, sourceFaults, sourceOf, withOwnFile } from '../sources/rules.ts';
 import { findKeptFile, type KeptFile } from './queries.ts';
 
 /**
@@ -73,13 +73,24 @@ type StartRefusal =
 export async function startImport(
   ctx: Ctx,
   viewer: Viewer,
-  given: { readonly fileId: string; readonly source: GivenSource; readonly once: string },
+  given: {
+    readonly fileId: string;
+    readonly source: Partial<GivenSource>;
+    readonly once: string;
+    readonly seen?: SheetsSeen;
+  },
 ): Promise<Result<string, StartRefusal>> {
   if (!may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  const refusals: StartRefusal[] = sourceFaults(given.source, civilDay(at));
   const file = await findKeptFile(ctx.db, viewer.acting?.organisationId ?? '', given.fileId);
-  const looked = await lookAt(ctx, file);
+  const source = withOwnFile(
+    given.source,
+    file?.name ?? '',
+    viewer.acting?.organisationName ?? '',
+    civilDay(at),
+  );
+  const refusals: StartRefusal[] = sourceFaults(source, civilDay(at));
+  const looked = given.seen ? ok(given.seen) : await lookAt(ctx, file);
   if (!looked.ok) refusals.push(...looked.refusals);
   if (!looked.ok || file === null || refusals.length > 0) return { ok: false, refusals };
   const id = newId(at);
@@ -96,7 +107,7 @@ export async function startImport(
       await tx
         .withTables<ImportTables>()
         .insertInto('register.import')
-        .values(draftOf(id, viewer, file, looked.value, sourceOf(given.source), at))
+        .values(draftOf(id, viewer, file, looked.value, sourceOf(source), at))
         .execute();
       return ok(id);
     },

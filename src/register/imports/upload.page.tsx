@@ -16,7 +16,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { givenSource, listSourceQuestions } from '../sources/form.page.ts';
 import { importFaultWords, importWords } from '../sources/messages.ts';
-import { FileNotes, SameFile } from './file-notes.component.tsx';
+import { FactsLayouts, FileNotes, SameFile } from './file-notes.component.tsx';
 import { importCrumbs, importsPath } from './layout.page.tsx';
 import { type EarlierSource, earlierSources, findKeptFile, importOfFile, type KeptFile } from './queries.ts';
 import { keepFile, startImport } from './upload.actions.ts';
@@ -26,34 +26,58 @@ const newPath = `${importsPath}/nouveau`;
 interface ReadFile {
   readonly file: KeptFile;
   readonly seen: SheetsSeen;
+  /** Where the columns are chosen, when there is no source to ask for. */
+  readonly next?: string;
 }
 
-/** Reads the whole file and keeps it, then asks where it comes from. Nothing is written in the register. */
+/** Reads the whole file and keeps it, then asks where it comes from unless it is the team's own. Nothing is written in the register. */
 const fileForm = declareForm<null, keyof typeof importFaultWords, ReadFile>({
   load: () => null,
-  form: ({ lang }) => {
+  form: ({ lang, url }) => {
     const w = inLang(importWords, lang);
     return {
       path: newPath,
-      questions: [{ kind: 'files', name: 'file', label: w.file, hint: w.fileHint, accept: tableExtensions }],
+      hidden: { contenu: url.searchParams.get('contenu') === 'facts' ? 'facts' : '' },
+      questions: [
+        { kind: 'files', name: 'file', label: w.file, hint: w.fileHint, accept: tableExtensions },
+        {
+          kind: 'radio',
+          name: 'origin',
+          label: w.origin,
+          choices: [
+            { value: 'own', label: w.originOwn, hint: w.originOwnHint },
+            { value: 'cited', label: w.originCited },
+          ],
+        },
+      ],
       button: w.readFile,
       data: { turbo: 'false' },
     };
   },
-  act: async ({ ctx, viewer, lang }, _, { files: [file] }) => {
+  act: async ({ ctx, viewer, lang }, _, { files: [file], form, once }) => {
     if (!file) return refuse({ field: 'file', code: 'FILE_MISSING' as const });
     const seen = await readSheets(file, lang);
     if (!seen.ok) return seen;
-    return ok({ file: await keepFile(ctx, viewer, file, sheetKindOf(file.type)), seen: seen.value });
+    const read = { file: await keepFile(ctx, viewer, file, sheetKindOf(file.type)), seen: seen.value };
+    if (form.text('origin') !== 'own') return ok(read);
+    const begun = await startImport(ctx, viewer, {
+      fileId: read.file.id,
+      source: {},
+      once: `${once} ${read.file.id}`,
+      seen: read.seen,
+    });
+    const query = form.text('contenu') === 'facts' ? '?contenu=facts' : '';
+    return ok({ ...read, next: begun.ok ? `${importsPath}/${begun.value}/colonnes${query}` : undefined });
   },
   refusals: importFaultWords,
-  next: async ({ file, seen }, visit) => drawSource(visit, await sourceStep(visit, file), seen),
+  next: ({ file, seen, next }, visit) =>
+    next ?? sourceStep(visit, file).then((step) => drawSource(visit, step, seen)),
   back: () => newPath,
   files: tableUpload,
   fileField: 'file',
 });
 
-async function readSheets(file: IncomingFile, lang: Lang): Promise<Result<SheetsSeen, WordedRefusal>> {
+export async function readSheets(file: IncomingFile, lang: Lang): Promise<Result<SheetsSeen, WordedRefusal>> {
   try {
     return ok(await lookAtSheets(await readFile(file.path)));
   } catch (error) {
@@ -131,7 +155,12 @@ export const showNewImport: Screen = (visit) =>
     title: importWords.fileTitle[visit.lang],
     heading: { lead: importWords.fileLead[visit.lang] },
     crumbs: importCrumbs(visit),
-    body: <fileForm.Form visit={visit} thing={null} />,
+    body: (
+      <>
+        <fileForm.Form visit={visit} thing={null} />
+        <FactsLayouts visit={visit} />
+      </>
+    ),
   });
 
 export const postNewImport: Screen = fileForm.postOn(showNewImport);
@@ -145,7 +174,7 @@ async function drawSource(visit: Visit, step: SourceStep, seen?: SheetsSeen): Pr
   const rows = seen?.sheets.reduce((sum, sheet) => sum + sheet.rowCount, 0) ?? 0;
   return page(visit, {
     title: w.sourceTitle,
-    heading: {},
+    heading: { lead: w.sourceLead },
     crumbs: importCrumbs(visit),
     body: (
       <>

@@ -1,8 +1,10 @@
 import type { DecimalMark } from '#kit/base/decimal.ts';
 import type { DateOrder } from '#kit/dates/parse-date.ts';
+import type { ColumnChoice } from '#kit/imports/target.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import type { FigureColumn } from './figure.rules.ts';
+import type { FieldType } from './shipped-fields.rules.ts';
 
 /** Columns of a list whose rows each cite their own source, as a team's notes do. */
 export const sourceFields = [
@@ -131,6 +133,13 @@ const headings: Readonly<Record<ImportField, readonly string[]>> = {
     'company',
     'company name',
     'nom usuel',
+    'organization name',
+    'organisation name',
+    'organization',
+    'account name',
+    'denomination sociale',
+    'nom de la societe',
+    'startup',
   ],
   other_names: [
     'autres noms',
@@ -149,7 +158,17 @@ const headings: Readonly<Record<ImportField, readonly string[]>> = {
   kind: ['type', 'kind', 'type d acteur', 'categorie', 'type de structure', 'category', 'nature'],
   siren: ['siren', 'n siren', 'numero siren', 'no siren', 'num siren', 'siren number'],
   siret: ['siret', 'n siret', 'numero siret', 'no siret', 'siret siege', 'num siret'],
-  commune: ['commune', 'ville', 'localite', 'town', 'city', 'ville siege', 'municipality'],
+  commune: [
+    'commune',
+    'ville',
+    'localite',
+    'town',
+    'city',
+    'ville siege',
+    'municipality',
+    'headquarters location',
+    'hq city',
+  ],
   commune_code: [
     'code commune',
     'commune code',
@@ -173,7 +192,20 @@ const headings: Readonly<Record<ImportField, readonly string[]>> = {
     'lat long',
     'lat lon',
   ],
-  website: ['site', 'site web', 'site internet', 'website', 'url', 'web', 'site web entreprise', 'lien'],
+  website: [
+    'site',
+    'site web',
+    'site internet',
+    'website',
+    'url',
+    'web',
+    'site web entreprise',
+    'lien',
+    'website url',
+    'url du site web',
+    'company domain name',
+    'nom de domaine de l entreprise',
+  ],
   layer: ['couche', 'layer'],
   domains: [
     'domaines',
@@ -184,6 +216,15 @@ const headings: Readonly<Record<ImportField, readonly string[]>> = {
     'secteurs',
     'thematique',
     'thematiques',
+    'domaine technologique',
+    'domaine d activite',
+    'secteur d activite',
+    'secteurs d activite',
+    'filiere',
+    'sector',
+    'sectors',
+    'industry',
+    'industries',
     // The territory’s own, as our files name them: read beside the others.
     'subdomains',
     'sous domaines',
@@ -198,6 +239,14 @@ const headings: Readonly<Record<ImportField, readonly string[]>> = {
     'debut d activite',
     'creee en',
     'founded',
+    'founded date',
+    'founded on',
+    'year founded',
+    'launch date',
+    'launch year',
+    'annee de fondation',
+    'date immatriculation',
+    'date d immatriculation',
     'date creation structure',
   ],
   active_until: [
@@ -207,6 +256,7 @@ const headings: Readonly<Record<ImportField, readonly string[]>> = {
     'fin d activite',
     'fermeture',
     'closed',
+    'closed date',
   ],
   summary_fr: [
     'summary fr',
@@ -243,8 +293,6 @@ export interface MappedColumn {
   /** 0 for the first. */
   readonly index: number;
   readonly heading: string;
-  /** Which of the columns so headed, 1 for the first: headings repeat. */
-  readonly nth: number;
   readonly field: ImportField | null;
   /** Set where it holds a figure of a year; its field is then null. */
   readonly figure?: FigureColumn;
@@ -254,45 +302,7 @@ export interface MappedColumn {
   readonly dateOrder?: DateOrder;
   readonly foundOrder?: DateOrder | null;
   readonly decimalMark?: DecimalMark | null;
-}
-
-/** What is remembered of a column, whatever its place in the next edition of the list. */
-export function columnMemory({ heading, nth }: Pick<MappedColumn, 'heading' | 'nth'>): string {
-  return nth === 1 ? headingKey(heading) : `${headingKey(heading)} #${nth}`;
-}
-
-/**
- * The columns under a header, each with the field that was chosen for it last time, else the one its heading names, each
- * field given once. A column without a heading is nobody's, and can be chosen.
- */
-export function proposeColumns(
-  header: readonly string[],
-  remembered: ReadonlyMap<string, ImportField | null>,
-): MappedColumn[] {
-  const seen = new Map<string, number>();
-  const given = new Set<ImportField>();
-  return header.map((heading, index) => {
-    const key = headingKey(heading);
-    const nth = (seen.get(key) ?? 0) + 1;
-    seen.set(key, nth);
-    const memory = columnMemory({ heading, nth });
-    const wanted = remembered.has(memory) ? (remembered.get(memory) ?? null) : fieldOfHeading(heading);
-    const free = wanted !== null && (!given.has(wanted) || gatheredFields.includes(wanted));
-    if (wanted !== null && free) given.add(wanted);
-    return { index, heading, nth, field: free ? wanted : null };
-  });
-}
-
-export type MappingFault = { readonly code: 'NAME_NOT_MAPPED' | 'FIELD_TWICE'; readonly field: ImportField };
-
-/** Everything that keeps these columns from being read. */
-export function mappingFaults(columns: readonly MappedColumn[]): MappingFault[] {
-  const faults: MappingFault[] = [];
-  const chosen = columns.flatMap((column) => (column.field === null ? [] : [column.field]));
-  if (!chosen.includes('name')) faults.push({ code: 'NAME_NOT_MAPPED', field: 'name' });
-  for (const field of importFields) {
-    const times = chosen.filter((one) => one === field).length;
-    if (times > 1 && !gatheredFields.includes(field)) faults.push({ code: 'FIELD_TWICE', field });
-  }
-  return faults;
+  readonly values?: ColumnChoice['values'];
+  /** Set where it fills one of the territory's own columns. The key is null until the import creates it. */
+  readonly own?: { readonly type: FieldType; readonly key: string | null };
 }

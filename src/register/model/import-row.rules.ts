@@ -13,6 +13,7 @@ export type RowFaultCode =
 /** Why a row is set aside until somebody says what it is. */
 export type RowAlertCode =
   | 'NOT_AN_ACTOR'
+  | 'ROW_HIDDEN'
   | 'NAME_IS_URL'
   | 'NAME_IS_SENTENCE'
   | 'NAME_IS_PERSON'
@@ -24,6 +25,7 @@ export type RowAlertCode =
 export type RowNoteCode =
   | 'HEADER_REPEATED'
   | 'HIDDEN_MARKS'
+  | 'NOT_CALCULATED'
   | 'SIREN_KEY_WRONG'
   | 'SIREN_LENGTH'
   | 'SIREN_NOT_A_NUMBER'
@@ -66,6 +68,8 @@ export type RowNoteCode =
   | 'HOMONYM'
   | 'SAME_AS_LINE'
   | 'LISTED_AGAIN'
+  | 'OWN_VALUE'
+  | 'OWN_VALUE_UNREAD'
   | 'FIGURE_ADDED'
   | 'FIGURE_BESIDE'
   | 'FIGURE_IN_WORDS'
@@ -75,6 +79,8 @@ export type RowNoteCode =
 
 export type RowCode = RowFaultCode | RowAlertCode | RowNoteCode;
 
+type OwnValue = string | readonly string[] | null;
+
 export interface RowRemark<Code extends RowCode = RowCode> {
   readonly code: Code;
   readonly field?: ImportField;
@@ -82,6 +88,8 @@ export interface RowRemark<Code extends RowCode = RowCode> {
   readonly text?: string;
   /** The figure as it will be stored. */
   readonly stored?: { readonly cents: string } | { readonly number: string };
+  /** The value that the row gives to an own column or as an own kind, from this column of the file. */
+  readonly own?: { readonly column: number; readonly value: OwnValue; readonly before: OwnValue };
   /** Other lines of the file. */
   readonly lines?: readonly number[];
   /** Names of actors of the register. */
@@ -90,6 +98,7 @@ export interface RowRemark<Code extends RowCode = RowCode> {
 
 const held: readonly RowCode[] = [
   'NOT_AN_ACTOR',
+  'ROW_HIDDEN',
   'NAME_IS_URL',
   'NAME_IS_SENTENCE',
   'NAME_IS_PERSON',

@@ -6,7 +6,7 @@ import type { SheetKind } from '#kit/tables/upload.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import type { Kind, RelationType } from '../core/vocabulary.rules.ts';
 import type { ActorColumns, ActorField, FieldContent, ValueContent } from './actor-fields.rules.ts';
-import type { ImportField, MappedColumn } from './import-fields.rules.ts';
+import type { MappedColumn } from './import-fields.rules.ts';
 import type { Difference, ImportSource, Outcome, PlannedLink } from './import-plan.rules.ts';
 import type { ImportState, RowRemark } from './import-row.rules.ts';
 import type { FigureKind, Measure, UnknownReason } from './indicator.rules.ts';
@@ -184,16 +184,6 @@ export type ImportTables = {
     site: Jsonb<GivenSite> | null;
     source: Jsonb<ImportSource> | null;
     actor_id: string | null;
-  };
-  'register.import_mapping': {
-    territory_id: string;
-    id: string;
-    source_words: string;
-    columns: Jsonb<Readonly<Record<string, ImportField | null>>>;
-    default_kind: Kind | null;
-    default_inclusion: string | null;
-    at: Date;
-    mandate_id: string;
   };
   'register.field_value': {
     id: string;

@@ -81,9 +81,13 @@ export interface ReadDomains {
 export function readDomains(cell: string, own: ReadonlyMap<string, string> = new Map()): ReadDomains {
   const known = new Set<string>();
   const unknown: string[] = [];
-  for (const part of partsOf(cell)) {
-    // The territory's own come first: one may be older than a shipped sector of the same name.
-    const domain = own.get(headingKey(part)) ?? readDomain(part);
+  // The territory's own come first: one may be older than a shipped sector of the same name.
+  const read = (name: string): string | null => own.get(headingKey(name)) ?? readDomain(name);
+  // A name may hold a comma.
+  for (const part of partsOf(cell, 'bars only').flatMap((whole) =>
+    read(whole) ? [whole] : partsOf(whole),
+  )) {
+    const domain = read(part);
     if (domain === null) unknown.push(part);
     else known.add(domain);
   }

@@ -1,5 +1,5 @@
 import assert from 'node:assert/strict';
-import { judgeList } from '../../../test/harness/import-steps.ts';
+import { beginImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { story, type World } from '../../../test/harness/world.ts';
 
 const team = (world: World) => world.enter('mandate/territory-lead');
@@ -23,7 +23,7 @@ story(
   'the team adds a field of its own: lists that name it are understood; withdrawn, they no longer are',
   async (world) => {
     const lead = await team(world);
-    assert.match((await judgeList(lead, list)).text, /domaine non reconnu : « E-commerce »/);
+    assert.match((await beginImport(lead, list)).text, /Valeurs non reconnues.*« E-commerce »/);
     const form = (await lead.get(path)).form('Ajouter ce sous-domaine');
     const typed = {
       ...form.fields,
@@ -55,11 +55,12 @@ story(
     const read = await judgeList(lead, list);
     assert.match(read.text, /Domaines : Commerce : e-commerce \(ajouté\)/);
     assert.doesNotMatch(read.text, /domaine non reconnu/);
+    assert.doesNotMatch((await beginImport(lead, list)).text, /Valeurs non reconnues.*« E-commerce »/);
 
     const action = added.root.querySelector('form[action$="/retrait"]')?.getAttribute('action') ?? '';
     assert.doesNotMatch((await lead.post(action, {})).text, /Vendre en ligne/);
     await lead.post(action, {});
-    assert.match((await judgeList(lead, list)).text, /domaine non reconnu/);
+    assert.match((await beginImport(lead, list)).text, /Valeurs non reconnues.*« E-commerce »/);
     const back = await lead.post(form.action, { ...typed, once: `${form.fields['once']}-3` });
     assert.match(back.text, /Vendre en ligne/, 'a field withdrawn may come back');
   },

@@ -17,8 +17,8 @@ export const importWords = {
     en: 'a .csv, .txt or .xlsx file with a header row and a column of names;',
   },
   emptySource: {
-    fr: 'son titre et son auteur, même pour un document interne.',
-    en: 'its title and author, even for an internal document.',
+    fr: 'son titre et son éditeur, s’il ne vient pas de votre équipe.',
+    en: 'its title and publisher, if it does not come from your team.',
   },
   number: { fr: (n: string) => `Import n° ${n}`, en: (n: string) => `Import no. ${n}` },
   colNumber: { fr: 'Import', en: 'Import' },
@@ -36,16 +36,27 @@ export const importWords = {
 
   fileTitle: { fr: 'Nouvel import : le fichier', en: 'New import: the file' },
   fileLead: {
-    fr: 'Rien n’est ajouté au registre avant votre confirmation.',
-    en: 'Nothing is added to the register until you confirm.',
+    fr: 'Une liste d’organisations, ou des levées de fonds et des chiffres. Rien n’est ajouté avant votre confirmation.',
+    en: 'A list of organisations, or funding and figures. Nothing is added until you confirm.',
   },
   file: { fr: 'Fichier', en: 'File' },
   fileHint: {
     fr: 'CSV, TSV, classeur XLSX ou ODS, ou archive zip de ces fichiers. 100 Mo, 100 000 lignes et 1 000 colonnes au plus ; 250 Mo une fois décompressé.',
     en: 'CSV, TSV, an XLSX or ODS workbook, or a zip of those. At most 100 MB, 100,000 rows and 1,000 columns; 250 MB once unpacked.',
   },
+  origin: { fr: 'Source des données', en: 'Source of the data' },
+  originOwn: { fr: 'Ce sont les données de l’équipe', en: 'It is the team’s own data' },
+  originOwnHint: {
+    fr: 'Les fiches citeront le nom du fichier, votre organisation et la date du jour.',
+    en: 'Profiles will cite the file’s name, your organisation and today’s date.',
+  },
+  originCited: { fr: 'Je veux citer une autre source', en: 'I want to cite another source' },
   readFile: { fr: 'Envoyer le fichier', en: 'Upload the file' },
   sourceTitle: { fr: 'Nouvel import : la source', en: 'New import: the source' },
+  sourceLead: {
+    fr: 'Si c’est un fichier de l’équipe, laissez le titre et l’éditeur vides : les fiches citeront le nom du fichier et votre organisation.',
+    en: 'If it is the team’s own file, leave the title and publisher blank: profiles will cite the file’s name and your organisation.',
+  },
   fileRead: {
     fr: (name: string, rows: string) => `« ${name} » est lisible : ${rows}. Rien n’est encore importé.`,
     en: (name: string, rows: string) => `"${name}" was read: ${rows}. Nothing has been imported yet.`,

@@ -51,6 +51,34 @@ export function sourceFaults(given: GivenSource, today: string): SourceFault[] {
   return faults;
 }
 
+/** The source of a file. Where none is cited, it is the team's own: the file's name, the team and the day. */
+export function withOwnFile(
+  given: Partial<GivenSource>,
+  fileName: string,
+  team: string,
+  today: string,
+): GivenSource {
+  const {
+    title = '',
+    publisher = '',
+    url = '',
+    published = '',
+    readOn = '',
+    licence = '',
+    mark = '',
+  } = given;
+  if (`${title}${publisher}${url}` !== '') return { title, publisher, url, published, readOn, licence, mark };
+  return {
+    title: fileName,
+    publisher: team,
+    url,
+    published: published || today,
+    readOn: readOn || today,
+    licence,
+    mark: mark || 'S',
+  };
+}
+
 /** A source without faults, as it is kept. */
 export function sourceOf(given: GivenSource): ImportSource {
   return {

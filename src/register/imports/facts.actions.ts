@@ -1,45 +1,73 @@
 import { sql } from 'kysely';
-import { type Repeated, runAction } from '#journal/action.ts';
+import type { Repeated } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
-import { newId } from '#kit/base/ids.ts';
+import { newId, sha256 } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
-import { those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
-import { figurePermissions } from '../core/permissions.ts';
-import { territoryOf } from '../core/territory.queries.ts';
+import type { ChosenRow } from '#kit/imports/rows.ts';
+import type { Choices } from '#kit/imports/target.ts';
+import { factsMandate, type NewFact, storeFacts, storeWithdrawals } from '../company-facts/facts.actions.ts';
+import { withProgress } from '../core/progress.actions.ts';
+import { mayImport } from '../model/import-row.rules.ts';
 import { storeSource } from '../sources/actions.ts';
-import { factsMandate, type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
-import { type FactsImport, plannedImport } from './import.queries.ts';
-import type { FactsDraft, PlannedFact } from './import-plan.rules.ts';
+import { settleImport } from './apply.actions.ts';
+import { clearPreview, storeChoices } from './choices.actions.ts';
+import { type FactsImport, plannedImport } from './facts.queries.ts';
+import type { PlannedFact } from './facts-plan.rules.ts';
+import { factsTable } from './facts-table.rules.ts';
+import { storeJudged } from './preview.actions.ts';
+import { findImport, holdImport } from './queries.ts';
+import { markUndone } from './undo.actions.ts';
 
 const alreadyDone: Repeated = { field: null, code: 'ALREADY_DONE' };
 
-/** Keeps a file for its preview. Answers the import's id. */
-export function startFactsImport(
+/** Reads a file of facts with these choices, and keeps it for its preview under the id of its import. */
+export async function previewFacts(
   ctx: Ctx,
   viewer: Viewer,
-  draft: FactsDraft & { readonly fileName: string; readonly once: string },
-): Promise<Result<string, Repeated>> {
+  id: string,
+  choices: Choices,
+  rows: readonly ChosenRow[],
+): Promise<Result<null, 'NO_LONGER_A_DRAFT'>> {
   const mandateId = factsMandate(viewer);
   const at = ctx.now();
-  const id = newId(at);
-  return runAction<string, Repeated>(ctx, {
-    allowed: those(figurePermissions, 'figure.enter'),
-    once: draft.once,
-    events: { event: 'company_facts.uploaded', subject: `register/company-fact-import/${id}` },
-    work: async (tx) => {
+  const event = { event: 'company_facts.uploaded', subject: `register/company-fact-import/${id}` };
+  return withProgress(ctx, id, () =>
+    record<null, 'NO_LONGER_A_DRAFT'>(ctx, event, async (tx) => {
+      const held = found(await holdImport(tx, viewer.acting?.organisationId ?? '', id));
+      if (!mayImport(held.state, 'judge')) return refuse('NO_LONGER_A_DRAFT');
+      const others = held.seen.sheets.filter(
+        (one) => one.name !== choices.sheet && !one.hidden && one.rowCount > 0,
+      );
+      const table = factsTable(
+        choices,
+        rows,
+        others.map((one) => one.name),
+      );
+      await clearPreview(tx, id);
       await sql`insert into register.company_fact_import (id, territory_id, file_name, content, source, confidential, state, at, mandate_id)
-        values (${id}::uuid, ${territoryOf(ctx)}, ${draft.fileName}, ${JSON.stringify(draft.table)}::jsonb,
-          ${JSON.stringify(draft.source)}::jsonb, ${draft.confidential}, 'draft', ${at}::timestamptz, ${mandateId}::uuid)`.execute(
+        values (${id}::uuid, ${held.territoryId}::uuid, ${held.fileName}, ${JSON.stringify(table)}::jsonb,
+          ${JSON.stringify(held.source)}::jsonb, ${Boolean(choices.answers['confidential'])}, 'draft', ${at}::timestamptz, ${mandateId}::uuid)`.execute(
         tx,
       );
-      return ok(id);
-    },
-  });
+      await storeJudged(tx, id, {
+        sheet: choices.sheet,
+        headerLine: choices.headerLine,
+        columns: [],
+        defaultKind: null,
+        defaultInclusion: null,
+        // The list of imports shows only their sum.
+        counts: { created: 0, updated: rows.length, unchanged: 0, refused: 0, alert: 0 },
+        difference: sha256(JSON.stringify(choices)),
+      });
+      await storeChoices(tx, held, choices, mandateId, at);
+      return ok(null);
+    }),
+  );
 }
 
 async function changeState(
@@ -76,14 +104,17 @@ async function newFacts(tx: Tx, planned: readonly PlannedFact[], at: Date): Prom
 
 type ApplyRefusal = Repeated | { readonly field: null; readonly code: 'CHANGED_SINCE' };
 
-/** Stores the readable facts of a draft. */
+/** Stores the readable facts of a draft. `difference` names the choices that were previewed; a program may leave it empty. */
 export async function applyFactsImport(
   ctx: Ctx,
   viewer: Viewer,
   id: string,
+  difference: string,
 ): Promise<Result<null, ApplyRefusal>> {
   const mandateId = factsMandate(viewer);
   const at = ctx.now();
+  const territory = viewer.acting?.organisationId ?? '';
+  const shown = difference || (await findImport(ctx.db, territory, id))?.judged?.difference;
   const { facts } = found(await plannedImport(ctx, id, civilDay(at))).plan;
   const added = facts.filter((one) => one.outcome === 'new' || one.outcome === 'repeat');
   const hidden = facts.filter((one) => one.outcome === 'hidden');
@@ -91,7 +122,12 @@ export async function applyFactsImport(
     ctx,
     { event: 'company_facts.imported', subject: `register/company-fact-import/${id}` },
     async (tx) => {
+      const held = await holdImport(tx, territory, id);
+      if (held?.judged && held.judged.difference !== shown)
+        return refuse({ field: null, code: 'CHANGED_SINCE' });
       if (!(await changeState(tx, id, 'draft', 'applied'))) return refuse(alreadyDone);
+      if (held?.judged)
+        await settleImport(tx, id, held.judged.counts, await storeSource(tx, held.source, at), mandateId, at);
       await storeFacts(tx, await newFacts(tx, added, at), { importId: id, mandateId, at });
       // Not tied to the import: undoing it must neither lose these facts nor publish them again.
       await storeWithdrawals(
@@ -117,6 +153,7 @@ export async function undoFactsImport(ctx: Ctx, viewer: Viewer, id: string): Pro
     { event: 'company_facts.undone', subject: `register/company-fact-import/${id}` },
     async (tx) => {
       if (!(await changeState(tx, id, 'applied', 'undone'))) return refuse(alreadyDone);
+      await markUndone(tx, id, mandateId, at);
       await sql`insert into register.company_fact_withdrawal (fact_id, at, mandate_id)
         select id, ${at}::timestamptz, ${mandateId}::uuid from register.company_fact where import_id = ${id}::uuid
         on conflict do nothing`.execute(tx);

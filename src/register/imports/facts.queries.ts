@@ -1,10 +1,10 @@
 import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import { knownActors } from '../actors/lookup.queries.ts';
+import { companiesWithConfidentialFacts } from '../company-facts/facts.queries.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
-import { companiesWithConfidentialFacts } from './facts.queries.ts';
-import { type FactsDraft, type FactsPlan, planFacts } from './import-plan.rules.ts';
+import { type FactsDraft, type FactsPlan, planFacts } from './facts-plan.rules.ts';
 
 export interface FactsImport {
   readonly id: string;
@@ -18,9 +18,12 @@ export interface FactsImport {
 const columns = sql`i.id, i.file_name as "fileName", i.state, i.at,
   (select count(*)::int from register.standing_company_fact as f where f.import_id = i.id) as standing`;
 
+/** The imports of earlier releases, which have no row in `register.import`. */
 export async function listFactImports(ctx: Reader): Promise<FactsImport[]> {
   const { rows } = await sql<FactsImport>`select ${columns} from register.company_fact_import as i
-    where ${owned(ctx, 'i')} order by i.at desc, i.id desc`.execute(ctx.db);
+    where ${owned(ctx, 'i')} and not exists (select from register.import as later where later.id = i.id) order by i.at desc, i.id desc`.execute(
+    ctx.db,
+  );
   return rows;
 }
 

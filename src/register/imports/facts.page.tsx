@@ -1,63 +1,47 @@
-import { readFile } from 'node:fs/promises';
 import type { VNode } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import { refuse } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { csvDownload } from '#kit/http/answers.ts';
-import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { sheetFaultSentence } from '#kit/tables/messages.ts';
-import { SheetFault } from '#kit/tables/sheet.ts';
-import { tableExtensions, tableUpload } from '#kit/tables/upload.ts';
+import { unknownValues, withValues } from '#kit/imports/values.ts';
+import { sheetKindOf, tableExtensions, tableUpload } from '#kit/tables/upload.ts';
 import { Fact } from '#kit/ui/fact.tsx';
-import type { Crumb } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
-import { listWords } from '../core/messages.ts';
+import { typeText } from '../company-facts/display.rules.ts';
+import { FactDetails, FactValue } from '../company-facts/facts.component.tsx';
+import { markQuestion } from '../company-facts/form.component.tsx';
+import { factFaultWords, factFormWords, factWords } from '../company-facts/messages.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { fullSource } from '../figures/forms.rules.ts';
 import { sourceGiven, sourceQuestions } from '../figures/source-form.page.ts';
-import { sourceFaultWords } from '../sources/messages.ts';
+import { importFaultWords } from '../sources/messages.ts';
 import { listedSources } from '../sources/queries.ts';
-import { sourceFaults, sourceOf } from '../sources/rules.ts';
-import { typeText } from './display.rules.ts';
-import { FactDetails, FactValue } from './facts.component.tsx';
-import { markQuestion } from './form.component.tsx';
-import { applyFactsImport, startFactsImport, undoFactsImport } from './import.actions.ts';
-import {
-  factImportWords,
-  fileFaultWords,
-  outcomeWords,
-  rowFaultWords,
-  templateText,
-} from './import.messages.ts';
-import { type FactsImport, listFactImports, type PlannedImport, plannedImport } from './import.queries.ts';
-import { type FileFault, readFactsFile } from './import-file.rules.ts';
-import type { PlannedFact } from './import-plan.rules.ts';
-import { factFaultWords, factFormWords, factWords, overviewWords } from './messages.ts';
-
-const base = '/acteurs/faits-entreprises';
-
-export function overviewCrumbs(lang: Lang): Crumb[] {
-  return [
-    { path: '/acteurs', label: listWords.title[lang] },
-    { path: base, label: overviewWords.title[lang] },
-  ];
-}
+import { openQuestions } from './choice-faults.messages.ts';
+import { earlierChoices } from './choices.queries.ts';
+import { proposeChoices } from './choices.rules.ts';
+import { keptRows } from './columns.page.tsx';
+import { abandonForm } from './detail-forms.page.ts';
+import { applyFactsImport, previewFacts, undoFactsImport } from './facts.actions.ts';
+import { factImportWords, outcomeWords, rowFaultWords, templateText } from './facts.messages.ts';
+import { type FactsImport, listFactImports, type PlannedImport, plannedImport } from './facts.queries.ts';
+import type { PlannedFact } from './facts-plan.rules.ts';
+import { factsTarget } from './facts-target.rules.ts';
+import { FactsLayouts } from './file-notes.component.tsx';
+import { factsImportPath, importCrumbs, importsPath } from './layout.page.tsx';
+import { findImport } from './queries.ts';
+import { importStepsWords } from './steps.messages.ts';
+import { keepFile, startImport } from './upload.actions.ts';
+import { readSheets } from './upload.page.tsx';
 
 export const showTemplate: Screen = ({ lang }) =>
   csvDownload(templateText[lang].replaceAll('\n', '\r\n'), 'modele-faits.csv');
 
-function fileObjection(fault: FileFault, lang: Lang): Objection<keyof typeof fileFaultWords> {
-  if (fault instanceof SheetFault)
-    return { field: 'files', code: 'SHEET_FAULT', text: sheetFaultSentence(fault, lang) };
-  return { field: 'files', ...fault };
-}
-
-/** /acteurs/faits-entreprises/import: the file and its source. */
+/** /acteurs/faits-entreprises/import: a file of facts and its source in one post. It goes straight to the preview when nothing is in doubt. */
 export const uploadForm: ActScreens = actScreens({
   load: async ({ ctx }: Visit) => ({ sources: await listedSources(ctx) }),
   page: (visit, { sources }) => {
@@ -66,12 +50,8 @@ export const uploadForm: ActScreens = actScreens({
     return {
       title: w.title,
       lead: w.lead,
-      crumbs: overviewCrumbs(lang),
-      before: (
-        <p>
-          {w.layouts} <a href={visit.href(`${base}/modele.csv`)}>{w.template}</a>
-        </p>
-      ),
+      crumbs: importCrumbs(visit),
+      before: <FactsLayouts visit={visit} />,
       questions: [
         { kind: 'files', name: 'files', label: w.file, hint: w.fileHint, accept: tableExtensions },
         {
@@ -86,28 +66,42 @@ export const uploadForm: ActScreens = actScreens({
       button: w.preview,
     };
   },
-  act: async ({ ctx, viewer, lang }, { sources }, { form, files: [file], once }) => {
+  act: async (visit, { sources }, { form, files: [file], once }) => {
+    const { ctx, viewer, lang } = visit;
+    if (file === undefined) return refuse({ field: 'files', code: 'FILE_MISSING' as const });
+    const seen = await readSheets(file, lang);
+    if (!seen.ok) return refuse(...seen.refusals.map((one) => ({ ...one, field: 'files' })));
+    const kept = await keepFile(ctx, viewer, file, sheetKindOf(file.type));
     const source = fullSource(sourceGiven(form), sources);
-    const faults = sourceFaults(source, civilDay(ctx.now()));
-    type Refusal = Objection<keyof typeof fileFaultWords | keyof typeof sourceFaultWords>;
-    if (file === undefined) return refuse<Refusal>({ field: 'files', code: 'FILE_MISSING' }, ...faults);
-    const table = await readFactsFile(await readFile(file.path));
-    if (!table.ok)
-      return refuse<Refusal>(...table.refusals.map((one) => fileObjection(one, lang)), ...faults);
-    if (faults.length > 0) return refuse<Refusal>(...faults);
-    const confidential = form.text('confidential') !== '';
-    return startFactsImport(ctx, viewer, {
-      table: table.value,
-      source: sourceOf(source),
-      confidential,
-      fileName: file.name,
-      once,
-    });
+    const begun = await startImport(ctx, viewer, { fileId: kept.id, source, once, seen: seen.value });
+    return begun.ok
+      ? ok(await firstPreview(visit, begun.value, form.text('confidential') ? 'yes' : ''))
+      : begun;
   },
-  refusals: { ...sourceFaultWords, ...fileFaultWords },
-  next: (id: string) => `${base}/import/${id}`,
+  refusals: importFaultWords as Readonly<Record<string, Said>>,
+  next: (path: string) => path,
   files: { ...tableUpload, maxCount: 1 },
 });
+
+/** Previews a new file as its headings suggest. Answers the address of the preview, or of the page that asks what is in doubt. */
+async function firstPreview(visit: Visit, id: string, confidential: string): Promise<string> {
+  const { ctx, viewer } = visit;
+  const draft = found(await findImport(ctx.db, viewer.acting?.organisationId ?? '', id));
+  const { sheet, choices: proposed } = proposeChoices(factsTarget, draft.seen.sheets);
+  const rows = await keptRows(visit, draft, factsTarget, proposed);
+  const unknown = unknownValues(factsTarget, proposed, rows.ok ? rows.value : []);
+  const choices = withValues(
+    factsTarget,
+    { ...proposed, answers: { confidential } },
+    unknown,
+    await earlierChoices(ctx, draft),
+  );
+  if (rows.ok && openQuestions(factsTarget, sheet, choices).length === 0) {
+    await previewFacts(ctx, viewer, id, choices, rows.value);
+    return `${factsImportPath}/${id}`;
+  }
+  return `${importsPath}/${id}/colonnes?contenu=facts&questions${confidential && '&confidentiel'}`;
+}
 
 export async function earlierImports(visit: Visit): Promise<VNode> {
   const { lang } = visit;
@@ -120,7 +114,10 @@ export async function earlierImports(visit: Visit): Promise<VNode> {
       caption={w.imports}
       rows={await listFactImports(visit.ctx)}
       columns={[
-        { head: w.file, cell: (one) => <a href={visit.href(`${base}/import/${one.id}`)}>{one.fileName}</a> },
+        {
+          head: w.file,
+          cell: (one) => <a href={visit.href(`${factsImportPath}/${one.id}`)}>{one.fileName}</a>,
+        },
         { head: factWords.date[lang], cell: (one) => formatDay(one.at, lang) },
         { head: w.outcome, cell: (one) => w[one.state] },
       ]}
@@ -139,6 +136,7 @@ function Counts({ lang, draft: { plan, table } }: { lang: Lang; draft: PlannedIm
       term,
       n > 0 ? formatNumber(n, lang) : '',
     ]),
+    [w.emptiedKinds, table.emptiedKinds?.slice(0, 50).join(', ')],
     [w.ignored, table.ignored.join(', ')],
     [w.setAside, table.setAside.slice(0, 50).join(', ')],
     [w.otherSheets, table.otherSheets.join(', ')],
@@ -205,8 +203,10 @@ function Preview({ visit, draft }: { visit: Visit; draft: PlannedImport }): VNod
 
 /** /acteurs/faits-entreprises/import/:id: the preview and its confirmation; once stored, the undo. */
 export const previewForm: ActScreens = actScreens({
-  load: async ({ ctx, params }: Visit) =>
-    found(await plannedImport(ctx, params['id'] ?? '', civilDay(ctx.now()))),
+  load: async ({ ctx, params, viewer }: Visit) => {
+    const draft = found(await plannedImport(ctx, params['id'] ?? '', civilDay(ctx.now())));
+    return { ...draft, upload: await findImport(ctx.db, viewer.acting?.organisationId ?? '', draft.id) };
+  },
   page: (visit, draft) => {
     const w = inLang(factImportWords, visit.lang);
     const isEmpty = draft.plan.facts.every((one) => one.outcome === 'known');
@@ -223,16 +223,32 @@ export const previewForm: ActScreens = actScreens({
     return {
       ...texts[draft.state],
       kicker: draft.fileName,
-      crumbs: overviewCrumbs(visit.lang),
+      crumbs: importCrumbs(visit),
       before: <Preview visit={visit} draft={draft} />,
       questions: [],
-      hidden: { act: draft.state === 'draft' ? 'apply' : 'undo' },
+      hidden: {
+        act: draft.state === 'draft' ? 'apply' : 'undo',
+        difference: draft.upload?.judged?.difference ?? '',
+      },
+      after: draft.upload?.state === 'draft' && (
+        <div class="row">
+          <a class="button" data-kind="secondary" href={visit.href(`${importsPath}/${draft.id}/colonnes`)}>
+            {importStepsWords.changeColumns[visit.lang]}
+          </a>
+          <abandonForm.Form visit={visit} thing={draft.upload} />
+        </div>
+      ),
     };
   },
   act: async ({ ctx, viewer }, { id }, { form }) => {
-    const done = await (form.text('act') === 'undo' ? undoFactsImport : applyFactsImport)(ctx, viewer, id);
+    const done = await (form.text('act') === 'undo' ? undoFactsImport : applyFactsImport)(
+      ctx,
+      viewer,
+      id,
+      form.text('difference'),
+    );
     return done.ok ? { ...done, value: id } : done;
   },
   refusals: factFaultWords,
-  next: (id: string) => `${base}/import/${id}`,
+  next: (id: string) => `${factsImportPath}/${id}`,
 });

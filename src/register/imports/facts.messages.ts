@@ -1,6 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { Outcome, RowFaultCode } from './import-plan.rules.ts';
-import { factFaultWords } from './messages.ts';
+import { factFaultWords } from '../company-facts/messages.ts';
+import type { Outcome, RowFaultCode } from './facts-plan.rules.ts';
 
 export const factImportWords = {
   title: { fr: 'Importer des levées de fonds et chiffres', en: 'Import funding and figures' },
@@ -9,8 +9,8 @@ export const factImportWords = {
     en: 'A spreadsheet of funding rounds, accounts or offices, for companies already in the directory. You see a preview before anything is saved.',
   },
   layouts: {
-    fr: 'Mettez une donnée par ligne, comme dans le modèle, ou une entreprise par ligne avec des colonnes comme « CA 2024 (k€) » et « Effectif 2024 ».',
-    en: 'Use one row per entry, as in the template, or one row per company with columns such as “Turnover 2024 (k€)” and “Headcount 2024”.',
+    fr: 'Pour des levées de fonds et des chiffres, mettez une donnée par ligne, comme dans le modèle, ou une entreprise par ligne avec des colonnes comme « CA 2024 (k€) » et « Effectif 2024 ».',
+    en: 'For funding and figures, use one row per entry, as in the template, or one row per company with columns such as “Turnover 2024 (k€)” and “Headcount 2024”.',
   },
   template: { fr: 'Télécharger le modèle (CSV)', en: 'Download the template (CSV)' },
   file: { fr: 'Fichier', en: 'File' },
@@ -18,6 +18,25 @@ export const factImportWords = {
   allConfidential: {
     fr: 'Toutes les données de ce fichier sont confidentielles',
     en: 'All the data in this file is confidential',
+  },
+  visibility: { fr: 'Confidentialité', en: 'Confidentiality' },
+  visibilityPublic: {
+    fr: 'Données publiques, sauf les lignes marquées confidentielles',
+    en: 'Public, except rows marked as confidential',
+  },
+  factType: { fr: 'Type des données', en: 'Type of the entries' },
+  factTypeHint: { fr: 'Aucune colonne choisie ne l’indique.', en: 'No chosen column gives it.' },
+  choose: { fr: 'À choisir', en: 'Choose' },
+  roundsByDefault: { fr: 'Par défaut : levées de fonds', en: 'Default: funding rounds' },
+  amounts: { fr: 'Montants', en: 'Amounts' },
+  amountsInColumn: {
+    fr: 'Ils sont dans une colonne, à choisir ci-dessus',
+    en: 'They are in a column, to be chosen above',
+  },
+  amountsUndisclosed: { fr: 'Ils ne sont pas communiqués', en: 'They are undisclosed' },
+  emptiedKinds: {
+    fr: 'Types de tour non reconnus, laissés vides',
+    en: 'Unrecognised round types, left empty',
   },
   preview: { fr: 'Voir l’aperçu', en: 'Show the preview' },
   previewTitle: { fr: 'Aperçu de l’import', en: 'Import preview' },
@@ -39,7 +58,10 @@ export const factImportWords = {
   apply: { fr: 'Importer ces données', en: 'Import these entries' },
   undo: { fr: 'Annuler cet import', en: 'Undo this import' },
   nothing: { fr: 'Ce fichier ne contient aucune donnée nouvelle.', en: 'This file contains nothing new.' },
-  imports: { fr: 'Imports précédents', en: 'Earlier imports' },
+  imports: {
+    fr: 'Imports précédents de levées de fonds et chiffres',
+    en: 'Earlier imports of funding and figures',
+  },
   facts: { fr: 'Données lues', en: 'Entries read' },
   faults: { fr: 'Erreurs', en: 'Errors' },
   faultsNote: {
@@ -62,33 +84,32 @@ export const outcomeWords: Readonly<Record<Outcome, Said>> = {
   hidden: { fr: 'Devient confidentiel', en: 'Becomes confidential' },
 };
 
-export const fileFaultWords = {
-  FILE_MISSING: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
-  SHEET_FAULT: { fr: '{text}', en: '{text}' },
-  NO_COMPANY_COLUMN: {
-    fr: 'Il manque une colonne « Entreprise » ou « SIREN ». En-têtes lus : {text}.',
-    en: 'A “Company” or “SIREN” column is missing. Headings read: {text}.',
-  },
-  NO_FACT_COLUMN: {
-    fr: 'Il manque une colonne comme « Fait », « Montant » ou « CA 2024 ». En-têtes lus : {text}.',
-    en: 'A column such as “Fact”, “Amount” or “Turnover 2024” is missing. Headings read: {text}.',
-  },
-  COLUMN_TWICE: {
-    fr: 'Deux colonnes ont le même contenu : {text}. Renommez ou supprimez l’une d’elles.',
-    en: 'Two columns mean the same thing: {text}. Rename or delete one of them.',
-  },
-  UNIT_UNKNOWN: {
-    fr: 'L’unité de « {text} » n’est pas reconnue. Utilisez €, k€, M€ ou le code d’une devise.',
-    en: 'The unit of “{text}” is not recognised. Use €, k€, M€ or a currency code.',
-  },
-  NO_ROWS: {
-    fr: 'Ce fichier n’a aucune ligne sous ses en-têtes.',
-    en: 'This file has no rows under its headings.',
-  },
-} as const;
-
 export const rowFaultWords: Readonly<Record<RowFaultCode, Said>> = {
   ...factFaultWords,
+  CELLS_BEYOND: {
+    fr: 'La ligne a plus de cellules que d’en-têtes. Mettez entre guillemets les valeurs qui contiennent un séparateur.',
+    en: 'The row has more cells than headings. Put quotation marks around values that contain a separator.',
+  },
+  ROW_HIDDEN: {
+    fr: 'La ligne est masquée ou filtrée dans le classeur. Affichez-la pour l’importer.',
+    en: 'The row is hidden or filtered out in the workbook. Show it to import it.',
+  },
+  NOT_CALCULATED: {
+    fr: 'La formule n’a pas été calculée. Ouvrez le classeur dans un tableur et enregistrez-le.',
+    en: 'The formula was not calculated. Open the workbook in a spreadsheet program and save it.',
+  },
+  HEADCOUNT_CODES: {
+    fr: 'Cette colonne contient des codes de tranche de l’INSEE (03, 12, NN…), pas des nombres de personnes.',
+    en: 'This column contains INSEE size codes (03, 12, NN…), not numbers of people.',
+  },
+  LISTS_DIFFER: {
+    fr: 'Les listes de cette ligne n’ont pas le même nombre d’éléments. Mettez une donnée par ligne.',
+    en: 'The lists in this row have different lengths. Use one row per entry.',
+  },
+  VALUE_LEFT_OUT: {
+    fr: 'Ce type n’est pas reconnu. Choisissez à quoi il correspond dans « Modifier les colonnes ».',
+    en: 'This type is not recognised. Choose what it stands for under “Edit the columns”.',
+  },
   COMPANY_MISSING: {
     fr: 'Saisissez le nom de l’entreprise ou un SIREN valide.',
     en: 'Enter the company’s name or a valid SIREN.',

@@ -1,7 +1,19 @@
+import { splitCurrency } from '#kit/base/currency.ts';
 import { decimalMarkOf } from '#kit/base/decimal.ts';
 import { parseSiren, parseSiret } from '#kit/base/siren.ts';
 import { dateOrderOf } from '#kit/dates/parse-date.ts';
 import { ActorIndex, type KnownActor } from '../actors/name-index.rules.ts';
+import {
+  type Conventions,
+  type FactFaultCode,
+  factAsGiven,
+  type GivenFact,
+  givenFact,
+  parseFactKind,
+  parseFactType,
+  readFact,
+  saysNothing,
+} from '../company-facts/read-fact.rules.ts';
 import {
   allReports,
   type Company,
@@ -13,37 +25,24 @@ import {
 import { SameThingIndex } from '../figure-data/same-thing.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { readOrigin, sourceOfRow } from '../sources/rules.ts';
-import { type FactsTable, type FileColumn, isFactColumn } from './import-file.rules.ts';
 import {
-  type Conventions,
-  type FactFaultCode,
-  factAsGiven,
-  type GivenFact,
-  givenFact,
-  parseFactKind,
-  parseFactType,
-  readFact,
-  saysNothing,
-  splitCurrency,
-} from './read-fact.rules.ts';
+  dateOfRow,
+  type FactsTable,
+  type FileColumn,
+  isFactColumn,
+  type RowFault,
+  type TableFaultCode,
+} from './facts-table.rules.ts';
 
 export type RowFaultCode =
   | FactFaultCode
+  | TableFaultCode
   | 'COMPANY_MISSING'
   | 'COMPANY_UNKNOWN'
   | 'COMPANY_AMBIGUOUS'
   | 'SIREN_DIFFERS'
   | 'TYPE_UNKNOWN'
   | 'SOURCE_UNREAD';
-
-export interface RowFault {
-  readonly line: number;
-  readonly company: string;
-  /** The heading and the content of the cell at fault. */
-  readonly column: string;
-  readonly text: string;
-  readonly code: RowFaultCode;
-}
 
 /**
  * `repeat`: another report of something already there, stored and counted once. `known`: identical to a stored fact, and skipped.
@@ -63,7 +62,7 @@ export interface PlannedFact {
 
 export interface FactsPlan {
   readonly facts: readonly PlannedFact[];
-  readonly faults: readonly RowFault[];
+  readonly faults: readonly RowFault<RowFaultCode>[];
 }
 
 export interface FactsDraft {
@@ -93,7 +92,7 @@ function findCompany(index: ActorIndex, cell: Cell): KnownActor | RowFaultCode {
 }
 
 /** The type of the fact that a row describes in its general columns; `none` when only columns such as « CA 2024 » hold facts. */
-function typeOfRow(cell: Cell, columns: readonly FileColumn[]): FactType | 'none' | null {
+function typeOfRow(cell: Cell, { columns, type: chosen }: FactsTable): FactType | 'none' | null {
   const [type, kind] = [cell('type'), cell('kind')];
   const named = parseFactType(type) ?? (type === '' ? parseFactType(kind) : null);
   if (named !== null) return named === 'round' ? (parseFactType(kind) ?? named) : named;
@@ -103,7 +102,8 @@ function typeOfRow(cell: Cell, columns: readonly FileColumn[]): FactType | 'none
   const has = (name: string): boolean => columns.some((one) => one.name === name);
   if (columns.some(isFactColumn) && `${cell('value')}${kind}` === '') return 'none';
   if (has('type')) return null;
-  return has('value') || has('kind') ? 'round' : 'office';
+  if (has('kind')) return 'round';
+  return chosen ?? (has('value') ? 'round' : 'office');
 }
 
 interface Entry {
@@ -126,7 +126,11 @@ function entriesOf(
     const ofRow = column?.name === 'value' || !column?.currency ? row.currency : '';
     // A cell that names its own currency is not in the heading's.
     const currency = ofRow || (splitCurrency(value).currency ?? column?.currency ?? '');
-    return { type: of, at, given: { ...row, ...more, value, currency, date: column?.year ?? row.date } };
+    return {
+      type: of,
+      at,
+      given: { ...row, ...more, value, currency, date: column?.year ?? dateOfRow(of, cell) },
+    };
   };
   const kind = parseFactType(row.kind) === null ? row.kind || (parseFactKind(cell('type')) ?? '') : '';
   const valueAt = columns.findIndex((one) => one.name === 'value');
@@ -201,9 +205,10 @@ class HeldFacts {
   }
 }
 
-function conventionsOf({ columns, rows }: FactsTable): (at: number) => Conventions {
+function conventionsOf({ columns, rows, dateOrder }: FactsTable): (at: number) => Conventions {
   const column = (at: number): string[] => rows.map((row) => row.cells[at] ?? '');
-  const order = dateOrderOf(column(columns.findIndex((one) => one.name === 'date'))) ?? 'day-first';
+  const dates = columns.flatMap((one, at) => (one.name === 'date' || one.name === 'year' ? column(at) : []));
+  const order = dateOrder ?? dateOrderOf(dates) ?? 'day-first';
   const all = columns.map(({ power }, at) => ({ power: power ?? 0, mark: decimalMarkOf(column(at)), order }));
   return (at) => all[at] ?? { power: 0, mark: null, order };
 }
@@ -227,9 +232,10 @@ export function planFacts(
   const conventions = conventionsOf(table);
   const places = new Map<string, number>(columns.map((one, at) => [one.name, at]));
   const read: Omit<PlannedFact, 'outcome' | 'replaces'>[] = [];
-  const faults: RowFault[] = [];
-  for (const { line, cells } of table.rows) {
-    const cell: Cell = (name) => cells[places.get(name) ?? -1] ?? '';
+  const faults: RowFault<RowFaultCode>[] = [...(table.faults ?? [])];
+  for (const { line, cells, separate } of table.rows) {
+    const year = cells.find((text, at) => text !== '' && columns[at]?.name === 'year') ?? '';
+    const cell: Cell = (name) => (name === 'year' ? year : (cells[places.get(name) ?? -1] ?? ''));
     const company = cell('company') || cell('slug') || cell('siren');
     const fail = (code: RowFaultCode, at = -1): void => {
       faults.push({
@@ -241,7 +247,7 @@ export function planFacts(
       });
     };
     const actor = findCompany(index, cell);
-    const type = typeOfRow(cell, columns);
+    const type = typeOfRow(cell, table);
     const source = sourceOfCells(list, cell);
     if (typeof actor === 'string') fail(actor);
     if (type === null) fail('TYPE_UNKNOWN', places.get('type'));
@@ -249,12 +255,20 @@ export function planFacts(
     for (const { type: of, given, at } of entriesOf(columns, cells, cell, type ?? 'none')) {
       const fact = readFact(
         of,
-        confidential ? { ...given, confidential: 'yes' } : given,
+        {
+          ...given,
+          confidential: confidential ? 'yes' : given.confidential,
+          separate: separate ? 'yes' : given.separate,
+        },
         today,
         conventions(at),
       );
       if (!fact.ok)
-        for (const { field, code } of fact.refusals) fail(code, field === 'value' ? at : places.get(field));
+        for (const { field, code } of fact.refusals)
+          fail(
+            code,
+            field === 'value' ? at : (places.get(field) ?? places.get(field === 'date' ? 'year' : '')),
+          );
       else if (typeof actor !== 'string' && source !== null)
         read.push({ line, actor, source, content: linked(index, fact.value) });
     }
@@ -268,5 +282,5 @@ export function planFacts(
     held.set(one.actor.id, own);
     return { ...one, ...own.plan(one.content) };
   });
-  return { facts: facts.sort((a, b) => a.line - b.line), faults };
+  return { facts: facts.sort((a, b) => a.line - b.line), faults: faults.sort((a, b) => a.line - b.line) };
 }

@@ -1,0 +1,61 @@
+import { isCurrency } from '../base/currency.ts';
+import type { Said } from '../base/i18n.ts';
+import { sha256 } from '../base/ids.ts';
+import type { Form } from '../http/form.ts';
+import type { SheetHead } from '../tables/read-sheets.ts';
+import { columnLetters } from '../tables/sheet.ts';
+import { choiceFaultWords } from './messages.ts';
+import { headingsOf, withUnit } from './propose.ts';
+import { type Choices, type ColumnChoice, fieldOf, type ImportTarget } from './target.ts';
+import { unitPowers } from './units.ts';
+import type { UnknownValue } from './values.ts';
+
+/** Something to settle before the preview, beside the form field that settles it. */
+export interface ChoiceFault {
+  readonly field: string | null;
+  readonly sentence: Said;
+}
+
+export function columnName({ index, heading }: ColumnChoice): string {
+  return `${columnLetters(index + 1)} ${heading}`.trim();
+}
+
+export function valueField({ column, key }: UnknownValue): string {
+  return `v${column}-${sha256(key).slice(0, 10)}`;
+}
+
+/** The columns as the form gives them. A unit that it does not send is the one that the file states. */
+export function sentColumns(
+  target: ImportTarget,
+  sheet: SheetHead,
+  headerLine: number,
+  form: Form,
+): ColumnChoice[] {
+  return headingsOf(sheet, headerLine).map((heading, index) => {
+    const field = fieldOf(target, { field: form.text(`c${index}`) })?.name ?? null;
+    const dateOrder = (['day-first', 'month-first'] as const).find((one) => one === form.text(`d${index}`));
+    const keep = (form.text('filterColumn') === String(index) && form.text('filterValues')) || undefined;
+    const stated = withUnit(target, sheet, headerLine, { index, heading, field, dateOrder, keep });
+    if (stated.power === undefined) return stated;
+    const power = unitPowers.find((one) => String(one) === form.text(`u${index}`)) ?? stated.power;
+    const code = form.text(`m${index}`);
+    const currency = stated.currency !== undefined && isCurrency(code) ? code : stated.currency;
+    return { ...stated, power, currency, unitGiven: power !== stated.power || currency !== stated.currency };
+  });
+}
+
+/** What every target needs settled: one column for each field, and a unit and a currency for each amount. */
+export function choiceFaults(target: ImportTarget, { columns }: Choices): ChoiceFault[] {
+  const w = choiceFaultWords;
+  return columns.flatMap((column) => {
+    const { index } = column;
+    const field = fieldOf(target, column);
+    const faults: ChoiceFault[] = [];
+    if (field && !field.repeats && columns.filter((one) => one.field === field.name)[1] === column)
+      faults.push({ field: `c${index}`, sentence: w.twice(field.label) });
+    if (column.power === null) faults.push({ field: `u${index}`, sentence: w.unit(columnName(column)) });
+    if (column.currency === null)
+      faults.push({ field: `m${index}`, sentence: w.currency(columnName(column)) });
+    return faults;
+  });
+}

@@ -1,0 +1,103 @@
+import type { Said } from '../base/i18n.ts';
+
+export const choiceWords = {
+  target: { fr: 'Contenu du fichier', en: 'What the file contains' },
+  sheet: { fr: 'Feuille', en: 'Sheet' },
+  hiddenSheet: { fr: (name: string) => `${name} (masquée)`, en: (name: string) => `${name} (hidden)` },
+  headerLine: { fr: 'Ligne de l’en-tête', en: 'Header row' },
+  headerLineHint: {
+    fr: 'Les lignes au-dessus ne sont pas importées.',
+    en: 'The rows above it are not imported.',
+  },
+  headerChoice: {
+    fr: (line: string, cells: string) => `${line} : ${cells}`,
+    en: (line: string, cells: string) => `${line}: ${cells}`,
+  },
+  readSo: { fr: 'Actualiser les colonnes', en: 'Update the columns' },
+  tableCaption: { fr: 'Colonnes du fichier', en: 'Columns in the file' },
+  column: { fr: 'Colonne', en: 'Column' },
+  samples: { fr: 'Premières valeurs', en: 'First values' },
+  holds: { fr: 'Contient', en: 'Contains' },
+  holdsOf: { fr: (name: string) => `Contenu de ${name}`, en: (name: string) => `Content of ${name}` },
+  noHeading: { fr: 'sans titre', en: 'no heading' },
+  ignored: { fr: 'non importée', en: 'not imported' },
+  noSample: { fr: 'vide', en: 'empty' },
+  check: { fr: 'Aperçu', en: 'Preview' },
+  dateOrder: {
+    fr: (name: string) => `Ordre des dates de la colonne ${name}`,
+    en: (name: string) => `Date order of column ${name}`,
+  },
+  orderFromColumn: {
+    fr: 'Automatique (par défaut, jour puis mois)',
+    en: 'Detect automatically (day then month by default)',
+  },
+  dayFirst: { fr: 'Jour puis mois : 03/04 est le 3 avril', en: 'Day then month: 03/04 is 3 April' },
+  monthFirst: { fr: 'Mois puis jour : 03/04 est le 4 mars', en: 'Month then day: 03/04 is 4 March' },
+  unit: {
+    fr: (name: string) => `Unité de la colonne ${name}`,
+    en: (name: string) => `Unit of column ${name}`,
+  },
+  unitNames: {
+    fr: { 0: 'Unités (euros, emplois…)', 3: 'Milliers', 6: 'Millions', 9: 'Milliards' },
+    en: { 0: 'Units (euros, jobs…)', 3: 'Thousands', 6: 'Millions', 9: 'Billions' },
+  },
+  filter: { fr: 'N’importer qu’une partie des lignes', en: 'Import only some of the rows' },
+  filterColumn: { fr: 'Colonne à filtrer', en: 'Column to filter on' },
+  filterNone: { fr: 'Aucune : toutes les lignes', en: 'None: all rows' },
+  filterValues: { fr: 'Valeurs à garder', en: 'Values to keep' },
+  filterHint: {
+    fr: 'Par exemple votre région dans un fichier national. Séparez plusieurs valeurs par un point-virgule.',
+    en: 'For instance your region in a national file. Separate several values with a semicolon.',
+  },
+  valuesLegend: { fr: 'Dates, unités et devises', en: 'Dates, units and currencies' },
+  currency: {
+    fr: (name: string) => `Devise de la colonne ${name}`,
+    en: (name: string) => `Currency of column ${name}`,
+  },
+  unitHint: {
+    fr: 'Une cellule qui indique sa propre unité ou sa propre devise la garde.',
+    en: 'A cell that states its own unit or currency keeps it.',
+  },
+  choose: { fr: 'À choisir', en: 'Choose' },
+  unknownValues: {
+    fr: (name: string) => `Valeurs non reconnues de la colonne ${name}`,
+    en: (name: string) => `Unrecognised values in column ${name}`,
+  },
+  unknownValuesHint: {
+    fr: 'Indiquez à quoi correspond chaque valeur. Vos choix seront repris au prochain import.',
+    en: 'Choose what each value stands for. Your choices will be reused for the next import.',
+  },
+  value: {
+    fr: (text: string, count: number) => `« ${text} » (${count} ${count < 2 ? 'ligne' : 'lignes'})`,
+    en: (text: string, count: number) => `"${text}" (${count} ${count === 1 ? 'row' : 'rows'})`,
+  },
+  leaveOut: { fr: 'Ne pas importer cette valeur', en: 'Do not import this value' },
+} as const;
+
+export const choiceFaultWords = {
+  twice: (field: Said): Said => ({
+    fr: `Deux colonnes ont le même contenu : ${field.fr}.`,
+    en: `The same content is selected for two columns: ${field.en}.`,
+  }),
+  unit: (name: string): Said => ({
+    fr: `Choisissez l’unité de la colonne ${name} : le fichier ne l’indique pas clairement.`,
+    en: `Choose the unit of column ${name}: the file does not state it clearly.`,
+  }),
+  currency: (name: string): Said => ({
+    fr: `Choisissez la devise de la colonne ${name} : le fichier ne l’indique pas clairement.`,
+    en: `Choose the currency of column ${name}: the file does not state it clearly.`,
+  }),
+  newValues: {
+    fr: 'Les colonnes choisies contiennent des valeurs non reconnues. Vérifiez-les, puis demandez à nouveau l’aperçu.',
+    en: 'The chosen columns contain unrecognised values. Check them, then ask for the preview again.',
+  },
+  FILTER_INCOMPLETE: {
+    fr: 'Pour filtrer les lignes, indiquez la colonne et les valeurs à garder.',
+    en: 'To filter rows, enter both the column and the values to keep.',
+  },
+  NO_ROW_KEPT: {
+    fr: 'Aucune ligne n’a l’une de ces valeurs dans la colonne à filtrer.',
+    en: 'No row has one of these values in the column to filter on.',
+  },
+  NO_ROW_BELOW: { fr: 'Il n’y a aucune ligne sous cet en-tête.', en: 'There is no row below this header.' },
+} as const;

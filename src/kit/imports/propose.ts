@@ -1,0 +1,163 @@
+import { statedUnit } from '../base/currency.ts';
+import { plainWords, tidyValue } from '../base/text.ts';
+import { findHeader, knownCount } from '../tables/layout.ts';
+import type { SheetHead } from '../tables/read-sheets.ts';
+import type { SheetRow } from '../tables/sheet.ts';
+import { type Choices, type ColumnChoice, fieldOf, headingField, type ImportTarget } from './target.ts';
+import { columnUnit, isUnit, statesUnit, unitRow } from './units.ts';
+
+/** Columns of one field and different years count as different headings. */
+function knownBy(target: ImportTarget): (heading: string) => string | null {
+  return (heading) => {
+    const field = headingField(target, heading);
+    return field && field + heading.replace(/\D/g, '');
+  };
+}
+
+/** The sheet asked for, else one that is visible, has known headings and is the longest. */
+export function sheetOf(
+  target: ImportTarget,
+  sheets: readonly SheetHead[],
+  name?: string | null,
+): SheetHead | undefined {
+  const isKnown = ({ cells }: SheetRow): boolean => knownCount(cells, knownBy(target)) > 1;
+  const rank = ({ hidden, rowCount, head }: SheetHead): number =>
+    rowCount === 0 ? 0 : (hidden ? 1 : 3) + (head.some(isKnown) ? 1 : 0);
+  return (
+    sheets.find((one) => one.name === name) ??
+    sheets.toSorted((a, b) => rank(b) - rank(a) || b.rowCount - a.rowCount)[0]
+  );
+}
+
+/** The header's line: the one asked for, else the likeliest. */
+export function headerOf(target: ImportTarget, { head }: SheetHead, asked?: number): number {
+  return (head.find((row) => row.line === asked) ?? findHeader(head, knownBy(target)))?.line ?? 1;
+}
+
+/** In a workbook, a column without a heading counts too. In a text file, cells beyond the header are a fault of their row. */
+export function headingsOf({ head, separator }: SheetHead, line: number): string[] {
+  const header = head.find((row) => row.line === line)?.cells ?? [];
+  const filled = head.filter((row) => row.line >= line).map(({ cells }) => cells.findLastIndex(Boolean) + 1);
+  const length = Math.min(Math.max(0, ...filled), separator ? header.length : Infinity);
+  return Array.from({ length }, (_, index) => tidyValue(header[index] ?? ''));
+}
+
+/** The first rows of data. */
+export function sampleRows({ head }: SheetHead, headerLine: number): SheetRow[] {
+  const units = unitRow(head, headerLine);
+  return head.filter((row) => row.line > headerLine && row !== units);
+}
+
+export function samplesOf(rows: readonly SheetRow[], index: number): string[] {
+  return rows.map((row) => row.cells[index] ?? '').filter(Boolean);
+}
+
+/** How columns are recognised from one year's file to the next: by heading without its year, numbered where it repeats. */
+function memoryKeys(columns: readonly { readonly heading: string }[]): string[] {
+  const seen = new Map<string, number>();
+  return columns.map(({ heading }) => {
+    const key = plainWords(heading).replace(/(?:19|20)\d\d(?: \d\d\b)?/g, '#');
+    seen.set(key, (seen.get(key) ?? 0) + 1);
+    return `${key} ${seen.get(key)}`;
+  });
+}
+
+/** The share of headings that two files have in common, from 0 to 1. */
+export function likeness(headings: readonly string[], earlier: Choices): number {
+  const keys = new Set(memoryKeys(earlier.columns));
+  const shared = memoryKeys(headings.map((heading) => ({ heading }))).filter((key) => keys.has(key));
+  return shared.length / Math.max(1, keys.size, headings.length);
+}
+
+/** A column with the unit that the file states for it. Where it states none: plain euros, or the unit given last time. */
+export function withUnit(
+  target: ImportTarget,
+  sheet: SheetHead,
+  headerLine: number,
+  column: ColumnChoice,
+  earlier?: ColumnChoice,
+): ColumnChoice {
+  const { type, isAmountIn = () => true } = fieldOf(target, column) ?? {};
+  if (type !== 'amount' && type !== 'number') return column;
+  const stated = columnUnit(sheet, headerLine, column.index, type === 'amount');
+  const isUnclear = stated.power === null || stated.currency === null;
+  if (earlier?.unitGiven && (isUnclear || stated.power === undefined))
+    return {
+      ...column,
+      power: earlier.power,
+      currency: stated.currency ?? earlier.currency,
+      unitGiven: true,
+    };
+  const { power = 0, currency = 'EUR' } = stated;
+  if (type === 'number') return { ...column, power };
+  const rows = sampleRows(sheet, headerLine).filter(isAmountIn);
+  const cells = samplesOf(rows, column.index)
+    .flatMap((cell) => cell.split(';'))
+    .filter((cell) => /[1-9]/.test(cell));
+  const hasOwnUnit = rows.some((row) => row.units?.[column.index]?.power || row.cells.some(isMultiple));
+  // Amounts that are all under 1,000 are seldom plain euros.
+  const isSmall = cells.length > 0 && cells.every((cell) => /^\d{1,3}(?:[.,]\d\d?)?$/.test(cell));
+  const isDoubtful =
+    isSmall && !hasOwnUnit && stated.power === undefined && !statesUnit(statedUnit(column.heading));
+  return { ...column, power: isDoubtful ? null : power, currency };
+}
+
+function isMultiple(cell: string): boolean {
+  return isUnit(cell) && /^(?:en |in )?[km]|milli|thousand/i.test(cell);
+}
+
+function suggestedFields(
+  target: ImportTarget,
+  headings: readonly string[],
+  rows: readonly SheetRow[],
+): (string | null)[] {
+  const unitField = target.fields.find((one) => one.type === 'unit')?.name ?? null;
+  const named = headings.map((heading) => headingField(target, heading));
+  const hasAmounts = named.some((field) => fieldOf(target, { field })?.type === 'amount');
+  const fields = named.map((field, index) => {
+    const cells = samplesOf(rows, index);
+    const units = cells.filter((cell) => (isUnit(cell) && cell.length > 1) || /^\p{Sc}$/u.test(cell));
+    // "Total Funding Currency" belongs to "Total Funding", which is not imported.
+    const isOfOther = headings.some(
+      (other, at) => other !== '' && named[at] === null && headings[index]?.startsWith(`${other} `),
+    );
+    return field ?? (hasAmounts && !isOfOther && units.length * 2 > cells.length ? unitField : null);
+  });
+  return target.review?.(fields, headings, rows) ?? fields;
+}
+
+/** The columns as their headings and values suggest them, or as they were chosen for an `earlier` file. */
+export function proposeColumns(
+  target: ImportTarget,
+  sheet: SheetHead,
+  headerLine: number,
+  earlier?: Choices,
+): ColumnChoice[] {
+  const headings = headingsOf(sheet, headerLine);
+  const suggested = suggestedFields(target, headings, sampleRows(sheet, headerLine));
+  const isSameList = earlier !== undefined && likeness(headings, earlier) === 1;
+  const before = new Map(memoryKeys(earlier?.columns ?? []).map((key, at) => [key, earlier?.columns[at]]));
+  const keys = memoryKeys(headings.map((heading) => ({ heading })));
+  return headings.map((heading, index) => {
+    const last = before.get(keys[index] ?? '');
+    // In another list, a heading that was simply accepted is judged again: « Nom » may name a person there.
+    const isKept =
+      last !== undefined &&
+      (isSameList || last.field !== headingField(target, heading)) &&
+      !(fieldOf(target, last)?.creates && suggested[index]) &&
+      (last.field === null || fieldOf(target, last) !== undefined);
+    const column = { index, heading, field: isKept ? last.field : (suggested[index] ?? null) };
+    const remembered = isSameList ? { ...column, keep: last?.keep } : column;
+    return withUnit(target, sheet, headerLine, remembered, isSameList ? last : undefined);
+  });
+}
+
+/** The filled columns that are not imported. */
+export function unreadColumns(sheet: SheetHead, { columns, headerLine }: Choices): ColumnChoice[] {
+  const rows = sampleRows(sheet, headerLine);
+  const isShort = sheet.rowCount === sheet.head.length;
+  return columns.filter(
+    (one) =>
+      one.field === null && ((!isShort && one.heading !== '') || samplesOf(rows, one.index).length > 0),
+  );
+}

@@ -1,0 +1,59 @@
+import { buffer } from 'node:stream/consumers';
+import { sql } from 'kysely';
+import { newId } from '#kit/base/ids.ts';
+import { present } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { type ChosenRow, readRows } from '#kit/imports/rows.ts';
+import type { Choices, ImportTarget } from '#kit/imports/target.ts';
+import { importFieldNames } from '../actors/fields.messages.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { actorFields } from '../fields/queries.ts';
+import { readIndicators } from '../figures/indicators.queries.ts';
+import { actorsTarget } from './actors-target.rules.ts';
+import type { ImportNow } from './queries.ts';
+
+/** The rows of an import's file below the chosen header. Throws a `SheetFault` when there are too many. */
+export async function rowsOfFile(
+  ctx: Ctx,
+  draft: ImportNow,
+  target: ImportTarget,
+  { sheet, headerLine }: Choices,
+): Promise<ChosenRow[]> {
+  const bytes = present(await ctx.files.get(draft.fileSha256), 'the file of an import is in the store');
+  const head = present(
+    draft.seen.sheets.find((one) => one.name === sheet),
+    'the chosen sheet is in the file',
+  );
+  return readRows(await buffer(bytes), target, head, headerLine);
+}
+
+/** Keeps the choices of a draft, which are also suggested for the territory's next files. */
+export async function storeChoices(
+  tx: Tx,
+  draft: ImportNow,
+  choices: Choices,
+  mandateId: string,
+  at: Date,
+): Promise<void> {
+  await sql`insert into register.import_choice (id, import_id, territory_id, choices, at, mandate_id)
+    values (${newId(at)}::uuid, ${draft.id}::uuid, ${draft.territoryId}::uuid, ${JSON.stringify(choices)}::jsonb,
+      ${at}::timestamptz, ${mandateId}::uuid)`.execute(tx);
+}
+
+/** Removes a draft's previous preview, of actors or of facts. */
+export async function clearPreview(tx: Tx, importId: string): Promise<void> {
+  await sql`delete from register.import_row where import_id = ${importId}::uuid`.execute(tx);
+  await sql`delete from register.company_fact_import where id = ${importId}::uuid and state = 'draft'`.execute(
+    tx,
+  );
+}
+
+/** What this territory's lists of actors may hold. */
+export async function actorsTargetOf(ctx: Reader): Promise<ImportTarget> {
+  return actorsTarget({
+    names: importFieldNames,
+    indicators: await readIndicators(ctx.db, ctx.territory),
+    fields: await actorFields(ctx),
+  });
+}

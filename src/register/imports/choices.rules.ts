@@ -1,0 +1,78 @@
+import { present } from '#kit/base/result.ts';
+import { headerOf, headingsOf, likeness, proposeColumns, sheetOf } from '#kit/imports/propose.ts';
+import type { Choices, ImportTarget } from '#kit/imports/target.ts';
+import type { SheetHead } from '#kit/tables/read-sheets.ts';
+import { factsTarget, groupOfHeading, isFactType } from './facts-target.rules.ts';
+
+/** What the address asks for; anything else is suggested. */
+export interface AskedReading {
+  readonly sheet?: string | null;
+  readonly headerLine?: number;
+}
+
+export interface Proposal<Earlier> {
+  readonly sheet: SheetHead;
+  readonly choices: Choices;
+  /** The earlier choices that it follows. */
+  readonly follows?: Earlier;
+  /** They were made for the same headings. */
+  readonly isSameList: boolean;
+}
+
+const likenessMin = 0.6;
+
+/** How to read a file as `target`: as a file with the same headings or source was read, else as its headings suggest. */
+export function proposeChoices<Earlier extends Choices & { readonly isSameSource: boolean }>(
+  target: ImportTarget,
+  sheets: readonly SheetHead[],
+  asked: AskedReading = {},
+  earlier: readonly Earlier[] = [],
+): Proposal<Earlier> {
+  const own = earlier.filter((one) => one.target === target.name);
+  const fits = (one: Choices, sheet: SheetHead): boolean =>
+    one.columns.length > 1 && likeness(headingsOf(sheet, one.headerLine), one) === 1;
+  // The sheet and the header that were chosen last time, where this file has the same headings there.
+  const usual = own.flatMap((one) => sheets.filter((sheet) => sheet.name === one.sheet && fits(one, sheet)));
+  const sheet = present(sheetOf(target, sheets, asked.sheet ?? usual[0]?.name), 'a file has a sheet');
+  const headerLine = headerOf(
+    target,
+    sheet,
+    asked.headerLine || own.find((one) => fits(one, sheet))?.headerLine,
+  );
+  const headings = headingsOf(sheet, headerLine);
+  const follows =
+    own.find((one) => likeness(headings, one) === 1) ??
+    own.find((one) => one.isSameSource) ??
+    own.find((one) => likeness(headings, one) >= likenessMin);
+  const columns = proposeColumns(target, sheet, headerLine, follows);
+  const isSameList = follows !== undefined && likeness(headings, follows) === 1;
+  // What a list is about, such as its members' kind, is not told by its headings alone.
+  const answers = follows?.isSameSource && (target !== factsTarget || isSameList) ? follows.answers : {};
+  const confidential = follows?.answers['confidential'];
+  return {
+    sheet,
+    choices: {
+      target: target.name,
+      sheet: sheet.name,
+      headerLine,
+      columns,
+      answers: confidential ? { ...answers, confidential } : answers,
+    },
+    follows,
+    isSameList,
+  };
+}
+
+/** A file holds facts if it has dated amounts, or figures and nothing that describes an organisation. */
+export function looksLikeFacts(asFacts: Choices, asActors: Choices): boolean {
+  const has = (...names: readonly string[]): boolean =>
+    asFacts.columns.some((one) => names.includes(one.field ?? ''));
+  if (has('value', 'kind') && has('date', 'year')) return true;
+  const figures = asFacts.columns.filter((one) => isFactType(one.field));
+  const isOnlyNames = asActors.columns.every(({ field }) =>
+    [null, 'name', 'siren', 'siret', 'slug', 'unit'].includes(field),
+  );
+  return (
+    figures.length > 0 && (isOnlyNames || has('year') || figures.some((one) => groupOfHeading(one.heading)))
+  );
+}

@@ -1,0 +1,249 @@
+import { splitCurrency, statedUnit } from '#kit/base/currency.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import { plainWords } from '#kit/base/text.ts';
+import { sampleRows, samplesOf, unreadColumns } from '#kit/imports/propose.ts';
+import type { Choices, ImportTarget, TargetField, Vocabulary } from '#kit/imports/target.ts';
+import { textsAround } from '#kit/imports/units.ts';
+import type { SheetHead } from '#kit/tables/read-sheets.ts';
+import { headingReader } from '#kit/tables/read-table.ts';
+import type { SheetRow } from '#kit/tables/sheet.ts';
+import { parseFactKind, parseFactType, saysNothing } from '../company-facts/read-fact.rules.ts';
+import { codesOf } from '../core/vocabulary.rules.ts';
+import { type FactType, factKinds, factTypes, measures } from '../figure-data/fact.rules.ts';
+
+/** Each column's name in French and English, then its other headings. */
+const columns = {
+  company: [
+    'Entreprise',
+    'Company',
+    'nom, nom de l’entreprise, société, raison sociale, dénomination, dénomination sociale, startup, acteur, adhérent, structure, bénéficiaire, company name, name, organisation, organization, organization name, organisation name, associated company, actor_name',
+  ],
+  slug: ['Identifiant de la fiche', 'Profile identifier', 'identifiant, slug, actor'],
+  siren: ['SIREN', 'SIREN', 'n° siren, numéro siren, siret, n° siret'],
+  type: [
+    'Type de donnée',
+    'Type of entry',
+    'fait, type, type de fait, nature, opération, type d’opération, indicateur, donnée, fact, indicator, metric',
+  ],
+  date: [
+    'Date',
+    'Date',
+    'date de la levée, date de levée, date du tour, date de l’opération, date d’annonce, ouverture, depuis, since, announced date, announced on, round date, funding date, deal date, last funding date, each round date, trimestre, quarter, période, period',
+  ],
+  year: [
+    'Année ou clôture de l’exercice',
+    'Year or end of the financial year',
+    'année, exercice, millésime, date de clôture, date de clôture exercice, date clôture exercice, date clôture, clôture, year, fiscal year, financial year, FY',
+  ],
+  month: ['Mois', 'Month', ''],
+  value: [
+    'Montant ou valeur',
+    'Amount or value',
+    'valeur, montant, montant levé, somme levée, value, amount, amount raised, money raised, raised amount, round size, deal size, last funding amount, each round amount',
+  ],
+  unit: ['Unité des montants', 'Unit of the amounts', 'unité, unités, unit, units, échelle, scale'],
+  currency: [
+    'Devise',
+    'Currency',
+    'monnaie, money raised currency, raised amount currency code, last funding amount currency, round currency, each round currency, currency code, code devise',
+  ],
+  euros: ['Équivalent en euros', 'Euro equivalent', 'contre-valeur, contre-valeur en euros'],
+  kind: [
+    'Type de tour',
+    'Round type',
+    'tour, type de levée, type de financement, série, stade, kind, round, stage, funding type, investment type, deal type, last funding type, each round type',
+  ],
+  parties: [
+    'Investisseurs',
+    'Investors',
+    'investisseur, financeurs, financeur, acquéreur, investor, investor names, buyer, acquirer name, parties, round investors, each round investors',
+  ],
+  country: ['Pays du bureau', 'Country of the office', 'pays, country'],
+  city: ['Ville du bureau', 'City of the office', 'ville, city'],
+  until: ['Fermeture du bureau', 'Closing of the office', 'fermeture, until, closed'],
+  separate: ['Opération distincte', 'Separate deal', 'distinct, separate'],
+  confidential: ['Confidentiel', 'Confidential', 'secret, private, privé, non public, ne pas publier'],
+  note: ['Remarque', 'Note', 'notes, commentaire, comment'],
+  source_title: ['Titre de la source', 'Source title', 'source'],
+  source_publisher: ['Éditeur de la source', 'Source publisher', ''],
+  source_url: ['Adresse de la source', 'Source URL', 'url de la source, lien, url'],
+  source_published: ['Date de la source', 'Source date', 'source published'],
+  source_licence: ['Licence de la source', 'Source licence', ''],
+  source_mark: ['Fiabilité de la source', 'Source reliability', 'mark'],
+} as const;
+export type ColumnName = keyof typeof columns;
+
+const plainColumn = headingReader<string>(
+  Object.fromEntries(
+    Object.entries(columns).map(([name, [fr, en, others]]) => [
+      name,
+      [fr, en, ...others.split(', ').filter(Boolean)],
+    ]),
+  ),
+);
+
+export function isFactType(name: string | null): name is FactType {
+  return name !== null && Object.hasOwn(factTypes, name);
+}
+
+function isMoney(type: FactType): boolean {
+  return measures[type] === 'deal' || measures[type] === 'amount';
+}
+
+const unitWords =
+  /(?: (?:en|in|de?|of|x|ht|fin|au 31 12|fy\d*|k|m|mn|mio|mds?|mrds?|bn?|milliers|millions?|milliards?|thousands?|billions?|centaines|centimes|1 ?000|000s?|(?:19|20)\d\d(?: \d\d)?|\d))+$/;
+
+/** A heading without its year, unit, currency and number. */
+function subjectOf(heading: string): string {
+  const words = plainWords(splitCurrency(heading).rest).replace(/(\p{L})(?=\d{4})/u, '$1 ');
+  return words.replace(unitWords, '').replace(/^(?:fy ?)?(?:\d{4} )+/, '');
+}
+
+function fieldOfHeading(heading: string): string | null {
+  // A misread confidentiality column would publish figures, so any heading with the word counts.
+  const exact = /confiden/i.test(heading) ? 'confidential' : plainColumn(heading);
+  if (exact !== null) return exact;
+  const subject = subjectOf(heading);
+  const plain = plainColumn(subject);
+  if (plain === 'value' || (plain === 'year' && groupOfHeading(heading) !== null)) return plain;
+  const named = subject.replace(/^(?:montant|amount)(?: (?:de la|de l|des|du|de|of))? | amount$/, '');
+  const type = parseFactType(named);
+  if (type === 'round' && named !== subject) return 'value';
+  return type === 'office' ? null : type;
+}
+
+/** Infogreffe numbers its years: « Millesime 2 » dates « CA 2 » and « Effectif 2 ». */
+export function groupOfHeading(heading: string): string | null {
+  return /\D (\d)$/.exec(plainWords(heading))?.[1] ?? null;
+}
+
+/** The type or the kind that a cell names, whatever surrounds it: « Seed Round », « Série B (extension) », "Post-IPO Debt". */
+export function readTypeOrKind(cell: string): string | null {
+  const bare = plainWords(cell.replace(/\(.*\)/, '')).replace(
+    /^(?:tour|levee)(?: de| d| en)? (?=.)| (?:round|financing|funding|extension|ext|\d)$/g,
+    '',
+  );
+  const [, letter] = /^series? ([a-z])\d?$/.exec(bare) ?? [];
+  if (letter !== undefined) return letter < 'd' ? `series_${letter}` : 'late_stage';
+  const exact = parseFactType(cell) ?? parseFactKind(cell) ?? parseFactType(bare) ?? parseFactKind(bare);
+  if (exact !== null) return exact;
+  if (/\b(?:grants?|subventions?)\b/.test(bare)) return 'grant';
+  return /\b(?:debt|dette|loans?|prets?|emprunts?|lending|avance remboursable)\b/.test(bare) ? 'debt' : null;
+}
+
+function options(names: Readonly<Record<string, Said>>, group: Said): Vocabulary['options'] {
+  return Object.entries(names).map(([value, label]) => ({ value, label, group }));
+}
+
+const typesAndKinds: Vocabulary = {
+  options: [
+    ...options(factTypes, {
+      fr: 'Type de donnée, sans type de tour',
+      en: 'Type of entry, with no round type',
+    }),
+    ...options(factKinds, { fr: 'Type de tour ou de sortie', en: 'Type of round or exit' }),
+  ],
+  separators: /;/,
+  knows: (text) => readTypeOrKind(text) !== null || saysNothing(text),
+};
+const roundWords = /\b(?:bridge|venture|vc|equity|series?|seed|round|levee|augmentation de capital)\b/;
+const notRoundWords = /\b(?:non equity|product crowdfunding|coin offering|spinout|spac|support program)\b/;
+const vocabularies: Readonly<Record<string, Vocabulary>> = {
+  type: {
+    ...typesAndKinds,
+    propose: (text) =>
+      roundWords.test(plainWords(text)) && !notRoundWords.test(plainWords(text)) ? 'round' : '',
+  },
+  kind: { ...typesAndKinds, propose: (text) => (notRoundWords.test(plainWords(text)) ? '' : 'round') },
+};
+const types: Readonly<Record<string, TargetField['type']>> = { date: 'date', value: 'amount', unit: 'unit' };
+
+/** « Devise » may hold « k€ », and a column of types may have any heading. */
+function review(
+  fields: readonly (string | null)[],
+  _: readonly string[],
+  rows: readonly SheetRow[],
+): (string | null)[] {
+  const namesTypes = (field: string | null, index: number): boolean => {
+    const cells = field === null ? samplesOf(rows, index) : [];
+    return cells.filter((cell) => parseFactType(cell) !== null).length * 2 > cells.length;
+  };
+  const typeAt = fields.includes('value') && !fields.includes('type') ? fields.findIndex(namesTypes) : -1;
+  return fields.map((field, index) => {
+    if (index === typeAt) return 'type';
+    return field === 'currency' && samplesOf(rows, index).some((cell) => statedUnit(cell).power)
+      ? 'unit'
+      : field;
+  });
+}
+
+export const factsTarget: ImportTarget = {
+  name: 'facts',
+  label: {
+    fr: 'Des levées de fonds et des chiffres d’entreprises de l’annuaire',
+    en: 'Funding and figures of companies in the directory',
+  },
+  rowsMax: 50_000,
+  fields: [
+    ...Object.entries(columns).map(([name, [fr, en]]) => ({
+      name,
+      label: { fr, en },
+      type: types[name],
+      isAmountIn: ({ cells }: SheetRow) =>
+        cells.map(parseFactType).every((type) => type === null || isMoney(type)),
+      repeats: name === 'year' || name === 'unit',
+      vocabulary: vocabularies[name],
+    })),
+    ...codesOf(factTypes)
+      .filter((name) => name !== 'office')
+      .map(
+        (name): TargetField => ({
+          name,
+          label: { fr: `valeur : ${factTypes[name].fr}`, en: `value: ${factTypes[name].en}` },
+          type: isMoney(name) ? 'amount' : undefined,
+          repeats: true,
+        }),
+      ),
+  ],
+  fieldOfHeading,
+  review,
+};
+
+export interface FactsQuestions {
+  /** The rows give no type, and something in the file may say what they are. */
+  readonly type: boolean;
+  /** No column gives amounts, and one that is not imported has numbers. */
+  readonly undisclosed: boolean;
+}
+
+/** What cannot be assumed about this file. A list of amounts is one of funding rounds only if nothing in it is left unread. */
+export function factsQuestions(sheet: SheetHead, choices: Choices): FactsQuestions {
+  const has = (...names: readonly string[]): boolean =>
+    choices.columns.some((one) => names.includes(one.field ?? ''));
+  const hasOwnColumns = choices.columns.some((one) => isFactType(one.field));
+  const unread = unreadColumns(sheet, choices);
+  const rows = sampleRows(sheet, choices.headerLine);
+  const titles = plainWords(textsAround(sheet, choices.headerLine).join(' '));
+  const namesOtherType =
+    /\b(?:chiffres? d affaires|ca|subventions?|aides?|prets?|dettes?|effectifs?|valorisations?|rachats?|turnover|revenues?|grants?|loans?|debts?|valuations?|exits?|acquisitions?)\b/.test(
+      titles,
+    );
+  const needsType = !has('type', 'kind') && (has('value') || !hasOwnColumns);
+  const isPlain = unread.length === 0 && (has('value') ? !namesOtherType : has('country'));
+  const mayBeDeals = has('type', 'kind') || measures[choices.answers['factType'] as FactType] === 'deal';
+  const hasDealColumn = choices.columns.some(
+    (one) => isFactType(one.field) && measures[one.field] === 'deal',
+  );
+  const hasNumbers = unread.some(
+    ({ index }) =>
+      samplesOf(rows, index).some((cell) => /\d/.test(cell)) || sheet.rowCount > sheet.head.length,
+  );
+  return {
+    type: needsType && !isPlain,
+    undisclosed:
+      mayBeDeals &&
+      !has('value', 'euros') &&
+      !hasDealColumn &&
+      (hasNumbers || (hasOwnColumns && has('kind'))),
+  };
+}

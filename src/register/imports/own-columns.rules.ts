@@ -1,0 +1,186 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { TargetField, Vocabulary } from '#kit/imports/target.ts';
+import { chosenValue } from '#kit/imports/values.ts';
+import { columnLetters, notCalculated } from '#kit/tables/sheet.ts';
+import { cleanCell } from '../core/cells.rules.ts';
+import { ownField } from '../fields/describe.rules.ts';
+import {
+  type CellValue,
+  type Field,
+  type OwnColumn,
+  type StoredActor,
+  sameValue,
+} from '../fields/field.rules.ts';
+import { nameFault, withChoices } from '../fields/names.rules.ts';
+import { headingKey, type MappedColumn } from '../model/import-fields.rules.ts';
+import type { RowRemark } from '../model/import-row.rules.ts';
+import type { FieldType } from '../model/shipped-fields.rules.ts';
+import { partsOf } from '../model/taxonomy.rules.ts';
+import { dateText } from './column-values.rules.ts';
+import type { PlannedRow } from './plan-import.rules.ts';
+
+const newColumnTypes: Readonly<Record<string, Said>> = {
+  text: { fr: 'texte', en: 'text' },
+  number: { fr: 'nombre', en: 'number' },
+  date: { fr: 'date', en: 'date' },
+  boolean: { fr: 'oui ou non', en: 'yes or no' },
+  choice: { fr: 'un choix', en: 'one choice' },
+  choices: { fr: 'plusieurs choix', en: 'several choices' },
+  link: { fr: 'lien', en: 'link' },
+};
+
+function vocabularyOf(type: string, field?: Field): Vocabulary | undefined {
+  if (type !== 'choice' && type !== 'choices') return undefined;
+  const listed = (field?.choices ?? []).map(({ code, label }) => ({ value: code, label }));
+  return {
+    options: [{ value: 'new', label: { fr: 'Ajouter ce choix', en: 'Add this choice' } }, ...listed],
+    separators: type === 'choices' ? /[|;\n]/ : undefined,
+    weakSeparators: type === 'choices' ? /,/ : undefined,
+    knows: (text) => field?.parse(text).ok ?? cleanCell(text).text === '',
+    propose: () => 'new',
+  };
+}
+
+/** The territory's own columns, and a new one of each type, as things that a file's column may hold. */
+export function ownTargetFields(fields: readonly Field[]): TargetField[] {
+  const existing = fields
+    .filter((one) => one.own)
+    .map(
+      (field): TargetField => ({
+        name: `column:${field.type}:${field.key}`,
+        label: { fr: `colonne : ${field.label.fr}`, en: `column: ${field.label.en}` },
+        headings: [field.label.fr, field.label.en, field.key],
+        vocabulary: vocabularyOf(field.type, field),
+      }),
+    );
+  const created = Object.entries(newColumnTypes).map(
+    ([type, { fr, en }]): TargetField => ({
+      name: `column:${type}:new`,
+      label: { fr: `créer une colonne privée : ${fr}`, en: `create a private column: ${en}` },
+      repeats: true,
+      creates: true,
+      vocabulary: vocabularyOf(type),
+    }),
+  );
+  return [...existing, ...created];
+}
+
+export function ownOf(field: string | null): MappedColumn['own'] {
+  const [, type, key] = /^column:(\w+):(\w+)$/.exec(field ?? '') ?? [];
+  return type && key ? { type: type as FieldType, key: key === 'new' ? null : key } : undefined;
+}
+
+/** An own column as it will be once the import has created it or added choices to it. */
+export interface FilledColumn {
+  readonly from: MappedColumn;
+  readonly field: Field;
+  /** Null for a column to create. */
+  readonly stored: OwnColumn | null;
+  readonly newChoices: readonly string[];
+}
+
+/** The own columns that a file fills. One that was removed or retyped since it was chosen is skipped. */
+export function filledColumns(
+  columns: readonly MappedColumn[],
+  existing: readonly OwnColumn[],
+  fields: readonly Field[],
+): FilledColumn[] {
+  const taken: { label: Said }[] = [...fields];
+  return columns.flatMap((from): FilledColumn[] => {
+    const { own } = from;
+    const stored =
+      existing.find((one) => one.key === own?.key && one.type === own.type && !one.removed) ?? null;
+    if (!own || (own.key !== null && stored === null)) return [];
+    const newChoices = Object.values(from.values ?? {}).flatMap(({ text, option }) =>
+      option === 'new' ? [text] : [],
+    );
+    const choices = withChoices(stored?.choices ?? [], newChoices);
+    const column = stored ?? { key: '', label: freeName(from, taken), type: own.type, public: false };
+    taken.push(column);
+    return [{ from, stored, newChoices, field: ownField({ ...column, choices }) }];
+  });
+}
+
+/** A new column takes its heading as its name, with a number if that name is taken. */
+function freeName({ heading, index }: MappedColumn, taken: readonly { readonly label: Said }[]): Said {
+  const base = headingKey(heading) === '' ? columnLetters(index + 1) : heading.slice(0, 90);
+  for (let turn = 1; ; turn += 1) {
+    const name = turn === 1 ? base : `${base} (${turn})`;
+    if (nameFault({ fr: name, en: name }, taken) === null) return { fr: name, en: name };
+  }
+}
+
+/** A cell with the team's choices in place of its unknown values, and its date in ISO form. */
+function textOf({ from, field }: FilledColumn, cell: string, remarks: RowRemark[]): string {
+  if (field.type === 'date') return cleanCell(cell).text && dateText(cell, from, remarks);
+  if (from.values === undefined) return cell;
+  const isOne = (part: string): boolean => chosenValue(from, part) !== undefined || field.parse(part).ok;
+  const parts = field.many
+    ? partsOf(cell, 'bars only').flatMap((part) => (isOne(part) ? [part] : part.split(',')))
+    : [cell];
+  const mapped = parts.map((part) => {
+    const option = chosenValue(from, part);
+    return option === undefined || option === 'new'
+      ? part
+      : (field.choices.find(({ code }) => code === option)?.label.fr ?? '');
+  });
+  return mapped.join(' | ');
+}
+
+/** What else a row writes: the values of own columns, and an own kind. */
+export interface OwnTerms {
+  readonly columns: readonly FilledColumn[];
+  readonly kind: { readonly column?: MappedColumn; readonly codes: ReadonlyMap<string, string> };
+  readonly actors: readonly StoredActor[];
+}
+
+/** Adds to each row the own values that it changes, as remarks that the import writes and its undo reads back. An empty cell changes nothing. */
+export function withOwnValues(
+  planned: readonly PlannedRow[],
+  { columns, kind, actors }: OwnTerms,
+): PlannedRow[] {
+  const stored = new Map(actors.map((one) => [one.id, one.values]));
+  const written = new Map<string, CellValue>();
+  return planned.map((row) => {
+    const { actor } = row;
+    if (actor === null || row.outcome === 'refused' || row.outcome === 'alert') return row;
+    const remarks: RowRemark[] = [];
+    const give = (
+      from: MappedColumn,
+      value: CellValue,
+      held: CellValue,
+      say: (value: CellValue) => string,
+    ): void => {
+      const before = written.get(`${actor} ${from.index}`) ?? held;
+      if (value === null || sameValue(before, value)) return;
+      written.set(`${actor} ${from.index}`, value);
+      const text = `${from.heading} : ${before === null ? '' : `${say(before)} → `}${say(value)}`.slice(
+        0,
+        300,
+      );
+      remarks.push({ code: 'OWN_VALUE', text, own: { column: from.index, value, before } });
+    };
+    for (const column of columns) {
+      const { from, field } = column;
+      const cell = row.cells[from.index] ?? '';
+      if (cell === notCalculated) continue;
+      const read = field.parse(
+        textOf(column, cell, remarks),
+        from.decimalMark ? ({ ',': 'fr', '.': 'en' } as const)[from.decimalMark] : undefined,
+      );
+      if (read.ok)
+        give(from, read.value, stored.get(actor)?.[field.key] ?? null, (value) => field.show(value, 'fr'));
+      else remarks.push({ code: 'OWN_VALUE_UNREAD', text: `${from.heading} : ${cell}`.slice(0, 120) });
+    }
+    const word = row.cells[kind.column?.index ?? -1] ?? '';
+    const code = kind.codes.get(headingKey(word));
+    const held = stored.get(actor)?.['kind'];
+    // Beside its shipped kind, an actor's own kind comes second.
+    if (kind.column && code?.includes('.'))
+      give(kind.column, code, Array.isArray(held) ? held[1] : null, (value) =>
+        value === code ? word : String(value),
+      );
+    const isChanged = row.outcome === 'unchanged' && remarks.some((one) => one.own);
+    return { ...row, outcome: isChanged ? 'updated' : row.outcome, remarks: [...row.remarks, ...remarks] };
+  });
+}

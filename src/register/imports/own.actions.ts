@@ -1,0 +1,121 @@
+import { sql } from 'kysely';
+import { assert } from '#kit/base/result.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { createColumn, createTerm } from '../fields/create.actions.ts';
+import { sameValue, valueList } from '../fields/field.rules.ts';
+import { withChoices } from '../fields/names.rules.ts';
+import { actorFields, type FieldEdit, ownColumns, storedActors } from '../fields/queries.ts';
+import { type FieldAuthor, writeOwnValues } from '../fields/values.actions.ts';
+import type { MappedColumn } from '../model/import-fields.rules.ts';
+import { ownFieldContent } from '../model/subdomain.rules.ts';
+import { isDomain } from '../model/taxonomy.rules.ts';
+import { filledColumns } from './own-columns.rules.ts';
+import { chosenTerms } from './own-terms.rules.ts';
+import type { PlannedRow } from './plan-import.rules.ts';
+
+type Scope = Pick<Reader, 'territory'>;
+
+/** Creates the sectors and kinds that the rows use, and the columns and choices that were asked for. Answers the columns with their keys. */
+export async function createOwn(
+  tx: Tx,
+  scope: Scope,
+  columns: readonly MappedColumn[],
+  rows: readonly PlannedRow[],
+  author: FieldAuthor,
+): Promise<MappedColumn[]> {
+  const used = new Set<unknown>(
+    rows.flatMap((row) => [
+      ...row.changes.map((one) => one.after),
+      ...row.remarks.map((one) => one.own?.value),
+    ]),
+  );
+  for (const field of ['domains', 'kind'] as const)
+    for (const { name, code, parent } of chosenTerms(columns, field)) {
+      if (
+        parent === null ||
+        !used.has(field === 'domains' && isDomain(parent) ? ownFieldContent(parent, name) : code)
+      )
+        continue;
+      // It is refused only if it exists already, perhaps under a later name.
+      await createTerm(tx, scope, { field, parent, label: { fr: name, en: name } }, author);
+    }
+  const reader = { db: tx, territory: scope.territory };
+  const keys = new Map<number, string>();
+  for (const { from, field, stored, newChoices } of filledColumns(
+    columns,
+    await ownColumns(reader),
+    await actorFields(reader),
+  )) {
+    if (stored === null) {
+      const created = await createColumn(
+        tx,
+        scope,
+        { label: field.label, type: field.type, choices: newChoices },
+        author,
+      );
+      assert(created.ok, 'a new column was given a free name');
+      keys.set(from.index, created.value);
+    } else if (newChoices.length > 0)
+      await sql`update register.own_column set choices = ${JSON.stringify(withChoices(stored.choices, newChoices))}::jsonb
+        where id = ${stored.id}::uuid`.execute(tx);
+  }
+  return columns.map((one) =>
+    one.own ? { ...one, own: { ...one.own, key: keys.get(one.index) ?? one.own.key } } : one,
+  );
+}
+
+type OwnRow = Pick<PlannedRow, 'actor' | 'remarks'>;
+
+/** Each cell that the rows change, with its first value before and its last after. */
+function ownEdits(
+  columns: readonly MappedColumn[],
+  rows: readonly OwnRow[],
+): (FieldEdit & { readonly before: FieldEdit['value'] })[] {
+  const edits = new Map<string, FieldEdit & { before: FieldEdit['value'] }>();
+  for (const { actor: actorId, remarks } of rows)
+    for (const { own } of remarks) {
+      if (!own || actorId === null) continue;
+      const key = columns[own.column]?.own?.key ?? 'kind';
+      const { before } = edits.get(`${actorId} ${key}`) ?? own;
+      edits.set(`${actorId} ${key}`, { actorId, key, value: own.value, before });
+    }
+  return [...edits.values()];
+}
+
+export function writeOwn(
+  tx: Tx,
+  columns: readonly MappedColumn[],
+  rows: readonly OwnRow[],
+  author: FieldAuthor,
+): Promise<void> {
+  return writeOwnValues(tx, ownEdits(columns, rows), author);
+}
+
+/** Puts back the own values that an import replaced, except where somebody has changed them since. */
+export async function undoOwn(
+  tx: Tx,
+  scope: Scope,
+  importId: string,
+  columns: readonly MappedColumn[],
+  author: FieldAuthor,
+): Promise<void> {
+  const { rows } = await sql<OwnRow>`select actor_id as actor, remarks from register.import_row
+    where import_id = ${importId}::uuid and remarks @> '[{"code": "OWN_VALUE"}]' order by line`.execute(tx);
+  const edits = ownEdits(columns, rows);
+  if (edits.length === 0) return;
+  const actors = await storedActors(
+    { db: tx, territory: scope.territory },
+    { ids: edits.map((one) => one.actorId) },
+  );
+  const now = new Map(actors.map((one) => [one.id, one.values]));
+  const standing = edits.filter(({ actorId, key, value }) => {
+    const held = now.get(actorId)?.[key] ?? null;
+    return sameValue(key === 'kind' ? valueList(held).slice(1) : held, value);
+  });
+  await writeOwnValues(
+    tx,
+    standing.map((one) => ({ ...one, value: one.before })),
+    author,
+  );
+}
