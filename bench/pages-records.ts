@@ -53,6 +53,12 @@ async function inRegister(as: Site): Promise<SeenPage[]> {
   await company.submit(facts, 'Envoyer la demande', { Date: '2025-06', Montant: '4 M€' });
   return [
     await openLink(company, 'minalogic', 'direction@minalogic.com'),
+    await lead.post('/acteurs/soitec/contacts/nouveau', { name: 'Contact fictif', once: randomUUID() }),
+    await lead.post('/acteurs/soitec/notes/nouvelle', {
+      body: 'Essai',
+      notedOn: inDays(0),
+      once: randomUUID(),
+    }),
     await lead.get('/acteurs/corrections'),
     await lead.get('/acteurs/faits-entreprises'),
     await lead.get('/repertoire?q=atelier'),

@@ -7,6 +7,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { eraseExpiredMail } from '#people/privacy/retention.actions.ts';
 import { findRetention } from '#people/privacy/retention.queries.ts';
 import { expiredBefore } from '#people/privacy/retention.rules.ts';
+import { eraseExpiredContacts } from '#register/contacts/actions.ts';
 import { eraseClaimContacts } from '#register/updates/claims.actions.ts';
 
 const checkEveryMs = 600_000;
@@ -19,6 +20,7 @@ export async function applyRetention(
 ): Promise<{ messages: number; files: number }> {
   const ctx: Ctx = { ...base, author: { kind: 'system', id: 'retention', mandateId: null } };
   const messages = await eraseExpiredMail(ctx);
+  await eraseExpiredContacts(ctx);
   await eraseClaimContacts(ctx);
   const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());
   let files = 0;

@@ -5,6 +5,8 @@ import { allowingTiles } from './charts/tile-policy.page.ts';
 import type { FindRuleSets } from './columns/column.page.tsx';
 import { columnRoutes } from './columns/routes.ts';
 import { companyFactsRoutes } from './company-facts/routes.ts';
+import { contactRoutes } from './contacts/routes.ts';
+import { contactsSection } from './contacts/section.page.tsx';
 import { dashboardsRoutes } from './dashboards/routes.ts';
 import { directoryRoutes } from './directory/routes.ts';
 import { leadingOn, registerMergeRoutes } from './duplicates/routes.ts';
@@ -42,7 +44,8 @@ export function registerRoutes(
     ...linksRoutes,
     ...importsRoutes,
     ...logoRoutes,
-    ...profileRoutes(profileSections),
+    ...contactRoutes,
+    ...profileRoutes([contactsSection, ...profileSections]),
     ...searchRoutes,
     ...directoryRoutes.map(allowingTiles),
     ...chartsRoutes,

@@ -57,6 +57,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'company-facts',
     'imports',
     'logos',
+    'contacts',
     'editing',
     'settings',
     'charts',

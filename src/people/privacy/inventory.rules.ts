@@ -2,7 +2,7 @@
 // `inventory.story.test.ts` compares it with the schema.
 
 /** What an erasure removes. */
-export const erasedKinds = ['account', 'sign_in', 'mail', 'public_role', 'outside'] as const;
+export const erasedKinds = ['account', 'sign_in', 'mail', 'public_role', 'outside', 'contact'] as const;
 /** What an erasure keeps, under the person's id. Each has its reason in `kinds.messages.ts`. */
 export const keptKinds = [
   'mandates',
@@ -135,6 +135,11 @@ const erasedReferences: readonly Reference[] = [
   }),
   erased('outside', 'label.letter_invitation.recipient_email', { clear: 'recipient_email' }, 'rows'),
   erased('outside', 'register.claim_contact.email', 'delete', 'rows'),
+  erased('contact', 'register.note.contact_id', 'delete', 'rows', {
+    through: ['register.contact', 'id', 'email'],
+    omit: ['mandate_id'],
+  }),
+  erased('contact', 'register.contact.email', 'delete', 'rows'),
   erased('outside', 'label.reading_recipient.link_id', 'action', 'rows', {
     through: [readingMessages, 'link_id', 'recipient'],
   }),
@@ -254,7 +259,10 @@ const publishing: readonly Reference[] = [
     unit_reading actor_confirmation actor_confirmation_undone correction_answer correction_undone indicator
     indicator_withdrawal actor_figure figure_withdrawal relation relation_withdrawal actor_site actor_site_withdrawal
     company_fact company_fact_withdrawal company_fact_import company_fact_answer
-    subdomain subdomain_withdrawal own_value merge merge_undo pair_decision`.replace(/\w+/g, '$&.mandate_id'),
+    subdomain subdomain_withdrawal own_value note merge merge_undo pair_decision`.replace(
+      /\w+/g,
+      '$&.mandate_id',
+    ),
   ),
 ];
 

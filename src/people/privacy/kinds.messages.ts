@@ -19,6 +19,10 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
     fr: 'Le nom et l’adresse donnés pour une lettre de soutien, pour relire un dossier ou pour corriger une fiche, et les liens reçus',
     en: 'The name and address given for a letter of support, to read a draft or to correct a profile, and the links received',
   },
+  contact: {
+    fr: 'Les coordonnées enregistrées par l’équipe d’un territoire, et les notes liées à ce contact',
+    en: 'Contact details kept by a territory’s team, and the notes linked to that contact',
+  },
   mandates: { fr: 'Rôles', en: 'Roles' },
   council: {
     fr: 'Convocations, présences, pouvoirs et votes',

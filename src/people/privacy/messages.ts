@@ -133,6 +133,11 @@ export const retentionWords = {
       `Deleted ${days} days after their withdrawal, unless a submission, a meeting notice or another record uses them. Their name and checksum are kept.`,
   },
   filesUnlimited: { fr: 'Conservés sans limite de durée.', en: 'Kept without time limit.' },
+  contacts: { fr: 'Contacts et notes des équipes', en: 'Teams’ contacts and notes' },
+  contactsKept: {
+    fr: (years: number) => `Supprimés ${years} ans après que l’organisation a quitté l’annuaire.`,
+    en: (years: number) => `Deleted ${years} years after the organisation leaves the directory.`,
+  },
   photos: { fr: 'Photographies', en: 'Photographs' },
   photosKept: {
     fr: 'Les données de localisation d’une image JPEG ou PNG sont retirées à son dépôt.',

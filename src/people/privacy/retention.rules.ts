@@ -15,6 +15,9 @@ export interface Retention extends RetentionPeriods {
  */
 export const defaultRetention: Retention = { mailDays: 365, withdrawnFileDays: 90, countedFrom: null };
 
+/** How long a team's contacts and notes outlive their organisation's place in the directory. */
+export const contactRetentionYears = 3;
+
 export const retentionDaysMin = 30;
 export const retentionDaysMax = 3650;
 

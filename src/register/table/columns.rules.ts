@@ -1,8 +1,10 @@
 // The table's columns: an actor's fields, and its main figures.
+
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { refuse } from '#kit/base/result.ts';
 import type { DataColumn } from '#kit/lists/list.ts';
+import { contactWords } from '../contacts/messages.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import { type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
 
@@ -60,6 +62,11 @@ export function tableFields(fields: readonly Field[], year: number): Field[] {
     ...new Set([...usual, ...all.filter((one) => one.own), ...all]),
     amountField('turnover', { fr: `Chiffre d’affaires ${year - 1}`, en: `Turnover ${year - 1}` }),
     amountField('funds_raised', { fr: 'Fonds levés', en: 'Funds raised' }),
+    {
+      ...ownField({ key: 'contact', label: contactWords.main, type: 'text', choices: [], public: false }),
+      own: false,
+      editable: false,
+    },
   ];
 }
 
@@ -72,7 +79,7 @@ export function listColumn(field: Field, lang: Lang, year: number): DataColumn<S
   const base = {
     id: key,
     head: field.label[lang],
-    exportOnly: !field.own && !usualKeys(year).includes(key) && !amountKeys.includes(key),
+    exportOnly: !field.own && !usualKeys(year).includes(key) && ![...amountKeys, 'contact'].includes(key),
     cell: (actor: StoredActor): string => cellText(field, actor, lang),
   };
   const as =

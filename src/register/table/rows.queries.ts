@@ -1,4 +1,5 @@
 // Which actors the table shows, in which order, and their values.
+
 import { sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
@@ -6,6 +7,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { List, Recipient } from '#kit/lists/list.ts';
 import type { ListQuery } from '#kit/lists/query.ts';
 import { filteredRows } from '#kit/lists/rows.ts';
+import { contactName, readContacts } from '../contacts/queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { CellValue, Field, StoredActor } from '../fields/field.rules.ts';
@@ -36,7 +38,8 @@ export async function readActors(
   which: { readonly ids: readonly string[] } | { readonly ranks: readonly number[] },
   keys: readonly string[],
 ): Promise<StoredActor[]> {
-  const actors = await storedActors(ctx, which);
+  const stored = await storedActors(ctx, which);
+  const actors = keys.includes('contact') ? await withMainContact(ctx, stored) : stored;
   if (!keys.some(isFigure)) return actors;
   const held = await readFacts(
     ctx,
@@ -53,6 +56,15 @@ export async function readActors(
     values['funds_raised'] = latestOf(facts).raised.euroCents?.toString() ?? null;
     return { ...actor, values };
   });
+}
+
+async function withMainContact(ctx: Reader, actors: readonly StoredActor[]): Promise<StoredActor[]> {
+  const contacts = await readContacts(
+    ctx,
+    actors.map((one) => one.id),
+  );
+  const names = new Map(contacts.filter((one) => one.main).map((one) => [one.actorId, contactName(one)]));
+  return actors.map((one) => ({ ...one, values: { ...one.values, contact: names.get(one.id) ?? null } }));
 }
 
 /** Those of these ids that name an actor which the territory lists. */
@@ -142,7 +154,7 @@ const columnValues = cachedRows(
   figureDependencies,
 );
 
-/** Whom a message to these actors goes to: the holders of a personal link who are confirmed. */
+/** Whom a message to these actors goes to: the main contact, or else all contacts, or else the confirmed holders of a personal link. */
 export async function actorRecipients(
   ctx: TableReader,
   actors: readonly StoredActor[],
@@ -152,9 +164,22 @@ export async function actorRecipients(
     claimants.filter((one) => one.state === 'by_domain' || one.state === 'by_team'),
     (one) => one.slug,
   );
-  return actors.map(({ slug, values }) => ({
-    name: String(values['name']),
-    addresses: [...new Set(confirmed.get(slug)?.map((one) => one.email))],
-    showAddresses: true,
-  }));
+  const contacts = await readContacts(
+    ctx,
+    actors.map((one) => one.id),
+  );
+  const reachable = Map.groupBy(
+    contacts.filter((one) => one.email !== null),
+    (one) => one.slug,
+  );
+  return actors.map(({ slug, values }) => {
+    const own = reachable.get(slug);
+    const people: readonly { email: string | null }[] =
+      (own?.[0]?.main ? own.slice(0, 1) : own) ?? confirmed.get(slug) ?? [];
+    return {
+      name: String(values['name']),
+      addresses: [...new Set(people.flatMap((one) => one.email ?? []))],
+      showAddresses: true,
+    };
+  });
 }

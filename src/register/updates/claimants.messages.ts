@@ -22,6 +22,23 @@ export const claimantWords = {
     fr: 'Cette personne représente-t-elle l’organisation ?',
     en: 'Does this person represent the organisation?',
   },
+  task: { fr: 'Personnes à confirmer', en: 'People to confirm' },
+  mailSubject: {
+    fr: (name: string) => `Votre accès à la fiche « ${name} »`,
+    en: (name: string) => `Your access to the profile "${name}"`,
+  },
+  mailConfirmed: {
+    fr: (name: string) =>
+      `Bonjour,\n\nL’équipe du territoire a confirmé que vous représentez « ${name} ». Le lien personnel que vous avez reçu donne accès au détail de ses résultats dans les sélections.`,
+    en: (name: string) =>
+      `Hello,\n\nThe territory’s team has confirmed that you represent "${name}". The personal link that you received gives access to its detailed results in selections.`,
+  },
+  mailRefused: {
+    fr: (name: string) =>
+      `Bonjour,\n\nL’équipe du territoire n’a pas pu confirmer que vous représentez « ${name} ». Votre lien personnel affiche seulement les informations publiques. En cas d’erreur, contactez l’équipe.`,
+    en: (name: string) =>
+      `Hello,\n\nThe territory’s team could not confirm that you represent "${name}". Your personal link shows public information only. If this is a mistake, contact the team.`,
+  },
   yes: { fr: 'Oui', en: 'Yes' },
   no: { fr: 'Non', en: 'No' },
   save: { fr: 'Enregistrer', en: 'Save' },

@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
+import type { Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -13,6 +14,7 @@ export interface Claimant {
   readonly slug: string;
   readonly name: string;
   readonly email: string;
+  readonly lang: Lang;
   readonly expiresAt: Date;
   readonly state: ClaimantState;
 }
@@ -31,7 +33,7 @@ export async function isClaimConfirmed(db: ReadDb, claimId: string): Promise<boo
 
 async function claimantsWhere(ctx: Reader, now: Date, condition: RawBuilder<boolean>): Promise<Claimant[]> {
   const { rows } = await sql<Claimant>`
-    select c.id, a.slug, a.name, contact.email, c.expires_at as "expiresAt", ${state} as state
+    select c.id, a.slug, a.name, contact.email, c.lang, c.expires_at as "expiresAt", ${state} as state
     from register.claim as c join register.claim_contact as contact on contact.claim_id = c.id
     join register.actor as a on a.id = register.survivor(c.actor_id)
     where ${condition} and ${owned(ctx, 'a')} and a.state = 'listed' and c.expires_at > ${now}::timestamptz

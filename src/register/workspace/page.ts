@@ -25,6 +25,8 @@ import { countMatchStates } from '../matching/queue.queries.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
+import { claimantWords } from '../updates/claimants.messages.ts';
+import { listClaimants } from '../updates/claimants.queries.ts';
 import { countWaiting } from '../updates/corrections.queries.ts';
 import { keptProposals } from '../updates/proposals.queries.ts';
 import { countStale } from '../updates/review.queries.ts';
@@ -35,8 +37,10 @@ const tools: readonly Tool[] = [
   shortcut('/acteurs/imports/nouveau', editWords.importSpreadsheet),
   tab('directory', '/territoire/acteurs', { fr: 'Tableau', en: 'Table' }),
   tab('directory', '/acteurs', { fr: 'Fiches publiques', en: 'Public profiles' }, ['/acteurs']),
+  tab('directory', '/territoire/contacts', { fr: 'Contacts', en: 'Contacts' }),
   tab('directory', '/acteurs/faits-entreprises', { fr: 'Levées et comptes', en: 'Funding and accounts' }),
   tab('directory', '/acteurs/corrections', { fr: 'Corrections', en: 'Corrections' }),
+  tab('directory', '/territoire/liens-personnels', { fr: 'Liens personnels', en: 'Personal links' }),
   tab('directory', '/acteurs/a-revoir', { fr: 'À revoir', en: 'To review' }),
   tab('directory', '/acteurs/doublons', { fr: 'Doublons', en: 'Duplicates' }),
   tab('directory', '/acteurs/rapprochements', { fr: 'SIREN à retrouver', en: 'Find SIRENs' }),
@@ -151,6 +155,7 @@ export const workspace: WorkspaceSource = {
     ]);
     const drafts = imports.filter((one) => one.state === 'draft');
     const proposals = news.proposals.filter((one) => one.state !== 'later');
+    const claimants = (await listClaimants(ctx, ctx.now())).filter((one) => one.state === 'unconfirmed');
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
     return [
       ...drafts.map(({ id, source }) => ({
@@ -162,6 +167,7 @@ export const workspace: WorkspaceSource = {
         fr: 'Répondre aux corrections demandées',
         en: 'Reply to correction requests',
       }),
+      ...queue('/territoire/liens-personnels', claimants.length, claimantWords.task),
       ...queue('/territoire/logos', (await waitingLogos(ctx)).length, logoWords.queue),
       ...queue('/acteurs/faits-entreprises', (await waitingRequests(ctx)).length, overviewWords.task),
       ...queue('/acteurs/rapprochements', matches.get('to_review') ?? 0, {

@@ -1,6 +1,7 @@
 const lists = [
   '/instruction',
   '/conseil/membres',
+  '/territoire/contacts',
   '/mandats',
   '/financements/dossiers',
   '/financements/aides',

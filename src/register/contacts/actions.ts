@@ -1,0 +1,142 @@
+// The journal is public: its entries name neither a contact nor an organisation.
+import { sql } from 'kysely';
+import { runAction } from '#journal/action.ts';
+import { record } from '#journal/record.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { those } from '#kit/http/route-line.ts';
+import { contactRetentionYears } from '#people/public.ts';
+import { holdValues } from '../actors/values.queries.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import { plainText } from '../core/plain-text.rules.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { type Contact, type ContactValues, type Note, readContacts } from './queries.ts';
+
+type Refusal = Objection<'ADDRESS_TAKEN' | 'ALREADY_DONE'>;
+type Done = Promise<Result<null, Refusal>>;
+type Row = ContactValues & Pick<Contact, 'id' | 'actorId'>;
+
+function change(ctx: Ctx, event: string, once: string, work: (tx: Tx) => Promise<Refusal | null>): Done {
+  return runAction<null, Refusal>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once,
+    events: { event, subject: 'register/contacts' },
+    work: async (tx) => {
+      await holdValues(tx);
+      const refusal = await work(tx);
+      return refusal ? refuse(refusal) : ok(null);
+    },
+  });
+}
+
+async function writeContact(tx: Tx, { id, actorId, name, jobTitle, email, phone, main }: Row): Promise<void> {
+  if (main)
+    await sql`update register.contact set main = false where main and actor_id in (
+      select id from register.actor where id = ${actorId} or survivor_id = ${actorId})`.execute(tx);
+  await sql`insert into register.contact (id, actor_id, name, job_title, email, phone, main)
+    values (${id}, ${actorId}, ${name}, ${jobTitle}, ${email}, ${phone}, ${main})
+    on conflict (id) do update set name = excluded.name, job_title = excluded.job_title, email = excluded.email,
+      phone = excluded.phone, main = excluded.main`.execute(tx);
+}
+
+export function saveContact(ctx: Ctx, row: Row, once: string): Done {
+  return change(ctx, 'contact.saved', once, async (tx) => {
+    const held = await readContacts({ db: tx, territory: ctx.territory }, [row.actorId]);
+    const same = held.filter((one) => one.email !== null && one.email === row.email);
+    if (same.length > 0 && !same.some((one) => one.id === row.id))
+      return { field: 'email', code: 'ADDRESS_TAKEN' };
+    await writeContact(tx, row);
+    return null;
+  });
+}
+
+export function saveNote(ctx: Ctx, note: Omit<Note, 'slug' | 'actorName'>, once: string): Done {
+  const { id, actorId, notedOn, body, contactId, mandateId } = note;
+  return change(ctx, 'note.saved', once, async (tx) => {
+    await sql`insert into register.note (id, actor_id, noted_on, body, contact_id, mandate_id)
+      values (${id}, ${actorId}, ${notedOn}, ${body}, (select id from register.contact where id = ${contactId}), ${mandateId})
+      on conflict (id) do update
+      set noted_on = excluded.noted_on, body = excluded.body, contact_id = excluded.contact_id`.execute(tx);
+    return null;
+  });
+}
+
+/** The caller has read these ids in its own territory. A contact's notes go with it. */
+export function deleteRows(ctx: Ctx, kind: 'contact' | 'note', ids: readonly string[], once: string): Done {
+  return change(ctx, `${kind}.deleted`, once, async (tx) => {
+    await sql`delete from ${sql.id('register', kind)} where id = any(${ids}::uuid[])`.execute(tx);
+    return null;
+  });
+}
+
+/** Undo data. It holds personal data, so store it only where an erasure reaches it. */
+export interface ContactChange {
+  readonly id: string;
+  /** Null for a contact that was added. */
+  readonly before: ContactValues | null;
+}
+
+/**
+ * Adds or updates contacts of the territory's actors in the caller's transaction, and answers what changed. A contact is found by
+ * its address, or else by its name. A null keeps the stored value; an organisation's first contact becomes its main one.
+ */
+export async function upsertContacts(
+  writer: Reader & { readonly db: Tx; readonly at: Date },
+  given: readonly Omit<Row, 'id' | 'main'>[],
+): Promise<ContactChange[]> {
+  const stored: Row[] = await readContacts(writer, [...new Set(given.map((one) => one.actorId))]);
+  const byActor = Map.groupBy(stored, (one) => one.actorId);
+  const changes = new Map<string, ContactChange>();
+  for (const one of given) {
+    const held = byActor.get(one.actorId) ?? [];
+    const email = one.email?.toLowerCase() ?? null;
+    const isNamesake = (other: Row): boolean =>
+      (email === null || other.email === null) && plainText(other.name ?? '') === plainText(one.name ?? '');
+    const before = held.find((other) => email !== null && other.email === email) ?? held.find(isNamesake);
+    const row: Row = {
+      id: before?.id ?? newId(writer.at),
+      actorId: one.actorId,
+      name: one.name ?? before?.name ?? null,
+      jobTitle: one.jobTitle ?? before?.jobTitle ?? null,
+      email: email ?? before?.email ?? null,
+      phone: one.phone ?? before?.phone ?? null,
+      main: before?.main ?? held.length === 0,
+    };
+    const fields = ['name', 'jobTitle', 'email', 'phone'] as const;
+    if ((row.name ?? row.email ?? row.phone) === null || fields.every((key) => row[key] === before?.[key]))
+      continue;
+    await writeContact(writer.db, row);
+    byActor.set(one.actorId, [...held.filter((other) => other !== before), row]);
+    if (!changes.has(row.id)) changes.set(row.id, { id: row.id, before: before ?? null });
+  }
+  return [...changes.values()];
+}
+
+/** Undoes `upsertContacts`. A contact that was deleted or erased since does not come back. */
+export async function undoContacts(tx: Tx, changes: readonly ContactChange[]): Promise<void> {
+  for (const { id, before } of changes)
+    await (before
+      ? sql`update register.contact set name = ${before.name}, job_title = ${before.jobTitle}, email = ${before.email},
+          phone = ${before.phone} where id = ${id}`
+      : sql`delete from register.contact where id = ${id}`
+    ).execute(tx);
+}
+
+/** Deletes the contacts and notes of organisations that left the directory long ago. */
+export async function eraseExpiredContacts(ctx: Ctx): Promise<void> {
+  const expired = sql`register.survivor(actor_id) in (select id from register.actor where state <> 'listed'
+    and withdrawn_at < ${ctx.now()}::timestamptz - make_interval(years => ${contactRetentionYears}))`;
+  await record<number, never>(
+    ctx,
+    (count) =>
+      count === 0 ? [] : { event: 'contacts.erased', subject: 'people/retention', data: { count } },
+    async (tx) => {
+      const notes = await sql`delete from register.note where ${expired} returning id`.execute(tx);
+      const contacts = await sql`delete from register.contact where ${expired} returning id`.execute(tx);
+      return ok(notes.rows.length + contacts.rows.length);
+    },
+  );
+}

@@ -1,0 +1,105 @@
+import assert from 'node:assert/strict';
+import { routes } from '#app/routes.ts';
+import { record } from '#journal/record.ts';
+import { ok } from '#kit/base/result.ts';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { askLink, confirmClaimant } from '../../../test/harness/claim-steps.ts';
+import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { exported, mailedTo, openMail, sendMail } from '../../../test/harness/list-steps.ts';
+import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
+import { tablesWith } from '../../../test/harness/tables-with.ts';
+import { territoryLead } from '../../../test/harness/territories.ts';
+import { onPeople, type World } from '../../../test/harness/world.ts';
+import { claimantWords } from '../updates/claimants.messages.ts';
+import { eraseExpiredContacts, undoContacts, upsertContacts } from './actions.ts';
+import { contactWords as w } from './messages.ts';
+import { readContacts, readNotes } from './queries.ts';
+
+const email = 'zqmark@exemple.invalid';
+const list = '/territoire/contacts';
+
+async function start(world: World) {
+  const lead = await world.enter('mandate/territory-lead');
+  await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\nBioxa,PME\n'));
+  await saveForm(lead, '/acteurs/algolab/contacts/nouveau', { name: 'Zoé zqmark (fictive)', email });
+  const [contact = assert.fail()] = await readContacts(world.ctx, 'all');
+  await saveForm(lead, '/acteurs/algolab/notes/nouvelle', { body: 'Appel zqmark', contact: contact.id });
+  return { lead, contact };
+}
+
+onPeople(
+  'contacts and notes are the team’s alone, follow merges, and leave nothing once erased',
+  async (world) => {
+    const { lead } = await start(world);
+    assert.match((await lead.get('/acteurs/algolab')).text, /Zoé zqmark.*Appel zqmark/s);
+    const paths = routes
+      .filter(
+        ({ method, path }) =>
+          method === 'GET' && /^\/(acteurs|territoire\/(con|act)|api|journal$|recherche)/.test(path),
+      )
+      .map(({ path }) => path.replace(':slug', 'algolab'))
+      .filter((path) => !path.includes(':'));
+    for (const reader of [world.visitor(), await territoryLead(world, 'Armor', 'lead@armor.invalid')])
+      for (const path of [...paths, '/acteurs/algolab.json'])
+        assert.doesNotMatch(await (await reader.raw(path)).text(), /zqmark/, path);
+    const table = await lead.get('/territoire/acteurs');
+    assert.match(table.text, /Zoé zqmark/);
+    await sendMail(lead, await openMail(lead, table, 'tout'));
+    await sendMail(lead, await openMail(lead, await lead.get(list), 'tout'));
+    assert.deepEqual(await mailedTo(world), [email, email]);
+    await mergeProfiles(lead, ['algolab', 'bioxa'], 'Bioxa');
+    assert.match((await lead.get('/acteurs/bioxa')).text, /Zoé zqmark.*Appel zqmark/s);
+    await separateProfile(lead, 'algolab');
+    assert.equal((await exported(lead, await lead.get(list)))[0]?.[w.organisation.fr], 'Algolab');
+    const administrator = await world.enter('mandate/administrator');
+    const found = await administrator.get(`/donnees-personnelles?q=${email}`);
+    await administrator.post(`${found.root.querySelector('tbody a')?.getAttribute('href')}/effacement`, {
+      confirm: 'yes',
+    });
+    assert.deepEqual(await tablesWith(world, 'zqmark'), []);
+    assert.equal(JSON.parse((await lead.get('/journal/verification?format=json')).body).intact, true);
+  },
+);
+
+onPeople(
+  'contacts are corrected, deleted, imported and expire; a claimant is counted and answered',
+  async (world) => {
+    const { lead, contact } = await start(world);
+    assert.equal((await saveForm(lead, '/acteurs/algolab/contacts/nouveau', { email })).status, 422);
+    await saveForm(lead, `/acteurs/algolab/contacts/${contact.id}`, { phone: '0199000000' });
+    const notePath = `/acteurs/algolab/notes/${(await readNotes(world.ctx, 'all'))[0]?.id}`;
+    assert.match((await saveForm(lead, notePath, { body: 'Visite' })).text, /0199000000.*Visite/s);
+    await lead.submit(await lead.get(notePath), w.delete.fr);
+    assert.deepEqual(await readNotes(world.ctx, 'all'), []);
+    const ctx = { ...world.ctx, author: { kind: 'system', id: 'test', mandateId: null } } as const;
+    await record(ctx, [], async (db) => {
+      const jobs = async () => (await readContacts({ db }, 'all')).map((one) => one.jobTitle);
+      const given = [
+        { ...contact, jobTitle: 'PDG' },
+        { ...contact, email: 'b@exemple.invalid', jobTitle: 'DAF' },
+      ];
+      const changes = await upsertContacts({ db, at: ctx.now() }, given);
+      assert.deepEqual(await jobs(), ['PDG', 'DAF']);
+      await undoContacts(db, changes);
+      assert.deepEqual(await jobs(), [null]);
+      return ok(null);
+    });
+    await askLink(world.visitor(), 'algolab', email);
+    assert.ok((await lead.get('/mon-espace')).text.includes(`${claimantWords.task.fr} (1)`));
+    await confirmClaimant(lead, email);
+    assert.deepEqual(await mailedTo(world, claimantWords.mailSubject.fr('Algolab')), [email]);
+    await lead.submit(await lead.get(`${list}/selection/suppression?ligne=${contact.id}`), w.delete.fr);
+    await saveForm(lead, '/acteurs/bioxa/contacts/nouveau', { email });
+    await lead.submit(await lead.get('/territoire/acteurs/selection/archivage?selection=tout'), 'Archiver');
+    for (const [years, left] of [
+      [2, 1],
+      [4, 0],
+    ] as const) {
+      await eraseExpiredContacts({
+        ...ctx,
+        now: () => new Date(ctx.now().getTime() + years * 365 * 86_400_000),
+      });
+      assert.equal((await readContacts(ctx, 'all')).length, left);
+    }
+  },
+);

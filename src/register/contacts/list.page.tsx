@@ -1,0 +1,105 @@
+import { counted } from '#kit/base/grammar.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { refuse } from '#kit/base/result.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import { Stop } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { List } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
+import { listWords } from '#kit/lists/messages.ts';
+import { selectedRows, withSelection } from '#kit/lists/rows.ts';
+import { page } from '#kit/ui/page.tsx';
+import { deleteRows } from './actions.ts';
+import { isTeam } from './forms.page.tsx';
+import { contactRefusals, contactWords } from './messages.ts';
+import { type Contact, contactName, readContacts } from './queries.ts';
+
+const path = '/territoire/contacts';
+
+export async function contactList(visit: Visit): Promise<List<Contact>> {
+  if (!isTeam(visit)) throw new Stop('NOT_FOUND');
+  const w = inLang(contactWords, visit.lang);
+  return {
+    path,
+    title: w.title,
+    fileName: 'contacts',
+    count: (count) => counted(count, visit.lang, 'contact'),
+    rows: await readContacts(visit.ctx, 'all'),
+    key: (row) => row.id,
+    name: contactName,
+    columns: [
+      {
+        id: 'nom',
+        head: w.name,
+        type: 'text',
+        value: (row) => row.name,
+        cell: (row) =>
+          row.isListed ? (
+            <a href={visit.href(`/acteurs/${row.slug}/contacts/${row.id}`)}>{contactName(row)}</a>
+          ) : (
+            contactName(row)
+          ),
+      },
+      { id: 'organisation', head: w.organisation, type: 'text', value: (row) => row.actorName },
+      { id: 'fonction', head: w.jobTitle, type: 'text', value: (row) => row.jobTitle },
+      { id: 'courriel', head: w.email, type: 'text', value: (row) => row.email },
+      { id: 'telephone', head: w.phone, type: 'text', value: (row) => row.phone },
+      {
+        id: 'principal',
+        head: w.main,
+        type: 'choice',
+        filter: true,
+        searchable: false,
+        choices: choicesOf({ oui: w.yes, non: w.no }),
+        value: (row) => (row.main ? 'oui' : 'non'),
+      },
+    ],
+    empty: { title: w.empty, text: w.emptyHint },
+    actions: [{ path: `${path}/selection/suppression`, label: w.delete }],
+    recipients: async (rows) =>
+      rows.map((row) => ({
+        name: contactName(row),
+        addresses: row.email === null ? [] : [row.email],
+        showAddresses: true,
+        excluded: row.isListed ? undefined : w.archived,
+      })),
+  };
+}
+
+/** GET /territoire/contacts */
+export const showContacts: Screen = async (visit) =>
+  page(visit, {
+    title: contactWords.title[visit.lang],
+    heading: { lead: contactWords.private[visit.lang] },
+    body: await listView(visit, await contactList(visit)),
+  });
+
+/** /territoire/contacts/selection/suppression */
+export const deletionForm: ActScreens = actScreens({
+  load: async (request: Visit) => {
+    const visit = await withSelection(request);
+    const rows = await selectedRows(visit, await contactList(visit));
+    const ids = rows.map((row) => row.id);
+    return { rows, ids, list: visit.url.search, seen: sha256(ids.join()) };
+  },
+  page: ({ lang }, { rows, list, seen }) => {
+    const w = inLang(contactWords, lang);
+    return {
+      title: w.deleteTitle,
+      lead: w.deleteLead,
+      crumbs: [{ path, label: w.title }],
+      before: <p>{rows.map((row) => `${contactName(row)} (${row.actorName})`).join(', ')}</p>,
+      closed: rows.length === 0 ? listWords.noneSelected[lang] : null,
+      hidden: { list, seen },
+      button: { label: w.delete, kind: 'danger' },
+    };
+  },
+  act: async ({ ctx }, { ids, seen }, { form, once }) => {
+    if (ids.length === 0) return refuse('ALREADY_DONE' as const);
+    if (form.text('seen') !== seen) return refuse('SELECTION_CHANGED' as const);
+    return deleteRows(ctx, 'contact', ids, once);
+  },
+  refusals: contactRefusals,
+});

@@ -1,0 +1,66 @@
+import { type RawBuilder, sql } from 'kysely';
+import { owned, type Reader } from '../core/territory.queries.ts';
+
+export interface ContactValues {
+  readonly name: string | null;
+  readonly jobTitle: string | null;
+  /** In lower case. */
+  readonly email: string | null;
+  readonly phone: string | null;
+  readonly main: boolean;
+}
+
+/** A row with the profile that shows it, after merges. */
+interface OnProfile {
+  readonly id: string;
+  readonly actorId: string;
+  readonly slug: string;
+  readonly actorName: string;
+}
+
+export interface Contact extends ContactValues, OnProfile {
+  readonly isListed: boolean;
+}
+
+export interface Note extends OnProfile {
+  readonly notedOn: string;
+  readonly body: string;
+  readonly contactId: string | null;
+  readonly mandateId: string;
+}
+
+type Actors = readonly string[] | 'all';
+
+const profile = sql`r.id, a.id as "actorId", a.slug, a.name as "actorName"`;
+
+function onProfiles(ctx: Reader, actorIds: Actors): RawBuilder<unknown> {
+  const wanted =
+    actorIds === 'all'
+      ? sql`true`
+      : sql`r.actor_id = any(${actorIds}::uuid[] || array(select id from register.actor where survivor_id = any(${actorIds}::uuid[])))`;
+  return sql`join register.actor as origin on origin.id = r.actor_id
+    join register.actor as a on a.id = coalesce(origin.survivor_id, origin.id) where ${owned(ctx, 'a')} and ${wanted}`;
+}
+
+/** By organisation, its main contact first. Where merged profiles each had one, that of the profile kept is the main one. */
+export async function readContacts(ctx: Reader, actorIds: Actors): Promise<Contact[]> {
+  const { rows } = await sql<Contact>`
+    select ${profile}, r.name, r.job_title as "jobTitle", r.email, r.phone, a.state = 'listed' as "isListed",
+      r.main and row_number() over (partition by a.id order by r.main desc, r.actor_id = a.id desc, r.id) = 1 as main
+    from register.contact as r ${onProfiles(ctx, actorIds)}
+    order by a.sort_name, a.id, main desc, r.name, r.id`.execute(ctx.db);
+  return rows;
+}
+
+/** By organisation, latest first. */
+export async function readNotes(ctx: Reader, actorIds: Actors): Promise<Note[]> {
+  const { rows } = await sql<Note>`
+    select ${profile}, r.noted_on::text as "notedOn", r.body, r.contact_id as "contactId", r.mandate_id as "mandateId"
+    from register.note as r ${onProfiles(ctx, actorIds)}
+    order by a.sort_name, a.id, r.noted_on desc, r.id desc`.execute(ctx.db);
+  return rows;
+}
+
+export function contactName({ name, email, phone }: ContactValues): string {
+  return name ?? email ?? phone ?? '';
+}
