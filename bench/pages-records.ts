@@ -1,4 +1,5 @@
 // Records that the example lacks, made through forms on a running program so that the page benchmark can read their pages.
+
 import { randomUUID } from 'node:crypto';
 import sharp from 'sharp';
 import { rehearsalIbans } from '#funding/example/example.ts';
@@ -22,6 +23,7 @@ import { judgeList } from '../test/harness/import-steps.ts';
 import { dossierSlug } from '../test/harness/jury-rows.ts';
 import { entrust, place, seat, session } from '../test/harness/jury-steps.ts';
 import { inviteLetter, letters, signLetter } from '../test/harness/letter-steps.ts';
+import { batchPreview } from '../test/harness/logo-steps.ts';
 import { mergeProfiles } from '../test/harness/merge-steps.ts';
 import { addKey, allKeys, ownKeys } from '../test/harness/passkey-steps.ts';
 import { rehearsal, seatsFrom } from '../test/harness/rehearsal.ts';
@@ -59,6 +61,7 @@ async function inRegister(as: Site): Promise<SeenPage[]> {
       notedOn: inDays(0),
       once: randomUUID(),
     }),
+    await batchPreview(lead),
     await lead.get('/acteurs/corrections'),
     await lead.get('/acteurs/faits-entreprises'),
     await lead.get('/repertoire?q=atelier'),

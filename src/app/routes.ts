@@ -18,6 +18,7 @@ import { streamLive } from '#kit/http/stream.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { eyesOf } from '#label/candidatures/access.page.ts';
 import { listCandidatures } from '#label/candidatures/queries.ts';
+import { applicationFiles } from '#label/dossier/download.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
 import { agendaCandidatures } from '#label/public.ts';
 import { labelRoutes } from '#label/routes.ts';
@@ -72,7 +73,7 @@ export function routesWith(
   const declared = [
     ...fixedRoutes,
     ...peopleRoutes(provider),
-    ...registerRoutes(online, [championSection, acceleratorSection], ruleSetsUsing),
+    ...registerRoutes(online, [championSection, acceleratorSection], [applicationFiles], ruleSetsUsing),
   ];
   const all = withPasskeys([...declared, ...mailingRoutes(declared)]);
   const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));

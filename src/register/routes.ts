@@ -9,6 +9,8 @@ import { contactRoutes } from './contacts/routes.ts';
 import { contactsSection } from './contacts/section.page.tsx';
 import { dashboardsRoutes } from './dashboards/routes.ts';
 import { directoryRoutes } from './directory/routes.ts';
+import type { TerritoryFiles } from './download/page.ts';
+import { downloadRoutes } from './download/routes.ts';
 import { leadingOn, registerMergeRoutes } from './duplicates/routes.ts';
 import { editingRoutes } from './editing/routes.ts';
 import { figuresRoutes } from './figures/routes.ts';
@@ -31,6 +33,7 @@ import { checkOwner } from './workspace/owner-guard.page.ts';
 export function registerRoutes(
   online: OnlineRegister | null,
   profileSections: readonly ProfileSection[] = [],
+  territoryFiles: readonly TerritoryFiles[] = [],
   findRuleSets: FindRuleSets = async () => [],
 ): Route[] {
   return withActorChecks([
@@ -44,6 +47,7 @@ export function registerRoutes(
     ...linksRoutes,
     ...importsRoutes,
     ...logoRoutes,
+    ...downloadRoutes(territoryFiles),
     ...contactRoutes,
     ...profileRoutes([contactsSection, ...profileSections]),
     ...searchRoutes,

@@ -69,6 +69,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'table',
     'columns',
     'profile',
+    'download',
     'workspace',
     'example',
   ],

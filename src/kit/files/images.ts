@@ -29,6 +29,10 @@ export const imageRefusals = {
     fr: 'Cette image fait appel à d’autres fichiers ou à des entités XML. Exportez-la en PNG ou en SVG simple.',
     en: 'This image relies on other files or on XML entities. Export it as PNG or plain SVG.',
   },
+  IMAGE_COLOURS: {
+    fr: 'Les couleurs de ce SVG ne peuvent pas être reproduites. Exportez-le en PNG.',
+    en: 'The colours of this SVG cannot be reproduced. Export it as PNG.',
+  },
   IMAGE_BUSY: {
     fr: 'Trop d’images sont en cours de traitement. Renvoyez la vôtre dans une minute.',
     en: 'Too many images are being processed. Send yours again in a minute.',

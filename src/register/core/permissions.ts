@@ -4,6 +4,7 @@ import type { PermissionTable } from '#kit/context/viewer.ts';
 export const registerPermissions = {
   'actor.edit': ['territory_lead', 'territory_editor'],
   'register.configure': ['territory_lead', 'territory_editor'],
+  'territory.download': ['territory_lead'],
   'view.save': ['territory_lead', 'territory_editor'],
 } as const satisfies PermissionTable;
 

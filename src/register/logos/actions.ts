@@ -26,9 +26,16 @@ export async function storeLogo(
   file: IncomingFile | undefined,
 ): Promise<Result<StoredLogo, Refusal>> {
   if (!file) return refuse({ field: 'files', code: 'LOGO_MISSING' });
+  return storeLogoBytes(ctx, await readFile(file.path));
+}
+
+export async function storeLogoBytes(
+  ctx: Ctx,
+  upload: Buffer,
+): Promise<Result<StoredLogo, Objection<LogoRefusal>>> {
   const resize = (bytes: Buffer, side: number) =>
-    resizeImage(bytes, { width: side, height: side, format: 'png' });
-  const full = await resize(await readFile(file.path), logoSides.full);
+    resizeImage(bytes, { width: side, height: side, format: 'png', trim: true });
+  const full = await resize(upload, logoSides.full);
   if (!full.ok) return refuse(...full.refusals.map((code) => ({ field: 'files', code })));
   const { bytes } = full.value;
   if (full.value.isBlankOnWhite) return refuse({ field: 'files', code: 'LOGO_BLANK' });
@@ -123,7 +130,7 @@ export function answerLogo(
   return record<null, Refusal>(ctx, event, work, { logo_answered_once: { field: null, code: 'ANSWERED' } });
 }
 
-async function insertLogo(tx: Tx, actorId: string, logo: StoredLogo | null, at: Date): Promise<void> {
+export async function insertLogo(tx: Tx, actorId: string, logo: StoredLogo | null, at: Date): Promise<void> {
   await sql`insert into register.logo (actor_id, sha256, icon, at)
     values (${actorId}::uuid, ${logo?.sha256 ?? null}, ${logo?.icon ?? null}, ${at})`.execute(tx);
 }

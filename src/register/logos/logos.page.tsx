@@ -15,7 +15,7 @@ import { listWords } from '../core/messages.ts';
 import { type ClaimFound, findClaim } from '../updates/corrections.queries.ts';
 import { answerLogo, proposeLogo, requireLogoEditor, setLogo, storeLogo } from './actions.ts';
 import { Logo } from './logo.component.tsx';
-import { logoRefusals, logoWords } from './messages.ts';
+import { batchWords, logoRefusals, logoWords } from './messages.ts';
 import { actorLogos, isShownLogo, logoBytes, proposalState, waitingLogos } from './queries.ts';
 import { logoLimits, pngAddress } from './rules.ts';
 
@@ -130,6 +130,7 @@ export const showWaitingLogos: Screen = async (visit) => {
   return page(visit, {
     title: w.queue,
     heading: { lead: w.queueLead },
+    actions: [{ path: `${queuePath}/import`, label: batchWords.title[lang], main: true }],
     crumbs: registerCrumbs(visit),
     body: (
       <PagedTable

@@ -66,3 +66,65 @@ export const logoRefusals = {
   },
   ANSWERED: { fr: 'Quelqu’un a répondu entre-temps.', en: 'Somebody has answered in the meantime.' },
 } as const;
+
+export const batchWords = {
+  title: { fr: 'Importer des logos', en: 'Import logos' },
+  lead: {
+    fr: 'Donnez à chaque image le nom ou le SIREN de son organisation, par exemple « logo-soitec.png ».',
+    en: 'Name each image after its organisation or its SIREN, for example “logo-soitec.png”.',
+  },
+  files: { fr: 'Archive zip ou images', en: 'Zip archive or images' },
+  preview: { fr: 'Aperçu', en: 'Preview' },
+  previewLead: {
+    fr: (matched: number, all: number) =>
+      `Fichiers reconnus : ${matched} sur ${all}. Ils remplaceront les logos actuels.`,
+    en: (matched: number, all: number) =>
+      `Files matched: ${matched} of ${all}. They will replace the current logos.`,
+  },
+  matched: { fr: 'Organisation reconnue.', en: 'Organisation found.' },
+  ambiguous: {
+    fr: 'Plusieurs organisations ou fichiers portent ce nom : choisissez.',
+    en: 'Several organisations or files have this name: choose one.',
+  },
+  unmatched: {
+    fr: 'Nom non reconnu : choisissez l’organisation.',
+    en: 'Name not found: choose the organisation.',
+  },
+  refused: {
+    fr: (path: string, why: string) => `Fichier refusé : ${path}. ${why}`,
+    en: (path: string, why: string) => `File refused: ${path}. ${why}`,
+  },
+  skip: { fr: 'Ne pas importer', en: 'Do not import' },
+  publish: { fr: 'Publier les logos', en: 'Publish the logos' },
+  applied: {
+    fr: (count: number) => `Logos publiés : ${count}.`,
+    en: (count: number) => `Logos published: ${count}.`,
+  },
+  undo: { fr: 'Annuler cet import', en: 'Undo this import' },
+  undone: {
+    fr: 'Import annulé. Les logos modifiés depuis sont conservés.',
+    en: 'Import undone. Logos changed since are kept.',
+  },
+} as const;
+
+export const batchRefusals = {
+  NO_IMAGE: {
+    fr: 'Choisissez des images, ou une archive qui en contient.',
+    en: 'Choose images, or an archive that holds some.',
+  },
+  TOO_MANY: { fr: 'Envoyez 500 fichiers au plus.', en: 'Send 500 files at most.' },
+  TOO_HEAVY: { fr: 'Cette image dépasse 5 Mo.', en: 'This image is over 5 MB.' },
+  ZIP_UNREADABLE: {
+    fr: 'Cette archive est abîmée ou protégée par un mot de passe.',
+    en: 'This archive is damaged or has a password.',
+  },
+  ZIP_TOO_LARGE: {
+    fr: 'Cette archive est trop volumineuse une fois décompressée.',
+    en: 'This archive is too large once unpacked.',
+  },
+  CHOSEN_TWICE: {
+    fr: 'Choisissez un seul fichier par organisation.',
+    en: 'Choose only one file for each organisation.',
+  },
+  NONE_CHOSEN: { fr: 'Choisissez au moins une organisation.', en: 'Choose at least one organisation.' },
+} as const;

@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { registerPermissions } from '../core/permissions.ts';
+import { batchForm, batchUploadForm } from './batch.page.tsx';
 import {
   logoAnswerForm,
   logoForm,
@@ -16,5 +17,7 @@ export const logoRoutes: readonly Route[] = [
   ...form('/acteurs/:slug/logo', edit, logoForm),
   ...form('/acteurs/:slug/correction/:token/logo', everybody(), logoProposalForm),
   at('GET', '/territoire/logos', edit, showWaitingLogos),
+  ...form('/territoire/logos/import', edit, batchUploadForm),
+  ...form('/territoire/logos/import/:id', edit, batchForm),
   ...form('/territoire/logos/:id', edit, logoAnswerForm),
 ];

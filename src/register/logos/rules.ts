@@ -3,6 +3,8 @@ import type { FileLimits } from '#kit/files/incoming-file.ts';
 /** The format is recognised from the content, since logos saved from a website often have the wrong extension. */
 export const logoLimits: FileLimits = { maxBytes: 5_000_000, allowed: [], anyType: true };
 
+export const batchFilesMax = 500;
+
 /** Longest side in pixels of a stored logo, and of its icon. */
 export const logoSides = { full: 320, icon: 28 } as const;
 

@@ -4,7 +4,6 @@ import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { refuse } from '#kit/base/result.ts';
 import type { DataColumn } from '#kit/lists/list.ts';
-import { contactWords } from '../contacts/messages.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import { type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
 
@@ -63,7 +62,13 @@ export function tableFields(fields: readonly Field[], year: number): Field[] {
     amountField('turnover', { fr: `Chiffre d’affaires ${year - 1}`, en: `Turnover ${year - 1}` }),
     amountField('funds_raised', { fr: 'Fonds levés', en: 'Funds raised' }),
     {
-      ...ownField({ key: 'contact', label: contactWords.main, type: 'text', choices: [], public: false }),
+      ...ownField({
+        key: 'contact',
+        label: { fr: 'Contact principal', en: 'Main contact' },
+        type: 'text',
+        choices: [],
+        public: false,
+      }),
       own: false,
       editable: false,
     },

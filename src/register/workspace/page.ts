@@ -17,6 +17,7 @@ import { overviewWords } from '../company-facts/messages.ts';
 import { waitingRequests } from '../company-facts/requests.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
+import { downloadWords } from '../download/messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { listImports } from '../imports/queries.ts';
 import { logoWords } from '../logos/messages.ts';
@@ -137,13 +138,18 @@ const changes: readonly ChangeKind[] = [
   },
 ];
 
-/** Both roles of a territory's team have every tool of the register. None of its tasks has a deadline. */
+/** Both roles of a territory's team have every tool of the register but the download. None of its tasks has a deadline. */
 export const workspace: WorkspaceSource = {
   dependsOn: ['register', 'sirene'],
   changes: (viewer) => (may(viewer, registerPermissions, 'actor.edit') ? changes : []),
   figures: async (ctx, viewer) =>
     ctx.territory && may(viewer, registerPermissions, 'actor.edit') ? figures(ctx) : [],
-  tools: (viewer) => (may(viewer, registerPermissions, 'actor.edit') ? tools : []),
+  tools: (viewer) => [
+    ...(may(viewer, registerPermissions, 'actor.edit') ? tools : []),
+    ...(may(viewer, registerPermissions, 'territory.download')
+      ? [setting('/territoire/donnees', downloadWords.title, downloadWords.lead)]
+      : []),
+  ],
   tasks: async (ctx, viewer) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
     // Asked at once, so that the caches share one look at the journal.

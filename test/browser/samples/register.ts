@@ -18,6 +18,7 @@ export const registerSamples: Readonly<Record<string, string | null>> = {
   '/territoire/colonnes/:number/visibilite': null,
   '/territoire/colonnes/:number/suppression': null,
   '/territoire/taxonomie/:id': null,
+  '/territoire/logos/import/:id': null,
   '/territoire/logos/:id': null,
   '/logos/acteurs/:hash': null,
   '/champions.csv': null,

@@ -1,0 +1,14 @@
+import { type Repeated, runAction } from '#journal/action.ts';
+import { ok, type Result } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { those } from '#kit/http/route-line.ts';
+import { registerPermissions } from '../core/permissions.ts';
+
+export function recordDownload(ctx: Ctx, territoryId: string): Promise<Result<null, Repeated>> {
+  return runAction(ctx, {
+    allowed: those(registerPermissions, 'territory.download'),
+    once: null,
+    events: { event: 'territory.downloaded', subject: `register/territory/${territoryId}` },
+    work: async () => ok(null),
+  });
+}

@@ -1,0 +1,32 @@
+export const downloadWords = {
+  title: { fr: 'Télécharger toutes vos données', en: 'Download all your data' },
+  lead: {
+    fr: 'Une archive zip : organisations, contacts, notes, chiffres, logos et documents. Elle contient des données personnelles et confidentielles.',
+    en: 'One zip archive: organisations, contacts, notes, figures, logos and documents. It holds personal and confidential data.',
+  },
+  button: { fr: 'Télécharger', en: 'Download' },
+  contents: {
+    fr: `organisations.xlsx : l’annuaire, avec vos colonnes, même privées
+archives.xlsx : les organisations archivées
+contacts.xlsx, notes.csv : vos contacts et vos notes
+relations.csv : les liens entre organisations
+faits.csv, chiffres.csv : levées de fonds, comptes et indicateurs
+faits-publics.csv : les seuls faits de faits.csv qui ne sont pas confidentiels
+sources.csv : les sources des fiches et des chiffres
+logos/, imports/ : les logos affichés et les listes importées
+candidatures/ : les pièces et les versions déposées de vos candidatures au label
+
+Les fichiers CSV sont en UTF-8, séparés par des virgules. Une cellule vide est une valeur non connue.`,
+    en: `organisations.xlsx: the directory, with your own columns, private ones too
+archives.xlsx: archived organisations
+contacts.xlsx, notes.csv: your contacts and notes
+relations.csv: links between organisations
+faits.csv, chiffres.csv: funding rounds, accounts and indicators
+faits-publics.csv: only those facts of faits.csv that are not confidential
+sources.csv: the sources of profiles and figures
+logos/, imports/: the logos shown and the lists imported
+candidatures/: the documents and submitted versions of your label applications
+
+CSV files are UTF-8, separated by commas. An empty cell is a value that is not known.`,
+  },
+} as const;
