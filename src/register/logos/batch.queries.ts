@@ -30,8 +30,8 @@ export async function findBatch(ctx: Reader, id: string): Promise<LogoBatch | nu
   return rows[0] ?? null;
 }
 
-export async function namedActors(ctx: Reader): Promise<(NamedActor & { slug: string })[]> {
-  const { rows } = await sql<NamedActor & { slug: string }>`
+export async function namedActors(ctx: Reader): Promise<NamedActor[]> {
+  const { rows } = await sql<NamedActor>`
     select id, slug, name, to_jsonb(other_names) as "otherNames", siren from register.actor
     where state = 'listed' and ${owned(ctx)} order by sort_name`.execute(ctx.db);
   return rows;

@@ -2,6 +2,7 @@ import { plainText } from '../core/plain-text.rules.ts';
 
 export interface NamedActor {
   readonly id: string;
+  readonly slug: string;
   readonly name: string;
   readonly otherNames: readonly string[];
   readonly siren: string | null;
