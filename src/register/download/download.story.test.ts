@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { fileRehearsal } from '../../../test/harness/filed-candidature.ts';
 import { rowsIn } from '../../../test/harness/list-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
@@ -18,7 +19,7 @@ async function archive(lead: Visitor) {
 }
 
 story('a lead downloads all the data of their territory, and no other’s', async (world) => {
-  const lead = await world.enter('mandate/territory-lead');
+  const lead = await fileRehearsal(world);
   await saveForm(lead, '/acteurs/soitec/contacts/nouveau', { name: 'Zoé (fictive)' });
   await saveForm(lead, '/acteurs/soitec/notes/nouvelle', { body: 'Rappeler' });
   const files = await archive(lead);

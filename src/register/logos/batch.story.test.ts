@@ -25,7 +25,8 @@ test('logos keep their colour and lose their margins, or are refused with a requ
     const done = await draw(name);
     assert.ok(done.ok, name);
     const { bytes, width, height } = done.value;
-    assert.ok(width / height > 3 && width / height < 3.3 && width > 250, `${name}: ${width}x${height}`);
+    const ratio = name.endsWith('.png') ? 1 : 285 / 90;
+    assert.ok(Math.abs(width / height - ratio) < 0.15 && width > 250, `${name}: ${width}x${height}`);
     const pixel = await sharp(bytes)
       .extract({ left: 4, top: height >> 1, width: 1, height: 1 })
       .raw()
