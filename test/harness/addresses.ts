@@ -90,6 +90,7 @@ const usual: Readonly<Record<string, string>> = {
   },
 };
 const slugs: Readonly<Record<string, string>> = {
+  'en-tete': 'digital-grenoble',
   ...{
     exports: 'iati-repetition.xml',
     seances: 'repetition',

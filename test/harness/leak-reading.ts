@@ -1,3 +1,4 @@
+import { strFromU8, unzipSync } from 'fflate';
 import { createApp } from '#app/app.ts';
 import type { Connection } from '#kit/db/connection.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
@@ -67,8 +68,15 @@ async function saidIn(response: Response): Promise<string> {
     .join(' ')
     .replace(/(totem_typed=)[\w-]+/, '$1');
   const bytes = Buffer.from(await response.arrayBuffer());
-  // A workbook is compressed: a secret would not show in its bytes.
-  const isWorkbook = response.headers.get('content-type') === mediaTypes.xlsx;
-  const body = isWorkbook ? (await rowsIn(bytes)).join('\n') : bytes.toString('utf8');
+  const body = await textIn(bytes, response.headers.get('content-type'));
   return `${response.status} ${headers}\n${body.replace(/(name="once" value=")[^"]*/g, '$1')}`;
+}
+
+/** Workbooks and Word files are compressed: a secret would not show in their bytes. */
+async function textIn(bytes: Buffer, type: string | null): Promise<string> {
+  if (type === mediaTypes.xlsx) return (await rowsIn(bytes)).join('\n');
+  if (type !== mediaTypes.docx) return bytes.toString('utf8');
+  return Object.values(unzipSync(bytes))
+    .map((part) => strFromU8(part).replace(/(<dcterms:(?:created|modified)[^>]*>)[^<]*/g, '$1'))
+    .join('\n');
 }

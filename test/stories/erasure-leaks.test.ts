@@ -94,7 +94,7 @@ story('an erasure closes every link sent to the address and leaves the name in n
   for (const text of [email, 'Quenardel']) assert.deepEqual(await tablesWith(world, text), []);
   assert.deepEqual(await tablesWith(world, 'Autre lectrice'), ['label.reading_recipient']);
   const lead = await world.enter('mandate/territory-lead');
-  assert.equal((await lead.get(`${rehearsal}/dossier/equipe`)).text.match(/, fermé/g)?.length, 1);
+  assert.equal((await lead.get(`${rehearsal}/dossier/equipe`)).text.match(/, désactivé/g)?.length, 1);
   await assertIntact(world);
 });
 
