@@ -8,6 +8,7 @@ import { eraseExpiredMail } from '#people/privacy/retention.actions.ts';
 import { findRetention } from '#people/privacy/retention.queries.ts';
 import { expiredBefore } from '#people/privacy/retention.rules.ts';
 import { eraseExpiredContacts } from '#register/contacts/actions.ts';
+import { expireHistory } from '#register/fields/history.actions.ts';
 import { eraseClaimContacts } from '#register/updates/claims.actions.ts';
 
 const checkEveryMs = 600_000;
@@ -22,6 +23,7 @@ export async function applyRetention(
   const messages = await eraseExpiredMail(ctx);
   await eraseExpiredContacts(ctx);
   await eraseClaimContacts(ctx);
+  await expireHistory(ctx);
   const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());
   let files = 0;
   while (before !== null && !options.signal?.aborted) {

@@ -43,5 +43,5 @@ export {
 export { type MessageState, messageStates } from './outbox/queries.ts';
 export { isClosedLink, isNotClosedLink } from './privacy/links.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
-export { contactRetentionYears } from './privacy/retention.rules.ts';
+export { contactRetentionYears, undoDays } from './privacy/retention.rules.ts';
 export { findViewers, mandatesInForce } from './sign-in/queries.ts';

@@ -25,6 +25,7 @@ import { reconciliationRoutes } from './reconciliation/routes.ts';
 import { savedViewsRoutes } from './saved-views/routes.ts';
 import { searchRoutes } from './search/routes.ts';
 import { settingsRoutes } from './settings/routes.ts';
+import { changeNotice } from './table/history.page.tsx';
 import { tableRoutes } from './table/routes.ts';
 import { registerLivingRoutes } from './updates/routes.ts';
 import { checkOwner } from './workspace/owner-guard.page.ts';
@@ -37,7 +38,7 @@ export function registerRoutes(
   findRuleSets: FindRuleSets = async () => [],
 ): Route[] {
   return withActorChecks([
-    ...editingRoutes,
+    ...editingRoutes(changeNotice),
     ...settingsRoutes,
     ...columnRoutes(findRuleSets),
     ...figuresRoutes,

@@ -39,9 +39,27 @@ function windowOf(role: keyof typeof mandates | null): Promise<Page> {
   return opened;
 }
 
+/** Adds the own column and the own kind that the example lacks. Returns the address of the kind's page. */
+async function addOwnFields(): Promise<string | null> {
+  const page = await windowOf('territory_lead');
+  const post = (path: string, form: Record<string, string>) =>
+    page.request.post(`${app.url}/territoire/${path}`, { form, headers: { origin: app.url } });
+  await post('colonnes/nouvelle', {
+    nameFr: 'Collège',
+    type: 'choice',
+    choices: 'Or\nArgent',
+    public: 'yes',
+  });
+  await post('taxonomie/types/nouveau', { nameFr: 'Deeptech', kind: 'startup' });
+  await page.goto(`${app.url}/territoire/taxonomie`);
+  return page.getByRole('link', { name: 'Deeptech' }).getAttribute('href');
+}
+
+const samples: typeof samplePaths = { ...samplePaths, '/territoire/taxonomie/:id': await addOwnFields() };
+
 for (const route of routes.filter((one) => one.method === 'GET')) {
   // Not « ?? »: a null there says that this is no page.
-  const known = samplePaths[route.path];
+  const known = samples[route.path];
   const sample = known === undefined && !route.path.includes(':') ? route.path : known;
   if (sample === null) continue;
   test(`${route.path}`, async () => {

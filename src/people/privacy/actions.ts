@@ -66,6 +66,7 @@ export function erasePerson(
       if (refusals.length > 0) return refuse(...refusals);
       const nameKeptFor = subject.name === null ? [] : await groundsForName(reader, subject.personId);
       await eraseReferences(tx, await keysOf(reader, subject), at);
+      await eraseEarlierValues(tx, subject);
       await sql`
         update people.person set email = null, erased_at = ${at}, name = ${nameKeptFor.length > 0 ? subject.name : null}
         where id = ${subject.personId}`.execute(tx);
@@ -101,6 +102,19 @@ async function eraseReferences(tx: Tx, keys: readonly string[], at: Date): Promi
       await sql`update ${sql.table(table)} set ${sql.ref(erase.clear)} = null where ${theirs}`.execute(tx);
   }
   await eraseReaderNames(tx);
+}
+
+/** The team can edit a current value that names the person, but not the register's history or a removed column. */
+async function eraseEarlierValues(tx: Tx, { name, email }: Subject): Promise<void> {
+  for (const text of [name, email].filter((one) => one !== null)) {
+    const asJson = JSON.stringify(text).slice(1, -1);
+    await sql`delete from register.change where exists (
+      select from jsonb_array_elements(cells) as cell
+      where strpos(lower(concat(cell -> 'before', cell -> 'value')), lower(${asJson})) > 0)`.execute(tx);
+    await sql`delete from register.own_value as v using register.actor as a, register.own_column as c
+      where a.id = v.actor_id and c.territory_id = a.territory_id and c.key = v.field and c.removed_at is not null
+        and strpos(lower(v.value::text), lower(${asJson})) > 0`.execute(tx);
+  }
 }
 
 /** A mandate still to come ends on its first day, and so never holds. */

@@ -138,6 +138,13 @@ export const retentionWords = {
     fr: (years: number) => `Supprimés ${years} ans après que l’organisation a quitté l’annuaire.`,
     en: (years: number) => `Deleted ${years} years after the organisation leaves the directory.`,
   },
+  history: { fr: 'Historique du registre', en: 'History of the register' },
+  historyKept: {
+    fr: (days: number) =>
+      `Les anciennes valeurs des colonnes personnalisées, et celles d’une colonne supprimée, sont effacées après ${days} jours.`,
+    en: (days: number) =>
+      `Earlier values of custom columns, and those of a removed column, are deleted after ${days} days.`,
+  },
   photos: { fr: 'Photographies', en: 'Photographs' },
   photosKept: {
     fr: 'Les données de localisation d’une image JPEG ou PNG sont retirées à son dépôt.',

@@ -4,7 +4,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import { erasedKinds, keptKinds, type NameGround, nameGrounds } from './inventory.rules.ts';
 import { keptReasons, kindNames, nameGroundWords } from './kinds.messages.ts';
 import { privacyWords, retentionWords } from './messages.ts';
-import { contactRetentionYears, type Retention } from './retention.rules.ts';
+import { contactRetentionYears, type Retention, undoDays } from './retention.rules.ts';
 
 export function RetentionNotice({ lang, retention }: { lang: Lang; retention: Retention }): VNode {
   const w = inLang(retentionWords, lang);
@@ -22,6 +22,9 @@ export function RetentionNotice({ lang, retention }: { lang: Lang; retention: Re
         </li>
         <li>
           <strong>{w.contacts}.</strong> {w.contactsKept(contactRetentionYears)}
+        </li>
+        <li>
+          <strong>{w.history}.</strong> {w.historyKept(undoDays)}
         </li>
         <li>
           <strong>{w.photos}.</strong> {w.photosKept}

@@ -18,6 +18,9 @@ export const defaultRetention: Retention = { mailDays: 365, withdrawnFileDays: 9
 /** How long a team's contacts and notes outlive their organisation's place in the directory. */
 export const contactRetentionYears = 3;
 
+/** How long the register keeps earlier values and removed columns, so that the team can undo a mistake. */
+export const undoDays = 90;
+
 export const retentionDaysMin = 30;
 export const retentionDaysMax = 3650;
 

@@ -1,6 +1,8 @@
 import { sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { ownFields } from '../fields/queries.ts';
+import { withColumnsOnly } from '../model/own-filters.rules.ts';
 import type { Picture } from '../model/pictures.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
 
@@ -21,14 +23,14 @@ export async function listSavedViews(ctx: Reader): Promise<SavedView[]> {
     .orderBy('v.saved_at', 'desc')
     .orderBy('v.id')
     .execute();
-  return rows.map(readView);
+  return readViews(ctx, rows);
 }
 
 /** A view by the word of its address, withdrawn or not; null when none bears it. */
 export async function findSavedView(ctx: Reader, slug: string): Promise<SavedView | null> {
   if (!/^[a-z0-9-]+$/.test(slug)) return null;
   const row = await views(ctx).where('v.slug', '=', slug).executeTakeFirst();
-  return row ? readView(row) : null;
+  return (await readViews(ctx, row ? [row] : []))[0] ?? null;
 }
 
 function views(ctx: Reader) {
@@ -42,6 +44,13 @@ function views(ctx: Reader) {
 }
 
 type Row = Awaited<ReturnType<ReturnType<typeof views>['execute']>>[number];
+
+/** A filter on a column that is private or removed is left out: its words may be private too. */
+async function readViews(ctx: Reader, rows: readonly Row[]): Promise<SavedView[]> {
+  const fields = rows.some((row) => row.query.includes('col_')) ? await ownFields(ctx) : [];
+  const keys = fields.filter((field) => field.public).map((field) => field.key);
+  return rows.map((row) => readView({ ...row, query: withColumnsOnly(row.query, keys) }));
+}
 
 function readView({ id, slug, name_fr, name_en, picture, query, saved_at, at }: Row): SavedView {
   return { id, slug, name: { fr: name_fr, en: name_en }, picture, query, savedAt: saved_at, withdrawnAt: at };

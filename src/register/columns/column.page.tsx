@@ -7,6 +7,7 @@ import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
+import { undoDays } from '#people/public.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import { type OwnColumn, valueList } from '../fields/field.rules.ts';
 import { ownColumns } from '../fields/queries.ts';
@@ -210,7 +211,7 @@ function removalForm(load: Load): ActScreens {
     load,
     page: (visit, loaded) => ({
       ...frame(visit, loaded.column),
-      lead: columnWords.removeLead[visit.lang],
+      lead: columnWords.removeLead[visit.lang](undoDays),
       before: <Effects visit={visit} loaded={loaded} breaks />,
       button: { label: columnWords.remove[visit.lang], kind: 'danger' },
     }),

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { inLang } from '#kit/base/i18n.ts';
+import { previewSubject } from '#site/sharing/queries.ts';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
 import { publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
@@ -107,8 +108,21 @@ onPeople('a private column selects champions and appears in nothing public', asy
   await save(lead, `${columns}/nouvelle`, { nameFr: 'Zqxadherent', type: 'boolean' });
   await save(lead, `${columns}/nouvelle`, { nameFr: 'Zqxnote', type: 'text' });
   await save(lead, `${columns}/nouvelle`, { nameFr: 'Zqxrang', type: 'choice', choices: 'Zqxchoix' });
+  // An image is drawn from its text alone, so the same bytes mean that nothing private went in.
+  const preview = async () => (await world.visitor().raw('/apercu.png?page=/acteurs/alpha')).arrayBuffer();
+  const blankPreview = await preview();
   for (const slug of ['alpha', 'gamma'])
     await save(lead, `/acteurs/${slug}/modifier`, { col_1: 'yes', col_2: 'Zqxsecret', col_3: 'choice_1' });
+  assert.deepEqual(await preview(), blankPreview);
+  await lead.submit(await lead.get(`${columns}/2/visibilite`), w.makePublic);
+  await lead.post('/vues/nouvelle', {
+    nameFr: 'Alpha',
+    picture: 'map',
+    query: 'col_2=Zqxsecret',
+    once: 'save-a-view-of-a-text',
+  });
+  assert.match((await lead.get('/vues/alpha')).body, /col_2=Zqxsecret/);
+  await lead.submit(await lead.get(`${columns}/2/visibilite`), w.makePrivate);
   const rules = await writeRules(lead, 'Adhérents', {
     ...onField(1, 'col_1', 'oui'),
     ...onField(2, 'commune', 'sete'),
@@ -144,6 +158,8 @@ onPeople('a private column selects champions and appears in nothing public', asy
     assert.doesNotMatch(await answer.text(), /zqx/i, path);
     if (answer.status === 200) read += 1;
   }
+  for (const path of ['/acteurs/alpha', '/vues/alpha', cohort.path])
+    assert.doesNotMatch(JSON.stringify([await previewSubject(world.ctx, path)]), /zqx/i, path);
   assert.ok(read > 40, `${read} public addresses answered`);
   for (const path of ['/acteurs', '/acteurs/suggestions', '/recherche'])
     assert.doesNotMatch((await visitor.get(`${path}?q=zqxsecret`)).body, /acteurs\/alpha/, path);

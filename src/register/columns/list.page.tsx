@@ -8,6 +8,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { undoDays } from '#people/public.ts';
 import { ownColumns } from '../fields/queries.ts';
 import { addColumn, moveColumn, setRemoved } from './actions.ts';
 import { columnRefusals, columnWords, typeNames } from './messages.ts';
@@ -135,7 +136,7 @@ export async function showColumns(visit: Visit): Promise<Response> {
         />
         <DataTable
           caption={w.removed}
-          note={w.restoreHint}
+          note={w.restoreHint(undoDays)}
           rows={removed}
           columns={[
             { head: w.name, cell: ({ label }) => label[lang] },

@@ -90,12 +90,18 @@ export const columnWords = {
   remove: { fr: 'Supprimer la colonne', en: 'Remove the column' },
   removeTab: { fr: 'Suppression', en: 'Removal' },
   removeLead: {
-    fr: 'La colonne disparaît des fiches, des filtres et des exports. Vous pourrez la restaurer avec ses valeurs.',
-    en: 'The column disappears from profiles, filters and exports. You can restore it with its values.',
+    fr: (days: number) =>
+      `La colonne disparaît des fiches, des filtres et des exports. Vous pourrez la restaurer pendant ${days} jours ; ses valeurs seront ensuite effacées.`,
+    en: (days: number) =>
+      `The column disappears from profiles, filters and exports. You can restore it for ${days} days; its values are then deleted.`,
   },
   removed: { fr: 'Colonnes supprimées', en: 'Removed columns' },
   restore: { fr: 'Restaurer', en: 'Restore' },
-  restoreHint: { fr: 'Une colonne restaurée est privée.', en: 'A restored column is private.' },
+  restoreHint: {
+    fr: (days: number) =>
+      `Une colonne restaurée est privée. Les valeurs sont effacées ${days} jours après la suppression.`,
+    en: (days: number) => `A restored column is private. Values are deleted ${days} days after the removal.`,
+  },
   action: { fr: 'Action', en: 'Action' },
   retype: { fr: 'Changer le type', en: 'Change the type' },
   currentType: {

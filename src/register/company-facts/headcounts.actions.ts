@@ -11,6 +11,8 @@ export interface HeadcountChange {
   readonly actorId: string;
   /** A whole number of people, from 0 to 1e9; null clears the year. */
   readonly headcount: number | null;
+  /** To undo an edit: the facts and figures that it withdrew, which gave this headcount and come back with their sources. */
+  readonly restored?: readonly string[] | undefined;
 }
 
 export interface HeadcountOrigin {
@@ -24,14 +26,15 @@ export interface HeadcountOrigin {
 /**
  * Sets or clears the headcounts of a year. Every other value of that year, fact or indicator figure, is withdrawn, so that the new
  * one is shown. A confidential headcount stays confidential, even after being cleared. The caller checks the permission and writes
- * the journal row, which must not hold the values.
+ * the journal row, which must not hold the values. Returns the ids withdrawn, by actor.
  */
 export async function storeHeadcounts(
   tx: Tx,
   year: number,
   changes: readonly HeadcountChange[],
   { sourceId, mark, readOn, mandateId, at }: HeadcountOrigin,
-): Promise<void> {
+): Promise<Map<string, string[]>> {
+  const withdrawn = new Map<string, string[]>();
   const ids = changes.map((one) => one.actorId);
   const held = await readFigures({ db: tx }, 'team', ids);
   const confidential = await lastEnteredConfidential(tx, ids, year);
@@ -39,18 +42,51 @@ export async function storeHeadcounts(
     const own = years.find((one) => one.type === 'headcount' && one.year === year);
     const figures = own ? [...own.shown, ...own.competing] : [];
     if (figures.some((one) => one.confidential)) confidential.add(actorId);
+    withdrawn.set(
+      actorId,
+      figures.map((one) => one.id),
+    );
     return figures;
   });
   const factIds = before.filter((one) => one.code === null).map((one) => one.id);
   const figureIds = before.filter((one) => one.code !== null).map((one) => one.id);
   await storeWithdrawals(tx, factIds, mandateId, at);
   await withdrawFigures(tx, figureIds, mandateId, at);
+  const restored = await enterAgain(tx, changes, confidential, { mandateId, at });
   const facts = changes.flatMap(({ actorId, headcount }): NewFact[] => {
-    if (headcount === null) return [];
+    if (headcount === null || restored.has(actorId)) return [];
     const content = headcountContent(year, headcount, confidential.has(actorId));
     return [{ id: newId(at), actorId, content, sourceId, mark, readOn, replaces: null }];
   });
   await storeFacts(tx, facts, { importId: null, mandateId, at });
+  return withdrawn;
+}
+
+/** Copies withdrawn facts and figures, and returns the actors that got one. A figure is public: none comes back once confidential. */
+async function enterAgain(
+  tx: Tx,
+  changes: readonly HeadcountChange[],
+  confidential: ReadonlySet<string>,
+  { mandateId, at }: Pick<HeadcountOrigin, 'mandateId' | 'at'>,
+): Promise<Set<string>> {
+  const copies = changes.flatMap(({ actorId, restored = [] }) =>
+    restored.map((was) => ({ was, copy: newId(at), owner: actorId, hidden: confidential.has(actorId) })),
+  );
+  if (copies.length === 0) return new Set();
+  const shared = sql`actor_id, number, note, source_id, mark, read_on`;
+  const { rows } = await sql<{ owner: string }>`with copies as (
+      select * from jsonb_to_recordset(${JSON.stringify(copies)}::jsonb) as one (was uuid, copy uuid, owner uuid, hidden boolean)
+    ), facts as (
+      insert into register.company_fact (id, ${shared}, type, date, separate, confidential, mandate_id, entered_at)
+      select copy, ${shared}, type, date, separate, confidential or hidden, ${mandateId}::uuid, ${at}::timestamptz
+      from copies join register.company_fact on id = was order by rank returning id
+    ), figures as (
+      insert into register.actor_figure (id, ${shared}, indicator_id, measure, kind, period, words, unknown_reason, mandate_id, entered_at)
+      select copy, ${shared}, indicator_id, measure, kind, period, words, unknown_reason, ${mandateId}::uuid, ${at}::timestamptz
+      from copies join register.actor_figure on id = was where not hidden order by rank returning id
+    )
+    select owner from copies where copy in (table facts union all table figures)`.execute(tx);
+  return new Set(rows.map((row) => row.owner));
 }
 
 /** The actors whose last headcount entered for this year, withdrawn or not, was confidential. */

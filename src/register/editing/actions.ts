@@ -1,4 +1,3 @@
-import { type RawBuilder, sql } from 'kysely';
 import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import type { Lang } from '#kit/base/i18n.ts';
@@ -21,8 +20,12 @@ import { holdValues } from '../actors/values.queries.ts';
 import { type ShownFacts, shownColumns } from '../actors/values.rules.ts';
 import { newSlug } from '../core/actor.rules.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { owned, type Reader } from '../core/territory.queries.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import { storeArchived } from '../fields/archive.actions.ts';
+import { changedCells } from '../fields/change.rules.ts';
 import { sameValue } from '../fields/field.rules.ts';
+import { storeChange } from '../fields/history.actions.ts';
+import { storedActors } from '../fields/queries.ts';
 import { writeFields } from '../fields/values.actions.ts';
 import type { FieldValue } from '../model/actor-fields.rules.ts';
 import { storeSource } from '../sources/actions.ts';
@@ -60,6 +63,8 @@ export interface SavedActor {
   readonly id: string;
   readonly slug: string;
   readonly fields: readonly string[];
+  /** Its line in the history. */
+  readonly changeId: string | null;
 }
 
 /** Adds or edits an actor. Each changed field becomes a value of the given source, shown in place of the earlier ones. */
@@ -129,7 +134,10 @@ export async function saveActor(
       await showValues(tx, [id]);
       const edits = ownKeys.map((key) => ({ actorId: id, key, value: own.values.get(key) ?? null }));
       await writeFields(tx, ctx, edits, { acting, at, source });
-      return ok({ id, slug, fields });
+      const [after] = await storedActors(reader, { ids: [id] });
+      const added = actor.profile ? [] : [{ actorId: id, key: 'added', before: null, value: 'yes' }];
+      const cells = [...added, ...changedCells(actor.fields, actor.stored, found(after))];
+      return ok({ id, slug, fields, changeId: await storeChange(tx, ctx, cells, { acting, at }) });
     },
   });
 }
@@ -139,7 +147,7 @@ async function createActor(
   territoryId: string,
   values: readonly FieldValue[],
   at: Date,
-): Promise<Omit<SavedActor, 'fields'>> {
+): Promise<Pick<SavedActor, 'id' | 'slug'>> {
   const columns = present(shownColumns(values, new Map()), 'a form without faults gives a name and a kind');
   const actor = { id: newId(at), slug: newSlug(columns.name, await takenSlugs(tx)), columns };
   await storeActors(tx, territoryId, [actor]);
@@ -173,46 +181,36 @@ async function conflicts(
   return refusals;
 }
 
-type Done = Result<string, Objection<'ALREADY_DONE'>>;
-
-/** Takes an actor off the public pages and exports, keeping everything known about it. */
-export function archiveActor(ctx: Ctx, viewer: Viewer, slug: string, reason: string): Promise<Done> {
-  return changeState(
-    ctx,
-    viewer,
-    'actor.archived',
-    sql`
-    update register.actor set state = 'withdrawn', withdrawn_at = ${ctx.now()}, archive_reason = ${reason}
-    where slug = ${slug} and state = 'listed' and ${owned(ctx)} returning id`,
-  );
+interface Archived {
+  readonly id: string;
+  readonly changeId: string | null;
 }
 
-/** Lists an archived actor again. One that asked to leave, or whose import was undone, is not archived. */
-export function restoreActor(ctx: Ctx, viewer: Viewer, slug: string): Promise<Done> {
-  return changeState(
-    ctx,
-    viewer,
-    'actor.restored',
-    sql`
-    update register.actor set state = 'listed', withdrawn_at = null, archive_reason = null
-    where slug = ${slug} and archive_reason is not null and ${owned(ctx)} returning id`,
-  );
-}
-
-async function changeState(
+/**
+ * Takes an actor off the public pages and exports, keeping everything known about it. With a null reason, lists it again; one that
+ * asked to leave, or whose import was undone, is not archived.
+ */
+export async function setArchived(
   ctx: Ctx,
   viewer: Viewer,
-  event: string,
-  update: RawBuilder<{ id: string }>,
-): Promise<Done> {
+  slug: string,
+  reason: string | null,
+): Promise<Result<Archived, Objection<'ALREADY_DONE'>>> {
   if (!may(viewer, registerPermissions, 'actor.edit', found(ctx.territory).id)) throw new Stop('NOT_FOUND');
-  return record<string, Objection<'ALREADY_DONE'>>(
+  const author = { acting: found(viewer.acting), at: ctx.now() };
+  return record<Archived, Objection<'ALREADY_DONE'>>(
     ctx,
-    (id) => ({ event, subject: `register/actor/${id}` }),
+    ({ id }) => ({
+      event: reason === null ? 'actor.restored' : 'actor.archived',
+      subject: `register/actor/${id}`,
+    }),
     async (tx) => {
       await holdValues(tx);
-      const [row] = (await update.execute(tx)).rows;
-      return row ? ok(row.id) : refuse({ field: null, code: 'ALREADY_DONE' });
+      const actors = await storedActors({ db: tx, territory: ctx.territory }, { slugs: [slug] });
+      const wanted = actors.map(({ id }) => ({ actorId: id, value: reason }));
+      const [cell] = await storeArchived({ db: tx, territory: ctx.territory, at: author.at }, wanted);
+      if (!cell) return refuse({ field: null, code: 'ALREADY_DONE' });
+      return ok({ id: cell.actorId, changeId: await storeChange(tx, ctx, [cell], author) });
     },
   );
 }

@@ -3,6 +3,7 @@ import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { withChange } from '../fields/change.rules.ts';
 import { formValue } from '../fields/form.rules.ts';
 import { fieldQuestion } from '../fields/question.component.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
@@ -46,7 +47,7 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
   act: ({ ctx, viewer, lang }, { profile }, { form, once }) =>
     saveActor(ctx, viewer, { slug: profile?.slug ?? null, form, lang, source: givenSource(form), once }),
   refusals: editRefusals,
-  next: ({ slug }) => `/acteurs/${slug}`,
+  next: ({ slug, changeId }) => withChange(`/acteurs/${slug}`, changeId),
 });
 
 /** A shipped field that is not named here is asked under « Autres informations ». */

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { counted } from '#kit/base/grammar.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -5,14 +6,15 @@ import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import type { List } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow } from '../actors/lookup.queries.ts';
 import { listWords } from '../core/messages.ts';
-import { archiveActor, restoreActor } from './actions.ts';
+import { withChange } from '../fields/change.rules.ts';
+import { setArchived } from './actions.ts';
 import { editWords } from './messages.ts';
 import { type ArchivedActor, archivedActors } from './queries.ts';
 
@@ -42,10 +44,10 @@ export const archiveForm: ActScreens = actScreens({
   act: async ({ ctx, viewer }, { slug }, { form }) => {
     const reader = new FormReader(form);
     const reason = reader.result(reader.has('reason') ? reader.text('reason', 500) : '');
-    return reason.ok ? archiveActor(ctx, viewer, slug, reason.value) : reason;
+    return reason.ok ? setArchived(ctx, viewer, slug, reason.value) : reason;
   },
   refusals: {},
-  next: () => '/territoire/archives',
+  next: ({ changeId }) => withChange('/territoire/archives', changeId),
 });
 
 /** POST /acteurs/:slug/restaurer. The profile then shows the outcome. */
@@ -58,8 +60,9 @@ export const restoration: DeclaredForm<{ readonly slug: string }> = declareForm(
     path: `/acteurs/${slug}/restaurer`,
     button: { label: editWords.restore[lang], kind: 'secondary' },
   }),
-  act: ({ ctx, viewer }, { slug }) => restoreActor(ctx, viewer, slug),
+  act: ({ ctx, viewer }, { slug }) => setArchived(ctx, viewer, slug, null),
   refusals: {},
+  next: ({ changeId }, _, { slug }) => withChange(`/acteurs/${slug}`, changeId),
   back: (_, { slug }) => `/acteurs/${slug}`,
 });
 
@@ -91,12 +94,17 @@ export async function archivedList(visit: Visit): Promise<List<ArchivedActor>> {
 }
 
 /** GET /territoire/archives */
-export const showArchived: Screen = async (visit) => {
+export async function showArchived(visit: Visit, notice: ComponentChildren): Promise<Response> {
   const w = inLang(editWords, visit.lang);
   return page(visit, {
     title: w.archived,
     crumbs: [{ path: '/acteurs', label: listWords.title[visit.lang] }],
     heading: { lead: w.archivedLead },
-    body: await listView(visit, await archivedList(visit)),
+    body: (
+      <>
+        {notice}
+        {await listView(visit, await archivedList(visit))}
+      </>
+    ),
   });
-};
+}

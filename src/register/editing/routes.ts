@@ -1,5 +1,7 @@
+import type { ComponentChildren } from 'preact';
 import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { actorForm } from './actor.page.ts';
@@ -7,11 +9,15 @@ import { archivedList, archiveForm, restoration, showArchived } from './archive.
 
 const edit = those(registerPermissions, 'actor.edit');
 
-export const editingRoutes: readonly Route[] = [
-  ...form('/acteurs/nouveau', edit, actorForm),
-  ...form('/acteurs/:slug/modifier', edit, actorForm),
-  ...form('/acteurs/:slug/archiver', edit, archiveForm),
-  at('POST', '/acteurs/:slug/restaurer', edit, restoration.postOn(showArchived)),
-  at('GET', '/territoire/archives', edit, showArchived),
-  ...listRoutes('/territoire/archives', { readers: edit, load: archivedList }),
-];
+/** `noticeOf` says what the last change did, and offers to undo it. */
+export function editingRoutes(noticeOf: (visit: Visit) => Promise<ComponentChildren>): Route[] {
+  const show: Screen = async (visit) => showArchived(visit, await noticeOf(visit));
+  return [
+    ...form('/acteurs/nouveau', edit, actorForm),
+    ...form('/acteurs/:slug/modifier', edit, actorForm),
+    ...form('/acteurs/:slug/archiver', edit, archiveForm),
+    at('POST', '/acteurs/:slug/restaurer', edit, restoration.postOn(show)),
+    at('GET', '/territoire/archives', edit, show),
+    ...listRoutes('/territoire/archives', { readers: edit, load: archivedList }),
+  ];
+}

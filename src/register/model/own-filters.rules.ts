@@ -53,3 +53,12 @@ export function ownFilterText(
     (facet.choices.find(({ code }) => code === value)?.label[lang] ?? value)
   );
 }
+
+/** A query string without its filters on own columns, apart from the columns with these keys. */
+export function withColumnsOnly(query: string, keys: readonly string[]): string {
+  const isKept = (part: string): boolean => {
+    const key = /^col_\d+/.exec(part)?.[0];
+    return key === undefined || keys.includes(key);
+  };
+  return query.split('&').filter(isKept).join('&');
+}

@@ -49,6 +49,7 @@ import { actorLogos } from '../logos/queries.ts';
 import { ActorUnitsSection, unitsJson } from '../matching/units.component.tsx';
 import { actorUnits } from '../matching/units.queries.ts';
 import { actorInclusion } from '../settings/inclusion.queries.ts';
+import { changeNotice } from '../table/history.page.tsx';
 import { correctionWords } from '../updates/corrections.messages.ts';
 import { activitiesOf, lastConfirmed } from '../updates/review.queries.ts';
 import { keyFigures } from './key-figures.rules.ts';
@@ -147,6 +148,8 @@ async function drawProfile(
   const ownValues = await ownValuesSection(visit, slug);
   const added = await Promise.all(sections.map((section) => section(visit, actor)));
   const facts = (await publicFacts(visit.ctx, [slug])).get(slug) ?? noFacts;
+  const mayEdit = may(visit.viewer, registerPermissions, 'actor.edit', visit.ctx.territory?.id);
+  const notice = mayEdit && (await changeNotice(visit, { slug }));
   const today = civilDay(visit.ctx.now());
   const figures = keyFigures(facts, whole.figures, today, lang);
   return page(visit, {
@@ -159,6 +162,7 @@ async function drawProfile(
           type="application/ld+json"
           dangerouslySetInnerHTML={{ __html: jsonLd(actor, territoryUrl(visit), lang) }}
         />
+        {notice}
         <ProfileOverview visit={visit} actor={actor} logo={logo} figures={figures} />
         {whole.may.merge && <TeamActions visit={visit} actor={actor} />}
         <MergeNotice visit={visit} merges={whole.merges} />

@@ -9,6 +9,7 @@ import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { territoryOf } from '../core/territory.queries.ts';
+import { withColumnsOnly } from '../model/own-filters.rules.ts';
 import type { Picture } from '../model/pictures.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
 import { savedRequest, viewSlug } from './rules.ts';
@@ -44,7 +45,8 @@ export async function saveView(
     events: {
       event: 'view.saved',
       subject: `register/view/${id}`,
-      data: { slug, picture: draft.picture, query },
+      // A column may become private, and the journal is public for ever.
+      data: { slug, picture: draft.picture, query: withColumnsOnly(query, []) },
     },
     work: async (tx) => {
       await tx

@@ -10,11 +10,11 @@ import { nameKey } from '../actors/name-index.rules.ts';
 import { storeActors, storeValues } from '../actors/values.actions.ts';
 import { shownColumns } from '../actors/values.rules.ts';
 import { newSlug } from '../core/actor.rules.ts';
+import type { ChangedCell } from '../fields/change.rules.ts';
 import type { CellValue, StoredActor } from '../fields/field.rules.ts';
 import { storeSource } from '../sources/actions.ts';
 import { teamSource } from '../sources/rules.ts';
 import type { Writer } from './change.actions.ts';
-import type { ChangedCell } from './change.rules.ts';
 import { cellFaults } from './messages.ts';
 
 export interface NewRow {

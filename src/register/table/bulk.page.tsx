@@ -14,13 +14,13 @@ import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { archivedList } from '../editing/archive.page.tsx';
 import { editWords } from '../editing/messages.ts';
+import { withChange } from '../fields/change.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { archiveActors, confirmActors } from './bulk.actions.ts';
 import { saveCells } from './cells.actions.ts';
 import { actingOf, refuseStaleSelection, type Saved } from './change.actions.ts';
 import { tablePath } from './change.rules.ts';
 import { listSeparator } from './grid.rules.ts';
-import { withChange } from './history.page.tsx';
 import { actorTable, choicesOf, nameOf } from './list.page.tsx';
 import { countsText, tableRefusals, tableWords } from './messages.ts';
 

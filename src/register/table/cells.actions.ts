@@ -3,12 +3,13 @@ import type { Repeated } from '#journal/action.ts';
 import { type Lang, languages } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { whoDecided } from '../core/author.queries.ts';
+import { placeKey } from '../fields/change.rules.ts';
 import { type CellValue, type Field, type StoredActor, sameValue, valueList } from '../fields/field.rules.ts';
 import { editFaults } from '../fields/queries.ts';
 import { writeChanges } from '../fields/values.actions.ts';
 import { addActors, type NewRow, newRowFaults } from './add.actions.ts';
 import { type Requester, runChange, type Saved, type Writer, writeCells } from './change.actions.ts';
-import { type ChangedCell, placeKey } from './change.rules.ts';
+import type { ChangedCell } from './change.rules.ts';
 import { lastAuthors } from './changes.queries.ts';
 import type { TypedCell } from './grid.rules.ts';
 import { cellFaults } from './messages.ts';
@@ -63,8 +64,7 @@ export function saveCells(
     const right = possible.filter((edit) => !faults.has(edit));
     for (const { row, field, value } of right) row.shown.set(field.key, field.show(value, lang));
     const cells = right.map(({ actorId, key, before, value }) => ({ actorId, key, before, value }));
-    await writeCells(writer, cells, writeChanges);
-    return { cells: [...added, ...cells], detail: rows };
+    return { cells: [...added, ...(await writeCells(writer, cells, writeChanges))], detail: rows };
   });
 }
 

@@ -1,7 +1,5 @@
 // What every change of the table shares: its permission, its lock, its line in the history and its journal entry.
-import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
-import { newId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
@@ -13,11 +11,12 @@ import { found, Stop } from '#kit/http/stop.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { storeHeadcounts } from '../company-facts/headcounts.actions.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { territoryOf } from '../core/territory.queries.ts';
+import { type Counts, countsOf } from '../fields/change.rules.ts';
+import { storeChange } from '../fields/history.actions.ts';
 import type { FieldAuthor, writeChanges, writeFields } from '../fields/values.actions.ts';
 import { storeSource } from '../sources/actions.ts';
 import { teamSource } from '../sources/rules.ts';
-import { type ChangedCell, type Counts, countsOf } from './change.rules.ts';
+import type { ChangedCell } from './change.rules.ts';
 import { headcountYear } from './columns.rules.ts';
 import type { TableReader } from './rows.queries.ts';
 
@@ -69,13 +68,9 @@ export async function runChange<Detail>(
     work: async (tx) => {
       const writer = await openWriter(tx, requester);
       const { cells, detail } = await work(writer);
-      const counts = countsOf(cells);
-      if (cells.length === 0) return refuse({ changeId: null, counts, detail });
-      const changeId = newId(writer.at);
-      await sql`insert into register.change (id, territory_id, at, mandate_id, cells, counts)
-        values (${changeId}, ${territoryOf(writer)}, ${writer.at}, ${writer.acting.id}, ${JSON.stringify(cells)}::jsonb,
-          ${JSON.stringify(counts)}::jsonb)`.execute(tx);
-      return ok({ changeId, counts, detail });
+      const changeId = await storeChange(tx, writer, cells, writer);
+      const saved = { changeId, counts: countsOf(cells), detail };
+      return changeId === null ? refuse(saved) : ok(saved);
     },
   });
   if (done.ok) return done;
@@ -96,13 +91,14 @@ export function refuseStaleSelection(
   });
 }
 
-/** Gives these cells their `value`, be they fields or headcounts. */
+/** Gives these cells their `value`, be they fields or headcounts. Returns them as the history keeps them. */
 export async function writeCells(
   writer: Writer,
   cells: readonly ChangedCell[],
   write: typeof writeChanges | typeof writeFields,
-): Promise<void> {
+): Promise<ChangedCell[]> {
   const { db: tx, at, acting } = writer;
+  const written = new Map<ChangedCell, ChangedCell>();
   for (const [year, some] of Map.groupBy(cells, (one) => headcountYear(one.key))) {
     if (year === null) {
       await write(tx, writer, some, writer);
@@ -110,11 +106,17 @@ export async function writeCells(
     }
     const source = teamSource(acting.organisationName, civilDay(at));
     const { mark, readOn } = source;
-    await storeHeadcounts(
+    const withdrawn = await storeHeadcounts(
       tx,
       year,
-      some.map(({ actorId, value }) => ({ actorId, headcount: value === null ? null : Number(value) })),
+      some.map(({ actorId, value, replaced }) => ({
+        actorId,
+        headcount: value === null ? null : Number(value),
+        restored: replaced,
+      })),
       { sourceId: await storeSource(tx, source, at), mark, readOn, mandateId: acting.id, at },
     );
+    for (const cell of some) written.set(cell, { ...cell, replaced: withdrawn.get(cell.actorId) });
   }
+  return cells.map((cell) => written.get(cell) ?? cell);
 }

@@ -1,7 +1,8 @@
 import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
-import { type CellPlace, type ChangedCell, type Counts, placeKey } from './change.rules.ts';
+import { type CellPlace, type Counts, placeKey } from '../fields/change.rules.ts';
+import type { ChangedCell } from './change.rules.ts';
 
 export interface Change {
   readonly id: string;

@@ -7,13 +7,14 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { PagedTable } from '#kit/ui/paged-table.tsx';
+import { undoDays } from '#people/public.ts';
 import { whoText } from '../core/author.component.ts';
 import { whoDecided } from '../core/author.queries.ts';
+import { type CellPlace, withChange } from '../fields/change.rules.ts';
 import type { CellValue, Field } from '../fields/field.rules.ts';
 import { actingOf } from './change.actions.ts';
-import { type CellPlace, type ChangedCell, tablePath } from './change.rules.ts';
+import { type ChangedCell, tablePath } from './change.rules.ts';
 import { type Change, namesOf, readChanges } from './changes.queries.ts';
-import type { ActorTable } from './list.page.tsx';
 import { countsText, tableWords } from './messages.ts';
 import { readTableFields } from './rows.queries.ts';
 import { undoChange } from './undo.actions.ts';
@@ -26,11 +27,6 @@ interface Naming {
 
 export function undoAddress(visit: Visit, changeId: string): string {
   return visit.href(`${tablePath}/annulation.json?modification=${changeId}`);
-}
-
-/** The table's address with the line that says what a change did. */
-export function withChange(address: string, changeId: string | null): string {
-  return `${address}${address.includes('?') ? '&' : '?'}modification=${changeId ?? 'aucune'}`;
 }
 
 function placeText({ actorId, key }: CellPlace, { lang, fields, names }: Naming): string {
@@ -53,15 +49,22 @@ export function skippedText({ skipped, skippedCount }: Change, naming: Naming): 
   return w.skipped(skipped.map((one) => placeText(one, naming)).join(', ') + more);
 }
 
-/** Says what the change in the address did, and offers to undo it. */
-export async function changeNotice(visit: Visit, { fields, address }: ActorTable): Promise<VNode | null> {
+/** Says what the change in the address did, and offers to undo it. The undo returns to the table with this query, or to this profile. */
+export async function changeNotice(
+  visit: Visit,
+  { query = '', slug = '' }: Partial<ReturnPlace> = {},
+): Promise<VNode | null> {
   const { ctx, lang } = visit;
   const id = visit.url.searchParams.get('modification');
   if (id === 'aucune') return <Notice kind="info" role="status" text={tableWords.nothingChanged[lang]} />;
   const [change] = id === null ? [] : await readChanges(ctx, id);
   if (!change) return null;
   if (change.undoneAt) {
-    const skipped = skippedText(change, { lang, fields, names: await namesOf(ctx, [change]) });
+    const skipped = skippedText(change, {
+      lang,
+      fields: await readTableFields(ctx),
+      names: await namesOf(ctx, [change]),
+    });
     const text = `${tableWords.undone[lang]} ${skipped}`;
     return <Notice kind={skipped ? 'warning' : 'success'} role="status" text={text} />;
   }
@@ -72,7 +75,7 @@ export async function changeNotice(visit: Visit, { fields, address }: ActorTable
           <p>{countsText(change.counts, lang)}</p>
           <undoForm.Form
             visit={visit}
-            thing={{ id: change.id, query: address.slice(tablePath.length + 1) }}
+            thing={{ id: change.id, query, slug: change.counts.edited ? slug : '' }}
           />
         </div>
       </Notice>
@@ -80,26 +83,31 @@ export async function changeNotice(visit: Visit, { fields, address }: ActorTable
   );
 }
 
-interface Undone {
-  readonly id: string;
-  /** Of the table to return to. */
+interface ReturnPlace {
   readonly query: string;
+  readonly slug: string;
+}
+
+interface Undone extends ReturnPlace {
+  readonly id: string;
 }
 
 /** POST /territoire/acteurs/annulation */
 export const undoForm: DeclaredForm<Undone> = declareForm({
   load: async (visit: Visit): Promise<Undone> => {
     const form = await visit.form();
-    return { id: form.text('change'), query: String(new URLSearchParams(form.text('list'))) };
+    const slug = /^[a-z0-9-]+$/.exec(form.text('profile'))?.[0] ?? '';
+    return { id: form.text('change'), query: String(new URLSearchParams(form.text('list'))), slug };
   },
-  form: ({ lang }, { id, query }) => ({
+  form: ({ lang }, { id, query, slug }) => ({
     path: `${tablePath}/annulation`,
-    hidden: { change: id, list: query },
+    hidden: { change: id, list: query, profile: slug },
     button: { label: tableWords.undo[lang], kind: 'secondary' },
   }),
   act: (visit, { id }) => undoChange(visit, id),
   refusals: {},
-  back: (_, { id, query }) => withChange(query ? `${tablePath}?${query}` : tablePath, id),
+  back: (_, { id, query, slug }) =>
+    withChange(slug ? `/acteurs/${slug}` : `${tablePath}${query && `?${query}`}`, id),
 });
 
 /** GET /territoire/acteurs/historique */
@@ -128,12 +136,16 @@ export const showHistory: Screen = async (visit) => {
     one.undoneAt ? (
       `${w.undoneBy(who(one.undoneBy), formatInstant(one.undoneAt, lang))} ${skippedText(one, naming)}`
     ) : (
-      <undoForm.Form visit={visit} thing={{ id: one.id, query: '' }} about={countsText(one.counts, lang)} />
+      <undoForm.Form
+        visit={visit}
+        thing={{ id: one.id, query: '', slug: '' }}
+        about={countsText(one.counts, lang)}
+      />
     );
   return page(visit, {
     title: w.history,
     crumbs: [{ path: tablePath, label: w.title }],
-    heading: { lead: w.historyLead },
+    heading: { lead: w.historyLead(undoDays) },
     body: (
       <PagedTable
         visit={visit}

@@ -44,7 +44,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
   const fields = await readTableFields(ctx);
   const keys = fields.map((field) => field.key);
   const year = currentYear(ctx);
-  const ranks = (): Promise<readonly number[]> => matchingRanks(ctx, list, query, lang);
+  const ranks = (): Promise<readonly number[]> => matchingRanks(ctx, list, fields, query, lang);
   const rows: RowReader<StoredActor> = async (slice) => {
     const all = await ranks();
     const wanted = slice ? all.slice(slice.offset, slice.offset + slice.limit) : all;

@@ -1,6 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
-import type { Counts, Effect } from './change.rules.ts';
+import type { Counts, Effect } from '../fields/change.rules.ts';
 
 export const tableWords = {
   title: { fr: 'Organisations', en: 'Organisations' },
@@ -57,12 +57,14 @@ export const tableWords = {
 
   history: { fr: 'Historique', en: 'History' },
   historyLead: {
-    fr: 'Les 100 dernières modifications du tableau. Une annulation ne touche pas aux cellules modifiées depuis.',
-    en: 'The last 100 changes made in the table. Undoing one leaves alone the cells changed since.',
+    fr: (days: number) =>
+      `Les 100 dernières modifications du tableau et des fiches. Vous pouvez les annuler pendant ${days} jours, sauf pour les cellules modifiées depuis.`,
+    en: (days: number) =>
+      `The last 100 changes made in the table and in profiles. You can undo them for ${days} days, except for cells changed since.`,
   },
   noHistory: {
-    fr: 'Les modifications faites dans le tableau apparaîtront ici.',
-    en: 'Changes made in the table will appear here.',
+    fr: 'Les modifications faites dans le tableau et dans les fiches apparaîtront ici.',
+    en: 'Changes made in the table and in profiles will appear here.',
   },
   when: { fr: 'Date', en: 'Date' },
   who: { fr: 'Auteur', en: 'Author' },

@@ -9,6 +9,7 @@ import type { ListQuery } from '#kit/lists/query.ts';
 import { filteredRows } from '#kit/lists/rows.ts';
 import { contactName, readContacts } from '../contacts/queries.ts';
 import { cachedRows, type Those } from '../core/cache.queries.ts';
+import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { CellValue, Field, StoredActor } from '../fields/field.rules.ts';
 import { actorFields, storedActors } from '../fields/queries.ts';
@@ -18,7 +19,7 @@ import { latestOf } from '../figure-data/summary.rules.ts';
 import { everyActor, type Facet } from '../model/filters.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
-import { isFigure, tableFields } from './columns.rules.ts';
+import { cellText, isFigure, tableFields } from './columns.rules.ts';
 
 export interface TableReader extends Reader {
   now(): Date;
@@ -101,6 +102,7 @@ export const indexedFacets: Readonly<Record<string, Facet>> = {
 export async function matchingRanks(
   ctx: TableReader,
   list: List<StoredActor>,
+  fields: readonly Field[],
   query: ListQuery<StoredActor>,
   lang: Lang,
 ): Promise<readonly number[]> {
@@ -110,9 +112,21 @@ export async function matchingRanks(
     ({ filter, value }) => filter.id in indexedFacets && !(filter.id === 'kind' && value.includes('.')),
   );
   const facets = Object.fromEntries(indexed.map((one) => [indexedFacets[one.filter.id], [one.value]]));
-  const { total, ranks } = await matchedActors(ctx, { ...everyActor, ...facets, q: query.search });
+  const filters = { ...everyActor, ...facets };
   const byName = query.sort?.id === 'name';
-  const found = ranks(query.search !== '' && !query.sort ? 'relevance' : 'name', new Map(), 0, total);
+  const own = await ownMatches(ctx, fields, query.search, lang);
+  const { total, ranks, match } = await matchedActors(ctx, { ...filters, q: query.search });
+  const byRelevance = query.search !== '' && !query.sort;
+  let found = ranks(byRelevance ? 'relevance' : 'name', new Map(), 0, total);
+  if (own.size > 0) {
+    // Names that only come close to the words give way to a column that has them.
+    const exact = new Set(match === 'exact' ? found : []);
+    const all = await matchedActors(ctx, filters);
+    const named = all
+      .ranks('name', new Map(), 0, all.total)
+      .filter((rank) => own.has(rank) || exact.has(rank));
+    found = byRelevance ? [...new Set([...exact, ...named])] : named;
+  }
   if (byName && query.sort?.descending) found.reverse();
   const rest: ListQuery<StoredActor> = {
     ...query,
@@ -131,6 +145,33 @@ export async function matchingRanks(
   const byRank = new Map(values.map((one) => [one.rank, one]));
   const actors = found.flatMap((rank) => byRank.get(rank) ?? []);
   return filteredRows(list, actors, rest, lang).map((one) => one.rank);
+}
+
+/** The ranks of the actors whose own columns hold every word. The public index has none of them, since some are private. */
+async function ownMatches(
+  ctx: TableReader,
+  fields: readonly Field[],
+  search: string,
+  lang: Lang,
+): Promise<Set<number>> {
+  const words = plainText(search)
+    .split(/\s+/)
+    .filter((word) => word !== '');
+  const own = fields.filter((field) => field.own && field.type !== 'boolean');
+  if (words.length === 0 || own.length === 0) return new Set();
+  const actors = await columnValues(
+    ctx,
+    own.map((field) => field.key),
+    currentYear(ctx),
+  );
+  const matches = (actor: StoredActor): boolean => {
+    const texts = own.map((field) =>
+      field.type === 'number' ? field.read(actor) : cellText(field, actor, lang),
+    );
+    const text = plainText(texts.join(' '));
+    return words.every((word) => text.includes(word));
+  };
+  return new Set(actors.filter(matches).map((actor) => actor.rank));
 }
 
 /** Every listed actor with only these values, to filter and sort by. */

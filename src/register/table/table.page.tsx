@@ -50,7 +50,7 @@ export const showTable: Screen = async (visit) => {
         data-grid={visit.href(`${tablePath}/lignes.json${search}`)}
         data-save={visit.href(`${tablePath}/cellules.json`)}
       >
-        {await changeNotice(visit, table)}
+        {await changeNotice(visit, { query: search.slice(1) })}
         {await listView(visit, table)}
       </div>
     ),

@@ -5,11 +5,12 @@ import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { found } from '#kit/http/stop.ts';
 import { enterAgain, showValues, withdrawActors, withdrawValues } from '../actors/values.actions.ts';
 import { owned } from '../core/territory.queries.ts';
-import { type Field, type StoredActor, sameValue } from '../fields/field.rules.ts';
+import { storeArchived } from '../fields/archive.actions.ts';
+import { addedActors, type CellPlace, effectOf } from '../fields/change.rules.ts';
+import { type CellValue, type Field, type StoredActor, sameValue } from '../fields/field.rules.ts';
 import { writeFields } from '../fields/values.actions.ts';
-import { storeArchived } from './bulk.actions.ts';
 import { editors, openWriter, type Requester, type Writer, writeCells } from './change.actions.ts';
-import { addedActors, type CellPlace, type ChangedCell, effectOf } from './change.rules.ts';
+import type { ChangedCell } from './change.rules.ts';
 import { headcountField, headcountYear } from './columns.rules.ts';
 import { listedIds, readActors, readTableFields } from './rows.queries.ts';
 
@@ -62,11 +63,11 @@ async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedC
       byActor.get(actor.id)?.find((cell) => cell.key === field.key)?.value ?? null,
     );
   const added = addedActors(change.cells);
-  const undone = change.cells.filter(({ actorId, key }) => {
+  const undone = change.cells.filter(({ actorId, key, before }) => {
     const [actor, field] = [actors.get(actorId), fields.get(key)];
     if (!actor) return false;
     if (key === 'added') return [...fields.values()].every((one) => isAsLeft(actor, one));
-    return !added.has(actorId) && field !== undefined && isAsLeft(actor, field);
+    return !added.has(actorId) && field !== undefined && isAsLeft(actor, field) && fits(field, before);
   });
   const cells = undone.filter((cell) => cell.key !== 'added');
   await withdrawActors(writer.db, [...addedActors(undone)], writer.at);
@@ -77,6 +78,11 @@ async function undoCells(writer: Writer, change: StoredChange): Promise<ChangedC
     writeFields,
   );
   return undone;
+}
+
+/** An own column may have changed its type, or lost a choice, since it held this value. */
+function fits(field: Field, value: CellValue): boolean {
+  return !field.own || field.parse(field.show(value, 'fr'), 'fr').ok;
 }
 
 /** Withdraws what the change entered and brings back what it replaced, so that an earlier value keeps its own source. */

@@ -1,0 +1,60 @@
+import { type CellValue, type Field, type StoredActor, sameValue } from './field.rules.ts';
+
+/**
+ * One cell of a change. Three keys are not columns: `added`; `archived`, whose value is the reason, or null once restored;
+ * and `confirmed`, whose value is the confirmation's id.
+ */
+export interface ChangedCell {
+  readonly actorId: string;
+  readonly key: string;
+  readonly before: CellValue;
+  readonly value: CellValue;
+  /** For a headcount: the facts and figures that it replaced. */
+  readonly replaced?: readonly string[] | undefined;
+}
+
+export type CellPlace = Pick<ChangedCell, 'actorId' | 'key'>;
+
+export type Effect = 'edited' | 'added' | 'archived' | 'restored' | 'confirmed';
+export type Counts = Partial<Record<Effect, number>>;
+
+export function effectOf({ key, value }: ChangedCell): Effect {
+  if (key === 'archived') return value === null ? 'restored' : 'archived';
+  return key === 'added' || key === 'confirmed' ? key : 'edited';
+}
+
+export function addedActors(cells: readonly ChangedCell[]): Set<string> {
+  return new Set(cells.filter((one) => one.key === 'added').map((one) => one.actorId));
+}
+
+/** The cells of a new organisation do not count as edits. */
+export function countsOf(cells: readonly ChangedCell[]): Counts {
+  const added = addedActors(cells);
+  const counted = cells.filter((one) => one.key === 'added' || !added.has(one.actorId));
+  return Object.fromEntries([...Map.groupBy(counted, effectOf)].map(([effect, all]) => [effect, all.length]));
+}
+
+export function placeKey({ actorId, key }: CellPlace): string {
+  return `${actorId} ${key}`;
+}
+
+/** The cells that differ between two readings of an actor. */
+export function changedCells(
+  fields: readonly Field[],
+  before: Pick<StoredActor, 'values'>,
+  after: StoredActor,
+): ChangedCell[] {
+  return fields
+    .map((field) => ({
+      actorId: after.id,
+      key: field.key,
+      before: field.read(before),
+      value: field.read(after),
+    }))
+    .filter((cell) => !sameValue(cell.before, cell.value));
+}
+
+/** A page's address with the line that says what a change did. */
+export function withChange(address: string, changeId: string | null): string {
+  return `${address}${address.includes('?') ? '&' : '?'}modification=${changeId ?? 'aucune'}`;
+}

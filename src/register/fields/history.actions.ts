@@ -1,0 +1,57 @@
+// The history from which a change is undone, and the deletion of the private values that it and removed columns hold.
+import { sql } from 'kysely';
+import { record } from '#journal/record.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { undoDays } from '#people/public.ts';
+import { holdValues } from '../actors/values.queries.ts';
+import { type Reader, territoryOf } from '../core/territory.queries.ts';
+import { type ChangedCell, countsOf } from './change.rules.ts';
+import type { FieldAuthor } from './values.actions.ts';
+
+/** Adds a line to the history and returns its id; null when no cell changed. */
+export async function storeChange(
+  tx: Tx,
+  { territory }: Pick<Reader, 'territory'>,
+  cells: readonly ChangedCell[],
+  { acting, at }: FieldAuthor,
+): Promise<string | null> {
+  if (cells.length === 0) return null;
+  const id = newId(at);
+  await sql`insert into register.change (id, territory_id, at, mandate_id, cells, counts)
+    values (${id}, ${territoryOf({ territory })}, ${at}, ${acting.id}, ${JSON.stringify(cells)}::jsonb,
+      ${JSON.stringify(countsOf(cells))}::jsonb)`.execute(tx);
+  return id;
+}
+
+/** In every territory, deletes the changes, and the values and choices of the removed columns, that are older than `undoDays`. */
+export async function expireHistory(ctx: Ctx): Promise<void> {
+  const before = new Date(ctx.now().getTime() - undoDays * 86_400_000);
+  await record<number, never>(
+    ctx,
+    (count) =>
+      count === 0
+        ? []
+        : { event: 'history.expired', subject: 'register/change', data: { count, days: undoDays } },
+    async (tx) => {
+      await holdValues(tx);
+      // A choice keeps its code, so that it is never given to another.
+      const { rows } = await sql<{ count: number }>`with changes as (
+          delete from register.change where at < ${before} returning 1
+        ), cells as (
+          delete from register.own_value as v using register.actor as a, register.own_column as c
+          where a.id = v.actor_id and c.territory_id = a.territory_id and c.key = v.field and c.removed_at < ${before} returning 1
+        ), choices as (
+          update register.own_column set choices = (
+            select jsonb_agg(choice || '{"name": "", "removed": true}') from jsonb_array_elements(choices) as choice)
+          where removed_at < ${before} and jsonb_path_exists(choices, '$[*].name ? (@ != "")') returning 1
+        )
+        select count(*)::int as count from (table changes union all table cells union all table choices) as deleted`.execute(
+        tx,
+      );
+      return ok(rows[0]?.count ?? 0);
+    },
+  );
+}
