@@ -201,6 +201,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/conseil/membres/:number/remplacement': '/conseil/membres/12/remplacement',
   '/conseil/membres/:number/suppleant': '/conseil/membres/12/suppleant',
   '/conseil/membres/:number/suppleant/fin': '/conseil/membres/12/suppleant/fin',
+  '/conseil/membres/:number/correction': '/conseil/membres/12/correction',
   '/conseil/membres/:number/groupe': '/conseil/membres/12/groupe',
   // Nothing is convened in the example: test/browser/convocation.test.ts prepares, convenes and looks.
   '/conseil/seances.ics': null,

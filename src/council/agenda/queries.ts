@@ -148,7 +148,11 @@ export async function listConvocations(ctx: Pick<Ctx, 'db' | 'council'>): Promis
     .selectFrom('council.convocation as convocation')
     .innerJoin('council.sitting as sitting', 'sitting.id', 'convocation.sitting_id')
     .innerJoin('council.assembly as assembly', 'assembly.id', 'convocation.assembly_id')
-    .leftJoin('council.convocation_sending as sending', 'sending.convocation_id', 'convocation.id')
+    .leftJoin('council.convocation_sending as sending', (join) =>
+      join
+        .onRef('sending.convocation_id', '=', 'convocation.id')
+        .onRef('sending.at', '=', 'convocation.sent_at'),
+    )
     .leftJoin('council.sitting_cancellation as gone', 'gone.sitting_id', 'sitting.id')
     .select(['convocation.number', 'convocation.notice', 'convocation.planned_at', 'convocation.sent_at'])
     .select(['convocation.clear_days', 'convocation.required_days', 'convocation.agenda_sha256'])

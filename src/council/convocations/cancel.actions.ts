@@ -12,6 +12,7 @@ import { convocationPermissions } from '../core/permissions.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import { sittingTransition } from '../model/sitting-state.rules.ts';
 import { sittingEvent, storeSittingStep } from '../sittings/transaction.actions.ts';
+import { isLatestSending, isStillMember } from '../sittings/unconvened.queries.ts';
 import {
   type ConvocationRefusal,
   cancellationFaults,
@@ -45,6 +46,8 @@ export async function tellCancelled(
     .innerJoin('council.convocation as convocation', 'convocation.id', 'sending.convocation_id')
     .select(['sending.id', 'sending.person_id', 'sending.convocation_id'])
     .where('convocation.sitting_id', '=', sittingId)
+    .where(isLatestSending)
+    .where(isStillMember)
     .execute();
   const addresses = await addressesOf(
     { db: tx },

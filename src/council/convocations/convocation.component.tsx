@@ -19,6 +19,7 @@ import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import { sittingIsOver } from '../model/sitting-state.rules.ts';
 import { articleBehindRefusal, type ConvocationRefusal, leftWithoutQuorum } from './checks.rules.ts';
 import { copyWords } from './copies.messages.ts';
+import { lateWords } from './late.messages.ts';
 import { cancellationWords, convocationRefusals, convocationWords, urgencyWords } from './messages.ts';
 import { type Convocation, owesCopy } from './queries.ts';
 import { NoticeWarnings } from './warnings.component.tsx';
@@ -96,6 +97,19 @@ export function ConvocationConduct({ visit, sitting }: { visit: Visit; sitting: 
     <>
       <DeclarationsToReview visit={visit} sitting={sitting} />
       <LateBudget visit={visit} sitting={sitting} />
+      {convocation.unconvened ? (
+        <Notice
+          kind="warning"
+          title={lateWords.title[visit.lang](convocation.unconvened)}
+          text={lateWords.law[visit.lang]}
+        >
+          {prepares && (
+            <p>
+              <a href={visit.href(`${base}/convocation`)}>{lateWords.open[visit.lang]}</a>
+            </p>
+          )}
+        </Notice>
+      ) : null}
       {convocation.urgency === 'to_rule' && !sittingIsOver(sitting.state) && (
         <Notice kind="warning" title={w.urgencyTitle} text={w.urgencyLead}>
           {sitting.state === 'opened' && (

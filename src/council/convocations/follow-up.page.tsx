@@ -20,9 +20,12 @@ import { substituteWords } from '../members/substitutes.messages.ts';
 import type { Draft } from '../model/draft.rules.ts';
 import { addressOf } from '../sittings/request.page.ts';
 import { findSitting } from '../sittings/sitting.queries.ts';
+import { unconvenedMembers } from '../sittings/unconvened.queries.ts';
 import { expectedAttendance } from './attendance.rules.ts';
 import { AnotherDate, CancelLink, CancelledNotice } from './cancellation.component.tsx';
 import { ConvocationFacts, withSentences } from './convocation.component.tsx';
+import { lateWords } from './late.messages.ts';
+import { lateForm, shortNotice, UnconvenedNotice } from './late.page.tsx';
 import { cancellationWords, convocationWords } from './messages.ts';
 import { type Convocation, findConvocation, findReplacement } from './queries.ts';
 import { handConvocation } from './replies.actions.ts';
@@ -38,12 +41,18 @@ import {
 export function ExpectedPresence({
   visit,
   sendings,
+  newMembers,
 }: {
   visit: Visit;
+  /** How many members in office have no sending yet. */
+  newMembers: number;
   sendings: readonly SendingFollowed[];
 }) {
   const w = inLang(convocationWords, visit.lang);
-  const found = expectedAttendance(sendings.map((one) => one.reply?.answer ?? null));
+  const found = expectedAttendance([
+    ...sendings.filter((one) => !one.hasLeft).map((one) => one.reply?.answer ?? null),
+    ...Array.from({ length: newMembers }, () => null),
+  ]);
   const { counts } = found;
   const colon = visit.lang === 'fr' ? ' : ' : ': ';
   return (
@@ -88,9 +97,9 @@ export function SendingsTable({ visit, slug, convocation, sendings }: Props) {
   return (
     <DataTable
       id="sendings"
-      caption={w.membersCount(sendings.length)}
+      caption={w.membersCount(sendings.filter((one) => !one.hasLeft).length)}
       dense
-      rowAttributes={(one) => ({ id: `siege-${one.seatNumber}` })}
+      rowAttributes={(one) => ({ id: one.hasLeft ? `ancien-${one.personId}` : `siege-${one.seatNumber}` })}
       rows={sendings}
       columns={[
         {
@@ -110,20 +119,26 @@ export function SendingsTable({ visit, slug, convocation, sendings }: Props) {
               {formatInstant(one.at, visit.lang)}
               {', '}
               {one.channel === 'email' ? w.email : w.writing}
+              {one.at > convocation.sentAt && (
+                <ShortNotice text={shortNotice(visit.lang, convocation, one.at)} />
+              )}
             </>
           ),
         },
         {
           head: w.delivery,
-          cell: (one) => (
-            <Delivery
-              visit={visit}
-              handedOn={one.handedOn}
-              message={one.message}
-              last={lastDay(convocation)}
-              handover={{ slug, seatNumber: one.seatNumber, of: 'convocation' }}
-            />
-          ),
+          cell: (one) =>
+            one.hasLeft ? (
+              <span class="badge">{lateWords.left[visit.lang]}</span>
+            ) : (
+              <Delivery
+                visit={visit}
+                handedOn={one.handedOn}
+                message={one.message}
+                last={lastDay(convocation)}
+                handover={{ slug, seatNumber: one.seatNumber, of: 'convocation' }}
+              />
+            ),
         },
         {
           head: w.reading,
@@ -138,6 +153,10 @@ export function SendingsTable({ visit, slug, convocation, sendings }: Props) {
       ]}
     />
   );
+}
+
+function ShortNotice({ text }: { text: string | null }): VNode | null {
+  return text === null ? null : <p>{text}</p>;
 }
 
 function replySaid(visit: Visit, one: SendingFollowed) {
@@ -300,7 +319,7 @@ function Undelivered({
   const w = inLang(convocationWords, visit.lang);
   const members = sendings.filter((one) => {
     const { message, handedOn } = one.cancelled ?? one;
-    return message?.failed && handedOn === null;
+    return message?.failed && handedOn === null && !one.hasLeft;
   });
   const substitutes = copies.filter((one) => (one.cancelled ?? one).message?.failed);
   if (members.length + substitutes.length === 0) return null;
@@ -329,6 +348,11 @@ export const postHandover: Screen = handoverForm.postOn(async (visit) =>
   drawFollowUp(visit, await draftOf(visit)),
 );
 
+/** POST …/convocation/complement: sends the convocation to the members who lack it. */
+export const postLateConvocations: Screen = lateForm.postOn(async (visit) =>
+  drawFollowUp(visit, await draftOf(visit)),
+);
+
 /** Once the convocation has left: each sending, reading and reply for the secretariat, totals alone for the president. */
 export async function drawFollowUp(from: Visit, draft: Draft): Promise<Response> {
   const visit = { ...from, path: addressOf(draft, '/convocation') };
@@ -336,10 +360,12 @@ export async function drawFollowUp(from: Visit, draft: Draft): Promise<Response>
   const sitting = found(await findSitting(visit.ctx, draft.slug));
   const convocation = found(await findConvocation(visit.ctx, draft.id));
   const hidden = await hiddenFromDemo(visit);
-  const masked = <Row extends SendingFollowed | CopyFollowed>(row: Row): Row =>
+  const masked = <Row extends Pick<SendingFollowed, 'personId' | 'name'>>(row: Row): Row =>
     hidden.has(row.personId) ? { ...row, name: memberWords.nameKept[visit.lang] } : row;
   const sendings = (await followSendings(visit.ctx, convocation.id)).map(masked);
   const copies = (await followSubstitutes(visit.ctx, convocation.id)).map(masked);
+  const unconvened = (await unconvenedMembers(visit.ctx.db, draft.id)).map(masked);
+  const newMembers = unconvened.filter((one) => one.reason === 'new_member').length;
   const follows = mayWithAny(
     visit.viewer,
     convocationPermissions,
@@ -360,10 +386,19 @@ export async function drawFollowUp(from: Visit, draft: Draft): Promise<Response>
     body: (
       <>
         <MailNotice visit={visit} />
+        <UnconvenedNotice
+          visit={visit}
+          slug={draft.slug}
+          convocation={convocation}
+          members={unconvened}
+          canSend={follows}
+        />
         {follows && <Undelivered visit={visit} sendings={sendings} copies={copies} />}
         <CancelledNotice visit={visit} sitting={sitting} />
         <AnotherDate visit={visit} sitting={sitting} other={await findReplacement(visit.ctx, sitting)} />
-        {sitting.state !== 'cancelled' && <ExpectedPresence visit={visit} sendings={sendings} />}
+        {sitting.state !== 'cancelled' && (
+          <ExpectedPresence visit={visit} sendings={sendings} newMembers={newMembers} />
+        )}
         <CancelLink visit={visit} sitting={sitting} />
         <ConvocationFacts visit={visit} slug={draft.slug} convocation={convocation} />
         {follows && (

@@ -87,6 +87,7 @@ export async function findConvocation(ctx: Pick<Ctx, 'db'>, sittingId: string): 
       selectFrom('council.convocation_sending as sending')
         .select(({ fn }) => fn.countAll<bigint>().as('members'))
         .whereRef('sending.convocation_id', '=', 'convocation.id')
+        .whereRef('sending.at', '=', 'convocation.sent_at')
         .as('members'),
     )
     .select(({ selectFrom }) =>

@@ -11,6 +11,7 @@ import { found } from '#kit/http/stop.ts';
 import { lockOwnDraft } from '../agenda/sitting.actions.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import type { Answer, ConvocationTables } from '../model/convocation.tables.ts';
+import { isLatestSending, isStillMember } from '../sittings/unconvened.queries.ts';
 import { type ConvocationRefusal, convocationConstraints, refusedFor } from './checks.rules.ts';
 import { type OwnSending, readOwnSending, type SendingKey, throughOf } from './sendings.queries.ts';
 
@@ -160,18 +161,15 @@ export function handConvocation(
         .innerJoin('council.convocation as convocation', 'convocation.id', 'sending.convocation_id')
         .innerJoin('council.seat as seat', 'seat.id', 'sending.seat_id')
         .leftJoin('council.cancellation_notice as notice', 'notice.sending_id', 'sending.id')
-        .select([
-          'sending.id',
-          'convocation.id as convocation',
-          'convocation.sent_on',
-          'notice.at as told_at',
-        ])
+        .select(['sending.id', 'convocation.id as convocation', 'sending.at', 'notice.at as told_at'])
         .where('convocation.sitting_id', '=', draft.id)
         .where('seat.number', '=', given.seatNumber)
+        .where(isLatestSending)
+        .where(isStillMember)
         .executeTakeFirst();
-      const { id, convocation, sent_on: sentOn, told_at: toldAt } = found(sending);
+      const { id, convocation, at: sentAt, told_at: toldAt } = found(sending);
       const cancels = given.of === 'cancellation';
-      const from = cancels ? civilDay(found(toldAt)) : sentOn;
+      const from = civilDay(cancels ? found(toldAt) : sentAt);
       const day = given.handedOn;
       if (!isPlainDate(day) || day < from || day > civilDay(at))
         return refuse(refusedFor('HANDED_ON_INVALID', 'handedOn'));

@@ -5,7 +5,7 @@ import { forChair } from '../sittings/request.page.ts';
 import { cancelForm } from './cancel.page.tsx';
 import { copyForm } from './copies.page.tsx';
 import { downloadConvenedPiece, showFrozenAgenda } from './files.page.ts';
-import { postHandover } from './follow-up.page.tsx';
+import { postHandover, postLateConvocations } from './follow-up.page.tsx';
 import { showConvocations } from './list.page.tsx';
 import { postReading, postReply, showOwnConvocation } from './member.page.tsx';
 import { newDateForm, secondConvocationForm } from './reconvene.page.tsx';
@@ -27,6 +27,12 @@ export const convocationRoutes: readonly Route[] = [
     `${sitting}/convocation/remises/:seat`,
     those(convocationPermissions, 'sending.follow'),
     postHandover,
+  ),
+  at(
+    'POST',
+    `${sitting}/convocation/complement`,
+    those(convocationPermissions, 'sending.follow'),
+    postLateConvocations,
   ),
   ...form(`${sitting}/convocation/copie`, prepare, copyForm),
   ...form(`${sitting}/seconde-convocation`, prepare, secondConvocationForm),

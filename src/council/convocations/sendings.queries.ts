@@ -4,6 +4,7 @@ import type { ReadDb } from '#kit/db/database.ts';
 import { isNotClosedLink, type MessageState, messageStates, personName } from '#people/public.ts';
 import type { Answer, ConvocationTables, Through } from '../model/convocation.tables.ts';
 import type { SubstituteTables } from '../model/sitting.tables.ts';
+import { isLatestSending, isStillMember } from '../sittings/unconvened.queries.ts';
 
 /** One member's own convocation: what was sent to this seat, and what the member said since. */
 export interface OwnSending {
@@ -45,7 +46,9 @@ export async function readOwnSending(db: ReadDb, key: SendingKey): Promise<OwnSe
     .leftJoin('council.convocation_reading as reading', 'reading.sending_id', 'sending.id')
     .select(['sending.id', 'sending.convocation_id as convocationId', 'sending.at', 'sitting.slug'])
     .select(['sitting.id as sittingId', 'seat.id as seatId', 'seat.number as seatNumber'])
-    .select('reading.at as readAt');
+    .select('reading.at as readAt')
+    .where(isLatestSending)
+    .where(isStillMember);
   const row =
     key.by === 'link'
       ? await base
@@ -78,6 +81,8 @@ export interface SendingFollowed {
   /** What the mailer knows; null for a convocation handed over in writing. */
   readonly message: MessageState | null;
   readonly handedOn: string | null;
+  /** Left the assembly before the day of the sitting. */
+  readonly hasLeft: boolean;
   readonly readAt: Date | null;
   /** How this member was told that the sitting is cancelled; null when it is not. */
   readonly cancelled: {
@@ -93,7 +98,7 @@ export interface SendingFollowed {
   } | null;
 }
 
-/** Every sending of a convocation by number of seat, each with its delivery, its first reading and its last reply. */
+/** Each person's latest sending of a convocation by number of seat, each with its delivery, its first reading and its last reply. */
 export async function followSendings(
   ctx: Pick<Ctx, 'db' | 'now'>,
   convocationId: string,
@@ -102,6 +107,7 @@ export async function followSendings(
     .withTables<ConvocationTables>()
     .selectFrom('council.convocation_sending as sending')
     .innerJoin('council.seat as seat', 'seat.id', 'sending.seat_id')
+    .innerJoin('council.convocation as convocation', 'convocation.id', 'sending.convocation_id')
     .leftJoin('council.convocation_handover as handover', 'handover.sending_id', 'sending.id')
     .leftJoin('council.cancellation_notice as notice', 'notice.sending_id', 'sending.id')
     .leftJoin('council.cancellation_handover as noticed', 'noticed.sending_id', 'sending.id')
@@ -123,8 +129,11 @@ export async function followSendings(
     .select('holder.number as holder')
     .select(['notice.at as told_at', 'notice.channel as told_channel', 'notice.message_id as told_message'])
     .select('noticed.handed_on as told_handed_on')
+    .select(isStillMember.as('is_member'))
     .where('sending.convocation_id', '=', convocationId)
+    .where(isLatestSending)
     .orderBy('seat.number')
+    .orderBy('sending.at')
     .execute();
   const names = await personName(
     ctx,
@@ -142,6 +151,7 @@ export async function followSendings(
     at: row.at,
     message: row.message_id === null ? null : (messages.get(row.message_id) ?? null),
     handedOn: row.handed_on,
+    hasLeft: !row.is_member,
     readAt: row.read_at,
     cancelled:
       row.told_at !== null && row.told_channel !== null

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { messageStates } from '#people/public.ts';
+import { isLatestSending, isStillMember } from '../sittings/unconvened.queries.ts';
 
 interface Sitting {
   readonly slug: string;
@@ -23,7 +24,7 @@ export async function undeliveredBySitting(
     join council.convocation as convocation on convocation.sitting_id = sitting.id
     join lateral (
       select 'convened' as state, message_id from council.convocation_sending as sending
-      where convocation_id = convocation.id
+      where convocation_id = convocation.id and ${isLatestSending} and ${isStillMember}
         and not exists (select from council.convocation_handover where sending_id = sending.id)
       union all
       select 'convened', message_id from council.substitute_sending where convocation_id = convocation.id

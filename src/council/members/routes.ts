@@ -2,6 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { memberPermissions } from '../core/permissions.ts';
+import { correctionForm } from './correction.page.ts';
 import { postAssemblyForm, showAssemblyForm } from './create-assembly.page.tsx';
 import { groupForm } from './group.page.tsx';
 import {
@@ -37,6 +38,7 @@ export const memberRoutes: readonly Route[] = [
   at('POST', '/conseil/membres/import/refus', keep, downloadRefused),
   at('GET', '/conseil/membres/:number', everybody(), showSeat),
   ...form('/conseil/membres/:number/installation', keep, installationForm),
+  ...form('/conseil/membres/:number/correction', keep, correctionForm),
   ...form('/conseil/membres/:number/depart', keep, departureForm),
   ...form('/conseil/membres/:number/remplacement', keep, replacementForm),
   ...form('/conseil/membres/:number/suppleant', keep, substituteForm),

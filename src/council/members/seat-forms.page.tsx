@@ -31,12 +31,12 @@ import {
 import { installMember, recordDeparture, replaceMember } from './seats.actions.ts';
 
 /** One seat of the secretariat's own assembly. */
-interface Seat extends MembersFound {
+export interface Seat extends MembersFound {
   readonly number: number;
   readonly posted: Form['values'];
 }
 
-async function loadSeat(visit: Visit): Promise<Seat> {
+export async function loadSeat(visit: Visit): Promise<Seat> {
   const members = await ownMembersOf(visit);
   const number = seatOfVisit(visit, members.assembly);
   const hidden = await hiddenFromDemo(visit);

@@ -7,6 +7,7 @@ import { page } from '#kit/ui/page.tsx';
 import { bracketed, citation } from '../core/wording.rules.ts';
 import { type HoldingNow, openSubstitute } from '../model/assembly.rules.ts';
 import { holdsOn, openHolding } from '../model/holding.rules.ts';
+import { correctionWords } from './correction.messages.ts';
 import { beginningArticles } from './faults.rules.ts';
 import { HoldingsTable, MemberName, RehearsalNotice } from './members.component.tsx';
 import { begunWords, memberWords } from './messages.ts';
@@ -190,6 +191,7 @@ function SeatActs({ visit, members, number }: SeatProps & { number: number }) {
           ['remplacement', w.replace],
           ['groupe', w.changeGroup],
           ['depart', w.depart],
+          ['correction', correctionWords.title[visit.lang]],
         ] as const);
   return (
     <nav aria-label={w.keep}>

@@ -24,6 +24,7 @@ import {
   replacementFaults,
   seatingFaults,
 } from './faults.rules.ts';
+import { lapseProxies } from './lapsed-proxies.actions.ts';
 
 // What the acts on members write, inside the transaction that locked their assembly. The journal names seats, never people.
 
@@ -123,7 +124,7 @@ export async function storeEnd(
   tx: Tx,
   assembly: Pick<AssemblyNow, 'id'>,
   held: Holding,
-  end: { readonly endsOn: string; readonly endedBy: Ending },
+  end: { readonly endsOn: string; readonly endedBy: Ending; readonly lapsedProxies?: number },
 ): Promise<JournalEvent> {
   await tx
     .withTables<MemberTables>()
@@ -136,6 +137,7 @@ export async function storeEnd(
     person: held.personId,
     ends_on: end.endsOn,
     cause: end.endedBy,
+    ...(end.lapsedProxies ? { lapsed_proxies: end.lapsedProxies } : {}),
   });
 }
 
@@ -207,7 +209,8 @@ export async function recordDeparture(
         'a departure without faults has its cause',
       );
       await storeMandatesEnd(tx, assembly, held, endsOn, at);
-      return ok(await storeEnd(tx, assembly, held, { endsOn, endedBy }));
+      const lapsedProxies = await lapseProxies(tx, held.id, endsOn, at);
+      return ok(await storeEnd(tx, assembly, held, { endsOn, endedBy, lapsedProxies }));
     },
     events: (event) => event,
     constraints: memberConstraints,
@@ -239,7 +242,8 @@ export async function replaceMember(
         departures.find((one) => one === given.cause),
         'a departure without faults has its cause',
       );
-      const left = await storeEnd(tx, assembly, held, { endsOn, endedBy });
+      const lapsedProxies = await lapseProxies(tx, held.id, endsOn, at);
+      const left = await storeEnd(tx, assembly, held, { endsOn, endedBy, lapsedProxies });
       await storeMandatesEnd(tx, assembly, held, endsOn, at);
       const how = { begunBy: 'replaces', grantedBy: viewer.acting?.id ?? '', notice } as const;
       return ok([left, await storeMember(tx, assembly, given, how, at)]);

@@ -288,6 +288,8 @@ export interface ConvocationNow {
   readonly notice: NoticeType;
   readonly sentAt: Date;
   readonly urgency: 'none' | 'to_rule' | 'accepted' | 'postponed_in_part' | 'postponed';
+  /** Before the opening: how many members lack the convocation. */
+  readonly unconvened?: number;
 }
 
 /** Where the public follows a sitting from afar, and sees it again: an https address, null where none was given. */

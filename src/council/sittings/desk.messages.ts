@@ -128,11 +128,11 @@ export const deskWords = {
   rangeArrives: { fr: 'Ces sièges arrivent', en: 'Mark these seats present' },
   rangeLeaves: { fr: 'Ces sièges partent', en: 'Mark these seats as having left' },
   groupArrives: {
-    fr: (name: string) => `Noter l’arrivée du groupe ${name}`,
+    fr: (name: string) => `Noter l’arrivée du ${groupCalled(name)}`,
     en: (name: string) => `Mark ${name} present`,
   },
   groupLeaves: {
-    fr: (name: string) => `Noter le départ du groupe ${name}`,
+    fr: (name: string) => `Noter le départ du ${groupCalled(name)}`,
     en: (name: string) => `Mark ${name} as having left`,
   },
   allGroups: { fr: 'Tous les groupes', en: 'All groups' },
@@ -249,3 +249,8 @@ export const itemKindWords: Readonly<Record<ClassifiableKind, Said>> = {
     en: 'appointment to an outside body (L2121-33)',
   },
 };
+
+/** Many groups have the word in their name already. */
+function groupCalled(name: string): string {
+  return `groupe ${name.replace(/^groupe\s+/i, '')}`;
+}

@@ -20,6 +20,7 @@ import type {
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
 import { sittingDay } from './day.rules.ts';
 import { readItems } from './items.queries.ts';
+import { unconvenedMembers } from './unconvened.queries.ts';
 import { chairsOfTheDay, readProxies } from './voices.queries.ts';
 
 /** The addresses in force of a sitting's broadcast: the last row of each kind. */
@@ -149,6 +150,7 @@ export async function readSitting(db: ReadDb<CouncilTables>, id: string, today: 
     .orderBy('at')
     .execute();
   const day = sittingDay({ plannedAt: row.planned_at, transitions }, today);
+  const convocation = await readConvocationNow(db, id);
   const seats = await readSeats(db, id, row.assembly_id, day);
   const groups = await db
     .selectFrom('council.political_group')
@@ -165,7 +167,10 @@ export async function readSitting(db: ReadDb<CouncilTables>, id: string, today: 
     state: row.state,
     version: row.version,
     plannedAt: row.planned_at,
-    convocation: await readConvocationNow(db, id),
+    convocation:
+      convocation && row.state === 'convened'
+        ? { ...convocation, unconvened: (await unconvenedMembers(db, id)).length }
+        : convocation,
     personalVotes: row.personal_votes,
     profile: row.profile,
     rules: await readRules(db.withTables<ProfileTables>(), { id: row.assembly_id, profile: row.profile }),
@@ -179,7 +184,12 @@ export async function readSitting(db: ReadDb<CouncilTables>, id: string, today: 
       openTo: row.open_to,
     },
     seats,
-    proxies: await readProxies(db, id),
+    // A proxy that lapsed because a member left before the sitting has no place in its record.
+    proxies: (await readProxies(db, id)).filter(
+      (proxy) =>
+        proxy.state !== 'lapsed' ||
+        [proxy.grantorSeatId, proxy.holderSeatId].every((held) => seats.some((seat) => seat.id === held)),
+    ),
     items: await chairedItems(db, id, seats),
     closedSessions: await readClosedSessions(db, id),
     broadcast: await readBroadcast(db, id),

@@ -1,0 +1,86 @@
+import assert from 'node:assert/strict';
+import { sql } from 'kysely';
+import { convenedWithTwoItems } from '../../../test/harness/seven-members.ts';
+import { story } from '../../../test/harness/world.ts';
+import { correctionRefusals, correctionWords } from '../members/correction.messages.ts';
+import { lateWords } from './late.messages.ts';
+
+story('a member who joins late is convened, and again at a corrected address', async (world) => {
+  const { secretary, base } = await convenedWithTwoItems(world);
+  const db = world.parts.database;
+  const linkOf = async (recipient: string) => {
+    const { rows } = await sql<{ body: string }>`
+      select body from people.outbox_message where recipient like ${recipient}`.execute(db);
+    const link = rows.map((row) => row.body.match(/\/convocations\/\S+/)?.[0]).find(Boolean);
+    assert.ok(link, recipient);
+    return link;
+  };
+  const statusOf = async (link: string) => (await world.visitor().get(link)).status;
+  const followUp = () => secretary.get(`${base}/convocation`);
+  const correct = async (fields: Record<string, string>) =>
+    secretary.submit(await secretary.get('/conseil/membres/7/correction'), correctionWords.save.fr, fields);
+  const address = correctionWords.email.fr;
+  const warning = lateWords.title.fr(1);
+  const former = await linkOf('council-seat-7@%');
+  assert.equal(await statusOf(former), 200);
+  assert.ok(!(await followUp()).text.includes(warning));
+
+  const proxies = await secretary.get(`${base}/pouvoirs`);
+  await secretary.submit(proxies, 'Noter ce pouvoir', {
+    'Membre qui donne': '7',
+    'Membre qui reçoit le pouvoir': '2',
+    'Pouvoir daté du': '2026-11-20',
+  });
+  const form = (await secretary.get('/conseil/membres/7/remplacement')).form('Remplacer');
+  const groups = await sql<{ id: string }>`select group_id as id from council.seat where number = 7`.execute(
+    db,
+  );
+  await secretary.post(form.action, {
+    ...form.fields,
+    cause: 'resigned',
+    name: 'Ana Fictve',
+    email: 'typo@example.org',
+    group: groups.rows[0]?.id ?? '',
+  });
+  assert.equal(await statusOf(former), 404);
+  const lapsed = await sql`select 1 from council.proxy where state = 'lapsed'`.execute(db);
+  assert.equal(lapsed.rows.length, 1);
+  for (const path of ['/mon-espace', `${base}/convocation`, `${base}/secretariat`])
+    assert.ok((await secretary.get(path)).text.includes(warning), path);
+
+  world.at('2026-11-24T08:00:00Z');
+  const sent = await secretary.submit(await followUp(), lateWords.send.fr);
+  assert.ok(!sent.text.includes(warning));
+  assert.ok(sent.text.includes(lateWords.left.fr));
+  assert.match(sent.text, /Ana Fictve 24 novembre 2026.*Jours francs : 4/);
+  const mistyped = await linkOf('typo@example.org');
+  assert.equal(await statusOf(mistyped), 200);
+
+  const taken = await sql<{ email: string }>`
+    select email from people.person where email like 'council-seat-2@%'`.execute(db);
+  const refused = await correct({ [address]: taken.rows[0]?.email ?? '' });
+  assert.ok(refused.text.includes(correctionRefusals.ADDRESS_TAKEN.fr));
+  await correct({ [correctionWords.name.fr]: 'Ana Fictive', [address]: 'ana@example.org' });
+  assert.equal(await statusOf(mistyped), 404);
+  world.at('2026-11-24T08:05:00Z');
+  assert.match((await followUp()).text, /Ana Fictive \(adresse corrigée\)/);
+  const again = await secretary.submit(await followUp(), lateWords.send.fr);
+  assert.equal(again.root.querySelectorAll('#siege-7').length, 1);
+  assert.equal(await statusOf(await linkOf('ana@example.org')), 200);
+
+  await sql`
+    insert into people.session (token_hash, person_id, created_at, expires_at)
+    select 'used', id, now(), now() from people.person where email = 'ana@example.org'`.execute(db);
+  const used = await correct({ [address]: 'clerk@example.org' });
+  assert.ok(used.text.includes(correctionRefusals.ACCOUNT_USED.fr));
+  await sql`delete from people.session where token_hash = 'used'`.execute(db);
+  await sql`
+    insert into people.mandate (id, person_id, organisation_id, role, starts_on, granted_by)
+    select gen_random_uuid(), person_id, organisation_id, 'council_secretariat', starts_on, granted_by
+    from people.mandate where person_id = (select id from people.person where email = 'ana@example.org')`.execute(
+    db,
+  );
+  const shared = await correct({ [address]: 'clerk@example.org' });
+  assert.equal(shared.status, 422);
+  assert.match(shared.text, /ne gère pas ce compte/);
+});

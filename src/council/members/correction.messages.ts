@@ -1,0 +1,27 @@
+import type { Said } from '#kit/base/i18n.ts';
+
+export const correctionWords: Readonly<Record<'title' | 'lead' | 'name' | 'email' | 'save', Said>> = {
+  title: { fr: 'Corriger le nom ou l’adresse', en: 'Correct the name or address' },
+  lead: {
+    fr: 'Pour une erreur de saisie. Si une autre personne prend le siège, remplacez le membre. Un membre qui s’est déjà connecté modifie lui-même son adresse.',
+    en: 'For a typing mistake. If another person takes the seat, replace the member. Members who have signed in change their own address.',
+  },
+  name: { fr: 'Nom', en: 'Name' },
+  email: { fr: 'Adresse électronique', en: 'E-mail address' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+};
+
+export const correctionRefusals = {
+  ACCOUNT_SHARED: {
+    fr: 'Le secrétariat ne gère pas ce compte : il a d’autres fonctions dans Totem, ou c’est un compte d’exemple. Son titulaire le modifie dans son compte.',
+    en: 'The clerk does not manage this account: it has other roles in Totem, or is an example. Its owner can edit it in their account.',
+  },
+  ACCOUNT_USED: {
+    fr: 'Ce membre s’est déjà connecté : lui seul peut modifier son adresse, dans son compte.',
+    en: 'This member has already signed in: only they can change the address, in their account.',
+  },
+  ADDRESS_TAKEN: {
+    fr: 'Cette adresse est celle d’un autre compte. Pour lui donner le siège, remplacez le membre.',
+    en: 'This address belongs to another account. To give it the seat, replace the member.',
+  },
+} satisfies Record<string, Said>;
