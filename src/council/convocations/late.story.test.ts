@@ -6,7 +6,7 @@ import { correctionRefusals, correctionWords } from '../members/correction.messa
 import { lateWords } from './late.messages.ts';
 
 story('a member who joins late is convened, and again at a corrected address', async (world) => {
-  const { secretary, base } = await convenedWithTwoItems(world);
+  let { secretary, base } = await convenedWithTwoItems(world);
   const db = world.parts.database;
   const linkOf = async (recipient: string) => {
     const { rows } = await sql<{ body: string }>`
@@ -39,7 +39,7 @@ story('a member who joins late is convened, and again at a corrected address', a
     ...form.fields,
     cause: 'resigned',
     name: 'Ana Fictve',
-    email: 'typo@example.org',
+    email: 'typo@exemple.invalid',
     group: groups.rows[0]?.id ?? '',
   });
   assert.equal(await statusOf(former), 404);
@@ -49,38 +49,39 @@ story('a member who joins late is convened, and again at a corrected address', a
     assert.ok((await secretary.get(path)).text.includes(warning), path);
 
   world.at('2026-11-24T08:00:00Z');
+  secretary = await world.enter('mandate/council-secretariat');
   const sent = await secretary.submit(await followUp(), lateWords.send.fr);
   assert.ok(!sent.text.includes(warning));
   assert.ok(sent.text.includes(lateWords.left.fr));
-  assert.match(sent.text, /Ana Fictve 24 novembre 2026.*Jours francs : 4/);
-  const mistyped = await linkOf('typo@example.org');
+  assert.match(sent.text, /Ana Fictve\s*24 novembre 2026.*Jours francs\s:\s4/);
+  const mistyped = await linkOf('typo@exemple.invalid');
   assert.equal(await statusOf(mistyped), 200);
 
   const taken = await sql<{ email: string }>`
     select email from people.person where email like 'council-seat-2@%'`.execute(db);
   const refused = await correct({ [address]: taken.rows[0]?.email ?? '' });
   assert.ok(refused.text.includes(correctionRefusals.ADDRESS_TAKEN.fr));
-  await correct({ [correctionWords.name.fr]: 'Ana Fictive', [address]: 'ana@example.org' });
+  await correct({ [correctionWords.name.fr]: 'Ana Fictive', [address]: 'ana@exemple.invalid' });
   assert.equal(await statusOf(mistyped), 404);
   world.at('2026-11-24T08:05:00Z');
   assert.match((await followUp()).text, /Ana Fictive \(adresse corrigée\)/);
   const again = await secretary.submit(await followUp(), lateWords.send.fr);
   assert.equal(again.root.querySelectorAll('#siege-7').length, 1);
-  assert.equal(await statusOf(await linkOf('ana@example.org')), 200);
+  assert.equal(await statusOf(await linkOf('ana@exemple.invalid')), 200);
 
   await sql`
     insert into people.session (token_hash, person_id, created_at, expires_at)
-    select 'used', id, now(), now() from people.person where email = 'ana@example.org'`.execute(db);
-  const used = await correct({ [address]: 'clerk@example.org' });
+    select 'used', id, now(), now() from people.person where email = 'ana@exemple.invalid'`.execute(db);
+  const used = await correct({ [address]: 'clerk@exemple.invalid' });
   assert.ok(used.text.includes(correctionRefusals.ACCOUNT_USED.fr));
   await sql`delete from people.session where token_hash = 'used'`.execute(db);
   await sql`
     insert into people.mandate (id, person_id, organisation_id, role, starts_on, granted_by)
     select gen_random_uuid(), person_id, organisation_id, 'council_secretariat', starts_on, granted_by
-    from people.mandate where person_id = (select id from people.person where email = 'ana@example.org')`.execute(
+    from people.mandate where person_id = (select id from people.person where email = 'ana@exemple.invalid')`.execute(
     db,
   );
-  const shared = await correct({ [address]: 'clerk@example.org' });
+  const shared = await correct({ [address]: 'clerk@exemple.invalid' });
   assert.equal(shared.status, 422);
   assert.match(shared.text, /ne gère pas ce compte/);
 });
