@@ -1,11 +1,13 @@
 import assert from 'node:assert/strict';
 import { sql } from 'kysely';
+import { convenedSitting, seatAssembly } from '../../../test/harness/own-council.ts';
+import { newCouncil } from '../../../test/harness/real-assembly.ts';
 import { convenedWithTwoItems } from '../../../test/harness/seven-members.ts';
-import { story } from '../../../test/harness/world.ts';
+import { onPeople, story } from '../../../test/harness/world.ts';
 import { correctionRefusals, correctionWords } from '../members/correction.messages.ts';
 import { lateWords } from './late.messages.ts';
 
-story('a member who joins late is convened, and again at a corrected address', async (world) => {
+story('a member who joins late is convened, and the one who left is not expected', async (world) => {
   let { secretary, base } = await convenedWithTwoItems(world);
   const db = world.parts.database;
   const linkOf = async (recipient: string) => {
@@ -17,9 +19,6 @@ story('a member who joins late is convened, and again at a corrected address', a
   };
   const statusOf = async (link: string) => (await world.visitor().get(link)).status;
   const followUp = () => secretary.get(`${base}/convocation`);
-  const correct = async (fields: Record<string, string>) =>
-    secretary.submit(await secretary.get('/conseil/membres/7/correction'), correctionWords.save.fr, fields);
-  const address = correctionWords.email.fr;
   const warning = lateWords.title.fr(1);
   const former = await linkOf('council-seat-7@%');
   assert.equal(await statusOf(former), 200);
@@ -38,8 +37,6 @@ story('a member who joins late is convened, and again at a corrected address', a
   await secretary.post(form.action, {
     ...form.fields,
     cause: 'resigned',
-    name: 'Ana Fictve',
-    email: 'typo@exemple.invalid',
     group: groups.rows[0]?.id ?? '',
   });
   assert.equal(await statusOf(former), 404);
@@ -53,20 +50,39 @@ story('a member who joins late is convened, and again at a corrected address', a
   const sent = await secretary.submit(await followUp(), lateWords.send.fr);
   assert.ok(!sent.text.includes(warning));
   assert.ok(sent.text.includes(lateWords.left.fr));
-  assert.match(sent.text, /Ana Fictve\s*24 novembre 2026.*Jours francs\s:\s4/);
+  assert.match(sent.text, /24 novembre 2026.*Jours francs\s:\s4/);
+});
+
+onPeople('the clerk corrects an address and sends again, but cannot take over an account', async (world) => {
+  const secretary = await newCouncil(world, 'Tregor');
+  await seatAssembly(secretary, 'Tregor', ['typo@exemple.invalid', 'two@exemple.invalid', ''], 'community');
+  const base = await convenedSitting(secretary, 'Soutien');
+  const db = world.parts.database;
+  const linkOf = async (recipient: string) => {
+    const { rows } = await sql<{ body: string }>`
+      select body from people.outbox_message where recipient like ${recipient}`.execute(db);
+    const link = rows.map((row) => row.body.match(/\/convocations\/\S+/)?.[0]).find(Boolean);
+    assert.ok(link, recipient);
+    return link;
+  };
+  const statusOf = async (link: string) => (await world.visitor().get(link)).status;
+  const followUp = () => secretary.get(`${base}/convocation`);
+  const correct = async (fields: Record<string, string>) =>
+    secretary.submit(await secretary.get('/conseil/membres/1/correction'), correctionWords.save.fr, fields);
+  const address = correctionWords.email.fr;
   const mistyped = await linkOf('typo@exemple.invalid');
   assert.equal(await statusOf(mistyped), 200);
 
   const taken = await sql<{ email: string }>`
-    select email from people.person where email like 'council-seat-2@%'`.execute(db);
+    select email from people.person where email like 'two@%'`.execute(db);
   const refused = await correct({ [address]: taken.rows[0]?.email ?? '' });
   assert.ok(refused.text.includes(correctionRefusals.ADDRESS_TAKEN.fr));
   await correct({ [correctionWords.name.fr]: 'Ana Fictive', [address]: 'ana@exemple.invalid' });
   assert.equal(await statusOf(mistyped), 404);
-  world.at('2026-11-24T08:05:00Z');
+  world.at('2026-11-23T09:30:00Z');
   assert.match((await followUp()).text, /Ana Fictive \(adresse corrigée\)/);
   const again = await secretary.submit(await followUp(), lateWords.send.fr);
-  assert.equal(again.root.querySelectorAll('#siege-7').length, 1);
+  assert.equal(again.root.querySelectorAll('#siege-1').length, 1);
   assert.equal(await statusOf(await linkOf('ana@exemple.invalid')), 200);
 
   await sql`
