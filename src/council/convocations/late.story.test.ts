@@ -94,10 +94,11 @@ onPeople('the clerk corrects an address and sends again, but cannot take over an
   await sql`
     insert into people.mandate (id, person_id, organisation_id, role, starts_on, granted_by)
     select gen_random_uuid(), person_id, organisation_id, 'council_secretariat', starts_on, granted_by
-    from people.mandate where person_id = (select id from people.person where email = 'ana@exemple.invalid')`.execute(
-    db,
-  );
+    from people.mandate where role = 'council_member'
+      and person_id = (select id from people.person where email = 'ana@exemple.invalid')`.execute(db);
   const shared = await correct({ [address]: 'clerk@exemple.invalid' });
   assert.equal(shared.status, 422);
   assert.match(shared.text, /ne gère pas ce compte/);
+  const stolen = await sql`select 1 from people.person where email = 'clerk@exemple.invalid'`.execute(db);
+  assert.equal(stolen.rows.length, 0);
 });

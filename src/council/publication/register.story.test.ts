@@ -7,6 +7,7 @@ import { newCouncil } from '../../../test/harness/real-assembly.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { findDeliberation } from '../deliberations/queries.ts';
+import { correctionWords } from '../members/correction.messages.ts';
 import { preparingRefusals, preparingWords as w } from './register.messages.ts';
 
 const text = {
@@ -94,6 +95,8 @@ onPeople(
     assert.doesNotMatch(sheet, /non connu|pas connu/);
     const files = Object.values(unzipSync(await bytes(clerk, `${base}/extraits.zip`)));
     assert.equal(files.length, 2);
+    const correction = (await clerk.get('/conseil/membres/2/correction')).form(correctionWords.save.fr);
+    await accepted(clerk, correction.action, { ...correction.fields, name: 'Nom corrigé' });
     assert.deepEqual(files[0], await bytes(world.visitor(), `${act}/extrait.pdf`));
 
     assert.ok(
