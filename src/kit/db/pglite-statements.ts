@@ -5,6 +5,7 @@ import type { Connection } from './connection.ts';
 
 interface Statement {
   readonly name: string;
+  runs: number;
   readonly parameterTypes: readonly number[];
   readonly columns: readonly { readonly name: string; readonly dataTypeID: number }[];
 }
@@ -18,6 +19,9 @@ const longestText = 8_000;
 const longestList = 200;
 /** A slower statement is planned again: its tables may have grown, and no autovacuum is there to invalidate its plan. */
 const slowMs = 20;
+/** PostgreSQL plans a statement at each of its first six runs. One that is slow to plan must get past them, or it never keeps a plan. */
+const plannedRuns = 6;
+const slowWithPlanningMs = 100;
 
 const { serialize } = protocol;
 const dataRow = 'D'.charCodeAt(0);
@@ -47,7 +51,9 @@ export class PreparedStatements {
         serialize.bind({ statement: statement.name, values }),
         serialize.execute({}),
       );
-      const isQuick = performance.now() - started < slowMs;
+      statement.runs += 1;
+      const wasPlanned = statement.runs <= (parameters.length === 0 ? 1 : plannedRuns);
+      const isQuick = performance.now() - started < (wasPlanned ? slowWithPlanningMs : slowMs);
       const answer = this.#read(bytes, statement);
       keep = isQuick && sql.length <= longestText;
       return answer;
@@ -63,7 +69,12 @@ export class PreparedStatements {
       await this.#send(serialize.parse({ name, text }), serialize.describe({ type: 'S', name })),
     );
     const row = answers.find((one): one is messages.RowDescriptionMessage => one.name === 'rowDescription');
-    return { name, parameterTypes: parse.parseDescribeStatementResults(answers), columns: row?.fields ?? [] };
+    return {
+      name,
+      runs: 0,
+      parameterTypes: parse.parseDescribeStatementResults(answers),
+      columns: row?.fields ?? [],
+    };
   }
 
   async #drop(sql: string): Promise<void> {
