@@ -57,8 +57,8 @@ export async function benchActorTable(say: (line: string) => void): Promise<void
     await save(lead, [{ id: null, cells: { name: `Bench ${size}`, kind: 'sme' } }]);
     const label = `${size} actors, ${server ? 'PostgreSQL' : 'embedded'}`;
     say(`${label}: ${await writeRatios(lead)}`);
-    for (const format of ['csv', 'xlsx'])
-      say(`${label}: peak live memory of an export, ${format}: ${await exportMegabytes(lead, format)} MB`);
+    for (const path of [`${table}.csv`, `${table}.xlsx`, '/acteurs.csv'])
+      say(`${label}: peak live memory of ${path}: ${await exportMegabytes(lead, path)} MB`);
   }
   await source.close();
   await server?.stop();
@@ -130,7 +130,7 @@ async function writeRatios(lead: Visitor): Promise<string> {
 }
 
 /** What an export holds beyond the idle process, measured after a collection each time that a piece of the file is read. */
-async function exportMegabytes(lead: Visitor, format: string): Promise<string> {
+async function exportMegabytes(lead: Visitor, path: string): Promise<string> {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
   const live = (): number => {
@@ -138,10 +138,10 @@ async function exportMegabytes(lead: Visitor, format: string): Promise<string> {
     const { heapUsed, arrayBuffers } = process.memoryUsage();
     return heapUsed + arrayBuffers;
   };
-  await (await lead.raw(`${table}.${format}?selection=page`)).arrayBuffer();
+  await (await lead.raw(`${path}?selection=page&q=bench`)).arrayBuffer();
   const idle = live();
   let peak = idle;
-  const reader = (await lead.raw(`${table}.${format}`)).body?.getReader();
+  const reader = (await lead.raw(path)).body?.getReader();
   while (reader && !(await reader.read()).done) peak = Math.max(peak, live());
   return ((peak - idle) / 1e6).toFixed(1);
 }

@@ -1,8 +1,7 @@
-import { Readable } from 'node:stream';
 import { decimalEuros } from '../base/money.ts';
 import { civilDay } from '../dates/instant.ts';
 import { mediaTypes } from '../files/file-types.ts';
-import { csvLine, spreadsheetText } from '../formats/csv.ts';
+import { csvStream } from '../formats/csv-stream.ts';
 import { download } from '../http/answers.ts';
 import type { Visit } from '../http/visit.ts';
 import { type DataColumn, dataColumns, type List } from './list.ts';
@@ -27,18 +26,8 @@ export async function exportList<Row>(
   const name = `${list.fileName}-${civilDay(visit.ctx.now())}.${format}`;
   let response: Response;
   if (format === 'csv') {
-    const chunks = Readable.from(
-      csvChunks(
-        columns.map((one) => one.head),
-        cells,
-      ),
-      { objectMode: false },
-    );
-    response = download(
-      Readable.toWeb(chunks, { strategy: { highWaterMark: 2 } }) as ReadableStream<Uint8Array>,
-      name,
-      'text/csv; charset=utf-8',
-    );
+    const heads = columns.map((one) => one.head);
+    response = download(csvStream(heads, cells), name, 'text/csv; charset=utf-8');
   } else {
     // Loaded on first use, so that the library costs nothing at start.
     const { xlsxStream } = await import('../formats/xlsx.ts');
@@ -61,15 +50,4 @@ async function* cellsOf<Row>(
     };
   });
   for await (const rows of batches) for (const row of rows) yield readers.map((read) => read(row));
-}
-
-async function* csvChunks(heads: readonly string[], rows: AsyncIterable<Cell[]>): AsyncGenerator<string> {
-  let chunk = spreadsheetText(csvLine(heads));
-  for await (const row of rows) {
-    chunk += csvLine(row);
-    if (chunk.length < 65_536) continue;
-    yield chunk;
-    chunk = '';
-  }
-  if (chunk !== '') yield chunk;
 }

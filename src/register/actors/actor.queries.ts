@@ -3,6 +3,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Actor, ActorRelation, ColumnValue, FactSource, Mark, OwnField } from '../core/actor.rules.ts';
+import type { Those } from '../core/cache.queries.ts';
 import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import { type ActorColumns, storedColumns } from '../model/actor-fields.rules.ts';
@@ -44,11 +45,14 @@ export const fileColumns: RawBuilder<unknown> = sql`${own}, coalesce(w.reasons, 
 export const actorSources: RawBuilder<unknown> = sql`join register.source as s on s.id = a.source_id
   left join register.source as ss on ss.id = a.siren_source_id`;
 
-export const fileSources: RawBuilder<unknown> = sql`${actorSources}
-  left join (select i.actor_id, array_agg(distinct ${reason} order by ${reason}) as reasons from register.actor_inclusion as i
-    group by i.actor_id) as w on w.actor_id = a.id
-  left join (select e.id, count(*)::int as links from (select from_id as id from register.standing_relation
-    union all select to_id from register.standing_relation) as e group by e.id) as n on n.id = a.id`;
+/** `those` narrows a column of actors' ids to the ones that are read. */
+export function fileSources(those: Those): RawBuilder<unknown> {
+  return sql`${actorSources}
+    left join (select i.actor_id, array_agg(distinct ${reason} order by ${reason}) as reasons from register.actor_inclusion as i
+      where ${those('i.actor_id')} group by i.actor_id) as w on w.actor_id = a.id
+    left join (select e.id, count(*)::int as links from (select from_id as id from register.standing_relation where ${those('from_id')}
+      union all select to_id from register.standing_relation where ${those('to_id')}) as e group by e.id) as n on n.id = a.id`;
+}
 
 /** A source as `to_jsonb(s)` gives it. */
 export interface SourceJson {

@@ -1,4 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { csvStream } from '#kit/formats/csv-stream.ts';
 import { download, json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listRelations } from '../actors/actor.queries.ts';
@@ -11,7 +12,7 @@ import { figureFileColumns, figureSchema, figuresDocument } from '../figures/exp
 import { listFigures } from '../figures/figures.queries.ts';
 import { type Column, relationFileColumns } from '../model/export-columns.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
-import { listActors } from '../search/list.queries.ts';
+import { actorsInBatches, listActors } from '../search/list.queries.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
 import {
   actorsDocument,
@@ -28,9 +29,14 @@ import { actorColumnsOf, registerFile } from './queries.ts';
 /** GET /acteurs.csv: the list of the page with the same filters, whole, one line an actor. */
 export const showActorsCsv: Screen = async (visit) => {
   const { request } = readFilters(visit.url.searchParams);
-  const { actors } = await listActors(visit.ctx, request, 'all');
-  const text = registerCsv(await actorColumnsOf(visit.ctx), actors, territoryUrl(visit));
-  return download(text, 'acteurs.csv', registerMediaTypes.csv);
+  const [columns, url] = [await actorColumnsOf(visit.ctx), territoryUrl(visit)];
+  const batches = await actorsInBatches(visit.ctx, request);
+  async function* rows(): AsyncGenerator<(string | number | null)[]> {
+    for await (const actors of batches)
+      for (const actor of actors) yield columns.map((one) => one.cell(actor, url));
+  }
+  const heads = columns.map((one) => one.name);
+  return download(csvStream(heads, rows()), 'acteurs.csv', registerMediaTypes.csv);
 };
 
 /** GET /acteurs.json: the list of the page with the same filters, whole, with its links, its sources and their attributions. */

@@ -11,6 +11,7 @@ import {
 } from '../actors/actor.queries.ts';
 import { facetNames } from '../actors/subdomains.queries.ts';
 import type { Actor } from '../core/actor.rules.ts';
+import { type Those, thoseActors } from '../core/cache.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
@@ -72,9 +73,35 @@ export async function listActors(
   const page = Math.min(asked, pages);
   const limit = extent === 'all' ? counts.total : pageSize;
   const ranks = selection.ranks(sort, values, (page - 1) * limit, limit);
-  const actors = await actorsOf(ctx, ranks, extent, selection.nameOf);
+  const actors = await actorsOf(ctx, ranks, extent === 'all' ? thoseActors() : 'page', selection.nameOf);
   const namesakes = extent === 'all' ? new Map<string, null>() : await namesakeForms(ctx, actors);
   return { counts, actors, namesakes, page, pages };
+}
+
+const batchSize = 1000;
+
+/** The actors of `listActors`, all of them, for a file that is written as they are read. One archived meanwhile is still given. */
+export async function actorsInBatches(
+  ctx: Reader,
+  { filters, sort }: ActorRequest,
+): Promise<AsyncIterable<readonly Actor[]>> {
+  const values = await sortValues(ctx, sort);
+  const selection = await matchedActors(ctx, filters);
+  return readBatches(ctx, selection.ranks(sort, values, 0, selection.total), selection.nameOf);
+}
+
+async function* readBatches(
+  ctx: Reader,
+  ranks: readonly number[],
+  nameOf: FacetNames,
+): AsyncGenerator<Actor[]> {
+  for (let from = 0; from < ranks.length; from += batchSize) {
+    const some = ranks.slice(from, from + batchSize);
+    const { rows } = await sql<{
+      id: string;
+    }>`select id from register.actor where rank = any(${some}::int[])`.execute(ctx.db);
+    yield await actorsOf(ctx, some, thoseActors(rows.map((row) => row.id)), nameOf);
+  }
 }
 
 /** What this order sorts on, by actor rank. */
@@ -87,11 +114,12 @@ async function sortValues(ctx: Reader, sort: ActorSort): Promise<ReadonlyMap<num
 async function actorsOf(
   ctx: Reader,
   ranks: readonly number[],
-  extent: 'page' | 'all',
+  extent: 'page' | Those,
   nameOf: FacetNames,
 ): Promise<Actor[]> {
   if (ranks.length === 0) return [];
-  const [columns, sources] = extent === 'all' ? [fileColumns, fileSources] : [cardColumns, actorSources];
+  const [columns, sources] =
+    extent === 'page' ? [cardColumns, actorSources] : [fileColumns, fileSources(extent)];
   const { rows } = await sql<ActorDbRow>`select ${columns}
     from unnest(${ranks}::int[]) with ordinality as cut (rank, place) join register.actor as a on a.rank = cut.rank
     ${sources} order by cut.place`.execute(ctx.db);
