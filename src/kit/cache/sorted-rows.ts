@@ -10,19 +10,25 @@ export function replaceRows<Row>(
   fresh: readonly Row[],
   compare: (a: Row, b: Row) => number,
 ): readonly Row[] {
-  const kept: Row[] = [];
+  const kept = rows.slice();
   const outdated: Row[] = [];
-  for (const row of rows) (isOutdated(row) ? outdated : kept).push(row);
+  // Indexes, because this runs over every actor after each write.
+  for (let at = 0; at < rows.length; at += 1) {
+    const row = rows[at] as Row;
+    if (isOutdated(row)) outdated.push(row);
+    else kept[at - outdated.length] = row;
+  }
   const added = fresh.toSorted(compare);
   if (isDeepStrictEqual(outdated, added)) return rows;
-  const merged: Row[] = [];
-  let from = 0;
+  kept.length -= outdated.length;
+  const merged = kept.concat(added);
+  let [from, to] = [0, 0];
   for (const row of added) {
-    for (const until = placeOf(kept, row, from, compare); from < until; from += 1)
-      merged.push(kept[from] as Row);
-    merged.push(row);
+    for (const until = placeOf(kept, row, from, compare); from < until; ) merged[to++] = kept[from++] as Row;
+    merged[to++] = row;
   }
-  return merged.concat(kept.slice(from));
+  while (from < kept.length) merged[to++] = kept[from++] as Row;
+  return merged;
 }
 
 /** Where `row` belongs in sorted `rows`, at `from` or after. */

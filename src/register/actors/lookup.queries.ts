@@ -38,7 +38,8 @@ export async function namedActors(ctx: Reader, text: string): Promise<readonly N
   const { rows } = await sql<NamedActor & { readonly rank: number }>`
     select a.id, a.slug, a.name, case when a.slug = ${text} then 0 else 1 end as rank from register.actor as a
     where a.state = 'listed' and ${owned(ctx, 'a')} and (a.slug = ${text} or a.sort_name = ${plain}
-      or exists (select from unnest(a.other_names) as other (name) where register.plain(other.name) = ${plain}))
+      or (strpos(a.search_names, ${plain}) > 0
+        and exists (select from unnest(a.other_names) as other (name) where register.plain(other.name) = ${plain})))
     order by rank, a.sort_name collate "C", a.slug limit 20`.execute(ctx.db);
   const best = rows[0]?.rank;
   return rows.filter((one) => one.rank === best).map(({ id, slug, name }) => ({ id, slug, name }));

@@ -40,8 +40,11 @@ async function readView(
   const centres = new Map(
     [...everybody.nodes.slice(0, nodesMax), ...shown.nodes].map((one) => [one.slug, one]),
   );
-  const types = new Set(links.map((link) => link.type));
-  const dates = new Set([...links.map((link) => link.fromDate), ...links.map((link) => link.untilDate)]);
+  const [types, dates] = [new Set<RelationType>(), new Set<string | null>()];
+  for (const { type, fromDate, untilDate } of links) {
+    types.add(type);
+    dates.add(fromDate).add(untilDate);
+  }
   return {
     whole,
     shown,

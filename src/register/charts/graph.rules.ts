@@ -82,11 +82,14 @@ export interface ActorGraph {
  */
 export function actorGraph(links: readonly ActorLink[], request: Omit<GraphRequest, 'notices'>): ActorGraph {
   const { types, moment, around } = request;
-  const typed = links.filter((link) => types.length === 0 || types.includes(link.type));
-  const standing = typed.map((link) => ({ link, standing: standingOf(link, moment) }));
-  const holding = standing.flatMap(({ link, standing: how }) =>
-    how === 'outside' ? [] : [{ link, undated: how === 'undated' }],
-  );
+  const holding: GraphEdge[] = [];
+  const outside: ActorLink[] = [];
+  for (const link of links) {
+    if (types.length > 0 && !types.includes(link.type)) continue;
+    const standing = standingOf(link, moment);
+    if (standing === 'outside') outside.push(link);
+    else holding.push({ link, undated: standing === 'undated' });
+  }
   const near = around === null ? null : neighboursOf(holding, around);
   const edges =
     near === null
@@ -97,8 +100,8 @@ export function actorGraph(links: readonly ActorLink[], request: Omit<GraphReque
   return {
     nodes,
     edges,
-    hidden: standing.filter((one) => one.standing === 'outside' && touches(one.link)).length,
-    centre: nodes.find((one) => one.slug === around) ?? null,
+    hidden: outside.filter(touches).length,
+    centre: around === null ? null : (nodes.find((one) => one.slug === around) ?? null),
   };
 }
 
@@ -111,12 +114,14 @@ function neighboursOf(edges: readonly GraphEdge[], middle: string): ReadonlySet<
 
 function nodesOf(edges: readonly GraphEdge[]): GraphNode[] {
   const nodes = new Map<string, LinkEnd & { degree: number }>();
+  const count = ({ slug, name, kind, asked }: LinkEnd): void => {
+    const node = nodes.get(slug);
+    if (node) node.degree += 1;
+    else nodes.set(slug, { slug, name, kind, asked, degree: 1 });
+  };
   for (const { link } of edges) {
-    for (const { slug, name, kind, asked } of [link.from, link.to]) {
-      const node = nodes.get(slug);
-      if (node) node.degree += 1;
-      else nodes.set(slug, { slug, name, kind, asked, degree: 1 });
-    }
+    count(link.from);
+    count(link.to);
   }
   return [...nodes.values()].sort((a, b) => b.degree - a.degree || (a.slug < b.slug ? -1 : 1));
 }
@@ -125,7 +130,7 @@ function nodesOf(edges: readonly GraphEdge[]): GraphNode[] {
 export function cutGraph(graph: ActorGraph, nodesMax: number): ActorGraph {
   if (graph.nodes.length <= nodesMax) return graph;
   const { centre } = graph;
-  const others = graph.nodes.filter((one) => one.slug !== centre?.slug);
+  const others = graph.nodes.slice(0, nodesMax).filter((one) => one.slug !== centre?.slug);
   const nodes = centre === null ? others.slice(0, nodesMax) : [centre, ...others.slice(0, nodesMax - 1)];
   const kept = new Set(nodes.map((one) => one.slug));
   return {

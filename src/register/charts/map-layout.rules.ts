@@ -80,6 +80,7 @@ export interface Backdrop {
   readonly scale: { readonly kilometres: number; readonly length: number };
   readonly locator: Locator & { readonly x: number; readonly y: number };
   readonly regions: readonly NameWish[];
+  readonly towns: ReturnType<typeof townsWithin>;
 }
 
 export interface MapLayout extends Backdrop {
@@ -90,6 +91,8 @@ export interface MapLayout extends Backdrop {
 const resultsOf = memoize((_view: MapView) => ({
   backdrops: recentResults<Backdrop>(2),
   layouts: recentResults<MapLayout>(16),
+  // One more actor in a commune seldom changes its disc.
+  names: recentResults<readonly Name[]>(16),
 }));
 
 /** Everything that is drawn of a view, in pixels. `counts` is by commune; `title` is written at the top left. */
@@ -119,7 +122,7 @@ function laidOut(
   const discs = placeDiscs(held, formats[format]);
   const heldCodes = new Set(held.map((one) => one.code));
   const centres = new Map(view.communes.map((one) => [one.code, one.centre]));
-  const towns = townsWithin(backdrop.bounds)
+  const towns = backdrop.towns
     .filter(({ code }) => !heldCodes.has(code))
     .slice(0, 4 * formats[format].townsMax)
     .map(({ code, name, centre }): NameWish => {
@@ -133,7 +136,10 @@ function laidOut(
     { left: locator.x - 4, top: locator.y - 4, right: width, bottom: height },
   ];
   const picture = { width, height, reserved, townsMax: formats[format].townsMax };
-  return { ...backdrop, discs, names: placeNames([...wishes, ...backdrop.regions, ...towns], picture) };
+  const names = resultsOf(view).names(JSON.stringify([format, title, wishes, [...heldCodes]]), () =>
+    placeNames([...wishes, ...backdrop.regions, ...towns], picture),
+  );
+  return { ...backdrop, discs, names };
 }
 
 function backdropOf(view: MapView, format: MapFormat): Backdrop {
@@ -154,6 +160,7 @@ function backdropOf(view: MapView, format: MapFormat): Backdrop {
     land: areasOf([...seen.flatMap(({ rings }) => rings), ...ringsWithin(islands, bounds)], frame),
     extent: view.extent.map((ring) => `${lineOf(ring.map(frame.at))}Z`).join(''),
     ...contoursOf(view, frame),
+    towns: townsWithin(bounds),
     scale: scaleOf(perPixel, width > 400 ? 140 : 90),
     locator: { ...locator, x: width - locator.width - 8, y: height - locator.height - 8 },
     regions: (seen.length > 8 ? [] : seen).flatMap(({ name, rings }): NameWish[] => {

@@ -200,7 +200,11 @@ function placesOf(wish: NameWish, reach: number): Candidate[] {
   const at = (x: number, middle: number, side: number, way: readonly Point[]): Candidate => {
     const left = x + ((side - 1) * wide) / 2;
     return {
-      ...{ wish, text, way, x: tenth(x), y: tenth(middle + size * 0.35) },
+      wish,
+      text,
+      way,
+      x: tenth(x),
+      y: tenth(middle + size * 0.35),
       anchor: side > 0 ? 'start' : side < 0 ? 'end' : 'middle',
       box: { left, top: middle - high / 2, right: left + wide, bottom: middle + high / 2 },
       leader:
@@ -216,7 +220,8 @@ function placesOf(wish: NameWish, reach: number): Candidate[] {
       x: wish.x + dx * (radius + distance),
       y: wish.y + dy * (radius + distance),
     });
-    const way = Array.from({ length: (reach - 4) / 4 }, (_, step) => along(6 + 4 * step));
+    const way: Point[] = [];
+    for (let distance = 6; distance < reach; distance += 4) way.push(along(distance));
     const side = turn % 8 === 4 ? 0 : Math.sign(dx);
     const { x, y } = along(reach);
     return at(x, y + (dy * high) / 2, side, way);

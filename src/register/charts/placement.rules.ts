@@ -123,8 +123,10 @@ function pushOnce(
   frame: { width: number; height: number; between: number },
 ): boolean {
   let moved = false;
-  for (const [rank, a] of marks.entries()) {
-    for (const b of marks.slice(rank + 1)) {
+  for (let rank = 0; rank < marks.length; rank += 1) {
+    const a = marks[rank] as Free;
+    for (let other = rank + 1; other < marks.length; other += 1) {
+      const b = marks[other] as Free;
       const room = Math.max(a.radius + b.radius + 1, frame.between);
       const dx = b.x - a.x;
       const dy = b.y - a.y;

@@ -49,13 +49,21 @@ async function readNumbers(ctx: Reader, filters: ActorFilters): Promise<Dashboar
 const countsOf = memoize((rows: readonly ListedRow[]): Omit<DashboardNumbers, 'totals'> => {
   const counter = (): Map<string, number> => new Map();
   const [kinds, layers, domains, spans] = [counter(), counter(), counter(), counter()];
+  // By whole dates first: building a key for each actor would take most of the time.
+  const begun = new Map<PartialDate | null, number>();
+  const addSpan = (from: PartialDate | null, until: PartialDate | null, count: number): void => {
+    const key = `${from?.slice(0, 4) ?? ''}/${until?.slice(0, 4) ?? ''}`;
+    spans.set(key, (spans.get(key) ?? 0) + count);
+  };
   for (const row of rows) {
     countIn(kinds, row.kind);
     countIn(layers, row.layer ?? unknownValue);
     if (row.domains.length === 0) countIn(domains, unknownValue);
     for (const domain of row.domains) countIn(domains, domain);
-    countIn(spans, `${row.activeFrom?.slice(0, 4) ?? ''}/${row.activeUntil?.slice(0, 4) ?? ''}`);
+    if (row.activeUntil === null) countIn(begun, row.activeFrom);
+    else addSpan(row.activeFrom, row.activeUntil, 1);
   }
+  for (const [from, count] of begun) addSpan(from, null, count);
   const groupsOf = (counts: ReadonlyMap<string, number>): GroupCount[] =>
     [...counts].map(([value, count]) => ({ value, label: null, count }));
   const commune = [...communeCounts(rows)].map(([code, { name, count }]) => ({

@@ -1,7 +1,9 @@
 // The one read of company facts and indicator figures. Confidential rows are left out in SQL, so nothing in a public answer holds them.
+
 import { type RawBuilder, sql } from 'kysely';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
+import { among } from '#kit/db/parameters.ts';
 import { readSource, type SourceJson } from '../actors/actor.queries.ts';
 import type { FactSource, Mark } from '../core/actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
@@ -112,8 +114,8 @@ function indicatorFigureOf(row: FigureRow, source: FactSource): IndicatorFigure 
 
 async function withMerged(db: ReadDb, ids: readonly string[]): Promise<Actors> {
   const { rows } = await sql<{ id: string }>`
-    select id from register.actor where survivor_id = any(${ids}::uuid[])`.execute(db);
-  return sql`a.id = any(${[...ids, ...rows.map((row) => row.id)]}::uuid[])`;
+    select id from register.actor where ${among('survivor_id', ids)}`.execute(db);
+  return among('a.id', [...ids, ...rows.map((row) => row.id)]);
 }
 
 /**

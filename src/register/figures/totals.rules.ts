@@ -56,16 +56,20 @@ export function sumSaid(
   return `${formatNumber(Number(sum), lang)}\u00a0${indicator.unit[lang]}`;
 }
 
+const compact = {
+  style: 'currency',
+  currency: 'EUR',
+  notation: 'compact',
+  maximumFractionDigits: 1,
+} as const;
+const shortEuros = {
+  fr: new Intl.NumberFormat('fr-FR', compact),
+  en: new Intl.NumberFormat('en-GB', compact),
+};
+
 /** A sum where there is little room: « 115,6 M € », « 52 369 ». */
 export function sumShort(sum: string, measure: Indicator['measure'], lang: Lang): string {
-  const locale = lang === 'fr' ? 'fr-FR' : 'en-GB';
-  if (measure === 'money')
-    return new Intl.NumberFormat(locale, {
-      style: 'currency',
-      currency: 'EUR',
-      notation: 'compact',
-      maximumFractionDigits: 1,
-    }).format(Number(sum) / 100);
+  if (measure === 'money') return shortEuros[lang].format(Number(sum) / 100);
   return formatNumber(Math.round(Number(sum) * 100) / 100, lang);
 }
 
