@@ -164,6 +164,7 @@ export function retypeColumn(
       emptied as (delete from register.own_value as v using given where v.actor_id = given.actor_id and v.field = ${key} and given.value is null)
       update register.own_value as v set value = given.value from given
       where v.actor_id = given.actor_id and v.field = ${key} and given.value is not null`.execute(tx);
+    await sql`select register.note_actors(${cells.map((cell) => cell.actorId)}::uuid[])`.execute(tx);
     return stored;
   });
 }
