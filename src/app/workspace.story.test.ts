@@ -100,7 +100,10 @@ story(
     assert.deepEqual((await sentFor(member, '/conseil/seances/repetition/ma-place')).filter(readsHead), []);
 
     const editor = await world.enter('mandate/territory-editor');
-    await saveForm(editor, '/acteurs/nouveau', { name: 'Algolab', kind: 'startup' });
+    // The redirect is not followed: the editor's next page would update the caches that the team shares.
+    const { action, fields } = (await editor.get('/acteurs/nouveau')).form('Enregistrer');
+    const body = new URLSearchParams({ ...fields, name: 'Algolab', kind: 'startup' });
+    assert.equal((await editor.raw(action, { method: 'POST', body })).status, 303);
     const afterWrite = (await sentFor(lead, '/reglages')).join('\n');
     assert.match(afterWrite, /\bregister"?\./);
     assert.doesNotMatch(afterWrite, /\b(label|funding|council)"?\./);

@@ -9,11 +9,12 @@ export {
   type Confidentiality,
   companiesWithConfidentialFacts,
   companiesWithPublicFacts,
+  portraitFacts,
   publicFacts,
   readConfidentiality,
 } from './company-facts/facts.queries.ts';
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';
-export { keptByArguments } from './core/last-change.queries.ts';
+export { cachedForActors } from './core/cache.queries.ts';
 export { actorOwner } from './core/territory.queries.ts';
 export {
   codesOf,
@@ -29,7 +30,7 @@ export { figureTotals } from './dashboards/numbers.queries.ts';
 export { isOrdered, meets } from './fields/condition.rules.ts';
 export { shippedField } from './fields/describe.rules.ts';
 export type { CellValue, Field, StoredActor } from './fields/field.rules.ts';
-export { actorFields, storedActors } from './fields/queries.ts';
+export { actorFields } from './fields/queries.ts';
 export {
   type Company,
   type CompanyFact,
@@ -91,5 +92,6 @@ export {
 } from './search/list.queries.ts';
 export { stemOf } from './search-index/french-stem.rules.ts';
 export { searchWords, wordsOf } from './search-index/words.rules.ts';
+export { columnValues } from './table/rows.queries.ts';
 export { isClaimConfirmed } from './updates/claimants.queries.ts';
 export { findClaim } from './updates/corrections.queries.ts';

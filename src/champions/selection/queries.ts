@@ -7,10 +7,10 @@ import { findScope, listOrganisations } from '#people/public.ts';
 import {
   actorFields,
   type Company,
+  columnValues,
   companiesWithConfidentialFacts,
   placeOf,
   sharedSirenHolders,
-  storedActors,
 } from '#register/public.ts';
 import type { Owner } from '../core/cohort.rules.ts';
 import type { Decision } from '../evaluator/select.rules.ts';
@@ -18,7 +18,7 @@ import { type FactName, metricOf } from '../metrics/catalogue.rules.ts';
 import { isActiveOn, type Measure, measurerOf } from '../metrics/measure.rules.ts';
 import { measureField, testedField, withFieldLabels } from '../rule-sets/field-criteria.rules.ts';
 import { testableFields } from '../rule-sets/queries.ts';
-import { type Criteria, everyCriterion, factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
+import { everyCriterion, factsNamed, type RuleSet } from '../rule-sets/rule-set.rules.ts';
 import { contendersOf, type Measured, type Run, runSelection } from './run.rules.ts';
 import { leftOutHolders, type SharedSiren, type SirenChoice, sharedSirensOf } from './shared-sirens.rules.ts';
 
@@ -81,17 +81,18 @@ function companyMeasurer(content: RuleSet['content']): (company: Company) => Mea
 async function measureFields(
   { db }: Reader,
   owner: Owner,
-  rules: Criteria,
+  rules: RuleSet['content'],
 ): Promise<Map<string, Measured['measures']>> {
   const tests = everyCriterion(rules).flatMap(({ fact, test }) => (test ? [{ fact, test }] : []));
   const measures = new Map<string, Measured['measures']>();
   if (tests.length === 0) return measures;
+  const keys = [...new Set(tests.map(({ test }) => test.key))];
   for (const { id, kind } of owner.kind === 'territory' ? [owner] : await listOrganisations({ db })) {
     const territory = kind === 'territory' ? await findScope({ db }, 'territory', id) : null;
     if (!territory) continue;
     const [fields, actors] = [
       await actorFields({ db, territory }),
-      await storedActors({ db, territory }, 'listed'),
+      await columnValues({ db, territory }, keys, Number(rules.asOf.slice(0, 4))),
     ];
     for (const { fact, test } of tests) {
       const field = testedField(fields, test);

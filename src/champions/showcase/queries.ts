@@ -1,9 +1,10 @@
+import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import {
   actorLogos,
+  cachedForActors,
   type FactSource,
   type HeadlineType,
-  keptByArguments,
   listedActors,
   publicFacts,
 } from '#register/public.ts';
@@ -31,9 +32,10 @@ export async function readChampions(ctx: Reader, slugs: readonly string[], day: 
   });
 }
 
-/** Kept until the register changes, since a published cohort does not. */
-export const readShowcase: (ctx: Reader, cohort: Cohort, day: string) => Promise<Showcase> = keptByArguments(
-  async (ctx, cohort: Cohort, day: string) => {
+/** A published cohort does not change, so it depends on the register alone. */
+export const readShowcase: (ctx: Reader, cohort: Cohort, day: string) => Promise<Showcase> = cachedForActors({
+  actors: (cohort, _day) => sql`select actor_id from champions.cohort_company where cohort_id = ${cohort.id}`,
+  load: async (ctx, cohort: Cohort, day: string) => {
     const members = await membersOf(ctx, cohort);
     const champions = await readChampions(
       ctx,
@@ -48,4 +50,4 @@ export const readShowcase: (ctx: Reader, cohort: Cohort, day: string) => Promise
     ];
     return { champions, totals, sources: sourcesOf(facts) };
   },
-);
+});

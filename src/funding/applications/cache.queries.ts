@@ -37,9 +37,9 @@ const readAll = cached({
       ctx,
       subjects.filter((one) => one.startsWith('funding/')),
     );
-    const updated = await withApplications(ctx, before, ids);
     const changesNoName = subjects.every((one) => /^funding\/(application|entry)\//.test(one));
-    return changesNoName ? updated : withNames(ctx, updated);
+    if (changesNoName) return withApplications(ctx, before, ids, before.calls);
+    return withNames(ctx, await withApplications(ctx, before, ids));
   },
 });
 
@@ -53,12 +53,17 @@ async function withApplications(
   ctx: Db,
   kept: CachedApplications | null,
   ids: readonly string[],
+  unchangedCalls?: readonly Call[],
 ): Promise<CachedApplications> {
   const { calls = [], applications = [] } = kept ?? {};
   const approvals = new Map(kept?.approvals);
   const fresh: Application[] = [];
   for (let from = 0; from < ids.length; from += batchSize) {
-    const batch = await readApplications(ctx, () => among('id', ids.slice(from, from + batchSize)));
+    const batch = await readApplications(
+      ctx,
+      () => among('id', ids.slice(from, from + batchSize)),
+      unchangedCalls,
+    );
     for (const one of batch)
       fresh.push({ ...one, call: calls.find((call) => isDeepStrictEqual(call, one.call)) ?? one.call });
     for (const [id, own] of await readApprovals(ctx, batch)) approvals.set(id, own);

@@ -75,8 +75,9 @@ const departingTeam = sql<string[]>`to_json(array(
 export async function readApplications(
   ctx: Pick<Ctx, 'db'>,
   where: (calls: readonly Call[]) => Expression<boolean>,
+  knownCalls?: readonly Call[],
 ): Promise<Application[]> {
-  const calls = await readCalls(ctx);
+  const calls = knownCalls ?? (await readCalls(ctx));
   const rows = await ctx.db
     .withTables<FundingTables>()
     .selectFrom('funding.application as application')

@@ -51,8 +51,11 @@ import { fundingChanges, fundingFigures, fundingTools } from './workspace-tools.
 export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
   const { ctx, viewer } = hand;
   const mandates = viewer.acting ? [viewer.acting] : [];
-  const applications = await ownApplications({ ...hand, viewer: { ...viewer, mandates } });
-  const calls = (await cachedApplications(ctx))?.calls ?? (await readCalls(ctx));
+  const [applications, cached] = await Promise.all([
+    ownApplications({ ...hand, viewer: { ...viewer, mandates } }),
+    cachedApplications(ctx),
+  ]);
+  const calls = cached?.calls ?? (await readCalls(ctx));
   if (may(viewer, fundingPermissions, 'funding.apply'))
     return [
       ...applications.flatMap((one) => applicantTasks(hand, one)),

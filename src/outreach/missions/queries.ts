@@ -11,8 +11,8 @@ import {
   findActor,
   latestTotal,
   listActors,
+  portraitFacts,
   portraitFigures,
-  publicFacts,
   survivorOf,
   totalledIndicators,
 } from '#register/public.ts';
@@ -151,8 +151,8 @@ export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: 
   const shown = mission ? delegationOf(mission) : choice ? await pickedActors(ctx, choice) : mostLinked;
   const places = await cohortsByActor(ctx, shown);
   const slugs = shown.map((one) => one.slug);
-  const facts = await publicFacts(ctx, slugs);
-  const { bySlug } = await portraitFigures(ctx, slugs);
+  const facts = await portraitFacts(ctx, slugs);
+  const bySlug = await portraitFigures(ctx, slugs);
   const portraits = [];
   for (const actor of shown) {
     const { slug } = actor;

@@ -4,7 +4,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { namedActors } from '../actors/lookup.queries.ts';
 import type { ActorName } from '../core/actor.rules.ts';
-import { cachedRows, type Those } from '../core/cache.queries.ts';
+import { cachedForActors, cachedRows, idsOfSlugs, type Those } from '../core/cache.queries.ts';
 import { byName } from '../core/listed.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { figureDependencies } from '../figure-data/cache.queries.ts';
@@ -70,6 +70,9 @@ export function publicFacts(
 ): Promise<ReadonlyMap<string, FactsByType>> {
   return factsBySlug(ctx.db, slugs, 'public');
 }
+
+/** The same for a few actors that a page presents each time. */
+export const portraitFacts = cachedForActors({ actors: idsOfSlugs, load: publicFacts });
 
 /** What decides whether a stored copy of an actor's figures may still be shown. */
 export interface Confidentiality {

@@ -15,6 +15,10 @@ interface ActorRead<Args extends readonly unknown[], Value> {
   /** A write to one of these tables, or a journal row on one of these subjects, concerns every actor. */
   readonly reloadOn?: readonly string[];
   readonly reloadAfter?: readonly string[];
+  /** The reverse of `reloadOn`: so does a write to any other table than these. */
+  readonly reloadUnless?: readonly string[];
+  /** How many arguments are kept for each territory; 4 by default. */
+  readonly limit?: number;
   load(ctx: Reader, ...args: Args): Promise<Value>;
   /** `changed` has the ids of the actors that may have changed, in any territory and any state. */
   update(before: Value, changed: ReadonlySet<string>, ctx: Reader, ...args: Args): Promise<Value>;
@@ -26,6 +30,8 @@ export function cachedByActor<Args extends readonly unknown[], Value>(
 ): (ctx: Reader, ...args: Args) => Promise<Value> {
   // A few arguments for each territory, such as yesterday and today.
   const cachesOf = memoize((_db: ReadDb) => recentResults<Cache<Value>>(territoriesCached));
+  const reloads = (table: string): boolean =>
+    read.reloadOn?.includes(table) === true || read.reloadUnless?.includes(table) === false;
   return async (ctx, ...args) => {
     const load = (): Promise<Value> => read.load(ctx, ...args);
     if (isInTransaction(ctx)) return load();
@@ -34,16 +40,68 @@ export function cachedByActor<Args extends readonly unknown[], Value>(
       registerChanges(ctx),
     ]);
     const series = `${changes.series}${reloadedAt?.hash ?? ''}`;
-    const cache = cachesOf(ctx.db)(cacheKey(ctx), () => createCache<Value>(4));
+    const cache = cachesOf(ctx.db)(cacheKey(ctx), () => createCache<Value>(read.limit ?? 4));
     return cache.get(JSON.stringify(args), `${series} ${step}`, load, ({ value, version }) => {
       const [lastSeries, lastStep] = version.split(' ');
       const isNew = (at = 0): boolean => at > Number(lastStep);
-      if (lastSeries !== series || read.reloadOn?.some((table) => isNew(tables.get(table)))) return load();
+      if (lastSeries !== series || [...tables].some(([table, at]) => isNew(at) && reloads(table)))
+        return load();
       const changed = new Set<string>();
       for (const [id, at] of actors) if (isNew(at)) changed.add(id);
       return read.update(value, changed, ctx, ...args);
     });
   };
+}
+
+/** What an edit or a new link writes. Each row either marks its actors as changed, or changes nothing that was there before. */
+const editTables = [
+  'actor',
+  'field_value',
+  'value_withdrawal',
+  'value_choice',
+  'relation',
+  'relation_withdrawal',
+  'source',
+  'change',
+];
+
+interface FewActorsRead<Args extends readonly unknown[], Value> {
+  /** A query for their ids, listed or not. */
+  actors(...args: NoInfer<Args>): RawBuilder<unknown>;
+  load(ctx: Reader, ...args: Args): Promise<Value>;
+}
+
+/**
+ * A read of a few actors, which is kept when others are edited or linked, unless its actors' facts name them. After any other write to
+ * the register it is loaded again.
+ */
+export function cachedForActors<Args extends readonly unknown[], Value>(
+  read: FewActorsRead<Args, Value>,
+): (ctx: Reader, ...args: Args) => Promise<Value> {
+  type Kept = { readonly ids: readonly string[]; readonly value: Value };
+  const load = async (ctx: Reader, ...args: Args): Promise<Kept> => {
+    const { rows } = await sql<{ id: string }>`
+      with shown as (select array(select register.survivor(id) from (${read.actors(...args)}) as asked (id)) as ids)
+      select unnest(ids) as id from shown
+      union select register.survivor(p.actor_id) from shown
+        join register.actor as a on a.id = any(ids) or a.survivor_id = any(ids)
+        join register.company_fact as f on f.actor_id = a.id
+        join register.company_fact_party as p on p.fact_id = f.id and p.actor_id is not null`.execute(ctx.db);
+    return { ids: rows.map((row) => row.id), value: await read.load(ctx, ...args) };
+  };
+  const kept = cachedByActor<Args, Kept>({
+    reloadUnless: editTables,
+    limit: 16,
+    load,
+    update: async (before, changed, ctx, ...args) =>
+      before.ids.some((id) => changed.has(id)) ? load(ctx, ...args) : before,
+  });
+  return async (ctx, ...args) => (await kept(ctx, ...args)).value;
+}
+
+/** For `cachedForActors`. */
+export function idsOfSlugs(slugs: readonly string[]): RawBuilder<unknown> {
+  return sql`select id from register.actor where slug = any(${slugs}::text[])`;
 }
 
 /** The actors to read. */

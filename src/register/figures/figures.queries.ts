@@ -3,9 +3,9 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { readSource, type SourceJson } from '../actors/actor.queries.ts';
 import type { ActorName, Mark } from '../core/actor.rules.ts';
-import { cachedByActor } from '../core/cache.queries.ts';
+import { cachedForActors, idsOfSlugs } from '../core/cache.queries.ts';
 import { actorOwner, type Reader } from '../core/territory.queries.ts';
-import { indicatorTables, publicFigureRows } from '../figure-data/cache.queries.ts';
+import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { type Audience, readFigures, repeatsConfidentialFact } from '../figure-data/figures.queries.ts';
 import type { Figure, YearFigures } from '../figure-data/figures.rules.ts';
 import { type FigureBecause, whyShown } from '../figure-data/shown.rules.ts';
@@ -108,26 +108,18 @@ export async function actorFigures(
   });
 }
 
-interface Portraits {
-  readonly ids: readonly string[];
-  readonly bySlug: ReadonlyMap<string, readonly FiguresOfIndicator[]>;
-}
-
-/** The public figures of a few actors that a page presents, kept until one of them changes. */
-export const portraitFigures = cachedByActor({
-  reloadOn: indicatorTables,
-  load: readPortraits,
-  update: async (before, changed, ctx, slugs) =>
-    before.ids.some((id) => changed.has(id)) ? readPortraits(ctx, slugs) : before,
+/** The public figures of a few actors that a page presents, by slug. */
+export const portraitFigures = cachedForActors({
+  actors: idsOfSlugs,
+  load: async (
+    ctx,
+    slugs: readonly string[],
+  ): Promise<ReadonlyMap<string, readonly FiguresOfIndicator[]>> => {
+    const bySlug = new Map<string, FiguresOfIndicator[]>();
+    for (const slug of slugs) bySlug.set(slug, await actorFigures(ctx, slug));
+    return bySlug;
+  },
 });
-
-async function readPortraits(ctx: Reader, slugs: readonly string[]): Promise<Portraits> {
-  const { rows } = await sql<{ id: string }>`
-    select id from register.actor where slug = any(${slugs}::text[]) order by id`.execute(ctx.db);
-  const bySlug = new Map<string, FiguresOfIndicator[]>();
-  for (const slug of slugs) bySlug.set(slug, await actorFigures(ctx, slug));
-  return { ids: rows.map((row) => row.id), bySlug };
-}
 
 function toldYear(
   { year, shown: [shown], competing }: YearFigures,

@@ -175,7 +175,7 @@ async function ownMatches(
 }
 
 /** Every listed actor with only these values, to filter and sort by. */
-const columnValues = cachedRows(
+export const columnValues = cachedRows(
   async (ctx: Reader, those: Those, keys: readonly string[], year: number): Promise<StoredActor[]> => {
     const { rows } = await sql<{ rank: number }>`select rank from register.actor
       where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);

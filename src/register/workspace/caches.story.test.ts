@@ -6,7 +6,11 @@ import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { story } from '../../../test/harness/world.ts';
 import { graphView } from '../charts/graph.queries.ts';
 import { communeMap } from '../charts/map.queries.ts';
-import { companiesWithConfidentialFacts, companiesWithPublicFacts } from '../company-facts/facts.queries.ts';
+import {
+  companiesWithConfidentialFacts,
+  companiesWithPublicFacts,
+  portraitFacts,
+} from '../company-facts/facts.queries.ts';
 import { listedRows } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { dashboardNumbers } from '../dashboards/numbers.queries.ts';
@@ -18,11 +22,14 @@ import { everyActor } from '../model/filters.rules.ts';
 import { knownActors } from '../reconciliation/queries.ts';
 import { sortableFigures } from '../search/figure-filters.queries.ts';
 import { countActors } from '../search/filters.queries.ts';
+import { listActors, pageSize } from '../search/list.queries.ts';
 import { linkCounts } from '../search-index/queries.ts';
 import { perimeter } from '../settings/inclusion.queries.ts';
 import { listedSources } from '../sources/queries.ts';
 import type { GridRow } from '../table/grid.rules.ts';
+import { columnValues } from '../table/rows.queries.ts';
 import { listStale } from '../updates/review.queries.ts';
+import { countRequests } from './queries.ts';
 
 const now = () => new Date('2026-11-27');
 
@@ -39,6 +46,15 @@ const reads: Record<string, (ctx: Reader) => Promise<unknown>> = {
       ctx,
       (await listedRows(ctx)).slice(0, 2).map(({ slug }) => slug),
     ),
+  companyFacts: async (ctx) =>
+    portraitFacts(
+      ctx,
+      (await companiesWithPublicFacts(ctx))
+        .filter(({ facts }) => facts.round.length > 0)
+        .map(({ slug }) => slug),
+    ),
+  countRequests,
+  columns: (ctx) => columnValues(ctx, ['commune', 'kind', 'funds_raised'], 2026),
   reconciled: async (ctx) => (await knownActors(ctx)).bySlug,
   companiesWithPublicFacts,
   companiesWithConfidentialFacts,
@@ -140,6 +156,15 @@ story(
       await step('an archive undone', send('/territoire/archives', new RegExp(`${archived}/restaurer`)));
     }
 
+    const linked = { filters: everyActor, sort: 'linked', page: 1 } as const;
+    const linksOf = async (extent: 'page' | 'all') =>
+      (await listActors({ db }, linked, extent)).actors.slice(0, pageSize).map((one) => one.relationCount);
+    assert.deepEqual(
+      await linksOf('page'),
+      await linksOf('all'),
+      'the cached numbers of links are those of the tables',
+    );
+
     const table = '/territoire/acteurs';
     const lines: GridRow[] = JSON.parse((await lead.get(`${table}/lignes.json`)).body).rows.slice(0, 12);
     const headcount = Object.keys(lines[0]?.cells ?? {}).find((key) => key.startsWith('headcount')) ?? '';
@@ -153,8 +178,10 @@ story(
     await step('a paste undone', lead.post(JSON.parse((await paste).body).undo, {}));
 
     const [rows, before] = [await listedRows({ db }), await listDuplicates({ db })];
+    const requests = await countRequests({ db });
     await step('a summary', saveForm(lead, '/acteurs/minalogic/modifier', { summary_fr: 'Un pôle.' }));
     assert.equal(await listedRows({ db }), rows, 'what did not change is kept');
+    assert.equal(await countRequests({ db }), requests);
     assert.ok(before.byVerdict.open.length > 0);
     await sql`rollback to savepoint backup`.execute(writer);
     await step(

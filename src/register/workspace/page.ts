@@ -14,24 +14,20 @@ import {
 } from '#kit/http/workspace.ts';
 import { columnWords } from '../columns/messages.ts';
 import { overviewWords } from '../company-facts/messages.ts';
-import { waitingRequests } from '../company-facts/requests.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
 import { downloadWords } from '../download/messages.ts';
 import { editWords } from '../editing/messages.ts';
-import { listImports } from '../imports/queries.ts';
 import { logoWords } from '../logos/messages.ts';
-import { waitingLogos } from '../logos/queries.ts';
 import { countMatchStates } from '../matching/queue.queries.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
 import { claimantWords } from '../updates/claimants.messages.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
-import { countWaiting } from '../updates/corrections.queries.ts';
 import { keptProposals } from '../updates/proposals.queries.ts';
 import { countStale } from '../updates/review.queries.ts';
-import { countListed, listedName } from './queries.ts';
+import { countListed, countRequests, draftImports, listedName } from './queries.ts';
 
 const tools: readonly Tool[] = [
   shortcut('/acteurs/nouveau', editWords.add),
@@ -153,29 +149,29 @@ export const workspace: WorkspaceSource = {
   tasks: async (ctx, viewer) => {
     if (!ctx.territory || !may(viewer, registerPermissions, 'actor.edit')) return [];
     // Asked at once, so that the caches share one look at the journal.
-    const [imports, news, staleByKind, matches] = await Promise.all([
-      listImports(ctx.db, ctx.territory.id),
+    const [drafts, requests, news, staleByKind, matches] = await Promise.all([
+      draftImports(ctx, ctx.territory.id),
+      countRequests(ctx),
       keptProposals(ctx),
       countStale(ctx, civilDay(ctx.now())),
       countMatchStates(ctx),
     ]);
-    const drafts = imports.filter((one) => one.state === 'draft');
     const proposals = news.proposals.filter((one) => one.state !== 'later');
     const claimants = (await listClaimants(ctx, ctx.now())).filter((one) => one.state === 'unconfirmed');
     const stale = [...staleByKind.values()].reduce((a, b) => a + b, 0);
     return [
-      ...drafts.map(({ id, source }) => ({
+      ...drafts.map(({ id, title }) => ({
         path: `/acteurs/imports/${id}`,
-        label: { fr: `Terminer l’import « ${source.title} »`, en: `Finish importing “${source.title}”` },
+        label: { fr: `Terminer l’import « ${title} »`, en: `Finish importing “${title}”` },
         due: null,
       })),
-      ...queue('/acteurs/corrections', await countWaiting(ctx), {
+      ...queue('/acteurs/corrections', requests.corrections, {
         fr: 'Répondre aux corrections demandées',
         en: 'Reply to correction requests',
       }),
       ...queue('/territoire/liens-personnels', claimants.length, claimantWords.task),
-      ...queue('/territoire/logos', (await waitingLogos(ctx)).length, logoWords.queue),
-      ...queue('/acteurs/faits-entreprises', (await waitingRequests(ctx)).length, overviewWords.task),
+      ...queue('/territoire/logos', requests.logos, logoWords.queue),
+      ...queue('/acteurs/faits-entreprises', requests.facts, overviewWords.task),
       ...queue('/acteurs/rapprochements', matches.get('to_review') ?? 0, {
         fr: 'Vérifier les SIREN proposés',
         en: 'Check proposed SIRENs',
