@@ -38,6 +38,9 @@ export const actorColumns: RawBuilder<unknown> = sql`${own},
 /** The same for the cards of a page, which do not say why an actor is here: 24 times that question would be most of the page's time. */
 export const cardColumns: RawBuilder<unknown> = sql`${own}, '{}'::text[] as inclusion, ${linked}`;
 
+/** Cards whose links are already counted, in `cut.links`. */
+export const countedCardColumns: RawBuilder<unknown> = sql`${own}, '{}'::text[] as inclusion, cut.links as relation_count`;
+
 /** The same for every actor of a file: reasons and links are gathered once, not actor by actor. Follow with `fileSources`. */
 export const fileColumns: RawBuilder<unknown> = sql`${own}, coalesce(w.reasons, '{}') as inclusion,
   coalesce(n.links, 0) as relation_count`;

@@ -95,7 +95,7 @@ async function readPoints(ctx: Reader, those: Those): Promise<ActorPoint[]> {
         union all select actor_id, longitude, latitude, true from register.geocoding
       ) as known where ${those('actor_id')} order by actor_id, geocoded
     ) as p on p.actor_id = a.id
-    where a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);
+    where a.state = 'listed' and ${owned(ctx, 'a')} and ${those('a.id')}`.execute(ctx.db);
   return rows;
 }
 

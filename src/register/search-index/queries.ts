@@ -53,7 +53,7 @@ const linkCountRows = cachedRows(async (ctx, those): Promise<LinkCountRow[]> => 
     select a.id, a.rank, count(*)::int as links from register.actor as a
     join (select from_id as id from register.standing_relation where ${those('from_id')}
       union all select to_id from register.standing_relation where ${those('to_id')}) as end_of on end_of.id = a.id
-    where ${owned(ctx, 'a')} group by a.id`.execute(ctx.db);
+    where ${owned(ctx, 'a')} and ${those('a.id')} group by a.id`.execute(ctx.db);
   return rows;
 });
 

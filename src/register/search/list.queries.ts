@@ -5,6 +5,7 @@ import {
   type ActorDbRow,
   actorSources,
   cardColumns,
+  countedCardColumns,
   fileColumns,
   fileSources,
   readActor,
@@ -73,7 +74,13 @@ export async function listActors(
   const page = Math.min(asked, pages);
   const limit = extent === 'all' ? counts.total : pageSize;
   const ranks = selection.ranks(sort, values, (page - 1) * limit, limit);
-  const actors = await actorsOf(ctx, ranks, extent === 'all' ? thoseActors() : 'page', selection.nameOf);
+  const actors = await actorsOf(
+    ctx,
+    ranks,
+    extent === 'all' ? thoseActors() : 'page',
+    selection.nameOf,
+    sort === 'linked' ? values : null,
+  );
   const namesakes = extent === 'all' ? new Map<string, null>() : await namesakeForms(ctx, actors);
   return { counts, actors, namesakes, page, pages };
 }
@@ -110,19 +117,21 @@ async function sortValues(ctx: Reader, sort: ActorSort): Promise<ReadonlyMap<num
   return sort === 'linked' ? linkCounts(ctx) : new Map();
 }
 
-/** The actors that the database numbers so, in the order given. */
+/** The actors that the database numbers so, in the order given. Counting the links of the most linked is slow: `links` spares it. */
 async function actorsOf(
   ctx: Reader,
   ranks: readonly number[],
   extent: 'page' | Those,
   nameOf: FacetNames,
+  links: ReadonlyMap<number, number> | null = null,
 ): Promise<Actor[]> {
   if (ranks.length === 0) return [];
-  const [columns, sources] =
-    extent === 'page' ? [cardColumns, actorSources] : [fileColumns, fileSources(extent)];
+  const cards = links ? countedCardColumns : cardColumns;
+  const counts = links ? ranks.map((rank) => links.get(rank) ?? 0) : [];
+  const [columns, sources] = extent === 'page' ? [cards, actorSources] : [fileColumns, fileSources(extent)];
   const { rows } = await sql<ActorDbRow>`select ${columns}
-    from unnest(${ranks}::int[]) with ordinality as cut (rank, place) join register.actor as a on a.rank = cut.rank
-    ${sources} order by cut.place`.execute(ctx.db);
+    from unnest(${ranks}::int[], ${counts}::int[]) with ordinality as cut (rank, links, place)
+    join register.actor as a on a.rank = cut.rank ${sources} order by cut.place`.execute(ctx.db);
   return rows.map((row) => readActor(row, nameOf));
 }
 
