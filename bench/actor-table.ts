@@ -129,7 +129,7 @@ async function writeRatios(lead: Visitor): Promise<string> {
   );
 }
 
-/** What an export holds beyond the idle process, measured after a collection each time that a piece of the file is read. */
+/** What an export holds beyond the idle process, measured after a collection each time that 32 kB more of the file are read. */
 async function exportMegabytes(lead: Visitor, path: string): Promise<string> {
   setFlagsFromString('--expose-gc');
   const collect = runInNewContext('gc') as () => void;
@@ -141,7 +141,12 @@ async function exportMegabytes(lead: Visitor, path: string): Promise<string> {
   await (await lead.raw(`${path}?selection=page&q=bench`)).arrayBuffer();
   const idle = live();
   let peak = idle;
-  const reader = (await lead.raw(path)).body?.getReader();
-  while (reader && !(await reader.read()).done) peak = Math.max(peak, live());
+  let unmeasured = Number.POSITIVE_INFINITY;
+  for await (const piece of (await lead.raw(path)).body ?? []) {
+    unmeasured += piece.length;
+    if (unmeasured < 32_000) continue;
+    peak = Math.max(peak, live());
+    unmeasured = 0;
+  }
   return ((peak - idle) / 1e6).toFixed(1);
 }
