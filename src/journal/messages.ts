@@ -8,7 +8,7 @@ export const journalWords = {
   verify: { fr: 'Vérifier le journal', en: 'Verify the log' },
   intact: {
     fr: (rows: string) => `Journal intact : ${rows} lignes vérifiées.`,
-    en: (rows: string) => `Audit log intact: ${rows} entries checked.`,
+    en: (rows: string) => `Audit log intact. Entries checked: ${rows}.`,
   },
   broken: {
     fr: (seq: string) => `Journal altéré : la première anomalie est à la ligne n° ${seq}.`,

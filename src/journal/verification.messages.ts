@@ -19,11 +19,11 @@ export const verificationWords = {
   },
   recordsWrong: {
     fr: (count: string) => `Des enregistrements ne correspondent plus au journal. Écarts trouvés : ${count}.`,
-    en: (count: string) => `Some records no longer match the journal. Differences found: ${count}.`,
+    en: (count: string) => `Some records no longer match the audit log. Differences found: ${count}.`,
   },
   definitionsIntact: {
     fr: (count: string) =>
-      `Définitions de la base intactes : ${count} (vues, fonctions, déclencheurs, colonnes…) comparées à celles du programme.`,
+      `La structure de la base (vues, fonctions, déclencheurs, colonnes…) est conforme à celle du logiciel. Éléments vérifiés : ${count}.`,
     en: (count: string) =>
       `Database definitions intact: ${count} (views, functions, triggers, columns…) compared with the program’s.`,
   },
@@ -31,7 +31,7 @@ export const verificationWords = {
     fr: (count: string) =>
       `Des définitions de la base ne sont pas celles du programme : les pages et les exports peuvent être faux. Écarts trouvés : ${count}.`,
     en: (count: string) =>
-      `Some database definitions are not the program’s: pages and exports may be wrong. Differences found: ${count}.`,
+      `The database structure is not as the software expects: pages and exports may be wrong. Differences found: ${count}.`,
   },
   more: {
     fr: (count: string) => `Écarts non listés : ${count}.`,
@@ -39,9 +39,9 @@ export const verificationWords = {
   },
   asFound: {
     fr: (at: string) =>
-      `Les enregistrements antérieurs à la mise à jour du ${at} ont été scellés tels quels : un changement plus ancien ne se verrait pas ici.`,
+      `Les enregistrements antérieurs à la mise à jour du ${at} sont vérifiés depuis cette date seulement : une modification plus ancienne ne serait pas détectée.`,
     en: (at: string) =>
-      `Records older than the upgrade of ${at} were sealed as they stood: an earlier change would not show here.`,
+      `Records older than the upgrade of ${at} are only verified from that date: an earlier change would not be detected.`,
   },
   checkedAt: {
     fr: (at: string, upTo: string) => `Vérification du ${at}, jusqu’à la ligne n° ${upTo} du journal.`,
@@ -56,7 +56,7 @@ export const verificationWords = {
 
 const faultWords = {
   CHANGED: { fr: 'modifié', en: 'changed' },
-  ADDED: { fr: 'ajouté hors du journal', en: 'added outside the journal' },
+  ADDED: { fr: 'ajouté sans trace dans le journal', en: 'added with no audit log entry' },
   REMOVED: { fr: 'supprimé', en: 'removed' },
   TABLE_UNREADABLE: {
     fr: 'la table ou l’une de ses colonnes ne peut plus être lue',
@@ -66,11 +66,11 @@ const faultWords = {
   FILE_ALTERED: { fr: 'son fichier a été modifié', en: 'its file was altered' },
   SEALS_ALTERED: {
     fr: 'les empreintes de ses enregistrements ont été modifiées',
-    en: 'the fingerprints of its records were altered',
+    en: 'the checksums of its records were altered',
   },
   SEAL_FORGED: {
-    fr: 'son empreinte ne vient d’aucune ligne du journal',
-    en: 'its fingerprint comes from no row of the journal',
+    fr: 'son empreinte ne correspond à aucune ligne du journal',
+    en: 'its checksum matches no audit log entry',
   },
 } as const;
 

@@ -37,7 +37,10 @@ export const fundingOperations: readonly ApiOperation[] = [
     id: 'fundingTable',
     route: '/financements/tableau.json',
     path: '/financements/tableau.json',
-    title: { fr: 'Engagé, liquidé et payé, à une date', en: 'Committed, payable and paid, on a day' },
+    title: {
+      fr: 'Montants engagés, liquidés et payés à une date donnée',
+      en: 'Amounts committed, payable and paid on a given date',
+    },
     parameters: [
       {
         name: 'par',
@@ -49,14 +52,14 @@ export const fundingOperations: readonly ApiOperation[] = [
       {
         name: 'au',
         in: 'query',
-        said: { fr: 'Jour ; aujourd’hui par défaut', en: 'Day; today unless said' },
+        said: { fr: 'Jour ; aujourd’hui par défaut', en: 'Date; defaults to today' },
         shape: text,
         example: '2026-06-30',
       },
       {
         name: 'livres',
         in: 'query',
-        said: { fr: 'Comptes réels ou répétition', en: 'Real books or rehearsal' },
+        said: { fr: 'Comptes réels ou répétition', en: 'Real accounts or practice run' },
         shape: z.enum(['reels', 'repetition']),
         example: 'repetition',
       },
@@ -82,7 +85,7 @@ export const fundingOperations: readonly ApiOperation[] = [
       {
         name: 'slug',
         in: 'path',
-        said: { fr: 'Comptes réels ou répétition', en: 'Real books or rehearsal' },
+        said: { fr: 'Comptes réels ou répétition', en: 'Real accounts or practice run' },
         shape: z.enum(['360giving', '360giving-repetition']),
         example: '360giving-repetition',
       },

@@ -6,17 +6,20 @@ import type { ApiOperation } from '#opendata/public.ts';
 export const labelOperations: readonly ApiOperation[] = [
   {
     ...{ id: 'labels', tag: 'label', method: 'GET', route: '/labels.json', path: '/labels.json', fields: [] },
-    title: { fr: 'Qui portait le label un jour donné', en: 'Who held the label on a given day' },
+    title: { fr: 'Les titulaires du label à une date donnée', en: 'Label holders on a given date' },
     parameters: [
       {
         ...{ name: 'au', in: 'query', shape: z.iso.date(), example: '2026-06-30' },
-        said: { fr: 'Le jour ; aujourd’hui sans lui', en: 'The day; today without it' },
+        said: { fr: 'Date ; aujourd’hui par défaut', en: 'Date; defaults to today' },
       },
     ],
     answers: [
       {
         ...{ status: 200, type: 'application/json', shape: labelsShape },
-        said: { fr: 'Chaque candidature ce jour-là', en: 'Each candidature on that day' },
+        said: {
+          fr: 'L’état de chaque candidature à cette date',
+          en: 'The status of each application on that date',
+        },
       },
       {
         status: 400,
@@ -25,7 +28,7 @@ export const labelOperations: readonly ApiOperation[] = [
           code: z.literal('DAY_INVALID'),
           why: z.object({ fr: z.string(), en: z.string() }),
         }),
-        said: { fr: 'Ce jour n’existe pas', en: 'There is no such day' },
+        said: { fr: 'Date non valide', en: 'Invalid date' },
       },
     ],
   },

@@ -29,8 +29,8 @@ const holder: ApiParameter = {
   name: 'holder',
   in: 'path',
   said: {
-    fr: 'Le titulaire, comme dans l’adresse de sa page',
-    en: 'The holder, as in the address of its page',
+    fr: 'L’identifiant du titulaire, tel qu’il figure dans l’adresse de sa page',
+    en: 'The holder’s identifier, as shown in the URL of its page',
   },
   shape: z.string(),
   example: 'label_digital-grenoble-2014',
@@ -59,7 +59,7 @@ export const proofOperations: readonly ApiOperation[] = [
   reading(
     'checkpoint',
     '/journal/point-de-controle.json',
-    { fr: 'La dernière ligne du journal, signée', en: 'The journal’s last row, signed' },
+    { fr: 'La dernière ligne du journal, signée', en: 'The latest audit log entry, signed' },
     z.object({
       format: z.literal(1),
       seq: z.int(),
@@ -103,8 +103,8 @@ export const proofOperations: readonly ApiOperation[] = [
     'credentialBundle',
     '/attestations/:holder/:number/lot.json',
     {
-      fr: 'Une attestation et de quoi la vérifier hors ligne',
-      en: 'A credential with what checks it offline',
+      fr: 'Une attestation et les données nécessaires à sa vérification hors ligne',
+      en: 'A credential with the data needed to verify it offline',
     },
     z.object({
       format: z.literal(bundleFormat),

@@ -22,7 +22,7 @@ export const batchAnswerShape = z.union([resultBatchShape, extendAnswerShape]);
 export const serviceAnswerShape = z.union([manifestShape, resultBatchShape, extendAnswerShape]);
 
 const names = {
-  acteurs: { said: { fr: 'Acteurs', en: 'Actors' }, id: 'Actors', entity: 'kalray', type: 'actor' },
+  acteurs: { said: { fr: 'Acteurs', en: 'Organisations' }, id: 'Actors', entity: 'kalray', type: 'actor' },
   siren: { said: { fr: 'SIREN', en: 'SIREN' }, id: 'Siren', entity: '507620557', type: 'legal_unit' },
 } as const satisfies Readonly<Record<ServiceName, unknown>>;
 
@@ -62,7 +62,7 @@ function operation(service: ServiceName, asked: Asked): ApiOperation {
     parameters: asked.parameters ?? [],
     fields: asked.fields ?? [],
     answers: [
-      { status: 200, said: { fr: 'La réponse', en: 'The answer' }, type, shape },
+      { status: 200, said: { fr: 'La réponse', en: 'The response' }, type, shape },
       ...(asked.refusals ?? []),
     ],
   };
@@ -70,11 +70,14 @@ function operation(service: ServiceName, asked: Asked): ApiOperation {
 
 function batches(service: ServiceName): ApiOperation[] {
   const asked = { fr: 'Un lot de requêtes, en JSON', en: 'A batch of queries, as JSON' };
-  const fetched = { fr: 'Des colonnes à rapporter, en JSON', en: 'Columns to fetch, as JSON' };
+  const fetched = { fr: 'Les colonnes à récupérer, en JSON', en: 'Columns to fetch, as JSON' };
   return [
     operation(service, {
       id: 'service',
-      title: { fr: 'le manifeste, ou un lot par l’adresse', en: 'the manifest, or a batch by the address' },
+      title: {
+        fr: 'lire le manifeste, ou envoyer un lot de requêtes dans l’URL',
+        en: 'get the manifest, or send a batch of queries in the URL',
+      },
       parameters: [
         parameter('queries', asked, '{"q0":{"query":"Kalray"}}'),
         parameter('extend', fetched, '{"ids":[],"properties":[]}'),
@@ -86,7 +89,7 @@ function batches(service: ServiceName): ApiOperation[] {
       id: 'batch',
       method: 'POST',
       title: {
-        fr: 'réconcilier un lot, ou rapporter des colonnes',
+        fr: 'réconcilier un lot de requêtes, ou récupérer des colonnes',
         en: 'reconcile a batch, or fetch columns',
       },
       fields: [
@@ -100,8 +103,8 @@ function batches(service: ServiceName): ApiOperation[] {
 }
 
 function suggestions(service: ServiceName): ApiOperation[] {
-  const typed = { fr: 'Ce qui est déjà tapé', en: 'What is typed already' };
-  const skipped = { fr: 'Combien de propositions passer', en: 'How many suggestions to skip' };
+  const typed = { fr: 'Début du texte recherché', en: 'The text typed so far' };
+  const skipped = { fr: 'Nombre de suggestions à ignorer', en: 'How many suggestions to skip' };
   return [
     operation(service, {
       id: 'suggestEntity',
@@ -133,7 +136,7 @@ function details(service: ServiceName): ApiOperation[] {
     operation(service, {
       id: 'properties',
       under: '/properties',
-      title: { fr: 'les colonnes que l’on peut rapporter', en: 'the columns that can be fetched' },
+      title: { fr: 'les colonnes disponibles', en: 'the columns that can be fetched' },
       parameters: [
         parameter('type', { fr: 'Type des entités', en: 'Type of the entities' }, type),
         parameter('limit', { fr: 'Nombre de colonnes', en: 'Number of columns' }, '5'),
@@ -143,10 +146,8 @@ function details(service: ServiceName): ApiOperation[] {
     operation(service, {
       id: 'preview',
       under: '/preview',
-      title: { fr: 'une petite page sur une entité', en: 'a small page about an entity' },
-      parameters: [
-        parameter('id', { fr: 'Identifiant de l’entité', en: 'Identifier of the entity' }, entity),
-      ],
+      title: { fr: 'aperçu d’une entité', en: 'preview of an entity' },
+      parameters: [parameter('id', { fr: 'Identifiant de l’entité', en: 'Entity ID' }, entity)],
       shape: null,
       type: 'text/html',
       refusals: [refusal(404, 'Aucune entité de cet identifiant', 'No entity with this identifier')],

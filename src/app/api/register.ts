@@ -25,7 +25,7 @@ const filters: readonly ApiParameter[] = [
   {
     name: 'q',
     in: 'query',
-    said: { fr: 'Mots cherchés, sans accents si l’on veut', en: 'Words looked for, accents or not' },
+    said: { fr: 'Mots recherchés, avec ou sans accents', en: 'Search terms, with or without accents' },
     shape: z.string(),
     example: 'energie',
   },
@@ -118,7 +118,7 @@ export const registerOperations: readonly ApiOperation[] = [
     route: '/acteurs.json',
     title: {
       fr: 'Les acteurs, leurs relations et leurs sources',
-      en: 'The actors, their relations and sources',
+      en: 'Organisations, with their relationships and sources',
     },
     parameters: filters,
     type: json,
@@ -127,7 +127,7 @@ export const registerOperations: readonly ApiOperation[] = [
   reading({
     id: 'actorsCsv',
     route: '/acteurs.csv',
-    title: { fr: 'Les acteurs, une ligne chacun', en: 'The actors, a line each' },
+    title: { fr: 'Les acteurs, un par ligne', en: 'Organisations, one per row' },
     parameters: figureFilters,
     type: csv,
     shape: null,
@@ -135,7 +135,10 @@ export const registerOperations: readonly ApiOperation[] = [
   reading({
     id: 'actorsGeoJson',
     route: '/acteurs.geojson',
-    title: { fr: 'Les acteurs, une entité géographique chacun', en: 'The actors, a geographic feature each' },
+    title: {
+      fr: 'Les acteurs, sous forme d’objets géographiques',
+      en: 'Organisations, as geographic features',
+    },
     parameters: filters,
     type: geojson,
     shape: actorsGeoJsonShape,
@@ -145,7 +148,7 @@ export const registerOperations: readonly ApiOperation[] = [
     route: '/acteurs/carte.geojson',
     title: {
       fr: 'La carte : les communes, leur contour et leur nombre d’acteurs',
-      en: 'The map: the towns, their contour and their number of actors',
+      en: 'The map: towns, their boundaries and the number of organisations in each',
     },
     parameters: filters,
     type: geojson,
@@ -154,7 +157,7 @@ export const registerOperations: readonly ApiOperation[] = [
   reading({
     id: 'actorsParquet',
     route: '/acteurs.parquet',
-    title: { fr: 'Les acteurs, en colonnes', en: 'The actors, by column' },
+    title: { fr: 'Les acteurs, au format Parquet', en: 'Organisations, in Parquet format' },
     parameters: filters,
     type: parquet,
     shape: null,
@@ -170,12 +173,12 @@ export const registerOperations: readonly ApiOperation[] = [
     id: 'actor',
     route: '/acteurs/:slug',
     path: '/acteurs/{slug}.json',
-    title: { fr: 'Un acteur', en: 'One actor' },
+    title: { fr: 'Un acteur', en: 'One organisation' },
     parameters: [
       {
         name: 'slug',
         in: 'path',
-        said: { fr: 'Identifiant stable de la fiche', en: 'Stable name of the profile' },
+        said: { fr: 'Identifiant stable de la fiche', en: 'Permanent profile ID' },
         shape: z.string(),
         example: 'kalray',
       },
@@ -187,8 +190,8 @@ export const registerOperations: readonly ApiOperation[] = [
     id: 'actorFigures',
     route: '/acteurs/chiffres.json',
     title: {
-      fr: 'Les chiffres des acteurs, rivaux compris, avec leurs définitions et leurs sources',
-      en: 'The figures of the actors, rivals included, with their definitions and sources',
+      fr: 'Les chiffres des acteurs, y compris les valeurs divergentes, avec leurs définitions et leurs sources',
+      en: 'Figures by organisation, including conflicting values, with their definitions and sources',
     },
     parameters: figureFilters,
     type: json,
@@ -197,7 +200,7 @@ export const registerOperations: readonly ApiOperation[] = [
   reading({
     id: 'actorFiguresCsv',
     route: '/acteurs/chiffres.csv',
-    title: { fr: 'Les chiffres des acteurs, une ligne chacun', en: 'The figures of the actors, a line each' },
+    title: { fr: 'Les chiffres des acteurs, un par ligne', en: 'Figures by organisation, one per row' },
     parameters: filters,
     type: csv,
     shape: null,
@@ -219,21 +222,21 @@ export const registerOperations: readonly ApiOperation[] = [
   reading({
     id: 'relations',
     route: '/relations.json',
-    title: { fr: 'Les relations entre acteurs', en: 'The relations between actors' },
+    title: { fr: 'Les relations entre acteurs', en: 'Relationships between organisations' },
     type: json,
     shape: relationsShape,
   }),
   reading({
     id: 'relationsCsv',
     route: '/relations.csv',
-    title: { fr: 'Les relations, une ligne chacune', en: 'The relations, a line each' },
+    title: { fr: 'Les relations, une par ligne', en: 'Relationships, one per row' },
     type: csv,
     shape: null,
   }),
   reading({
     id: 'relationsParquet',
     route: '/relations.parquet',
-    title: { fr: 'Les relations, en colonnes', en: 'The relations, by column' },
+    title: { fr: 'Les relations, au format Parquet', en: 'Relationships, in Parquet format' },
     type: parquet,
     shape: null,
   }),
@@ -263,7 +266,7 @@ export const registerOperations: readonly ApiOperation[] = [
       {
         name: 'number',
         in: 'path',
-        said: { fr: 'Numéro de la version', en: 'Number of the version' },
+        said: { fr: 'Numéro de la version', en: 'Version number' },
         shape: z.int().positive(),
         example: '1',
       },
@@ -273,14 +276,19 @@ export const registerOperations: readonly ApiOperation[] = [
   }),
 ];
 
-const words = { fr: 'Mots cherchés', en: 'Words looked for' };
+const words = { fr: 'Mots cherchés', en: 'Search terms' };
 
 function searching(
   one: Pick<ApiOperation, 'id' | 'route' | 'title' | 'parameters'>,
   shape: z.ZodType,
 ): ApiOperation {
   const answers = [
-    { status: 200, said: { fr: 'Ce qui répond', en: 'What answers' }, type: 'application/json', shape },
+    {
+      status: 200,
+      said: { fr: 'Les résultats de la recherche', en: 'Search results' },
+      type: 'application/json',
+      shape,
+    },
   ];
   return { tag: 'register', method: 'GET', path: one.route, fields: [], answers, ...one };
 }
@@ -294,7 +302,10 @@ export const searchOperations: readonly ApiOperation[] = [
     {
       id: 'suggestedActors',
       route: '/acteurs/suggestions',
-      title: { fr: 'Les premiers acteurs pour ce qui est tapé', en: 'The first actors for what is typed' },
+      title: {
+        fr: 'Les acteurs suggérés pour le texte saisi',
+        en: 'Organisations suggested for the text entered',
+      },
       parameters: [query('mina')],
     },
     suggestionsShape,
@@ -304,8 +315,8 @@ export const searchOperations: readonly ApiOperation[] = [
       id: 'legalUnits',
       route: '/repertoire.json',
       title: {
-        fr: 'Les unités légales de la référence lue ici, par mots ou par numéro',
-        en: 'The legal units of the reference read here, by words or number',
+        fr: 'Rechercher une unité légale dans le répertoire Sirene importé, par nom ou par numéro',
+        en: 'Search the imported Sirene data for legal units, by name or number',
       },
       parameters: [query('universite')],
     },

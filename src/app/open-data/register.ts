@@ -245,7 +245,10 @@ export const registerDataFiles: readonly OpenDataset[] = [
   {
     address: '/acteurs/faits-entreprises.schema.json',
     file: 'faits-entreprises.schema.json',
-    title: { fr: 'Schéma des faits des entreprises', en: 'Schema of company funding and figures' },
+    title: {
+      fr: 'Schéma des levées de fonds et chiffres des entreprises',
+      en: 'Schema of company funding and figures',
+    },
     format: 'JSON',
     standard: tableSchema,
     licence: openLicence,

@@ -219,7 +219,7 @@ export const preparationWords = {
   },
   PIECE_WITHDRAWN: { fr: 'Cette pièce est déjà retirée.', en: 'This attachment has already been removed.' },
   FOLLOWS_SECOND_ONLY: {
-    fr: 'Une seconde convocation se prépare depuis la séance sans quorum, et son type n’est pas modifiable (L2121-17 CGCT).',
+    fr: 'Préparez la seconde convocation depuis la page de la séance sans quorum. Le type de convocation n’est pas modifiable (L2121-17 CGCT).',
     en: 'Prepare a second notice from the meeting that had no quorum. Its type cannot be changed (L2121-17 CGCT).',
   },
   NOT_CANCELLED: {

@@ -4,7 +4,7 @@ export const assemblyWords = {
   council: { fr: 'Le conseil', en: 'The council' },
   lead: {
     fr: (name: string) => `Composition, règles de vote et délibérations de l’assemblée ${de(name)}.`,
-    en: (name: string) => `Members, voting rules and resolutions of the assembly of ${name}.`,
+    en: (name: string) => `${name}: council members, voting rules and resolutions.`,
   },
   assemblies: { fr: 'Les assemblées', en: 'Assemblies' },
   allAssemblies: { fr: 'Toutes les assemblées', en: 'All assemblies' },
@@ -53,7 +53,7 @@ export const assemblyWords = {
     fr: (fewer: number, more: number, omitted: string) =>
       `L’une cite ${fewer} groupes, l’autre ${more}. La première omet ${omitted}. Les deux sont affichées. La correspondance entre les noms est une déduction.`,
     en: (fewer: number, more: number, omitted: string) =>
-      `One lists ${fewer} groups, the other ${more}. The first leaves out ${omitted}. Both are shown. The match between names is inferred.`,
+      `One lists ${fewer} groups, the other ${more}. The first leaves out ${omitted}. Both are shown. The matches between group names are not confirmed by the sources.`,
   },
   omitted: {
     fr: (name: string, seats: number, day: string) => `${name} (${counted(seats, 'fr', 'siège')} au ${day})`,

@@ -66,9 +66,9 @@ export const closedSessionWords = {
   },
   voices: {
     fr: (votes: { for: number; against: number; abstain: number; required: number }) =>
-      `${votes.for} pour, ${votes.against} contre, ${votes.abstain} abstentions ; ${votes.required} requises`,
+      `Pour : ${votes.for}, contre : ${votes.against}, abstentions : ${votes.abstain} ; voix requises : ${votes.required}`,
     en: (votes: { for: number; against: number; abstain: number; required: number }) =>
-      `${votes.for} for, ${votes.against} against, ${votes.abstain} abstentions; ${votes.required} needed`,
+      `For: ${votes.for}, against: ${votes.against}, abstentions: ${votes.abstain}; votes needed: ${votes.required}`,
   },
   fromTo: {
     fr: (from: Date, to: Date | null) =>

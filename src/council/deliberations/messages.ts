@@ -7,8 +7,8 @@ export const deliberationWords = {
   council: { fr: 'Le conseil', en: 'The council' },
   deliberations: { fr: 'Délibérations', en: 'Resolutions' },
   listLead: {
-    fr: 'Les décisions de l’assemblée : délibérations connues par des sources et délibérations votées dans Totem, répétitions comprises.',
-    en: 'The assembly’s decisions: resolutions known from sources and those voted on in Totem, including practice runs.',
+    fr: 'Les délibérations de l’assemblée, votées dans Totem (répétitions comprises) ou saisies d’après des documents.',
+    en: 'The council’s resolutions, whether voted on in Totem (including practice runs) or entered from documents.',
   },
   none: { fr: 'Aucune délibération pour l’instant', en: 'No resolutions yet' },
   noneHint: {
@@ -100,7 +100,7 @@ export const deliberationWords = {
     fr: 'Voir le détail des engagements financiers',
     en: 'View the funding commitments',
   },
-  publicMoney: { fr: 'motif cité : l’argent public', en: 'reason cited: public money' },
+  publicMoney: { fr: 'motif cité : l’argent public', en: 'reason given: the use of public money' },
   commitments: { fr: 'Engagements de l’assemblée', en: 'The assembly’s commitments' },
   commitmentsNone: {
     fr: 'Aucun engagement n’est rattaché à cette délibération.',
@@ -199,9 +199,9 @@ export const blockWords: Readonly<Record<BlockLine, Said>> = {
 };
 
 export const unknownWords: Readonly<Record<Unknown, Said>> = {
-  DATE: { fr: 'le jour de la délibération', en: 'the day of the resolution' },
+  DATE: { fr: 'le jour de la délibération', en: 'the date of the resolution' },
   NUMBER: { fr: 'son numéro', en: 'its number' },
-  MATTER: { fr: 'sa matière dans la nomenclature ACTES', en: 'its matter in the ACTES nomenclature' },
+  MATTER: { fr: 'sa matière dans la nomenclature ACTES', en: 'its ACTES subject category' },
   SIRET: { fr: 'le SIRET de l’assemblée', en: 'the SIRET of the assembly' },
   MODE: { fr: 'le mode de scrutin', en: 'the voting method' },
   IN_OFFICE: { fr: 'le nombre de membres en exercice', en: 'the number of members in office' },
@@ -211,7 +211,7 @@ export const unknownWords: Readonly<Record<Unknown, Said>> = {
   AGAINST: { fr: 'le nombre de voix contre', en: 'the number of votes against' },
   ABSTAIN: { fr: 'le nombre d’abstentions', en: 'the number of abstentions' },
   PRESENTATION: { fr: 'la durée de la présentation', en: 'how long the presentation took' },
-  TOTAL: { fr: 'la durée totale', en: 'how long it took in all' },
+  TOTAL: { fr: 'la durée totale', en: 'the total duration' },
   POSITIONS: {
     fr: 'la position des groupes que la source ne mentionne pas',
     en: 'the position of the groups that the source does not mention',

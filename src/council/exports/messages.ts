@@ -18,7 +18,7 @@ export const exportWords = {
   deliberations: { fr: 'Délibérations', en: 'Resolutions' },
   actesTitle: { fr: 'Message @CTES de la délibération', en: '@CTES message for the resolution' },
   actesLead: {
-    fr: 'Le fichier XML que la plateforme de télétransmission envoie à la préfecture avec l’extrait (actes v1.1). L’enveloppe et l’archive sont faites par la plateforme, pas ici.',
+    fr: 'Le fichier XML que la plateforme de télétransmission envoie à la préfecture avec l’extrait (actes v1.1). La plateforme crée elle-même l’enveloppe et l’archive.',
     en: 'The XML file that your transmission platform sends to the préfecture with the extract (actes v1.1). The platform creates the envelope and the archive.',
   },
   department: { fr: 'Département', en: 'Département code' },

@@ -81,7 +81,7 @@ export const association: Profile = {
       mark: 'I',
       says: {
         fr: 'en cas d’urgence, un jour franc ; le conseil se prononce sur l’urgence à l’ouverture',
-        en: 'in an emergency, one clear day; the board rules on the urgency at the opening',
+        en: 'in an emergency, one clear day; the board decides on the urgency when the meeting opens',
       },
       why: byAnalogy,
     },

@@ -163,7 +163,7 @@ export const epci: Profile = {
       article: 'L1612-12 CGCT',
       mark: 'I',
       says: {
-        fr: 'les comptes sont arrêtés si aucune majorité ne s’est dégagée contre : l’égalité les adopte, avant toute voix prépondérante',
+        fr: 'les comptes sont arrêtés si aucune majorité ne s’est dégagée contre : en cas d’égalité, ils sont adoptés, sans recours à la voix prépondérante',
         en: 'the accounts are approved unless a majority votes against; in a tie they are approved, without a casting vote',
       },
       why: {

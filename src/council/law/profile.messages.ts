@@ -94,7 +94,7 @@ export const ruleWords: RuleWords = {
         : { fr: 'sans quorum', en: 'without quorum' },
   },
   proxiesPerHolder: {
-    title: { fr: 'Pouvoirs par porteur', en: 'Proxies per holder' },
+    title: { fr: 'Nombre de pouvoirs par membre', en: 'Proxies per member' },
     value: (count) => ({ fr: `${count}`, en: `${count}` }),
   },
   proxySittings: {
@@ -112,7 +112,7 @@ export const ruleWords: RuleWords = {
         : { fr: 'aucun', en: 'none' },
   },
   substituteQuorum: {
-    title: { fr: 'Le suppléant qui siège', en: 'Substitute attending' },
+    title: { fr: 'Rôle du suppléant en séance', en: 'Substitute’s role at a meeting' },
     value: (value) =>
       value === 'counts'
         ? { fr: 'compte pour le quorum et vote', en: 'counts for the quorum and votes' }
@@ -151,7 +151,7 @@ export const ruleWords: RuleWords = {
         : { fr: 'comme tout autre vote', en: 'like any other vote' },
   },
   silentChairTie: {
-    title: { fr: 'Égalité sans vote du président', en: 'Tie when the chair did not vote' },
+    title: { fr: 'Égalité quand le président n’a pas voté', en: 'Tie when the chair did not vote' },
     value: notAdopted,
   },
   noVoteCast: { title: { fr: 'Aucun suffrage exprimé', en: 'No vote cast' }, value: notAdopted },

@@ -15,7 +15,7 @@ export const communitySubstitutes: SubstituteRules = {
     mark: 'L',
     says: {
       fr: 'la commune qui n’a qu’un conseiller a un suppléant ; il siège avec voix délibérative quand le titulaire est absent et en a avisé le président, et reçoit les convocations',
-      en: 'a commune with one councillor only has a substitute, who sits with a vote when the member is absent and has told the president, and receives the meeting notices',
+      en: 'a commune with only one councillor has a substitute, who receives the meeting notices, and attends and votes when the member is absent and has told the president',
     },
   },
   substituteQuorum: {
@@ -23,7 +23,7 @@ export const communitySubstitutes: SubstituteRules = {
     article: 'L5211-6 al. 4 et L2121-17 CGCT',
     mark: 'I',
     says: {
-      fr: 'le suppléant qui siège compte présent ; le pouvoir que le titulaire a donné, ou reçu, est sans effet tant qu’il siège ; l’intérêt déclaré vaut pour le siège',
+      fr: 'le suppléant qui siège est compté présent ; tant qu’il siège, le pouvoir donné ou reçu par le titulaire est sans effet ; un intérêt déclaré s’applique au titulaire comme au suppléant',
       en: 'a substitute who sits counts as present; the proxy that the member gave, or holds, has no effect meanwhile; a declared interest holds for the seat',
     },
     why: {

@@ -21,7 +21,7 @@ export const correctionRefusals = {
     en: 'This member has already signed in: only they can change the address, in their account.',
   },
   ADDRESS_TAKEN: {
-    fr: 'Cette adresse est celle d’un autre compte. Pour lui donner le siège, remplacez le membre.',
-    en: 'This address belongs to another account. To give it the seat, replace the member.',
+    fr: 'Cette adresse est celle d’un autre compte. Pour attribuer le siège à cette personne, remplacez le membre.',
+    en: 'This address belongs to another account. To give that person the seat, replace the member.',
   },
 } satisfies Record<string, Said>;

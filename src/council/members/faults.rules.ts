@@ -207,7 +207,7 @@ export const beginningArticles: Readonly<Record<Beginning, MemberArticle>> = {
     article: 'L5211-8 CGCT',
     mark: 'S',
     fr: 'l’organe délibérant est installé après le renouvellement des conseils municipaux',
-    en: 'the assembly is installed after the renewal of the municipal councils',
+    en: 'the council takes office after the municipal elections',
   },
   replaces: replaced,
   changes_group: group,
@@ -236,7 +236,7 @@ export const endingArticles: Readonly<Record<Ending, MemberArticle>> = {
     article: 'L5211-8 CGCT',
     mark: 'S',
     fr: 'le mandat expire à l’installation de l’assemblée qui suit le renouvellement général',
-    en: 'the term expires when the assembly that follows the general renewal is installed',
+    en: 'the term ends when the new council takes office after the municipal elections',
   },
   changes_group: group,
 };

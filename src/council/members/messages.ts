@@ -33,8 +33,7 @@ export const memberWords = {
   lead: {
     fr: (assembly: string) =>
       `Les membres de l’assemblée ${de(assembly)}, leur groupe et leurs dates de mandat.`,
-    en: (assembly: string) =>
-      `Members of the assembly of ${assembly}, with their groups and terms of office.`,
+    en: (assembly: string) => `${assembly}: council members, with their groups and terms of office.`,
   },
   rehearsal: { fr: 'Répétition.', en: 'Practice run.' },
   rehearsalHint: {
@@ -175,8 +174,8 @@ export const memberFormWords = {
   starts: { fr: 'Siège à partir du', en: 'Member from' },
   startsHint: { fr: 'Jour de l’installation.', en: 'The date they take office.' },
   replaceStartsHint: {
-    fr: 'Le jour du départ ou plus tard : entre les deux, le siège est vacant.',
-    en: 'The day of the departure or later: in between, the seat is vacant.',
+    fr: 'Le jour du départ du membre sortant, ou plus tard. Le siège reste vacant entre ces deux dates.',
+    en: 'The day the outgoing member leaves, or later. The seat is vacant between the two dates.',
   },
   cause: { fr: 'Motif', en: 'Reason' },
   ends: { fr: 'Ne siège plus à partir du', en: 'No longer a member from' },
@@ -192,7 +191,7 @@ export const memberFormWords = {
   },
   assemblyTitle: { fr: 'Créer l’assemblée', en: 'Create the assembly' },
   assemblyLead: {
-    fr: 'L’assemblée délibérante de votre organisation. Elle commence vide : les groupes et les membres viennent ensuite.',
+    fr: 'Créez l’assemblée délibérante de votre organisation. Vous ajouterez ensuite ses groupes et ses membres.',
     en: 'Your organisation’s council or governing body. You will add its groups and members next.',
   },
   assemblyName: { fr: 'Nom de l’assemblée', en: 'Name of the assembly' },

@@ -15,8 +15,8 @@ export const precedenceWords = {
   nobody: { fr: 'Personne', en: 'Nobody' },
   births: { fr: 'Dates de naissance', en: 'Dates of birth' },
   birthsHint: {
-    fr: 'Celles des membres les plus âgés suffisent. Seul le secrétariat les voit.',
-    en: 'Those of the oldest members are enough. Only the secretariat sees them.',
+    fr: 'Saisissez seulement les dates de naissance des membres les plus âgés. Seul le secrétariat les voit.',
+    en: 'You only need to enter dates of birth for the oldest members. Only the secretariat can see them.',
   },
   save: { fr: 'Enregistrer', en: 'Save' },
 } as const;

@@ -41,7 +41,7 @@ export const substituteEndWords: Readonly<Record<SubstituteEnding, Said>> = {
   lost_mandate: { fr: 'Perte du mandat municipal', en: 'No longer a municipal councillor' },
   died: { fr: 'Décès', en: 'Death' },
   term_ended: { fr: 'Fin du mandat', en: 'End of term of office' },
-  takes_seat: { fr: 'Prend le siège', en: 'Takes the seat' },
+  takes_seat: { fr: 'Prend le siège', en: 'Becomes the full member' },
 };
 
 /** What the pages say of a substitute. */
@@ -110,8 +110,8 @@ export const substituteWords = {
     en: (number: number) => ` in seat ${number}`,
   },
   present: { fr: 'Suppléant', en: 'Substitute' },
-  titularArrives: { fr: 'Arrivée du titulaire', en: 'The member arrives' },
-  substituteLeaves: { fr: 'Départ du suppléant', en: 'The substitute leaves' },
+  titularArrives: { fr: 'Arrivée du titulaire', en: 'Record the member’s arrival' },
+  substituteLeaves: { fr: 'Départ du suppléant', en: 'Record the substitute’s departure' },
   // A member's own page.
   ownTitle: {
     fr: (number: number) => `Suppléant au siège ${number}`,

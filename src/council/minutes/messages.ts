@@ -229,7 +229,7 @@ export const fieldWords: Readonly<Record<MinutesField, Said>> = {
   DELIBERATIONS: { fr: 'les délibérations', en: 'the resolutions' },
   REPORTS: {
     fr: 'les rapports au vu desquels elles ont été adoptées',
-    en: 'the reports on which they were adopted',
+    en: 'the reports on which the resolutions were based',
   },
   REQUESTS: { fr: 'les demandes de scrutin particulier', en: 'the requests for a specific voting method' },
   BALLOTS: {
@@ -318,7 +318,7 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
   },
   NOT_ADOPTED_BY_VOTE: {
     fr: 'Avec ces voix, le procès-verbal n’est pas adopté : il faut plus de pour que de contre.',
-    en: 'These votes do not adopt the minutes. There must be more votes for than against.',
+    en: 'The minutes cannot be adopted with this result. There must be more votes for than against.',
   },
   MINUTES_NOT_ADOPTED: { fr: 'Le procès-verbal n’est pas adopté.', en: 'The minutes are not adopted.' },
   SIGNATURE_NOT_DUE: {

@@ -94,7 +94,7 @@ const quorum: Article = {
 };
 const ownVoice: Article = {
   article: 'L2121-20 CGCT',
-  fr: 'on vote présent, ou représenté par un collègue qui a reçu un pouvoir écrit',
+  fr: 'un membre vote en personne, ou par l’intermédiaire d’un collègue qui a reçu son pouvoir écrit',
   en: 'members vote in person, or through a colleague who holds a written proxy',
 };
 const interestedVote: Article = {
@@ -177,7 +177,7 @@ const articles: Readonly<Record<CouncilRefusal, Article>> = {
   BIRTH_DATE_UNKNOWN: nominationArticle,
   COLLEGES_BY_NAME: {
     article: 'loi du 1er juillet 1901 ; statuts [I]',
-    fr: 'quand la majorité se compte par collège, seul un vote nominatif dit de quel collège vient chaque voix',
+    fr: 'quand la majorité est exigée dans chaque collège, un vote nominatif est nécessaire pour compter les voix par collège',
     en: 'when a majority is required in each member category, a roll-call vote is needed to count the votes by category',
   },
   VIDEO_ITEM_EXCLUDED: video,
@@ -328,7 +328,7 @@ export type SubstituteRefusal =
 const substitute: Article = {
   article: 'L5211-6 CGCT',
   fr: 'le suppléant siège avec voix délibérative quand le titulaire est absent et en a avisé le président',
-  en: 'a substitute sits with a vote when the member is absent and has told the president',
+  en: 'a substitute attends and votes when the member is absent and has told the president',
 };
 const forThePerson: Article = {
   article: 'L2121-20 et L5211-6 CGCT [I]',
@@ -340,7 +340,7 @@ export const substituteArticles: Readonly<Record<SubstituteRefusal, Article>> = 
   SUBSTITUTES_NOT_KNOWN: {
     article: 'L5211-6 CGCT',
     fr: 'seule la commune qui n’a qu’un conseiller dans une communauté de communes ou d’agglomération a un suppléant',
-    en: 'only a commune with one councillor in a community of communes or of agglomeration has a substitute',
+    en: 'only a commune with a single councillor in a communauté de communes or d’agglomération has a substitute',
   },
   SUBSTITUTE_UNKNOWN: substitute,
   SUBSTITUTE_SITS: substitute,

@@ -35,7 +35,7 @@ export const nominationWords = {
   },
   name: { fr: 'Nom du candidat', en: 'Candidate’s name' },
   nameHint: {
-    fr: 'Tel qu’il sera lu. Écrivez « Mme … » pour l’accord au féminin.',
+    fr: 'Le nom sera lu en séance. Pour une femme, commencez par « Mme » : le texte sera accordé au féminin.',
     en: 'As it will be read out. For a woman, start with “Mme” so that the French wording is feminine.',
   },
   seatNumber: {
@@ -88,12 +88,12 @@ export const nominationWords = {
     en: 'Relative majority; in a tie, the oldest is elected (L2121-21 CGCT).',
   },
   beyondThird: {
-    fr: 'Aucun texte ne prévoit de tour après le troisième : la règle du troisième tour s’applique (inférence).',
-    en: 'The law does not provide for more than three rounds, so the third-round rule applies (inference).',
+    fr: 'Aucun texte ne prévoit de tour après le troisième : la règle du troisième tour s’applique (interprétation de Totem).',
+    en: 'The law does not provide for more than three rounds, so the third-round rule applies (Totem’s interpretation).',
   },
   lastStanding: {
-    fr: 'Il ne reste qu’un candidat, mais un vote est nécessaire : le texte ne dispense de scrutin que si une seule candidature a été « déposée » (inférence).',
-    en: 'Only one candidate is left, but a vote is still needed: the law waives the ballot only if a single candidacy was submitted (inference).',
+    fr: 'Il ne reste qu’un candidat, mais un vote est nécessaire : le texte ne dispense de scrutin que si une seule candidature a été « déposée » (interprétation de Totem).',
+    en: 'Only one candidate is left, but a vote is still needed: the law waives the ballot only if there was a single candidate from the start (Totem’s interpretation).',
   },
   votes: { fr: 'Voix', en: 'Votes' },
   cast: { fr: 'Suffrages exprimés', en: 'Votes cast' },
@@ -128,8 +128,8 @@ export const nominationWords = {
     en: 'The council may decide unanimously not to hold a secret ballot, unless the law requires one (L2121-21 CGCT). Count the votes against and the abstentions.',
   },
   secrecySetting: {
-    fr: 'Totem considère qu’il y a unanimité si personne ne vote contre. Les abstentions sont signalées, car aucun texte ne précise leur effet (inférence de L2121-21).',
-    en: 'Totem treats a decision as unanimous if nobody votes against. Abstentions are flagged because the law does not state their effect (inference from L2121-21).',
+    fr: 'Totem considère qu’il y a unanimité si personne ne vote contre. Les abstentions sont signalées, car aucun texte ne précise leur effet (interprétation de L2121-21).',
+    en: 'Totem treats a decision as unanimous if nobody votes against. Abstentions are flagged because the law does not state their effect (interpretation of L2121-21).',
   },
   secrecyNoText: {
     fr: 'Vérifié : aucun texte n’impose le secret pour ce poste',
@@ -146,7 +146,7 @@ export const nominationWords = {
   },
   secrecyAbstained: {
     fr: 'Attention : des membres se sont abstenus. Aucun texte ne dit si cela rompt l’unanimité (inférence).',
-    en: 'Warning: some members abstained. The law does not say whether the decision is still unanimous (inference).',
+    en: 'Warning: some members abstained. The law does not say whether the decision is still unanimous (Totem’s interpretation).',
   },
   secrecyKept: {
     fr: (against: number) =>

@@ -45,8 +45,8 @@ const descriptions = {
     en: 'Describe the council’s political groups to the public.',
   },
   siret: {
-    fr: 'Il identifie la collectivité dans les données ouvertes.',
-    en: 'It identifies the authority in open data.',
+    fr: 'Le SIRET identifie la collectivité dans les données ouvertes.',
+    en: 'The SIRET identifies the authority in open data.',
   },
   rehearsal: { fr: 'Exercez-vous avec des membres fictifs.', en: 'Practise with fictitious members.' },
 } as const;

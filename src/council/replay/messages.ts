@@ -15,7 +15,7 @@ export const replayWords = {
     fr: (step: number, steps: number) => `Étape ${step} sur ${steps}`,
     en: (step: number, steps: number) => `Step ${step} of ${steps}`,
   },
-  steps: { fr: 'Avancer dans la séance', en: 'Move through the meeting' },
+  steps: { fr: 'Navigation entre les étapes', en: 'Step navigation' },
   first: { fr: 'Début', en: 'Start' },
   previous: { fr: 'Précédente', en: 'Previous' },
   next: { fr: 'Suivante', en: 'Next' },

@@ -115,10 +115,10 @@ export const deskWords = {
   simulate: { fr: 'Simuler les bulletins restants', en: 'Simulate the remaining ballots' },
   presence: { fr: 'Présences', en: 'Attendance' },
   bulkTitle: { fr: 'Répétition : simuler les arrivées', en: 'Practice run: simulate arrivals' },
-  bulkHint: { fr: 'Permet de répéter une séance seul.', en: 'Use this to practise on your own.' },
-  tickedArrive: { fr: 'Les membres cochés arrivent', en: 'Mark ticked members present' },
+  bulkHint: { fr: 'Pour vous entraîner sans les autres membres.', en: 'Use this to practise on your own.' },
+  tickedArrive: { fr: 'Noter l’arrivée des membres cochés', en: 'Mark ticked members present' },
   othersArrive: { fr: 'Tous présents sauf les cochés', en: 'Mark all present except those ticked' },
-  tickedLeave: { fr: 'Les membres cochés partent', en: 'Mark ticked members as having left' },
+  tickedLeave: { fr: 'Noter le départ des membres cochés', en: 'Mark ticked members as having left' },
   byGroup: { fr: 'Noter un groupe entier', en: 'Mark a whole group' },
   proxyTo: { fr: (name: string) => `Pouvoir : ${name}`, en: (name: string) => `Proxy: ${name}` },
   everybodyArrives: { fr: 'Tout le monde arrive', en: 'Mark everyone present' },
@@ -230,7 +230,7 @@ export const seatWords = {
     fr: 'Pour voter, faites d’abord noter votre présence.',
     en: 'To vote, you must first be marked as present.',
   },
-  waiting: { fr: 'Rien à voter pour l’instant.', en: 'Nothing to vote on for now.' },
+  waiting: { fr: 'Aucun vote en cours.', en: 'Nothing to vote on for now.' },
 } as const;
 
 /** What an item decides, by its kind. */

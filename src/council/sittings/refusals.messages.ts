@@ -414,7 +414,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
   },
   ALREADY_IN_THE_BOX: {
     fr: 'Ce siège a déjà voté : un bulletin secret ne se remplace pas.',
-    en: 'This seat has voted already: a secret ballot cannot be replaced.',
+    en: 'A vote is already recorded for this seat. A secret vote cannot be changed.',
   },
   COUNTS_INVALID: {
     fr: 'Saisissez des nombres entiers, de 0 à 999.',

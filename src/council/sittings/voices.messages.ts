@@ -67,7 +67,7 @@ export const voiceWords = {
   },
   representative: {
     fr: 'Représentant non rémunéré, hors commande publique',
-    en: 'Unpaid representative, outside public procurement',
+    en: 'Unpaid representative (except public contracts)',
   },
   representativeHint: {
     fr: 'Pour une subvention, une garantie ou une autre décision, le membre vote et compte dans le quorum (L1111-6 I). S’il est rémunéré par l’organisme, notez un intérêt personnel.',
@@ -120,10 +120,10 @@ export const voiceWords = {
   },
   granted: { fr: 'Accordé.', en: 'Granted.' },
   askingSeats: { fr: 'Membres qui demandent', en: 'Requesting members' },
-  wanted: { fr: 'Ce qu’ils demandent', en: 'Request' },
+  wanted: { fr: 'Objet de la demande', en: 'Request' },
   wantPublic: { fr: 'Le scrutin public', en: 'A public ballot' },
   wantSecret: { fr: 'Le scrutin secret', en: 'A secret ballot' },
-  wantNone: { fr: 'Ils retirent leur demande', en: 'Withdraw the request' },
+  wantNone: { fr: 'Retrait de la demande', en: 'Withdraw the request' },
   noteRequest: { fr: 'Noter ces demandes', en: 'Record these requests' },
   chairs: { fr: 'Présidence de séance', en: 'Chair' },
   chairsLead: {
@@ -176,11 +176,14 @@ export const voiceWords = {
     fr: 'Jusqu’à l’élection du président, le doyen d’âge préside (L2122-8, L5211-9 CGCT). Aucune date de naissance n’est connue.',
     en: 'The eldest member chairs until the president is elected (L2122-8, L5211-9 CGCT). No date of birth is known.',
   },
-  chairRest: { fr: 'Et pour les autres points restants', en: 'And for the other remaining items' },
+  chairRest: {
+    fr: 'Appliquer aussi aux autres points restants',
+    en: 'Also apply to the other remaining items',
+  },
   chairReason: { fr: 'Motif', en: 'Reason' },
   chairReasonHint: {
-    fr: 'À indiquer si vous choisissez un autre membre : écarter un vice-président disponible peut rendre les délibérations irrégulières.',
-    en: 'Give one if you choose another member: passing over an available vice-president can make the resolutions unlawful.',
+    fr: 'Indiquez un motif si vous choisissez un autre membre : écarter un vice-président disponible peut rendre les délibérations irrégulières.',
+    en: 'Give a reason if you choose another member: passing over an available vice-president can make the resolutions unlawful.',
   },
   setChair: { fr: 'Noter qui préside', en: 'Save the chair' },
   kinds: { fr: 'Nature des points', en: 'Item types' },

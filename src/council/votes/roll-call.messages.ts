@@ -9,8 +9,8 @@ export const rollCallWords = {
   byGroup: { fr: 'Exceptions par groupe', en: 'Exceptions by group' },
   byName: { fr: 'Exceptions par nom, appel nominal', en: 'Exceptions by name, roll call' },
   byNameHint: {
-    fr: 'Un membre suit l’exception cochée pour son groupe. À défaut, un membre représenté vote comme le porteur de son pouvoir.',
-    en: 'A member follows the exception ticked for their group. Otherwise, a represented member votes like their proxy holder.',
+    fr: 'Le choix coché pour un groupe s’applique à tous ses membres. Sinon, un membre représenté a le même vote que le porteur de son pouvoir.',
+    en: 'The choice ticked for a group applies to all its members. Otherwise, a represented member has the same vote as their proxy holder.',
   },
   noException: { fr: 'Sans exception', en: 'No exception' },
   for: { fr: 'Pour', en: 'For' },

@@ -1,7 +1,7 @@
 /** What the parts of evidence say. */
 export const evidenceWords = {
   S: { fr: 'lu dans la source citée', en: 'read in the cited source' },
-  P: { fr: 'lu dans la presse ou chez un tiers', en: 'read in the press or a third party' },
+  P: { fr: 'lu dans la presse ou chez un tiers', en: 'reported by the press or a third party' },
   I: { fr: 'déduit, le raisonnement est donné', en: 'inferred, the reasoning is given' },
   '?': { fr: 'non établi', en: 'not established' },
   marksKey: { fr: 'Légende des niveaux de fiabilité', en: 'Key to reliability marks' },

@@ -59,7 +59,10 @@ export const applicationWords = {
     fr: '{amount} d’argent privé pour 1 € public',
     en: '{amount} of private money for each public euro',
   },
-  partial: { fr: 'partiel : un apport n’est pas connu', en: 'partial: a contribution is not known' },
+  partial: {
+    fr: 'calcul partiel : le montant d’un apport n’est pas connu',
+    en: 'incomplete: the amount of one contribution is not known',
+  },
   yes: { fr: 'Oui', en: 'Yes' },
   no: { fr: 'Non', en: 'No' },
   reports: { fr: 'Les rapports', en: 'Reports' },
@@ -231,7 +234,7 @@ export const stepWords = {
     fr: 'Laissez vide si vous ne savez pas. Le résultat sera affiché « non connu ».',
     en: 'Leave blank if you do not know. The result will be shown as “not known”.',
   },
-  outcome: { fr: 'Le rapport est', en: 'The report is' },
+  outcome: { fr: 'Le rapport est', en: 'Decision on the report' },
   payableHint: {
     fr: 'À payer si le rapport est accepté : {limit} au plus. Le reste de la tranche demeure engagé.',
     en: 'To be paid if the report is accepted: {limit} at most. The rest of the instalment stays committed.',
@@ -244,8 +247,8 @@ export const stepWords = {
     en: 'For a sale, original cost of the shares sold',
   },
   referenceHint: {
-    fr: 'Indiquée sur le relevé bancaire. Inutile pour une perte.',
-    en: 'As shown on the bank statement. Not needed for a loss.',
+    fr: 'Référence indiquée sur le relevé bancaire. Laissez vide si vous enregistrez une perte.',
+    en: 'The reference shown on the bank statement. Leave blank if you are recording a loss.',
   },
   all: { fr: 'Toutes les tranches restantes', en: 'All remaining instalments' },
 } as const;

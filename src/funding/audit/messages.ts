@@ -163,7 +163,7 @@ const faultWords: Record<BooksFault['fault'], Said> = {
   },
   PIECES_DIFFER: {
     fr: 'Les justificatifs de l’apport en nature {text} ne sont plus ceux qui ont été déposés.',
-    en: 'The files of contribution in kind {text} are no longer those that were attached.',
+    en: 'The supporting files for in-kind contribution {text} differ from those originally attached.',
   },
 };
 
@@ -181,8 +181,8 @@ const rowWords: Readonly<Record<string, Said>> = {
 export function sayFault(found: BooksFault, lang: Lang): string {
   const { table, subject } = found;
   const row = rowWords[table ?? ''] ?? {
-    fr: `L’enregistrement funding.${table}`,
-    en: `Record funding.${table}`,
+    fr: `La donnée comptable (table ${table})`,
+    en: `Accounting record (table ${table})`,
   };
   const text = table ? `${row[lang]} ${subject}` : subject;
   return `${proofWords.broken[lang]} ${worded(faultWords[found.fault], { ...found, text }, lang)}`;

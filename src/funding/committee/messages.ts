@@ -33,15 +33,15 @@ export const committeeWords = {
   },
   revokingAct: { fr: 'Acte de révocation', en: 'Revocation decision' },
   revokingHint: {
-    fr: 'Transmettez-le au secrétariat, qui libérera le siège.',
-    en: 'Pass it on to the secretariat, which will vacate the seat.',
+    fr: 'Transmettez cet acte au secrétariat, qui libérera le siège.',
+    en: 'Send this decision to the secretariat, which will vacate the seat.',
   },
   noneNamed: { fr: 'Aucune nomination n’est en cours.', en: 'There are no current appointments.' },
   revoked: { fr: 'Nominations révoquées', en: 'Revoked appointments' },
   revokedOn: { fr: '{text}, le {day}', en: '{text}, on {day}' },
   unseated: {
     fr: 'Sans siège, mais toujours compté dans les votes',
-    en: 'No seat, but still counted in votes',
+    en: 'Members without a seat who are still counted in votes',
   },
   counting: {
     fr: 'Le quorum et la majorité sont calculés sur tous les membres nommés par l’opérateur. Chaque membre vote lui-même depuis son poste, au scrutin public. Sinon, il est compté comme votant contre.',
@@ -143,7 +143,7 @@ export const committeeRefusals = {
   MEMBER_TWICE: { fr: 'Cette personne figure déjà plus haut.', en: 'This person is already listed above.' },
   MEMBER_MANAGES: {
     fr: 'Cette personne gère l’enveloppe : elle ne peut pas juger ses propres propositions.',
-    en: 'This person manages the budget: they cannot judge their own proposals.',
+    en: 'This person manages the budget and cannot vote on their own proposals.',
   },
   TOO_FEW_MEMBERS: { fr: 'Nommez au moins deux membres.', en: 'Appoint at least two members.' },
   ONE_PRESIDENT: {

@@ -42,7 +42,7 @@ export const mailWords = {
 /** What is owed, before its day and after: the same sentence on the page and in the reminder. */
 export const reminderWords = {
   agreement: {
-    soon: { fr: 'L’attribution est à accepter d’ici le {day}.', en: 'The award is to be accepted by {day}.' },
+    soon: { fr: 'Veuillez accepter l’attribution d’ici le {day}.', en: 'Please accept the award by {day}.' },
     late: {
       fr: 'L’attribution n’a pas été acceptée au {day} : elle est caduque.',
       en: 'The award was not accepted by {day}: it has lapsed.',

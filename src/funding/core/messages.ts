@@ -36,7 +36,7 @@ export const totalNames = {
   payable: { fr: 'Liquidé', en: 'Payable' },
   paid: { fr: 'Payé', en: 'Paid' },
   available: { fr: 'Reste à engager', en: 'Left to commit' },
-  funded: { fr: 'Crédits de paiement ouverts', en: 'Payment appropriations opened' },
+  funded: { fr: 'Crédits de paiement ouverts', en: 'Payment appropriations granted' },
   credits: { fr: 'Crédits de paiement restants', en: 'Payment appropriations left' },
   outstanding: { fr: 'Encours', en: 'Outstanding' },
   returned: { fr: 'Retours encaissés', en: 'Returns received' },
@@ -53,11 +53,11 @@ export const totalMeanings = {
   },
   payable: {
     fr: 'Dû sur un rapport accepté, déjà payé ou non.',
-    en: 'Owed on an accepted report, whether paid yet or not.',
+    en: 'Amount owed once a report is accepted, whether or not it has been paid.',
   },
   paid: {
-    fr: 'Sorti du compte, référence bancaire à l’appui.',
-    en: 'Gone from the account, with a bank reference.',
+    fr: 'Montant débité du compte, justifié par une référence bancaire.',
+    en: 'Amount debited from the account, confirmed by a bank reference.',
   },
 } as const;
 

@@ -29,7 +29,7 @@ export const topicNames = {
   operator: { fr: 'Opérateur', en: 'Operator' },
   manager: { fr: 'Gestionnaire', en: 'Manager' },
   announced: { fr: 'Annonce', en: 'Announced' },
-  blocked: { fr: 'Encore bloqué en', en: 'Still blocked in' },
+  blocked: { fr: 'Fonds encore bloqués en', en: 'Funds still blocked as of' },
   deadline: { fr: 'À investir d’ici', en: 'To be invested by' },
   firstDecision: { fr: 'Première décision', en: 'First decision' },
   firstPayment: { fr: 'Premier paiement', en: 'First payment' },
@@ -88,8 +88,8 @@ export const sheetKindNames = {
 } as const;
 
 export const markNames = {
-  S: { fr: 'lu dans la source citée', en: 'read in the cited source' },
-  P: { fr: 'lu dans la presse ou chez un tiers', en: 'read in the press or a third party' },
+  S: { fr: 'lu dans la source citée', en: 'taken from the cited source' },
+  P: { fr: 'lu dans la presse ou chez un tiers', en: 'taken from the press or a third party' },
   I: { fr: 'déduit des sources', en: 'inferred from the sources' },
   '?': { fr: 'non établi', en: 'not established' },
 } as const;

@@ -25,7 +25,7 @@ export const lookWords = {
   source: {
     fr: (day: string) => `Source : le grand livre de Totem, cumuls au soir du ${day}, par date d’effet.`,
     en: (day: string) =>
-      `Source: Totem’s ledger, cumulated to the end of ${day}, by the day each entry counts on.`,
+      `Source: Totem’s ledger. Totals up to and including ${day}, based on each entry’s effective date.`,
   },
   flow: { fr: 'De l’enveloppe au paiement', en: 'From budget to payment' },
   flowNote: {
@@ -116,8 +116,8 @@ export const portfolioWords = {
   },
   holdings: { fr: 'Lignes du portefeuille', en: 'Portfolio holdings' },
   note: {
-    fr: 'Encours : payé, moins ce qui est remboursé, cédé ou perdu. Plus-value : prix de cession moins coût des titres cédés.',
-    en: 'Outstanding: paid, less what was repaid, sold or lost. Gain: price of a sale less the cost of the shares sold.',
+    fr: 'Encours : montant versé, moins les remboursements, les cessions et les pertes. Plus-value : prix de cession moins coût des titres cédés.',
+    en: 'Outstanding: amount paid, less repayments, sales and write-offs. Gain: sale price less the cost of the shares sold.',
   },
   writtenOff: { fr: 'Passé en perte', en: 'Written off' },
   gain: { fr: 'Plus-value', en: 'Gain on sales' },

@@ -29,8 +29,8 @@ export const measures = {
   raised: {
     name: { fr: 'Fonds levés ensuite', en: 'Follow-on funding' },
     definition: {
-      fr: 'Capital levé par les entreprises après leur entrée, en euros.',
-      en: 'Equity raised by the companies after they entered, in euros.',
+      fr: 'Capital levé par les entreprises après leur entrée dans le programme, en euros.',
+      en: 'Equity raised by the companies after joining the programme, in euros.',
     },
     unit: null,
   },
@@ -59,7 +59,7 @@ export const measures = {
     name: { fr: 'Investissements obtenus', en: 'Investment secured' },
     definition: {
       fr: 'Investissements étrangers signés à la suite de l’action, en euros.',
-      en: 'Foreign investment signed following the action, in euros.',
+      en: 'Foreign investment agreed as a result of the project, in euros.',
     },
     unit: null,
   },
@@ -67,7 +67,7 @@ export const measures = {
     name: { fr: 'Implantations', en: 'Companies set up in France' },
     definition: {
       fr: 'Entreprises étrangères immatriculées en France à la suite de l’action.',
-      en: 'Foreign companies registered in France following the action.',
+      en: 'Foreign companies registered in France as a result of the project.',
     },
     unit: { fr: 'implantations', en: 'companies' },
   },

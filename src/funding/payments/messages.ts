@@ -291,7 +291,7 @@ export const statementWords = {
 export const findingWords = {
   matched: { fr: 'Rapprochée.', en: 'Matched.' },
   unposted: {
-    fr: 'Débité, sans paiement dans les comptes.',
+    fr: 'Débit sans paiement correspondant dans les comptes.',
     en: 'Debited, with no payment in the accounts.',
   },
   unknownDebit: { fr: 'Aucun ordre ne correspond à ce débit.', en: 'No order matches this debit.' },

@@ -13,9 +13,9 @@ export const keyWords = {
   },
   KEY_UNREADABLE: {
     fr: (path: string) =>
-      `Le fichier de clés ${path} est illisible ou abîmé. Corrigez ses droits, ou déplacez-le et remettez sa copie. ${wayForward.fr}`,
+      `Le fichier de clés ${path} est illisible ou endommagé. Corrigez ses droits d’accès, ou déplacez-le et restaurez sa sauvegarde. ${wayForward.fr}`,
     en: (path: string) =>
-      `The key file ${path} is unreadable or damaged. Correct its permissions, or move it away and put its copy back. ${wayForward.en}`,
+      `The key file ${path} is unreadable or damaged. Correct its permissions, or move it and restore it from a backup. ${wayForward.en}`,
   },
   KEY_DIFFERS: {
     fr: (path: string) =>
@@ -59,6 +59,6 @@ export const keyWords = {
     fr: (path: string, why: string) =>
       `La clé de signature n’a pas pu être créée dans ${path} (${why}) : rien n’est signé. Indiquez un emplacement durable dans TOTEM_KEY_FILE.`,
     en: (path: string, why: string) =>
-      `The signing key could not be created at ${path} (${why}): nothing is signed. Name a lasting place in TOTEM_KEY_FILE.`,
+      `The signing key could not be created at ${path} (${why}): nothing is signed. Set TOTEM_KEY_FILE to a permanent location.`,
   },
 } as const;

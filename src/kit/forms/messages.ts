@@ -58,7 +58,7 @@ export const markdownWords = {
   bold: { fr: 'Gras', en: 'Bold' },
   italic: { fr: 'Italique', en: 'Italic' },
   'unordered-list': { fr: 'Puces', en: 'Bullets' },
-  'ordered-list': { fr: 'Numéros', en: 'Numbers' },
+  'ordered-list': { fr: 'Numéros', en: 'Numbered list' },
   link: { fr: 'Lien', en: 'Link' },
   preview: { fr: 'Aperçu', en: 'Preview' },
 } as const;

@@ -43,7 +43,7 @@ export const frameWords = {
     en: 'This action is not available from this link.',
   },
   BODY_TOO_LARGE: {
-    fr: 'C’est trop volumineux. Rien n’a été enregistré ; réduisez l’envoi puis recommencez.',
+    fr: 'Votre envoi est trop volumineux. Rien n’a été enregistré. Réduisez sa taille, puis recommencez.',
     en: 'This is too large. Nothing was saved; make it smaller and try again.',
   },
   BODY_UNREADABLE: {

@@ -55,8 +55,8 @@ export const choiceWords = {
     en: (name: string) => `Currency of column ${name}`,
   },
   unitHint: {
-    fr: 'Une cellule qui indique sa propre unité ou sa propre devise la garde.',
-    en: 'A cell that states its own unit or currency keeps it.',
+    fr: 'Si une cellule précise une unité ou une devise, celle-ci est utilisée.',
+    en: 'If a cell gives its own unit or currency, that one is used.',
   },
   choose: { fr: 'À choisir', en: 'Choose' },
   unknownValues: {

@@ -29,7 +29,7 @@ export const acceleratorWords = {
   },
   summary: {
     fr: (all: number, known: number, raised: string, selected: number) =>
-      `Entreprises reliées : ${all}. Fonds levés : ${raised}, montants connus pour ${known} sur ${all}. Dans une promotion publiée : ${selected}.`,
+      `Entreprises accompagnées : ${all}. Fonds levés : ${raised}, montants connus pour ${known} sur ${all}. Dans une promotion publiée : ${selected}.`,
     en: (all: number, known: number, raised: string, selected: number) =>
       `Companies linked: ${all}. Funds raised: ${raised}, amounts known for ${known} of ${all}. In a published cohort: ${selected}.`,
   },

@@ -48,7 +48,7 @@ export const missionWords = {
 export const pressWords = {
   title: { fr: 'Dossier de presse', en: 'Press kit' },
   territory: { fr: 'Le territoire et ses acteurs', en: 'The territory and its organisations' },
-  otherTerritories: { fr: 'Présenter un autre territoire', en: 'Present another territory' },
+  otherTerritories: { fr: 'Choisir un autre territoire', en: 'Choose another territory' },
   download: { fr: 'Télécharger en français (PDF)', en: 'Download in English (PDF)' },
   drawn: { fr: 'Données de l’annuaire au {day}.', en: 'Directory data as of {day}.' },
   rehearsal: {
@@ -78,7 +78,7 @@ export const pressWords = {
   presentCohort: { fr: 'Présenter une promotion', en: 'Present a cohort' },
   pickCompanies: { fr: 'Choisir les entreprises', en: 'Choose the companies' },
   atMost: { fr: (count: number) => `${count} au plus.`, en: (count: number) => `At most ${count}.` },
-  present: { fr: 'Présenter ces entreprises', en: 'Present these companies' },
+  present: { fr: 'Inclure ces entreprises', en: 'Include these companies' },
   ofCohort: {
     fr: (shown: number, all: number, owner: string, day: string) =>
       `Entreprises présentées : ${shown} sur les ${all} de cette promotion, établie par ${owner} au ${day}. L’ordre est alphabétique.`,

@@ -119,7 +119,7 @@ export const signInWords = {
   addressArgument: { fr: 'ADRESSE', en: 'ADDRESS' },
   demoMail: {
     fr: 'Un site de démonstration n’envoie pas de courriel :',
-    en: 'A demonstration sends no e-mail:',
+    en: 'A demo site does not send e-mail:',
   },
   demoMailLink: {
     fr: 'vous pouvez lire ses messages sur le site',
@@ -144,7 +144,7 @@ export const signInWords = {
     fr: (minutes: number) =>
       `Si cette adresse a un compte, un lien vient de lui être envoyé dans la boîte locale, sauf si ce compte est réel. Il est à usage unique et valable ${minutes} minutes.`,
     en: (minutes: number) =>
-      `If this address has an account, a link was just sent to it in the local outbox, unless the account is a real one. It can be used once and is valid for ${minutes} minutes.`,
+      `If this address has a demo account, a link is now in the local outbox. It can be used once and is valid for ${minutes} minutes.`,
   },
   providerOnly: {
     fr: 'Si votre compte est associé au fournisseur d’identité de ce site, passez par lui pour vous connecter. Vous ne recevrez pas de lien, et ceux déjà reçus ne fonctionnent plus.',

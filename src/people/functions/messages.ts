@@ -1,19 +1,19 @@
 /** The pages that edit institutions' functions and people's public roles. */
 export const functionWords = {
-  title: { fr: 'Fonctions et rôles publics', en: 'Functions and public roles' },
+  title: { fr: 'Fonctions et rôles publics', en: 'Responsibilities and public roles' },
   lead: {
-    fr: 'Qui fait quoi, tel que la page du programme l’affiche, avec la source. Cela ne donne aucun droit sur le site.',
+    fr: 'Les fonctions et les rôles affichés sur la page du programme, avec leur source. Ils ne donnent aucun droit d’accès au site.',
     en: 'Who does what, as shown on the programme page, with a source. This gives no access to the site.',
   },
-  functions: { fr: 'Fonctions des institutions', en: 'Functions of institutions' },
+  functions: { fr: 'Fonctions des institutions', en: 'Responsibilities of institutions' },
   roles: { fr: 'Rôles publics des personnes', en: 'Public roles of people' },
-  noFunction: { fr: 'Aucune fonction n’est publiée.', en: 'No functions are published.' },
+  noFunction: { fr: 'Aucune fonction n’est publiée.', en: 'No responsibilities are published.' },
   noRole: { fr: 'Aucun rôle public n’est publié.', en: 'No public roles are published.' },
-  addFunction: { fr: 'Ajouter une fonction', en: 'Add a function' },
-  editFunction: { fr: 'Modifier une fonction', en: 'Edit a function' },
+  addFunction: { fr: 'Ajouter une fonction', en: 'Add a responsibility' },
+  editFunction: { fr: 'Modifier une fonction', en: 'Edit a responsibility' },
   addRole: { fr: 'Ajouter un rôle public', en: 'Add a public role' },
   editRole: { fr: 'Modifier un rôle public', en: 'Edit a public role' },
-  function: { fr: 'Fonction', en: 'Function' },
+  function: { fr: 'Fonction', en: 'Responsibility' },
   of: { fr: 'Autre organisation concernée', en: 'Other organisation concerned' },
   ofHint: {
     fr: 'L’organisation accueillie, celle qui coordonne, ou celle dont la candidature est portée.',
@@ -61,10 +61,10 @@ export const functionRefusals = {
   },
   OTHER_NEEDED: {
     fr: 'Cette fonction demande une seconde organisation, différente de la première.',
-    en: 'This function needs a second organisation, different from the first.',
+    en: 'This responsibility needs a second organisation, different from the first.',
   },
   OTHER_UNUSED: {
     fr: 'Cette fonction ne concerne pas d’autre organisation : laissez ce champ vide.',
-    en: 'This function does not involve another organisation: leave this field blank.',
+    en: 'This responsibility does not involve another organisation: leave this field blank.',
   },
 } as const;

@@ -19,7 +19,7 @@ export const mandateWords = {
   grantMail: { fr: 'Cette personne recevra un message.', en: 'This person will receive a message.' },
   positions: { fr: 'Rôles à attribuer', en: 'Roles to assign' },
   positionsHint: { fr: 'Cochez-en autant qu’il faut.', en: 'Tick as many as needed.' },
-  unlisted: { fr: 'Un rôle absent de cette liste', en: 'A role that is not in this list' },
+  unlisted: { fr: 'Attribuer un autre rôle', en: 'Assign another role' },
   otherMandates: { fr: 'Ses autres rôles', en: 'Their other roles' },
   lastAdministrator: {
     fr: 'Nommez un autre administrateur avant de mettre fin à ce rôle.',

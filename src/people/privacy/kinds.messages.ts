@@ -17,7 +17,7 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   public_role: { fr: 'Les rôles publics cités sur le site', en: 'Public roles listed on the site' },
   outside: {
     fr: 'Le nom et l’adresse donnés pour une lettre de soutien, pour relire un dossier ou pour corriger une fiche, et les liens reçus',
-    en: 'The name and address given for a letter of support, to read a draft or to correct a profile, and the links received',
+    en: 'The name and address given for a letter of support, to review a draft application or to correct a profile, and the links received',
   },
   contact: {
     fr: 'Les coordonnées enregistrées par l’équipe d’un territoire, et les notes liées à ce contact',
@@ -33,7 +33,7 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   funding: { fr: 'Écritures comptables et paiements', en: 'Accounting entries and payments' },
   publishing: {
     fr: 'Contributions au registre et au site',
-    en: 'Contributions to the register and the site',
+    en: 'Contributions to the directory and the site',
   },
   journal: { fr: 'Journal', en: 'Audit log' },
 };
@@ -64,8 +64,8 @@ export const keptReasons: Readonly<Record<KeptKind, Said>> = {
     en: 'They belong to the organisation that publishes them, as a task in the public interest (GDPR art. 17(3)(b)).',
   },
   journal: {
-    fr: 'Ses lignes ne peuvent pas changer. Elles gardent l’identifiant de l’auteur, son mandat, la date, l’acte et ses détails, mais ni le nom ni l’adresse du compte (RGPD, art. 17.3.e).',
-    en: 'Its entries cannot change. They keep the author’s id, their role, the date, the action and its details, but not the account’s name or address (GDPR art. 17(3)(e)).',
+    fr: 'Les entrées du journal ne sont pas modifiables. Elles conservent l’identifiant de l’auteur, son rôle, la date, l’action et ses détails, mais ni le nom ni l’adresse du compte (RGPD, art. 17.3.e).',
+    en: 'Audit log entries cannot be changed. They keep the author’s ID, their role, the date, the action and its details, but not the account’s name or address (GDPR art. 17(3)(e)).',
   },
 };
 
@@ -76,7 +76,7 @@ export const nameGroundWords: Readonly<Record<NameGround, Said>> = {
   },
   decision: {
     fr: 'Signataire d’une décision : elle porte le nom et la qualité de son auteur (L212-1 CRPA).',
-    en: 'Signatory of a decision: it bears its author’s name and capacity (L212-1 CRPA).',
+    en: 'Signatory of a decision: the decision must show its author’s name and position (L212-1 CRPA).',
   },
   accounts: {
     fr: 'Auteur d’une écriture comptable ou d’une approbation de paiement : dix ans après la fin de l’exercice (L123-22 du code de commerce).',

@@ -138,7 +138,7 @@ export const retentionWords = {
     fr: (years: number) => `Supprimés ${years} ans après que l’organisation a quitté l’annuaire.`,
     en: (years: number) => `Deleted ${years} years after the organisation leaves the directory.`,
   },
-  history: { fr: 'Historique du registre', en: 'History of the register' },
+  history: { fr: 'Historique de l’annuaire', en: 'History of the register' },
   historyKept: {
     fr: (days: number) =>
       `Les anciennes valeurs des colonnes personnalisées, et celles d’une colonne supprimée, sont effacées après ${days} jours.`,

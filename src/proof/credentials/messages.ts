@@ -4,7 +4,10 @@ export const words = {
     fr: 'Un label ou une place dans une promotion donne droit à une attestation signée. Collez-la ou envoyez son fichier : rien n’est conservé.',
     en: 'A label or a place in a cohort comes with a signed credential. Paste it or upload its file: nothing is kept.',
   },
-  text: { fr: 'Texte de l’attestation ou du lot', en: 'Text of the credential or bundle' },
+  text: {
+    fr: 'Texte de l’attestation ou du lot de vérification',
+    en: 'Text of the credential or verification bundle',
+  },
   file: { fr: 'Ou son fichier JSON', en: 'Or its JSON file' },
   act: { fr: 'Acte à comparer (PDF)', en: 'Decision to compare (PDF)' },
   dossier: { fr: 'Dossier déposé à comparer (JSON)', en: 'Submitted application to compare (JSON)' },
@@ -35,7 +38,7 @@ export const words = {
   holder: { fr: 'Voir la page du titulaire', en: 'See the holder’s page' },
   files: { fr: 'Vérifier sans ce site', en: 'Check without this site' },
   downloadCredential: { fr: 'Télécharger l’attestation', en: 'Download the credential' },
-  downloadBundle: { fr: 'Télécharger le lot', en: 'Download the bundle' },
+  downloadBundle: { fr: 'Télécharger le lot de vérification', en: 'Download the verification bundle' },
   downloadIssuer: { fr: 'Clés de l’émetteur (did.json)', en: 'Issuer’s keys (did.json)' },
   bundle: {
     fr: 'Le lot réunit l’attestation, les clés de l’émetteur et son état à ce jour. Un retrait ultérieur n’y figurera pas. Pour vérifier les clés du lot, téléchargez aussi celles de l’émetteur et comparez-les :',

@@ -35,7 +35,7 @@ export const threadWords = {
     en: 'Solid line: the link is recorded. Dotted: it is not, or the step is not reached or not visible to you.',
   },
   more: {
-    fr: (count: number) => `${count} autres, dans le tableau`,
+    fr: (count: number) => `et ${count} de plus dans le tableau`,
     en: (count: number) => `${count} more, in the table`,
   },
   table: { fr: 'Le détail, étape par étape', en: 'The detail, step by step' },
@@ -92,7 +92,7 @@ export const threadWords = {
   noCommitment: { fr: 'Aucun engagement publié.', en: 'No published commitment.' },
   unpublished: { fr: 'Pas encore publié', en: 'Not published yet' },
   pledged: { fr: 'Promis', en: 'Pledged' },
-  fulfilled: { fr: (date: string) => `Tenu : ${date}`, en: (date: string) => `Kept: ${date}` },
+  fulfilled: { fr: (date: string) => `Tenu : ${date}`, en: (date: string) => `Fulfilled: ${date}` },
   due: { fr: (date: string) => `Échéance : ${date}`, en: (date: string) => `Due: ${date}` },
   noEuros: {
     fr: 'Aucune somme promise ou attribuée n’est publiée.',

@@ -6,10 +6,10 @@ import type { Answer, CheckName, Finding, Reason, Report, Verdict } from './repo
 import { submissionBytes } from './submission.rules.ts';
 
 export const checkNames: Readonly<Record<CheckName, Said>> = {
-  format: { fr: 'Format correct', en: 'Well formed' },
+  format: { fr: 'Format correct', en: 'Valid format' },
   signature: { fr: 'Signature valide', en: 'Valid signature' },
   issuer: { fr: 'Émetteur reconnu', en: 'Issuer recognised' },
-  dates: { fr: 'En cours de validité', en: 'Within its dates' },
+  dates: { fr: 'En cours de validité', en: 'Within its validity period' },
   revocation: { fr: 'Non retirée', en: 'Not revoked' },
   suspension: { fr: 'Non suspendue', en: 'Not suspended' },
   chain: { fr: 'Attestations précédentes intactes', en: 'Earlier credentials intact' },
@@ -54,8 +54,8 @@ export function headline({ verdict, checks }: Report, lang: Lang): string {
 const reasons: Readonly<Record<Reason, Said>> = {
   WELL_FORMED: { fr: 'Attestation W3C Verifiable Credentials 2.0.', en: 'A W3C Verifiable Credential 2.0.' },
   TOO_LARGE: {
-    fr: `Le fichier est trop gros : une attestation ou un lot tient en ${submissionBytes / 1000} ko.`,
-    en: `The file is too large: a credential or a bundle fits in ${submissionBytes / 1000} kB.`,
+    fr: `Le fichier est trop volumineux : une attestation ou un lot ne doit pas dépasser ${submissionBytes / 1000} ko.`,
+    en: `The file is too large: a credential or bundle must not exceed ${submissionBytes / 1000} kB.`,
   },
   NOT_JSON: {
     fr: 'Ce n’est pas du JSON complet : le fichier est peut-être tronqué.',
@@ -70,8 +70,8 @@ const reasons: Readonly<Record<Reason, Said>> = {
     en: 'Missing, extra or malformed field: {detail}.',
   },
   UNKNOWN_CONTEXT: {
-    fr: 'Contexte inconnu : {detail}. Totem n’en télécharge aucun.',
-    en: 'Unknown context: {detail}. Totem downloads none.',
+    fr: 'Contexte JSON-LD inconnu : {detail}. Totem ne télécharge pas de contexte externe.',
+    en: 'Unknown JSON-LD context: {detail}. Totem does not download external contexts.',
   },
   UNKNOWN_TYPE: {
     fr: 'Totem ne vérifie que les attestations de label et de promotion.',
@@ -91,16 +91,16 @@ const reasons: Readonly<Record<Reason, Said>> = {
     en: 'The signature does not match the content: the credential was altered.',
   },
   NOT_CANONICAL: {
-    fr: 'Le document n’a pas de forme canonique calculable ({detail}).',
-    en: 'The document’s canonical form cannot be computed ({detail}).',
+    fr: 'Le document n’a pas pu être mis au format requis pour vérifier sa signature ({detail}).',
+    en: 'The document could not be converted to the format needed to check its signature ({detail}).',
   },
   KEY_UNKNOWN: {
-    fr: 'La clé {detail} ne figure pas parmi celles de l’émetteur : elle est perdue, plus récente que son document, ou n’est pas la sienne.',
+    fr: 'La clé {detail} ne figure pas parmi celles de l’émetteur : elle a été perdue, est plus récente que son fichier de clés, ou appartient à un autre émetteur.',
     en: 'The key {detail} is not among the issuer’s: it is lost, newer than the issuer document, or somebody else’s.',
   },
   KEY_COMPROMISED: {
     fr: 'La clé est compromise depuis le {date}, et le journal n’a pas enregistré cette attestation avant.',
-    en: 'The key has been compromised since {date}, and the journal did not record this credential earlier.',
+    en: 'The key has been compromised since {date}, and this credential was not recorded in the audit log before then.',
   },
   KEY_COMPROMISED_NO_JOURNAL: {
     fr: 'La clé est compromise depuis le {date}. Téléchargez un nouveau lot sur le site de l’émetteur.',
@@ -112,7 +112,7 @@ const reasons: Readonly<Record<Reason, Said>> = {
     en: 'The key is in the document of {detail} that you supplied.',
   },
   ISSUER_BUNDLED: {
-    fr: 'Le lot apporte lui-même la clé de {detail} : n’importe qui peut fabriquer un tel lot.',
+    fr: 'La clé de {detail} provient du lot lui-même : elle ne prouve pas l’identité de l’émetteur.',
     en: 'The bundle itself supplies the key of {detail}: anybody can make such a bundle.',
   },
   ISSUER_UNKNOWN: {
@@ -120,8 +120,8 @@ const reasons: Readonly<Record<Reason, Said>> = {
     en: 'The key of {detail} is not known here, and Totem does not download it. Check the credential on its issuer’s site.',
   },
   ISSUER_OTHER: {
-    fr: 'L’attestation nomme {detail} ; le document de l’émetteur est celui d’un autre.',
-    en: 'The credential names {detail}; the issuer document is somebody else’s.',
+    fr: 'L’attestation indique l’émetteur {detail}, mais le fichier de clés est celui d’un autre émetteur.',
+    en: 'The credential names {detail} as its issuer, but the key file belongs to another issuer.',
   },
   IN_FORCE: { fr: 'Valable jusqu’au {date}.', en: 'Valid until {date}.' },
   NO_END: { fr: 'Valable depuis le {date}, sans date de fin.', en: 'Valid since {date}, with no end date.' },
@@ -148,20 +148,23 @@ const reasons: Readonly<Record<Reason, Said>> = {
     en: 'The status list {detail} is unreadable, too large, or lacks this entry.',
   },
   LINKED: {
-    fr: 'Chacune a l’empreinte que cite la suivante.',
-    en: 'Each has the hash that the next one cites.',
+    fr: 'L’empreinte de chaque attestation correspond à celle indiquée dans la suivante.',
+    en: 'Each credential matches the checksum recorded in the next one.',
   },
   LINK_MISSING: { fr: 'L’attestation {detail} manque.', en: 'The credential {detail} is missing.' },
   LINK_ALTERED: { fr: 'L’attestation {detail} a été modifiée.', en: 'The credential {detail} was altered.' },
   SAME_DOCUMENT: {
-    fr: 'Le fichier a l’empreinte que cite l’attestation.',
-    en: 'The file has the hash that the credential cites.',
+    fr: 'L’empreinte du fichier correspond à celle indiquée dans l’attestation.',
+    en: 'The file matches the checksum in the credential.',
   },
   OTHER_DOCUMENT: {
-    fr: 'Le fichier n’a pas l’empreinte que cite l’attestation.',
-    en: 'The file does not have the hash that the credential cites.',
+    fr: 'L’empreinte du fichier ne correspond pas à celle indiquée dans l’attestation.',
+    en: 'The file does not match the checksum in the credential.',
   },
-  NO_HASH: { fr: 'L’attestation ne cite pas un tel document.', en: 'The credential cites no such document.' },
+  NO_HASH: {
+    fr: 'L’attestation ne mentionne aucun document de ce type.',
+    en: 'The credential does not refer to a document of this type.',
+  },
 };
 
 export function reasonText({ reason, detail = '', date }: Finding, lang: Lang): string {
@@ -194,8 +197,8 @@ export function claimText({ credentialSubject: subject }: Credential, lang: Lang
 }
 
 const fromSources: Said = {
-  fr: 'L’émetteur n’a pas pris cette décision : il l’a enregistrée d’après des sources. Une date connue au mois ou à l’année y compte pour son dernier jour.',
-  en: 'The issuer did not take this decision: it recorded it from sources. A date known to the month or the year counts as its last day.',
+  fr: 'L’émetteur n’a pas pris cette décision : il l’a enregistrée d’après des sources. Si seul le mois ou l’année est connu, la date retenue est le dernier jour de cette période.',
+  en: 'The issuer did not take this decision: it recorded it from sources. If only the month or year is known, the last day of that period is used.',
 };
 
 export const commandWords = {

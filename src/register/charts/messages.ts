@@ -333,8 +333,8 @@ export const timelineWords = {
   keyBegun: { fr: 'débuts dans l’année', en: 'started that year' },
   keyEnded: { fr: 'fins dans l’année', en: 'ended that year' },
   bar: {
-    fr: (year: string, begun: string, ended: string) => `${year} : ${begun} commencés, ${ended} finis`,
-    en: (year: string, begun: string, ended: string) => `${year}: ${begun} begun, ${ended} ended`,
+    fr: (year: string, begun: string, ended: string) => `${year} : débuts (${begun}), fins (${ended})`,
+    en: (year: string, begun: string, ended: string) => `${year}: ${begun} started, ${ended} ended`,
   },
   none: {
     fr: 'Aucune date n’est connue pour ces organisations ni pour leurs liens.',

@@ -116,7 +116,7 @@ export const columnWords = {
   allConvert: { fr: 'Aucune valeur ne sera perdue.', en: 'No value will be lost.' },
   lost: {
     fr: (count: number) =>
-      `Impossible de convertir ${counted(count, 'fr', 'valeur')}. Sans correction de votre part, l’effacement sera définitif.`,
+      `Impossible de convertir ${counted(count, 'fr', 'valeur')}. Les valeurs non corrigées seront définitivement effacées.`,
     en: (count: number) =>
       `${counted(count, 'en', 'value')} cannot be converted and will be deleted for good unless you correct them first.`,
   },

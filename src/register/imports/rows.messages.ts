@@ -95,23 +95,23 @@ export const differenceCounts: Readonly<
 /** Each remark on a row, in a few words; the cell, the lines or the names follow it. */
 export const remarkWords: Readonly<Record<RowCode, Said>> = {
   NAME_MISSING: { fr: 'pas de nom', en: 'no name' },
-  NAME_TOO_LONG: { fr: 'nom de plus de 300 signes', en: 'name of more than 300 characters' },
+  NAME_TOO_LONG: { fr: 'nom de plus de 300 caractères', en: 'name of more than 300 characters' },
   GARBLED: {
-    fr: 'texte abîmé par une conversion d’encodage',
-    en: 'text spoilt by a conversion of encoding',
+    fr: 'texte illisible (problème d’encodage)',
+    en: 'garbled text (encoding problem)',
   },
   KIND_MISSING: {
     fr: 'type d’acteur absent, et aucun type par défaut choisi',
-    en: 'no kind of actor, and no kind chosen by default',
+    en: 'organisation type missing, and no default type chosen',
   },
   CELLS_BEYOND: {
     fr: 'cellules au-delà de la dernière colonne : un séparateur de trop ?',
-    en: 'cells beyond the last column: a separator too many?',
+    en: 'more cells than columns: check for an extra separator',
   },
-  SLUG_UNKNOWN: { fr: 'aucune fiche n’a cet identifiant', en: 'no profile bears this name' },
+  SLUG_UNKNOWN: { fr: 'aucune fiche n’a cet identifiant', en: 'no profile has this ID' },
   ACTOR_AMBIGUOUS: {
     fr: 'plusieurs fiches portent ce nom : précisez la commune, le SIREN ou l’identifiant de la fiche',
-    en: 'several profiles bear this name: give the town, the SIREN or the name of the profile',
+    en: 'several profiles have this name: enter the town, the SIREN or the profile ID',
   },
   ROW_HIDDEN: {
     fr: 'la ligne est masquée ou filtrée dans le classeur',
@@ -123,24 +123,27 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   },
   OWN_VALUE: { fr: 'valeur enregistrée', en: 'value saved' },
   OWN_VALUE_UNREAD: { fr: 'valeur illisible, laissée de côté', en: 'invalid value, ignored' },
-  NOT_AN_ACTOR: { fr: 'la ligne paraît un total ou une note', en: 'the row looks like a total or a note' },
+  NOT_AN_ACTOR: {
+    fr: 'la ligne ressemble à un total ou à une note',
+    en: 'the row looks like a total or a note',
+  },
   NAME_IS_URL: { fr: 'le nom est une adresse', en: 'the name is an address' },
   NAME_IS_SENTENCE: { fr: 'le nom est une phrase', en: 'the name is a sentence' },
   NAME_IS_PERSON: {
-    fr: 'le nom paraît celui d’une personne',
-    en: 'the name looks like that of a person',
+    fr: 'le nom ressemble à celui d’une personne',
+    en: 'the name looks like a person’s name',
   },
   NATURAL_PERSON: {
-    fr: 'ce SIREN est celui d’une personne en son nom propre : n’entre que sur motif et avec son accord',
-    en: 'this SIREN is that of a person in their own name: enters only with a reason and their consent',
+    fr: 'ce SIREN est celui d’un entrepreneur individuel : son ajout nécessite un motif et son accord',
+    en: 'this SIREN belongs to a sole trader: adding them requires a reason and their consent',
   },
   ARCHIVED: {
     fr: 'cette fiche est archivée : restaurez-la d’abord depuis « Acteurs archivés »',
-    en: 'this profile is archived: restore it first from “Archived actors”',
+    en: 'this profile is archived: restore it first from “Archived organisations”',
   },
   LEFT_ON_REQUEST: {
     fr: 'cette organisation a demandé à quitter le registre : aucune liste ne la ramène',
-    en: 'this organisation asked to leave the register: no list brings it back',
+    en: 'this organisation asked to be removed from the directory and cannot be imported again',
   },
   HEADER_REPEATED: { fr: 'en-tête répété', en: 'repeated header row' },
   HIDDEN_MARKS: { fr: 'caractères invisibles retirés', en: 'invisible characters removed' },

@@ -106,29 +106,29 @@ export const questionWords = {
   keyEnter: { fr: 'Entrée', en: 'Enter' },
   keyTo: { fr: 'à', en: 'to' },
 
-  identifier: { fr: 'l’acteur porte ce SIREN', en: 'the actor carries this SIREN' },
-  name_unlike: { fr: 'aucun nom ne se ressemble', en: 'no name is alike' },
+  identifier: { fr: 'l’acteur porte ce SIREN', en: 'same SIREN as on the profile' },
+  name_unlike: { fr: 'aucun nom ne se ressemble', en: 'no similar name' },
   other_name: {
     fr: (name: string) => `par son autre nom : ${name}`,
     en: (name: string) => `by its other name: ${name}`,
   },
   carries_another: {
-    fr: (siren: string) => `l’acteur porte un autre SIREN, absent du répertoire : ${siren}`,
-    en: (siren: string) => `the actor carries another SIREN, absent from the reference: ${siren}`,
+    fr: (siren: string) => `la fiche indique un autre SIREN, absent du répertoire : ${siren}`,
+    en: (siren: string) => `the profile has another SIREN, which is not in the Sirene data: ${siren}`,
   },
   undone_before: {
     fr: 'ce lien a déjà été annulé par quelqu’un',
-    en: 'somebody took this link back before',
+    en: 'someone previously undid this link',
   },
   wanted_by_others: {
-    fr: 'un autre acteur a ou demande cette unité',
-    en: 'another actor has this unit or wants it',
+    fr: 'cette unité est déjà liée ou proposée à un autre acteur',
+    en: 'this unit is already linked to or suggested for another organisation',
   },
   heard_online: {
     fr: (day: string, state: string) => `dite par le répertoire en ligne le ${day}, ${state}`,
-    en: (day: string, state: string) => `told by the online register on ${day}, ${state}`,
+    en: (day: string, state: string) => `according to the online register on ${day}: ${state}`,
   },
-  stateUnknown: { fr: 'état non connu', en: 'state not known' },
+  stateUnknown: { fr: 'état non connu', en: 'status not known' },
   noReason: { fr: 'motifs non diffusibles', en: 'reasons can no longer be shown' },
 } as const;
 

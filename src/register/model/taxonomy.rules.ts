@@ -152,10 +152,10 @@ export const domainDefinitions: Readonly<Record<Domain, Said>> = {
   },
   microelectronics: { fr: 'Concevoir et fabriquer des circuits.', en: 'Designing and making circuits.' },
   imaging: { fr: 'Capter, afficher et traiter des images.', en: 'Capturing, showing and processing images.' },
-  industry: { fr: 'Outils et services pour produire.', en: 'Tools and services for making things.' },
+  industry: { fr: 'Outils et services pour produire.', en: 'Tools and services for manufacturing.' },
   research: {
     fr: 'Recherche publique et privée, et sa valorisation.',
-    en: 'Public and private research, and its transfer.',
+    en: 'Public and private research, and technology transfer.',
   },
   education: { fr: 'Enseigner et former.', en: 'Teaching and training.' },
   finance: { fr: 'Financer entreprises et projets.', en: 'Funding companies and projects.' },
@@ -178,7 +178,7 @@ export const domainDefinitions: Readonly<Record<Domain, Said>> = {
   },
   ai: { fr: 'Apprentissage automatique et analyse de données.', en: 'Machine learning and data analysis.' },
   cybersecurity: { fr: 'Protéger les systèmes informatiques.', en: 'Protecting computer systems.' },
-  agriculture: { fr: 'Cultiver, élever, nourrir.', en: 'Crops, livestock and food.' },
+  agriculture: { fr: 'Cultures, élevage et alimentation.', en: 'Crops, livestock and food.' },
 };
 
 /** Does a name say a field of the vocabulary already? A field of the territory’s own may not bear it. */

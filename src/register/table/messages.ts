@@ -133,7 +133,7 @@ export const cellFaults = {
     fr: 'Cette colonne a été supprimée ou n’est pas modifiable.',
     en: 'This column was removed or cannot be edited.',
   },
-  REPEATED: { fr: 'Cette cellule est donnée deux fois.', en: 'This cell is given twice.' },
+  REPEATED: { fr: 'Cette cellule figure deux fois dans la saisie.', en: 'This cell is given twice.' },
   NAME_REQUIRED: {
     fr: 'Saisissez un nom pour ajouter cette organisation.',
     en: 'Enter a name to add this organisation.',

@@ -32,7 +32,7 @@ export const unitWords = {
   naf: { fr: 'Activité principale', en: 'Main activity' },
   naf2025: { fr: 'Activité principale, NAF 2025', en: 'Main activity, NAF 2025' },
   section: { fr: (letter: string) => `section ${letter}`, en: (letter: string) => `section ${letter}` },
-  noNomenclature: { fr: 'nomenclature non connue', en: 'nomenclature not known' },
+  noNomenclature: { fr: 'nomenclature non connue', en: 'classification not known' },
   size: { fr: 'Effectif salarié', en: 'Employees' },
   created: { fr: 'Création', en: 'Created' },
   diffusion: { fr: 'Diffusion', en: 'Disclosure' },

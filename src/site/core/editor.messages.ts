@@ -97,7 +97,7 @@ export const sectionNames = {
   column: { fr: 'Texte en colonne', en: 'Text in a column' },
   cards: { fr: 'Cartes', en: 'Cards' },
   highlights: { fr: 'Points forts', en: 'Highlights' },
-  layers: { fr: 'Couches superposées', en: 'Stacked layers' },
+  layers: { fr: 'Blocs superposés', en: 'Stacked blocks' },
   steps: { fr: 'Suite d’étapes', en: 'Sequence of steps' },
   figures: { fr: 'Chiffres (automatique)', en: 'Figures (automatic)' },
   posts: { fr: 'Dernières actualités (automatique)', en: 'Latest news (automatic)' },

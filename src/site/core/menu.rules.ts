@@ -34,15 +34,15 @@ export function sectionsOf(
       path: '/programme',
       label: { fr: 'Le programme', en: 'Programme' },
       about: {
-        fr: 'Ses appels, ses critères et qui y fait quoi.',
-        en: 'Its calls, its criteria and who does what.',
+        fr: 'Les appels, les critères et les responsables du programme.',
+        en: 'The programme’s calls, criteria and team.',
       },
       also: ['/appels', '/labels'],
     },
     territory && {
       path: '/territoire',
       label: { fr: 'Le territoire', en: 'Territory' },
-      about: { fr: 'Son périmètre et son écosystème.', en: 'Its area and its ecosystem.' },
+      about: { fr: 'Le périmètre et l’écosystème du territoire.', en: 'The territory’s area and ecosystem.' },
     },
     territory && {
       path: '/acteurs',
@@ -64,8 +64,8 @@ export function sectionsOf(
       path: '/conseil',
       label: { fr: 'Le conseil', en: 'Council' },
       about: {
-        fr: 'Ses membres, ses séances et ses délibérations.',
-        en: 'Its members, meetings and resolutions.',
+        fr: 'Les membres, les séances et les délibérations du conseil.',
+        en: 'The council’s members, meetings and resolutions.',
       },
     },
     programme && {

@@ -64,8 +64,8 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
       title:
         name === null
           ? {
-              fr: 'Un programme de label, de la candidature au financement',
-              en: 'A label programme, from application to funding',
+              fr: 'Un programme de labellisation, de la candidature au financement',
+              en: 'A labelling programme, from application to funding',
             }
           : undefined,
       illustration: 'waves',
@@ -91,8 +91,8 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
     heading: {
       title: { fr: 'Le territoire', en: 'The territory' },
       lead: {
-        fr: 'Son périmètre, ses acteurs et ses chiffres.',
-        en: 'Its area, its organisations and its figures.',
+        fr: 'Le périmètre, les acteurs et les chiffres clés du territoire.',
+        en: 'The territory’s area, organisations and key figures.',
       },
       links: [seeActors, { label: { fr: 'Voir la carte', en: 'See the map' }, address: '/acteurs/carte' }],
     },
@@ -115,7 +115,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
   programme: ({ name }) => ({
     heading: {
       kicker: name === null ? undefined : { fr: name, en: name },
-      title: { fr: 'Le programme et qui y fait quoi', en: 'The programme and who does what' },
+      title: { fr: 'Le programme et qui y fait quoi', en: 'The programme and its team' },
       lead: {
         fr: 'Un appel fixe les critères. Les territoires déposent un dossier, qui est instruit avant la décision de label.',
         en: 'A call sets the criteria. Territories submit an application, which is reviewed before the label is decided.',

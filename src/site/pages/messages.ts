@@ -14,7 +14,7 @@ export const pageWords = {
   },
   from: { fr: 'depuis', en: 'since' },
   until: { fr: 'jusqu’à', en: 'until' },
-  attested: { fr: 'attesté', en: 'attested' },
+  attested: { fr: 'attesté', en: 'confirmed' },
   startUnknown: { fr: 'début non connu', en: 'start not known' },
   endUnknown: { fr: 'fin non connue', en: 'end not known' },
   nameErased: { fr: 'nom effacé', en: 'name erased' },

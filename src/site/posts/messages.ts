@@ -49,8 +49,8 @@ export const siteWords = {
   older: { fr: 'Actualités plus anciennes', en: 'Older news' },
   keepAsDraft: { fr: 'Garder en brouillon', en: 'Keep as a draft' },
   draftHint: {
-    fr: 'Pour la relire ou lui ajouter des images avant que le public la voie.',
-    en: 'To read it over or add images before the public sees it.',
+    fr: 'Vous pourrez relire l’actualité et y ajouter des images avant de la publier.',
+    en: 'You can check the post and add images before publishing it.',
   },
   draft: { fr: 'Brouillon : seule votre équipe le voit.', en: 'Draft: only your team sees it.' },
   writtenAt: { fr: 'Écrit le', en: 'Written on' },

@@ -22,8 +22,8 @@ export const settingsWords = {
   },
   territory: { fr: 'Un territoire', en: 'A territory' },
   territoryHint: {
-    fr: 'Un annuaire et des chiffres. Pour préparer ici une candidature, cochez aussi le programme, qui publie l’appel.',
-    en: 'A directory and figures. To prepare an application here, also tick the programme, which publishes the call.',
+    fr: 'Un annuaire et des chiffres clés. Pour préparer une candidature sur ce site, cochez aussi « Un programme », nécessaire pour publier l’appel.',
+    en: 'A directory and key figures. To prepare an application on this site, also tick “A programme”, which is needed to publish the call.',
   },
   programme: { fr: 'Un programme', en: 'A programme' },
   programmeHint: {
