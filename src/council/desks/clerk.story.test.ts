@@ -171,7 +171,9 @@ onPeople(
       ),
     );
     assert.equal((await world.visitor().get(`${base}/rejeu?etape=12`)).status, 200);
-    assert.ok(!(await world.visitor().get(base)).text.includes(memberName(4)), 'public pages keep to seats');
+    const followed = (await world.visitor().get(base)).text;
+    assert.ok(followed.includes(`${memberName(12)} par ${memberName(3)}`), 'the public page names a proxy');
+    assert.doesNotMatch(followed, /[Ss]ièges? \d/);
   },
 );
 

@@ -86,14 +86,16 @@ export async function drawSecretariat(
     ],
     body: (
       <>
-        <SittingHead visit={visit} sitting={sitting} title={w.secretariatTitle} />
-        <DeskLinks visit={visit} sitting={sitting} />
+        <div class="clerk-head">
+          <SittingHead visit={visit} sitting={sitting} title={w.secretariatTitle} />
+          <DeskLinks visit={visit} sitting={sitting} />
+        </div>
         <RefusalNotice lang={visit.lang} refusals={refusals} />
         <div class="clerk-desk">
           <div class="stack">
             <LastResult visit={visit} sitting={sitting} />
-            <ChairPanel visit={visit} choice={choice} />
             {toEnter && <VoteEntry visit={visit} sitting={sitting} item={toEnter} />}
+            <ChairPanel visit={visit} choice={choice} />
             <Conduct visit={visit} sitting={sitting} hasVoteForm={toEnter !== null} />
           </div>
           <div class="stack">

@@ -21,6 +21,7 @@ import {
 import { type BallotRow, storeBallots } from '../votes/ballot.actions.ts';
 import { callVoteStep } from '../votes/call.actions.ts';
 import { closeVoteStep, storeCount } from '../votes/close.actions.ts';
+import { type PaperCount, paperRefusals, paperVoters, pilesOf } from '../votes/paper-count.rules.ts';
 import {
   type Exceptions,
   entryRefusals,
@@ -30,18 +31,26 @@ import {
   votersOn,
 } from '../votes/roll-call.rules.ts';
 
-export interface EnteredVote extends Exceptions {
-  readonly slug: string;
-  readonly rank: number;
+interface SpokenVote extends Exceptions {
   readonly mode: SpokenMode;
   /** False leaves the result proposed, so that it can be checked, then proclaimed or cancelled. */
   readonly proclaims: boolean;
-  readonly once: string;
 }
 
+/** Its result is always left proposed, for the tellers to check. */
+interface PaperVote extends PaperCount {
+  readonly mode: 'secret';
+}
+
+export type EnteredVote = (SpokenVote | PaperVote) & {
+  readonly slug: string;
+  readonly rank: number;
+  readonly once: string;
+};
+
 /**
- * Records a show of hands or a roll call in one transaction: opens the item and calls the vote where that is still to do,
- * stores the votes, closes, and proclaims if asked. Each step is the one that its own button runs.
+ * Records a show of hands, a roll call or a paper ballot in one transaction: opens the item and calls the vote where that
+ * is still to do, stores the votes, closes, and proclaims if asked. Each step is the one that its own button runs.
  */
 export function enterVote(ctx: Ctx, viewer: Viewer, given: EnteredVote): Promise<SittingActed> {
   return runSittingAction(ctx, viewer, given, {
@@ -71,8 +80,8 @@ function* refusalsOf(
 ): Generator<Refused> {
   if (!may(viewer, councilPermissions, 'presence.note', sitting.assembly.organisationId))
     yield { code: 'ROLE_NOT_ALLOWED' };
-  yield* entryRefusals(sitting, item, askingOf(sitting, viewer, item));
-  if (item.state === 'voting' && lastVote(item)?.mode !== given.mode) yield { code: 'EVENT_NOT_ALLOWED' };
+  yield* entryRefusals(sitting, item, askingOf(sitting, viewer, item), given.mode);
+  if (given.mode === 'secret') return yield* paperRefusals(sitting, item, given);
   const voters = new Set(votersOn(sitting, item).map(({ seat }) => seat.number));
   for (const number of given.bySeat.keys())
     if (!voters.has(number)) yield { code: 'NO_VOICE', field: `seat-${number}` };
@@ -84,6 +93,7 @@ function stepsOf(item: ItemNow, given: EnteredVote): Run[] {
   const steps: Run[] = [];
   if (needsOpening(item)) steps.push(open);
   if (item.state !== 'voting') steps.push((step) => callVoteStep(step, given.mode));
+  if (given.mode === 'secret') return [...steps, (step) => storePapers(step, given), closeVoteStep];
   steps.push((step) => (given.mode === 'public' ? storeRollCall(step, given) : storeHands(step, given)));
   steps.push(closeVoteStep);
   if (given.proclaims) steps.push((step) => proclaimStep(step, 'proclaim'));
@@ -118,6 +128,22 @@ async function storeRollCall(
   await storeBallots(tx, ballots);
   const data = { item: item.rank, vote: vote.id, ballots: ballots.length };
   return ok([sittingEvent(sitting, 'roll_call.entered', data)]);
+}
+
+/** Stored like electronic secret ballots: who voted in one table, the papers in another, with no link between them. */
+async function storePapers({ tx, sitting, item }: ItemStep, count: PaperCount): Promise<SittingActed> {
+  const vote = present(lastVote(item), 'the vote was called');
+  const papers = pilesOf(item).flatMap((pile) =>
+    Array.from({ length: count.counts.get(pile.field) ?? 0 }, () => pile),
+  );
+  const ballots = paperVoters(sitting, item, count).map(({ seat, holder }, index): BallotRow => {
+    const { choice, candidate } = present(papers[index], 'there is one paper for each voter');
+    const voter = { vote_id: vote.id, seat_id: seat.id, cast_by_seat_id: holder?.id ?? null };
+    return { mode: 'secret', voter, choice, candidacyId: candidate?.id ?? null };
+  });
+  await storeBallots(tx, ballots);
+  const data = { item: item.rank, vote: vote.id, envelopes: ballots.length };
+  return ok([sittingEvent(sitting, 'paper_count.entered', data)]);
 }
 
 function storeHands(step: ItemStep, exceptions: Exceptions): Promise<SittingActed> {

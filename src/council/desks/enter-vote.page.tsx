@@ -15,6 +15,7 @@ import {
   lastVote,
   type Position,
   type SittingNow,
+  type VoteNow,
   withAmendments,
 } from '../model/sitting.rules.ts';
 import { askingOf } from '../sittings/conduct.rules.ts';
@@ -24,14 +25,21 @@ import { namedSittingOf } from '../sittings/names.page.ts';
 import { addressOf, rankOf } from '../sittings/request.page.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { resultWords } from '../votes/messages.ts';
+import { isSecretBallot, pilesOf } from '../votes/paper-count.rules.ts';
 import { rollCallWords } from '../votes/roll-call.messages.ts';
 import { entryRefusals, nextToVote, positions, spokenModes, votersOn } from '../votes/roll-call.rules.ts';
 import { enterVote } from './enter-vote.actions.ts';
-import { withLaw } from './form-reading.page.ts';
+import { countIn, seatNumbersIn, withLaw } from './form-reading.page.ts';
+import { memberTicks } from './voices-forms.page.tsx';
 
 interface Place {
   readonly sitting: SittingNow;
   readonly item: ItemNow;
+}
+
+async function placeOf(visit: Visit): Promise<Place> {
+  const sitting = await namedSittingOf(visit, 'presence.note');
+  return { sitting, item: found(itemAt(sitting, rankOf(visit))) };
 }
 
 function questionsOf({ sitting, item }: Place, lang: Lang): Question[] {
@@ -85,10 +93,7 @@ function answersIn(form: Form, prefix: string, faults: Refused[]): Map<number, P
 
 /** POST …/points/:rank/vote: `mode`, `group-<rank>` and `seat-<number>` for the exceptions, `proclaim`. */
 export const voteForm = declareForm({
-  load: async (visit): Promise<Place> => {
-    const sitting = await namedSittingOf(visit, 'presence.note');
-    return { sitting, item: found(itemAt(sitting, rankOf(visit))) };
-  },
+  load: placeOf,
   form: ({ lang }, place) => {
     const w = inLang(rollCallWords, lang);
     const { sitting, item } = place;
@@ -136,11 +141,57 @@ export const voteForm = declareForm({
   back: (_visit, { sitting }) => addressOf(sitting, '/secretariat'),
 });
 
+/** The same address with `mode=secret`: `envelopes`, a count for each pile, and in `seats` those who did not vote. */
+export const paperForm = declareForm({
+  load: placeOf,
+  form: ({ lang }, { sitting, item }) => {
+    const w = inLang(rollCallWords, lang);
+    const count = (name: string, label: string): Question => ({ kind: 'number', name, label });
+    const piles = pilesOf(item).map(({ field, choice, candidate }) =>
+      count(field, choice === 'candidate' ? (candidate?.name ?? '') : w[choice]),
+    );
+    const voters = votersOn(sitting, item).map(({ seat }) => seat);
+    const ticks = memberTicks(lang, w.notVoting, voters);
+    return {
+      path: addressOf(sitting, `/points/${item.rank}/vote`),
+      hidden: { mode: 'secret' },
+      data: { members: 'yes', paper: 'yes' },
+      questions: [
+        count('envelopes', w.envelopes),
+        ...piles,
+        { kind: 'group', name: 'notVoting', label: w.notVoting, folded: true, questions: ticks },
+      ],
+      values: { blank: '0', null: '0' },
+      button: w.save,
+    };
+  },
+  act: async ({ ctx, viewer, lang }, { sitting, item }, { form, once }) => {
+    const done = await enterVote(ctx, viewer, {
+      slug: sitting.slug,
+      rank: item.rank,
+      mode: 'secret',
+      envelopes: countIn(form.text('envelopes')),
+      counts: new Map(pilesOf(item).map(({ field }) => [field, countIn(form.text(field))])),
+      notVoting: seatNumbersIn(form),
+      once,
+    });
+    return withLaw(done, lang);
+  },
+  refusals: {},
+  back: (_visit, { sitting }) => addressOf(sitting, '/secretariat'),
+});
+
+/** The mode of the form that the desk shows for this item. */
+function entryMode(sitting: SittingNow, item: ItemNow): VoteNow['mode'] | undefined {
+  return isSecretBallot(sitting, item) ? 'secret' : spokenModes(sitting, item)[0];
+}
+
 /** The item whose vote the clerk can enter now, if any. */
 export function itemToEnter(visit: Visit, sitting: SittingNow): ItemNow | null {
   const item = nextToVote(sitting);
-  if (!item || entryRefusals(sitting, item, askingOf(sitting, visit.viewer, item)).length > 0) return null;
-  return spokenModes(sitting, item).length > 0 ? item : null;
+  const mode = item && entryMode(sitting, item);
+  if (!item || !mode) return null;
+  return entryRefusals(sitting, item, askingOf(sitting, visit.viewer, item), mode).length > 0 ? null : item;
 }
 
 export function VoteEntry({ visit, sitting, item }: Place & { readonly visit: Visit }): VNode {
@@ -150,16 +201,23 @@ export function VoteEntry({ visit, sitting, item }: Place & { readonly visit: Vi
   const excluded = [...recused, ...idle.map((one) => one.grantorId)].map((id) =>
     nameOfSeat(sitting, id, lang),
   );
+  const isPaper = isSecretBallot(sitting, item);
+  const entry = isPaper ? paperForm : voteForm;
   return (
-    <section class="panel stack roll" data-gap="small" data-state="live" aria-labelledby="vote-title">
+    <section
+      class={isPaper ? 'panel stack' : 'panel stack roll'}
+      data-gap="small"
+      data-state="live"
+      aria-labelledby="vote-title"
+    >
       <h2 class="panel-title" id="vote-title">
         {itemHeading(item, lang)}
       </h2>
       <p>
-        {voiceWords.countRoom[lang](own.length, represented.length)} {w.lead}{' '}
+        {voiceWords.countRoom[lang](own.length, represented.length)} {isPaper ? w.paperLead : w.lead}{' '}
         {excluded.length > 0 && <strong>{w.recused(excluded.join(', '))}</strong>}
       </p>
-      <voteForm.Form visit={visit} thing={{ sitting, item }} />
+      <entry.Form visit={visit} thing={{ sitting, item }} />
     </section>
   );
 }

@@ -26,6 +26,7 @@ import { CandidateVotes, NominationCandidates, RoundRule } from '../nominations/
 import { nominationWords } from '../nominations/messages.ts';
 import { quorumCountNow } from '../sittings/checks.rules.ts';
 import { debateWords } from '../sittings/debate.messages.ts';
+import { withPublicNames } from '../sittings/names.page.ts';
 import { followedSittingOf, keepsDesk, liveOf } from '../sittings/request.page.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 import { videoWords } from '../video/messages.ts';
@@ -97,6 +98,8 @@ function RoundVotes({ visit, item, vote }: HallNominationProps & { vote: VoteNow
           {vote.mode === 'secret' ? w.blanks : w.abstentions}
           {lang === 'fr' ? '\u00a0: ' : ': '}
           {vote.mode === 'secret' ? counted.blank : counted.abstain}
+          {counted.null > 0 &&
+            `, ${w.nulls.toLocaleLowerCase(lang)}${lang === 'fr' ? '\u00a0' : ''}: ${counted.null}`}
         </p>
       )}
     </div>
@@ -296,8 +299,11 @@ function Result({ visit, sitting, scene }: HallMainProps<SceneOf<'counted' | 'pr
 
 /** GET /conseil/seances/:slug/ecran: what the hall looks at, one thing at a time, read from the last row. */
 export const showHall: Screen = async (visit) => {
-  const sitting = publicSitting(await followedSittingOf(visit));
-  if (closedSessionNow(sitting)) return drawClosedHall(visit, sitting);
+  const stored = publicSitting(await followedSittingOf(visit));
+  if (closedSessionNow(stored)) return drawClosedHall(visit, stored);
+  // The screen reloads at every ballot, and then names nobody but the author of an amendment.
+  const now = hallScene(stored);
+  const sitting = now.kind === 'ballot' && !now.item.amends ? stored : await withPublicNames(visit, stored);
   const code = await codeForHall(visit, sitting);
   const w = inLang(councilWords, visit.lang);
   const scene = hallScene(sitting);

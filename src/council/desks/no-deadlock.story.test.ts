@@ -18,6 +18,12 @@ const moves: readonly (readonly ['clerk' | 'president', string, Record<string, s
   ['president', 'points/1001/scrutin', { mode: 'public' }],
   ['president', 'huis-clos', { by: 'president', for: '6', against: '0', abstain: '0' }],
   ['president', 'suspension', {}],
+  ['clerk', 'demandes', { rank: '1', seats: '2-4', wanted: 'secret' }],
+  [
+    'clerk',
+    'points/1/vote',
+    { mode: 'secret', envelopes: '6', blank: '1', null: '1', for: '2', against: '2' },
+  ],
 ];
 
 onPeople('after random steps, the buttons of the clerk’s desk alone close the sitting', async (world) => {
@@ -26,11 +32,16 @@ onPeople('after random steps, the buttons of the clerk’s desk alone close the 
   await accepted(clerk, `${base}/presences`, { arrived: 'all' });
   for (const path of ['ouverture', 'points/1/ouverture']) await accepted(clerk, `${base}/${path}`);
   const walks = fc.sample(fc.shuffledSubarray([...moves], { minLength: 7 }), { numRuns: 6, seed: 26 });
+  // A paper count needs its request first, which a shuffle seldom gives.
+  walks.push([...moves.slice(-2), ...moves.slice(0, -2)]);
+  let paperCounts = 0;
   for (const walk of walks) {
     await runSql(world, 'savepoint walk');
     for (const [who, path, fields] of walk) {
       const body = new URLSearchParams(fields);
-      assert.ok((await people[who].raw(`${base}/${path}`, { method: 'POST', body })).status < 500, path);
+      const { status } = await people[who].raw(`${base}/${path}`, { method: 'POST', body });
+      assert.ok(status < 500, path);
+      if (fields['envelopes'] && status === 303) paperCounts += 1;
     }
     let desk = await clerk.get(`${base}/secretariat`);
     for (const ending of ['/annulation', '/report', '/levee']) {
@@ -45,4 +56,5 @@ onPeople('after random steps, the buttons of the clerk’s desk alone close the 
     // The sitting is cached by its version, which the next walk would otherwise use again.
     await runSql(world, `update council.sitting set version = version + 100`);
   }
+  assert.ok(paperCounts > 0);
 });

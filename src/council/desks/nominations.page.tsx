@@ -24,7 +24,7 @@ import { nominationWords } from '../nominations/messages.ts';
 import { simulateRound } from '../rehearsal/simulate.actions.ts';
 import { RefusalNotice } from '../sittings/act-button.component.tsx';
 import { MemberPicker } from '../sittings/member-picker.component.tsx';
-import { withNames } from '../sittings/names.page.ts';
+import { namedSittingOf, withNames } from '../sittings/names.page.ts';
 import { addressOf, liveOf, onceOf, ownSittingOf, rankOf } from '../sittings/request.page.ts';
 import type { SittingActed } from '../sittings/transaction.actions.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
@@ -310,16 +310,18 @@ export const postNomination: Screen = async (visit) => {
   return answer(visit, await declareNomination(visit.ctx, visit.viewer, given), typed);
 };
 
-/** POST /conseil/seances/:slug/candidatures: `rank`, `name`, `seat`, `born`, the last two blank when not known. */
+/** POST /conseil/seances/:slug/candidatures: `rank`, `name`, `seat`, `born`, the last two blank when not known. A member needs no `name`. */
 export const postCandidacy: Screen = async (visit) => {
   const form = await visit.form();
   const names = ['rank', 'name', 'seat', 'born'];
   const typed: Typed = Object.fromEntries(names.map((name) => [name, form.text(name)]));
+  const seat = form.text('seat') === '' ? null : numberIn(form.text('seat'));
+  const { seats } = await namedSittingOf(visit, 'presence.note');
   const given = {
     ...(await headOf(visit)),
     rank: numberIn(form.text('rank')),
-    name: folded(form.text('name')),
-    seat: form.text('seat') === '' ? null : numberIn(form.text('seat')),
+    name: folded(form.text('name')) || (seats.find((one) => one.number === seat)?.name ?? ''),
+    seat,
     born: birthTyped(form.text('born')),
   };
   return answer(visit, await noteCandidacy(visit.ctx, visit.viewer, given), typed);

@@ -1,3 +1,4 @@
+import { byField } from '#kit/forms/declare-form.tsx';
 import type { Method, Route } from '#kit/http/route.ts';
 import { at, everybody, those } from '#kit/http/route-line.ts';
 import type { Screen } from '#kit/http/visit.ts';
@@ -42,7 +43,7 @@ import {
   showGroupTimes,
 } from './debate-forms.page.tsx';
 import { showChairDesk, showSecretariat } from './desks.page.tsx';
-import { voteForm } from './enter-vote.page.tsx';
+import { paperForm, voteForm } from './enter-vote.page.tsx';
 import { showHall } from './hall.page.tsx';
 import {
   postBallot,
@@ -84,6 +85,11 @@ const code = those(debatePermissions, 'presence_code.draw');
 const floor = those(debatePermissions, 'floor.ask');
 const base = '/conseil/seances/:slug';
 
+const postWholeVote = byField('mode', {
+  secret: paperForm.postOn(showSecretariat),
+  '': voteForm.postOn(showSecretariat),
+});
+
 function chaired(method: Method, path: string, screen: Screen): Route {
   return at(method, base + path, those(councilPermissions, 'sitting.chair'), forChair(screen));
 }
@@ -107,7 +113,7 @@ export const deskRoutes = (recount: Recount): readonly Route[] => [
   at('POST', `${base}/demandes`, clerk, postRequests),
   at('POST', `${base}/presidence`, clerk, postItemChair),
   at('POST', `${base}/natures`, clerk, postItemKind),
-  at('POST', `${base}/points/:rank/vote`, clerk, voteForm.postOn(showSecretariat)),
+  at('POST', `${base}/points/:rank/vote`, clerk, postWholeVote),
   chaired('POST', '/points/:rank/compte', postCount),
   chaired('POST', '/ouverture', postSittingOpening),
   chaired('POST', '/suspension', postSittingSuspension),

@@ -395,6 +395,9 @@ export type RefusalCode =
   | 'CHAIR_MISSING'
   | 'REASON_TOO_LONG'
   | 'VOTE_ALREADY_STARTED'
+  | 'ENVELOPES_NOT_VOTERS'
+  | 'PAPERS_NOT_ENVELOPES'
+  | 'CHAIR_ONLY'
   | 'NO_VOICE'
   | 'ITEM_UNKNOWN'
   | 'KIND_UNKNOWN';
@@ -517,6 +520,9 @@ const own: Readonly<Record<Exclude<RefusalCode, CouncilRefusal>, Article | null>
   CHAIR_MISSING: order,
   REASON_TOO_LONG: null,
   VOTE_ALREADY_STARTED: null,
+  ENVELOPES_NOT_VOTERS: null,
+  PAPERS_NOT_ENVELOPES: null,
+  CHAIR_ONLY: null,
   NO_VOICE: voteInPerson,
   ITEM_UNKNOWN: null,
   KIND_UNKNOWN: null,

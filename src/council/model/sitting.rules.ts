@@ -259,7 +259,7 @@ export interface SeatNow {
   readonly id: string;
   readonly number: number;
   readonly personId: string;
-  /** On the desks only: see `withNames`. */
+  /** Only after `withNames`. */
   readonly name?: string | undefined;
   readonly groupId: string;
   /** The substitute named for this seat on the day of the sitting (L5211-6 CGCT); null when there is none. */

@@ -35,8 +35,8 @@ export const nominationWords = {
   },
   name: { fr: 'Nom du candidat', en: 'Candidate’s name' },
   nameHint: {
-    fr: 'Le nom sera lu en séance. Pour une femme, commencez par « Mme » : le texte sera accordé au féminin.',
-    en: 'As it will be read out. For a woman, start with “Mme” so that the French wording is feminine.',
+    fr: 'Le nom sera lu en séance. Pour une femme, commencez par « Mme » : le texte sera accordé au féminin. Pour un membre, vous pouvez laisser vide.',
+    en: 'As it will be read out. For a woman, start with “Mme” so that the French wording is feminine. For a member, you can leave it blank.',
   },
   seatNumber: {
     fr: 'Membre de l’assemblée, si c’en est un',

@@ -18,6 +18,7 @@ export interface NominationResult {
   /** In the order of the ballot. */
   readonly candidates: readonly { readonly name: string; readonly votes: number }[];
   readonly blank: number;
+  readonly spoilt?: number;
   readonly abstain: number;
   readonly notTakingPart: number;
 }
@@ -65,11 +66,12 @@ function frenchNobody({ majority, round }: NominationResult): string {
   return `la majorité absolue étant de ${numberWords(majority, 'feminine')} voix`;
 }
 
-function frenchPapers({ blank, abstain, notTakingPart }: NominationResult): string[] {
+function frenchPapers({ blank, spoilt = 0, abstain, notTakingPart }: NominationResult): string[] {
   const said = (count: number, gender: 'masculine' | 'feminine', one: string, many: string) =>
     count === 0 ? [] : [`${numberWords(count, gender)} ${count > 1 ? many : one}`];
   return [
     ...said(blank, 'masculine', 'vote blanc', 'votes blancs'),
+    ...said(spoilt, 'masculine', 'vote nul', 'votes nuls'),
     ...said(abstain, 'feminine', 'abstention', 'abstentions'),
     ...said(
       notTakingPart,
@@ -132,11 +134,12 @@ function englishRound(result: NominationResult): string {
   ].join('; ');
 }
 
-function englishPapers({ blank, abstain, notTakingPart }: NominationResult): string[] {
+function englishPapers({ blank, spoilt = 0, abstain, notTakingPart }: NominationResult): string[] {
   const said = (count: number, one: string, many: string) =>
     count === 0 ? [] : [`${count} ${count > 1 ? many : one}`];
   return [
     ...said(blank, 'blank vote', 'blank votes'),
+    ...said(spoilt, 'spoilt vote', 'spoilt votes'),
     ...said(abstain, 'abstention', 'abstentions'),
     ...said(notTakingPart, 'member not taking part', 'members not taking part'),
   ];
@@ -175,6 +178,7 @@ export function proposedRound(
       majority: answer.majority,
       candidates: vote.candidates.map(({ name, votes }) => ({ name, votes: votes ?? 0 })),
       blank: counted.blank,
+      spoilt: counted.null,
       abstain: counted.abstain,
       notTakingPart: counted.notTakingPart,
     }),

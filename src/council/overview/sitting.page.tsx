@@ -45,6 +45,7 @@ import { type SittingDeadlines, sittingDeadlines } from '../publication/queries.
 import { preparingWords } from '../publication/register.messages.ts';
 import { replayWords } from '../replay/messages.ts';
 import { itemHeading } from '../sittings/item.component.tsx';
+import { withPublicNames } from '../sittings/names.page.ts';
 import { followedSittingOf, liveOf } from '../sittings/request.page.ts';
 import { Broadcast } from '../video/broadcast.component.tsx';
 import { Derived } from '../votes/ordinary-count.component.tsx';
@@ -52,8 +53,8 @@ import { VoteResult } from '../votes/result.component.tsx';
 import { EarlierRounds } from '../votes/round-result.component.tsx';
 
 /**
- * The secretaries of a sitting, then what remains of it once closed: list, minutes, deadlines. Seats are numbered here
- * as everywhere on this page; minutes name the members of a real sitting. Before the opening, only the texts.
+ * The secretaries of a sitting, then what remains of it once closed: list, minutes, deadlines.
+ * Before the opening, only the texts.
  */
 export function AfterSitting({
   visit,
@@ -81,7 +82,10 @@ export function AfterSitting({
       </p>
     );
   if (state === 'drafted' || state === 'convened' || state === 'cancelled') return null;
-  const named = secretaries.map((seat) => ({ seat, name: null }));
+  const named = secretaries.map((seat) => ({
+    seat,
+    name: sitting.seats.find((one) => one.number === seat)?.name ?? null,
+  }));
   const readable = after?.minutes === 'published' || mine('minutes.read');
   const links = [
     { path: `${base}/deliberations-examinees`, label: w.listed, shown: after !== null },
@@ -244,7 +248,7 @@ export function SittingFiles({ visit, sitting }: { visit: Visit; sitting: Sittin
 /** GET /conseil/seances/:slug: what anybody may follow: agenda, quorum, debate, ballot under way, proclaimed results. */
 export const showSitting: Screen = async (visit: Visit) => {
   if (visit.params['slug']?.endsWith('.ics')) return showSittingCalendar(visit);
-  const sitting = publicSitting(await followedSittingOf(visit));
+  const sitting = await withPublicNames(visit, publicSitting(await followedSittingOf(visit)));
   const convocation = await findConvocation(visit.ctx, sitting.id);
   const w = inLang(councilWords, visit.lang);
   if (closedSessionNow(sitting)) return drawClosed(visit, sitting);

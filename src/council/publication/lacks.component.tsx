@@ -1,5 +1,7 @@
 import type { VNode } from 'preact';
+import { mayWithAny } from '#kit/context/viewer.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { deliberationPermissions } from '../core/permissions.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { type ExtractDetails, type Lack, lacksOf } from './extract.rules.ts';
 import { preparingWords } from './register.messages.ts';
@@ -17,7 +19,9 @@ export function Lacks({ visit, act, details }: Props): VNode {
   if (lacks.length === 0) return <p>{preparingWords.ready[visit.lang]}</p>;
   const sitting = act.sitting?.slug ?? '';
   const text = textPath(sitting, details.itemId);
-  const number = `/conseil/deliberations/${act.slug}/numero`;
+  const { organisationId } = act.assembly;
+  const mayNumber = mayWithAny(visit.viewer, deliberationPermissions, 'deliberation.number', organisationId);
+  const number = mayNumber ? `/conseil/deliberations/${act.slug}/numero` : null;
   const paths: Readonly<Record<Lack, string | null>> = {
     number,
     matter: number,

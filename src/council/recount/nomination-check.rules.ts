@@ -195,6 +195,7 @@ function* resultDifferences(
     majority,
     candidates: votes.map((one) => ({ name: name(one.candidate), votes: one.votes })),
     blank: counted.blank,
+    spoilt: counted.null,
     abstain: counted.abstain,
     notTakingPart: counted.notTakingPart,
   });

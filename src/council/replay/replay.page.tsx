@@ -9,6 +9,7 @@ import { councilWords } from '../model/messages.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import { seatVotes } from '../model/vote-count.rules.ts';
 import { findHeldSitting } from '../sittings/history.queries.ts';
+import { withPublicNames } from '../sittings/names.page.ts';
 import { quorumSentence } from '../sittings/quorum-alarm.rules.ts';
 import { addressOf } from '../sittings/request.page.ts';
 import { Hemicycle } from '../votes/hemicycle.component.tsx';
@@ -122,7 +123,8 @@ function PublicVote({ lang, sitting, step }: { lang: Lang; sitting: SittingNow; 
 
 /** GET /conseil/seances/:slug/rejeu?etape=17: a closed sitting told again, one step at a time, by links alone. */
 export const showReplay: Screen = async (visit) => {
-  const { sitting } = found(await findHeldSitting(visit.ctx, visit.params['slug'] ?? ''));
+  const held = found(await findHeldSitting(visit.ctx, visit.params['slug'] ?? ''));
+  const sitting = await withPublicNames(visit, held.sitting);
   const w = inLang(replayWords, visit.lang);
   const steps = sitting.state === 'closed' ? replaySteps(sitting) : [];
   return page(visit, {

@@ -28,5 +28,7 @@ export function askingOf(sitting: SittingNow, viewer: Viewer, item: ItemNow | nu
     role: roleIn(sitting, viewer),
     quorum: quorumCountNow(sitting, item),
     chairMissing: chairOf(sitting, item ?? chairedItem(sitting)) === null,
+    // The secretariat of an expert committee is the office that asks for its opinion and writes it.
+    chairOnly: sitting.assembly.openTo === 'members' && !sitting.personalVotes,
   };
 }

@@ -5,7 +5,7 @@ import type { ItemNow, SittingNow } from '../model/sitting.rules.ts';
 import { amendmentName } from './item.rules.ts';
 import { ownSittingOf } from './request.page.ts';
 
-/** The sitting with the names of its members, speakers and authors of amendments. For its own assembly's pages only. */
+/** The sitting with the names of its members, speakers and authors of amendments. */
 export async function withNames(visit: Visit, sitting: SittingNow): Promise<SittingNow> {
   const people = sitting.seats.flatMap((seat) => [seat.personId, seat.substitute?.personId ?? '']);
   const [cards, hidden] = await Promise.all([personCards(visit.ctx, people), hiddenFromDemo(visit)]);
@@ -34,6 +34,11 @@ export async function withNames(visit: Visit, sitting: SittingNow): Promise<Sitt
     };
   };
   return { ...sitting, seats, items: sitting.items.map(named) };
+}
+
+/** The same for the hall screen and public pages. A rehearsal keeps seat numbers, since its votes may be simulated. */
+export async function withPublicNames(visit: Visit, sitting: SittingNow): Promise<SittingNow> {
+  return sitting.standing === 'real' ? withNames(visit, sitting) : sitting;
 }
 
 /** The sitting of the address with its names, for somebody who may do this in its assembly. */

@@ -13,6 +13,7 @@ import {
   type VoteNow,
   withAmendments,
 } from '../model/sitting.rules.ts';
+import { entryRefusals } from '../votes/roll-call.rules.ts';
 import { itemChecks } from './checks.rules.ts';
 import { askingOf } from './conduct.rules.ts';
 import { offeredSteps, sittingSteps } from './steps.rules.ts';
@@ -77,6 +78,11 @@ function changed(sitting: SittingNow, id: string, change: Partial<ItemNow>): Sit
   return { ...sitting, items: sitting.items.map(apply) };
 }
 
+const tallies = [2, 3].map((forA) => [
+  { id: 'a', votes: forA },
+  { id: 'b', votes: 2 },
+]);
+
 /** Every step that this person may take, with the sitting that follows. */
 function* stepsOf(sitting: SittingNow, viewer: Viewer): Generator<[string, SittingNow]> {
   for (const step of sittingSteps(sitting, viewer.acting?.role ?? null, now))
@@ -91,12 +97,14 @@ function* stepsOf(sitting: SittingNow, viewer: Viewer): Generator<[string, Sitti
       offeredSteps(ballotStates, vote.state, {}, asking).some(
         (step) => step.event === event && step.refusals.length === 0,
       );
+    const isSecret = one.nomination && one.state === 'under_discussion';
+    if (isSecret && entryRefusals(sitting, one, askingOf(sitting, clerk, one), 'secret').length === 0)
+      for (const candidates of tallies) {
+        const counted = { number: one.votes.length + 1, state: 'closed', count: {}, candidates } as VoteNow;
+        yield ['paper_count', changed(sitting, one.id, { state: 'voting', votes: [...one.votes, counted] })];
+      }
     if (allows('close'))
-      for (const forA of [2, 3]) {
-        const candidates = [
-          { id: 'a', votes: forA },
-          { id: 'b', votes: 2 },
-        ];
+      for (const candidates of tallies) {
         yield [
           'close_vote',
           changed(sitting, one.id, { votes: withVote({ state: 'closed', count: {}, candidates }) }),
@@ -185,6 +193,7 @@ test('from every state of a random walk, the clerk alone can close the sitting',
   for (const event of [
     'suspend',
     'close_vote',
+    'paper_count',
     'annul_vote',
     'proclaim',
     'proclaim_round',

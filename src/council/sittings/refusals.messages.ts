@@ -474,6 +474,18 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     fr: 'Des voix sont déjà enregistrées pour ce scrutin. Terminez-le, ou annulez-le pour saisir le vote.',
     en: 'Votes are already recorded in this ballot. Finish it, or cancel it to enter the vote.',
   },
+  ENVELOPES_NOT_VOTERS: {
+    fr: 'Le nombre d’enveloppes diffère du nombre de votants. Recomptez, vérifiez les présences ou cochez les membres qui n’ont pas voté.',
+    en: 'The number of envelopes differs from the number of voters. Count again, check attendance or tick the members who did not vote.',
+  },
+  PAPERS_NOT_ENVELOPES: {
+    fr: 'Le total des bulletins diffère du nombre d’enveloppes. Recomptez : une enveloppe vide compte comme un bulletin blanc.',
+    en: 'The papers do not add up to the number of envelopes. Count again: an empty envelope counts as a blank paper.',
+  },
+  CHAIR_ONLY: {
+    fr: 'Dans ce comité, seul le président de séance peut constater une décision. Demandez-lui de le faire depuis son bureau.',
+    en: 'In this committee only the chair can record a decision. Ask them to do it from their desk.',
+  },
   NO_VOICE: {
     fr: 'Ce membre ne vote pas sur ce point : il est absent sans pouvoir, ou en déport.',
     en: 'This member has no vote on this item: they are absent without a proxy, or recused.',

@@ -114,6 +114,7 @@ const chairDecisions: ReadonlySet<string> = new Set([
   'vote.opened',
   'count.entered',
   'roll_call.entered',
+  'paper_count.entered',
   'vote.closed',
   'vote.annulled',
   'vote.proclaimed',

@@ -171,7 +171,7 @@ export type BallotRow =
   | {
       readonly mode: 'secret';
       readonly voter: CouncilTables['council.secret_voter'];
-      readonly choice: BallotChoice;
+      readonly choice: BallotChoice | 'null';
       /** Whom a nomination’s ballot names; null for any other choice. */
       readonly candidacyId: string | null;
     };

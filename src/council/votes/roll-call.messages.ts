@@ -24,6 +24,14 @@ export const rollCallWords = {
   },
   save: { fr: 'Enregistrer et vérifier', en: 'Save and check' },
   proclaim: { fr: 'Enregistrer et proclamer', en: 'Save and announce' },
+  paperLead: {
+    fr: 'Scrutin secret sur papier : saisissez le dépouillement.',
+    en: 'Secret ballot on paper: enter the count.',
+  },
+  envelopes: { fr: 'Enveloppes', en: 'Envelopes' },
+  blank: { fr: 'Bulletins blancs', en: 'Blank papers' },
+  null: { fr: 'Bulletins nuls', en: 'Spoilt papers' },
+  notVoting: { fr: 'Membres qui n’ont pas voté', en: 'Members who did not vote' },
   otherWays: {
     fr: 'Vote électronique ou décompte sans noms',
     en: 'Electronic vote, or a count without names',

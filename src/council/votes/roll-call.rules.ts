@@ -10,6 +10,7 @@ import {
   type SittingNow,
   type VoteNow,
 } from '../model/sitting.rules.ts';
+import { votedSeatIds } from '../model/vote-count.rules.ts';
 import { itemChecks } from '../sittings/checks.rules.ts';
 import { type Asking, takeStep } from '../sittings/steps.rules.ts';
 import { callableModes } from './callable-modes.rules.ts';
@@ -66,16 +67,23 @@ export function needsOpening(item: ItemNow): boolean {
 }
 
 /** Why the clerk cannot enter the whole vote on this item now. */
-export function entryRefusals(sitting: SittingNow, item: ItemNow, asking: Asking): readonly Refused[] {
+export function entryRefusals(
+  sitting: SittingNow,
+  item: ItemNow,
+  asking: Asking,
+  mode: VoteNow['mode'],
+): readonly Refused[] {
   // The secretariat of an investment committee proposes the awards, so it never enters a member's vote.
   if (sitting.personalVotes) return [{ code: 'PERSONAL_VOTES_ONLY' }];
-  if (item.nomination) return [{ code: 'NOMINATION_BY_PAPER' }];
+  if (asking.chairOnly) return [{ code: 'CHAIR_ONLY' }];
+  if (item.nomination && mode !== 'secret') return [{ code: 'NOMINATION_BY_PAPER' }];
   if (sitting.state !== 'opened') return [{ code: 'SITTING_NOT_OPEN' }];
   if (asking.chairMissing) return [{ code: 'CHAIR_MISSING' }];
   if (item.state === 'voting') {
     const vote = lastVote(item);
     if (vote?.state !== 'open') return [{ code: 'BALLOT_NOT_OPEN' }];
-    return vote.entered || vote.ballots.length > 0 ? [{ code: 'VOTE_ALREADY_STARTED' }] : [];
+    if (vote.mode !== mode) return [{ code: 'EVENT_NOT_ALLOWED' }];
+    return vote.entered || votedSeatIds(vote).size > 0 ? [{ code: 'VOTE_ALREADY_STARTED' }] : [];
   }
   const [table, checks] = [statesOf(item), itemChecks(sitting, item)];
   const opened = needsOpening(item) ? takeStep(table, item.state, 'open', checks, asking) : null;

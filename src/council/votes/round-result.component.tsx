@@ -88,6 +88,7 @@ function RoundFacts({
     [w.cast, cast],
     [w.needed, answerOf(item, vote)?.majority ?? w.noCast],
     ...(vote.mode === 'secret' ? ([[w.blanks, counted.blank]] as const) : []),
+    ...(counted.null > 0 ? ([[w.nulls, counted.null]] as const) : []),
     ...(vote.mode === 'public' || counted.abstain > 0 ? ([[w.abstentions, counted.abstain]] as const) : []),
     [w.notTakingPart, counted.notTakingPart],
   ] as const;

@@ -425,3 +425,21 @@ story('a session that invited nobody says so, and never that experts accepted', 
   assert.match(text, /aucune invitation pour cette session/);
   assert.doesNotMatch(text, /accepté/);
 });
+
+story('the office cannot make the committee’s decision without its chair', async (world) => {
+  await openSession(world);
+  await onSitting(world);
+  const hall = await openCommittee(world, 4);
+  const office = hall.secretary;
+  const post = async (step: string, fields = {}) =>
+    (await office.post(`${hall.base}/points/1/${step}`, fields)).status;
+  assert.equal(await post('vote', { mode: 'ordinary', proclaim: 'yes' }), 422);
+  assert.equal(await post('ouverture'), 200);
+  assert.equal(await post('vote', { mode: 'public' }), 422);
+  assert.equal(await post('prise-acte'), 422);
+  assert.equal(await post('scrutin', { mode: 'ordinary' }), 200);
+  assert.equal(await post('compte', { against: '0', abstain: '0', notTakingPart: '0', close: 'yes' }), 200);
+  assert.equal(await post('proclamation'), 422);
+  assert.match((await office.get(`${hall.base}/secretariat`)).text, /seul le président de séance peut/);
+  assert.match((await hall.press('Proclamer le résultat du point 1')).text, /Adopté/);
+});

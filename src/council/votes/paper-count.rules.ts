@@ -1,0 +1,56 @@
+import type { Refused } from '../model/refusals.rules.ts';
+import { type ItemNow, lastVote, type SittingNow, standing } from '../model/sitting.rules.ts';
+import { callableModes } from './callable-modes.rules.ts';
+import { type Voter, votersOn } from './roll-call.rules.ts';
+
+/** The papers that say the same thing. `field` is the name of their count in the form. */
+export interface Pile {
+  readonly field: string;
+  readonly choice: 'for' | 'against' | 'candidate' | 'blank' | 'null';
+  readonly candidate: { readonly id: string; readonly name: string } | null;
+}
+
+/** What the tellers counted in a secret ballot on paper. A count that is not a whole number is null. */
+export interface PaperCount {
+  readonly envelopes: number | null;
+  /** By the field of each pile. */
+  readonly counts: ReadonlyMap<string, number | null>;
+  /** The seats that have a vote and put no envelope in the box. */
+  readonly notVoting: readonly number[];
+}
+
+export function isSecretBallot(sitting: SittingNow, item: ItemNow): boolean {
+  if (item.state === 'voting') return lastVote(item)?.mode === 'secret';
+  return callableModes(sitting, item).secret.length === 0;
+}
+
+export function pilesOf(item: ItemNow): Pile[] {
+  const pile = (choice: Pile['choice']): Pile => ({ field: choice, choice, candidate: null });
+  const candidates = item.state === 'voting' ? (lastVote(item)?.candidates ?? []) : standing(item.nomination);
+  const cast = item.nomination
+    ? candidates.map(
+        (candidate): Pile => ({ field: `votes-${candidate.id}`, choice: 'candidate', candidate }),
+      )
+    : [pile('for'), pile('against')];
+  return [pile('blank'), pile('null'), ...cast];
+}
+
+/** Those who put an envelope in the box, in person or by proxy. */
+export function paperVoters(sitting: SittingNow, item: ItemNow, { notVoting }: PaperCount): Voter[] {
+  return votersOn(sitting, item).filter(({ seat }) => !notVoting.includes(seat.number));
+}
+
+/** Voters, envelopes and papers must be the same number: no difference is filled in. */
+export function* paperRefusals(sitting: SittingNow, item: ItemNow, count: PaperCount): Generator<Refused> {
+  const voters = paperVoters(sitting, item, count).length;
+  if (voters + count.notVoting.length !== votersOn(sitting, item).length)
+    yield { code: 'NO_VOICE', field: 'seats' };
+  if (count.envelopes === null) yield { code: 'COUNTS_INVALID', field: 'envelopes' };
+  else if (count.envelopes !== voters) yield { code: 'ENVELOPES_NOT_VOTERS', field: 'envelopes' };
+  const piles = pilesOf(item).map(({ field }) => ({ field, papers: count.counts.get(field) ?? null }));
+  const unreadable = piles.filter(({ papers }) => papers === null);
+  for (const { field } of unreadable) yield { code: 'COUNTS_INVALID', field };
+  const total = piles.reduce((sum, { papers }) => sum + (papers ?? 0), 0);
+  if (unreadable.length === 0 && count.envelopes !== null && total !== count.envelopes)
+    yield { code: 'PAPERS_NOT_ENVELOPES' };
+}
