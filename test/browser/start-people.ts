@@ -20,7 +20,7 @@ export interface PeopleApp {
   stop(): Promise<void>;
 }
 
-/** `more` gives the parts that need to know the program's address. */
+/** `more` gives the parts that need to know the program's address. With `example: false` the instance is empty. */
 export async function startPeople(more?: (url: string) => Promise<Partial<AppParts>>): Promise<PeopleApp> {
   const source = await openPglite({ folder: null, template: await preparedArchive() });
   const server = createServer();
@@ -38,10 +38,11 @@ export async function startPeople(more?: (url: string) => Promise<Partial<AppPar
     publicUrl: url,
     ...(await more?.(url)),
   };
-  await loadPeopleExample({
-    ...contextOf(parts, nobody),
-    author: { kind: 'system', id: 'example', mandateId: null },
-  });
+  if (parts.example)
+    await loadPeopleExample({
+      ...contextOf(parts, nobody),
+      author: { kind: 'system', id: 'example', mandateId: null },
+    });
   server.on('request', getRequestListener(createApp(parts)));
   return {
     url,

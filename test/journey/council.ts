@@ -1,12 +1,14 @@
 import type { Journey, User } from './user.ts';
 
-/** From a council that has only its secretariat to an adopted deliberation. Anna also sits and presides. Moves the clock seven days on. */
+const presidentEmail = 'denez@armor.example';
+
+/** From a council that has only its secretariat to an adopted deliberation. Anna is the clerk and Denez presides. Moves the clock seven days on. */
 export async function councilVotes(
   journey: Journey,
   { email = 'anna@armor.example', dossier = 'Armor Numérique, territoire d’innovation' } = {},
 ): Promise<void> {
   const anna = await journey.user('Anna');
-  await seatTheCouncil(anna, email, journey.day());
+  await seatTheCouncil(anna, presidentEmail, journey.day());
   await anna.follow('Mon espace', 'Préparer une séance');
   await anna.submit('Créer le brouillon', {
     'Titre en français': 'Conseil communautaire',
@@ -38,7 +40,7 @@ export async function councilVotes(
   anna.sees(/adopté à l.unanimité/i);
 }
 
-export async function seatTheCouncil(anna: User, email: string, today: string): Promise<void> {
+export async function seatTheCouncil(anna: User, president: string, today: string): Promise<void> {
   await anna.follow('Mon espace', 'Créer l’assemblée');
   await anna.submit('Créer', {
     'Nombre de sièges': '3',
@@ -47,8 +49,8 @@ export async function seatTheCouncil(anna: User, email: string, today: string): 
   });
   const rows = [
     'Numéro de siège;Nom;Groupe;Début;E-mail',
-    `1;Anna;Littoral;${today};${email}`,
-    `2;Denez;Littoral;${today};`,
+    `1;Maël;Littoral;${today};`,
+    `2;Denez;Littoral;${today};${president}`,
     `3;Enora;Littoral;${today};`,
   ];
   await anna.follow('Importer une liste');
@@ -61,5 +63,5 @@ export async function seatTheCouncil(anna: User, email: string, today: string): 
   });
   await anna.submit('Installer ces 3 membres', { 'Créer « Littoral »': true });
   await anna.follow('Mon espace', 'Désigner le président');
-  await anna.submit('Désigner le président', { Membre: 'Anna' });
+  await anna.submit('Désigner le président', { Membre: 'Denez' });
 }

@@ -13,7 +13,7 @@ onEmpty('a new council reaches the rules of 2025 and 2026 by links alone', async
   });
   await setUpSite(journey);
   const anna = await journey.user('Anna');
-  await seatTheCouncil(anna, 'anna@armor.example', journey.day());
+  await seatTheCouncil(anna, 'denez@armor.example', journey.day());
   await anna.follow('Mon espace', 'Préparer une séance');
   await anna.submit('Créer le brouillon', {
     'Titre en français': 'Conseil communautaire',
