@@ -47,7 +47,7 @@ function bold(words: string): string {
 
 /** Without scripts: a live page would redraw between a reading and a click. */
 async function person(name: string): Promise<User> {
-  const page = await browser.newPage({ ...laptop, javaScriptEnabled: false });
+  const page = await browser.newPage({ ...laptop, javaScriptEnabled: false, reducedMotion: 'reduce' });
   const user = new User(name, chromiumWindow(page, app.url), []);
   pages.set(user, page);
   return user;
@@ -66,6 +66,7 @@ async function signIn(user: User, email: string): Promise<User> {
 
 const clerkEmail = 'greffe@exemple.invalid';
 const emailOf = (seat: number) => `membre-${seat}@exemple.invalid`;
+const newcomer = memberName(41);
 const title = 'Conseil de janvier';
 const items = ['Tarifs du port', 'Soutien au numérique', 'Délégué au syndicat'];
 
@@ -115,6 +116,24 @@ async function convene(clerk: User): Promise<void> {
   }
   await clerk.follow(bold('Vérifier et convoquer'));
   await clerk.submit(bold('Convoquer le conseil'));
+}
+
+async function replaceMember(clerk: User): Promise<void> {
+  await clerk.goTo(bold('Membres'));
+  await clerk.follow(memberName(12), bold('Remplacer'));
+  await clerk.submit('Remplacer', {
+    Motif: 'Démission',
+    Nom: newcomer,
+    'Adresse électronique': emailOf(41),
+    Groupe: 'Littoral',
+  });
+  await clerk.follow('Mon espace', bold('1 membre à convoquer'));
+  await clerk.submit(bold('Envoyer la convocation à ces membres'));
+  await clerk.follow('Mon espace');
+  assert.doesNotMatch(clerk.text, /membre à convoquer/);
+  const member = await signIn(withoutBrowser('New member'), emailOf(41));
+  await member.follow('Mon espace', new RegExp(title));
+  member.sees(...items);
 }
 
 /** With scripts, on a laptop: the desk passes axe, and its main button needs no scroll. */
@@ -168,7 +187,7 @@ async function holdVotes(clerk: User, president: User, deputy: User): Promise<vo
   await clerk.submit(check, {
     [bold('Appel nominal (scrutin public)')]: true,
     [memberName(3)]: 'Contre',
-    [memberName(12)]: 'Abstention',
+    [newcomer]: 'Abstention',
   });
   await deputy.follow('Mon espace', 'Siéger', bold('Bureau du président'));
   await deputy.submit(bold('Proclamer le résultat du point 2'));
@@ -189,7 +208,7 @@ async function holdVotes(clerk: User, president: User, deputy: User): Promise<vo
 
 async function publishExtracts(clerk: User): Promise<string[]> {
   await clerk.follow('Page publique', bold('Textes et extraits'));
-  await clerk.submit(bold('Tout publier'), { [bold('Qualité')]: 'vice-président' });
+  await clerk.submit(bold('Tout publier'), { [bold('Qualité')]: 'président' });
   const label = bold('Télécharger les extraits (ZIP)');
   const link = clerk.root.querySelectorAll('a').find((one) => one.text.trim() === label);
   const zip = await clerk.window.fetch(link?.getAttribute('href') ?? '');
@@ -212,9 +231,12 @@ test('a council of 40 goes from a file to numbered extracts', { skip: withoutPdf
   await installCouncil(preparing);
   await convene(preparing);
 
-  clock = new Date('2027-01-21T17:30:00Z').getTime();
+  clock = new Date('2027-01-13T09:00:00Z').getTime();
   const clerk = await signIn(await person('Clerk'), clerkEmail);
-  await openSitting(clerk);
+  await replaceMember(clerk);
+
+  clock = new Date('2027-01-21T17:30:00Z').getTime();
+  await openSitting(await signIn(clerk, clerkEmail));
   const president = await signIn(await person('President'), emailOf(1));
   const deputy = await signIn(await person('Vice-president'), emailOf(2));
   await holdVotes(clerk, president, deputy);
@@ -222,7 +244,11 @@ test('a council of 40 goes from a file to numbered extracts', { skip: withoutPdf
   const extracts = await publishExtracts(clerk);
   const expected = [
     [`Présidence ${memberName(1)}`, 'dix abstentions'],
-    [`Présidence ${memberName(2)}`, `${memberName(30)} (pouvoir à ${memberName(3)}) Contre`],
+    [
+      `Présidence ${memberName(2)}`,
+      `${memberName(30)} (pouvoir à ${memberName(3)}) Contre`,
+      `${newcomer} Abstention`,
+    ],
     [`Présidence ${memberName(2)}`, `${memberName(7)} est élu au premier tour`, 'un vote nul'],
   ];
   assert.equal(extracts.length, items.length);
@@ -236,6 +262,6 @@ test('a council of 40 goes from a file to numbered extracts', { skip: withoutPdf
       ...(expected[index] ?? []),
     ];
     for (const line of lines) assert.ok(text.includes(line), `${line} in ${text}`);
-    assert.doesNotMatch(text, /TOTEM|non connu|siège \d/);
+    assert.doesNotMatch(text, /TOTEM|non connu|Membre 12|siège \d/);
   }
 });
