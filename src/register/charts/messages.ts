@@ -86,7 +86,7 @@ export const mapWords = {
   epci: { fr: 'Intercommunalité (EPCI)', en: 'Group of towns (EPCI)' },
   epciCaption: { fr: 'Par intercommunalité (EPCI)', en: 'By group of towns (EPCI)' },
   epciCommunes: { fr: 'Communes', en: 'Towns' },
-  epciHeld: { fr: 'Avec une organisation', en: 'With an organisation' },
+  epciHeld: { fr: 'Avec une organisation', en: 'Towns with at least one organisation' },
   noEpci: { fr: 'hors intercommunalité', en: 'not in a group of towns' },
   count: { fr: 'Organisations', en: 'Organisations' },
   unplaced: { fr: 'Commune non connue', en: 'Town not known' },

@@ -135,7 +135,7 @@ export const factFormWords = {
   otherKind: { fr: 'Autre ou non connu', en: 'Other or not known' },
   partiesHint: {
     fr: 'Saisissez les organisations, séparées par des points-virgules. Celles de l’annuaire sont liées à leur fiche.',
-    en: 'Organisations, separated by semicolons. Those in the register are linked to their profile.',
+    en: 'Organisations, separated by semicolons. Those in the directory are linked to their profile.',
   },
   country: { fr: 'Pays', en: 'Country' },
   city: { fr: 'Ville', en: 'City' },

@@ -6,7 +6,7 @@ export const settingsWords = {
     en: 'The places that the territory covers. They are shown on its pages and set the area of its map. An organisation located elsewhere stays listed.',
   },
   places: { fr: 'Lieux couverts', en: 'Places covered' },
-  describe: { fr: 'Présentation du registre', en: 'Description of the register' },
+  describe: { fr: 'Présentation du registre', en: 'Description of the directory' },
   describeLead: {
     fr: 'Ces textes accompagnent l’annuaire et ses exports. Sans texte anglais, le texte français est affiché. Sans aucun texte, un texte par défaut est utilisé.',
     en: 'These texts appear with the directory and its exports. If the English is blank, the French is shown. If both are blank, a default text is used.',

@@ -11,7 +11,7 @@ export const comparisonWords = {
     en: 'Between two years for one area, the difference covers only organisations whose figure is known in both years. Their number is shown.',
   },
   rulePlaces: {
-    fr: 'Entre deux périmètres, pour une même année, la différence est calculée si le chiffre est connu pour au moins la moitié des organisations de chacun, et si ces deux taux ont au plus dix points d’écart.',
+    fr: 'Entre deux périmètres, pour une même année, la différence est calculée si le chiffre est connu pour au moins la moitié des organisations de chacun, et si la part des organisations couvertes diffère de dix points au plus.',
     en: 'Between two areas in the same year, a difference is shown only if the figure is known for at least half of the organisations in each, and the two coverage rates are at most ten percentage points apart.',
   },
   ruleBoth: {

@@ -26,7 +26,7 @@ export const dashboardWords = {
   listed: { fr: 'Organisations listées', en: 'Organisations listed' },
   listedDefinition: {
     fr: 'Organisations inscrites aujourd’hui au registre dans ce périmètre. Le registre n’est pas exhaustif.',
-    en: 'Organisations currently listed in this area. The register is not exhaustive.',
+    en: 'Organisations currently listed in this area. The directory is not exhaustive.',
   },
   organisations: { fr: 'organisations', en: 'organisations' },
   active: { fr: 'Organisations en activité', en: 'Active organisations' },
@@ -81,7 +81,7 @@ export const dashboardWords = {
   within: { fr: 'Périmètre', en: 'Scope' },
   sources: { fr: 'Sources', en: 'Sources' },
   noSource: { fr: 'aucune pour l’instant', en: 'none yet' },
-  ownSource: { fr: 'les fiches du registre', en: 'the register’s profiles' },
+  ownSource: { fr: 'les fiches du registre', en: 'the directory’s profiles' },
   readOn: { fr: 'Dernière mise à jour', en: 'Last updated' },
   registerOn: { fr: 'Registre au', en: 'Register as of' },
   behind: { fr: 'Voir le détail', en: 'See the details' },
@@ -135,11 +135,11 @@ export const dashboardWords = {
   },
   publishedNote: {
     fr: 'Ces chiffres ne viennent pas du registre. Chacun a son périmètre, sa source et sa date. Ils ne sont jamais additionnés, ni entre eux ni avec ceux du registre.',
-    en: 'These figures do not come from the register. Each has its own scope, source and date. They are never added to each other or to the register’s totals.',
+    en: 'These figures do not come from the directory. Each has its own scope, source and date. They are never added to each other or to the directory’s totals.',
   },
   ours: {
     fr: (name: string, said: string) => `Dans le registre : ${name}, ${said}.`,
-    en: (name: string, said: string) => `In the register: ${name}, ${said}.`,
+    en: (name: string, said: string) => `In the directory: ${name}, ${said}.`,
   },
   placesFact: {
     fr: (count: number, text: string) =>
@@ -159,7 +159,7 @@ export const dashboardWords = {
     fr: (text: string) =>
       `Le périmètre « ${text} » n’existe pas ou ne contient aucune organisation : tout le registre est affiché.`,
     en: (text: string) =>
-      `The area "${text}" does not exist or has no organisations: the whole register is shown.`,
+      `The area "${text}" does not exist or has no organisations: the whole directory is shown.`,
   },
   PERIMETER_APART: {
     fr: (name: string) => `Aucune des communes filtrées n’est dans « ${name} » : le périmètre a été ignoré.`,

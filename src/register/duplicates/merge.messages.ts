@@ -114,11 +114,11 @@ export const mergeRefusals = {
   },
   SURVIVOR_WITHDRAWN: {
     fr: 'La fiche à garder a été retirée du registre.',
-    en: 'The profile to keep has been removed from the register.',
+    en: 'The profile to keep has been removed from the directory.',
   },
   ABSORBED_WITHDRAWN: {
     fr: 'L’autre fiche a été retirée du registre.',
-    en: 'The other profile has been removed from the register.',
+    en: 'The other profile has been removed from the directory.',
   },
   MERGED_MEANWHILE: {
     fr: 'Quelqu’un vient de fusionner une de ces fiches. Rien n’a été enregistré.',
@@ -126,7 +126,7 @@ export const mergeRefusals = {
   },
   NOT_LISTED: {
     fr: 'Une de ces fiches n’est plus dans le registre.',
-    en: 'One of these profiles is no longer in the register.',
+    en: 'One of these profiles is no longer in the directory.',
   },
   PROFILES_MOVED: {
     fr: 'Une de ces fiches a changé entre-temps. Rien n’a été enregistré : vérifiez-les à nouveau.',

@@ -54,7 +54,7 @@ export const mergeWords = {
     fr: (count: string, most: string) =>
       `Le registre compte ${count} fiches : au-delà de ${most}, les doublons ne sont pas cherchés ici.`,
     en: (count: string, most: string) =>
-      `The register has ${count} profiles. The duplicate search is not available for more than ${most} profiles.`,
+      `The directory has ${count} profiles. The duplicate search is not available for more than ${most} profiles.`,
   },
   limitsTitle: { fr: 'Limites de la recherche', en: 'Limits of the search' },
   nearUpTo: {

@@ -62,7 +62,7 @@ export const editWords = {
   noneArchived: { fr: 'Aucune fiche n’est archivée.', en: 'No profile is archived.' },
   notListed: {
     fr: 'Cette fiche a déjà été retirée du registre.',
-    en: 'This profile has already been removed from the register.',
+    en: 'This profile has already been removed from the directory.',
   },
   action: { fr: 'Action', en: 'Action' },
   restore: { fr: 'Restaurer', en: 'Restore' },
@@ -117,6 +117,6 @@ export const editRefusals = {
   },
   ASKED_TO_LEAVE: {
     fr: '« {text} » a demandé à quitter le registre et ne peut pas y être ajouté de nouveau.',
-    en: '“{text}” asked to leave the register and cannot be added again.',
+    en: '“{text}” asked to leave the directory and cannot be added again.',
   },
 } as const;

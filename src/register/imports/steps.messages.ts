@@ -133,7 +133,7 @@ export const importStepsWords = {
     fr: (done: string) => `lecture du fichier, ligne ${done}.`,
     en: (done: string) => `reading the file, row ${done}.`,
   },
-  judging: { fr: () => 'comparaison avec le registre.', en: () => 'comparing with the register.' },
+  judging: { fr: () => 'comparaison avec le registre.', en: () => 'comparing with the directory.' },
   writing: {
     fr: (done: string) => `enregistrement, ligne ${done}. Les données seront visibles à la fin.`,
     en: (done: string) => `saving, row ${done}. The data will be visible when this is finished.`,
@@ -150,7 +150,7 @@ export const importRefusals = {
   NOT_JUDGED: { fr: 'Choisissez d’abord les colonnes.', en: 'Choose the columns first.' },
   REGISTER_MOVED: {
     fr: 'Le registre a changé depuis l’aperçu. Rien n’a été importé : vérifiez ce nouvel aperçu.',
-    en: 'The register has changed since the preview. Nothing was imported: check this new preview.',
+    en: 'The directory has changed since the preview. Nothing was imported: check this new preview.',
   },
   NOTHING_TO_IMPORT: { fr: 'Il n’y a rien à importer.', en: 'There is nothing to import.' },
   NOT_APPLIED: {

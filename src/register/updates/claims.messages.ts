@@ -74,7 +74,7 @@ export const claimWords = {
   },
   goneTitle: {
     fr: 'Cette fiche a été retirée du registre',
-    en: 'This profile has been removed from the register',
+    en: 'This profile has been removed from the directory',
   },
   goneText: { fr: 'Il n’y a plus rien à corriger.', en: 'There is nothing left to correct.' },
   formTitle: {
@@ -132,7 +132,7 @@ export const claimWords = {
     en: 'Only the team sees this. Do not include personal data. 2,000 characters at most.',
   },
   send: { fr: 'Envoyer ces corrections', en: 'Send these corrections' },
-  withdrawTitle: { fr: 'Quitter le registre', en: 'Leave the register' },
+  withdrawTitle: { fr: 'Quitter le registre', en: 'Leave the directory' },
   withdrawText: {
     fr: 'La fiche ne sera plus affichée ni exportée, et aucun import ne la recréera. Les versions du registre déjà publiées ne changent pas.',
     en: 'The profile will no longer be shown or exported, and no import will add it again. Versions of the register already published do not change.',

@@ -89,7 +89,7 @@ export const correctionWords = {
   },
   withdraws: {
     fr: 'L’organisation demande à quitter le registre. Si vous acceptez, la fiche sera retirée des pages, de la recherche et des exports. Aucun import ne la recréera.',
-    en: 'The organisation asks to leave the register. If you accept, the profile is removed from pages, search and exports. No import will add it again.',
+    en: 'The organisation asks to leave the directory. If you accept, the profile is removed from pages, search and exports. No import will add it again.',
   },
   decision: { fr: 'Votre réponse', en: 'Your answer' },
   accept: { fr: 'Accepter', en: 'Accept' },
@@ -137,6 +137,6 @@ export const correctionWords = {
   leftOn: {
     fr: (day: string) => `Cette fiche a été retirée du registre le ${day}, à la demande de l’organisation.`,
     en: (day: string) =>
-      `This profile was removed from the register on ${day}, at the organisation’s request.`,
+      `This profile was removed from the directory on ${day}, at the organisation’s request.`,
   },
 } as const;
