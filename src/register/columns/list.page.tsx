@@ -99,7 +99,10 @@ export async function showColumns(visit: Visit): Promise<Response> {
   return page(visit, {
     title: w.title,
     heading: { lead: w.lead },
-    actions: [{ path: `${listPath}/nouvelle`, label: w.add, main: true }],
+    actions: [
+      { path: '/territoire/acteurs', label: w.openTable },
+      { path: `${listPath}/nouvelle`, label: w.add, main: true },
+    ],
     body: (
       <>
         {changed && (

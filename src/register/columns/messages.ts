@@ -23,6 +23,7 @@ export const columnWords = {
     en: 'No columns yet. Examples: member, subscription date, account manager.',
   },
   add: { fr: 'Ajouter une colonne', en: 'Add a column' },
+  openTable: { fr: 'Voir le tableau', en: 'Open the table' },
   name: { fr: 'Nom', en: 'Name' },
   nameEn: { fr: 'Nom en anglais', en: 'Name in English' },
   type: { fr: 'Type', en: 'Type' },

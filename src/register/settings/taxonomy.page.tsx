@@ -147,8 +147,8 @@ export const subdomainForm: DeclaredForm<null> = declareForm({
         },
         { kind: 'text', name: 'nameFr', label: w.nameFr, maxlength: 100 },
         { kind: 'text', name: 'nameEn', label: w.nameEn, optional: true, maxlength: 100 },
-        { kind: 'long', name: 'definitionFr', label: w.definitionFr, optional: true, maxlength: 500 },
-        { kind: 'long', name: 'definitionEn', label: w.definitionEn, optional: true, maxlength: 500 },
+        { kind: 'text', name: 'definitionFr', label: w.definitionFr, optional: true, maxlength: 500 },
+        { kind: 'text', name: 'definitionEn', label: w.definitionEn, optional: true, maxlength: 500 },
       ],
       button: w.save,
     };
@@ -190,7 +190,6 @@ export async function showTaxonomy(visit: Visit): Promise<Response> {
     heading: { lead: w.lead((await registerTexts(visit.ctx, visit.lang)).heading) },
     body: (
       <>
-        <LayerTable visit={visit} counts={counts} />
         <DomainTable visit={visit} counts={counts} own={own} keeps={keeps} />
         {keeps && (
           <section class="stack" aria-labelledby="add">
@@ -199,6 +198,7 @@ export async function showTaxonomy(visit: Visit): Promise<Response> {
           </section>
         )}
         <KindTable visit={visit} own={await ownKinds(visit.ctx)} keeps={keeps} />
+        <LayerTable visit={visit} counts={counts} />
       </>
     ),
   });

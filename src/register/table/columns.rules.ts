@@ -50,7 +50,7 @@ export function isFigure(key: string): boolean {
 }
 
 function usualKeys(year: number): string[] {
-  return ['name', 'kind', 'domains', 'commune', `headcount_${year - 1}`, 'website'];
+  return ['name', 'kind', 'domains', 'commune', `headcount_${year - 1}`];
 }
 
 /** The usual columns, the territory's own, the others, then those that cannot be edited, so that they split no pasted block. */
@@ -58,7 +58,12 @@ export function tableFields(fields: readonly Field[], year: number): Field[] {
   const all = [...fields, ...[year - 1, year, year - 2].map(headcountField)];
   const usual = usualKeys(year).flatMap((key) => all.filter((one) => one.key === key));
   return [
-    ...new Set([...usual, ...all.filter((one) => one.own), ...all]),
+    ...new Set([
+      ...usual,
+      ...all.filter((one) => one.own),
+      ...all.filter((one) => one.key === 'website'),
+      ...all,
+    ]),
     amountField('turnover', { fr: `Chiffre d’affaires ${year - 1}`, en: `Turnover ${year - 1}` }),
     amountField('funds_raised', { fr: 'Fonds levés', en: 'Funds raised' }),
     {
@@ -84,7 +89,10 @@ export function listColumn(field: Field, lang: Lang, year: number): DataColumn<S
   const base = {
     id: key,
     head: field.label[lang],
-    exportOnly: !field.own && !usualKeys(year).includes(key) && ![...amountKeys, 'contact'].includes(key),
+    exportOnly:
+      !field.own &&
+      ![...usualKeys(year), 'website'].includes(key) &&
+      ![...amountKeys, 'contact'].includes(key),
     cell: (actor: StoredActor): string => cellText(field, actor, lang),
   };
   const as =

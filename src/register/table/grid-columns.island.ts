@@ -15,17 +15,18 @@ export function columnDefinition(
   const sort = new URLSearchParams(location.search).get('tri');
   const headerName = column.isPrivate ? `${head} (${words.private})` : head;
   const params: ChoiceParams = { choices: choices ?? [], label: head, done: words.done };
-  const wide = id === 'name' || column.isMultiple;
+  const isPhone = innerWidth < 768;
+  const isWide = (id === 'name' || column.isMultiple) && !isPhone;
   return {
     colId: id,
     headerName,
     minWidth: 80,
     initialWidth: Math.max(
-      wide ? 220 : column.isNumber ? 110 : 150,
+      isWide ? 210 : column.isNumber ? 110 : 140,
       Math.min(260, headerName.length * 8 + 44),
     ),
     // On a phone, a pinned name would leave no room for the other columns.
-    pinned: id === 'name' && innerWidth >= 768,
+    pinned: id === 'name' && !isPhone,
     type: column.isNumber ? 'rightAligned' : [],
     initialSort: sort === id ? 'asc' : sort === `-${id}` ? 'desc' : null,
     // The server sorts.
@@ -50,7 +51,12 @@ export function columnDefinition(
 function cellContent(row: SheetRow, column: string, words: GridWords): HTMLElement {
   const text = textAt(row, column);
   const fault = row.entries.get(column)?.fault;
-  const content = element('span', { className: 'grid-cell', title: fault ?? text }, element('bdi', {}, text));
+  const shown = fault ? text : text.replace(/^https?:\/\/(www\.)?/, '');
+  const content = element(
+    'span',
+    { className: 'grid-cell', title: fault ?? text },
+    element('bdi', {}, shown),
+  );
   if (fault) content.append(element('span', { className: 'visually-hidden' }, ` ${fault}`));
   if (column !== 'name') return content;
   if (row.saved) {

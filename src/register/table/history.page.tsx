@@ -72,7 +72,9 @@ export async function changeNotice(
     <div data-change={undoAddress(visit, change.id)}>
       <Notice kind="success">
         <div class="row">
-          <p>{countsText(change.counts, lang)}</p>
+          <p>
+            {slug && change.counts.edited ? tableWords.profileSaved[lang] : countsText(change.counts, lang)}
+          </p>
           <undoForm.Form
             visit={visit}
             thing={{ id: change.id, query, slug: change.counts.edited ? slug : '' }}

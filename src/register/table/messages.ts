@@ -7,6 +7,8 @@ export const tableWords = {
   all: { fr: 'Toutes', en: 'All' },
   id: { fr: 'Identifiant de la fiche', en: 'Profile ID' },
   add: { fr: 'Ajouter', en: 'Add' },
+  addColumn: { fr: 'Nouvelle colonne', en: 'New column' },
+  profileSaved: { fr: 'La fiche est enregistrée.', en: 'Profile saved.' },
   import: { fr: 'Importer', en: 'Import' },
   notProvided: { fr: 'Non renseigné', en: 'Not provided' },
   empty: { fr: 'Aucune organisation pour le moment', en: 'No organisations yet' },

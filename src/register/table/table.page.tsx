@@ -1,5 +1,6 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
+import { may } from '#kit/context/viewer.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
@@ -7,6 +8,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { listView } from '#kit/lists/list-view.tsx';
 import { withSelection } from '#kit/lists/rows.ts';
 import { page } from '#kit/ui/page.tsx';
+import { registerPermissions } from '../core/permissions.ts';
 import { withdrawView } from '../saved-views/actions.ts';
 import { viewRefusals } from '../saved-views/messages.ts';
 import { actingOf } from './change.actions.ts';
@@ -40,6 +42,10 @@ export const showTable: Screen = async (visit) => {
       ) : (
         search !== '' && { path: `${tablePath}/vues/nouvelle${search}`, label: w.saveView }
       ),
+      may(visit.viewer, registerPermissions, 'register.configure') && {
+        path: '/territoire/colonnes/nouvelle',
+        label: w.addColumn,
+      },
       { path: `${tablePath}/historique`, label: w.history },
       { path: '/acteurs/imports/nouveau', label: w.import },
       { path: '/acteurs/nouveau', label: w.add, main: true },
