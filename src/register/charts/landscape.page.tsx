@@ -1,12 +1,14 @@
 import { Fragment } from 'preact';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { facetNames } from '../actors/subdomains.queries.ts';
 import { registerTexts } from '../core/territory.page.ts';
 import { actorLogos } from '../logos/queries.ts';
 import { monogramOf, pngAddress, type StoredLogo } from '../logos/rules.ts';
-import { facetLabel, inReadingOrder } from '../model/facet-label.rules.ts';
+import { type FacetNames, facetLabel, inReadingOrder } from '../model/facet-label.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
+import { domainOfOwn } from '../model/subdomain.rules.ts';
 import type { Drawing, Href, Sketch } from './drawing.component.tsx';
 import { type LandscapeCell, type LandscapeCells, landscapeCells } from './landscape.queries.ts';
 import { landscapeWords, lookingWords } from './messages.ts';
@@ -26,6 +28,8 @@ interface SketchProps {
   readonly domains: readonly string[];
   readonly cellAt: (layer: string, domain: string) => LandscapeCell | null;
   readonly logos?: ReadonlyMap<string, StoredLogo>;
+  /** Of the territory's own sectors. */
+  readonly names?: FacetNames;
   readonly filters: ActorFilters;
   readonly lang: Lang;
   readonly href: Href;
@@ -33,7 +37,7 @@ interface SketchProps {
 
 /** The landscape for a wall: layers across, domains down, the first names of each crossing written in it. */
 export function landscapeSketch(props: SketchProps): Sketch | null {
-  const { layers, domains, cellAt, logos, lang } = props;
+  const { layers, domains, cellAt, logos, names, lang } = props;
   if (layers.length === 0) return null;
   const wide = (width - labels) / layers.length;
   let y = head;
@@ -59,7 +63,7 @@ export function landscapeSketch(props: SketchProps): Sketch | null {
         ))}
         {rows.map((row) => (
           <text key={row.domain} class="p-head" x={0} y={row.y + 22} font-size="13">
-            {fitted(facetLabel('domain', row.domain)[lang], 15, labels)}
+            {fitted(rowLabel(row.domain, names, lang), 15, labels)}
           </text>
         ))}
       </svg>
@@ -99,11 +103,11 @@ type CellProps = SketchProps & {
   readonly box: { x: number; y: number; width: number; height: number };
 };
 
-function Cell({ cell, box, filters, lang, href }: CellProps) {
+function Cell({ cell, box, filters, names, lang, href }: CellProps) {
   if (cell === null) return <rect class="p-cell" {...box} rx={3} />;
   const number = formatNumber(cell.count, lang);
   const lines = linesOf(cell, lang).map((line) => fitted(line, nameSize, box.width - 20 - iconSide));
-  const place = `${facetLabel('layer', cell.layer)[lang]}, ${facetLabel('domain', cell.domain)[lang]}`;
+  const place = `${facetLabel('layer', cell.layer)[lang]}, ${domainLabel(cell.domain, names)[lang]}`;
   const target = { ...filters, layer: [cell.layer], domain: [cell.domain] };
   return (
     <a
@@ -168,7 +172,9 @@ export async function drawLandscape(visit: Visit, filters: ActorFilters, href: H
   const w = inLang(landscapeWords, lang);
   const found = await landscapeCells(visit.ctx, filters);
   const layers = ordered('layer', found.layers);
-  const domains = ordered('domain', found.domains);
+  const names = await facetNames(visit.ctx);
+  const isShipped = (domain: string): boolean => domainOfOwn(domain) === null;
+  const domains = ordered('domain', found.domains).filter((one) => isShipped(one) || names('domain', one));
   const byPlace = new Map(found.cells.map((cell) => [`${cell.layer} ${cell.domain}`, cell]));
   const cellAt = (layer: string, domain: string) => byPlace.get(`${layer} ${domain}`) ?? null;
   const logos = await actorLogos(
@@ -181,26 +187,37 @@ export async function drawLandscape(visit: Visit, filters: ActorFilters, href: H
     notices: [],
     extra: [],
     controls: null,
-    sketch: landscapeSketch({ layers, domains, cellAt, logos, filters, lang, href }),
+    sketch: landscapeSketch({ layers, domains, cellAt, logos, names, filters, lang, href }),
     facts: [`${w.several} ${w.order}`],
     legend: null,
-    table: <LandscapeGrid {...{ visit, filters, found, layers, domains }} />,
+    table: <LandscapeGrid {...{ visit, filters, found, layers, domains }} names={names} />,
     file: {
       columns: ['domain', 'domain_fr', 'layer', 'layer_fr', 'organisations'],
-      rows: domains.flatMap((domain) =>
-        layers.map((layer) => [
-          domain,
-          facetLabel('domain', domain).fr,
-          layer,
-          facetLabel('layer', layer).fr,
-          String(cellAt(layer, domain)?.count ?? 0),
-        ]),
-      ),
+      rows: domains
+        .filter(isShipped)
+        .flatMap((domain) =>
+          layers.map((layer) => [
+            domain,
+            facetLabel('domain', domain).fr,
+            layer,
+            facetLabel('layer', layer).fr,
+            String(cellAt(layer, domain)?.count ?? 0),
+          ]),
+        ),
     },
     credits: [],
     live: null,
     moreFiles: [],
   };
+}
+
+function domainLabel(domain: string, names?: FacetNames): Said {
+  return facetLabel('domain', domain, names?.('domain', domain));
+}
+
+/** An own sector is marked as a part of the domain above it. */
+function rowLabel(domain: string, names: FacetNames | undefined, lang: Lang): string {
+  return `${domainOfOwn(domain) === null ? '' : '› '}${domainLabel(domain, names)[lang]}`;
 }
 
 function ordered(facet: 'layer' | 'domain', counts: ReadonlyMap<string, number>): string[] {
@@ -214,9 +231,10 @@ type GridProps = {
   found: LandscapeCells;
   layers: readonly string[];
   domains: readonly string[];
+  names: FacetNames;
 };
 
-function LandscapeGrid({ visit, filters, found, layers, domains }: GridProps) {
+function LandscapeGrid({ visit, filters, found, layers, domains, names }: GridProps) {
   const { lang } = visit;
   const w = inLang(landscapeWords, lang);
   const cell = (count: number, layer: string | null, domain: string | null) => {
@@ -231,7 +249,7 @@ function LandscapeGrid({ visit, filters, found, layers, domains }: GridProps) {
         said={w.cell(
           formatNumber(count, lang),
           layer === null ? w.total : facetLabel('layer', layer)[lang],
-          domain === null ? w.total : facetLabel('domain', domain)[lang],
+          domain === null ? w.total : domainLabel(domain, names)[lang],
         )}
       />
     );
@@ -258,7 +276,7 @@ function LandscapeGrid({ visit, filters, found, layers, domains }: GridProps) {
         <tbody>
           {domains.map((domain) => (
             <tr key={domain}>
-              <th scope="row">{facetLabel('domain', domain)[lang]}</th>
+              <th scope="row">{rowLabel(domain, names, lang)}</th>
               {layers.map((layer) => cell(countAt(layer, domain), layer, domain))}
               {cell(found.domains.get(domain) ?? 0, null, domain)}
             </tr>

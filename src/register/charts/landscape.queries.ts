@@ -25,7 +25,7 @@ export interface LandscapeCells {
 /** As many names as one crossing writes. */
 export const namesPerCell = 8;
 
-/** The actors asked for, by layer and domain. */
+/** The actors asked for, by layer and domain. An own sector has its row, and counts in its domain's too. */
 export const landscapeCells = keptByArguments(readCells);
 
 async function readCells(ctx: Reader, filters: ActorFilters): Promise<LandscapeCells> {
@@ -37,7 +37,7 @@ async function readCells(ctx: Reader, filters: ActorFilters): Promise<LandscapeC
     const ofLayer = cells.get(layer) ?? new Map<string, CountedCell>();
     cells.set(layer, ofLayer);
     countIn(layers, layer);
-    for (const domain of row.domains.length > 0 ? row.domains : [unknownValue]) {
+    for (const domain of row.domains.length > 0 ? [...row.domains, ...row.subdomains] : [unknownValue]) {
       const cell = ofLayer.get(domain) ?? { layer, domain, count: 0, names: [] };
       ofLayer.set(domain, cell);
       countIn(domains, domain);

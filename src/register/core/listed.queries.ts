@@ -15,6 +15,7 @@ export interface ListedRow extends ActorName {
   readonly kind: Kind;
   readonly layer: string | null;
   readonly domains: readonly string[];
+  readonly subdomains: readonly string[];
   readonly commune: string | null;
   readonly communeCode: string | null;
   readonly activeFrom: PartialDate | null;
@@ -31,7 +32,7 @@ export function byName(a: Sorted, b: Sorted): number {
 export const listedRows = cachedRows(
   async (ctx: Reader, those: Those): Promise<ListedRow[]> => {
     const { rows } = await sql<ListedRow>`
-      select id, rank, slug, name, sort_name as "sortName", kind, layer, domains, commune, commune_code as "communeCode",
+      select id, rank, slug, name, sort_name as "sortName", kind, layer, domains, subdomains, commune, commune_code as "communeCode",
         active_from as "activeFrom", active_until as "activeUntil"
       from register.actor where state = 'listed' and ${owned(ctx)} and ${those('id')}`.execute(ctx.db);
     return rows;

@@ -9,7 +9,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { findUnit } from '#sirene/public.ts';
 import { type ActorProfile, findActor } from '../actors/actor.queries.ts';
-import { isSupervised, summaryIn } from '../actors/display.rules.ts';
+import { isSupervised, kindText, summaryIn } from '../actors/display.rules.ts';
 import {
   actorJson,
   attributionsOf,
@@ -34,7 +34,6 @@ import {
 } from '../core/permissions.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import { territoryUrl } from '../core/territory.page.ts';
-import { kinds } from '../core/vocabulary.rules.ts';
 import { MergeHistory, MergeNotice } from '../duplicates/history.component.tsx';
 import { mergeActWords } from '../duplicates/merge.messages.ts';
 import { mergeHistory } from '../duplicates/merges.queries.ts';
@@ -154,7 +153,7 @@ async function drawProfile(
   const figures = keyFigures(facts, whole.figures, today, lang);
   return page(visit, {
     title: actor.name,
-    description: summaryIn(actor, lang)?.text ?? kinds[actor.kind][lang],
+    description: summaryIn(actor, lang)?.text ?? kindText(actor, lang),
     crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
     body: (
       <>

@@ -50,11 +50,13 @@ async function searchActors(ctx: Ctx, q: string, page: number): Promise<Results>
   };
 }
 
-export function actorEntry({ slug, name, kind, commune, summary }: Actor): Entry {
+export function actorEntry({ slug, name, kind, ownKind, commune, summary }: Actor): Entry {
   return {
     path: `/acteurs/${slug}`,
     title: { fr: name, en: name },
-    detail: inBoth((lang) => [kinds[kind][lang], commune, summary[lang]].filter(Boolean).join(' · ')),
+    detail: inBoth((lang) =>
+      [(ownKind?.name ?? kinds[kind])[lang], commune, summary[lang]].filter(Boolean).join(' · '),
+    ),
     text: '',
     date: null,
     flag: null,
