@@ -4,6 +4,7 @@ import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Actor, ActorRelation, ColumnValue, FactSource, Mark, OwnField } from '../core/actor.rules.ts';
 import type { Those } from '../core/cache.queries.ts';
+import { byProperty } from '../core/plain-fields.rules.ts';
 import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
 import { type ActorColumns, storedColumns } from '../model/actor-fields.rules.ts';
@@ -95,9 +96,7 @@ export function readActor(row: ActorDbRow, nameOf: FacetNames): Actor {
     layer: row.layer,
     domains: row.domains,
     subdomains: standingFields(row.subdomains, nameOf),
-    activeFrom: row.active_from,
-    activeUntil: row.active_until,
-    website: row.website,
+    ...byProperty(({ key }) => row[key]),
     summary: { fr: row.summary_fr, en: row.summary_en },
     source: readSource(row.source),
     mark: row.mark,

@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import type { PlainProperty } from './plain-fields.rules.ts';
 import { plainText } from './plain-text.rules.ts';
 import type { Domain, Kind, Layer, RelationType } from './vocabulary.rules.ts';
 
@@ -32,7 +33,7 @@ export interface ColumnValue {
 }
 
 /** An actor as listed. Null is « non connu »; `domains` empty too. */
-export interface Actor {
+export interface Actor extends Readonly<Record<PlainProperty, string | null>> {
   readonly slug: string;
   readonly name: string;
   readonly otherNames: readonly string[];
@@ -49,9 +50,6 @@ export interface Actor {
   readonly domains: readonly Domain[];
   /** Under these, those of the territory’s own that stand. */
   readonly subdomains: readonly OwnField[];
-  readonly activeFrom: PartialDate | null;
-  readonly activeUntil: PartialDate | null;
-  readonly website: string | null;
   /** In each language that a source gives it in. */
   readonly summary: Said<string | null>;
   readonly source: FactSource;

@@ -15,9 +15,6 @@ export const profileWords = {
   insee: { fr: (code: string) => `code INSEE ${code}`, en: (code: string) => `INSEE code ${code}` },
   layer: { fr: 'Couche', en: 'Layer' },
   domains: { fr: 'Domaines', en: 'Sectors' },
-  activeFrom: { fr: 'Début d’activité', en: 'Active from' },
-  activeUntil: { fr: 'Fin d’activité', en: 'Active until' },
-  website: { fr: 'Site', en: 'Website' },
   unchecked: { fr: 'non vérifié', en: 'not verified' },
   uncheckedWhy: {
     fr: 'adresse tirée d’une liste publique ; le site a pu changer de propriétaire',

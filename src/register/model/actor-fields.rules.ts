@@ -1,5 +1,6 @@
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Mark } from '../core/actor.rules.ts';
+import type { PlainKey } from '../core/plain-fields.rules.ts';
 import { codesOf, type Domain, type Kind, type Layer } from '../core/vocabulary.rules.ts';
 import { type ShippedKey, shippedFields } from './shipped-fields.rules.ts';
 
@@ -64,7 +65,7 @@ export function sourceKey(source: {
 }
 
 /** What the list and the profile show of an actor, column by column. */
-export interface ActorColumns {
+export interface ActorColumns extends Readonly<Record<PlainKey, string | null>> {
   readonly name: string;
   readonly other_names: readonly string[];
   readonly kind: Kind;
@@ -76,9 +77,6 @@ export interface ActorColumns {
   readonly domains: readonly Domain[];
   /** Those of the territory’s own, as filters name them. */
   readonly subdomains: readonly string[];
-  readonly active_from: PartialDate | null;
-  readonly active_until: PartialDate | null;
-  readonly website: string | null;
   readonly summary_fr: string | null;
   readonly summary_en: string | null;
   readonly source_id: string;

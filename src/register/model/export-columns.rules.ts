@@ -1,5 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Actor, ActorRelation } from '../core/actor.rules.ts';
+import { plainFields } from '../core/plain-fields.rules.ts';
 import { domains, kinds, layers, relationTypes } from '../core/vocabulary.rules.ts';
 
 type Cell = string | null;
@@ -16,8 +17,7 @@ export interface Column<Row> {
 // Inside a cell, several values are separated by a bar: no name or code of the register holds one.
 const several = (values: readonly string[]): Cell => (values.length === 0 ? null : values.join(' | '));
 
-/** The columns of /acteurs.csv, in order. An empty cell is « non connu », never zero. The same file in both languages. */
-export const actorFileColumns: readonly Column<Actor>[] = [
+const releasedColumns: readonly Column<Actor>[] = [
   column('slug', 'Identifiant stable de la fiche', 'Stable name of the profile', (a) => a.slug),
   column('name', 'Nom', 'Name', (a) => a.name),
   listColumn('other_names', 'Autres noms, séparés par |', 'Other names, separated by |', (a) => a.otherNames),
@@ -88,6 +88,17 @@ export const actorFileColumns: readonly Column<Actor>[] = [
     (a) => a.source.licence,
   ),
   column('profile', 'Adresse de la fiche', 'Address of the profile', (a, url) => `${url}/acteurs/${a.slug}`),
+];
+
+/**
+ * The columns of /acteurs.csv, in order. An empty cell is « non connu », never zero. The same file in both languages.
+ * A new plain field comes last, so that the released columns keep their places.
+ */
+export const actorFileColumns: readonly Column<Actor>[] = [
+  ...releasedColumns,
+  ...plainFields
+    .filter(({ key }) => !releasedColumns.some(({ name }) => name === key))
+    .map(({ key, label, property }) => column<Actor>(key, label.fr, label.en, (actor) => actor[property])),
 ];
 
 /** What a territory has added: they follow the released columns, which keep their places. */

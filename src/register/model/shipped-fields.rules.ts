@@ -1,4 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
+import { declaredPlainFields } from '../core/plain-fields.rules.ts';
 import { domains, kinds, layers } from '../core/vocabulary.rules.ts';
 
 export const fieldTypes = ['text', 'number', 'date', 'boolean', 'choice', 'choices', 'link'] as const;
@@ -46,9 +47,7 @@ const declared = {
     many: true,
     vocabulary: domains,
   },
-  active_from: { label: { fr: 'Début d’activité', en: 'Active from' }, type: 'date', column: 'text' },
-  active_until: { label: { fr: 'Fin d’activité', en: 'Active until' }, type: 'date', column: 'text' },
-  website: { label: { fr: 'Site', en: 'Website' }, type: 'link', column: 'text' },
+  ...declaredPlainFields,
   summary_fr: {
     label: { fr: 'Résumé en français', en: 'Summary in French' },
     type: 'text',

@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { byProperty } from '../core/plain-fields.rules.ts';
 import {
   codesOf,
   domains,
@@ -57,9 +58,7 @@ export const actorShape = z.object({
     )
     .optional(),
   subdomains: z.array(z.object({ code: z.string(), name: saidShape })),
-  activeFrom: partialDate.nullable(),
-  activeUntil: partialDate.nullable(),
-  website: z.string().nullable(),
+  ...byProperty(({ type }) => (type === 'date' ? partialDate : z.string()).nullable()),
   summary: saidShape,
   mark,
   source: slug,

@@ -1,3 +1,4 @@
+import type { ComponentChildren } from 'preact';
 import { Mark } from '#evidence/parts.tsx';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -7,7 +8,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { Activity } from '#sirene/parts.tsx';
 import { formatSiren } from '#sirene/public.ts';
-import { fieldsInOrder } from '../actors/display.rules.ts';
+import { fieldsInOrder, kindText } from '../actors/display.rules.ts';
 import { FieldValues } from '../actors/values.component.tsx';
 import { valueWords } from '../actors/values.messages.ts';
 import type { FieldTold } from '../actors/values.queries.ts';
@@ -15,8 +16,9 @@ import { allDates } from '../charts/graph.rules.ts';
 import { graphWords } from '../charts/messages.ts';
 import type { Actor, ActorName, ActorRelation } from '../core/actor.rules.ts';
 import { livingPermissions } from '../core/permissions.ts';
+import { type PlainField, plainFields } from '../core/plain-fields.rules.ts';
 import { inclusionWords, profileWords } from '../core/profile.messages.ts';
-import { kinds, layers } from '../core/vocabulary.rules.ts';
+import { layers } from '../core/vocabulary.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import type { FiguresOfIndicator, FiguresOfYear } from '../figures/figures.queries.ts';
 import { figureWords } from '../figures/messages.ts';
@@ -58,8 +60,6 @@ export function ActorFacts({ visit, actor, unitHref, told, sharing, supervised, 
   const values = (field: ActorField) => (
     <FieldValues visit={visit} slug={actor.slug} told={told} field={field} />
   );
-  const day = (date: string | null) =>
-    date === null ? <Unknown text={w.unknownPlace} /> : formatPartialDate(date, lang);
   const named = actor.otherNames.length > 0 ? actor.otherNames.join(', ') : <Unknown text={w.none} />;
   const fields = fieldsInOrder(actor)
     .map((field) => field.name[lang])
@@ -70,7 +70,7 @@ export function ActorFacts({ visit, actor, unitHref, told, sharing, supervised, 
         {named} {values('name')} {values('other_names')}
       </Fact>
       <Fact term={w.kind}>
-        {kinds[actor.kind][lang]} {values('kind')}
+        {kindText(actor, lang)} {values('kind')}
       </Fact>
       <Fact term={w.siren}>
         <SirenFact
@@ -95,15 +95,11 @@ export function ActorFacts({ visit, actor, unitHref, told, sharing, supervised, 
       <Fact term={w.domains}>
         {fields === '' ? <Unknown text={w.unknownPlural} /> : fields} {values('domains')}
       </Fact>
-      <Fact term={w.activeFrom}>
-        {day(actor.activeFrom)} {values('active_from')}
-      </Fact>
-      <Fact term={w.activeUntil}>
-        {day(actor.activeUntil)} {values('active_until')}
-      </Fact>
-      <Fact term={w.website}>
-        <WebsiteFact website={actor.website} lang={lang} /> {values('website')}
-      </Fact>
+      {plainFields.map(({ key, label, type, property }) => (
+        <Fact key={key} term={label[lang]}>
+          <PlainFact type={type} value={actor[property]} lang={lang} /> {values(key)}
+        </Fact>
+      ))}
       <Fact term={w.source}>
         <Mark visit={{ lang }} mark={actor.mark} /> <SourceLine source={actor.source} lang={lang} />
       </Fact>
@@ -148,6 +144,21 @@ function SharedSiren({ visit, sharing }: Pick<FactsProps, 'visit' | 'sharing'>) 
 }
 
 /** A website in clear HTTP comes from an old list: printed as that list writes it, never linked. */
+function PlainFact({
+  type,
+  value,
+  lang,
+}: {
+  type: PlainField['type'];
+  value: string | null;
+  lang: Lang;
+}): ComponentChildren {
+  if (type === 'link') return <WebsiteFact website={value} lang={lang} />;
+  if (value === null)
+    return <Unknown text={profileWords[type === 'date' ? 'unknownPlace' : 'unknown'][lang]} />;
+  return type === 'date' ? formatPartialDate(value, lang) : value;
+}
+
 function WebsiteFact({ website, lang }: { website: string | null; lang: Lang }) {
   const w = inLang(profileWords, lang);
   if (website === null) return <Unknown text={w.unknown} />;
