@@ -16,7 +16,7 @@ export function columnDefinition(
   const headerName = column.isPrivate ? `${head} (${words.private})` : head;
   const params: ChoiceParams = { choices: choices ?? [], label: head, done: words.done };
   const isPhone = innerWidth < 768;
-  const isWide = (id === 'name' || column.isMultiple) && !isPhone;
+  const isWide = id === 'name' || column.isMultiple;
   return {
     colId: id,
     headerName,
