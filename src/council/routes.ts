@@ -4,6 +4,7 @@ import { agendaRoutes } from './agenda/routes.ts';
 import { assemblyRoutes } from './assemblies/routes.ts';
 import { inAssembly } from './assemblies/scope.page.ts';
 import { convocationRoutes } from './convocations/routes.ts';
+import { correctionRoutes } from './corrections/routes.ts';
 import { deliberationRoutes } from './deliberations/routes.ts';
 import type { Recount } from './desks/conduct.page.ts';
 import { deskRoutes } from './desks/routes.ts';
@@ -13,6 +14,7 @@ import { minutesRoutes } from './minutes/routes.ts';
 import type { MayOpenSubject } from './overview/deliberations.page.tsx';
 import { overviewRoutes } from './overview/routes.ts';
 import { pastVoteRoutes } from './past-votes/routes.ts';
+import { issueCorrectedExtracts } from './publication/corrected-extract.actions.ts';
 import { publicationRoutes } from './publication/routes.ts';
 import { rehearsalRoutes } from './rehearsal/routes.ts';
 import { replayRoutes } from './replay/routes.ts';
@@ -30,7 +32,8 @@ export function councilRoutes({ dossiers, mayOpenSubject, recount }: Dependencie
     ...agendaRoutes(dossiers),
     ...assemblyRoutes,
     ...convocationRoutes,
-    ...deliberationRoutes,
+    ...correctionRoutes,
+    ...deliberationRoutes(issueCorrectedExtracts),
     ...deskRoutes(recount),
     ...exportRoutes,
     ...memberRoutes,

@@ -92,6 +92,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'past-votes',
     'minutes',
     'publication',
+    'corrections',
     'recount',
     'exports',
     'rehearsal',

@@ -12,10 +12,13 @@ import { deliberationPermissions } from '../core/permissions.ts';
 import { actsMatterOf } from '../law/acts-matter.rules.ts';
 import type { Deliberation, NamedSource } from '../model/deliberation.rules.ts';
 import type { DeliberationTables } from '../model/deliberation.tables.ts';
+import { lockSitting } from '../sittings/transaction.actions.ts';
 import type { CompletionFault } from './complete.rules.ts';
 import { type Completion, completedCounts, completionFaults } from './complete.rules.ts';
+import { numberLine, storeCorrection } from './correction.actions.ts';
 import { actsNumber } from './identifiers.rules.ts';
-import { storeTypedNumber } from './numbering.actions.ts';
+import { storeTypedNumber, type TypedNumber } from './numbering.actions.ts';
+import { isPublished, lockRegister } from './numbering.queries.ts';
 import { readDeliberation } from './queries.ts';
 
 export interface CompletionGiven extends Completion {
@@ -131,7 +134,7 @@ export type NumberingRefusal = Fault<
 >;
 
 /**
- * Sets a deliberation's number, until publication (unique in its assembly, in the form @CTES sends), and its matter of the ACTES
+ * Sets a deliberation's number (unique in its assembly, in the form @CTES sends), and its matter of the ACTES
  * nomenclature, which may be chosen again. For the secretariat of that assembly; anybody else is told « introuvable ».
  */
 export async function numberDeliberation(
@@ -159,7 +162,7 @@ export async function numberDeliberation(
     work: async (tx) => {
       const { id } = deliberation;
       const numbered = number?.ok
-        ? await storeTypedNumber(tx, deliberation, { ...given, actsNumber: number.value }, at)
+        ? await setNumber(tx, viewer, deliberation, { ...given, actsNumber: number.value }, at)
         : ok([]);
       if (!numbered.ok || sameMatter) return numbered;
       const code = given.matterCode;
@@ -173,6 +176,41 @@ export async function numberDeliberation(
     },
     constraints,
   });
+}
+
+/**
+ * A program may publish a deliberation and number it afterwards, as it could before numbers were automatic: its number then
+ * replaces the automatic one by a correction. A typed number that was published is corrected with a reason, on its own form.
+ */
+async function setNumber(
+  tx: Tx,
+  viewer: Viewer,
+  act: Deliberation,
+  typed: TypedNumber,
+  at: Date,
+): Promise<Result<JournalEvent[], NumberingRefusal>> {
+  const sitting = act.sitting && (await lockSitting(tx, viewer, act.sitting.slug, at));
+  await lockRegister(tx, act.assembly.id);
+  const former = await tx
+    .withTables<DeliberationTables>()
+    .selectFrom('council.register_number')
+    .select(['number', 'acts_number', 'origin'])
+    .where('deliberation_id', '=', act.id)
+    .executeTakeFirst();
+  if (!former || !sitting || !(await isPublished(tx, act.id)))
+    return ok(await storeTypedNumber(tx, act, typed, at));
+  if (former.origin === 'typed') return refuse({ field: 'number', code: 'NUMBER_PUBLISHED' });
+  const rank = act.sitting?.rank ?? 0;
+  const corrected = await storeCorrection(tx, {
+    sittingId: sitting.id,
+    kind: 'text',
+    reason: 'Numéro attribué par le secrétariat après la publication.',
+    ranks: [rank],
+    lines: [numberLine(rank, former.number, typed.number)],
+    formerNumber: former.acts_number,
+    at,
+  });
+  return ok([...(await storeTypedNumber(tx, act, typed, at)), ...corrected]);
 }
 
 const constraints: Readonly<Record<string, NumberingRefusal>> = {

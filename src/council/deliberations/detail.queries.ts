@@ -7,6 +7,7 @@ import type { Deliberation } from '../model/deliberation.rules.ts';
 import type { DeliberationTables } from '../model/deliberation.tables.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
+import { readCorrections } from '../sittings/corrections.queries.ts';
 
 /** An amendment as the record of the deliberation lists it. */
 export interface AmendmentResult {
@@ -34,10 +35,12 @@ export async function amendmentsOf(
     )
     .leftJoin('council.proclamation as result', 'result.vote_id', 'vote.id')
     .select(['amendment.number', 'amendment.text', 'item.title_fr', 'item.title_en', 'item.state'])
-    .select(['result.outcome', 'result.prose_fr', 'result.prose_en'])
+    .select(['item.sitting_id', 'result.vote_id', 'result.outcome', 'result.prose_fr', 'result.prose_en'])
     .where('deliberation.id', '=', deliberationId)
     .orderBy('amendment.number')
     .execute();
+  const corrections = await readCorrections(ctx.db, ...new Set(rows.map((row) => row.sitting_id)));
+  const corrected = corrections.flatMap((one) => one.votes ?? []);
   return rows.map((row) => ({
     number: row.number,
     title: titleSaid(row.title_fr, row.title_en),
@@ -45,7 +48,9 @@ export async function amendmentsOf(
     state: row.state,
     // An amendment is no nomination: it elects nobody.
     outcome: row.outcome === 'appointed' || row.outcome === 'not_appointed' ? null : row.outcome,
-    prose: row.prose_fr === null || row.prose_en === null ? null : { fr: row.prose_fr, en: row.prose_en },
+    prose:
+      corrected.findLast((one) => one.id === row.vote_id)?.proclamation?.prose ??
+      (row.prose_fr === null || row.prose_en === null ? null : { fr: row.prose_fr, en: row.prose_en }),
   }));
 }
 

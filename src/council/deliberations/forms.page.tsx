@@ -1,7 +1,8 @@
 import { z } from 'zod';
 import type { Lang } from '#kit/base/i18n.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { may } from '#kit/context/viewer.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { ActScreens } from '#kit/http/route-line.ts';
@@ -31,58 +32,64 @@ const numberSchema = z
   })
   .check(sourceTogether);
 
+/** Stores the corrected extracts of a sitting, which the publication feature draws. */
+export type IssueExtracts = (ctx: Ctx, viewer: Viewer, sittingSlug: string) => Promise<void>;
+
 /** /conseil/deliberations/:slug/numero: the form of the secretariat of that assembly, « introuvable » for others. */
-export const numberForm: ActScreens = actScreens({
-  load: async (visit) => {
-    const act = await ownDeliberation(visit);
-    return { ...act, isFinal: act.number !== null && (await isPublished(visit.ctx.db, act.id)) };
-  },
-  page: ({ lang }, { slug, title, number, matter, matterRank, standing, isFinal }) => {
-    const w = inLang(deliberationFormWords, lang);
-    const choices = actsMatters.map(({ code, name }) => ({ value: code, label: `${code} ${name[lang]}` }));
-    const matterCode: Question = {
-      kind: 'choice',
-      name: 'matterCode',
-      label: w.matter,
-      hint: w.matterHint,
-      prompt: w.matterNone,
-      choices,
-    };
-    return {
-      title: w.numberTitle,
-      lead: w.numberLead,
-      button: w.save,
-      crumbs: [
-        { path: '/conseil/deliberations', label: w.deliberations },
-        { path: `/conseil/deliberations/${slug}`, label: title[lang] },
-      ],
-      before: (
-        <>
-          {isFinal && number !== null && <p>{w.numbered(number.text)}</p>}
-          {matter !== null && <p>{w.matterNow(matter.code, matter.name[lang])}</p>}
-        </>
-      ),
-      hidden: { matterRank: String(matterRank) },
-      values: { matterCode: matter?.code ?? '' },
-      saved: isFinal || number === null ? undefined : { number: number.text },
-      questions: !isFinal
-        ? [
-            { kind: 'text', name: 'number', label: w.number, hint: w.numberHint },
-            matterCode,
-            ...documentQuestions(lang, standing !== 'historical'),
-          ]
-        : [matterCode],
-    };
-  },
-  act: async (visit, { slug }, { form, once }) => {
-    const read = readFields(form, numberSchema, refusals);
-    if (!read.ok) return read;
-    const { number, matterCode, matterRank } = read.value;
-    const given = { slug, number, matterCode, matterRank, once, source: sourceOf(read.value) };
-    return await numberDeliberation(visit.ctx, visit.viewer, given);
-  },
-  refusals,
-});
+export const numberForm = (issue: IssueExtracts): ActScreens =>
+  actScreens({
+    load: async (visit) => {
+      const act = await ownDeliberation(visit);
+      return { ...act, isFinal: act.number !== null && (await isPublished(visit.ctx.db, act.id)) };
+    },
+    page: ({ lang }, { slug, title, number, matter, matterRank, standing, isFinal }) => {
+      const w = inLang(deliberationFormWords, lang);
+      const choices = actsMatters.map(({ code, name }) => ({ value: code, label: `${code} ${name[lang]}` }));
+      const matterCode: Question = {
+        kind: 'choice',
+        name: 'matterCode',
+        label: w.matter,
+        hint: w.matterHint,
+        prompt: w.matterNone,
+        choices,
+      };
+      return {
+        title: w.numberTitle,
+        lead: w.numberLead,
+        button: w.save,
+        crumbs: [
+          { path: '/conseil/deliberations', label: w.deliberations },
+          { path: `/conseil/deliberations/${slug}`, label: title[lang] },
+        ],
+        before: (
+          <>
+            {isFinal && number !== null && <p>{w.numbered(number.text)}</p>}
+            {matter !== null && <p>{w.matterNow(matter.code, matter.name[lang])}</p>}
+          </>
+        ),
+        hidden: { matterRank: String(matterRank) },
+        values: { matterCode: matter?.code ?? '' },
+        saved: isFinal || number === null ? undefined : { number: number.text },
+        questions: !isFinal
+          ? [
+              { kind: 'text', name: 'number', label: w.number, hint: w.numberHint },
+              matterCode,
+              ...documentQuestions(lang, standing !== 'historical'),
+            ]
+          : [matterCode],
+      };
+    },
+    act: async (visit, { slug, sitting, isFinal }, { form, once }) => {
+      const read = readFields(form, numberSchema, refusals);
+      if (!read.ok) return read;
+      const { number, matterCode, matterRank } = read.value;
+      const given = { slug, number, matterCode, matterRank, once, source: sourceOf(read.value) };
+      const done = await numberDeliberation(visit.ctx, visit.viewer, given);
+      if (done.ok && isFinal && sitting) await issue(visit.ctx, visit.viewer, sitting.slug);
+      return done;
+    },
+    refusals,
+  });
 
 async function ownDeliberation(visit: Visit): Promise<Deliberation> {
   const one = await readDeliberation(visit.ctx, visit.params['slug'] ?? '');

@@ -300,8 +300,8 @@ export const deliberationFormWords = {
     en: 'Another resolution of this assembly already has this number, or one that would be identical when sent to the préfecture.',
   },
   NUMBER_PUBLISHED: {
-    fr: 'Cette délibération est publiée : son numéro ne peut plus être modifié.',
-    en: 'This resolution is published: its number cannot be changed.',
+    fr: 'Cette délibération est publiée : son numéro se corrige par un rectificatif, depuis la page de la délibération.',
+    en: 'This resolution is published: to change its number, add a correction from the resolution’s page.',
   },
   MATTER_REQUIRED: {
     fr: 'Choisissez une matière de la nomenclature.',

@@ -6,6 +6,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
 import { deliberationPermissions } from '../core/permissions.ts';
+import type { CorrectionTables } from '../model/correction.tables.ts';
 import type { Deliberation, NamedSource } from '../model/deliberation.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import { actsNumber } from './identifiers.rules.ts';
@@ -40,7 +41,19 @@ export async function giveNextNumber(tx: Tx, id: string, at: Date): Promise<Jour
     .where('assembly_id', '=', assembly_id)
     .where('series', '=', series)
     .execute();
-  const others = taken.map((one) => one.acts_number);
+  const former = await tx
+    .withTables<CorrectionTables>()
+    .selectFrom('council.correction as c')
+    .innerJoin('council.deliberation as d', 'd.sitting_id', 'c.sitting_id')
+    .select('c.former_number')
+    .distinct()
+    .where('d.assembly_id', '=', assembly_id)
+    .where('d.standing', '=', act.standing)
+    .execute();
+  const others = [
+    ...taken.map((one) => one.acts_number),
+    ...former.flatMap((one) => one.former_number ?? []),
+  ];
   const number = nextNumber(await numberPattern(tx, assembly_id), act.decided_on, others);
   const acts = actsNumber(number);
   // A counter that outgrew its pattern must not stop a sitting: the clerk types that number.
@@ -61,7 +74,7 @@ export async function giveNextNumber(tx: Tx, id: string, at: Date): Promise<Jour
   return [numbered(id, number)];
 }
 
-interface TypedNumber {
+export interface TypedNumber {
   readonly number: string;
   readonly actsNumber: string;
   readonly source: NamedSource | null;
@@ -69,20 +82,19 @@ interface TypedNumber {
 
 /**
  * Sets or corrects a number. If another deliberation got it automatically, and is neither published nor sent to the
- * préfecture, it takes the number that this one leaves, or else the next one.
+ * préfecture, it takes the number that this one leaves, unless that one was published, or else the next one.
  */
 export async function storeTypedNumber(
   tx: Tx,
   { id, assembly, standing }: Deliberation,
   typed: TypedNumber,
   at: Date,
-): Promise<Result<JournalEvent[], Fault<'NUMBER_PUBLISHED'>>> {
+): Promise<JournalEvent[]> {
   const db = tx.withTables<RecordTables>();
   await lockRegister(tx, assembly.id);
   const series = standing === 'rehearsal' ? 'rehearsal' : 'real';
   const numbers = db.deleteFrom('council.register_number').returningAll();
   const left = await numbers.where('deliberation_id', '=', id).executeTakeFirst();
-  if (left && (await isPublished(tx, id))) return refuse({ field: 'number', code: 'NUMBER_PUBLISHED' });
   const displaced = await numbers
     .where('assembly_id', '=', assembly.id)
     .where('series', '=', series)
@@ -105,14 +117,14 @@ export async function storeTypedNumber(
     })
     .execute();
   const own = numbered(id, typed.number);
-  if (!displaced) return ok([own]);
+  if (!displaced) return [own];
   const { deliberation_id } = displaced;
-  if (!left) return ok([own, ...(await giveNextNumber(tx, deliberation_id, at))]);
+  if (!left || (await isPublished(tx, id))) return [own, ...(await giveNextNumber(tx, deliberation_id, at))];
   await db
     .insertInto('council.register_number')
     .values({ ...left, deliberation_id, source: null, origin: 'automatic', at })
     .execute();
-  return ok([own, numbered(deliberation_id, left.number)]);
+  return [own, numbered(deliberation_id, left.number)];
 }
 
 /** Applies to the deliberations that follow; no number already given changes. */

@@ -8,6 +8,8 @@ import { actsMatterOf } from '../law/acts-matter.rules.ts';
 import type { OpenTo, ProfileName } from '../law/profile.rules.ts';
 import type { Deliberation, GroupPosition, NamedSource, QuorumKept } from '../model/deliberation.rules.ts';
 import type { DeliberationTables } from '../model/deliberation.tables.ts';
+import type { Correction } from '../model/sitting.rules.ts';
+import { readCorrections } from '../sittings/corrections.queries.ts';
 
 type Version = Selectable<DeliberationTables['council.deliberation_version']>;
 type Matter = Selectable<DeliberationTables['council.deliberation_matter']>;
@@ -149,17 +151,42 @@ export async function readDeliberations(
   const matters = await readMatters(db, ids);
   const positions = await readPositions(db, ids);
   const quorums = await readQuorums(db, ids);
+  const corrections = await readCorrections(db, ...new Set(heads.flatMap((head) => head.sitting_id ?? [])));
   return heads
     .map((head) =>
-      deliberationOf({
-        head,
-        versions: versions.filter((one) => one.deliberation_id === head.id),
-        matter: matters.findLast((one) => one.deliberation_id === head.id) ?? null,
-        positions: positions.filter((one) => one.deliberationId === head.id).map((one) => one.position),
-        quorum: quorums.get(head.id) ?? null,
-      }),
+      withCorrections(
+        deliberationOf({
+          head,
+          versions: versions.filter((one) => one.deliberation_id === head.id),
+          matter: matters.findLast((one) => one.deliberation_id === head.id) ?? null,
+          positions: positions.filter((one) => one.deliberationId === head.id).map((one) => one.position),
+          quorum: quorums.get(head.id) ?? null,
+        }),
+        head.item_id,
+        corrections.filter(
+          (one) => one.sittingId === head.sitting_id && one.ranks.includes(head.item_rank ?? 0),
+        ),
+      ),
     )
     .toSorted((a, b) => sortDay(b).localeCompare(sortDay(a)) || a.slug.localeCompare(b.slug));
+}
+
+/** A correction adds a version with its counts and title; the quorum is not in a version. */
+function withCorrections(
+  act: Deliberation,
+  itemId: string | null,
+  corrections: readonly Correction[],
+): Deliberation {
+  if (corrections.length === 0) return act;
+  const { quorum } = act;
+  const corrected = corrections
+    .flatMap((one) => one.quorums ?? [])
+    .findLast((one) => one.itemId === itemId && one.found.at.getTime() === quorum?.at.getTime());
+  return {
+    ...act,
+    corrections,
+    quorum: quorum && { ...quorum, present: corrected?.found.present ?? quorum.present },
+  };
 }
 
 /** The deliberation with its address, or null. */
@@ -184,6 +211,7 @@ export function readHeads(db: Db, filter: DeliberationFilter, reader: InsideRead
     .leftJoin('council.item as i', 'i.id', 'd.item_id')
     .leftJoin('council.register_number as n', 'n.deliberation_id', 'd.id')
     .select(['d.id', 'd.slug', 'd.standing', 'd.subject', 'd.assembly_id', 'n.number'])
+    .select(['d.sitting_id', 'd.item_id'])
     .select(['a.slug as assembly_slug', 'a.name as assembly_name', 'a.organisation_id', 'a.siret'])
     .select(['a.profile', 'a.open_to'])
     .select(['s.slug as sitting_slug', 's.title_fr as sitting_fr', 's.title_en as sitting_en'])

@@ -6,6 +6,7 @@ import { QuorumMeter } from '../attendance/quorum.component.tsx';
 import { CancelledNotice } from '../convocations/cancellation.component.tsx';
 import { councilPermissions } from '../core/permissions.ts';
 import { profileWords } from '../law/profile.messages.ts';
+import { mentionWords } from '../minutes/corrections.messages.ts';
 import { recordWords } from '../minutes/messages.ts';
 import { councilWords } from '../model/messages.ts';
 import { type SittingNow, seatOf } from '../model/sitting.rules.ts';
@@ -13,6 +14,7 @@ import { sittingStates } from '../model/sitting-state.rules.ts';
 import { isSubstituteOf } from '../model/substitute.rules.ts';
 import { nominationWords } from '../nominations/messages.ts';
 import { isActingChair } from '../sittings/conduct.rules.ts';
+import { correctionsPath, isCorrectable } from '../sittings/corrections.rules.ts';
 import { voiceWords } from '../sittings/voices.messages.ts';
 
 /** The head of every page of a sitting: what it is, where it stands, and its quorum. */
@@ -116,6 +118,11 @@ export function DeskLinks({ visit, sitting }: { visit: Visit; sitting: SittingNo
       path: `${base}/proces-verbal`,
       label: recordWords.draftMinutes[visit.lang],
       shown: begun && visit.path !== base && mine('sitting.conduct'),
+    },
+    {
+      path: correctionsPath(sitting.slug),
+      label: mentionWords.link[visit.lang],
+      shown: visit.path !== base && isCorrectable(sitting) && mine('presence.note'),
     },
     {
       path: `${base}/nominations`,

@@ -9,9 +9,16 @@ import { scdlFields } from '../deliberations/scdl/row.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { journalOfSitting } from '../recount/queries.ts';
 import { votesFile } from '../recount/votes-file.rules.ts';
+import { findHeldSitting } from '../sittings/history.queries.ts';
 import { listHeldSittings } from '../sittings/list.queries.ts';
 import { aknDebate, aknSectionOf, aknSections } from './akoma-ntoso.rules.ts';
-import { deliberationExports, deliberationJson, type ExportLine, sittingExports } from './files.rules.ts';
+import {
+  correctionsJson,
+  deliberationExports,
+  deliberationJson,
+  type ExportLine,
+  sittingExports,
+} from './files.rules.ts';
 import { ocdVoteEvent } from './open-civic-data.rules.ts';
 import { popolo } from './popolo.rules.ts';
 import { findAct, findSittingActs } from './queries.ts';
@@ -90,8 +97,14 @@ export const showSittingAkn: Screen = async (visit) => {
 
 /** GET /conseil/seances/:slug.votes.json: what anybody needs to count the votes again, with `totem verify --sitting`. */
 export const showSittingVotes: Screen = async (visit) => {
-  const { held } = await sittingActsOf(visit);
-  return json(votesFile(held, await journalOfSitting(visit.ctx, held.sitting.id), visit.site.publicUrl));
+  const { id, slug, corrections } = (await sittingActsOf(visit)).held.sitting;
+  const { publicUrl } = visit.site;
+  // The votes are those that were proclaimed and journalled; corrections stand beside them.
+  const recorded = found(await findHeldSitting(visit.ctx, slug));
+  return json({
+    ...votesFile(recorded, await journalOfSitting(visit.ctx, id), publicUrl),
+    ...(corrections && { corrections: correctionsJson(corrections, slug, publicUrl) }),
+  });
 };
 
 /** GET /conseil/deliberations.csv: SCDL délibérations 2.1.5, the rows that can be; rehearsals are in a file of their own. */

@@ -1,12 +1,15 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { blockLinesOf, headerBlock, unknownOf } from '../deliberations/figures.rules.ts';
 import { deliberationScdl, extractPath } from '../deliberations/scdl/mapping.rules.ts';
+import { lineCells } from '../minutes/corrections.rules.ts';
 import {
   countNames,
   type Deliberation,
   isWithoutVote,
   type NamedSource,
 } from '../model/deliberation.rules.ts';
+import type { Correction } from '../model/sitting.rules.ts';
+import { correctionsPath } from '../sittings/corrections.rules.ts';
 import type { ActRecord } from './record.rules.ts';
 
 /** What a deliberation, or a sitting, is given as. */
@@ -125,6 +128,9 @@ export function deliberationJson(deliberation: Deliberation, publicUrl: string) 
     unknown: unknownOf(deliberation),
     note: deliberation.note,
     sources: deliberation.sources satisfies readonly NamedSource[],
+    ...(deliberation.corrections && {
+      corrections: correctionsJson(deliberation.corrections, deliberation.sitting?.slug ?? '', publicUrl),
+    }),
     scdl: {
       row: scdl.row,
       refusals: scdl.refusals.map(
@@ -133,4 +139,23 @@ export function deliberationJson(deliberation: Deliberation, publicUrl: string) 
       notes: scdl.notes.map(({ code, note }) => ({ code, ...note })),
     },
   };
+}
+
+/** Each correction with its reason and its values before and after, worded in French. */
+export function correctionsJson(
+  corrections: readonly Correction[],
+  sittingSlug: string,
+  publicUrl: string,
+): object[] {
+  return corrections.map(({ number, kind, at, reason, lines }) => ({
+    number,
+    kind,
+    at,
+    reason,
+    page: `${publicUrl}${correctionsPath(sittingSlug)}#rectificatif-${number}`,
+    changes: lines.map((line) => {
+      const [entry, before, after] = lineCells(line, 'fr');
+      return { item: line.rank, entry, before, after };
+    }),
+  }));
 }

@@ -181,6 +181,9 @@ export function minutesOf(record: SittingRecord): Minutes {
       minutesItem(record, item, member),
       ...item.amendments.map((one) => minutesItem(record, one, member)),
     ]),
+    ...(sitting.corrections && {
+      corrected: { corrections: sitting.corrections, members: sitting.seats.map((seat) => member(seat.id)) },
+    }),
   };
 }
 

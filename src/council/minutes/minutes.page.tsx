@@ -4,6 +4,7 @@ import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { addressOf, sittingOf } from '../sittings/request.page.ts';
+import { CorrectionsNotice } from './corrections.component.tsx';
 import { MinutesAdopted, MinutesDesk, MinutesSignatures } from './desk.page.tsx';
 import { DocumentBlocks } from './document-blocks.component.tsx';
 import { settlingForm, signatureForm } from './forms.page.ts';
@@ -24,12 +25,15 @@ export async function showMinutes(from: Visit): Promise<Response> {
   const w = inLang(recordWords, visit.lang);
   const settled = await adoptedText(visit, found);
   const title = settled?.[visit.lang].title ?? w.draftMinutes;
+  const frozenAt = found.life.versions.at(-1)?.frozenAt;
+  const later = sitting.corrections?.filter((one) => frozenAt !== undefined && one.at >= frozenAt);
   return page(visit, {
     title,
     crumbs: recordCrumbs(visit, sitting),
     heading: { kicker: sitting.assembly.name, lead: minutesStates[found.state][visit.lang] },
     body: (
       <>
+        <CorrectionsNotice visit={visit} sittingSlug={sitting.slug} corrections={later} says="notIncluded" />
         {settled === null ? null : <Files visit={visit} slug={sitting.slug} />}
         <MinutesAdopted visit={visit} found={found} />
         {keeps && <MinutesSignatures visit={visit} found={found} />}

@@ -5,7 +5,7 @@ import type { Choice, OutcomeName } from '../law/outcome.rules.ts';
 import type { Declaration } from '../model/declarations.rules.ts';
 import type { ItemState } from '../model/item-state.rules.ts';
 import type { Member } from '../model/member-list.rules.ts';
-import type { Counted, NominationOutcome, Position, SittingNow } from '../model/sitting.rules.ts';
+import type { Correction, Counted, NominationOutcome, Position, SittingNow } from '../model/sitting.rules.ts';
 import type { PresenceStep } from '../sittings/history.rules.ts';
 
 // The minutes of a sitting as data: the twelve fields that L2121-15 CGCT wants. Null is what nobody recorded.
@@ -145,6 +145,8 @@ export interface Minutes {
   readonly secretaries: readonly Member[] | null;
   readonly quorum: readonly MinutesQuorum[] | null;
   readonly items: readonly MinutesItem[];
+  /** Absent when there is none. `members` names their seats. */
+  readonly corrected?: { readonly corrections: readonly Correction[]; readonly members: readonly Member[] };
 }
 
 /** The vote whose result stands, if any. */

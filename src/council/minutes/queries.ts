@@ -8,7 +8,8 @@ import { titleSaid } from '../core/wording.rules.ts';
 import type { RecordTables } from '../model/deliberation.tables.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
-import type { PresenceStep } from '../sittings/history.rules.ts';
+import { readCorrections } from '../sittings/corrections.queries.ts';
+import { correctedPresences, correctedSitting } from '../sittings/corrections.rules.ts';
 import { readSitting } from '../sittings/sitting.queries.ts';
 import { minutesOf, momentsOf, presidentSeatId } from './build.rules.ts';
 import {
@@ -112,7 +113,9 @@ export async function readRecord(given: ReadDb, sittingId: string, today: string
     .where('event', 'in', ['open', 'record_lack_of_quorum'])
     .orderBy('at')
     .executeTakeFirst();
-  const sitting = await readSitting(db, sittingId, opened ? civilDay(opened.at) : today);
+  const corrections = await readCorrections(db, sittingId);
+  const recorded = await readSitting(db, sittingId, opened ? civilDay(opened.at) : today);
+  const sitting = correctedSitting(recorded, corrections);
   const presences = await db
     .selectFrom('council.presence_event')
     .select(['seat_id as seatId', 'kind', 'at', 'substitute_id as substituteId'])
@@ -128,7 +131,7 @@ export async function readRecord(given: ReadDb, sittingId: string, today: string
   const people = sitting.standing === 'real' ? all : [];
   return {
     sitting,
-    presences: presences satisfies PresenceStep[],
+    presences: correctedPresences(presences, corrections),
     ...named,
     written: await readWritten(
       db,

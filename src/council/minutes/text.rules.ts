@@ -7,6 +7,7 @@ import { deliberationSentence } from '../deliberations/figures.rules.ts';
 import { ballotModes } from '../law/ballot-mode.rules.ts';
 import { itemStates } from '../model/item-state.rules.ts';
 import { memberList, memberName } from '../model/member-list.rules.ts';
+import { correctionBlocks } from './corrections.rules.ts';
 import {
   type Minutes,
   type MinutesItem,
@@ -270,6 +271,7 @@ export function minutesText(minutes: Minutes, lang: Lang): MinutesText {
       decisionTable(minutes, lang),
       heading(w.examined),
       ...minutes.items.flatMap((item) => itemBlocks(item, lang)),
+      ...correctionBlocks(minutes.corrected?.corrections ?? [], lang, minutes.corrected?.members),
     ],
   };
 }

@@ -2,6 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { BallotMode } from '../law/ballot-mode.rules.ts';
 import type { OutcomeName } from '../law/outcome.rules.ts';
 import type { OpenTo, ProfileName } from '../law/profile.rules.ts';
+import type { Correction } from './sitting.rules.ts';
 
 /** How well a fact is established: read in the source, in the press, inferred, not established. */
 export type Mark = 'S' | 'P' | 'I' | '?';
@@ -115,6 +116,8 @@ export interface Deliberation {
   readonly sources: readonly NamedSource[];
   /** From the first to the last. */
   readonly versions: readonly DeliberationVersion[];
+  /** Those of its sitting that concern it, the oldest first; absent when there is none. */
+  readonly corrections?: readonly Correction[];
 }
 
 /** What a dossier shows of a deliberation. `outside`: recorded by its team, for a council that does not use Totem. */

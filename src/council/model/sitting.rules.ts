@@ -377,6 +377,80 @@ export interface ItemNow {
   readonly groupTimes: readonly GroupTimeGiven[];
 }
 
+// A correction of the record, which keeps the original.
+
+/** A text, or a member by their seat. */
+export type CorrectionValue = string | Said | { readonly seat: number };
+
+/** One value before and after, as it is shown. */
+export interface CorrectionLine {
+  /** Of the item; null for the whole sitting. */
+  readonly rank: number | null;
+  readonly label: CorrectionValue;
+  /** The member whom it is about. */
+  readonly seat?: number;
+  readonly before: CorrectionValue;
+  readonly after: CorrectionValue;
+  /** Documents name a long text and do not repeat it. */
+  readonly isLong?: boolean;
+  /** It is the deliberation's number. */
+  readonly isNumber?: boolean;
+}
+
+export type CorrectedVote = Omit<
+  VoteNow,
+  'number' | 'mode' | 'state' | 'openedAt' | 'closedAt' | 'deliberationSlug'
+>;
+
+export interface CorrectedAttendance {
+  readonly seatId: string;
+  /** How many of the seat's recorded arrivals and departures `steps` replace. */
+  readonly replaces: number;
+  readonly steps: readonly {
+    readonly kind: 'arrived' | 'left';
+    readonly at: Date;
+    readonly substituteId?: string | null;
+  }[];
+  readonly replacedProxies: readonly string[];
+  readonly proxies: readonly ProxyNow[];
+}
+
+/** Stored as JSON in a sealed column: its keys cannot be renamed. */
+export interface CorrectionBody {
+  /** The items whose deliberation or extract it changes. */
+  readonly ranks: readonly number[];
+  /** The slugs of those deliberations that were published already. */
+  readonly published?: readonly string[];
+  readonly lines: readonly CorrectionLine[];
+  readonly votes?: readonly CorrectedVote[];
+  readonly attendance?: CorrectedAttendance;
+  readonly quorums?: readonly {
+    readonly itemId: string;
+    readonly index: number;
+    readonly found: QuorumFound;
+  }[];
+  /** Of the deliberations made without a vote. */
+  readonly headcounts?: readonly {
+    readonly itemId: string;
+    readonly present: number;
+    readonly represented: number;
+  }[];
+  readonly heading?: {
+    readonly itemId: string;
+    readonly title: Said;
+    readonly object: string;
+    readonly wording: Said | null;
+  };
+}
+
+export interface Correction extends CorrectionBody {
+  readonly sittingId: string;
+  readonly number: number;
+  readonly kind: 'count' | 'attendance' | 'text';
+  readonly reason: string;
+  readonly at: Date;
+}
+
 export interface SittingNow {
   readonly id: string;
   readonly slug: string;
@@ -412,6 +486,8 @@ export interface SittingNow {
   readonly items: readonly ItemNow[];
   readonly closedSessions: readonly ClosedSessionNow[];
   readonly broadcast: BroadcastNow;
+  /** Those already laid over this sitting; absent when there is none, and where the record is read as it was made. */
+  readonly corrections?: readonly Correction[];
   /** Null unless it was cancelled before it opened. */
   readonly cancellation: { readonly reason: string; readonly at: Date } | null;
   readonly transitions: readonly { readonly event: string; readonly to: string; readonly at: Date }[];

@@ -27,6 +27,8 @@ import { findDeliberation, listDeliberations, readDeliberations } from '../delib
 import { deliberationScdl } from '../deliberations/scdl/mapping.rules.ts';
 import { DeliberationData, ScdlRefusals } from '../exports/files.component.tsx';
 import { exportWords } from '../exports/messages.ts';
+import { CorrectionsNotice } from '../minutes/corrections.component.tsx';
+import { mentionWords } from '../minutes/corrections.messages.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { SourceTitle } from '../model/source.component.tsx';
 import { outsideVoteId, showOutsideVote } from '../past-votes/outside.page.tsx';
@@ -34,6 +36,7 @@ import { deadlineWords } from '../publication/messages.ts';
 import type { ActPublicity } from '../publication/publicity.rules.ts';
 import { findPublicity, readPublishedExtract } from '../publication/queries.ts';
 import { PublicityStamp, PublishedFile } from '../publication/stamp.component.tsx';
+import { correctionsPath } from '../sittings/corrections.rules.ts';
 
 /** Whether this reader may open the dossier that a deliberation is about. */
 export type MayOpenSubject = (visit: Visit, subject: string) => Promise<boolean>;
@@ -64,6 +67,11 @@ export const showDeliberation =
       ],
       body: (
         <>
+          <CorrectionsNotice
+            visit={visit}
+            sittingSlug={deliberation.sitting?.slug ?? ''}
+            corrections={deliberation.corrections}
+          />
           <DeliberationResult {...shared} />
           <DeliberationAmendments visit={visit} amendments={amendments} />
           <DeliberationAct {...shared} />
@@ -83,7 +91,7 @@ export const showDeliberation =
           <DeliberationAttendance {...shared} />
           <Unknowns {...shared} />
           <DeliberationData {...shared} scdl={deliberationScdl(deliberation, visit.site.publicUrl)} />
-          <DeliberationVersions {...shared} />
+          {!deliberation.corrections && <DeliberationVersions {...shared} />}
           <Sources {...shared} />
           <MarksKey visit={visit} />
         </>
@@ -130,6 +138,11 @@ function headOf({ visit, deliberation }: Props): Pick<PageOptions, 'heading' | '
     actions: [
       mayNumber && { path: `${base}/numero`, label: w.numberIt, main: true },
       mayTransmit && { path: `${base}/actes`, label: exportWords.actes[visit.lang] },
+      mayNumber &&
+        deliberation.sitting !== null && {
+          path: correctionsPath(deliberation.sitting.slug),
+          label: mentionWords.link[visit.lang],
+        },
       mayComplete && { path: `${base}/complement`, label: w.complete },
       subject !== null && { path: `/sujets/${subject}`, label: w.subject },
       { path: `${base}/extrait`, label: w.extract },

@@ -21,6 +21,8 @@ import { ExportList } from '../exports/files.component.tsx';
 import { sittingExports } from '../exports/files.rules.ts';
 import { exportWords } from '../exports/messages.ts';
 import { openBallotModes } from '../law/ballot-mode.rules.ts';
+import { CorrectionsNotice } from '../minutes/corrections.component.tsx';
+import { mentionWords } from '../minutes/corrections.messages.ts';
 import { minutesStates, recordWords } from '../minutes/messages.ts';
 import { findSecretaries } from '../minutes/queries.ts';
 import { memberList } from '../model/member-list.rules.ts';
@@ -44,6 +46,7 @@ import { deadlineWords } from '../publication/messages.ts';
 import { type SittingDeadlines, sittingDeadlines } from '../publication/queries.ts';
 import { preparingWords } from '../publication/register.messages.ts';
 import { replayWords } from '../replay/messages.ts';
+import { correctionsPath, isCorrectable } from '../sittings/corrections.rules.ts';
 import { itemHeading } from '../sittings/item.component.tsx';
 import { withPublicNames } from '../sittings/names.page.ts';
 import { followedSittingOf, liveOf } from '../sittings/request.page.ts';
@@ -98,6 +101,11 @@ export function AfterSitting({
       path: `${base}/extraits`,
       label: preparingWords.extracts[lang],
       shown: writesTexts,
+    },
+    {
+      path: correctionsPath(slug),
+      label: mentionWords.link[lang],
+      shown: isCorrectable(sitting) && mine('minutes.write'),
     },
     { path: `${base}/secretaires`, label: w.nameThem, shown: mine('secretaries.name') },
     { path: '/conseil/echeances', label: deadlineWords.title[lang], shown: mine('deadlines.read') },
@@ -268,6 +276,7 @@ export const showSitting: Screen = async (visit: Visit) => {
         {sitting.standing === 'rehearsal' && <Notice kind="info" text={w.rehearsalNote} />}
         {sitting.assembly.openTo === 'members' && <Notice kind="info" text={w.behindDoors} />}
         <DeskLinks visit={visit} sitting={sitting} />
+        <CorrectionsNotice visit={visit} sittingSlug={sitting.slug} corrections={sitting.corrections} />
         <Broadcast visit={visit} sitting={sitting} />
         {sitting.state === 'cancelled' && (
           <AnotherDate visit={visit} sitting={sitting} other={await findReplacement(visit.ctx, sitting)} />

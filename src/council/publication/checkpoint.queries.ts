@@ -8,5 +8,6 @@ export function extractCheckpoint(ctx: Ctx, deliberationId: string): Promise<Che
     'deliberation.completed',
     'deliberation.numbered',
     'deliberation.classified',
+    'deliberation.corrected',
   ]);
 }

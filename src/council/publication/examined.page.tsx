@@ -11,11 +11,13 @@ import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { letterheadOf } from '#people/public.ts';
 import { momentsOf } from '../minutes/build.rules.ts';
+import { CorrectionsNotice } from '../minutes/corrections.component.tsx';
+import { correctionBlocks } from '../minutes/corrections.rules.ts';
 import { type ExaminedList, examinedList } from '../minutes/examined.rules.ts';
 import { fateWords, recordWords } from '../minutes/messages.ts';
 import { readNumbers } from '../minutes/queries.ts';
 import { recordCrumbs } from '../minutes/request.page.ts';
-import type { SittingNow } from '../model/sitting.rules.ts';
+import type { Correction, SittingNow } from '../model/sitting.rules.ts';
 import { addressOf, sittingOf } from '../sittings/request.page.ts';
 import { deadlineOf } from './deadlines.rules.ts';
 import { extractWords } from './messages.ts';
@@ -42,6 +44,7 @@ export const showExamined: Screen = async (visit) => {
     },
     body: (
       <>
+        <CorrectionsNotice visit={visit} sittingSlug={sitting.slug} corrections={sitting.corrections} />
         <div class="row no-print">
           <a class="button" href={visit.href(addressOf(sitting, '/deliberations-examinees.pdf'))}>
             {w.pdf}
@@ -116,6 +119,10 @@ function onlineLine(sitting: SittingNow, lang: Lang): string {
   return inLang(recordWords, lang).online(formatDay(closedAt, lang), formatPartialDate(due, lang));
 }
 
+function changesList({ heading, lines }: Correction): boolean {
+  return heading !== undefined || lines.some((line) => line.isNumber);
+}
+
 /** Without `numbers`, the list as it was issued before it bore them and the sitting's date. */
 function examinedDocument(
   sitting: SittingNow,
@@ -152,6 +159,7 @@ function examinedDocument(
       ...(list.notReached.length === 0
         ? []
         : [{ kind: 'paragraph', text: w.notReached(list.notReached.join(', ')) } as const]),
+      ...correctionBlocks(sitting.corrections?.filter(changesList) ?? [], lang),
     ],
     footer: rehearsal,
     at: closedOf(sitting),

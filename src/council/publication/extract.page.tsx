@@ -15,6 +15,7 @@ import { insideReader } from '../assemblies/closed-doors.rules.ts';
 import { convocationPermissions } from '../core/permissions.ts';
 import { findDeliberation } from '../deliberations/queries.ts';
 import { extractPath } from '../deliberations/scdl/mapping.rules.ts';
+import { CorrectionsNotice } from '../minutes/corrections.component.tsx';
 import { DocumentBlocks } from '../minutes/document-blocks.component.tsx';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { extractCheckpoint } from './checkpoint.queries.ts';
@@ -69,6 +70,11 @@ export const showExtract: Screen = async (visit) => {
     crumbs: [{ path: `/conseil/deliberations/${deliberation.slug}`, label: deliberation.title[visit.lang] }],
     body: (
       <>
+        <CorrectionsNotice
+          visit={visit}
+          sittingSlug={deliberation.sitting?.slug ?? ''}
+          corrections={deliberation.corrections}
+        />
         <Files visit={visit} deliberation={deliberation} published={published} />
         <article class="extract">
           <header class="extract-head">
@@ -92,6 +98,12 @@ const today = 'aujourd-hui';
  */
 export const downloadExtract: Screen = async (visit) => {
   const deliberation = await deliberationHere(visit);
+  const asked = visit.url.searchParams.get('rectificatif');
+  if (asked !== null) {
+    const { number } = found(deliberation.corrections?.find((one) => String(one.number) === asked));
+    const corrected = found(await readPublishedExtract(visit.ctx, deliberation.id, visit.lang, number));
+    return found(await pieceStream(visit.ctx, corrected));
+  }
   const published = await readPublishedExtract(visit.ctx, deliberation.id, visit.lang);
   if (published !== null && visit.url.searchParams.get('mentions') !== today)
     return found(await pieceStream(visit.ctx, published));

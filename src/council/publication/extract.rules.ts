@@ -24,6 +24,10 @@ export interface ExtractDetails {
   /** When the last amendment was adopted. */
   readonly amendedAt: Date | null;
   readonly text: SavedText | null;
+  /** Every member in office, to name the seats of a correction. */
+  readonly members: readonly Member[];
+  /** How many corrections of this item these details include. */
+  readonly corrections: number;
 }
 
 export function extractDetails(
@@ -56,6 +60,8 @@ export function extractDetails(
     recused: told.recusals.filter((one) => one.kind !== 'representative').map((one) => one.member),
     voices: told.closedSession ? [] : (standingVote(told)?.voices ?? []),
     closedSession: told.closedSession,
+    members: seats.map((id) => member(id)),
+    corrections: sitting.corrections?.filter((one) => one.ranks.includes(item.rank)).length ?? 0,
     amendedAt: amendments.findLast((one) => one?.outcome === 'adopted')?.at ?? null,
   };
 }

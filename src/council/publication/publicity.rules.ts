@@ -69,10 +69,11 @@ export function extractSubject(deliberationId: string): string {
   return `council/deliberation/${deliberationId}`;
 }
 
-export function extractSlot(lang: Lang): string {
-  return `published-extract-${lang}`;
+/** `correction` is the number of the correction that a corrected extract was issued for. */
+export function extractSlot(lang: Lang, correction = 0): string {
+  return correction === 0 ? `published-extract-${lang}` : `corrected-extract-${correction}-${lang}`;
 }
 
-export function extractFilename(slug: string, lang: Lang): string {
-  return `extrait-${slug}${lang === 'fr' ? '' : `-${lang}`}.pdf`;
+export function extractFilename(slug: string, lang: Lang, correction = 0): string {
+  return `extrait-${slug}${correction === 0 ? '' : `-rectificatif-${correction}`}${lang === 'fr' ? '' : `-${lang}`}.pdf`;
 }

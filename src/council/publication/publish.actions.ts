@@ -76,9 +76,10 @@ export async function publishAct(
     work: async (tx) => {
       // The files were drawn before this transaction: they must still say what is stored.
       await lockRegister(tx, act.assembly.id);
-      const number = (await readDeliberation({ db: tx }, act.slug))?.number;
+      const { number, corrections = [] } = (await readDeliberation({ db: tx }, act.slug)) ?? act;
       const text = details && (await readText(tx, details.itemId));
-      if (number?.text !== act.number?.text || text?.version !== details?.text?.version)
+      const isCorrected = corrections.length !== (details?.corrections ?? 0);
+      if (isCorrected || number?.text !== act.number?.text || text?.version !== details?.text?.version)
         return refuse({ field: null, code: 'EXTRACT_CHANGED' });
       await tx
         .withTables<RecordTables>()
@@ -114,7 +115,7 @@ async function withNextNumber(ctx: Ctx, act: Deliberation): Promise<Deliberation
 }
 
 // The bytes are kept before the rows are written, so that no row ever lacks its file.
-async function keepFiles(
+export async function keepFiles(
   ctx: Ctx,
   publicity: ActPublicity,
   draw: PreparedExtract['draw'],
@@ -129,18 +130,19 @@ async function keepFiles(
   return kept;
 }
 
-function addFile(
+export function addFile(
   tx: Tx,
   act: Deliberation,
   file: KeptFile,
   signed: { readonly at: Date; readonly addedBy: string },
+  correction = 0,
 ): Promise<void> {
   return addPiece(tx, {
     ...signed,
     id: newId(signed.at),
     subject: extractSubject(act.id),
-    slot: extractSlot(file.lang),
-    filename: extractFilename(act.slug, file.lang),
+    slot: extractSlot(file.lang, correction),
+    filename: extractFilename(act.slug, file.lang, correction),
     mediaType: mediaTypes.pdf,
     bytes: file.bytes,
     sha256: file.sha256,

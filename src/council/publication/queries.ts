@@ -80,9 +80,10 @@ export async function readPublishedExtract(
   ctx: Pick<Ctx, 'db'>,
   deliberationId: string,
   lang: Lang,
+  correction = 0,
 ): Promise<Piece | null> {
   const pieces = await piecesOf(ctx, extractSubject(deliberationId));
-  return pieces.find((piece) => piece.slot === extractSlot(lang)) ?? null;
+  return pieces.find((piece) => piece.slot === extractSlot(lang, correction)) ?? null;
 }
 
 /** What was recorded of the publication and transmission of one deliberation. */

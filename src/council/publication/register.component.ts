@@ -1,4 +1,5 @@
 // The extract from the register, in the order of real ones: sitting, attendance, text, vote, signatures, publication.
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -12,6 +13,8 @@ import {
 } from '../deliberations/figures.rules.ts';
 import { blockWords } from '../deliberations/messages.ts';
 import { profiles } from '../law/profiles.rules.ts';
+import { mentionWords } from '../minutes/corrections.messages.ts';
+import { correctionBlocks, correctionTitle } from '../minutes/corrections.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { type Member, memberList, memberName } from '../model/member-list.rules.ts';
 import { modeOf, stampOf } from './extract.component.ts';
@@ -32,14 +35,16 @@ export function registerExtract(
   const e = inLang(extractWords, lang);
   const stamp = stampOf(lang, act, publicity);
   const isDraft = stamp !== null && publicity.publishedAt === null;
+  const last = act.corrections?.at(-1);
   const notes = [
     act.standing === 'rehearsal' && extractNotes.rehearsal[lang],
     isDraft && !details && `${e.unpublished} ${w.untilPublished}`,
+    last && `${mentionWords.correctedExtract[lang]}. ${correctionTitle(last, lang)}.`,
     e.courtesy,
   ].filter(Boolean);
   const meeting = act.date && w.meetingOf(formatPartialDate(act.date, lang));
   const numbered = act.number && w.numbered(act.number.text);
-  const moments = [act.versions.at(-1)?.at, publicity.notedAt, details?.text?.at];
+  const moments = [act.versions.at(-1)?.at, publicity.notedAt, details?.text?.at, last?.at];
   return {
     standard: 'a-2a',
     lang,
@@ -54,6 +59,7 @@ export function registerExtract(
       { kind: 'facts', rows: subjectFacts(lang, act) },
       ...decision(lang, act, details),
       ...vote(lang, act, details),
+      ...correctionBlocks(act.corrections ?? [], lang, details?.members, act.sitting?.rank),
       ...(details ? [signatures(lang, details)] : []),
       ...(stamp?.length ? [{ kind: 'facts', rows: stamp } as const] : []),
       ...(stamp ? [{ kind: 'note', text: w.appeal } as const] : []),

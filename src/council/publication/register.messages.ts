@@ -127,11 +127,11 @@ export const preparingWords = {
 
 export const preparingRefusals = {
   TEXT_PUBLISHED: {
-    fr: 'Cette délibération est publiée : son texte ne peut plus être modifié.',
-    en: 'This resolution is published: its text cannot be changed.',
+    fr: 'Cette délibération est publiée : son texte se corrige par un rectificatif, depuis la page de la délibération.',
+    en: 'This resolution is published: to change its text, add a correction from the resolution’s page.',
   },
   EXTRACT_CHANGED: {
-    fr: 'Le texte ou le numéro vient d’être modifié. Relisez l’extrait, puis publiez de nouveau.',
-    en: 'The text or the number has just been changed. Check the extract, then publish again.',
+    fr: 'Le texte, le numéro ou un décompte vient d’être modifié. Relisez l’extrait, puis publiez de nouveau.',
+    en: 'The text, the number or a count has just been changed. Check the extract, then publish again.',
   },
 } as const;

@@ -1,4 +1,5 @@
 import type { VNode } from 'preact';
+import { pieceStream } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, present } from '#kit/base/result.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
@@ -21,6 +22,7 @@ import { Lacks } from './lacks.component.tsx';
 import { extractWords } from './messages.ts';
 import { extractFilename } from './publicity.rules.ts';
 import { authorFields, publicationRefusals, publishExtract } from './publish.page.tsx';
+import { readPublishedExtract } from './queries.ts';
 import { preparingWords } from './register.messages.ts';
 import { preparedSitting } from './text.page.tsx';
 import { extractsPath, textPath } from './text.rules.ts';
@@ -129,7 +131,7 @@ function Status({ visit, made }: { readonly visit: Visit; readonly made: Made | 
   );
 }
 
-/** GET …/extraits.zip: the published file of each deliberation, or its extract as it stands. */
+/** GET …/extraits.zip: the published file of each deliberation, or its extract as it stands, and its last corrected extract. */
 export const downloadSittingExtracts: Screen = async (visit) => {
   const { sitting, all, held } = await loadExtracts(visit);
   const files: Record<string, Uint8Array> = {};
@@ -138,6 +140,12 @@ export const downloadSittingExtracts: Screen = async (visit) => {
       await extractBytes(visit, act, held),
       'a published extract has its file',
     );
+  for (const { act } of all) {
+    const number = act.corrections?.at(-1)?.number;
+    const piece = number && (await readPublishedExtract(visit.ctx, act.id, visit.lang, number));
+    const file = piece && (await pieceStream(visit.ctx, piece));
+    if (file) files[extractFilename(act.slug, visit.lang, number)] = new Uint8Array(await file.arrayBuffer());
+  }
   const { zipSync } = await import('fflate');
   return download(zipSync(files, { level: 0 }), `extraits-${sitting.slug}.zip`, 'application/zip');
 };

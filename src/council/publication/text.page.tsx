@@ -1,4 +1,4 @@
-import { inLang, type Said } from '#kit/base/i18n.ts';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
@@ -53,6 +53,22 @@ async function loadText(visit: Visit): Promise<ItemText> {
   };
 }
 
+export function textQuestions(lang: Lang): Question[] {
+  const w = inLang(preparingWords, lang);
+  return textParts.map(
+    (name): Question => ({
+      kind: 'long',
+      name,
+      label: w[name],
+      hint: w[`${name}Hint`],
+      optional: true,
+      markdown: name === 'report' || name === 'articles',
+      lines: 6,
+      maxlength: 50_000,
+    }),
+  );
+}
+
 export const textForm: ActScreens = actScreens({
   load: loadText,
   page: (visit, { sitting, item, text, isPublished }) => {
@@ -71,18 +87,7 @@ export const textForm: ActScreens = actScreens({
       closed: isPublished ? preparingRefusals.TEXT_PUBLISHED[lang] : null,
       before: visit.url.searchParams.has('enregistre') && <Notice kind="success" text={w.saved} />,
       saved: Object.fromEntries(textParts.map((part) => [part, text?.[part] ?? ''])),
-      questions: textParts.map(
-        (name): Question => ({
-          kind: 'long',
-          name,
-          label: w[name],
-          hint: w[`${name}Hint`],
-          optional: true,
-          markdown: name === 'report' || name === 'articles',
-          lines: 6,
-          maxlength: 50_000,
-        }),
-      ),
+      questions: textQuestions(lang),
       after: text && (
         <section class="stack" aria-labelledby="saved-text">
           <h2 id="saved-text">{w.preview}</h2>

@@ -18,6 +18,8 @@ import type {
   SittingNow,
 } from '../model/sitting.rules.ts';
 import type { CouncilTables, DebateTables } from '../model/sitting.tables.ts';
+import { readCorrections } from './corrections.queries.ts';
+import { correctedSitting } from './corrections.rules.ts';
 import { sittingDay } from './day.rules.ts';
 import { readItems } from './items.queries.ts';
 import { unconvenedMembers } from './unconvened.queries.ts';
@@ -276,15 +278,18 @@ const cacheOf = memoize((db: ReadDb) => ({
   sittings: createCache<SittingNow>(sittingsCached),
 }));
 
-/** The whole sitting as it is now, or null. Cheap when nothing happened since the last call: one row is read. */
+/** The whole sitting as it is now, corrections included, or null. Cheap when nothing happened since the last call: one row is read. */
 export async function findSitting(ctx: Pick<Ctx, 'db' | 'now'>, slug: string): Promise<SittingNow | null> {
   const { headOf, sittings } = cacheOf(ctx.db);
   const head = await headOf(slug);
   if (!head) return null;
   // A sitting neither opened nor planned shows who sits today: tomorrow it is read again.
   const today = civilDay(ctx.now());
-  return sittings.get(head.id, `${head.version} ${today}`, () =>
-    readSitting(ctx.db.withTables<CouncilTables>(), head.id, today),
+  return sittings.get(head.id, `${head.version} ${today}`, async () =>
+    correctedSitting(
+      await readSitting(ctx.db.withTables<CouncilTables>(), head.id, today),
+      await readCorrections(ctx.db, head.id),
+    ),
   );
 }
 

@@ -26,6 +26,7 @@ const printedEvents = [
   'deliberation.completed',
   'deliberation.numbered',
   'deliberation.classified',
+  'deliberation.corrected',
   'minutes.settled',
   'minutes.published',
 ] as const;
