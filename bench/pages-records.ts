@@ -109,6 +109,7 @@ async function heldSitting(as: Site): Promise<SeenPage[]> {
     await clerk.get(base),
     await clerk.get('/conseil/echeances'),
     await clerk.get(`${base}/extraits`),
+    await clerk.get(`${base}/rectificatifs`),
   ];
 }
 

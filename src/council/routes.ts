@@ -14,7 +14,7 @@ import { minutesRoutes } from './minutes/routes.ts';
 import type { MayOpenSubject } from './overview/deliberations.page.tsx';
 import { overviewRoutes } from './overview/routes.ts';
 import { pastVoteRoutes } from './past-votes/routes.ts';
-import { issueCorrectedExtracts } from './publication/corrected-extract.actions.ts';
+import { issueCorrectedExtracts } from './publication/publish.page.tsx';
 import { publicationRoutes } from './publication/routes.ts';
 import { rehearsalRoutes } from './rehearsal/routes.ts';
 import { replayRoutes } from './replay/routes.ts';

@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { after, before, test } from 'node:test';
 import type { Page } from 'playwright-core';
+import { correctionWords } from '#council/corrections/messages.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { visitorAt } from '../harness/http-visitor.ts';
 import { rehearsal } from '../harness/rehearsal.ts';
@@ -120,6 +121,14 @@ test('published in the page, the act has a file that stays, on pages that hold',
   await page.getByRole('button', { name: 'Publier' }).click();
   await page.getByText('ce fichier ne change plus').waitFor();
   for (const path of ['/publicite', '/extrait', '']) await look(page, act + path);
+  const corrections = `${base}/rectificatifs`;
+  await page.goto(`${app.url}${corrections}/points/2/scrutins/1`);
+  await page.locator('[name=seat-5]').selectOption('abstain');
+  await page.getByLabel(correctionWords.reason.fr).fill('Abstention oubliée à la saisie.');
+  await page.getByRole('button', { name: correctionWords.save.fr }).click();
+  await page.getByText(correctionWords.toTransmit.fr).waitFor();
+  for (const path of ['', '/points/2/scrutins/1', '/points/2/texte', '/presences/5'])
+    await look(page, corrections + path);
 });
 
 test('two secretaries at the same item: the second sees both texts, on a page that holds', async () => {

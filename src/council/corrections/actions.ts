@@ -13,7 +13,6 @@ import { type NewCorrection, storeCorrection } from '../deliberations/correction
 import { lockRegister } from '../deliberations/numbering.queries.ts';
 import type { CorrectionTables } from '../model/correction.tables.ts';
 import type { Correction, CorrectionBody, SittingNow } from '../model/sitting.rules.ts';
-import { issueCorrectedExtracts } from '../publication/corrected-extract.actions.ts';
 import type { HeldSitting } from '../sittings/history.rules.ts';
 import { lockSitting } from '../sittings/transaction.actions.ts';
 import type { Refusal } from './messages.ts';
@@ -28,13 +27,13 @@ const clerk = those(recordPermissions, 'minutes.write');
  * Records a correction with its reason. `work` reads the form against the sitting as it is under the lock, earlier
  * corrections included.
  */
-export async function correct(
+export function recordCorrection(
   { ctx, viewer }: { readonly ctx: Ctx; readonly viewer: Viewer },
   { slug, kind }: { readonly slug: string; readonly kind: Correction['kind'] },
   sent: Sent,
   work: (held: HeldSitting, read: Reader, tx: Tx) => Worked | Promise<Worked>,
 ): Promise<Result<unknown, Refusal>> {
-  const done = await runAction<JournalEvent[], Refusal, SittingNow>(ctx, {
+  return runAction<JournalEvent[], Refusal, SittingNow>(ctx, {
     allowed: clerk,
     once: keyWithContent(sent),
     lock: (tx) => lockSitting(tx, viewer, slug, ctx.now()),
@@ -52,8 +51,6 @@ export async function correct(
     events: (events) => events,
     constraints: { register_number_once: { field: 'number', code: 'NUMBER_TAKEN' } },
   });
-  if (done.ok) await issueCorrectedExtracts(ctx, viewer, slug);
-  return done;
 }
 
 /** Notes the day on which the extracts of a correction went to the préfecture. The act's own transmission stays as it is. */

@@ -11,11 +11,11 @@ import type { SeatNow, SittingNow } from '../model/sitting.rules.ts';
 import type { HeldSitting } from '../sittings/history.rules.ts';
 import { rollCallWords } from '../votes/roll-call.messages.ts';
 import { positions } from '../votes/roll-call.rules.ts';
-import { correct, type Reader } from './actions.ts';
+import type { Reader } from './actions.ts';
 import { correctAttendance } from './attendance.rules.ts';
 import { correctionRefusals, correctionWords } from './messages.ts';
 import { type Attendance, attendanceOf, attendanceWords, type Period, statusOf } from './periods.rules.ts';
-import { clerkSitting, correctionPage, savedPath } from './request.page.tsx';
+import { clerkSitting, correct, correctionPage, savedPath } from './request.page.tsx';
 
 const statuses = ['present', 'represented', 'absent'] as const;
 

@@ -1,8 +1,8 @@
 // What a corrected attendance entry changes in each quorum and each count, and when it cannot be accepted.
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { closedSession } from '../debate/closed-session.rules.ts';
-import { blockWords } from '../deliberations/messages.ts';
 import { quorumOf } from '../law/quorum.rules.ts';
+import { countPhrases } from '../minutes/phrases.rules.ts';
 import { itemHeadcount, itemVoices, presentOrRepresented } from '../model/item-voices.rules.ts';
 import { quorumRequiredNow, quorumRequiredToSit } from '../model/quorum-required.rules.ts';
 import {
@@ -28,8 +28,9 @@ import {
   isProclaimed,
   judge,
   type ProclaimedVote,
+  type Refusal,
 } from './count.rules.ts';
-import { correctionWords, type Refusal } from './messages.ts';
+import { linePhrases } from './lines.rules.ts';
 import { type Attendance, attendanceOf, attendanceWords, entryOf, holdersOf } from './periods.rules.ts';
 
 export interface AttendanceGiven extends Attendance {
@@ -89,7 +90,7 @@ export function correctAttendance(
       if (found.reached !== earlier.reached && quorumRequiredNow(sitting, item, found.at).required === 'yes')
         return refusal('QUORUM_CHANGES', item);
       quorums.push({ itemId: item.id, index, found });
-      lines.push(...figureLine(item, correctionWords.atOpening, earlier.present, found.present));
+      lines.push(...figureLine(item, linePhrases.atOpening, earlier.present, found.present));
     }
     for (const vote of item.votes.filter(isProclaimed)) {
       if (hallDiffers(change, vote.count.at)) ranks.add(item.rank);
@@ -107,8 +108,8 @@ export function correctAttendance(
     const [earlier, room] = [roomAt(before, item, at), roomAt(after, item, at)];
     ranks.add(item.rank);
     headcounts.push({ itemId: item.id, ...room });
-    lines.push(...figureLine(item, blockWords.present, earlier.present, room.present));
-    lines.push(...figureLine(item, blockWords.represented, earlier.represented, room.represented));
+    lines.push(...figureLine(item, countPhrases.present, earlier.present, room.present));
+    lines.push(...figureLine(item, countPhrases.represented, earlier.represented, room.represented));
   }
   for (const line of lines) if (line.rank !== null) ranks.add(line.rank);
   return ok({ ranks: [...ranks], lines, attendance, votes, quorums, headcounts });
@@ -207,7 +208,7 @@ function quorumAfter(
     ...found,
     present,
     reached: present >= found.required ? 'reached' : 'not_reached',
-    seatIds: [...found.seatIds.filter((id) => id !== seat.id), ...(is ? [seat.id] : [])],
+    seatIds: [...found.seatIds.filter((id) => id !== seat.id), ...(present > found.present ? [seat.id] : [])],
   };
 }
 
@@ -281,10 +282,10 @@ function entryLines({ before, seat }: Change, was: Attendance, is: Attendance): 
   const [earlier, later] = [holdersOf(was), holdersOf(is)];
   const line = { rank: null, seat: seat.number };
   return [
-    { ...line, label: correctionWords.attendance, before: attendanceWords(was), after: attendanceWords(is) },
+    { ...line, label: linePhrases.attendance, before: attendanceWords(was), after: attendanceWords(is) },
     ...Array.from({ length: Math.max(earlier.length, later.length) }, (_, index) => ({
       ...line,
-      label: correctionWords.holder,
+      label: linePhrases.holder,
       before: holder(earlier[index]),
       after: holder(later[index]),
     })),

@@ -1,15 +1,16 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
 import { clerkCouncil, memberName } from '../../../test/harness/clerk-council.ts';
+import { arrive } from '../../../test/harness/convocation-steps.ts';
+import { names, nominating, round, votes } from '../../../test/harness/nominations.ts';
 import { accepted, laterOn } from '../../../test/harness/own-council.ts';
 import { playedSitting } from '../../../test/harness/played-sitting.ts';
 import { signIn } from '../../../test/harness/real-assembly.ts';
 import type { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople, story, type World } from '../../../test/harness/world.ts';
 import { findDeliberation } from '../deliberations/queries.ts';
-import { mentionWords } from '../minutes/corrections.messages.ts';
+import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { verifyVotes } from '../recount/verify.command.ts';
-import { deskWords } from '../sittings/desk.messages.ts';
 import { rollCallWords } from '../votes/roll-call.messages.ts';
 import { correctionRefusals, correctionWords as w } from './messages.ts';
 
@@ -56,7 +57,7 @@ async function recounted(world: World, base: string) {
 async function heldSitting(world: World) {
   const { clerk, base } = await clerkCouncil(world, { members: 9, items: 3 });
   const desk = () => clerk.get(`${base}/secretariat`);
-  await clerk.submit(await desk(), deskWords.othersArrive.fr, { [memberName(8)]: '8', [memberName(9)]: '9' });
+  await arrive(clerk, base, [1, 2, 3, 4, 5, 6, 7]);
   await clerk.submit(await desk(), 'Ouvrir la séance');
   const vote = async (minute: number, fields: Fields) => {
     await laterOn(world, `2026-11-29T17:${minute}:00Z`);
@@ -195,5 +196,29 @@ story('a correction names no voter of a secret ballot or a closed session', asyn
   assert.doesNotMatch(list, /siège \d/);
   await accepted(clerk, `${base}/levee`);
   await refuses('presences/2', { status: 'absent' }, 'VOTED_IN_PERSON');
+  await recounted(world, base);
+});
+
+story('an election’s count is corrected, never its winner; settled minutes get a mention', async (world) => {
+  const play = await nominating(world, names);
+  const { secretariat: clerk, base } = play;
+  await round(play, votes(60, 30, 9));
+  await play.press('Proclamer le résultat du point 1');
+  await play.press('Lever la séance');
+  await accepted(clerk, `${base}/secretaires`, { seats: '2', namings: '0' });
+  await clerk.submit(await clerk.get(`${base}/proces-verbal/points/1`), 'Enregistrer', {
+    'Rapport au vu duquel': 'Rapport n° 1',
+    'Teneur des discussions': 'Trois candidatures.',
+  });
+  await clerk.submit(await clerk.get(`${base}/proces-verbal`), 'Arrêter le projet');
+  const settled = await bytes(clerk, `${base}/proces-verbal.rtf?version=1`);
+  const { saves, refuses } = corrector(clerk, base);
+  await refuses('points/1/scrutins/1', { 'candidate-1': '45', 'candidate-2': '45' }, 'WINNER_CHANGES');
+  await saves('points/1/scrutins/1', { 'candidate-1': '58', 'candidate-2': '32' });
+  const act = await findDeliberation(world.ctx, 'repetition-point-1');
+  assert.match(act?.wording.fr ?? '', /cinquante-huit voix .* trente-deux voix/);
+  assert.equal(act?.counts.for.value, null);
+  assert.ok((await clerk.get(`${base}/proces-verbal`)).text.includes(mentionWords.notIncluded.fr));
+  assert.deepEqual(await bytes(clerk, `${base}/proces-verbal.rtf?version=1`), settled);
   await recounted(world, base);
 });

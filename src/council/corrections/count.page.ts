@@ -9,11 +9,10 @@ import { itemAt, type SeatNow } from '../model/sitting.rules.ts';
 import type { HeldSitting } from '../sittings/history.rules.ts';
 import { rankOf } from '../sittings/request.page.ts';
 import { rollCallWords } from '../votes/roll-call.messages.ts';
-import { correct } from './actions.ts';
 import { voterIdsAt } from './attendance.rules.ts';
 import { correctCount, isProclaimed, namedVotes, typedFigures, type VoteIn } from './count.rules.ts';
 import { correctionRefusals, correctionWords } from './messages.ts';
-import { clerkSitting, correctionPage, savedPath } from './request.page.tsx';
+import { clerkSitting, correct, correctionPage, savedPath } from './request.page.tsx';
 
 interface CountShown extends VoteIn {
   readonly voters: readonly { readonly seat: SeatNow; readonly field: string; readonly answer: string }[];

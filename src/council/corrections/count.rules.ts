@@ -1,8 +1,8 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { blockWords } from '../deliberations/messages.ts';
 import { type Choice, outcomeOf } from '../law/outcome.rules.ts';
+import { countPhrases } from '../minutes/phrases.rules.ts';
 import { wasInClosedSession } from '../model/public-debate.rules.ts';
 import type {
   BallotNow,
@@ -20,8 +20,25 @@ import type {
 import { outcomeBy, tallyOf } from '../model/vote-count.rules.ts';
 import { proposedRound } from '../nominations/proclamation.rules.ts';
 import { prose } from '../votes/prose.rules.ts';
-import { rollCallWords } from '../votes/roll-call.messages.ts';
-import { correctionWords, type Refusal } from './messages.ts';
+import { linePhrases } from './lines.rules.ts';
+
+export type Refusal = Objection<
+  | 'OUTCOME_CHANGES'
+  | 'CASTING_VOTE_CHANGES'
+  | 'WINNER_CHANGES'
+  | 'QUORUM_CHANGES'
+  | 'SITTING_QUORUM_CHANGES'
+  | 'CLOSED_SESSION_CHANGES'
+  | 'CHAIR_ABSENT'
+  | 'VOTED_IN_PERSON'
+  | 'TOTAL_DIFFERS'
+  | 'BELOW_KNOWN'
+  | 'POSITION_REQUIRED'
+  | 'HOLDER_HAS_PROXY'
+  | 'HOLDER_ABSENT'
+  | 'ITEM_UNDER_WAY'
+  | 'DESK_FIRST'
+>;
 
 export type ProclaimedVote = VoteNow & { readonly count: VoteCount; readonly proclamation: ProclamationNow };
 
@@ -72,7 +89,7 @@ export function correctCount(where: VoteIn, given: CountGiven): Result<Correctio
   const judged = judge(where, after);
   if (!judged.ok) return judged;
   const answer = (value = ''): Said | string =>
-    vote.candidates.find((one) => one.id === value)?.name ?? (value && rollCallWords[value as Position]);
+    vote.candidates.find((one) => one.id === value)?.name ?? (value && linePhrases[value as Position]);
   const before = namedVotes(vote, [...given.named.keys()]);
   // An extract names no voter of a closed session, and neither does its correction.
   const names = wasInClosedSession(sitting, item)
@@ -82,7 +99,7 @@ export function correctCount(where: VoteIn, given: CountGiven): Result<Correctio
     ...countLines(item, vote, after),
     ...names.map(({ id, number }) => ({
       rank: item.rank,
-      label: correctionWords.vote,
+      label: linePhrases.vote,
       seat: number,
       before: answer(before.get(id)),
       after: answer(given.named.get(id)),
@@ -91,9 +108,9 @@ export function correctCount(where: VoteIn, given: CountGiven): Result<Correctio
   if (lines.length === 0 && given.named.size > 0)
     lines.push({
       rank: item.rank,
-      label: correctionWords.names,
+      label: linePhrases.names,
       before: '…',
-      after: correctionWords.changed,
+      after: linePhrases.changed,
     });
   return ok({ ranks: [item.rank], lines, votes: [judged.value] });
 }
@@ -245,13 +262,13 @@ function impossibility({ count, candidates, entered }: ProclaimedVote): Refusal 
 
 export function countLines(item: ItemNow, before: ProclaimedVote, after: ProclaimedVote): CorrectionLine[] {
   const rows: [Said | string, number | null | undefined, number | null][] = [
-    [blockWords.present, before.count.present, after.count.present],
-    [blockWords.represented, before.count.represented, after.count.represented],
+    [countPhrases.present, before.count.present, after.count.present],
+    [countPhrases.represented, before.count.represented, after.count.represented],
   ];
   for (const { id, name, votes } of after.candidates)
     rows.push([name, before.candidates.find((one) => one.id === id)?.votes, votes]);
   for (const one of figures)
-    rows.push([blockWords[one], before.count.counted[one], after.count.counted[one]]);
+    rows.push([countPhrases[one], before.count.counted[one], after.count.counted[one]]);
   return rows
     .filter(([, was, is]) => was !== is)
     .map(([label, was, is]) => ({ rank: item.rank, label, before: String(was), after: String(is) }));

@@ -11,7 +11,7 @@ import { page } from '#kit/ui/page.tsx';
 import { recordPermissions } from '../core/permissions.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
 import { extractPath } from '../deliberations/scdl/mapping.rules.ts';
-import { mentionWords } from '../minutes/corrections.messages.ts';
+import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { correctionTitle, lineCells } from '../minutes/corrections.rules.ts';
 import { DocumentBlocks } from '../minutes/document-blocks.component.tsx';
 import { seatName } from '../model/seat-names.rules.ts';
@@ -21,7 +21,7 @@ import {
   type SittingNow,
   withAmendments,
 } from '../model/sitting.rules.ts';
-import { issueCorrectedExtracts } from '../publication/corrected-extract.actions.ts';
+import { issueCorrectedExtracts } from '../publication/publish.page.tsx';
 import { readPublishedExtract } from '../publication/queries.ts';
 import { FilePrint } from '../publication/stamp.component.tsx';
 import { correctionsPath, isCorrectable } from '../sittings/corrections.rules.ts';
@@ -104,7 +104,7 @@ export async function showCorrections(from: Visit): Promise<Response> {
     body: (
       <>
         {isClerk && visit.url.searchParams.has('enregistre') && <Notice kind="success" text={w.saved} />}
-        {shown.length === 0 && <p>{w.none}</p>}
+        {shown.length === 0 && <p>{w.empty}</p>}
         {shown.map((one) => (
           <CorrectionShown
             key={one.correction.number}

@@ -1,13 +1,15 @@
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { deliberationFormWords } from '../deliberations/messages.ts';
+import { linePhrases } from './lines.rules.ts';
 
 export const correctionWords = {
+  ...linePhrases,
   lead: {
     fr: 'Un rectificatif corrige une erreur de saisie sans changer la décision. La version d’origine est conservée.',
     en: 'A correction fixes an entry error without changing the decision. The original is kept.',
   },
-  none: { fr: 'Aucun rectificatif pour cette séance.', en: 'There is no correction for this meeting.' },
+  empty: { fr: 'Aucun rectificatif pour cette séance.', en: 'There is no correction for this meeting.' },
   saved: {
     fr: 'Le rectificatif est enregistré. En cas d’erreur, ajoutez un autre rectificatif.',
     en: 'The correction is saved. If it is wrong, add another correction.',
@@ -35,7 +37,6 @@ export const correctionWords = {
     en: 'The reason is public. Do not mention how anyone voted in a secret ballot, or what was said in closed session.',
   },
   save: { fr: 'Enregistrer le rectificatif', en: 'Save the correction' },
-  changed: { fr: 'modifié (huis clos)', en: 'changed (closed session)' },
 
   countLead: {
     fr: (result: string, voters: number) =>
@@ -43,8 +44,6 @@ export const correctionWords = {
     en: (result: string, voters: number) =>
       `Current result: ${result}. Members present or represented: ${voters}.`,
   },
-  vote: { fr: 'Vote', en: 'Vote' },
-  names: { fr: 'Votes par nom', en: 'Votes by name' },
   namesHint: {
     fr: 'Si le vote a été saisi par nom et que vous ne modifiez que des noms, Totem recalcule les totaux.',
     en: 'If the vote was entered by name and you change only names, Totem works out the totals.',
@@ -59,18 +58,10 @@ export const correctionWords = {
   },
   notNamed: { fr: 'Sans exception', en: 'No exception' },
 
-  attendance: { fr: 'Présence', en: 'Attendance' },
-  present: { fr: 'Présent(e)', en: 'Present' },
-  represented: { fr: 'Représenté(e)', en: 'Represented' },
-  absent: { fr: 'Absent(e)', en: 'Absent' },
   recorded: {
     fr: (entry: string) => `Saisie actuelle : ${entry}.`,
     en: (entry: string) => `Current entry: ${entry}.`,
   },
-  arrivedAt: { fr: (hour: string) => `arrivée à ${hour}`, en: (hour: string) => `arrived at ${hour}` },
-  leftAt: { fr: (hour: string) => `départ à ${hour}`, en: (hour: string) => `left at ${hour}` },
-  atOpening: { fr: 'Présents à l’ouverture du point', en: 'Present when the item opened' },
-  holder: { fr: 'Porteur du pouvoir', en: 'Proxy holder' },
   holderHint: {
     fr: 'Pour toute la séance, ou jusqu’à l’arrivée du membre.',
     en: 'For the whole meeting, or until the member arrived.',

@@ -5,7 +5,7 @@ import { civilDay, formatHour } from '#kit/dates/instant.ts';
 import { momentsOf } from '../minutes/build.rules.ts';
 import type { CorrectedAttendance, ProxyNow, SeatNow, SittingNow } from '../model/sitting.rules.ts';
 import type { HeldSitting } from '../sittings/history.rules.ts';
-import { correctionWords } from './messages.ts';
+import { linePhrases } from './lines.rules.ts';
 
 export interface Period {
   /** Null: from the opening. */
@@ -61,10 +61,10 @@ export function statusOf({ periods, holderId }: Attendance): 'present' | 'repres
 export function attendanceWords(attendance: Attendance): Said {
   const said = (lang: 'fr' | 'en'): string =>
     [
-      correctionWords[statusOf(attendance)][lang],
+      linePhrases[statusOf(attendance)][lang],
       ...attendance.periods.flatMap(({ from, to }) => [
-        from && correctionWords.arrivedAt[lang](formatHour(from, lang)),
-        to && correctionWords.leftAt[lang](formatHour(to, lang)),
+        from && linePhrases.arrivedAt[lang](formatHour(from, lang)),
+        to && linePhrases.leftAt[lang](formatHour(to, lang)),
       ]),
     ]
       .filter(Boolean)

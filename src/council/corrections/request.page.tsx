@@ -6,14 +6,16 @@ import type { Question } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { recordPermissions } from '../core/permissions.ts';
-import { mentionWords } from '../minutes/corrections.messages.ts';
+import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import type { SittingNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
+import { issueCorrectedExtracts } from '../publication/publish.page.tsx';
 import { correctionsPath, isCorrectable } from '../sittings/corrections.rules.ts';
 import type { HeldSitting } from '../sittings/history.rules.ts';
 import { withNames } from '../sittings/names.page.ts';
 import { addressOf, sittingOf } from '../sittings/request.page.ts';
 import { readSitting } from '../sittings/sitting.queries.ts';
+import { recordCorrection } from './actions.ts';
 import { correctionWords } from './messages.ts';
 import { startOf } from './periods.rules.ts';
 import { readCorrected } from './queries.ts';
@@ -61,3 +63,10 @@ export function correctionPage(
 export function savedPath(sitting: SittingNow): string {
   return `${correctionsPath(sitting.slug)}?enregistre`;
 }
+
+/** Records a correction, then issues the corrected extracts that it calls for. */
+export const correct: typeof recordCorrection = async (visit, target, sent, work) => {
+  const done = await recordCorrection(visit, target, sent, work);
+  if (done.ok) await issueCorrectedExtracts(visit.ctx, visit.viewer, target.slug);
+  return done;
+};

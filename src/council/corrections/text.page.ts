@@ -10,9 +10,8 @@ import { readText } from '../publication/extract.queries.ts';
 import { textQuestions } from '../publication/text.page.tsx';
 import { textParts } from '../publication/text.rules.ts';
 import { rankOf } from '../sittings/request.page.ts';
-import { correct } from './actions.ts';
 import { correctionRefusals, correctionWords } from './messages.ts';
-import { clerkSitting, correctionPage, savedPath } from './request.page.tsx';
+import { clerkSitting, correct, correctionPage, savedPath } from './request.page.tsx';
 import { correctText } from './text.actions.ts';
 
 export const textCorrectionForm: ActScreens = actScreens({

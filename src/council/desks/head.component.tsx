@@ -6,7 +6,7 @@ import { QuorumMeter } from '../attendance/quorum.component.tsx';
 import { CancelledNotice } from '../convocations/cancellation.component.tsx';
 import { councilPermissions } from '../core/permissions.ts';
 import { profileWords } from '../law/profile.messages.ts';
-import { mentionWords } from '../minutes/corrections.messages.ts';
+import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { recordWords } from '../minutes/messages.ts';
 import { councilWords } from '../model/messages.ts';
 import { type SittingNow, seatOf } from '../model/sitting.rules.ts';

@@ -3,7 +3,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { Correction } from '../model/sitting.rules.ts';
 import { correctionsPath } from '../sittings/corrections.rules.ts';
-import { mentionWords } from './corrections.messages.ts';
+import { mentionWords } from './correction-phrases.rules.ts';
 import { correctionTitle } from './corrections.rules.ts';
 
 interface Props {

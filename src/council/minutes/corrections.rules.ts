@@ -3,7 +3,7 @@ import { formatDay } from '#kit/dates/instant.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { type Member, memberName } from '../model/member-list.rules.ts';
 import type { Correction, CorrectionLine, CorrectionValue } from '../model/sitting.rules.ts';
-import { mentionWords } from './corrections.messages.ts';
+import { mentionWords } from './correction-phrases.rules.ts';
 
 /** « Rectificatif n° 1 du 3 décembre 2026 (décompte des voix) ». */
 export function correctionTitle({ number, at, kind }: Correction, lang: Lang): string {

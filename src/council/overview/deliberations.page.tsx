@@ -27,8 +27,8 @@ import { findDeliberation, listDeliberations, readDeliberations } from '../delib
 import { deliberationScdl } from '../deliberations/scdl/mapping.rules.ts';
 import { DeliberationData, ScdlRefusals } from '../exports/files.component.tsx';
 import { exportWords } from '../exports/messages.ts';
+import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { CorrectionsNotice } from '../minutes/corrections.component.tsx';
-import { mentionWords } from '../minutes/corrections.messages.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { SourceTitle } from '../model/source.component.tsx';
 import { outsideVoteId, showOutsideVote } from '../past-votes/outside.page.tsx';

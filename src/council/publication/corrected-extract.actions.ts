@@ -1,28 +1,41 @@
 import { piecesOf } from '#evidence/public.ts';
 import { runAction } from '#journal/action.ts';
 import { currentCheckpoint, withCheckpoint } from '#journal/public.ts';
+import type { Lang } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { those } from '#kit/http/route-line.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
+import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { letterheadOf } from '#people/public.ts';
 import { recordPermissions } from '../core/permissions.ts';
 import { lockRegister } from '../deliberations/numbering.queries.ts';
 import { readDeliberation } from '../deliberations/queries.ts';
+import type { Deliberation } from '../model/deliberation.rules.ts';
 import { deliberationSlugOf } from '../model/sitting.rules.ts';
 import { extractCheckpoint } from './checkpoint.queries.ts';
 import { readExtractDetails, readHeldRecord } from './extract.queries.ts';
-import { extractSlot, extractSubject } from './publicity.rules.ts';
+import type { ExtractDetails } from './extract.rules.ts';
+import { type ActPublicity, extractSlot, extractSubject } from './publicity.rules.ts';
 import { addFile, keepFiles } from './publish.actions.ts';
 import { findPublicity, readPublishedExtract } from './queries.ts';
-import { registerExtract } from './register.component.ts';
 
 /**
  * Stores a corrected extract beside each published one of this sitting that was corrected since. It runs after the
  * correction's transaction, because drawing is slow; running it again issues only what is missing.
  */
-export async function issueCorrectedExtracts(ctx: Ctx, viewer: Viewer, sittingSlug: string): Promise<void> {
+export async function storeCorrectedExtracts(
+  ctx: Ctx,
+  viewer: Viewer,
+  sittingSlug: string,
+  describe: (
+    lang: Lang,
+    act: Deliberation,
+    publicity: ActPublicity,
+    details: ExtractDetails | null,
+  ) => PdfDocument,
+): Promise<void> {
   const held = await readHeldRecord(ctx, sittingSlug);
   for (const slug of held?.record.sitting.items.flatMap((item) => deliberationSlugOf(item) ?? []) ?? []) {
     const act = await readDeliberation(ctx, slug);
@@ -35,7 +48,7 @@ export async function issueCorrectedExtracts(ctx: Ctx, viewer: Viewer, sittingSl
     const checkpoint = (await extractCheckpoint(ctx, act.id)) ?? (await currentCheckpoint(ctx));
     const letterhead = await letterheadOf(ctx, act.assembly.organisationId);
     const files = await keepFiles(ctx, await findPublicity(ctx, act.id), (lang, publicity) =>
-      renderPdf(withCheckpoint(registerExtract(lang, act, publicity, details), checkpoint), letterhead),
+      renderPdf(withCheckpoint(describe(lang, act, publicity, details), checkpoint), letterhead),
     );
     const subject = extractSubject(act.id);
     await runAction<null, 'ISSUED'>(ctx, {

@@ -1,7 +1,8 @@
 import { currentCheckpoint, withCheckpoint } from '#journal/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Result } from '#kit/base/result.ts';
-import { may } from '#kit/context/viewer.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { may, type Viewer } from '#kit/context/viewer.ts';
 import { declareForm, type Sent } from '#kit/forms/declare-form.tsx';
 import type { FormContent } from '#kit/forms/form-spec.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -15,6 +16,7 @@ import { readDeliberation } from '../deliberations/queries.ts';
 import { recordRefusals } from '../minutes/messages.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { extractCheckpoint } from './checkpoint.queries.ts';
+import { storeCorrectedExtracts } from './corrected-extract.actions.ts';
 import { type HeldRecord, readExtractDetails } from './extract.queries.ts';
 import { type ExtractDetails, lacksOf } from './extract.rules.ts';
 import { Lacks } from './lacks.component.tsx';
@@ -91,6 +93,10 @@ export function publishExtract(
         renderPdf(withCheckpoint(registerExtract(lang, act, publicity, details), checkpoint), letterhead),
     };
   });
+}
+
+export function issueCorrectedExtracts(ctx: Ctx, viewer: Viewer, sittingSlug: string): Promise<void> {
+  return storeCorrectedExtracts(ctx, viewer, sittingSlug, registerExtract);
 }
 
 const publicationForm = declareForm({

@@ -13,7 +13,7 @@ import {
 } from '../deliberations/figures.rules.ts';
 import { blockWords } from '../deliberations/messages.ts';
 import { profiles } from '../law/profiles.rules.ts';
-import { mentionWords } from '../minutes/corrections.messages.ts';
+import { mentionWords } from '../minutes/correction-phrases.rules.ts';
 import { correctionBlocks, correctionTitle } from '../minutes/corrections.rules.ts';
 import type { Deliberation } from '../model/deliberation.rules.ts';
 import { type Member, memberList, memberName } from '../model/member-list.rules.ts';
