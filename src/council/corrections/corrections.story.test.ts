@@ -192,7 +192,7 @@ story('a correction names no voter of a secret ballot or a closed session', asyn
   await play.vote(2, 'public', [{ seats: [1, 2], choice: 'for' }]);
   await saves('points/2/scrutins/1', { 'seat-5': 'against' });
   const list = (await world.visitor().get(`${base}/rectificatifs`)).text;
-  assert.match(list, /Point 2 – Contre 0 1.*Point 1 – Votes blancs 0 1/);
+  assert.match(list, /Point 2 – Contre 0 1.*Point 1 – Bulletins blancs 0 1/);
   assert.doesNotMatch(list, /siège \d/);
   await accepted(clerk, `${base}/levee`);
   await refuses('presences/2', { status: 'absent' }, 'VOTED_IN_PERSON');
