@@ -206,8 +206,18 @@ async function holdVotes(clerk: User, president: User, deputy: User): Promise<vo
   await clerk.submit(bold('Lever la séance'));
 }
 
+/** One member of the group that abstained had in fact voted against. */
+async function correctCount(clerk: User): Promise<void> {
+  await clerk.follow(bold('Rectificatifs'), bold('Rectifier le décompte'));
+  await clerk.submit(bold('Enregistrer le rectificatif'), {
+    [memberName(40)]: 'Contre',
+    [bold('Motif')]: 'Erreur de saisie.',
+  });
+  await clerk.follow(title);
+}
+
 async function publishExtracts(clerk: User): Promise<string[]> {
-  await clerk.follow('Page publique', bold('Textes et extraits'));
+  await clerk.follow(bold('Textes et extraits'));
   await clerk.submit(bold('Tout publier'), { [bold('Qualité')]: 'président' });
   const label = bold('Télécharger les extraits (ZIP)');
   const link = clerk.root.querySelectorAll('a').find((one) => one.text.trim() === label);
@@ -241,9 +251,10 @@ test('a council of 40 goes from a file to numbered extracts', { skip: withoutPdf
   const deputy = await signIn(await person('Vice-president'), emailOf(2));
   await holdVotes(clerk, president, deputy);
 
+  await correctCount(clerk);
   const extracts = await publishExtracts(clerk);
   const expected = [
-    [`Présidence ${memberName(1)}`, 'dix abstentions'],
+    [`Présidence ${memberName(1)}`, 'une voix contre et neuf abstentions', 'Rectificatif n° 1'],
     [
       `Présidence ${memberName(2)}`,
       `${memberName(30)} (pouvoir à ${memberName(3)}) Contre`,
