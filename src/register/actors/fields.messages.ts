@@ -45,5 +45,11 @@ export const importFieldNames: Readonly<Record<ImportField, Said>> = {
   latitude: { fr: 'Latitude', en: 'Latitude' },
   longitude: { fr: 'Longitude', en: 'Longitude' },
   slug: { fr: 'Identifiant de la fiche', en: 'Profile ID' },
+  contact_first_name: { fr: 'Contact privé : prénom', en: 'Private contact: first name' },
+  contact_name: { fr: 'Contact privé : nom', en: 'Private contact: name' },
+  contact_job: { fr: 'Contact privé : fonction', en: 'Private contact: job title' },
+  contact_email: { fr: 'Contact privé : e-mail', en: 'Private contact: e-mail' },
+  contact_phone: { fr: 'Contact privé : téléphone', en: 'Private contact: phone' },
+  version: { fr: 'Version de la ligne exportée', en: 'Version of the exported row' },
   ...linkFieldNames,
 };

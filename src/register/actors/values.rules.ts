@@ -156,7 +156,11 @@ export function differenceOf(
   const borne = field === 'name' ? standing.filter((one) => one.field === 'other_names') : [];
   const said = [...same, ...borne.filter((one) => sameContent(one.content, after))];
   if (said.some((one) => one.sourceKey === value.sourceKey)) return null;
-  if (addsUp(field)) return { field, kind: same.length > 0 ? 'confirms' : 'added', before: null, after };
+  if (addsUp(field)) {
+    const isDenied =
+      rivals.some((one) => isDenial(one.content)) && deniedValues([...rivals, value]).has(value);
+    return { field, kind: isDenied ? 'beside' : same.length > 0 ? 'confirms' : 'added', before: null, after };
+  }
   const chosen = choices.get(field) ?? null;
   const before = shownValue(rivals, chosen)?.value.content ?? null;
   if (before === null) return { field, kind: 'new', before, after };

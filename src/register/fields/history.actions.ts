@@ -17,9 +17,9 @@ export async function storeChange(
   { territory }: Pick<Reader, 'territory'>,
   cells: readonly ChangedCell[],
   { acting, at }: FieldAuthor,
+  id: string = newId(at),
 ): Promise<string | null> {
   if (cells.length === 0) return null;
-  const id = newId(at);
   await sql`insert into register.change (id, territory_id, at, mandate_id, cells, counts)
     values (${id}, ${territoryOf({ territory })}, ${at}, ${acting.id}, ${JSON.stringify(cells)}::jsonb,
       ${JSON.stringify(countsOf(cells))}::jsonb)`.execute(tx);

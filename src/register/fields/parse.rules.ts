@@ -108,10 +108,6 @@ function readYesNo(text: string): string | null {
   return yes === null ? null : yes ? 'yes' : 'no';
 }
 
-function readLink(text: string): string | null {
-  return readWebsite(/^[a-z][a-z0-9+.-]*:(?!\d)/i.test(text) ? text : `https://${text}`);
-}
-
 /** A choice by its name in either language, otherwise by its code. The territory's own names come first. */
 export function choiceParser(choices: readonly FieldChoice[], key: string): Parser {
   const wordsOf = (text: string): string => headingKey(text) || text;
@@ -135,7 +131,7 @@ export const typeParsers: Readonly<Partial<Record<FieldType, Parser>>> = {
   number: parseNumber,
   date: parser((text) => readDate(text).date, 'DATE_INVALID'),
   boolean: parser(readYesNo, 'BOOLEAN_INVALID'),
-  link: parser(readLink, 'WEBSITE_INVALID'),
+  link: parser(readWebsite, 'WEBSITE_INVALID'),
 };
 
 export function communeValue({ name, code }: CommuneContent): string {

@@ -12,7 +12,7 @@ import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { figurePermissions } from '../core/permissions.ts';
 import { owned, territoryOf } from '../core/territory.queries.ts';
-import type { FigureKind, Measure } from '../model/indicator.rules.ts';
+import type { FigureKind, Indicator, Measure } from '../model/indicator.rules.ts';
 import type { FigureTables } from '../model/tables.ts';
 import { storeSource } from '../sources/actions.ts';
 import { listedSources } from '../sources/queries.ts';
@@ -106,6 +106,29 @@ export async function storeIndicator(tx: Tx, draft: NewIndicator): Promise<void>
       territory_id: draft.territoryId,
     })
     .execute();
+}
+
+/** A figure needs a stored indicator, so a built-in one is stored with the first list that gives figures for it. */
+export async function storeBuiltIn(
+  tx: Tx,
+  indicator: Indicator,
+  origin: Pick<NewIndicator, 'sourceId' | 'territoryId' | 'at' | 'mandateId'>,
+): Promise<Indicator> {
+  const { name, definition, counted, unit } = indicator;
+  const stored = { ...indicator, id: newId(origin.at) };
+  await storeIndicator(tx, {
+    ...stored,
+    ...origin,
+    nameFr: name.fr,
+    nameEn: name.en,
+    definitionFr: definition.fr,
+    definitionEn: definition.en,
+    countedFr: counted.fr,
+    countedEn: counted.en,
+    unitFr: unit.fr,
+    unitEn: unit.en,
+  });
+  return stored;
 }
 
 export type WithdrawIndicatorRefusal = 'ALREADY_DONE' | 'FIGURES_REST_ON_IT';

@@ -30,7 +30,8 @@ function review(
   headings: readonly string[],
   rows: readonly SheetRow[],
 ): (string | null)[] {
-  const contacts = contactColumns(headings, rows);
+  // In an export, « Nom » is the organisation's name, whatever its values look like.
+  const contacts = fields.includes('version') ? [] : contactColumns(headings, rows);
   const isCrm = headings.some((heading) =>
     /^(?:record id|id de fiche d informations?)$/.test(headingKey(heading)),
   );
@@ -41,7 +42,7 @@ function review(
     return isTimed || (isCrm && headingKey(headings[index] ?? '') === 'date de creation');
   };
   const kept = fields.map((field, index) =>
-    contacts.includes(index) || (field === 'active_from' && isRecordDate(index)) ? null : field,
+    contacts.includes(index) ? 'contact_name' : field === 'active_from' && isRecordDate(index) ? null : field,
   );
   const isSingle = (field: string | null): boolean =>
     importFields.some((one) => one === field && !gatheredFields.includes(one));
@@ -65,11 +66,12 @@ export function actorsTarget(terms: TerritoryTerms): ImportTarget {
     }),
   );
   const figures = terms.indicators.map(
-    ({ code, name, measure }): TargetField => ({
+    ({ code, name, measure, source }): TargetField => ({
       name: `figure:${code}`,
       label: { fr: `chiffre : ${name.fr}`, en: `figure: ${name.en}` },
       type: measure === 'money' ? 'amount' : 'number',
       repeats: true,
+      creates: source === null,
     }),
   );
   const unit: TargetField = {

@@ -10,14 +10,23 @@ import { Stop } from '#kit/http/stop.ts';
 import { listAgain, showValues, storeActors, storeValues } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { withProgress } from '../core/progress.actions.ts';
-import type { Reader } from '../core/territory.queries.ts';
+import { storeChange } from '../fields/history.actions.ts';
+import { writeChanges } from '../fields/values.actions.ts';
+import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { type NewFigure, storeFigures } from '../figures/figures.actions.ts';
+import { storeBuiltIn } from '../figures/indicators.actions.ts';
+import { readIndicators } from '../figures/indicators.queries.ts';
 import { storeLinks, storeSites } from '../links/store.actions.ts';
 import { sourceKey } from '../model/actor-fields.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import { mayImport } from '../model/import-row.rules.ts';
+import type { Indicator } from '../model/indicator.rules.ts';
 import type { ImportTables, OutcomeCounts } from '../model/tables.ts';
 import { storeSource } from '../sources/actions.ts';
+import { openWriter, writeCells } from '../table/change.actions.ts';
+import type { TableReader } from '../table/rows.queries.ts';
+import { writeContacts } from './changes/contacts.actions.ts';
+import { editedCells } from './changes/edits.queries.ts';
 import { createOwn, writeOwn } from './own.actions.ts';
 import { type PlanOrigin, placePlan } from './place-plan.rules.ts';
 import { type ImportPlan, planOfImport } from './plan.queries.ts';
@@ -65,6 +74,8 @@ export interface Confirmation {
   readonly difference: string;
   /** Lines set aside that they decided to import even so. */
   readonly accepted: ReadonlySet<number>;
+  /** Lines that they said are the listed actor that they resemble. */
+  readonly same?: ReadonlySet<number>;
   readonly once: string;
 }
 
@@ -102,12 +113,18 @@ export async function applyImport(
         const columns = await createOwn(tx, ctx, chosen.columns, plan.rows, { acting, at });
         const { sourceId, rows } = await writePlan(
           tx,
+          ctx,
           held,
           plan,
           { mandateId: acting.id, at },
-          given.accepted,
+          hasTicks(given),
         );
         await writeOwn(tx, columns, rows, { acting, at });
+        const writer = await openWriter(tx, { ctx, viewer });
+        await settleRows(tx, held.id, await writeContacts(writer, rows));
+        const cells = editedCells(rows).map(({ remark: _, ...cell }) => cell);
+        // The change takes the import's id, by which undoing the import finds it.
+        await storeChange(tx, ctx, await writeCells(writer, cells, writeChanges), writer, held.id);
         await storeJudged(tx, held.id, { ...chosen, columns });
         await settleImport(tx, held.id, plan.counts, sourceId, acting.id, at);
         if (plan.counts.created > 0 && plan.slugs.size + plan.counts.created >= analysedFrom)
@@ -118,9 +135,13 @@ export async function applyImport(
   );
 }
 
+function hasTicks({ accepted, same }: Confirmation): boolean {
+  return accepted.size + (same?.size ?? 0) > 0;
+}
+
 /** The plan on the register as it is now; refused when it is no longer what was shown. */
 async function judgedAgain(
-  ctx: Reader,
+  ctx: TableReader,
   held: ImportNow,
   given: Confirmation,
   tell: () => void,
@@ -128,18 +149,24 @@ async function judgedAgain(
   if (held.judged === null || held.holdsFacts) return refuse('NOT_JUDGED');
   tell();
   const rows = await readStoredRows(ctx.db, held.id);
-  const plan = await planOfImport(ctx, held.source, held.judged, rows);
+  const plan = await planOfImport(ctx, held, held.judged, rows);
   if (plan.difference !== given.difference) return refuse('REGISTER_MOVED');
-  if (given.accepted.size === 0) return ok(plan);
-  return ok(await planOfImport(ctx, held.source, held.judged, rows, given.accepted));
+  if (!hasTicks(given)) return ok(plan);
+  return ok(
+    await planOfImport(ctx, held, held.judged, rows, {
+      accepted: given.accepted,
+      same: given.same ?? new Set(),
+    }),
+  );
 }
 
 async function writePlan(
   tx: Tx,
+  { territory }: Ctx,
   held: ImportNow,
   plan: ImportPlan,
   by: { readonly mandateId: string; readonly at: Date },
-  accepted: ReadonlySet<number>,
+  isTicked: boolean,
 ): Promise<{ readonly sourceId: string; readonly rows: readonly PlannedRow[] }> {
   const { mark, readOn } = held.source;
   const { listId, originOf } = await storeRowSources(tx, held.source, plan.rows, by.at);
@@ -150,17 +177,27 @@ async function writePlan(
   await storeLinks(tx, placed.links, { importId: held.id, ...by });
   await storeSites(tx, placed.sites, { importId: held.id, ...by });
   await showValues(tx, placed.touched);
+  const used = new Set(placed.rows.flatMap(figuresOfRow).map(({ indicator }) => indicator.id));
+  const indicators = new Map<string, Indicator>();
+  for (const one of withBuiltIn(await readIndicators(tx, territory)))
+    if (one.source === null && used.has(one.id))
+      indicators.set(
+        one.id,
+        await storeBuiltIn(tx, one, { ...by, sourceId: listId, territoryId: held.territoryId }),
+      );
   for (const [source, rows] of Map.groupBy(placed.rows, (row) => originOf(row).sourceId)) {
     const [first] = rows;
     if (first === undefined) continue;
     const { mark: told, readOn: day } = originOf(first);
     const origin = { sourceId: source, mark: told, readOn: day, importId: held.id, ...by };
-    await storeFigures(tx, rows.flatMap(figuresOfRow), origin);
+    const figures = rows
+      .flatMap(figuresOfRow)
+      .map((one) => ({ ...one, indicator: indicators.get(one.indicator.id) ?? one.indicator }));
+    await storeFigures(tx, figures, origin);
   }
   // Judged rows stand as they are; those it creates learn their id, and what was let in changes those after it too.
   const judged = new Map(plan.rows.map((row) => [row.line, row.actor]));
-  const settled =
-    accepted.size > 0 ? placed.rows : placed.rows.filter((row) => row.actor !== judged.get(row.line));
+  const settled = isTicked ? placed.rows : placed.rows.filter((row) => row.actor !== judged.get(row.line));
   await settleRows(tx, held.id, settled);
   return { sourceId: listId, rows: placed.rows };
 }

@@ -90,7 +90,12 @@ onPeople('merged cells, links, formats and identifiers give what the sheet shows
   ]);
   const short = await preview(lead, 'short-dates.csv');
   assert.deepEqual(datesIn(short), ['1er juillet 2013']);
-  assert.deepEqual(shown(short, /l’année en quatre chiffres : « (.+?) »/g), ['04/03/12', '23-nov-09']);
+  assert.deepEqual(shown(short, /l’année en quatre chiffres : « (.+?) »/g), [
+    // In the summary, then on each row.
+    '04/03/12',
+    '04/03/12',
+    '23-nov-09',
+  ]);
   const total = await preview(lead, 'total-row.csv');
   assert.match(total.text, /Fiches créées \(3\).*Lignes mises de côté \(2\)/);
   await confirmImport(lead, total);
@@ -138,34 +143,46 @@ onPeople('an amount takes the unit of its heading, and the preview shows it as s
   assert.match((await lead.get('/acteurs/chiffres.csv')).body, /,1275000(?:\.00)?,/);
 });
 
-onPeople('a heading that counts something else, or names a contact, is not proposed', async (world) => {
-  const lead = await leadOf(world);
-  await defineIndicator(lead, 'Emplois salariés', 'number');
-  const students = caseBytes('actors/students-column.csv');
-  assert.equal(proposals(await beginImport(lead, students))['c2'], '');
-  await defineIndicator(lead, 'Étudiants', 'number');
-  assert.equal(proposals(await beginImport(lead, students))['c2'], 'figure:etudiants');
-  for (const [list, expected] of [
-    [
-      'Nom;Effectif moyen 2013;Emplois créés 2013;Effectif 2014 (femmes)\nAlpha;1;2;3',
-      ['name', 'figure:emplois-salaries', '', ''],
-    ],
-    ['Nom;Prénom;Ville;Courriel\nTarvel;Inès;Gap;', ['', '', 'commune', '']],
-    ['Name;Job title;Company;City\nZoé Tarvel;CEO;Alpha;Gap', ['', '', 'name', 'commune']],
-    ['Nom;Ville;Nom;Prénom\nAlpha;Gap;Tarvel;Inès', ['name', 'commune', '', '']],
-    [
-      'Membre;Structure;Ville;X\nPaul Quinsol;Alpha;Gap;\nLéa Morvaz;Bravo;Gap;1',
-      ['', 'name', 'commune', ''],
-    ],
-  ] as const) {
-    const fields = proposals(await beginImport(lead, list));
-    assert.deepEqual(
-      [0, 1, 2, 3].map((at) => fields[`c${at}`]),
-      expected,
-      list,
-    );
-  }
-});
+onPeople(
+  'a heading that counts something else, or names a contact, is not proposed as a public field',
+  async (world) => {
+    const lead = await leadOf(world);
+    await defineIndicator(lead, 'Emplois salariés', 'number');
+    const students = caseBytes('actors/students-column.csv');
+    assert.equal(proposals(await beginImport(lead, students))['c2'], '');
+    await defineIndicator(lead, 'Étudiants', 'number');
+    assert.equal(proposals(await beginImport(lead, students))['c2'], 'figure:etudiants');
+    for (const [list, expected] of [
+      [
+        'Nom;Effectif moyen 2013;Emplois créés 2013;Effectif 2014 (femmes)\nAlpha;1;2;3',
+        ['name', 'figure:emplois-salaries', '', ''],
+      ],
+      [
+        'Nom;Prénom;Ville;Courriel\nTarvel;Inès;Gap;',
+        ['contact_name', 'contact_first_name', 'commune', 'contact_email'],
+      ],
+      [
+        'Name;Job title;Company;City\nZoé Tarvel;CEO;Alpha;Gap',
+        ['contact_name', 'contact_job', 'name', 'commune'],
+      ],
+      [
+        'Nom;Ville;Nom;Prénom\nAlpha;Gap;Tarvel;Inès',
+        ['name', 'commune', 'contact_name', 'contact_first_name'],
+      ],
+      [
+        'Membre;Structure;Ville;X\nPaul Quinsol;Alpha;Gap;\nLéa Morvaz;Bravo;Gap;1',
+        ['contact_name', 'name', 'commune', ''],
+      ],
+    ] as const) {
+      const fields = proposals(await beginImport(lead, list));
+      assert.deepEqual(
+        [0, 1, 2, 3].map((at) => fields[`c${at}`]),
+        expected,
+        list,
+      );
+    }
+  },
+);
 
 onPeople('the profiles of undone imports do not make a name ambiguous', async (world) => {
   const lead = await leadOf(world);

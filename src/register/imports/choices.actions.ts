@@ -9,6 +9,7 @@ import type { Choices, ImportTarget } from '#kit/imports/target.ts';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { actorFields } from '../fields/queries.ts';
+import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
 import { actorsTarget } from './actors-target.rules.ts';
 import type { ImportNow } from './queries.ts';
@@ -53,7 +54,9 @@ export async function clearPreview(tx: Tx, importId: string): Promise<void> {
 export async function actorsTargetOf(ctx: Reader): Promise<ImportTarget> {
   return actorsTarget({
     names: importFieldNames,
-    indicators: await readIndicators(ctx.db, ctx.territory),
+    indicators: withBuiltIn(await readIndicators(ctx.db, ctx.territory)).filter(
+      ({ type }) => type !== 'round',
+    ),
     fields: await actorFields(ctx),
   });
 }

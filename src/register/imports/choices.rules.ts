@@ -1,7 +1,8 @@
 import { present } from '#kit/base/result.ts';
 import { headerOf, headingsOf, likeness, proposeColumns, sheetOf } from '#kit/imports/propose.ts';
-import type { Choices, ImportTarget } from '#kit/imports/target.ts';
+import { type Choices, fieldOf, type ImportTarget } from '#kit/imports/target.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
+import { fieldOfHeading } from '../model/import-fields.rules.ts';
 import { factsTarget, groupOfHeading, isFactType } from './facts-target.rules.ts';
 
 /** What the address asks for; anything else is suggested. */
@@ -40,10 +41,12 @@ export function proposeChoices<Earlier extends Choices & { readonly isSameSource
     asked.headerLine || own.find((one) => fits(one, sheet))?.headerLine,
   );
   const headings = headingsOf(sheet, headerLine);
+  // An export's headings are Totem's own, so what they meant in another list does not apply.
+  const others = headings.some((heading) => fieldOfHeading(heading) === 'version') ? [] : own;
   const follows =
     own.find((one) => likeness(headings, one) === 1) ??
-    own.find((one) => one.isSameSource) ??
-    own.find((one) => likeness(headings, one) >= likenessMin);
+    others.find((one) => one.isSameSource) ??
+    others.find((one) => likeness(headings, one) >= likenessMin);
   const columns = proposeColumns(target, sheet, headerLine, follows);
   const isSameList = follows !== undefined && likeness(headings, follows) === 1;
   // What a list is about, such as its members' kind, is not told by its headings alone.
@@ -64,13 +67,16 @@ export function proposeChoices<Earlier extends Choices & { readonly isSameSource
 }
 
 /** A file holds facts if it has dated amounts, or figures and nothing that describes an organisation. */
-export function looksLikeFacts(asFacts: Choices, asActors: Choices): boolean {
+export function looksLikeFacts(asFacts: Choices, asActors: Choices, actors: ImportTarget): boolean {
+  if (asActors.columns.some(({ field }) => field === 'version')) return false;
   const has = (...names: readonly string[]): boolean =>
     asFacts.columns.some((one) => names.includes(one.field ?? ''));
   if (has('value', 'kind') && has('date', 'year')) return true;
   const figures = asFacts.columns.filter((one) => isFactType(one.field));
-  const isOnlyNames = asActors.columns.every(({ field }) =>
-    [null, 'name', 'siren', 'siret', 'slug', 'unit'].includes(field),
+  const isOnlyNames = asActors.columns.every(
+    (column) =>
+      [null, 'name', 'siren', 'siret', 'slug', 'unit'].includes(column.field) ||
+      fieldOf(actors, column)?.creates,
   );
   return (
     figures.length > 0 && (isOnlyNames || has('year') || figures.some((one) => groupOfHeading(one.heading)))

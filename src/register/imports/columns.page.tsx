@@ -51,7 +51,7 @@ function likeliestTarget({ one, actors, earlier }: Draft): ImportTarget {
   const same = earlier.find((last) =>
     [asFacts, asActors].some(({ follows, isSameList }) => isSameList && follows === last),
   );
-  return (same ? same.target === factsTarget.name : looksLikeFacts(asFacts.choices, asActors.choices))
+  return (same ? same.target === factsTarget.name : looksLikeFacts(asFacts.choices, asActors.choices, actors))
     ? factsTarget
     : actors;
 }

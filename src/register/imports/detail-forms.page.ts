@@ -7,6 +7,9 @@ import type { Visit } from '#kit/http/visit.ts';
 import { inAMoment } from '../core/progress.page.ts';
 import { isAcceptable, isAlert } from '../model/import-row.rules.ts';
 import { applyImport } from './apply.actions.ts';
+import { type DoubtfulRow, doubtfulRows } from './changes/same-list.queries.ts';
+import { summaryWords } from './changes/summary.messages.ts';
+import { countRemarks, type RemarkCount } from './changes/summary.queries.ts';
 import { draftChoices } from './choices.queries.ts';
 import { nameInRow } from './detail.component.tsx';
 import { importsPath, ownImport } from './layout.page.tsx';
@@ -22,11 +25,33 @@ export interface Preview {
   readonly draft: ImportNow;
   /** The rows set aside that the team may tick to import them anyway. */
   readonly acceptable: readonly ImportRow[];
+  readonly doubtful: readonly DoubtfulRow[];
+  /** How many updated rows change nothing that shows. */
+  readonly unseen: number;
+}
+
+export function unseenRows(remarks: readonly RemarkCount[]): number {
+  return remarks.find(({ code }) => code === 'NOTHING_SHOWN')?.rows ?? 0;
 }
 
 export async function previewOf({ ctx }: Visit, draft: ImportNow): Promise<Preview> {
   const alerts = await listImportRows(ctx, draft.id, ['alert'], { limit: alertsMax, offset: 0 });
-  return { draft, acceptable: alerts.filter((row) => isAcceptable(row.remarks)) };
+  return {
+    draft,
+    acceptable: alerts.filter((row) => isAcceptable(row.remarks)),
+    doubtful: await doubtfulRows(ctx, draft.id),
+    unseen: unseenRows(await countRemarks(ctx, draft.id)),
+  };
+}
+
+function sameQuestions({ lang }: Visit, { draft: { judged }, doubtful }: Preview): Question[] {
+  if (judged === null || doubtful.length === 0) return [];
+  const w = inLang(summaryWords, lang);
+  const choices = doubtful.map(({ line, cells, remark }) => ({
+    value: String(line),
+    label: w.same(line, nameInRow(cells, judged.columns).slice(0, 120), remark.actors?.[0] ?? ''),
+  }));
+  return [{ kind: 'ticks', name: 'same', label: w.sameTitle, hint: w.sameHint, choices }];
 }
 
 function confirmQuestions({ lang }: Visit, { draft: { judged }, acceptable }: Preview): Question[] {
@@ -53,21 +78,29 @@ export const confirmForm = declareForm({
     const w = inLang(importStepsWords, lang);
     const { id, judged } = preview.draft;
     const { created = 0, updated = 0 } = judged?.counts ?? {};
+    const shown = updated - preview.unseen;
     return {
       path: `${importsPath}/${id}/application`,
       hidden: { difference: judged?.difference ?? '' },
-      questions: [...confirmQuestions(visit, preview), { kind: 'note', name: 'hint', label: w.confirmHint }],
+      questions: [
+        ...sameQuestions(visit, preview),
+        ...confirmQuestions(visit, preview),
+        { kind: 'note', name: 'hint', label: w.confirmHint },
+      ],
       button:
         created + updated === 0
           ? w.confirmTicked
-          : w.confirm(created, updated, [formatNumber(created, lang), formatNumber(updated, lang)]),
+          : w.confirm(created, shown, [formatNumber(created, lang), formatNumber(shown, lang)]),
     };
   },
   act: async ({ ctx, viewer }, { draft }, { form, once }) => {
     const { id } = draft;
-    const accepted = new Set(form.all('accept').map(Number).filter(Number.isSafeInteger));
+    const lines = (name: string): Set<number> =>
+      new Set(form.all(name).map(Number).filter(Number.isSafeInteger));
     const difference = form.text('difference');
-    const done = await inAMoment(applyImport(ctx, viewer, { id, difference, accepted, once }));
+    const done = await inAMoment(
+      applyImport(ctx, viewer, { id, difference, accepted: lines('accept'), same: lines('same'), once }),
+    );
     if (done === 'later' || done.ok) return ok(`${importsPath}/${id}`);
     const choices = await draftChoices(ctx.db, draft);
     if (!done.refusals.includes('REGISTER_MOVED') || choices === null) return done;

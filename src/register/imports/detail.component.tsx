@@ -14,6 +14,7 @@ import type { MappedColumn } from '../model/import-fields.rules.ts';
 import { type DifferenceKind, type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { SourceLine } from '../sources/citation.component.tsx';
 import { importWords } from '../sources/messages.ts';
+import { summaryWords } from './changes/summary.messages.ts';
 import type { ImportNow, ImportRow, UndoBlocker } from './queries.ts';
 import { ChangeList, RemarkList } from './remarks.component.tsx';
 import { differenceCounts, linkKindNames, outcomeNames, rowSourceWords } from './rows.messages.ts';
@@ -58,10 +59,12 @@ type OutcomeLinksProps = {
   path: string;
   counts: Readonly<Record<Outcome, number>>;
   chosen: Outcome;
+  /** How many updated rows change nothing that shows. */
+  unseen: number;
 };
 
 /** How many rows have each outcome, each leading to its rows: together they are all the rows of the sheet. */
-export function OutcomeLinks({ visit, path, counts, chosen }: OutcomeLinksProps) {
+export function OutcomeLinks({ visit, path, counts, chosen, unseen }: OutcomeLinksProps) {
   const said = (outcome: Outcome) =>
     `${outcomeNames[outcome][visit.lang]} (${formatNumber(counts[outcome], visit.lang)})`;
   return (
@@ -73,6 +76,7 @@ export function OutcomeLinks({ visit, path, counts, chosen }: OutcomeLinksProps)
           ) : (
             <a href={visit.href(`${path}?voir=${outcome}#lignes`)}>{said(outcome)}</a>
           )}
+          {outcome === 'updated' && unseen > 0 && `, ${summaryWords.unseen[visit.lang](unseen)}`}
         </li>
       ))}
     </ul>
@@ -187,7 +191,9 @@ export function ImportRows({ visit, outcome, columns, rows }: RowsProps) {
           head: w.changes,
           cell: (row) => (
             <>
-              {(row.changes.length > 0 || (row.links.length === 0 && row.site === null)) && (
+              <RemarkList visit={visit} remarks={row.remarks.filter(({ edit }) => edit)} />
+              {(row.changes.length > 0 ||
+                (row.links.length === 0 && row.site === null && !row.remarks.some(({ edit }) => edit))) && (
                 <ChangeList visit={visit} changes={row.changes} />
               )}
               <LinkList visit={visit} row={row} />
@@ -197,10 +203,10 @@ export function ImportRows({ visit, outcome, columns, rows }: RowsProps) {
         {
           head: w.remarks,
           cell: (row) =>
-            row.remarks.length === 0 ? (
+            row.remarks.every(({ edit }) => edit) ? (
               <span class="muted">–</span>
             ) : (
-              <RemarkList visit={visit} remarks={row.remarks} />
+              <RemarkList visit={visit} remarks={row.remarks.filter(({ edit }) => !edit)} />
             ),
         },
       ]}

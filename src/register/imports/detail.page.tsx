@@ -13,8 +13,20 @@ import { type ImportProgress, importProgress } from '../core/progress.actions.ts
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isAlert, isFault } from '../model/import-row.rules.ts';
 import { importWords } from '../sources/messages.ts';
+import { isExport } from './changes/edits.queries.ts';
+import { departures } from './changes/same-list.queries.ts';
+import { Changes, Dropped, Left } from './changes/summary.component.tsx';
+import { summaryWords } from './changes/summary.messages.ts';
+import { countRemarks } from './changes/summary.queries.ts';
 import { ChangeCounts, ImportRows, ImportSource, OutcomeLinks, UndoBlockers } from './detail.component.tsx';
-import { abandonForm, confirmForm, type Preview, previewOf, undoForm } from './detail-forms.page.ts';
+import {
+  abandonForm,
+  confirmForm,
+  type Preview,
+  previewOf,
+  undoForm,
+  unseenRows,
+} from './detail-forms.page.ts';
 import { SameFile } from './file-notes.component.tsx';
 import { factsImportPath, importCrumbs, importsPath, ownImport } from './layout.page.tsx';
 import {
@@ -61,8 +73,8 @@ async function drawImport(visit: Visit, one: ImportNow): Promise<Response> {
     body: (
       <>
         <SameFile visit={visit} before={before} />
-        <ImportSource visit={visit} one={one} />
         {judged !== null && !one.holdsFacts && (await drawJudged(visit, one, judged, isUnderWay(progress)))}
+        <ImportSource visit={visit} one={one} />
         {one.state === 'applied' && (await undoSection(visit, one))}
       </>
     ),
@@ -89,9 +101,10 @@ function Confirmation({ visit, judged, preview }: { visit: Visit; judged: Judged
   const w = inLang(importStepsWords, visit.lang);
   const { created, updated, unchanged } = judged.counts;
   const nothing = created + updated === 0;
+  const why = isExport(preview.draft, judged.columns) ? summaryWords.unedited[visit.lang] : w.nothing;
   return (
     <>
-      {nothing && <Notice kind="info" role="status" text={unchanged > 0 ? w.nothing : w.nothingGood} />}
+      {nothing && <Notice kind="info" role="status" text={unchanged > 0 ? why : w.nothingGood} />}
       {(!nothing || preview.acceptable.length > 0) && <confirmForm.Form visit={visit} thing={preview} />}
     </>
   );
@@ -113,12 +126,32 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay
   const rows = await listImportRows(visit.ctx, one.id, [chosen], part);
   const draft = one.state === 'draft';
   const outside = judged.counts.refused + judged.counts.alert;
+  const remarks = await countRemarks(visit.ctx, one.id);
+  const counts = await countChanges(visit.ctx, one.id);
+  const updated = await listImportRows(visit.ctx, one.id, ['updated'], { limit: pageSize, offset: 0 });
+  // The other columns of an export repeat or describe those that are read.
+  const isDescriptive = (heading: string): boolean =>
+    isExport(one, judged.columns) && /_|^(?:mark|profile|source|Fonds levés|Funds raised)$/.test(heading);
+  const unread = judged.columns
+    .filter(
+      ({ field, figure, own, keep, heading }) =>
+        !(field ?? figure ?? own ?? keep) && heading && !isDescriptive(heading),
+    )
+    .map(({ heading }) => heading);
   return (
     <>
       <section class="stack" aria-labelledby="fate">
         <h2 id="fate">{draft ? w.whatWould : w.whatHappened}</h2>
-        <OutcomeLinks visit={visit} path={path} counts={judged.counts} chosen={chosen} />
-        <ChangeCounts visit={visit} counts={await countChanges(visit.ctx, one.id)} />
+        <OutcomeLinks
+          visit={visit}
+          path={path}
+          counts={judged.counts}
+          chosen={chosen}
+          unseen={unseenRows(remarks)}
+        />
+        <Changes visit={visit} one={one} path={path} judged={judged} rows={updated} />
+        <ChangeCounts visit={visit} counts={counts} />
+        <Dropped lang={visit.lang} remarks={remarks} hidden={counts.get('beside') ?? 0} unread={unread} />
         {outside > 0 && (
           <p>
             <a href={visit.href(`${path}/refus.csv`)} data-turbo="false">
@@ -138,6 +171,7 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay
           </div>
         </>
       )}
+      {one.state !== 'undone' && <Left visit={visit} left={await departures(visit.ctx, one)} />}
       <div id="lignes" class="stack">
         <ImportRows visit={visit} outcome={chosen} columns={judged.columns} rows={rows} />
         <PageLinks

@@ -30,8 +30,8 @@ story(
     const form = columns.form('Aperçu');
     assert.deepEqual(
       [form.fields['c1'], form.fields['c2'], form.fields['c3']],
-      ['figure:emplois-salaries', 'figure:emplois-salaries', ''],
-      'turnover is not something this territory counts',
+      ['figure:emplois-salaries', 'figure:emplois-salaries', 'figure:chiffre-d-affaires'],
+      'turnover is built in',
     );
     const twice = await checkColumns(lead, columns, { kind: 'sme', c3: 'figure:emplois-salaries' });
     assert.match(twice.text, /le même chiffre de la même année/);

@@ -58,7 +58,7 @@ story('a messy list goes from the file to the register, each row accounted for',
   assert.match(page.text, /Aperçu : rien n’est encore importé/);
   assert.match(
     page.text,
-    /Fiches créées \(2\) Fiches complétées \(1\) Lignes sans changement \(0\) Lignes refusées \(1\) Lignes mises de côté \(2\)/,
+    /Fiches créées \(2\) Fiches complétées \(1\), dont 1 sans changement visible Lignes sans changement \(0\) Lignes refusées \(1\) Lignes mises de côté \(2\)/,
   );
   assert.match(page.text, /SIREN tiré du SIRET : « 901979211 »/);
   assert.match(
@@ -79,7 +79,7 @@ story('a messy list goes from the file to the register, each row accounted for',
   assert.match(profile.text, /Start-up Élan numérique/);
   assert.match(profile.text, /901 979 211 d’après : Annuaire d’exemple 2025/);
   assert.match(profile.text, /Grenoble \(code INSEE 38185\)/);
-  assert.match(profile.text, /http:\/\/elan\.invalid non vérifié/);
+  assert.match(profile.text, /Site https:\/\/elan\.invalid Source/);
   assert.match((await world.visitor().get('/acteurs?q=bolide')).text, /Bolide Bourg-en-Bresse/);
   assert.equal(
     (await world.visitor().get('/acteurs/mme-untel')).status,

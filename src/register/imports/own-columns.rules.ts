@@ -111,7 +111,11 @@ function freeName({ heading, index }: MappedColumn, taken: readonly { readonly l
 }
 
 /** A cell with the team's choices in place of its unknown values, and its date in ISO form. */
-function textOf({ from, field }: FilledColumn, cell: string, remarks: RowRemark[]): string {
+export function textOf(
+  { from, field }: Pick<FilledColumn, 'from' | 'field'>,
+  cell: string,
+  remarks: RowRemark[],
+): string {
   if (field.type === 'date') return cleanCell(cell).text && dateText(cell, from, remarks);
   if (from.values === undefined) return cell;
   const isOne = (part: string): boolean => chosenValue(from, part) !== undefined || field.parse(part).ok;
@@ -120,7 +124,7 @@ function textOf({ from, field }: FilledColumn, cell: string, remarks: RowRemark[
     : [cell];
   const mapped = parts.map((part) => {
     const option = chosenValue(from, part);
-    return option === undefined || option === 'new'
+    return option === undefined || /^new(?::|$)/.test(option)
       ? part
       : (field.choices.find(({ code }) => code === option)?.label.fr ?? '');
   });

@@ -28,13 +28,14 @@ export async function createOwn(
     rows.flatMap((row) => [
       ...row.changes.map((one) => one.after),
       ...row.remarks.map((one) => one.own?.value),
+      ...row.remarks.flatMap((one) => valueList(one.edit?.value ?? null)),
     ]),
   );
   for (const field of ['domains', 'kind'] as const)
     for (const { name, code, parent } of chosenTerms(columns, field)) {
       if (
         parent === null ||
-        !used.has(field === 'domains' && isDomain(parent) ? ownFieldContent(parent, name) : code)
+        !(used.has(code) || (isDomain(parent) && used.has(ownFieldContent(parent, name))))
       )
         continue;
       // It is refused only if it exists already, perhaps under a later name.

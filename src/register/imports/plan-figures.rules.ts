@@ -1,6 +1,10 @@
 import { notCalculated } from '#kit/tables/sheet.ts';
 import { cleanCell } from '../core/cells.rules.ts';
+import type { ActorFigures, Figure } from '../figure-data/figures.rules.ts';
+import { byShownRule } from '../figure-data/shown.rules.ts';
+import { indicatorOfYear, type TypedIndicator } from '../figures/built-in.rules.ts';
 import { type NumberFault, readNumber } from '../figures/read-number.rules.ts';
+import { sourceKey as keyOfSource } from '../model/actor-fields.rules.ts';
 import {
   type FigureColumn,
   type FigureContent,
@@ -8,8 +12,8 @@ import {
   sameFigure,
 } from '../model/figure.rules.ts';
 import type { MappedColumn } from '../model/import-fields.rules.ts';
+import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
-import type { Indicator } from '../model/indicator.rules.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
 
 /** What stands of an actor, an indicator and a year, and who said it. */
@@ -29,9 +33,10 @@ export interface StandingFigure {
 export function withFigures(
   planned: readonly PlannedRow[],
   columns: readonly MappedColumn[],
-  indicators: readonly Indicator[],
+  indicators: readonly TypedIndicator[],
   standing: readonly StandingFigure[],
-  sourceOf: (row: PlannedRow) => string,
+  list: ImportSource,
+  current: ReadonlyMap<string, ActorFigures>,
 ): PlannedRow[] {
   const held = columns.flatMap(({ figure, index, heading, decimalMark }) => {
     const indicator = indicators.find((one) => one.code === figure?.code);
@@ -42,7 +47,8 @@ export function withFigures(
   return planned.map((row) => {
     const { actor } = row;
     if (actor === null || row.outcome === 'refused' || row.outcome === 'alert') return row;
-    const sourceKey = sourceOf(row);
+    const source = row.source ?? list;
+    const sourceKey = keyOfSource(source);
     const figures: PlannedFigure[] = [];
     const remarks: RowRemark[] = [];
     for (const { figure, index, heading, indicator, decimalMark } of held) {
@@ -62,7 +68,22 @@ export function withFigures(
       const content = read.value;
       if (before.some((one) => one.sourceKey === sourceKey && sameFigure(one.content, content))) continue;
       const rival = before.some((one) => !sameFigure(one.content, content));
-      remarks.push({ code: rival ? 'FIGURE_BESIDE' : 'FIGURE_ADDED', text: said, stored: storedOf(content) });
+      const shown = current
+        .get(actor)
+        ?.years.find(
+          (one) => String(one.year) === figure.year && indicatorOfYear(one, indicators) === indicator,
+        )?.shown[0];
+      const code = shown
+        ? effectOn(shown, content, figure.year, source)
+        : rival
+          ? 'FIGURE_BESIDE'
+          : 'FIGURE_ADDED';
+      remarks.push({
+        code,
+        text: said,
+        stored: storedOf(content),
+        replaced: shown && storedOf(shown.content),
+      });
       if (content.is === 'words') remarks.push({ code: 'FIGURE_IN_WORDS', text });
       figures.push({ indicator, period: figure.year, content });
       now.set(key, [...before, { actor, code: figure.code, year: figure.year, content, sourceKey }]);
@@ -70,6 +91,19 @@ export function withFigures(
     const outcome = row.outcome === 'unchanged' && figures.length > 0 ? 'updated' : row.outcome;
     return { ...row, outcome, remarks: [...row.remarks, ...remarks], figures };
   });
+}
+
+/** Whether a new figure will be shown instead of the current one. */
+function effectOn(
+  shown: Figure,
+  content: FigureContent,
+  year: string,
+  { mark, readOn }: ImportSource,
+): RowRemark['code'] {
+  if (sameFigure(shown.content, content)) return 'FIGURE_CONFIRMS';
+  if (content.is === 'words' && storedOf(shown.content)) return 'FIGURE_BESIDE';
+  const added = { ...shown, content, period: year, mark, readOn, rank: Number.MAX_SAFE_INTEGER };
+  return byShownRule(added, shown) < 0 ? 'FIGURE_ADDED' : 'FIGURE_BESIDE';
 }
 
 function remarkOf([fault]: readonly NumberFault[]): RowRemark['code'] {

@@ -113,6 +113,8 @@ export interface ImportTerms {
   readonly ownKinds?: ReadonlyMap<string, string>;
   /** Lines set aside that the team decided to import even so. */
   readonly accepted: ReadonlySet<number>;
+  /** The slug of the listed actor that a line is about, where its cells do not say it. */
+  readonly sameAs?: ReadonlyMap<number, string>;
 }
 
 /** A row with who it is about, before what it changes is known. */
@@ -160,7 +162,10 @@ export function matchRows(
     ];
     const stopped = remarks.some(isFault) ? 'refused' : isHeld(row, remarks, terms) ? 'alert' : null;
     if (stopped !== null) return { row, remarks, outcome: stopped, actor: null, creates: 'no' };
-    const found = index.recognise(row, namesOfSiren.get(row.siren ?? '') ?? 0);
+    const found = index.recognise(
+      { ...row, slug: terms.sameAs?.get(row.line) ?? row.slug },
+      namesOfSiren.get(row.siren ?? '') ?? 0,
+    );
     return settle(row, [...remarks, ...found.remarks], found, index, terms);
   });
   return withLinks(met, index);

@@ -2,16 +2,20 @@ import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ReadDb } from '#kit/db/database.ts';
+import type { ChosenRow } from '#kit/imports/rows.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { readSiren } from '../actors/identifier.rules.ts';
 import { knownActors, takenSlugs } from '../actors/lookup.queries.ts';
+import type { KnownActor } from '../actors/name-index.rules.ts';
 import { subdomainWords } from '../actors/subdomains.queries.ts';
 import { standingValues } from '../actors/values.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
 import type { Field } from '../fields/field.rules.ts';
 import { actorFields, ownColumns, storedActors } from '../fields/queries.ts';
+import { readFigures } from '../figure-data/figures.queries.ts';
+import { withBuiltIn } from '../figures/built-in.rules.ts';
 import { readIndicators } from '../figures/indicators.queries.ts';
 import { standingLinks } from '../links/links.queries.ts';
 import { standingSites } from '../links/sites.queries.ts';
@@ -22,6 +26,17 @@ import { outcomes } from '../model/import-plan.rules.ts';
 import { ownFieldContent } from '../model/subdomain.rules.ts';
 import type { OutcomeCounts } from '../model/tables.ts';
 import { isDomain } from '../model/taxonomy.rules.ts';
+import type { TableReader } from '../table/rows.queries.ts';
+import { withContacts } from './changes/contacts.queries.ts';
+import {
+  isExport,
+  isOwnFile,
+  readExport,
+  withExportEdits,
+  withFinalOutcomes,
+  withOwnNews,
+} from './changes/edits.queries.ts';
+import { findRenamed } from './changes/same-list.queries.ts';
 import { filledColumns, withOwnValues } from './own-columns.rules.ts';
 import { chosenTerms } from './own-terms.rules.ts';
 import { type StandingFigure, withFigures } from './plan-figures.rules.ts';
@@ -115,26 +130,60 @@ async function ownValuesOf(
   });
 }
 
-const nobodyAccepted: ReadonlySet<number> = new Set();
+/** The lines that the team ticked in the preview. */
+export interface Ticked {
+  /** Set aside, and to be imported even so. */
+  readonly accepted: ReadonlySet<number>;
+  /** They are the listed actor that they resemble. */
+  readonly same: ReadonlySet<number>;
+}
+
+const nothingTicked: Ticked = { accepted: new Set(), same: new Set() };
+
+/** Finds who each row is about, then again with those that were renamed or moved. */
+async function identify(
+  ctx: Reader,
+  one: ImportNow,
+  rows: readonly SheetRow[],
+  terms: ImportTerms,
+  known: readonly KnownActor[],
+  same: Ticked['same'],
+): Promise<MatchedRow[]> {
+  const standings = await legalStandings(ctx, sirensOf(rows, terms.columns));
+  const match = (sameAs?: ImportTerms['sameAs']): MatchedRow[] =>
+    matchRows(rows, { ...terms, sameAs }, known, (siren) => standings.get(siren) ?? null);
+  const first = match();
+  const found = await findRenamed(ctx, one, terms.columns, first, known);
+  const sure = [...found].filter(([line, { code }]) => code === 'FOUND_AGAIN' || same.has(line));
+  const sameAs = new Map(sure.map(([line, { slug = '' }]) => [line, slug]));
+  return (sameAs.size > 0 ? match(sameAs) : first).map((met) => {
+    const remark = found.get(met.row.line);
+    if (!remark) return met;
+    const code = sameAs.has(met.row.line) ? 'FOUND_AGAIN' : remark.code;
+    return { ...met, remarks: [...met.remarks, { ...remark, code }] };
+  });
+}
 
 /** What these rows would change in the register as it is now: the same for the preview and for the act. */
 export async function planOfImport(
-  ctx: Reader,
-  source: ImportNow['source'],
+  ctx: TableReader,
+  one: ImportNow,
   chosen: ChosenColumns,
-  rows: readonly SheetRow[],
-  accepted: ReadonlySet<number> = nobodyAccepted,
+  rows: readonly ChosenRow[],
+  { accepted, same }: Ticked = nothingTicked,
 ): Promise<ImportPlan> {
+  const { source } = one;
+  const known = await knownActors(ctx);
+  const exported = isExport(one, chosen.columns) ? await readExport(ctx, chosen.columns, rows, known) : null;
   const fields = await actorFields(ctx);
   const terms: ImportTerms = {
     ...chosen,
     source,
     ...(await termsOf(ctx, chosen.columns, fields)),
-    accepted,
+    accepted: new Set([...accepted, ...(exported?.keys() ?? [])]),
   };
-  const known = await knownActors(ctx);
-  const standings = await legalStandings(ctx, sirensOf(rows, chosen.columns));
-  const matched = matchRows(rows, terms, known, (siren) => standings.get(siren) ?? null);
+  const rest = rows.map((row) => exported?.get(row.line)?.rest ?? row);
+  const matched = await identify(ctx, one, rest, terms, known, same);
   const standing = await standingValues(
     ctx.db,
     idsOf(matched, () => true),
@@ -154,7 +203,14 @@ export async function planOfImport(
     (actor) => links.get(actor) ?? [],
     (actor) => sites.get(actor) ?? [],
   );
-  const planned = await ownValuesOf(ctx, await figuresOf(ctx, values, chosen.columns, source), terms, fields);
+  const filled = await ownValuesOf(ctx, await figuresOf(ctx, values, chosen.columns, source), terms, fields);
+  const edited = (await withContacts(ctx, filled, chosen.columns)).map((row) =>
+    withExportEdits(row, exported?.get(row.line)),
+  );
+  const planned = await withFinalOutcomes(
+    ctx,
+    isOwnFile(one) ? await withOwnNews(ctx, edited, standing) : edited,
+  );
   return {
     rows: planned,
     counts: countOutcomes(planned),
@@ -170,13 +226,17 @@ async function figuresOf(
   list: ImportNow['source'],
 ): Promise<readonly PlannedRow[]> {
   if (!columns.some((one) => one.figure)) return values;
-  const ids = [...new Set(values.flatMap(({ actor }) => (actor === null ? [] : [actor])))];
-  const standing = await standingFigures(
-    ctx.db,
-    ids.filter((id) => !id.startsWith('line:')),
+  const ids = [...new Set(values.flatMap(({ actor }) => (actor === null ? [] : [actor])))].filter(
+    (id) => !id.startsWith('line:'),
   );
-  return withFigures(values, columns, await readIndicators(ctx.db, ctx.territory), standing, ({ source }) =>
-    sourceKey(source ?? list),
+  const standing = await standingFigures(ctx.db, ids);
+  return withFigures(
+    values,
+    columns,
+    withBuiltIn(await readIndicators(ctx.db, ctx.territory)),
+    standing,
+    list,
+    await readFigures(ctx, 'team', ids),
   );
 }
 

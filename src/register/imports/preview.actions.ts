@@ -105,7 +105,7 @@ export async function judgeImport(
     tell('judging', 0, rows.length);
     const defaultKind = codesOf(kinds).find((kind) => kind === choices.answers['kind']) ?? null;
     const chosen = { columns, defaultKind, defaultInclusion: choices.answers['inclusion'] || null };
-    const plan = await planOfImport(ctx, draft.source, chosen, rows);
+    const plan = await planOfImport(ctx, draft, chosen, rows);
     const event = { event: 'import.judged', subject: `register/import/${id}`, data: { ...plan.counts } };
     return record<null, 'NO_LONGER_A_DRAFT'>(ctx, event, async (tx) => {
       const held = await holdImport(tx, acting.organisationId, id);

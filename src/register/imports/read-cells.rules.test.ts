@@ -29,8 +29,8 @@ for (const [cell, date] of [
 
 for (const [cell, site] of [
   ['https://www.exemple.fr/', 'https://www.exemple.fr'],
-  ['WWW.Exemple.fr', 'http://www.exemple.fr'],
-  ['exemple.fr/a?b=1', 'http://exemple.fr/a?b=1'],
+  ['WWW.Exemple.fr', 'https://www.exemple.fr'],
+  ['exemple.fr/a?b=1', 'https://exemple.fr/a?b=1'],
   ['contact@exemple.fr', null],
   ['javascript:alert(1)', null],
   ['https://a.fr https://b.fr', null],

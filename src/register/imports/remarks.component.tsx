@@ -7,23 +7,28 @@ import { contentText } from '../actors/values.component.tsx';
 import type { ActorField, ValueContent } from '../model/actor-fields.rules.ts';
 import type { Difference } from '../model/import-plan.rules.ts';
 import type { RowRemark } from '../model/import-row.rules.ts';
+import { summaryWords } from './changes/summary.messages.ts';
 import { differenceNames, remarkWords } from './rows.messages.ts';
 import { importStepsWords } from './steps.messages.ts';
+
+export function figureText(figure: NonNullable<RowRemark['stored']>, lang: Lang): string {
+  return 'cents' in figure
+    ? formatAmount(BigInt(figure.cents), lang)
+    : formatNumber(Number(figure.number), lang);
+}
 
 /** A remark in words, with the cell, the lines or the profiles it is about: for pages and for the file of refused rows. */
 export function remarkText(remark: RowRemark, lang: Lang): string {
   const w = inLang(importStepsWords, lang);
-  const { text, stored, lines = [], actors = [] } = remark;
+  const { text, stored, edit, lines = [], actors = [] } = remark;
+  if (edit) {
+    const [column, before, after] = edit.shown[lang];
+    return `${column}${lang === 'fr' ? ' :' : ':'} ${w.becomes(before || '–', after || summaryWords.cleared[lang])}`;
+  }
   return [
     remarkWords[remark.code][lang],
     text === undefined || text === '' ? '' : w.readAsText(text),
-    stored === undefined
-      ? ''
-      : w.storedAs(
-          'cents' in stored
-            ? formatAmount(BigInt(stored.cents), lang)
-            : formatNumber(Number(stored.number), lang),
-        ),
+    stored === undefined ? '' : w.storedAs(figureText(stored, lang)),
     lines.length === 0 ? '' : w.atLines(lines.join(', ')),
     actors.length === 0 ? '' : ` (${actors.join(', ')})`,
   ].join('');

@@ -121,6 +121,40 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     fr: 'formule non calculée, laissée de côté : ouvrez le classeur dans un tableur et enregistrez-le',
     en: 'formula not calculated, ignored: open the workbook in a spreadsheet program and save it',
   },
+  SLUG_REPEATED: {
+    fr: 'même identifiant qu’une autre ligne : videz cette cellule pour ajouter une organisation',
+    en: 'same profile ID as another row: empty that cell to add an organisation',
+  },
+  CELL_EDITED: { fr: 'cellule modifiée', en: 'cell edited' },
+  CELL_KEPT: {
+    fr: 'cellule modifiée dans Totem depuis l’export, la valeur de Totem est conservée',
+    en: 'cell changed in Totem since the export, Totem’s value is kept',
+  },
+  CELL_CONFLICT: {
+    fr: 'cellule modifiée aussi dans Totem depuis l’export, la valeur du fichier la remplace',
+    en: 'cell also changed in Totem since the export, the file’s value replaces it',
+  },
+  CELL_UNREAD: {
+    fr: 'valeur non valide, la cellule reste inchangée',
+    en: 'invalid value, the cell is left unchanged',
+  },
+  CELL_READ_ONLY: {
+    fr: 'colonne en lecture seule, à modifier sur la fiche',
+    en: 'read-only column, to be edited on the profile',
+  },
+  VERSION_MISSING: {
+    fr: 'pas de colonne Version, le fichier remplace aussi ce qui a été modifié dans Totem depuis l’export',
+    en: 'no Version column, the file also replaces what was changed in Totem since the export',
+  },
+  PROFILE_MERGED: {
+    fr: 'fiche fusionnée depuis l’export, ses cellules ne sont pas reprises',
+    en: 'profile merged since the export, its cells are ignored',
+  },
+  FOUND_AGAIN: { fr: 'renommée ou déménagée', en: 'renamed or moved' },
+  MAY_BE_KNOWN: { fr: 'ressemble à une fiche existante', en: 'resembles an existing profile' },
+  NOTHING_SHOWN: { fr: 'aucun changement visible sur la fiche', en: 'no visible change on the profile' },
+  CONTACT: { fr: 'contact privé', en: 'private contact' },
+  EMAIL_UNREAD: { fr: 'adresse e-mail non valide, laissée de côté', en: 'invalid e-mail address, ignored' },
   OWN_VALUE: { fr: 'valeur enregistrée', en: 'value saved' },
   OWN_VALUE_UNREAD: { fr: 'valeur illisible, laissée de côté', en: 'invalid value, ignored' },
   NOT_AN_ACTOR: {
@@ -235,9 +269,10 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
   ...linkRemarkWords,
   FIGURE_ADDED: { fr: 'chiffre ajouté', en: 'figure added' },
   FIGURE_BESIDE: {
-    fr: 'chiffre ajouté, différent du chiffre actuel',
-    en: 'figure added, differs from the current figure',
+    fr: 'chiffre conservé sans être affiché, le chiffre actuel est prioritaire',
+    en: 'figure saved but not displayed, the current figure takes priority',
   },
+  FIGURE_CONFIRMS: { fr: 'confirme le chiffre actuel', en: 'confirms the current figure' },
   FIGURE_IN_WORDS: {
     fr: 'ce n’est pas un nombre précis : conservé comme texte, hors des totaux',
     en: 'not an exact number: saved as text, not counted in totals',

@@ -12,6 +12,9 @@ import { importPermissions } from '../core/permissions.ts';
 import { withdrawLinks, withdrawSites } from '../links/store.actions.ts';
 import { endDecisions } from '../matching/decisions.actions.ts';
 import { mayImport } from '../model/import-row.rules.ts';
+import { openWriter } from '../table/change.actions.ts';
+import { revertChange } from '../table/undo.actions.ts';
+import { undoImportedContacts } from './changes/contacts.actions.ts';
 import { clearPreview } from './choices.actions.ts';
 import { undoOwn } from './own.actions.ts';
 import { holdImport, linksOfImport, undoBlockers } from './queries.ts';
@@ -51,6 +54,8 @@ export async function undoImport(
       if (!mayImport(held.state, 'undo') || held.holdsFacts) return refuse('NOT_APPLIED');
       if ((await undoBlockers(tx, held.id)).length > 0) return refuse('DECISIONS_REST_ON_IT');
       await endDecisions(tx, await linksOfImport(tx, held.id), held.id, { mandateId: acting.id, at });
+      await revertChange(await openWriter(tx, { ctx, viewer }), held.id);
+      await undoImportedContacts(tx, held.id);
       await undoOwn(tx, ctx, held.id, held.judged?.columns ?? [], { acting, at });
       const touched = await withdrawValues(tx, held.id, acting.id, at);
       const links = await withdrawLinks(tx, held.id, acting.id, at);

@@ -1,3 +1,4 @@
+import type { Said } from '#kit/base/i18n.ts';
 import type { ImportField } from './import-fields.rules.ts';
 
 /** Why a row is refused: it comes back in a file, to be corrected and sent again. */
@@ -8,6 +9,7 @@ export type RowFaultCode =
   | 'KIND_MISSING'
   | 'CELLS_BEYOND'
   | 'SLUG_UNKNOWN'
+  | 'SLUG_REPEATED'
   | 'ACTOR_AMBIGUOUS';
 
 /** Why a row is set aside until somebody says what it is. */
@@ -68,10 +70,23 @@ export type RowNoteCode =
   | 'HOMONYM'
   | 'SAME_AS_LINE'
   | 'LISTED_AGAIN'
+  | 'CELL_EDITED'
+  | 'CELL_KEPT'
+  | 'CELL_CONFLICT'
+  | 'CELL_UNREAD'
+  | 'CELL_READ_ONLY'
+  | 'VERSION_MISSING'
+  | 'PROFILE_MERGED'
+  | 'FOUND_AGAIN'
+  | 'MAY_BE_KNOWN'
+  | 'NOTHING_SHOWN'
+  | 'CONTACT'
+  | 'EMAIL_UNREAD'
   | 'OWN_VALUE'
   | 'OWN_VALUE_UNREAD'
   | 'FIGURE_ADDED'
   | 'FIGURE_BESIDE'
+  | 'FIGURE_CONFIRMS'
   | 'FIGURE_IN_WORDS'
   | 'FIGURE_AMBIGUOUS'
   | 'FIGURE_TOO_FINE'
@@ -88,8 +103,22 @@ export interface RowRemark<Code extends RowCode = RowCode> {
   readonly text?: string;
   /** The figure as it will be stored. */
   readonly stored?: { readonly cents: string } | { readonly number: string };
+  /** The figure that was shown before. */
+  readonly replaced?: RowRemark['stored'];
   /** The value that the row gives to an own column or as an own kind, from this column of the file. */
   readonly own?: { readonly column: number; readonly value: OwnValue; readonly before: OwnValue };
+  /** A cell that is written as an edit of the team's table. `shown` is its column's name, then the old and new values. */
+  readonly edit?: {
+    readonly key: string;
+    readonly before: OwnValue;
+    readonly value: OwnValue;
+    readonly shown: Said<readonly [string, string, string]>;
+  };
+  readonly contact?: Readonly<Record<'name' | 'jobTitle' | 'email' | 'phone', string | null>>;
+  /** Once the contact is written: what undoes it. */
+  readonly undo?: readonly object[];
+  /** The listed actor that the row is, or may be. */
+  readonly slug?: string;
   /** Other lines of the file. */
   readonly lines?: readonly number[];
   /** Names of actors of the register. */
@@ -113,6 +142,7 @@ const refused: readonly RowCode[] = [
   'KIND_MISSING',
   'CELLS_BEYOND',
   'SLUG_UNKNOWN',
+  'SLUG_REPEATED',
   'ACTOR_AMBIGUOUS',
 ] satisfies RowFaultCode[];
 

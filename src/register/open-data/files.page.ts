@@ -1,4 +1,5 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { may } from '#kit/context/viewer.ts';
 import { csvStream } from '#kit/formats/csv-stream.ts';
 import { download, json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -6,8 +7,12 @@ import { listRelations } from '../actors/actor.queries.ts';
 import { attributionsOf, sourcesOf } from '../actors/json.rules.ts';
 import type { Actor, FactSource } from '../core/actor.rules.ts';
 import { registerMediaTypes } from '../core/media-types.rules.ts';
+import { importPermissions } from '../core/permissions.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import { registerTexts, territoryUrl } from '../core/territory.page.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { actorFields, storedActors } from '../fields/queries.ts';
+import { rowVersion } from '../fields/version.rules.ts';
 import { figureFileColumns, figureSchema, figuresDocument } from '../figures/export.rules.ts';
 import { listFigures } from '../figures/figures.queries.ts';
 import { type Column, relationFileColumns } from '../model/export-columns.rules.ts';
@@ -26,16 +31,29 @@ import {
 import { readmeWords } from './messages.ts';
 import { actorColumnsOf, registerFile } from './queries.ts';
 
+/** The team's copy has one more column, so that it can be edited and imported again without undoing later changes. */
+async function versionedFields({ ctx, viewer }: Visit): Promise<Field[] | null> {
+  if (!ctx.territory || !may(viewer, importPermissions, 'import.keep', ctx.territory.id)) return null;
+  return (await actorFields(ctx)).filter((field) => field.public && field.key !== 'position');
+}
+
 /** GET /acteurs.csv: the list of the page with the same filters, whole, one line an actor. */
 export const showActorsCsv: Screen = async (visit) => {
   const { request } = readFilters(visit.url.searchParams);
   const [columns, url] = [await actorColumnsOf(visit.ctx), territoryUrl(visit)];
   const batches = await actorsInBatches(visit.ctx, request);
+  const fields = await versionedFields(visit);
   async function* rows(): AsyncGenerator<(string | number | null)[]> {
-    for await (const actors of batches)
-      for (const actor of actors) yield columns.map((one) => one.cell(actor, url));
+    for await (const actors of batches) {
+      const stored = fields ? await storedActors(visit.ctx, { slugs: actors.map(({ slug }) => slug) }) : [];
+      const versions = new Map(stored.map((one) => [one.slug, rowVersion(one, fields ?? [])]));
+      for (const actor of actors) {
+        const cells = columns.map((one) => one.cell(actor, url));
+        yield fields ? [...cells, versions.get(actor.slug) ?? null] : cells;
+      }
+    }
   }
-  const heads = columns.map((one) => one.name);
+  const heads = [...columns.map((one) => one.name), ...(fields ? ['row_version'] : [])];
   return download(csvStream(heads, rows()), 'acteurs.csv', registerMediaTypes.csv);
 };
 

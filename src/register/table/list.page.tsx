@@ -1,4 +1,5 @@
 // The table as a shared list: what the page without scripts, the grid, the exports and the bulk actions all start from.
+
 import { counted } from '#kit/base/grammar.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import type { Choice } from '#kit/forms/fields.tsx';
@@ -7,6 +8,7 @@ import type { ChoiceFilter, List, RowReader } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
+import { rowVersion, versionHeading } from '../fields/version.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { actingOf } from './change.actions.ts';
@@ -71,6 +73,18 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
         ...listColumn(field, lang, year),
         ...(field.key === 'name' && { cell: link }),
       })),
+      {
+        id: 'version',
+        head: versionHeading[lang],
+        type: 'text',
+        isId: true,
+        sortable: false,
+        value: (actor) =>
+          rowVersion(
+            actor,
+            fields.filter(({ key }) => query.columns?.includes(key) ?? true),
+          ),
+      },
     ],
     filters: await choiceFilters(visit, fields),
     empty: {

@@ -11,6 +11,7 @@ import { onPeople, type World } from '../../../test/harness/world.ts';
 import { findActor } from '../actors/actor.queries.ts';
 import { editWords } from '../editing/messages.ts';
 import { createColumn } from '../fields/create.actions.ts';
+import { versionHeading } from '../fields/version.rules.ts';
 import type { GridAnswer, GridRow } from './grid.rules.ts';
 import { cellFaults, tableRefusals, tableWords as words } from './messages.ts';
 
@@ -159,9 +160,10 @@ onPeople('without scripts: filters, columns, views, exports, bulk actions and th
   });
   assert.equal(view.root.querySelector('.view-tabs [aria-current]')?.text, 'Gros cotisants');
   for (const format of ['xlsx', 'csv'] as const)
-    assert.deepEqual(await exported(lead, view, format), [
-      { [words.id.fr]: 'algolab', Nom: 'Algolab', 'Cotisation secrète': '10' },
-    ]);
+    assert.deepEqual(
+      (await exported(lead, view, format)).map(({ [versionHeading.fr]: _, ...row }) => row),
+      [{ [words.id.fr]: 'algolab', Nom: 'Algolab', 'Cotisation secrète': '10' }],
+    );
   assert.doesNotMatch((await world.visitor().get('/vues')).text, /cotisants/);
   assert.doesNotMatch(JSON.stringify(await sqlOn(world, 'select data from journal.entry')), /cotisants|-min/);
   assert.doesNotMatch((await lead.submit(view, `${words.deleteView.fr}, Gros cotisants`)).text, /cotisants/);

@@ -30,22 +30,27 @@ export function undoChange(
     once: null,
     events: { event: 'change.undone', subject: `register/change/${id}` },
     work: async (tx) => {
-      const writer = await openWriter(tx, requester);
-      const { rows } = await sql<StoredChange & { isUndone: boolean }>`
-        select at, mandate_id as "mandateId", cells, undone_at is not null as "isUndone" from register.change
-        where id = ${isId(id) ? id : null}::uuid and ${owned(writer)}`.execute(tx);
-      const change = found(rows[0]);
-      if (change.isUndone) return refuse({ field: null, code: 'ALREADY_DONE' });
-      const undone = new Set([...(await undoCells(writer, change)), ...(await undoStates(writer, change))]);
-      const added = addedActors(change.cells);
-      const skipped = change.cells
-        .filter((cell) => !undone.has(cell) && (cell.key === 'added' || !added.has(cell.actorId)))
-        .map(({ actorId, key }): CellPlace => ({ actorId, key }));
-      await sql`update register.change set undone_at = ${writer.at}, undone_by = ${writer.acting.id},
-        skipped = ${JSON.stringify(skipped)}::jsonb where id = ${id}::uuid`.execute(tx);
-      return ok([...undone]);
+      const undone = found(await revertChange(await openWriter(tx, requester), id));
+      return undone === 'undone' ? refuse({ field: null, code: 'ALREADY_DONE' }) : ok(undone);
     },
   });
+}
+
+/** The same inside a transaction. Null when there is no such change. */
+export async function revertChange(writer: Writer, id: string): Promise<ChangedCell[] | 'undone' | null> {
+  const { rows } = await sql<StoredChange & { isUndone: boolean }>`
+    select at, mandate_id as "mandateId", cells, undone_at is not null as "isUndone" from register.change
+    where id = ${isId(id) ? id : null}::uuid and ${owned(writer)}`.execute(writer.db);
+  const [change] = rows;
+  if (!change || change.isUndone) return change ? 'undone' : null;
+  const undone = new Set([...(await undoCells(writer, change)), ...(await undoStates(writer, change))]);
+  const added = addedActors(change.cells);
+  const skipped = change.cells
+    .filter((cell) => !undone.has(cell) && (cell.key === 'added' || !added.has(cell.actorId)))
+    .map(({ actorId, key }): CellPlace => ({ actorId, key }));
+  await sql`update register.change set undone_at = ${writer.at}, undone_by = ${writer.acting.id},
+    skipped = ${JSON.stringify(skipped)}::jsonb where id = ${id}::uuid`.execute(writer.db);
+  return [...undone];
 }
 
 /** Edited cells get their earlier value back. An added organisation is taken off the list, unless any of its cells changed. */

@@ -1,0 +1,43 @@
+import { readContacts } from '../../contacts/queries.ts';
+import { cleanCell } from '../../core/cells.rules.ts';
+import type { Reader } from '../../core/territory.queries.ts';
+import type { ImportField, MappedColumn } from '../../model/import-fields.rules.ts';
+import type { RowRemark } from '../../model/import-row.rules.ts';
+import { addressFaults } from '../../updates/claims.rules.ts';
+import type { PlannedRow } from '../plan-import.rules.ts';
+
+/** Adds to each row its contact, unless the organisation has it already. */
+export async function withContacts(
+  ctx: Reader,
+  rows: readonly PlannedRow[],
+  columns: readonly MappedColumn[],
+): Promise<readonly PlannedRow[]> {
+  if (!columns.some(({ field }) => field?.startsWith('contact_'))) return rows;
+  const held = Map.groupBy(await readContacts(ctx, 'all'), (one) => one.actorId);
+  return rows.map((row) => {
+    if (row.actor === null) return row;
+    const cell = (...fields: ImportField[]): string | null =>
+      fields
+        .flatMap((field) => columns.filter((one) => one.field === field))
+        .map(({ index }) => cleanCell(row.cells[index] ?? '').text)
+        .join(' ')
+        .trim()
+        .slice(0, 200) || null;
+    const address = cell('contact_email')?.toLowerCase() ?? null;
+    const isWrong = address !== null && addressFaults(address, null).length > 0;
+    const contact = {
+      name: cell('contact_first_name', 'contact_name'),
+      jobTitle: cell('contact_job'),
+      email: isWrong ? null : address,
+      phone: cell('contact_phone'),
+    };
+    const keys = ['name', 'jobTitle', 'email', 'phone'] as const;
+    const isHeld = held
+      .get(row.actor)
+      ?.some((one) => keys.every((key) => [null, one[key]].includes(contact[key])));
+    const remarks: RowRemark[] = isWrong ? [{ code: 'EMAIL_UNREAD', text: address }] : [];
+    if (!isHeld && (contact.name ?? contact.email ?? contact.phone) !== null)
+      remarks.push({ code: 'CONTACT', text: Object.values(contact).filter(Boolean).join(', '), contact });
+    return { ...row, remarks: [...row.remarks, ...remarks] };
+  });
+}

@@ -1,0 +1,183 @@
+// The cells that an import edits as the team would in its table: those edited in an export, and the news in the team's own list.
+import type { ChosenRow } from '#kit/imports/rows.ts';
+import type { KnownActor } from '../../actors/name-index.rules.ts';
+import type { Standing } from '../../actors/values.rules.ts';
+import { shippedField } from '../../fields/describe.rules.ts';
+import type { Field } from '../../fields/field.rules.ts';
+import { communeValue } from '../../fields/parse.rules.ts';
+import { editFaults, ownColumns, storedActors } from '../../fields/queries.ts';
+import { readVersion } from '../../fields/version.rules.ts';
+import { withBuiltIn } from '../../figures/built-in.rules.ts';
+import { readIndicators } from '../../figures/indicators.queries.ts';
+import { sameContent } from '../../model/actor-fields.rules.ts';
+import type { MappedColumn } from '../../model/import-fields.rules.ts';
+import type { Difference } from '../../model/import-plan.rules.ts';
+import { isAlert, type RowRemark } from '../../model/import-row.rules.ts';
+import type { ChangedCell } from '../../table/change.rules.ts';
+import { readActors, readTableFields, type TableReader } from '../../table/rows.queries.ts';
+import { filledColumns } from '../own-columns.rules.ts';
+import { chosenTerms } from '../own-terms.rules.ts';
+import type { PlannedRow } from '../plan-import.rules.ts';
+import type { ImportNow } from '../queries.ts';
+import { cellRemarks, editRemark, exportedFields } from './export-cells.rules.ts';
+
+export function isOwnFile({ source, fileName }: ImportNow): boolean {
+  return source.title === fileName && source.url === null;
+}
+
+/** A list of another source may carry profile IDs too: its values stay that source's, and its blanks clear nothing. */
+export function isExport(one: ImportNow, columns: readonly MappedColumn[]): boolean {
+  const isOurs = columns.some(({ field, heading }) => field === 'version' || heading === 'kind_fr');
+  return columns.some(({ field }) => field === 'slug') && (isOurs || isOwnFile(one));
+}
+
+/** With the sectors and kinds that the import will create. */
+function withNewTerms(field: Field, columns: readonly MappedColumn[]): Field {
+  if (field.key !== 'domains' && field.key !== 'kind') return field;
+  const created = chosenTerms(columns, field.key)
+    .filter(({ parent }) => parent !== null)
+    .map(({ code, name, parent }) => ({ code, label: { fr: name, en: name }, parent }));
+  return shippedField(field.key, [...field.choices.filter(({ parent }) => parent !== null), ...created]);
+}
+
+export interface ExportRow {
+  /** The row without the cells that were compared, for whatever else it brings, such as links. */
+  readonly rest: ChosenRow;
+  readonly cells: readonly string[];
+  readonly remarks: readonly RowRemark[];
+}
+
+/** The rows of an export that are about a listed actor, by line. */
+export async function readExport(
+  ctx: TableReader,
+  columns: readonly MappedColumn[],
+  rows: readonly ChosenRow[],
+  known: readonly KnownActor[],
+): Promise<Map<number, ExportRow>> {
+  const fields = (await readTableFields(ctx)).map((field) => withNewTerms(field, columns));
+  const indicators = withBuiltIn(await readIndicators(ctx.db, ctx.territory));
+  const own = filledColumns(columns, await ownColumns(ctx), fields);
+  const exported = exportedFields(
+    columns,
+    fields,
+    own,
+    indicators.find(({ type }) => type === 'headcount')?.code,
+  );
+  const compared = new Set(exported.flatMap(({ groups }) => groups.flat().map(({ index }) => index)));
+  const cellOf = (row: ChosenRow, field: string): string =>
+    row.cells[columns.findIndex((one) => one.field === field)]?.trim() ?? '';
+  const listed = known.filter(({ state }) => state === 'listed');
+  const ids = new Map(listed.flatMap(({ id, slug, aliases }) => [slug, ...aliases].map((one) => [one, id])));
+  const wanted = rows.flatMap((row) => ids.get(cellOf(row, 'slug')) ?? []);
+  const keys = exported.map(({ field }) => field.key);
+  const actors = new Map((await readActors(ctx, { ids: wanted }, keys)).map((one) => [one.id, one]));
+  const bySlug = Map.groupBy(rows, (row) => cellOf(row, 'slug'));
+  const read = new Map<number, ExportRow>();
+  for (const row of rows) {
+    const slug = cellOf(row, 'slug');
+    const actor = actors.get(ids.get(slug) ?? '');
+    if (!actor || row.ragged || row.cells.slice(columns.length).some(Boolean)) continue;
+    const twins = (bySlug.get(slug) ?? []).filter((other) => other !== row);
+    const version = readVersion(slug, cellOf(row, 'version'));
+    let remarks: RowRemark[];
+    if (twins.length > 0)
+      remarks = [{ code: 'SLUG_REPEATED', lines: twins.slice(0, 10).map(({ line }) => line) }];
+    else if (slug !== actor.slug)
+      remarks = [{ code: 'PROFILE_MERGED', actors: [String(actor.values['name'])] }];
+    else remarks = exported.flatMap((one) => cellRemarks(one, row.cells, actor, version));
+    if (version === null && remarks.some(({ edit }) => edit)) remarks.push({ code: 'VERSION_MISSING' });
+    const cells = columns.map(({ index, field }) => {
+      if (field === 'name') return String(actor.values['name']);
+      const isRead = compared.has(index) || field?.startsWith('source_') || twins.length > 0;
+      return isRead && field !== 'slug' ? '' : (row.cells[index] ?? '');
+    });
+    read.set(row.line, { rest: { line: row.line, cells }, cells: row.cells, remarks });
+  }
+  return read;
+}
+
+/** Puts the edits of an export's row into its plan. */
+export function withExportEdits(row: PlannedRow, read: ExportRow | undefined): PlannedRow {
+  if (!read) return row;
+  const { cells } = read;
+  if (read.remarks.some(({ code }) => code === 'SLUG_REPEATED'))
+    return { ...row, cells, outcome: 'refused', remarks: read.remarks, changes: [], links: [], site: null };
+  return {
+    ...row,
+    cells,
+    changes: row.changes.filter(({ field, kind }) => field !== 'name' && kind !== 'confirms'),
+    remarks: [...read.remarks, ...row.remarks.filter((one) => !isAlert(one))],
+  };
+}
+
+/**
+ * In the team's own list, a value that nobody gave before replaces the one shown, whatever the dates of their sources. A value that
+ * was replaced earlier does not come back: the list is then the one that is out of date.
+ */
+export async function withOwnNews(
+  ctx: TableReader,
+  rows: readonly PlannedRow[],
+  standing: ReadonlyMap<string, Standing>,
+): Promise<PlannedRow[]> {
+  const newsOf = ({ actor, outcome, changes }: PlannedRow): Difference[] =>
+    changes.filter(({ field, kind, after }) => {
+      const values = standing.get(actor ?? '')?.values ?? [];
+      const isSaid = values.some((one) => one.field === field && sameContent(one.content, after));
+      return outcome === 'updated' && kind === 'beside' && values.length > 0 && !isSaid;
+    });
+  const ids = rows.flatMap((row) => (newsOf(row).length > 0 ? (row.actor ?? []) : []));
+  const actors = new Map((await storedActors(ctx, { ids })).map((one) => [one.id, one]));
+  const fields = await readTableFields(ctx);
+  const lines = Map.groupBy(rows, (row) => row.actor);
+  return rows.map((row) => {
+    const actor = actors.get(row.actor ?? '');
+    // Rows that disagree about one organisation are left to the usual rule.
+    if (!actor || lines.get(actor.id)?.length !== 1) return row;
+    const news = newsOf(row).filter(({ field }) => fields.some((one) => one.key === field && !one.many));
+    const edits = news.flatMap(({ field: key, after }) =>
+      fields
+        .filter((field) => field.key === key)
+        .map((field) =>
+          editRemark(field, field.read(actor), typeof after === 'string' ? after : communeValue(after)),
+        ),
+    );
+    return {
+      ...row,
+      changes: row.changes.filter((one) => !news.includes(one)),
+      remarks: [...edits, ...row.remarks],
+    };
+  });
+}
+
+export function editedCells(rows: readonly PlannedRow[]): (ChangedCell & { readonly remark: RowRemark })[] {
+  return rows.flatMap(({ actor: actorId, remarks }) =>
+    remarks.flatMap((remark) => {
+      if (!remark.edit || actorId === null) return [];
+      const { key, before, value } = remark.edit;
+      return [{ actorId, key, before, value, remark }];
+    }),
+  );
+}
+
+/** Leaves out the edits that the table would refuse, and says whether each row still changes something, and something that shows. */
+export async function withFinalOutcomes(
+  ctx: TableReader,
+  rows: readonly PlannedRow[],
+): Promise<PlannedRow[]> {
+  const refused = new Set([...(await editFaults(ctx, editedCells(rows))).keys()].map((one) => one.remark));
+  return rows.map((row) => {
+    if (row.outcome !== 'updated' && row.outcome !== 'unchanged') return row;
+    const remarks = row.remarks.map((one): RowRemark => {
+      const [label, , after] = one.edit?.shown.fr ?? [];
+      return refused.has(one) ? { code: 'CELL_UNREAD', text: `${label} : ${after}` } : one;
+    });
+    const shows =
+      row.changes.some(({ kind }) => kind !== 'beside' && kind !== 'confirms') ||
+      row.links.length > 0 ||
+      row.site !== null ||
+      remarks.some((one) => one.edit ?? one.own ?? one.contact ?? one.code === 'FIGURE_ADDED');
+    if (shows) return { ...row, remarks, outcome: 'updated' };
+    if (row.changes.length === 0 && !row.figures?.length) return { ...row, remarks, outcome: 'unchanged' };
+    return { ...row, remarks: [...remarks, { code: 'NOTHING_SHOWN' }] };
+  });
+}

@@ -1,0 +1,166 @@
+// Which cells of an export were edited. A field may stand in several columns: `/acteurs.csv` has codes and French names.
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { notCalculated } from '#kit/tables/sheet.ts';
+import { cleanCell } from '../../core/cells.rules.ts';
+import { type CellValue, type Field, type StoredActor, valueList } from '../../fields/field.rules.ts';
+import { communeContent } from '../../fields/parse.rules.ts';
+import { comparable, type RowVersion } from '../../fields/version.rules.ts';
+import { readNumber } from '../../figures/read-number.rules.ts';
+import { headingKey, type MappedColumn } from '../../model/import-fields.rules.ts';
+import type { RowRemark } from '../../model/import-row.rules.ts';
+import { isShippedKey } from '../../model/shipped-fields.rules.ts';
+import { headcountField } from '../../table/columns.rules.ts';
+import { type FilledColumn, textOf } from '../own-columns.rules.ts';
+
+/** A field of the table, and each group of columns that gives its whole value. */
+export interface ExportedField {
+  readonly field: Field;
+  readonly groups: readonly (readonly MappedColumn[])[];
+}
+
+const otherColumns: Readonly<Record<string, readonly [readonly string[], readonly string[]]>> = {
+  kind: [['own_kind'], ['kind_fr', 'own_kind_fr']],
+  domains: [[], ['domains_fr', 'subdomains_fr']],
+  layer: [[], ['layer_fr']],
+};
+
+export function exportedFields(
+  columns: readonly MappedColumn[],
+  fields: readonly Field[],
+  own: readonly FilledColumn[],
+  headcountCode: string | undefined,
+): ExportedField[] {
+  const headed = (names: readonly string[] = []): MappedColumn[] =>
+    columns.filter((one) => one.field === null && names.includes(one.heading));
+  const yearless = (heading: string): string => headingKey(heading.replace(/\d{4}/, ''));
+  const groupsOf = ({ key, editable, label }: Field): MappedColumn[][] => {
+    if (!editable)
+      return [columns.filter((one) => [label.fr, label.en].map(yearless).includes(yearless(one.heading)))];
+    if (!isShippedKey(key)) return [];
+    const [more, french] = otherColumns[key] ?? [];
+    const codes = key === 'commune' ? columns.filter((one) => one.field === 'commune_code') : [];
+    return [[...columns.filter((one) => one.field === key), ...headed(more)], headed(french), codes];
+  };
+  const headcounts = columns.flatMap((one) =>
+    one.figure && one.figure.code === headcountCode
+      ? [{ field: headcountField(Number(one.figure.year)), groups: [[one]] }]
+      : [],
+  );
+  return [
+    ...fields.map((field) => ({ field, groups: groupsOf(field).filter((group) => group.length > 0) })),
+    ...own.filter((one) => one.stored).map(({ field, from }) => ({ field, groups: [[from]] })),
+    ...headcounts,
+  ].filter(({ groups }) => groups.length > 0);
+}
+
+function readCell(
+  field: Field,
+  from: MappedColumn,
+  cell: string,
+  now: CellValue,
+): Result<CellValue, 'UNREAD'> {
+  if (cell === notCalculated) return refuse('UNREAD');
+  const text = comparable(cell.replace(/^'(?=[=+\-@])/, ''));
+  const written = [field.show(now, 'fr'), field.show(now, 'en'), valueList(now).join(' | ')];
+  // A value left as it was is not checked, so an odd stored one is no edit. A number is always read: « 1,234 » has two meanings.
+  if (field.type !== 'number' && written.some((one) => comparable(one) === text)) return ok(now);
+  if (!field.editable) {
+    const amount = readNumber(cell, 'money', 0, from.decimalMark);
+    return ok(amount.ok && amount.value.is === 'money' ? String(amount.value.cents) : cell || null);
+  }
+  const given = from.field === 'commune_code' && text !== '' ? `(${text.padStart(5, '0')})` : cell;
+  const chosen = textOf({ from, field }, given, []);
+  const read = field.parse(
+    chosen,
+    from.decimalMark ? ({ ',': 'fr', '.': 'en' } as const)[from.decimalMark] : undefined,
+  );
+  if (!read.ok) return refuse('UNREAD');
+  // Only an empty cell clears: not « ? », a formula's error, or a word that was left out.
+  return read.value === null && text !== '' && (now !== null || cleanCell(cell).text !== '')
+    ? refuse('UNREAD')
+    : read;
+}
+
+function readGroup(
+  field: Field,
+  group: readonly MappedColumn[],
+  cells: readonly string[],
+  now: CellValue,
+  isUnedited: (value: CellValue) => boolean,
+): Result<CellValue, 'UNREAD'> {
+  const values: (readonly string[])[] = [];
+  for (const [rank, from] of group.entries()) {
+    const cell = cells[from.index] ?? '';
+    const read = rank > 0 && cell === '' ? ok(null) : readCell(field, from, cell, now);
+    if (!read.ok) return read;
+    values.push(valueList(read.value));
+  }
+  const normal = (codes: readonly string[]): CellValue =>
+    field.read({
+      values: { [field.key]: field.many && codes.length > 0 ? [...new Set(codes)] : (codes.at(-1) ?? null) },
+    });
+  const whole = normal(values.flat());
+  if (isUnedited(whole)) return ok(whole);
+  // Changing a sector or a kind also removes the territory's own one that stood under it in the next column.
+  const [first = [], ...others] = values;
+  const isOrphan = (code: string): boolean =>
+    valueList(now).includes(code) &&
+    field.choices.some((one) => one.code === code && one.parent !== null && !first.includes(one.parent));
+  return ok(normal([...first, ...others.flat().filter((code) => !isOrphan(code))]));
+}
+
+/** The edit that a row makes to one field, or why it makes none although its cell differs. */
+export function cellRemarks(
+  { field, groups }: ExportedField,
+  cells: readonly string[],
+  actor: StoredActor,
+  version: RowVersion | null,
+): RowRemark[] {
+  const { key } = field;
+  const now = field.read(actor);
+  const isNow = (value: CellValue): boolean => comparable(value) === comparable(now);
+  // A blank in a column that was added to the file clears nothing.
+  const isUnedited = (value: CellValue): boolean =>
+    version === null
+      ? isNow(value)
+      : version.has(key)
+        ? version.held(key, value)
+        : value === null || isNow(value);
+  const textIn = (group: readonly MappedColumn[] = []): string =>
+    group
+      .map(({ index }) => cells[index] ?? '')
+      .join(' ')
+      .trim();
+  const all = groups.map((group) => ({ group, read: readGroup(field, group, cells, now, isUnedited) }));
+  // Several towns may share a name: the code beside it says which.
+  const coded = key === 'commune' ? all[1]?.read : undefined;
+  const isCodedTown = coded?.ok && communeContent(String(coded.value)).name === textIn(groups[0]);
+  const readings = isCodedTown ? all.slice(1) : all;
+  const values = readings.flatMap(({ read }) => (read.ok ? [read.value] : []));
+  const value = values.find((one) => !isUnedited(one));
+  const about = (group?: readonly MappedColumn[]): string =>
+    `${group?.[0]?.heading} : ${textIn(group)}`.slice(0, 120);
+  if (value === undefined) {
+    const unread = readings.find(({ read }) => !read.ok);
+    if (unread) return [{ code: 'CELL_UNREAD', text: about(unread.group) }];
+    const isStale = version?.has(key) && !version.held(key, now);
+    return isStale ? [{ code: 'CELL_KEPT', text: groups[0]?.[0]?.heading }] : [];
+  }
+  if (isNow(value)) return [];
+  if (!field.editable) return [{ code: 'CELL_READ_ONLY', text: about(groups[0]) }];
+  const edit = editRemark(field, now, value);
+  const isConflict = version?.has(key) && !version.held(key, now);
+  return isConflict ? [edit, { code: 'CELL_CONFLICT', text: groups[0]?.[0]?.heading }] : [edit];
+}
+
+export function editRemark(field: Field, before: CellValue, value: CellValue): RowRemark {
+  const shown = (lang: 'fr' | 'en'): [string, string, string] => [
+    field.label[lang],
+    field.show(before, lang).slice(0, 300),
+    field.show(value, lang).slice(0, 300),
+  ];
+  return {
+    code: 'CELL_EDITED',
+    edit: { key: field.key, before, value, shown: { fr: shown('fr'), en: shown('en') } },
+  };
+}

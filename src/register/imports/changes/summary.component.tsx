@@ -1,0 +1,152 @@
+// The top of a preview: what changes, what is left out, and who left the list.
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { actorFieldNames } from '../../actors/fields.messages.ts';
+import { contentText } from '../../actors/values.component.tsx';
+import { isAlert, isFault, type RowCode } from '../../model/import-row.rules.ts';
+import { tablePath } from '../../table/change.rules.ts';
+import { nameInRow } from '../detail.component.tsx';
+import type { ImportNow, ImportRow, Judged } from '../queries.ts';
+import { figureText, remarkText } from '../remarks.component.tsx';
+import type { Departures } from './same-list.queries.ts';
+import { summaryWords } from './summary.messages.ts';
+import type { RemarkCount } from './summary.queries.ts';
+
+/** The column, the old value and the new one, for each cell of a row that will show another value. */
+function visibleChanges({ changes, remarks }: ImportRow, lang: Lang): (readonly string[])[] {
+  const values = changes
+    .filter(({ kind }) => kind !== 'beside' && kind !== 'confirms')
+    .map(({ field, kind, before, after }) => [
+      actorFieldNames[field][lang],
+      before === null ? '' : contentText(field, before, lang).slice(0, 300),
+      `${kind === 'added' ? '+ ' : ''}${contentText(field, after, lang).slice(0, 300)}`,
+    ]);
+  const others = remarks.flatMap(({ code, edit, stored, replaced, text = '' }) => {
+    if (edit) return [[...edit.shown[lang]]];
+    if (code === 'CONTACT') return [[summaryWords.contact[lang], '', text]];
+    if (code !== 'OWN_VALUE' && code !== 'FIGURE_ADDED') return [];
+    const [, column = '', before = '', after = ''] = /^(.*?) : (?:(.*?) → )?(.*)$/s.exec(text) ?? [];
+    return [
+      [column, replaced ? figureText(replaced, lang) : before, stored ? figureText(stored, lang) : after],
+    ];
+  });
+  return [...values, ...others];
+}
+
+interface ChangesProps {
+  readonly visit: Visit;
+  readonly one: ImportNow;
+  readonly path: string;
+  readonly judged: Judged;
+  /** The first updated ones. */
+  readonly rows: readonly ImportRow[];
+}
+
+export function Changes({ visit, one, path, judged, rows }: ChangesProps): VNode {
+  const w = inLang(summaryWords, visit.lang);
+  const cells = rows.flatMap((row) =>
+    visibleChanges(row, visit.lang).map((cell) => [
+      nameInRow(row.cells, judged.columns).slice(0, 200),
+      ...cell,
+    ]),
+  );
+  const { updated } = judged.counts;
+  return (
+    <>
+      <DataTable
+        id="changes"
+        caption={one.state === 'draft' ? w.willChange : w.changed}
+        dense
+        rows={cells}
+        columns={[
+          { head: w.organisation, cell: ([name]) => <bdi>{name}</bdi> },
+          { head: w.column, cell: ([, column]) => <bdi>{column}</bdi> },
+          { head: w.before, text: true, cell: ([, , before]) => <bdi>{before || '–'}</bdi> },
+          {
+            head: w.after,
+            text: true,
+            cell: ([, , , after]) => (after ? <bdi>{after}</bdi> : <em>{w.cleared}</em>),
+          },
+        ]}
+      />
+      {updated > rows.length && (
+        <p>
+          <a href={visit.href(`${path}?voir=updated#lignes`)}>{w.more(updated)}</a>
+        </p>
+      )}
+    </>
+  );
+}
+
+const droppedCodes =
+  /_(?:UNREAD|UNKNOWN|UNRESOLVED|AMBIGUOUS|WRONG|TOO_LONG|TOO_FINE|REVERSED|UNPLACED)$|^(?:CELL_KEPT|FIGURE_BESIDE|CELL_READ_ONLY|PROFILE_MERGED|NOT_CALCULATED|TWO_IDENTIFIERS|DATE_SHORT_YEAR|SUMMARY_HAS_CONTACT|COMMUNE_CODE_DIFFERS|LINK_TO_ITSELF|SIREN_(?:LENGTH|NOT_A_NUMBER|ROUNDED|IS_RNA|DIFFERS_FROM_SIRET))$/;
+const warningCodes: readonly RowCode[] = ['CELL_CONFLICT', 'VERSION_MISSING'];
+
+interface DroppedProps {
+  readonly lang: Lang;
+  readonly remarks: readonly RemarkCount[];
+  /** How many values are stored without being shown. */
+  readonly hidden: number;
+  readonly unread: readonly string[];
+}
+
+export function Dropped({ lang, remarks, hidden, unread }: DroppedProps): VNode {
+  const w = inLang(summaryWords, lang);
+  const said = ({ code, rows, line, text }: RemarkCount): string =>
+    `${w.rows(rows)}${remarkText({ code, text: text ?? undefined, lines: [line] }, lang)}${rows > 1 ? '…' : ''}`;
+  const dropped = [
+    ...remarks
+      .filter(({ code }) => isFault({ code }) || isAlert({ code }) || droppedCodes.test(code))
+      .map(said),
+    ...(hidden > 0 ? [w.notShown(hidden)] : []),
+    ...(unread.length > 0 ? [w.unread(unread.join(', '))] : []),
+  ];
+  const warnings = remarks.filter(({ code }) => warningCodes.includes(code)).map(said);
+  const list = (title: string, lines: readonly string[]): VNode | false =>
+    lines.length > 0 && (
+      <>
+        <h3>{title}</h3>
+        <ul>
+          {lines.map((line) => (
+            <li key={line}>{line}</li>
+          ))}
+        </ul>
+      </>
+    );
+  return (
+    <>
+      {list(w.toCheck, warnings)}
+      {list(w.dropped, dropped)}
+    </>
+  );
+}
+
+export function Left({ visit, left }: { visit: Visit; left: Departures | null }): VNode | null {
+  if (left === null) return null;
+  const w = inLang(summaryWords, visit.lang);
+  // More would not fit in an address. The next ones are offered once these are archived.
+  const actors = left.actors.slice(0, 500);
+  const selection = `${tablePath}/selection/archivage?ligne=${actors.map(({ rank }) => rank).join('_')}`;
+  return (
+    <section class="stack" aria-labelledby="left">
+      <h2 id="left">{w.left}</h2>
+      <p>{w.leftLead(left.number)}</p>
+      <ul class="row">
+        {actors.map(({ slug, name }) => (
+          <li key={slug}>
+            <a href={visit.href(`/acteurs/${slug}`)}>
+              <bdi>{name}</bdi>
+            </a>
+          </li>
+        ))}
+      </ul>
+      <p>
+        <a class="button" data-kind="secondary" href={visit.href(selection)}>
+          {w.archive(actors.length)}
+        </a>
+      </p>
+    </section>
+  );
+}

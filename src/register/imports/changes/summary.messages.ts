@@ -1,0 +1,60 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const summaryWords = {
+  willChange: { fr: 'Ce qui va changer', en: 'What will change' },
+  changed: { fr: 'Ce qui a changé', en: 'What changed' },
+  organisation: { fr: 'Organisation', en: 'Organisation' },
+  column: { fr: 'Colonne', en: 'Column' },
+  contact: { fr: 'Contact privé', en: 'Private contact' },
+  before: { fr: 'Avant', en: 'Before' },
+  after: { fr: 'Après', en: 'After' },
+  cleared: { fr: '(valeur effacée)', en: '(value cleared)' },
+  more: {
+    fr: (count: number) => `Voir les ${count} fiches modifiées`,
+    en: (count: number) => `See all ${count} updated profiles`,
+  },
+  unedited: {
+    fr: 'Ce fichier ne changerait rien : il ne contient aucune modification à importer.',
+    en: 'This file would change nothing: it has no edit to import.',
+  },
+  dropped: { fr: 'Ce qui n’est pas repris', en: 'What is left out' },
+  toCheck: { fr: 'À vérifier', en: 'To check' },
+  rows: {
+    fr: (count: number) => `${counted(count, 'fr', 'ligne')} : `,
+    en: (count: number) => `${counted(count, 'en', 'row')}: `,
+  },
+  notShown: {
+    fr: (count: number) =>
+      `${counted(count, 'fr', 'valeur conservée sans être affichée', 'valeurs conservées sans être affichées')} : la valeur actuelle est prioritaire. Pour la remplacer, modifiez-la dans le tableau.`,
+    en: (count: number) =>
+      `${counted(count, 'en', 'value')} saved but not displayed: the current value takes priority. To replace it, edit it in the table.`,
+  },
+  unread: {
+    fr: (names: string) => `Colonnes non importées : ${names}`,
+    en: (names: string) => `Columns not imported: ${names}`,
+  },
+  unseen: {
+    fr: (count: number) => `dont ${count} sans changement visible`,
+    en: (count: number) => `${count} of them with no visible change`,
+  },
+  left: { fr: 'Organisations sorties de la liste', en: 'Organisations no longer in the list' },
+  leftLead: {
+    fr: (number: string) =>
+      `Elles figuraient dans l’import n° ${number}. Elles restent dans l’annuaire si vous ne les archivez pas.`,
+    en: (number: string) =>
+      `They were in import no. ${number}. They stay in the directory unless you archive them.`,
+  },
+  archive: {
+    fr: (count: number) => `Archiver ${counted(count, 'fr', 'organisation')}`,
+    en: (count: number) => `Archive ${counted(count, 'en', 'organisation')}`,
+  },
+  sameTitle: { fr: 'Organisations peut-être déjà connues', en: 'Organisations that may already be listed' },
+  sameHint: {
+    fr: 'Cochez pour mettre à jour la fiche existante. Sinon, une nouvelle fiche est créée.',
+    en: 'Select a row to update the existing profile. Otherwise a new profile is created.',
+  },
+  same: {
+    fr: (line: number, name: string, known: string) => `Ligne ${line} : « ${name} » est « ${known} »`,
+    en: (line: number, name: string, known: string) => `Row ${line}: “${name}” is “${known}”`,
+  },
+} as const;
