@@ -14,13 +14,12 @@ export interface Asking {
   readonly quorum: QuorumCount;
   /** Nobody in the room is recorded as chair. */
   readonly chairMissing?: boolean;
-  /** The secretariat may not record a decision of the assembly in the chair's name. */
+  /** The secretariat may not proclaim a result in the chair's name. */
   readonly chairOnly?: boolean;
 }
 
 /** The clerk records these in the chair's name, so somebody must chair. */
 const announcements: readonly string[] = ['proclaim', 'proclaim_round', 'appoint'];
-const decisions: readonly string[] = [...announcements, 'take_note'];
 
 /** One thing that can be done in a state: with its refusals when it cannot be done now, or not by this person. */
 export interface Step<State extends string, Event extends string> {
@@ -41,7 +40,7 @@ export function offeredSteps<State extends string, Event extends string, Guard e
     const role: RefusalCode[] = row.who.some((one) => one === asking.role) ? [] : ['ROLE_NOT_ALLOWED'];
     if (asking.role === 'council_secretariat' && asking.chairMissing && announcements.includes(row.event))
       role.push('CHAIR_MISSING');
-    if (asking.role === 'council_secretariat' && asking.chairOnly && decisions.includes(row.event))
+    if (asking.role === 'council_secretariat' && asking.chairOnly && announcements.includes(row.event))
       role.push('CHAIR_ONLY');
     return {
       event: row.event,

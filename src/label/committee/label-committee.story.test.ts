@@ -426,7 +426,7 @@ story('a session that invited nobody says so, and never that experts accepted', 
   assert.doesNotMatch(text, /accepté/);
 });
 
-story('the office cannot make the committee’s decision without its chair', async (world) => {
+story('the office cannot proclaim the committee’s vote without its chair', async (world) => {
   await openSession(world);
   await onSitting(world);
   const hall = await openCommittee(world, 4);
@@ -436,10 +436,17 @@ story('the office cannot make the committee’s decision without its chair', asy
   assert.equal(await post('vote', { mode: 'ordinary', proclaim: 'yes' }), 422);
   assert.equal(await post('ouverture'), 200);
   assert.equal(await post('vote', { mode: 'public' }), 422);
-  assert.equal(await post('prise-acte'), 422);
   assert.equal(await post('scrutin', { mode: 'ordinary' }), 200);
   assert.equal(await post('compte', { against: '0', abstain: '0', notTakingPart: '0', close: 'yes' }), 200);
   assert.equal(await post('proclamation'), 422);
   assert.match((await office.get(`${hall.base}/secretariat`)).text, /seul le président de séance peut/);
   assert.match((await hall.press('Proclamer le résultat du point 1')).text, /Adopté/);
+});
+
+story('the committee’s secretariat records a consensus, as released programs do', async (world) => {
+  await openSession(world);
+  await onSitting(world);
+  const { secretary, base } = await openCommittee(world, 4);
+  assert.equal((await secretary.post(`${base}/points/1/ouverture`, {})).status, 200);
+  assert.equal((await secretary.post(`${base}/points/1/prise-acte`, {})).status, 200);
 });
