@@ -52,6 +52,15 @@ export function samplesOf(rows: readonly SheetRow[], index: number): string[] {
   return rows.map((row) => row.cells[index] ?? '').filter(Boolean);
 }
 
+/** Whether a column mostly says yes or no, as « Adhérent » may: it then names nobody. */
+export function holdsYesOrNo(rows: readonly SheetRow[], index: number): boolean {
+  const cells = samplesOf(rows, index);
+  const answers = cells.filter((cell) =>
+    /^(?:oui|non|yes|no|vrai|faux|true|false|[onyx01])$/i.test(cell.trim()),
+  );
+  return answers.length * 2 > cells.length;
+}
+
 /** How columns are recognised from one year's file to the next: by heading without its year, numbered where it repeats. */
 function memoryKeys(columns: readonly { readonly heading: string }[]): string[] {
   const seen = new Map<string, number>();

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import { samplesOf } from '#kit/imports/propose.ts';
+import { holdsYesOrNo, samplesOf } from '#kit/imports/propose.ts';
 import type { Choices, ImportTarget, TargetField } from '#kit/imports/target.ts';
 import type { SheetRow } from '#kit/tables/sheet.ts';
 import type { Field } from '../fields/field.rules.ts';
@@ -41,9 +41,12 @@ function review(
       cells.length > 0 && cells.every((cell) => /[ T](?!00?:00|12:00(?::00)? ?am)\d\d?:\d\d/i.test(cell));
     return isTimed || (isCrm && headingKey(headings[index] ?? '') === 'date de creation');
   };
-  const kept = fields.map((field, index) =>
-    contacts.includes(index) ? 'contact_name' : field === 'active_from' && isRecordDate(index) ? null : field,
-  );
+  const kept = fields.map((field, index) => {
+    if (field === 'name' && fields.lastIndexOf(field) > fields.indexOf(field) && holdsYesOrNo(rows, index))
+      return null;
+    if (contacts.includes(index)) return 'contact_name';
+    return field === 'active_from' && isRecordDate(index) ? null : field;
+  });
   const isSingle = (field: string | null): boolean =>
     importFields.some((one) => one === field && !gatheredFields.includes(one));
   return kept.map((field, index) => (isSingle(field) && kept.indexOf(field) < index ? null : field));

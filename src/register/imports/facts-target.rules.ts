@@ -1,7 +1,7 @@
 import { splitCurrency, statedUnit } from '#kit/base/currency.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { plainWords } from '#kit/base/text.ts';
-import { sampleRows, samplesOf, unreadColumns } from '#kit/imports/propose.ts';
+import { holdsYesOrNo, sampleRows, samplesOf, unreadColumns } from '#kit/imports/propose.ts';
 import type { Choices, ImportTarget, TargetField, Vocabulary } from '#kit/imports/target.ts';
 import { textsAround } from '#kit/imports/units.ts';
 import type { SheetHead } from '#kit/tables/read-sheets.ts';
@@ -171,6 +171,8 @@ function review(
   const typeAt = fields.includes('value') && !fields.includes('type') ? fields.findIndex(namesTypes) : -1;
   return fields.map((field, index) => {
     if (index === typeAt) return 'type';
+    if (field === 'company' && fields.lastIndexOf(field) > fields.indexOf(field) && holdsYesOrNo(rows, index))
+      return null;
     return field === 'currency' && samplesOf(rows, index).some((cell) => statedUnit(cell).power)
       ? 'unit'
       : field;

@@ -169,3 +169,27 @@ onPeople(
     assert.deepEqual(await table(), first);
   },
 );
+
+onPeople(
+  'a yes-or-no « Adhérent » column names nobody, and a contact’s e-mail is recognised',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const list = [
+      'Entreprise;Effectif 2025;Adhérent;E-mail contact',
+      'Alpha;12;Oui;a@alpha.example',
+      'Beta;n.c.;NON;b@beta.example',
+    ].join('\n');
+    const columns = await sendOwnFile(lead, list, 'liste.csv');
+    const { c0, c1, c2, c3 } = fields(columns);
+    assert.deepEqual([c0, c2, c3], ['name', '', 'contact_email']);
+    assert.match(c1 ?? '', /^figure:/);
+    const asFacts = fields(await lead.get(`${columns.path}?contenu=facts`));
+    assert.deepEqual([asFacts['c0'], asFacts['c2']], ['company', '']);
+
+    await confirmImport(lead, await checkColumns(lead, columns, { kind: 'sme' }));
+    assert.match((await lead.get('/territoire/contacts')).text, /a@alpha\.example/);
+    const profile = (await world.visitor().get('/acteurs/alpha')).text;
+    assert.match(profile, /Effectif 12/);
+    assert.doesNotMatch(profile, /a@alpha/);
+  },
+);
