@@ -17,7 +17,7 @@ const unsealed: Readonly<Record<string, string>> = {
     people.email_change people.outbox_message people.mailbox_request label.letter_signatory label.site_visit_names
     label.letter_invitation.recipient_email register.contact register.note
     register.claim_contact register.claim_message label.reading_recipient
-    council.member_precedence`,
+    council.member_precedence people.former_name`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
   'a means of signing in, not a record': `people.session people.sign_in_link people.sign_in_link_use people.passkey

@@ -18,7 +18,7 @@ export interface ScopedFile extends Pick<OpenDataset, 'address' | 'file' | 'list
 }
 
 export async function scopedFiles(
-  ctx: Pick<Ctx, 'db'>,
+  ctx: Pick<Ctx, 'db' | 'now'>,
   datasets: readonly OpenDataset[],
 ): Promise<ScopedFile[]> {
   const [all, assemblies, ...main] = await Promise.all([

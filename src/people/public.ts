@@ -1,3 +1,4 @@
+export { formerNames } from './account/former-names.queries.ts';
 export { hiddenFromDemo, mayInvite } from './core/demo.queries.ts';
 export { isLoopbackUrl } from './core/demo.rules.ts';
 export { mayKeepMandate } from './core/permissions.ts';

@@ -6,6 +6,7 @@ import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { PeopleTables } from './core/tables.ts';
 
+export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';
 export {
   endMandates,
   enterOrganisation,

@@ -6,6 +6,7 @@ export const readOnlyRoutes: Readonly<Record<string, string>> = {
   '/attestations': 'checks a credential',
   '/conseil/membres/import': 'previews a file',
   '/conseil/membres/import/refus': 'gives refused rows back',
+  '/conseil/membres/renouvellement': 'previews a file',
   '/journal/point-de-controle': 'checks a saved checkpoint',
   '/mon-compte/identites': 'leads to the identity provider',
   '/api/reconciliation/acteurs': 'a search',

@@ -30,6 +30,8 @@ export interface AssemblyDescribed {
   readonly organisationId: string;
   readonly name: string;
   readonly seats: number;
+  /** The day of the renewal that set this number. */
+  readonly renewedOn?: string;
   readonly siret: string | null;
   readonly siretSource: NamedSource | null;
   readonly descriptions: readonly GroupsDescribed[];

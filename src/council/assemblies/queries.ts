@@ -10,10 +10,12 @@ import type { ConvocationTables } from '../model/convocation.tables.ts';
 import type { NamedSource } from '../model/deliberation.rules.ts';
 import type { DeliberationTables } from '../model/deliberation.tables.ts';
 import type { MemberTables, ProfileTables } from '../model/member.tables.ts';
+import { renewalOn } from '../model/renewal.rules.ts';
 import type { SeatNow } from '../model/sitting.rules.ts';
 import type { CouncilTables } from '../model/sitting.tables.ts';
 import type { AssemblyDescribed } from './assembly.rules.ts';
 import { readRules } from './profile.queries.ts';
+import { readRenewals, seatsOn } from './renewals.queries.ts';
 
 export interface OwnAssembly {
   readonly id: string;
@@ -49,11 +51,12 @@ export async function fictitiousAssemblies(db: ReadDb): Promise<ReadonlySet<stri
   return new Set(rows.map((row) => row.assembly_id));
 }
 
-/** The assembly with its groups and every holding, past and to come, by seat then by day. */
-export async function readAssembly(db: ReadDb<MemberTables>, id: string): Promise<AssemblyNow> {
+/** The assembly with its groups and every holding, past and to come, by seat then by day. Its seats are those of `day`, else the latest. */
+export async function readAssembly(db: ReadDb<MemberTables>, id: string, day?: string): Promise<AssemblyNow> {
   const row = await db
     .selectFrom('council.assembly')
-    .select(['slug', 'name', 'organisation_id as organisationId', 'seats', 'profile'])
+    .select(['slug', 'name', 'organisation_id as organisationId', 'profile'])
+    .select(seatsOn(day ?? '9999-12-31').as('seats'))
     .where('id', '=', id)
     .executeTakeFirstOrThrow();
   const groups = await db
@@ -80,12 +83,14 @@ export async function readAssembly(db: ReadDb<MemberTables>, id: string): Promis
         .as('seenAt'),
     ])
     .where('seat.assembly_id', '=', id)
+    .whereRef('seat.ends_on', 'is distinct from', 'seat.starts_on')
     .orderBy('seat.number')
     .orderBy('seat.starts_on')
     .execute();
   return {
     id,
     ...row,
+    renewals: await readRenewals(db, id),
     substitutes: await readSubstitutes(db, id),
     standing: groups.some((group) => group.standing === 'fictitious') ? 'rehearsal' : 'real',
     groups: groups.map(({ standing: _, ...group }) => group),
@@ -113,6 +118,7 @@ async function readSubstitutes(db: ReadDb<MemberTables>, id: string): Promise<Su
         .as('seenAt'),
     ])
     .where('named.assembly_id', '=', id)
+    .whereRef('named.ends_on', 'is distinct from', 'named.starts_on')
     .orderBy('named.number')
     .orderBy('named.starts_on')
     .execute();
@@ -188,7 +194,7 @@ export async function nextConvocationNumber(db: ReadDb, assemblyId: string): Pro
 
 /** The assembly being read with its groups as each source describes them; null when none was entered. */
 export async function findAssembly(
-  ctx: Pick<Ctx, 'db' | 'council'>,
+  ctx: Pick<Ctx, 'db' | 'council' | 'now'>,
   slug?: string,
 ): Promise<AssemblyDescribed | null> {
   const db = ctx.db.withTables<DeliberationTables>();
@@ -217,13 +223,15 @@ export async function findAssembly(
     .orderBy('g.rank')
     .execute();
   const { quorum } = await readRules(ctx.db.withTables<ProfileTables>(), assembly);
+  const renewal = renewalOn(await readRenewals(db, assembly.id), civilDay(ctx.now()));
   return {
     id: assembly.id,
     quorum,
     slug: assembly.slug,
     organisationId: assembly.organisation_id,
     name: assembly.name,
-    seats: assembly.seats,
+    seats: renewal?.seats ?? assembly.seats,
+    ...(renewal && { renewedOn: renewal.startsOn }),
     siret: assembly.siret,
     siretSource: assembly.siret_source,
     descriptions: descriptions.map((one) => ({
@@ -254,12 +262,13 @@ export interface AssemblyScope extends Scope {
 }
 
 /** Every assembly, closed committees included: the main one, then by name. */
-export async function listAssemblies(ctx: Pick<Ctx, 'db'>): Promise<AssemblyScope[]> {
+export async function listAssemblies(ctx: Pick<Ctx, 'db' | 'now'>): Promise<AssemblyScope[]> {
   const main = await mainOrganisation(ctx, 'council');
   const rows = await ctx.db
     .withTables<CouncilTables>()
     .selectFrom('council.assembly')
-    .select(['organisation_id as id', 'slug', 'name', 'seats', 'open_to as openTo'])
+    .select(['organisation_id as id', 'slug', 'name', 'open_to as openTo'])
+    .select(seatsOn(civilDay(ctx.now())).as('seats'))
     .orderBy('name')
     .orderBy('slug')
     .execute();

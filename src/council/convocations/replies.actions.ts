@@ -42,14 +42,20 @@ export function replyAttendance(
   return answer(ctx, asked, 'attendance.replied', async (tx, sending, at) => {
     const db = tx.withTables<ConvocationTables>();
     // Held until the end of the act: the chair cannot open the sitting in between.
-    const { state, assembly_id: assembly } = await db
+    const {
+      state,
+      assembly_id: assembly,
+      planned_at: plannedAt,
+    } = await db
       .selectFrom('council.sitting')
-      .select(['state', 'assembly_id'])
+      .select(['state', 'assembly_id', 'planned_at'])
       .where('id', '=', sending.sittingId)
       .forUpdate()
       .executeTakeFirstOrThrow();
     const holder =
-      asked.answer === 'represented' ? await seatNumbered(tx, assembly, asked.holderNumber, at) : null;
+      asked.answer === 'represented'
+        ? await seatNumbered(tx, assembly, asked.holderNumber, plannedAt ?? at)
+        : null;
     const refusals: ConvocationRefusal[] = [];
     if (state === 'cancelled') refusals.push(refusedFor('SITTING_CANCELLED'));
     else if (state !== 'convened') refusals.push(refusedFor('SITTING_BEGAN'));
@@ -120,15 +126,15 @@ async function seatNumbered(
   at: Date,
 ): Promise<string | null> {
   if (number === null) return null;
-  const today = civilDay(at);
+  const day = civilDay(at);
   const seat = await tx
     .withTables<ConvocationTables>()
     .selectFrom('council.seat')
     .select('id')
     .where('assembly_id', '=', assemblyId)
     .where('number', '=', number)
-    .where('starts_on', '<=', today)
-    .where((where) => where.or([where('ends_on', 'is', null), where('ends_on', '>', today)]))
+    .where('starts_on', '<=', day)
+    .where((where) => where.or([where('ends_on', 'is', null), where('ends_on', '>', day)]))
     .executeTakeFirst();
   return seat?.id ?? null;
 }

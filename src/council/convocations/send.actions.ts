@@ -47,7 +47,9 @@ export async function storeAgenda(
 ): Promise<void> {
   const db = tx.withTables<ConvocationTables>();
   await db.updateTable('council.sitting').set({ venue: draft.venue }).where('id', '=', draft.id).execute();
-  const chair = await presidentSeat(tx, draft.assembly.organisationId, seats, at);
+  // A renewal may change the president before the sitting.
+  const heldAt = draft.plannedAt > at ? draft.plannedAt : at;
+  const chair = await presidentSeat(tx, draft.assembly.organisationId, seats, heldAt);
   await db
     .insertInto('council.item')
     .values(

@@ -149,7 +149,7 @@ export const postConvocation: Screen = sendForm.postOn(showConvocation);
 async function drawCheck(visit: Visit, draft: Draft): Promise<Response> {
   const w = inLang(convocationWords, visit.lang);
   const now = visit.ctx.now();
-  const members = await membersInOffice(visit.ctx.db, draft.assembly.id, civilDay(now));
+  const members = await membersInOffice(visit.ctx.db, draft.assembly.id, civilDay(draft.plannedAt));
   const withAddress = members.filter((member) => member.email !== null).length;
   const days = { sent: civilDay(now), sitting: civilDay(draft.plannedAt) };
   const ready = convocationLacks(draft, { ...days, members: members.length });

@@ -61,6 +61,9 @@ const headings = {
   ],
 };
 const columnOf = headingReader(headings);
+const roleColumnOf = headingReader({
+  role: ['fonction', 'libellé de la fonction', 'rôle', 'function', 'office'],
+});
 const rneColumnOf = headingReader(rneHeadings);
 
 export interface MembersTable {
@@ -90,6 +93,8 @@ export interface RneChoices {
   /** A commune's INSEE code, a grouping's SIREN, or a name; empty if the file has one assembly. */
   readonly assembly: string;
   readonly freeSeats: readonly number[];
+  /** A renewal needs only names, numbers the seats from 1, and reads each member's function. */
+  readonly isRenewal?: boolean;
 }
 
 /** More than the largest assembly has seats. */
@@ -124,8 +129,11 @@ async function read(bytes: Uint8Array, choices: RneChoices): Promise<Result<Memb
         columns.indexOf('firstName'),
       )
     : null;
-  const proposed = rne === null ? [] : (['number', 'group'] as const).filter((one) => !columns.includes(one));
-  const faults = headFaults(columns, proposed);
+  const { isRenewal = false } = choices;
+  const proposed =
+    isRne || isRenewal ? (['number', 'group'] as const).filter((one) => !columns.includes(one)) : [];
+  const faults = headFaults(columns, isRenewal ? [...proposed, 'starts'] : proposed);
+  const roleColumn = isRenewal ? titles.findIndex((title) => roleColumnOf(title) !== null) : -1;
   const [kept, setAside]: [SheetRow[], number[]] = [[], []];
   for await (const row of table.rows(({ line }) => setAside.push(line))) {
     if ((rne?.keeps(row) ?? true) && kept.length <= rowsMax) kept.push(row);
@@ -136,7 +144,8 @@ async function read(bytes: Uint8Array, choices: RneChoices): Promise<Result<Memb
   if (kept.length === 0) faults.push({ code: 'FILE_NO_ROWS' });
   const rows = kept.map((row, rank): TableRow => {
     const cells = cellsOf(row, columns);
-    if (proposed.includes('number')) cells.number = String(choices.freeSeats[rank] ?? '');
+    if (proposed.includes('number'))
+      cells.number = String(isRenewal ? rank + 1 : (choices.freeSeats[rank] ?? ''));
     if (proposed.includes('group')) cells.group = unknownGroup;
     // Some editions write 18/05/20, and no current term began in the last century.
     if (isRne) cells.starts = cells.starts.replace(/^(\d\d?\/\d\d?\/)(\d\d)$/, '$120$2');
@@ -144,6 +153,7 @@ async function read(bytes: Uint8Array, choices: RneChoices): Promise<Result<Memb
       line: isRne ? rank + 2 : row.line,
       cells,
       beyond: row.cells.slice(titles.length).filter(Boolean).length,
+      ...(roleColumn >= 0 && { role: tidyValue(row.cells[roleColumn] ?? '') }),
     };
   });
   if (rows.length > rowsMax || Buffer.byteLength(membersText(rows)) > textBytesMax)
@@ -151,7 +161,7 @@ async function read(bytes: Uint8Array, choices: RneChoices): Promise<Result<Memb
   if (faults.length > 0) return refuse(...faults);
   return ok({
     rows,
-    ignored: titles.filter((title, index) => columns[index] === null && title !== ''),
+    ignored: titles.filter((title, index) => columns[index] === null && index !== roleColumn && title !== ''),
     setAside: setAside.slice(0, 20),
     encoding: table.sheet.notes.encoding,
     sheet: table.otherSheets.length > 0 ? table.sheet.name : null,
@@ -195,10 +205,12 @@ function cellsOf(row: SheetRow, columns: readonly (Column | null)[]): Record<Mem
  */
 export function membersText(rows: readonly TableRow[]): string {
   const lineOf = (cells: readonly string[]): string => toCsv(cells, []).trimEnd();
-  const lines = [lineOf(memberColumns.map((column) => headings[column][0] ?? column))];
-  for (const { line, cells, beyond } of rows) {
+  const roleHeading = rows.some((row) => row.role !== undefined) ? ['fonction'] : [];
+  const lines = [lineOf([...memberColumns.map((column) => headings[column][0] ?? column), ...roleHeading])];
+  for (const { line, cells, beyond, role = '' } of rows) {
     while (lines.length < Math.min(line - 1, rowsMax * 5)) lines.push('');
-    lines.push(lineOf([...memberColumns.map((column) => cells[column]), ...(beyond > 0 ? ['…'] : [])]));
+    const values = [...memberColumns.map((column) => cells[column]), ...roleHeading.map(() => role)];
+    lines.push(lineOf([...values, ...(beyond > 0 ? ['…'] : [])]));
   }
   return lines.join('\n');
 }

@@ -74,7 +74,7 @@ export async function importMembers(
   });
 }
 
-async function storeGroups(tx: Tx, before: AssemblyNow, names: readonly string[], at: Date) {
+export async function storeGroups(tx: Tx, before: AssemblyNow, names: readonly string[], at: Date) {
   const events: JournalEvent[] = [];
   let assembly = before;
   for (const name of names) {
@@ -85,7 +85,7 @@ async function storeGroups(tx: Tx, before: AssemblyNow, names: readonly string[]
   return { assembly, events };
 }
 
-function memberOf(row: JudgedRow, assembly: AssemblyNow) {
+export function memberOf(row: JudgedRow, assembly: AssemblyNow) {
   const group = plainWords(row.cells.group);
   const found = assembly.groups.find((one) => plainWords(one.name) === group);
   return {

@@ -204,6 +204,7 @@ export const membersImportWords = {
   SEAT_UNKNOWN: { fr: 'l’assemblée n’a pas ce siège', en: 'the assembly has no such seat' },
   SEAT_TWICE: { fr: 'siège déjà donné', en: 'seat listed twice' },
   SEAT_HELD: { fr: 'siège déjà occupé à cette date', en: 'seat already taken on that date' },
+  ROLE_TWICE: { fr: 'fonction déjà donnée', en: 'role listed twice' },
   NAME_REQUIRED: { fr: 'nom absent', en: 'name missing' },
   NAME_TOO_LONG: { fr: 'nom de plus de 200 caractères', en: 'name over 200 characters' },
   PERSON_TWICE: {

@@ -183,7 +183,7 @@ interface Preview {
   readonly judged: Result<JudgedImport, TableFault>;
 }
 
-function assemblyQuestion(lang: Lang, among: readonly ListedAssembly[]): Question {
+export function assemblyQuestion(lang: Lang, among: readonly ListedAssembly[]): Question {
   const w = inLang(membersImportWords, lang);
   const asked = { name: 'assembly', label: w.assembly };
   if (among.length === 0 || among.length > choicesMax)
@@ -192,7 +192,7 @@ function assemblyQuestion(lang: Lang, among: readonly ListedAssembly[]): Questio
   return { ...asked, kind: 'picker', choices, prompt: formWords.choose[lang] };
 }
 
-function refuseTable(lang: Lang, faults: readonly TableFault[]): Result<never, WordedRefusal> {
+export function refuseTable(lang: Lang, faults: readonly TableFault[]): Result<never, WordedRefusal> {
   const w = inLang(membersImportWords, lang);
   const worded = (fault: TableFault): WordedRefusal => {
     if (fault instanceof SheetFault)
@@ -373,7 +373,7 @@ function drawStart(visit: Visit, upload: Upload): Response {
   });
 }
 
-function frameOf({ lang }: Visit): Pick<PageOptions, 'crumbs' | 'headers'> {
+export function frameOf({ lang }: Visit): Pick<PageOptions, 'crumbs' | 'headers'> {
   const w = inLang(memberWords, lang);
   return {
     crumbs: [

@@ -20,6 +20,8 @@ export interface TableRow {
   readonly cells: Readonly<Record<MemberColumn, string>>;
   /** Cells beyond the last heading: a separator too many. */
   readonly beyond: number;
+  /** President, vice-president…: read for a renewal only. */
+  readonly role?: string;
 }
 
 export type RowCode =
@@ -37,6 +39,7 @@ export type RowCode =
   | 'GROUP_TOO_LONG'
   | 'START_INVALID'
   | 'START_AMBIGUOUS'
+  | 'ROLE_TWICE'
   | 'EMAIL_INVALID';
 
 export interface RowFault {

@@ -16,6 +16,7 @@ import { membersList } from './members-list.page.tsx';
 import { memberWords } from './messages.ts';
 import { precedenceWords } from './precedence.messages.ts';
 import type { MembersFound } from './queries.ts';
+import { renewalWords } from './renewal.messages.ts';
 import { mayKeep, membersOf, membersPath } from './request.page.ts';
 
 /** Members in office, vacant seats and quorum on the day of the answer. */
@@ -172,6 +173,11 @@ function Keeping({ visit, members }: Props) {
       {members.assembly.standing === 'real' && (
         <a class="button" href={visit.href(`${membersPath}/import`)}>
           {w.importMembers}
+        </a>
+      )}
+      {members.assembly.standing === 'real' && (
+        <a class="button" data-kind="secondary" href={visit.href(`${membersPath}/renouvellement`)}>
+          {renewalWords.title[visit.lang]}
         </a>
       )}
       <a class="button" data-kind="secondary" href={visit.href('/conseil/groupes/nouveau')}>

@@ -29,8 +29,8 @@ export async function findMembers(
 ): Promise<MembersFound | null> {
   const id = await assemblyId(ctx, asked);
   if (id === null) return null;
-  const assembly = await readAssembly(ctx.db.withTables<MemberTables>(), id);
   const day = civilDay(ctx.now());
+  const assembly = await readAssembly(ctx.db.withTables<MemberTables>(), id, day);
   const named = [...assembly.holdings, ...assembly.substitutes].map((one) => one.personId);
   const cards = await personCards(ctx, named);
   const own = assembly.organisationId === asked.organisationId;

@@ -55,10 +55,11 @@ export function mayKeep(visit: Visit, assembly: Pick<AssemblyNow, 'organisationI
 }
 
 /** The seat that the address names, if the assembly has it, or « introuvable ». */
-export function seatOfVisit(visit: Visit, assembly: Pick<AssemblyNow, 'seats'>): number {
+export function seatOfVisit(visit: Visit, assembly: Pick<AssemblyNow, 'seats' | 'holdings'>): number {
   const text = visit.params['number'] ?? '';
   const number = /^[1-9]\d{0,3}$/.test(text) ? Number(text) : 0;
-  if (number < 1 || number > assembly.seats) throw new Stop('NOT_FOUND');
+  const wasHeld = assembly.holdings.some((one) => one.number === number);
+  if (number < 1 || (number > assembly.seats && !wasHeld)) throw new Stop('NOT_FOUND');
   return number;
 }
 

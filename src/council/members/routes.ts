@@ -15,6 +15,7 @@ import {
 import { loadMembersList, showMembers } from './list.page.tsx';
 import { precedenceForm } from './precedence.page.ts';
 import { presidentForm } from './president.page.ts';
+import { postRenewal, postRenewalConfirmation, showRenewal } from './renewal.page.tsx';
 import { showSeat } from './seat.page.tsx';
 import { departureForm, groupChangeForm, installationForm, replacementForm } from './seat-forms.page.tsx';
 import { substituteEndForm, substituteForm } from './substitute.page.ts';
@@ -36,6 +37,9 @@ export const memberRoutes: readonly Route[] = [
   at('POST', '/conseil/membres/import', keep, postImport, { upload: true }),
   at('POST', '/conseil/membres/import/confirmation', keep, postImportConfirmation),
   at('POST', '/conseil/membres/import/refus', keep, downloadRefused),
+  at('GET', '/conseil/membres/renouvellement', keep, showRenewal),
+  at('POST', '/conseil/membres/renouvellement', keep, postRenewal, { upload: true }),
+  at('POST', '/conseil/membres/renouvellement/confirmation', keep, postRenewalConfirmation),
   at('GET', '/conseil/membres/:number', everybody(), showSeat),
   ...form('/conseil/membres/:number/installation', keep, installationForm),
   ...form('/conseil/membres/:number/correction', keep, correctionForm),

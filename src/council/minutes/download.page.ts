@@ -8,7 +8,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PageHead, PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { renderRtf } from '#kit/pdf/rtf.ts';
-import { letterheadOf } from '#people/public.ts';
+import { formerNames, letterheadOf } from '#people/public.ts';
 import { memberName } from '../model/member-list.rules.ts';
 import { sittingOf } from '../sittings/request.page.ts';
 import { memberBy, minutesOf } from './build.rules.ts';
@@ -115,7 +115,10 @@ async function asked(visit: Visit): Promise<{ document: PdfDocument; letterhead:
   const checkpoint = await (adopted && found.state === 'published'
     ? documentCheckpoint(visit.ctx, subject, ['minutes.published'])
     : documentCheckpoint(visit.ctx, subject, ['minutes.settled'], (rows) => rows[version - 1]));
-  const document = minutesDocument(visit.lang, kept[visit.lang], found, footer, at, settled.sha256, adopted);
+  const { record } = found;
+  const former = found.publishedAt ? await formerNames(visit.ctx.db, [...record.names.keys()], at) : [];
+  const issued = { ...found, record: { ...record, names: new Map([...record.names, ...former]) } };
+  const document = minutesDocument(visit.lang, kept[visit.lang], issued, footer, at, settled.sha256, adopted);
   const letterhead = await letterheadOf(visit.ctx, organisationId, at);
   return { document: withCheckpoint(document, checkpoint), letterhead, name: `${name}-v${version}` };
 }

@@ -1,5 +1,6 @@
 import type { ProfileName } from '../law/profile.rules.ts';
 import type { Holding } from './holding.rules.ts';
+import type { Renewal } from './renewal.rules.ts';
 import type { Substitute } from './substitute.rules.ts';
 
 /** A holding with what an act on it must know. */
@@ -27,6 +28,7 @@ export interface AssemblyNow {
   readonly organisationId: string;
   /** As the order composing it says; vacant ones included. */
   readonly seats: number;
+  readonly renewals: readonly Renewal[];
   readonly profile: ProfileName;
   /** Rehearsal: its groups are fictitious, and so is everybody seated in it. */
   readonly standing: 'rehearsal' | 'real';

@@ -176,7 +176,7 @@ type Props = { readonly visit: Visit; readonly assembly: AssemblyDescribed };
 function Numbers({ visit, assembly }: Props) {
   const w = inLang(assemblyWords, visit.lang);
   const { required } = quorumOf({ inOffice: assembly.seats, present: 0, rule: assembly.quorum });
-  const dated = assembly.descriptions.find((one) => one.asOf !== null)?.asOf ?? null;
+  const dated = assembly.renewedOn ?? assembly.descriptions.find((one) => one.asOf !== null)?.asOf ?? null;
   const mayIdentify = mayWithAny(
     visit.viewer,
     deliberationPermissions,

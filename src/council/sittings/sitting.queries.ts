@@ -6,9 +6,11 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { readRules } from '../assemblies/profile.queries.ts';
+import { readRenewals } from '../assemblies/renewals.queries.ts';
 import { titleSaid } from '../core/wording.rules.ts';
 import type { ConvocationTables } from '../model/convocation.tables.ts';
 import type { ProfileTables } from '../model/member.tables.ts';
+import { groupsOn, renewalOn } from '../model/renewal.rules.ts';
 import type {
   BroadcastNow,
   ClosedSessionNow,
@@ -154,6 +156,7 @@ export async function readSitting(db: ReadDb<CouncilTables>, id: string, today: 
   const day = sittingDay({ plannedAt: row.planned_at, transitions }, today);
   const convocation = await readConvocationNow(db, id);
   const seats = await readSeats(db, id, row.assembly_id, day);
+  const renewals = await readRenewals(db, row.assembly_id);
   const groups = await db
     .selectFrom('council.political_group')
     .select(['id', 'rank', 'name', 'standing'])
@@ -182,7 +185,7 @@ export async function readSitting(db: ReadDb<CouncilTables>, id: string, today: 
       name: row.assembly_name,
       organisationId: row.organisation_id,
       siret: row.siret,
-      seats: row.seats,
+      seats: renewalOn(renewals, day)?.seats ?? row.seats,
       openTo: row.open_to,
     },
     seats,
@@ -198,7 +201,7 @@ export async function readSitting(db: ReadDb<CouncilTables>, id: string, today: 
     cancellation: row.state === 'cancelled' ? await readCancellation(db, id) : null,
     transitions,
     members: groups.some((group) => group.standing === 'fictitious') ? 'fictitious' : 'real',
-    groups: groups.map(({ standing: _, ...group }) => group),
+    groups: groupsOn(groups, seats, renewals, day).map(({ standing: _, ...group }) => group),
   };
 }
 

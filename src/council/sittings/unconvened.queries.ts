@@ -12,7 +12,7 @@ export const isLatestSending: RawBuilder<boolean> = sql<boolean>`not exists (
 export const isStillMember: RawBuilder<boolean> = sql<boolean>`exists (
   select from council.seat as held
   where held.assembly_id = convocation.assembly_id and held.person_id = sending.person_id
-    and (held.ends_on is null or held.ends_on > convocation.sitting_on))`;
+    and held.starts_on <= convocation.sitting_on and (held.ends_on is null or held.ends_on > convocation.sitting_on))`;
 
 export interface Unconvened extends ConvenedMember {
   readonly reason: 'new_member' | 'new_address';

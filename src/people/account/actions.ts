@@ -9,6 +9,7 @@ import { signedIn } from '#kit/http/route-line.ts';
 import { hourBefore, linksPerHourMax, longLinkEnd, longLinkHours } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { addMessage } from '../writes.ts';
+import { renamePerson } from './former-names.writes.ts';
 import { accountWords } from './messages.ts';
 
 interface AccountChange {
@@ -38,7 +39,7 @@ export function changeAccount(ctx: Ctx, change: AccountChange): Promise<Result<s
     work: async (tx) => {
       const db = tx.withTables<PeopleTables>();
       const before = await lockPerson(tx, personId);
-      await db.updateTable('people.person').set({ name }).where('id', '=', personId).execute();
+      await renamePerson(tx, personId, name, ctx.now());
       const events = name === before.name ? [] : ['person.renamed'];
       if (email === before.email) return ok(events);
       const recent = await db

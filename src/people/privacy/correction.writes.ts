@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Tx } from '#kit/db/database.ts';
 import type { Fault } from '#kit/http/form.ts';
+import { renamePerson } from '../account/former-names.writes.ts';
 import type { PeopleTables } from '../core/tables.ts';
 import { personalLinks } from './inventory.rules.ts';
 
@@ -50,7 +51,8 @@ export async function correctPerson(
       .where('expires_at', '>', at)
       .execute();
   }
-  await db.updateTable('people.person').set({ name, email }).where('id', '=', id).execute();
+  await renamePerson(tx, id, name, at);
+  await db.updateTable('people.person').set({ email }).where('id', '=', id).execute();
   return ok((['name', 'email'] as const).filter((field) => given[field] !== before[field]));
 }
 

@@ -128,6 +128,7 @@ const erasedReferences: readonly Reference[] = [
     through: ['people.email_change', 'token_hash', 'email'],
   }),
   erased('account', 'council.member_precedence.person_id', 'delete', 'rows'),
+  erased('account', 'people.former_name.person_id', 'delete', 'rows'),
   erased('account', 'people.person.id', 'action', 'rows'),
   erased('public_role', 'people.public_role.person_id', 'delete', 'rows'),
   erased('outside', 'label.letter_signatory.letter_id', { clear: 'name' }, 'rows', {

@@ -9,7 +9,7 @@ const unlisted: Readonly<Record<string, string>> = {
     people.session.mandate_id people.session.device people.passkey.name register.contact.name register.contact.phone
     label.reading_link.reader label.reading_recipient.reader
     label.letter_signatory.name council.candidate_birth.born label.expert_profile.expertises
-    council.member_precedence.born`,
+    council.member_precedence.born people.former_name.name`,
   'the count of a vote, which is kept; each member’s ballots are listed': `council.vote_count.left_seats
     council.vote_count.recused_seats council.vote_count.represented_seats council.vote_count.silent_seats`,
   'typed text of a kept record; the erasure page counts where a name stays': `council.act_publication.author

@@ -1,0 +1,91 @@
+export const renewalWords = {
+  title: { fr: 'Renouveler l’assemblée', en: 'Renew the assembly' },
+  lead: {
+    fr: 'Après une élection, importez la liste complète des nouveaux membres. Un aperçu s’affiche d’abord. Les séances passées ne changent pas.',
+    en: 'After an election, upload the full list of new members. You will see a preview first. Past meetings do not change.',
+  },
+  columns: {
+    fr: 'Une ligne par membre. Colonnes : Nom (obligatoire), Prénom, E-mail, Groupe, Numéro de siège, Fonction (« Président », « 1er vice-président »… ; dans une commune, « Maire », « 1er adjoint »…).',
+    en: 'One row per member. Columns: Name (required), First name, E-mail, Group, Seat, Role ("President", "Vice-president 1"…; in a commune, "Mayor", "Deputy mayor 1"…).',
+  },
+  day: { fr: 'Date d’effet', en: 'Effective date' },
+  dayHint: {
+    fr: 'Le jour de la séance d’installation (L5211-8 CGCT pour une intercommunalité). Il peut être à venir.',
+    en: 'The day of the first meeting (L5211-8 CGCT for an intermunicipal body). It can be in the future.',
+  },
+  seats: { fr: 'Nombre de sièges', en: 'Number of seats' },
+  corrects: {
+    fr: (day: string) => `Ce fichier corrige le renouvellement du ${day}`,
+    en: (day: string) => `This file corrects the renewal of ${day}`,
+  },
+  recorded: {
+    fr: (day: string, seats: number) => `Renouvellement enregistré au ${day}. Nombre de sièges : ${seats}.`,
+    en: (day: string, seats: number) => `Renewal saved, effective ${day}. Number of seats: ${seats}.`,
+  },
+  canCorrect: {
+    fr: 'En cas d’erreur de fichier, de date ou de nombre de sièges, recommencez ci-dessous.',
+    en: 'If the file, the date or the number of seats was wrong, start again below.',
+  },
+  seeMembers: { fr: 'Voir les membres', en: 'See the members' },
+  previewTitle: { fr: 'Aperçu du renouvellement', en: 'Renewal preview' },
+  replaces: {
+    fr: (day: string) => `Ce fichier remplace le renouvellement du ${day}, auquel il est comparé.`,
+    en: (day: string) => `This file replaces the renewal of ${day}, and is compared with it.`,
+  },
+  change: {
+    fr: (from: number, to: number) => (from === to ? String(to) : `${to} (au lieu de ${from})`),
+    en: (from: number, to: number) => (from === to ? String(to) : `${to} (instead of ${from})`),
+  },
+  vacant: { fr: 'Sièges vacants', en: 'Vacant seats' },
+  president: { fr: 'Présidence', en: 'President' },
+  noPresident: { fr: 'À désigner après son élection', en: 'To be set once elected' },
+  vicePresident: {
+    fr: (rank: number) => `Vice-présidence n° ${rank}`,
+    en: (rank: number) => `Vice-president ${rank}`,
+  },
+  member: { fr: 'Membre', en: 'Member' },
+  name: { fr: 'Nom', en: 'Name' },
+  seat: { fr: 'Siège', en: 'Seat' },
+  group: { fr: 'Groupe', en: 'Group' },
+  role: { fr: 'Fonction', en: 'Role' },
+  email: { fr: 'E-mail', en: 'E-mail' },
+  staying: { fr: (n: number) => `Restent : ${n}`, en: (n: number) => `Staying: ${n}` },
+  arriving: { fr: (n: number) => `Arrivent : ${n}`, en: (n: number) => `Joining: ${n}` },
+  leaving: { fr: (n: number) => `Partent : ${n}`, en: (n: number) => `Leaving: ${n}` },
+  effects: {
+    fr: 'Ceux qui restent gardent leur compte. Ceux qui arrivent reçoivent un message. À la date d’effet, ceux qui partent perdent leur accès, et les suppléances prennent fin.',
+    en: 'Those who stay keep their account. Those who join receive a message. On the effective date, those who leave lose their access, and substitutions end.',
+  },
+  confirm: { fr: 'Confirmer le renouvellement', en: 'Confirm the renewal' },
+  again: { fr: 'Changer de fichier, de date ou de nombre de sièges', en: 'Change the file, date or seats' },
+  tooEarly: {
+    fr: (day: string) =>
+      `Choisissez le ${day} ou plus tard : une séance ou un changement de membre déjà enregistré serait modifié.`,
+    en: (day: string) =>
+      `Choose ${day} or later. An earlier date would alter a recorded meeting or change of member.`,
+  },
+  DAY_INVALID: {
+    fr: 'Indiquez la date d’effet, par exemple 12/04/2026.',
+    en: 'Enter the effective date, such as 2026-04-12.',
+  },
+  SEATS_INVALID: {
+    fr: 'Indiquez un nombre de sièges de 1 à 500.',
+    en: 'Enter a number of seats from 1 to 500.',
+  },
+  SEATS_TOO_FEW: {
+    fr: 'Le fichier compte plus de membres que de sièges.',
+    en: 'The file has more members than there are seats.',
+  },
+  NOT_CORRECTABLE: {
+    fr: 'Le dernier renouvellement n’est plus modifiable : une séance ou un changement de membre l’a suivi.',
+    en: 'The last renewal cannot be corrected: a meeting or a change of member has followed it.',
+  },
+  SITTING_CONVENED: {
+    fr: 'Les membres à remplacer sont déjà convoqués à une séance. Annulez-la, renouvelez l’assemblée, puis convoquez de nouveau.',
+    en: 'The members to be replaced have already been called to a meeting. Cancel it, renew the assembly, then call it again.',
+  },
+  PREVIEW_OUTDATED: {
+    fr: 'Cet aperçu n’est plus à jour. Rien n’a été enregistré. Importez de nouveau le fichier.',
+    en: 'This preview is out of date. Nothing was saved. Upload the file again.',
+  },
+} as const;
