@@ -22,6 +22,7 @@ export { keyRing } from './checkpoints/keys.queries.ts';
 export type { KeyRing, PublicKey, Signer } from './checkpoints/keys.rules.ts';
 export { eventRows, isClosedDebate, type JournalRow, listEntries, recentEntries } from './entries.queries.ts';
 export { declaredSeals, keysSealedAsFound, verifyTable } from './seals.queries.ts';
+export { namedInRecords } from './stored-files.queries.ts';
 export { findingsLines } from './verification.command.ts';
 export {
   type FullVerdict,

@@ -15,7 +15,7 @@ const unsealed: Readonly<Record<string, string>> = {
   'a copy of a public register, replaced at each import': 'sirene',
   'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.public_role
     people.email_change people.outbox_message people.mailbox_request label.letter_signatory label.site_visit_names
-    label.letter_invitation.recipient_email register.contact register.note
+    label.letter_invitation.recipient_email register.contact register.contact_undo register.note
     register.claim_contact register.claim_message label.reading_recipient
     council.member_precedence people.former_name`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':

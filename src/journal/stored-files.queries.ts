@@ -8,7 +8,12 @@ import { type Findings, faultsNamed, type RecordFault } from './seals.rules.ts';
 /** The sealed rows that own a stored file: the table, its key, the file's hash, and which rows count. */
 export const fileOwners: readonly (readonly [table: string, key: string, hash: string, where?: string])[] = [
   ['evidence.piece', 'id', 'sha256', 'not exists (select from evidence.piece_deletion where piece_id = id)'],
-  ['register.import_file', 'id', 'sha256'],
+  [
+    'register.import_file',
+    'id',
+    'sha256',
+    'not exists (select from register.import_file_deletion where file_id = id)',
+  ],
   ['register.logo', 'rank', 'sha256'],
   ['register.logo_proposal', 'claim_id', 'sha256'],
   ['funding.statement', 'id', 'file_sha256'],
@@ -68,4 +73,33 @@ async function faultOf(files: FileStore, hash: string): Promise<RecordFault['fau
   const digest = createHash('sha256');
   for await (const chunk of bytes) digest.update(chunk);
   return digest.digest('hex') === hash ? null : 'FILE_ALTERED';
+}
+
+/**
+ * Which of these hashes and document ids stand in another record: a filing, a convocation, a report, an import, a bank statement, a
+ * logo. The columns are read from the schema, so a table added later protects its files too. The register's JSON is left out: it is
+ * large and holds cells of spreadsheets.
+ */
+export async function namedInRecords(
+  ctx: Pick<Ctx, 'db'>,
+  keys: readonly string[],
+  exceptTables: readonly string[],
+): Promise<Set<string>> {
+  const columns = await sql<{ schema: string; table: string; column: string }>`
+    select tables.schemaname::text as schema, tables.tablename::text as table, attname::text as column
+    from pg_tables as tables
+    join pg_attribute on attrelid = format('%I.%I', schemaname, tablename)::regclass and attnum > 0 and not attisdropped
+    where schemaname in ('evidence', 'register', 'council', 'label', 'funding', 'outreach', 'site')
+      and schemaname || '.' || tablename not in (${sql.join(exceptTables)})
+      and (attname ~ 'sha256|piece|file|logo|photo' or atttypid = 'jsonb'::regtype and schemaname <> 'register')`.execute(
+    ctx.db,
+  );
+  const texts = columns.rows.map(
+    ({ schema, table, column }) => sql`select ${sql.id(column)}::text as text from ${sql.id(schema, table)}`,
+  );
+  const { rows } = await sql<{ key: string }>`
+    select distinct found[1] as key from (${sql.join(texts, sql` union all `)}) as records,
+      regexp_matches(text, '[0-9a-f-]{36,}', 'g') as found
+    where found[1] in (select jsonb_array_elements_text(${JSON.stringify(keys)}::jsonb))`.execute(ctx.db);
+  return new Set(rows.map((row) => row.key));
 }

@@ -17,6 +17,7 @@ export {
 } from './mandates/writes.ts';
 export { countMailboxRequest } from './outbox/writes.ts';
 export { correctPerson } from './privacy/correction.writes.ts';
+export { discardUploadsWith, removeDiscardedUploads } from './privacy/uploads.writes.ts';
 export { openSession } from './sign-in/writes.ts';
 
 /** A message to send, in its reader's language. `usefulUntil`: after it, better nothing than a message too late. */

@@ -23,6 +23,7 @@ import {
   refersTo,
   type Subject,
 } from './subject.queries.ts';
+import { discardUploadsWith, removeDiscardedUploads } from './uploads.writes.ts';
 
 /** The journal is public: an address gets a new id each time, which leads to no record. */
 function journalSubject({ personId }: Subject, at: Date): string {
@@ -45,14 +46,14 @@ export type EraseRefusal = 'OWN_ACCOUNT' | 'IN_OFFICE' | 'LAST_ADMINISTRATOR';
  * Erases a person (GDPR art. 17) and ends their mandates. What they did stays under their id, so no hashed row changes. Their name
  * stays only where the law requires it (art. 17(3)(b)); erasing them again removes it once that has lapsed.
  */
-export function erasePerson(
+export async function erasePerson(
   ctx: Ctx,
   viewer: Viewer,
   given: { readonly id: string; readonly once: string },
 ): Promise<Result<readonly JournalEvent[], EraseRefusal | Repeated>> {
   if (!may(viewer, privacyPermissions, 'personal_data.manage')) throw new Stop('FORBIDDEN');
   const at = ctx.now();
-  return runAction<readonly JournalEvent[], EraseRefusal>(ctx, {
+  const done = await runAction<readonly JournalEvent[], EraseRefusal>(ctx, {
     allowed: those(privacyPermissions, 'personal_data.manage'),
     once: given.once,
     events: (events) => events,
@@ -67,6 +68,7 @@ export function erasePerson(
       const nameKeptFor = subject.name === null ? [] : await groundsForName(reader, subject.personId);
       await eraseReferences(tx, await keysOf(reader, subject), at);
       await eraseEarlierValues(tx, subject);
+      await discardUploadsWith(tx, ctx, subject.email === null ? [] : [subject.email]);
       await sql`
         update people.person set email = null, erased_at = ${at}, name = ${nameKeptFor.length > 0 ? subject.name : null}
         where id = ${subject.personId}`.execute(tx);
@@ -74,6 +76,8 @@ export function erasePerson(
       return ok([...(await endEveryMandate(tx, subject.personId, civilDay(at))), erased]);
     },
   });
+  await removeDiscardedUploads(ctx, at);
+  return done;
 }
 
 export async function whyNotErasable(

@@ -140,6 +140,9 @@ const erasedReferences: readonly Reference[] = [
     through: ['register.contact', 'id', 'email'],
     omit: ['mandate_id'],
   }),
+  erased('contact', 'register.contact_undo.contact_id', 'delete', 'rows', {
+    through: ['register.contact', 'id', 'email'],
+  }),
   erased('contact', 'register.contact.email', 'delete', 'rows'),
   erased('outside', 'label.reading_recipient.link_id', 'action', 'rows', {
     through: [readingMessages, 'link_id', 'recipient'],

@@ -9,6 +9,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { contactRetentionYears } from '#people/public.ts';
+import { discardUploadsWith, removeDiscardedUploads } from '#people/writes.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { plainText } from '../core/plain-text.rules.ts';
@@ -135,8 +136,17 @@ export async function eraseExpiredContacts(ctx: Ctx): Promise<void> {
       count === 0 ? [] : { event: 'contacts.erased', subject: 'people/retention', data: { count } },
     async (tx) => {
       const notes = await sql`delete from register.note where ${expired} returning id`.execute(tx);
-      const contacts = await sql`delete from register.contact where ${expired} returning id`.execute(tx);
+      const contacts = await sql<{
+        email: string | null;
+      }>`delete from register.contact where ${expired} returning email`.execute(tx);
+      await discardUploadsWith(
+        tx,
+        ctx,
+        contacts.rows.flatMap(({ email }) => email ?? []),
+      );
       return ok(notes.rows.length + contacts.rows.length);
     },
   );
+  // Since the beginning, to finish any removal that a crash interrupted.
+  await removeDiscardedUploads(ctx, new Date(0));
 }

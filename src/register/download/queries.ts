@@ -3,7 +3,7 @@ import { ownedActor, type Reader, territoryOf } from '../core/territory.queries.
 
 export async function importedFiles(ctx: Reader): Promise<{ name: string; sha256: string }[]> {
   const { rows } = await sql<{ name: string; sha256: string }>`
-    select name, sha256 from register.import_file where organisation_id = ${territoryOf(ctx)} order by at, id`.execute(
+    select name, sha256 from register.kept_import_file where organisation_id = ${territoryOf(ctx)} order by at, id`.execute(
     ctx.db,
   );
   return rows;

@@ -7,6 +7,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { removeDiscardedUploads } from '#people/writes.ts';
 import { listAgain, showValues, storeActors, storeValues } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { withProgress } from '../core/progress.actions.ts';
@@ -33,6 +34,7 @@ import { type ImportPlan, planOfImport } from './plan.queries.ts';
 import type { PlannedRow } from './plan-import.rules.ts';
 import { readStoredRows, settleRows, storeJudged } from './preview.actions.ts';
 import { holdImport, type ImportNow } from './queries.ts';
+import { discardFile } from './upload.actions.ts';
 
 /** Keeps the source of the list and those that its rows cite; answers which is the source of a row. */
 export async function storeRowSources(
@@ -91,7 +93,7 @@ export async function applyImport(
   const { acting } = viewer;
   if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
   const at = ctx.now();
-  return withProgress(ctx, given.id, (tell) =>
+  const done = await withProgress(ctx, given.id, (tell) =>
     runAction<OutcomeCounts, ApplyRefusal>(ctx, {
       allowed: those(importPermissions, 'import.keep'),
       once: given.once,
@@ -121,18 +123,21 @@ export async function applyImport(
         );
         await writeOwn(tx, columns, rows, { acting, at });
         const writer = await openWriter(tx, { ctx, viewer });
-        await settleRows(tx, held.id, await writeContacts(writer, rows));
+        await writeContacts(writer, held.id, columns, rows);
         const cells = editedCells(rows).map(({ remark: _, ...cell }) => cell);
         // The change takes the import's id, by which undoing the import finds it.
         await storeChange(tx, ctx, await writeCells(writer, cells, writeChanges), writer, held.id);
         await storeJudged(tx, held.id, { ...chosen, columns });
         await settleImport(tx, held.id, plan.counts, sourceId, acting.id, at);
+        await discardFile(tx, held, at);
         if (plan.counts.created > 0 && plan.slugs.size + plan.counts.created >= analysedFrom)
           await sql`analyze register.actor (territory_id, state, survivor_id)`.execute(tx);
         return ok(plan.counts);
       },
     }),
   );
+  await removeDiscardedUploads(ctx, at);
+  return done;
 }
 
 function hasTicks({ accepted, same }: Confirmation): boolean {

@@ -133,6 +133,7 @@ function answersOf(target: ImportTarget, form: Form): Choices['answers'] {
 export const postColumns: Screen = async (visit) => {
   const draft = await ownDraft(visit);
   const { one, actors, earlier } = draft;
+  if (one.seen.sheets.length === 0) return redirect(visit, `${importsPath}/${one.id}`);
   const form = await visit.form();
   const target = form.text('contenu') === factsTarget.name ? factsTarget : actors;
   const asked = { sheet: form.text('feuille'), headerLine: Number(form.text('entete')) };

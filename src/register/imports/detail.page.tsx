@@ -13,6 +13,7 @@ import { type ImportProgress, importProgress } from '../core/progress.actions.ts
 import { type Outcome, outcomes } from '../model/import-plan.rules.ts';
 import { isAlert, isFault } from '../model/import-row.rules.ts';
 import { importWords } from '../sources/messages.ts';
+import { isContactColumn } from './changes/contacts.rules.ts';
 import { isExport } from './changes/edits.queries.ts';
 import { departures } from './changes/same-list.queries.ts';
 import { Changes, Dropped, Left } from './changes/summary.component.tsx';
@@ -152,6 +153,8 @@ async function drawJudged(visit: Visit, one: ImportNow, judged: Judged, underWay
         <Changes visit={visit} one={one} path={path} judged={judged} rows={updated} />
         <ChangeCounts visit={visit} counts={counts} />
         <Dropped lang={visit.lang} remarks={remarks} hidden={counts.get('beside') ?? 0} unread={unread} />
+        {draft && judged.columns.some(isContactColumn) && <p>{summaryWords.contactsToRemove[visit.lang]}</p>}
+        {one.seen.sheets.length === 0 && <p>{summaryWords.contactsRemoved[visit.lang]}</p>}
         {outside > 0 && (
           <p>
             <a href={visit.href(`${path}/refus.csv`)} data-turbo="false">
@@ -219,7 +222,7 @@ function stateNotice(visit: Visit, one: ImportNow, progress: ImportProgress | nu
 }
 
 /**
- * GET /acteurs/imports/:id/refus.csv: the rows that stayed outside, with every cell as it was, their line in the file and the reason
+ * GET /acteurs/imports/:id/refus.csv: the rows that stayed outside, with the cells that are kept, their line in the file and the reason
  * in two last columns. Corrected, it can be imported as it is.
  */
 export const downloadRefused: Screen = async (visit) => {

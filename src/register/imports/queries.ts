@@ -178,6 +178,7 @@ export async function findKeptFile(db: ReadDb, organisationId: string, id: strin
     .select(['id', 'name', 'sha256', 'bytes', 'kind'])
     .where('id', '=', id)
     .where('organisation_id', '=', organisationId)
+    .where(sql<boolean>`id in (select id from register.kept_import_file)`)
     .executeTakeFirst();
   return row === undefined ? null : { ...row, size: Number(row.bytes) };
 }

@@ -7,6 +7,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { removeDiscardedUploads } from '#people/writes.ts';
 import { showValues, withdrawActors } from '../actors/values.actions.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { withdrawLinks, withdrawSites } from '../links/store.actions.ts';
@@ -15,9 +16,9 @@ import { mayImport } from '../model/import-row.rules.ts';
 import { openWriter } from '../table/change.actions.ts';
 import { revertChange } from '../table/undo.actions.ts';
 import { undoImportedContacts } from './changes/contacts.actions.ts';
-import { clearPreview } from './choices.actions.ts';
 import { undoOwn } from './own.actions.ts';
 import { holdImport, linksOfImport, undoBlockers } from './queries.ts';
+import { discardFile } from './upload.actions.ts';
 
 export type UndoRefusal = Repeated | 'NOT_APPLIED' | 'DECISIONS_REST_ON_IT';
 
@@ -106,7 +107,7 @@ async function createdBy(tx: Tx, importId: string): Promise<string[]> {
   return rows.map((row) => row.actor_id);
 }
 
-/** Gives up a draft: what was read of its rows goes, since it may hold what nobody decided to keep. */
+/** Gives up a draft: its rows and its file go, since they may hold what nobody decided to keep. */
 export async function abandonImport(
   ctx: Ctx,
   viewer: Viewer,
@@ -114,16 +115,19 @@ export async function abandonImport(
 ): Promise<Result<null, 'NOT_A_DRAFT'>> {
   const { acting } = viewer;
   if (acting === null || !may(viewer, importPermissions, 'import.keep')) throw new Stop('NOT_FOUND');
-  return record<null, 'NOT_A_DRAFT'>(
+  const at = ctx.now();
+  const done = await record<null, 'NOT_A_DRAFT'>(
     ctx,
     { event: 'import.abandoned', subject: `register/import/${id}` },
     async (tx) => {
       const held = await holdImport(tx, acting.organisationId, id);
       if (held === null) throw new Stop('NOT_FOUND');
       if (!mayImport(held.state, 'abandon')) return refuse('NOT_A_DRAFT');
-      await clearPreview(tx, id);
-      await sql`update register.import set state = 'abandoned' where id = ${id}::uuid`.execute(tx);
+      await sql`select register.abandon_import(${id})`.execute(tx);
+      await discardFile(tx, held, at);
       return ok(null);
     },
   );
+  await removeDiscardedUploads(ctx, at);
+  return done;
 }

@@ -1,4 +1,5 @@
 import { buffer } from 'node:stream/consumers';
+import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -6,6 +7,7 @@ import { assert, ok, present, type Result } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import type { Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { those } from '#kit/http/route-line.ts';
@@ -17,7 +19,7 @@ import { importPermissions } from '../core/permissions.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { ImportTables } from '../model/tables.ts';
 import { type GivenSource, type SourceFault, sourceFaults, sourceOf, withOwnFile } from '../sources/rules.ts';
-import { findKeptFile, type KeptFile } from './queries.ts';
+import { findKeptFile, type ImportNow, type KeptFile } from './queries.ts';
 
 /**
  * Keeps a list that was received and can be read, so that a form with faults does not ask for it again. The row says who sent it:
@@ -57,7 +59,14 @@ export async function keepFile(
     return ok(null);
   });
   assert(done.ok, 'keeping a file cannot be refused');
+  // The same bytes may have been removed meanwhile, as those of a discarded upload.
+  await ctx.files.put(file.sha256, await file.open(), mediaTypes[kind]);
   return kept;
+}
+
+/** Discards the file of an import that held contacts or was abandoned. Call `removeDiscardedUploads` after the commit. */
+export async function discardFile(tx: Tx, { territoryId, fileSha256 }: ImportNow, at: Date): Promise<void> {
+  await sql`select register.discard_import_file(${territoryId}, ${fileSha256}, ${at})`.execute(tx);
 }
 
 type StartRefusal =

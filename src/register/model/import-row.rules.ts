@@ -115,8 +115,6 @@ export interface RowRemark<Code extends RowCode = RowCode> {
     readonly shown: Said<readonly [string, string, string]>;
   };
   readonly contact?: Readonly<Record<'name' | 'jobTitle' | 'email' | 'phone', string | null>>;
-  /** Once the contact is written: what undoes it. */
-  readonly undo?: readonly object[];
   /** The listed actor that the row is, or may be. */
   readonly slug?: string;
   /** Other lines of the file. */

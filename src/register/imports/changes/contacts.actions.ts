@@ -1,28 +1,39 @@
 // The private contacts that a list of organisations gives, one a row.
 import { sql } from 'kysely';
 import type { Tx } from '#kit/db/database.ts';
-import { undoContacts, upsertContacts } from '../../contacts/actions.ts';
+import { type ContactChange, undoContacts, upsertContacts } from '../../contacts/actions.ts';
+import type { MappedColumn } from '../../model/import-fields.rules.ts';
 import type { Writer } from '../../table/change.actions.ts';
 import type { PlannedRow } from '../plan-import.rules.ts';
+import { storeRows } from '../preview.actions.ts';
+import { isContactColumn, withoutContact } from './contacts.rules.ts';
 
-/** Writes the rows' contacts. Returns those rows, with what undoes each. */
-export async function writeContacts(writer: Writer, rows: readonly PlannedRow[]): Promise<PlannedRow[]> {
-  const written: PlannedRow[] = [];
-  for (const row of rows) {
-    const remark = row.remarks.find(({ contact }) => contact);
-    if (!remark?.contact || row.actor === null) continue;
-    const undo = await upsertContacts(writer, [{ ...remark.contact, actorId: row.actor }]);
-    written.push({ ...row, remarks: row.remarks.map((one) => (one === remark ? { ...one, undo } : one)) });
-  }
-  return written;
+/** Writes the rows' contacts and removes them from the draft, so that deleting a contact leaves no copy. */
+export async function writeContacts(
+  writer: Writer,
+  importId: string,
+  columns: readonly MappedColumn[],
+  rows: readonly PlannedRow[],
+): Promise<void> {
+  if (!columns.some(isContactColumn)) return;
+  const given = rows.flatMap(({ actor, remarks }) =>
+    remarks.flatMap(({ contact }) => (contact && actor !== null ? { ...contact, actorId: actor } : [])),
+  );
+  const changes = await upsertContacts(writer, given);
+  const undoData = JSON.stringify(changes, ['id', 'before', 'name', 'jobTitle', 'email', 'phone']);
+  await sql`insert into register.contact_undo (import_id, contact_id, earlier)
+    select ${importId}::uuid, id, before from jsonb_to_recordset(${undoData}::jsonb) as one (id uuid, before jsonb)`.execute(
+    writer.db,
+  );
+  const kept = rows.map((row) => withoutContact(row, columns));
+  await storeRows(writer.db, importId, kept, () => {});
+  await sql`update register.import set seen = jsonb_set(seen, '{sheets}', '[]') where id = ${importId}::uuid`.execute(
+    writer.db,
+  );
 }
 
 export async function undoImportedContacts(tx: Tx, importId: string): Promise<void> {
-  const { rows } = await sql<{ undo: Parameters<typeof undoContacts>[1] }>`select remark -> 'undo' as undo
-    from register.import_row, jsonb_array_elements(remarks) as remark
-    where import_id = ${importId}::uuid and remark -> 'undo' is not null order by line desc`.execute(tx);
-  await undoContacts(
-    tx,
-    rows.flatMap((row) => row.undo),
-  );
+  const { rows } = await sql<ContactChange>`delete from register.contact_undo
+    where import_id = ${importId}::uuid returning contact_id as id, earlier as before`.execute(tx);
+  await undoContacts(tx, rows);
 }

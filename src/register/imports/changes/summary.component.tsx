@@ -25,7 +25,7 @@ function visibleChanges({ changes, remarks }: ImportRow, lang: Lang): (readonly 
     ]);
   const others = remarks.flatMap(({ code, edit, stored, replaced, text = '' }) => {
     if (edit) return [[...edit.shown[lang]]];
-    if (code === 'CONTACT') return [[summaryWords.contact[lang], '', text]];
+    if (code === 'CONTACT') return [[summaryWords.contact[lang], '', text || summaryWords.onProfile[lang]]];
     if (code !== 'OWN_VALUE' && code !== 'FIGURE_ADDED') return [];
     const [, column = '', before = '', after = ''] = /^(.*?) : (?:(.*?) → )?(.*)$/s.exec(text) ?? [];
     return [

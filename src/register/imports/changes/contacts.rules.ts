@@ -1,0 +1,28 @@
+import { fieldOfHeading, type MappedColumn } from '../../model/import-fields.rules.ts';
+import type { PlannedRow } from '../plan-import.rules.ts';
+
+function isRead({ field, figure, own, keep }: MappedColumn): boolean {
+  return Boolean(field ?? figure ?? own ?? keep);
+}
+
+/** Imported as a contact, or left out under a contact's heading. */
+export function isContactColumn(column: MappedColumn): boolean {
+  const field = isRead(column) ? column.field : fieldOfHeading(column.heading);
+  return field?.startsWith('contact_') ?? false;
+}
+
+/** The row without its contact. Columns that were not imported are blanked too: they may hold a second address or phone. */
+export function withoutContact(row: PlannedRow, columns: readonly MappedColumn[]): PlannedRow {
+  // In a row with too many cells, the contact may have moved to any later column.
+  const isShifted = row.remarks.some(({ code }) => code === 'CELLS_BEYOND');
+  const end = isShifted ? columns.findIndex(isContactColumn) : columns.length;
+  const cells = row.cells.map((cell, index) => {
+    const column = columns[index];
+    return column && index < end && isRead(column) && !isContactColumn(column) ? cell : '';
+  });
+  const remarks = row.remarks.map((remark) => {
+    const { text: _text, contact: _contact, ...rest } = remark;
+    return isShifted || remark.code === 'CONTACT' || remark.code === 'EMAIL_UNREAD' ? rest : remark;
+  });
+  return { ...row, cells, remarks };
+}
