@@ -145,6 +145,7 @@ async function checkDesk(clerk: User, button: string): Promise<void> {
   await page.goto(clerk.path);
   const box = await page.getByRole('button', { name: button }).boundingBox();
   assert.ok(box && box.y + box.height <= laptop.viewport.height, JSON.stringify(box));
+  assert.equal(await page.evaluate(() => document.documentElement.scrollWidth - window.innerWidth), 0);
   assert.deepEqual(await axeViolations(page), []);
   await page.close();
 }

@@ -159,10 +159,11 @@ function CorrectionShown({ visit, sitting, correction, extracts, sentOn, isClerk
             >
               {w.correctedFile(title)}
             </a>
-            {' · '}
-            <a href={visit.href(extractPath(slug))}>{w.originalFile(title)}</a>
           </p>
           {file && <FilePrint visit={visit} file={file} />}
+          <p>
+            <a href={visit.href(extractPath(slug))}>{w.originalFile(title)}</a>
+          </p>
         </div>
       ))}
       {sentOn !== null && <p>{w.sent(formatPartialDate(sentOn, lang))}</p>}

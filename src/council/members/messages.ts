@@ -223,8 +223,8 @@ export const memberFormWords = {
   NAME_REQUIRED: { fr: 'Saisissez le nom.', en: 'Enter the name.' },
   NAME_TOO_LONG: { fr: 'Le nom dépasse 200 caractères.', en: 'The name is over 200 characters.' },
   presidentLead: {
-    fr: 'Choisissez le membre élu par l’assemblée. Lui seul peut proclamer les résultats. Il lui faut une adresse électronique pour se connecter.',
-    en: 'Choose the member the assembly elected. Only the president can announce results. They need an e-mail address to sign in.',
+    fr: 'Choisissez le membre élu par l’assemblée. Il peut laisser la saisie des séances au secrétariat. Il lui faut une adresse électronique pour se connecter.',
+    en: 'Choose the member the assembly elected. The president can leave every entry during a meeting to the clerk. They need an e-mail address to sign in.',
   },
   member: { fr: 'Membre', en: 'Member' },
   PRESIDENT_EXISTS: {
