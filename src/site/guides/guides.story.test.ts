@@ -1,6 +1,9 @@
 import assert from 'node:assert/strict';
 import { globSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { lateWords } from '#council/convocations/late.messages.ts';
+import { sittingStates } from '#council/model/sitting-state.rules.ts';
+import { deskWords } from '#council/sittings/desk.messages.ts';
 import { leadOfNewTerritory, newUser, setUpWith } from '../../../test/harness/site-steps.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import type { User } from '../../../test/journey/user.ts';
@@ -21,6 +24,18 @@ function interfaceLabels(): Set<string> {
       .flatMap((file) => [...readFileSync(file, 'utf8').matchAll(message)])
       .map(([, ...texts]) => texts.map((one) => plain(one).replace(/ ?\$\{.*/, '…')).join(' | ')),
   );
+}
+
+/** Labels that a page puts together, which a search of the source does not find. */
+function composedLabels(): string[] {
+  const capital = (text: string): string => text.charAt(0).toUpperCase() + text.slice(1);
+  const { title } = lateWords;
+  const vote = deskWords.call_vote;
+  return [
+    ...Object.values(sittingStates.events).map(({ fr, en }) => `${capital(fr)} | ${capital(en)}`),
+    `${title.fr(1)} | ${title.en(1)}`,
+    `${vote.fr(1)} | ${vote.en(1)}`.replaceAll(' 1', '…'),
+  ];
 }
 
 onEmpty('the four guides open from the workspace in both languages and quote real labels', async (world) => {
@@ -44,7 +59,7 @@ onEmpty('the four guides open from the workspace in both languages and quote rea
     quoted.push(...french.map((label, index) => `${label} | ${english[index]}`));
     await anna.follow('My workspace', 'Français');
   }
-  const labels = interfaceLabels();
+  const labels = new Set([...interfaceLabels(), ...composedLabels()]);
   assert.deepEqual(
     quoted.filter((one) => !labels.has(one)),
     [],
