@@ -17,7 +17,7 @@ export interface Keyboard {
   ticks(role: 'checkbox' | 'radio', name: string | RegExp): Promise<void>;
 }
 
-const stopsMax = 150;
+const stopsMax = 200;
 
 export function keyboardOf(page: Page): Keyboard {
   const named = (role: Role, name: string | RegExp, within?: Locator) => {

@@ -20,7 +20,7 @@ story('the secretariat is told of each convocation that failed, until it is hand
   assert.match(page.text, /Non remis : à remettre par écrit Le serveur de courriel a refusé l’adresse/);
   assert.match(
     page.text,
-    /sera réessayé : remettez-la aussi par écrit Le serveur de courriel est injoignable/,
+    /un nouvel essai est prévu : remettez aussi le document sur papier Le serveur de courriel est injoignable/,
   );
   const president = await world.enter('mandate/council-president');
   assert.doesNotMatch((await president.get(`${base}/convocation`)).text, /non remis/);

@@ -66,9 +66,9 @@ export const closedSessionWords = {
   },
   voices: {
     fr: (votes: { for: number; against: number; abstain: number; required: number }) =>
-      `Pour : ${votes.for}, contre : ${votes.against}, abstentions : ${votes.abstain} ; voix requises : ${votes.required}`,
+      `pour : ${votes.for}, contre : ${votes.against}, abstentions : ${votes.abstain} ; voix requises : ${votes.required}`,
     en: (votes: { for: number; against: number; abstain: number; required: number }) =>
-      `For: ${votes.for}, against: ${votes.against}, abstentions: ${votes.abstain}; votes needed: ${votes.required}`,
+      `for: ${votes.for}, against: ${votes.against}, abstentions: ${votes.abstain}; votes needed: ${votes.required}`,
   },
   fromTo: {
     fr: (from: Date, to: Date | null) =>

@@ -376,7 +376,7 @@ story('a closed session: asked, counted, granted; nothing of it is on the public
   const public_ = await world.visitor().get(play.base);
   assert.match(
     public_.text,
-    /Huis clos accordé, de 18:00 à 18:40, demandé par le président : 40 pour, 20 contre, 5 abstentions/,
+    /Huis clos accordé, de 18:00 à 18:40, demandé par le président : pour : 40, contre : 20, abstentions : 5/,
   );
   assert.match(
     public_.text,

@@ -51,7 +51,7 @@ onEmpty(
     says(await fills(office, labelForm, label), 200, 'Cork', 'Label échu');
     const count = { asOf: '2026-11-01', source: 'Bilan', whatFr: 'Relais ouverts', value: '4' };
     says(await fills(office, countForm, count), 200, 'Relais ouverts');
-    says(await fills(office, countForm, count), 422, 'déjà noté');
+    says(await fills(office, countForm, count), 422, 'déjà enregistré');
   },
 );
 

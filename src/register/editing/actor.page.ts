@@ -3,7 +3,6 @@ import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import { importFieldNames } from '../actors/fields.messages.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
-import { withChange } from '../fields/change.rules.ts';
 import { formValue } from '../fields/form.rules.ts';
 import { fieldQuestion } from '../fields/question.component.ts';
 import { fieldText } from '../model/subdomain.rules.ts';
@@ -13,6 +12,7 @@ import { type SaveActorCode, type SavedActor, saveActor } from './actions.ts';
 import { editRefusals, editWords } from './messages.ts';
 import { type EditableActor, editableActor } from './queries.ts';
 import { actorFormValues, domainBox } from './rules.ts';
+import { afterChange, offerUndo } from './undo-offer.page.ts';
 
 /** /acteurs/nouveau and /acteurs/:slug/modifier: one form for all the facts of an actor. */
 export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, SavedActor>({
@@ -40,14 +40,18 @@ export const actorForm: ActScreens = actScreens<EditableActor, SaveActorCode, Sa
           own.map((field) => [field.key, formValue(field, field.read(actor.stored), lang)]),
         ),
       },
-      hidden: { version: actor.version, ...(ticked.length > 0 && { ticked: ticked.join(' ') }) },
+      hidden: {
+        ...offerUndo,
+        version: actor.version,
+        ...(ticked.length > 0 && { ticked: ticked.join(' ') }),
+      },
       button: w.save,
     };
   },
   act: ({ ctx, viewer, lang }, { profile }, { form, once }) =>
     saveActor(ctx, viewer, { slug: profile?.slug ?? null, form, lang, source: givenSource(form), once }),
   refusals: editRefusals,
-  next: ({ slug, changeId }) => withChange(`/acteurs/${slug}`, changeId),
+  next: ({ slug, changeId }, visit) => afterChange(visit, `/acteurs/${slug}`, changeId),
 });
 
 /** A shipped field that is not named here is asked under « Autres informations ». */

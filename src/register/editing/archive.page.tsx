@@ -13,10 +13,10 @@ import { page } from '#kit/ui/page.tsx';
 import { actorFieldNames } from '../actors/fields.messages.ts';
 import { profilesNow } from '../actors/lookup.queries.ts';
 import { listWords } from '../core/messages.ts';
-import { withChange } from '../fields/change.rules.ts';
 import { setArchived } from './actions.ts';
 import { editWords } from './messages.ts';
 import { type ArchivedActor, archivedActors } from './queries.ts';
+import { afterChange, offerUndo } from './undo-offer.page.ts';
 
 /** /acteurs/:slug/archiver */
 export const archiveForm: ActScreens = actScreens({
@@ -37,6 +37,7 @@ export const archiveForm: ActScreens = actScreens({
           <bdi>{name}</bdi>
         </h2>
       ),
+      hidden: offerUndo,
       closed: state === 'listed' ? null : w.notListed,
       questions: [{ kind: 'long', name: 'reason', label: w.reason, hint: w.reasonHint, optional: true }],
     };
@@ -47,7 +48,7 @@ export const archiveForm: ActScreens = actScreens({
     return reason.ok ? setArchived(ctx, viewer, slug, reason.value) : reason;
   },
   refusals: {},
-  next: ({ changeId }) => withChange('/territoire/archives', changeId),
+  next: ({ changeId }, visit) => afterChange(visit, '/territoire/archives', changeId),
 });
 
 /** POST /acteurs/:slug/restaurer. The profile then shows the outcome. */
@@ -58,11 +59,12 @@ export const restoration: DeclaredForm<{ readonly slug: string }> = declareForm(
   },
   form: ({ lang }, { slug }) => ({
     path: `/acteurs/${slug}/restaurer`,
+    hidden: offerUndo,
     button: { label: editWords.restore[lang], kind: 'secondary' },
   }),
   act: ({ ctx, viewer }, { slug }) => setArchived(ctx, viewer, slug, null),
   refusals: {},
-  next: ({ changeId }, _, { slug }) => withChange(`/acteurs/${slug}`, changeId),
+  next: ({ changeId }, visit, { slug }) => afterChange(visit, `/acteurs/${slug}`, changeId),
   back: (_, { slug }) => `/acteurs/${slug}`,
 });
 

@@ -36,7 +36,7 @@ onPeople(
     assert.deepEqual(await positions(), [{ latitude: 45.188, longitude: 5.7245 }]);
 
     const { action, fields } = (await lead.get('/acteurs/alpha/modifier')).form('Enregistrer');
-    const { position: _, ...released } = fields;
+    const { position: _, _undo, ...released } = fields;
     assert.equal((await lead.post(action, { ...released, summary_fr: 'Des puces.' })).path, '/acteurs/alpha');
     assert.deepEqual(await positions(), [{ latitude: 45.188, longitude: 5.7245 }]);
     await saveForm(lead, '/acteurs/alpha/modifier', { position: '45.2, 5.8' });
