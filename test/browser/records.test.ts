@@ -114,7 +114,8 @@ test('published in the page, the act has a file that stays, on pages that hold',
   await look(reader, `${act}/extrait`);
   const page = await windowOf('mandate/council-secretariat');
   await look(page, `${base}/extraits`);
-  await look(page, (await page.locator('a[href*="/textes/"]').first().getAttribute('href')) ?? '');
+  const text = await page.locator('a[href*="/textes/"]').first().getAttribute('href');
+  await look(page, text?.replace(/^\/en/, '') ?? '');
   await page.goto(`${app.url}${act}/publicite`);
   await page.getByLabel('Prénom et nom de l’auteur').fill('Siège 1 (fictif)');
   await page.getByLabel('Qualité').fill('président');

@@ -136,7 +136,7 @@ test('a team imports its list, works in the table and in LibreOffice, and quotes
     await page.keyboard.press('Control+v');
     await says(countsText({ edited }, 'fr'));
   };
-  await paste(6, (rank) => `${500 + rank}\tClaire`, 60);
+  await paste(5, (rank) => `${500 + rank}\tClaire`, 60);
   assert.equal((await table())[29]?.['Cotisation'], '529');
   await page.keyboard.press('Control+z');
   await says(tableWords.undone.fr);

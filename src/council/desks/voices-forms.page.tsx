@@ -56,7 +56,8 @@ export function memberTicks(lang: Lang, label: string, seats: readonly SeatNow[]
   );
   return [
     { kind: 'note', name: 'search', label, content: search },
-    { kind: 'ticks', name: 'seats', label, choices: seatChoices(seats, lang) },
+    // Released pages and programs send a range, such as 2-4.
+    { kind: 'ticks', name: 'seats', label, choices: seatChoices(seats, lang), keepsOthers: true },
   ];
 }
 

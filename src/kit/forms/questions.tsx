@@ -46,7 +46,8 @@ export type Question = {
       readonly prompt?: string | false;
     }
   /** One answer, or several, with every choice in view. */
-  | { readonly kind: 'radio' | 'ticks'; readonly choices: readonly Choice[] }
+  /** With `keepsOthers`, an answer that is no choice comes back as one more ticked box. */
+  | { readonly kind: 'radio' | 'ticks'; readonly choices: readonly Choice[]; readonly keepsOthers?: boolean }
   /** A `group` frames a few questions; a `section` is a titled part of a long form. */
   | { readonly kind: 'group' | 'section'; readonly questions: readonly Question[] }
   /** Repeats its questions, as `<name>-<rank>-<their name>`. */
@@ -182,7 +183,9 @@ function Control({ lang, state, question, prefix = '', conditions = [] }: Props)
         <BoxList
           {...field}
           type={question.kind === 'radio' ? 'radio' : 'checkbox'}
-          choices={marked(question.choices)}
+          choices={marked(
+            question.keepsOthers ? withOthers(question.choices, state.values[name]) : question.choices,
+          )}
         />
       );
     case 'tick': {
@@ -196,6 +199,11 @@ function Control({ lang, state, question, prefix = '', conditions = [] }: Props)
     default:
       return <TextField {...field} />;
   }
+}
+
+function withOthers(choices: readonly Choice[], answers = ''): Choice[] {
+  const others = answers.split('\n').filter((one) => one && !choices.some(({ value }) => value === one));
+  return [...choices, ...others.map((value) => ({ value, label: value }))];
 }
 
 function isDayOrBlank(text = ''): boolean {
