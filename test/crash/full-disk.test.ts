@@ -36,7 +36,7 @@ test('a first start on a small disk stops, says what it needs and leaves nothing
 });
 
 test('a server whose disk fills', async (t) => {
-  const disk = await smallDisk(t, 260);
+  const disk = await smallDisk(t, 300);
   if (!disk) return t.skip(noDisk);
   const dataFolder = disk.folder;
   const prepared = process.env['TOTEM_TEST_PREPARED'];

@@ -56,8 +56,8 @@ export const totalMeanings = {
     en: 'Amount owed once a report is accepted, whether or not it has been paid.',
   },
   paid: {
-    fr: 'Montant débité du compte, justifié par une référence bancaire.',
-    en: 'Amount debited from the account, confirmed by a bank reference.',
+    fr: 'Sorti du compte, référence bancaire à l’appui.',
+    en: 'Gone from the account, with a bank reference.',
   },
 } as const;
 
