@@ -304,8 +304,13 @@ test('a backup of the first release’s data restores at this version', async (t
     (await migrationFiles()).length,
   );
   const { rows } = await done(['verify'], at('later'), target.url);
-  // The upgrade adds the one entry that seals what it found.
-  assert.equal(Number(rows) - 1, snapshot.tables.find(({ name }) => name === 'journal.entry')?.rows.length);
+  // The upgrade only adds entries that seal what it found.
+  const sealing = await select(target.source, "select from journal.entry where event = 'records.sealed'");
+  assert.ok(sealing.length > 0);
+  assert.equal(
+    Number(rows) - sealing.length,
+    snapshot.tables.find(({ name }) => name === 'journal.entry')?.rows.length,
+  );
   assert.deepEqual(hashesIn(at('later/files')), hashesIn(at('released/files')));
 });
 

@@ -211,7 +211,7 @@ function WhatToCorrect({ visit, sitting }: Props): VNode {
       ))}
       <details>
         <summary>{w.correctAttendance}</summary>
-        <ul class="columns">
+        <ul class="row">
           {sitting.seats.map((seat) => (
             <li key={seat.id}>
               <a href={visit.href(`${base}/presences/${seat.number}`)}>{seatName(seat, lang)}</a>

@@ -13,9 +13,12 @@ export function repairSvg(bytes: Buffer): Buffer | null {
     return `<svg${missing.map(([name, uri]) => ` ${name}="${uri}"`).join('')}${tag.slice(4)}`;
   });
   for (let depth = 0; depth < 4; depth++) {
-    const defined = Map.groupBy(text.matchAll(/(--[\w-]{1,80})\s*:([^;}"'<]{1,100})/g), ([, name]) => name);
+    // No Map.groupBy: Node 20 lacks it, and the image process loads no polyfill.
+    const defined = new Map<string, Set<string>>();
+    for (const [, name = '', value = ''] of text.matchAll(/(--[\w-]{1,80})\s*:([^;}"'<]{1,100})/g))
+      defined.set(name, (defined.get(name) ?? new Set<string>()).add(value.trim()));
     text = text.replace(variable, (whole, name: string, fallback?: string) => {
-      const values = new Set(defined.get(name)?.map(([, , value = '']) => value.trim()));
+      const values = defined.get(name) ?? new Set<string>();
       // With several values, the right one depends on the element.
       return values.size > 1 ? whole : ([...values][0] ?? fallback?.trim() ?? whole);
     });
