@@ -233,7 +233,10 @@ test('CHP-10 without turnover excluding gross volume, 2024 leaves a company unde
   const rules = { ...edition('2024-next40-120'), tracks: edition('2024-next40-120').tracks.slice(1, 2) };
   const result = trace(rules, company(...accounts([100, 200, 400])));
   assert.equal(result.verdict, 'undecided');
-  assert.match(reasonText(result, 'en'), /Turnover excluding gross volume \(no data for the 2024 financial year\)/);
+  assert.match(
+    reasonText(result, 'en'),
+    /Turnover excluding gross volume \(no data for the 2024 financial year\)/,
+  );
   assert.equal(trackOf(rules, company(...accounts([100, 200, 400], 'net_turnover'))), 'next40-growth');
 });
 

@@ -209,7 +209,7 @@ function WhatToCorrect({ visit, sitting }: Props): VNode {
           </p>
         </div>
       ))}
-      <details>
+      <details class="stack">
         <summary>{w.correctAttendance}</summary>
         <ul class="row">
           {sitting.seats.map((seat) => (
