@@ -14,6 +14,7 @@ const site: Said = { fr: 'Site', en: 'Site' };
 /** The entries that the side menu can have, in order. One role gets seven at most, besides the first page and the settings. */
 export const sections = {
   directory: { group: territory, label: { fr: 'Annuaire', en: 'Directory' } },
+  community: { group: territory, label: { fr: 'Communauté', en: 'Community' } },
   figures: { group: territory, label: { fr: 'Chiffres clés', en: 'Key figures' } },
   reviews: { group: programme, label: { fr: 'Mes évaluations', en: 'My reviews' } },
   calls: { group: programme, label: { fr: 'Appels à candidatures', en: 'Calls for applications' } },
