@@ -16,6 +16,8 @@ const unsealed: Readonly<Record<string, string>> = {
   'an erasure removes it, and its hash would confirm a guess afterwards': `people.person people.public_role
     people.email_change people.outbox_message people.mailbox_request label.letter_signatory label.site_visit_names
     label.letter_invitation.recipient_email register.contact register.contact_undo register.note
+    people.unsubscribe_link people.unsubscription register.survey_invitation register.survey_link register.survey_answer
+    register.submission
     register.claim_contact register.claim_message label.reading_recipient
     council.member_precedence people.former_name`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':

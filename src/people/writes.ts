@@ -1,10 +1,11 @@
 import { sql } from 'kysely';
-import { newId } from '#kit/base/ids.ts';
+import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import type { PeopleTables } from './core/tables.ts';
+import { type BulkOrigin, mailboxHash, withUnsubscribeUrl } from './outbox/bulk.rules.ts';
 
 export { postponeHolders, replaceHolders } from './mandates/holders.writes.ts';
 export {
@@ -38,17 +39,52 @@ export async function addMessage(tx: Tx, message: Message, at: Date): Promise<st
 /** Several in one statement, each with its moment. */
 export async function addMessages(
   tx: Tx,
-  messages: readonly (Message & { readonly at: Date })[],
+  messages: readonly (Message & { readonly at: Date; readonly bulk?: boolean })[],
 ): Promise<string[]> {
   if (messages.length === 0) return [];
   const rows = messages.map((one) => ({ ...one, id: newId(one.at) }));
   await sql`
-    ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until, attempts, confidential)
-    select id, recipient, subject, body, 'waiting', at, at, "usefulUntil", 0, confidential is true from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
-      as given (id uuid, recipient text, subject text, body text, at timestamptz, "usefulUntil" timestamptz, confidential boolean)`.execute(
+    ${prepared} insert into people.outbox_message (id, recipient, subject, body, state, created_at, next_attempt_at, useful_until, attempts, confidential, bulk)
+    select id, recipient, subject, body, 'waiting', at, at, "usefulUntil", 0, confidential is true, bulk is true
+    from jsonb_to_recordset(${rowsAsJson(rows)}::jsonb)
+      as given (id uuid, recipient text, subject text, body text, at timestamptz, "usefulUntil" timestamptz, confidential boolean, bulk boolean)`.execute(
     tx,
   );
   return rows.map((one) => one.id);
+}
+
+/**
+ * Queues mail that its recipients did not ask for, each with its own link to unsubscribe. Answers the id of each message;
+ * one whose recipient has unsubscribed is not queued, and is absent.
+ */
+export async function addBulkMessages<Bulk extends Message>(
+  tx: Tx,
+  messages: readonly Bulk[],
+  origin: BulkOrigin,
+): Promise<Map<Bulk, string>> {
+  const all = messages.map((message) => ({
+    message,
+    mailbox: mailboxHash(message.recipient),
+    token: newSecret(),
+  }));
+  const { rows } = await sql<{ mailbox: string }>`select mailbox_hash as mailbox from people.unsubscription
+    where mailbox_hash = any(${all.map((one) => one.mailbox)}::text[])`.execute(tx);
+  const refusing = new Set(rows.map((row) => row.mailbox));
+  const sent = all.filter((one) => !refusing.has(one.mailbox));
+  const ids = await addMessages(
+    tx,
+    sent.map(({ message, token }) => ({
+      ...message,
+      body: withUnsubscribeUrl(message.body, token, origin),
+      at: origin.at,
+      bulk: true,
+    })),
+  );
+  await sql`insert into people.unsubscribe_link (token_hash, mailbox_hash, message_id)
+    select * from unnest(${sent.map((one) => sha256(one.token))}::text[], ${sent.map((one) => one.mailbox)}::text[], ${ids}::uuid[])`.execute(
+    tx,
+  );
+  return new Map(sent.map(({ message }, index) => [message, present(ids[index], 'a message has an id')]));
 }
 
 /**

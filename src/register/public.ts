@@ -92,6 +92,7 @@ export {
 } from './search/list.queries.ts';
 export { stemOf } from './search-index/french-stem.rules.ts';
 export { searchWords, wordsOf } from './search-index/words.rules.ts';
+export { type SurveyResults, surveyResults } from './survey/results.queries.ts';
 export { columnValues } from './table/rows.queries.ts';
 export { isClaimConfirmed } from './updates/claimants.queries.ts';
 export { findClaim } from './updates/corrections.queries.ts';

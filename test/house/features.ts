@@ -68,6 +68,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'table',
     'imports',
     'columns',
+    'survey',
     'profile',
     'download',
     'workspace',

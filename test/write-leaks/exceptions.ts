@@ -22,6 +22,7 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/cles-d-acces/defi': 'stores a random challenge for five minutes',
   '/convocations/:token/lecture': 'the secret link is the right',
   '/convocations/:token/reponse': 'the secret link is the right',
+  '/desabonnement/:token': 'the secret link is the right',
   '/installation/:token': 'the secret link is the right',
   '/lettres/:token': 'the secret link is the right',
   '/acteurs/:slug/correction/:token': 'the secret link is the right',

@@ -8,6 +8,8 @@ export interface Mail {
   readonly subject: string;
   readonly text: string;
   readonly html?: string;
+  /** For bulk mail: the address that unsubscribes the recipient in one click (RFC 8058). */
+  readonly unsubscribeUrl?: string;
 }
 
 export interface Mailer {
@@ -92,7 +94,7 @@ export function smtpMailer(
     });
   let transport = connect();
   return {
-    async send({ to, subject, text, html }) {
+    async send({ to, subject, text, html, unsubscribeUrl }) {
       if (!/^[^\s@<>,;"]+@[^\s@<>,;"]+$/.test(to)) throw new MailError('not one e-mail address', 'permanent');
       await transport
         .sendMail({
@@ -102,7 +104,14 @@ export function smtpMailer(
           text,
           html,
           // RFC 3834 §5: asks absence responders and the like not to answer.
-          headers: { 'Auto-Submitted': 'auto-generated' },
+          headers: {
+            'Auto-Submitted': 'auto-generated',
+            ...(unsubscribeUrl && {
+              // Prepared, so that the address stays on the header's first line.
+              'List-Unsubscribe': { prepared: true, value: `<${unsubscribeUrl}>` },
+              'List-Unsubscribe-Post': 'List-Unsubscribe=One-Click',
+            }),
+          },
         })
         .catch((error: SmtpError) => {
           if (error instanceof TokenError)

@@ -4,6 +4,7 @@ import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { MailError, type Mailer } from '#kit/context/mail.ts';
 import type { Log } from '#kit/ui/handle.ts';
+import { unsubscribeUrlIn } from './bulk.rules.ts';
 import { retryTime, withoutAddresses, withoutSecrets } from './delivery.rules.ts';
 import type { OutboxTables } from './tables.ts';
 
@@ -14,13 +15,14 @@ interface Claimed {
   readonly body: string;
   readonly attempts: number;
   readonly createdAt: Date;
+  readonly bulk: boolean;
 }
 
 /** At most so many messages a round, so that stopping the program never waits long. */
 const perRoundMax = 50;
 
 /**
- * Sends the messages that are due, oldest first, and answers how many left and how many will be tried again or abandoned.
+ * Sends the messages that are due, oldest first and bulk mail last, and answers how many left and how many will be tried again or abandoned.
  * Never twice: a message is claimed and committed before it is handed over (two processes skip each other's), outside any
  * transaction, because a slow mail server must not hold the database. If the program falls in between, the message stays
  * `sending`: whether it left is not known, and better one missing than two. Each failure is logged, without the message or its recipient.
@@ -82,6 +84,7 @@ async function claim(ctx: Ctx, log: Log): Promise<Claimed | null> {
           .select('id')
           .where('state', '=', 'waiting')
           .where('next_attempt_at', '<=', at)
+          .orderBy('bulk')
           .orderBy('created_at')
           .limit(1)
           .forUpdate()
@@ -92,7 +95,7 @@ async function claim(ctx: Ctx, log: Log): Promise<Claimed | null> {
       .set({ state: 'sending', attempts: sql`message.attempts + 1`, next_attempt_at: at })
       .whereRef('message.id', '=', 'due.id')
       .returning(['message.id', 'message.recipient', 'message.subject', 'message.body', 'message.attempts'])
-      .returning('message.created_at as createdAt')
+      .returning(['message.created_at as createdAt', 'message.bulk'])
       .executeTakeFirst();
     return ok(message ?? null);
   });
@@ -102,7 +105,12 @@ async function claim(ctx: Ctx, log: Log): Promise<Claimed | null> {
 /** Null when the mail server took the message. */
 async function hand(mailer: Mailer, message: Claimed): Promise<MailError | null> {
   try {
-    await mailer.send({ to: message.recipient, subject: message.subject, text: message.body });
+    await mailer.send({
+      to: message.recipient,
+      subject: message.subject,
+      text: message.body,
+      ...(message.bulk && { unsubscribeUrl: unsubscribeUrlIn(message.body) }),
+    });
     return null;
   } catch (error) {
     if (error instanceof MailError) return error;

@@ -7,7 +7,8 @@ import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import type { Gate } from '#kit/http/route.ts';
-import { addMessages } from '../writes.ts';
+import { addBulkMessages, addMessages } from '../writes.ts';
+import type { BulkOrigin } from './bulk.rules.ts';
 import type { mailingRefusals } from './mailing.messages.ts';
 import type { Mailing, MailingObstacle } from './mailing.rules.ts';
 
@@ -23,12 +24,14 @@ interface Request {
   readonly mailing: Mailing;
   readonly obstacle: MailingObstacle | null;
   readonly signature: string;
+  /** Set when the recipients may unsubscribe. */
+  readonly bulk: Omit<BulkOrigin, 'at'> | null;
 }
 
 /** Puts one message for each address in the outbox, and answers how many. */
 export async function sendMailing(
   ctx: Ctx,
-  { listPath, writers, mailing, obstacle, signature }: Request,
+  { listPath, writers, mailing, obstacle, signature, bulk }: Request,
   { form, once }: Sent,
 ): Promise<Result<number, Refusal>> {
   const reader = new FormReader(form);
@@ -50,11 +53,9 @@ export async function sendMailing(
       if (obstacle) return refuse({ field: null, code: obstacle });
       if (form.text('seen') !== mailing.version) return refuse({ field: null, code: 'RECIPIENTS_CHANGED' });
       const body = `${text}\n\n-- \n${signature}`;
-      await addMessages(
-        tx,
-        mailing.addresses.map((recipient) => ({ recipient, subject, body, at })),
-      );
-      return ok(mailing.addresses.length);
+      const messages = mailing.addresses.map((recipient) => ({ recipient, subject, body, at }));
+      if (bulk) return ok((await addBulkMessages(tx, messages, { ...bulk, at })).size);
+      return ok((await addMessages(tx, messages)).length);
     },
   });
 }

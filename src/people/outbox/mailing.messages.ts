@@ -49,3 +49,22 @@ export const mailingRefusals = {
   },
   ALREADY_DONE: { fr: 'Ce courriel est déjà envoyé.', en: 'This email has already been sent.' },
 } as const;
+
+export const unsubscribeWords = {
+  title: { fr: 'Se désabonner', en: 'Unsubscribe' },
+  lead: {
+    fr: 'Vous ne recevrez plus les enquêtes, les rappels ni les autres envois groupés de ce site.',
+    en: 'You will no longer get surveys, reminders or other mailings from this site.',
+  },
+  done: { fr: 'Désabonnement enregistré', en: 'You are unsubscribed' },
+  doneLead: {
+    fr: 'Ce site ne vous enverra plus d’envois groupés. Vous recevrez toujours les réponses à vos demandes.',
+    en: 'This site will send you no more mailings. You will still get replies to your own requests.',
+  },
+  subscribe: { fr: 'Se réabonner', en: 'Subscribe again' },
+  unknown: {
+    fr: 'Ce lien n’est plus valable. Utilisez celui du dernier courriel reçu.',
+    en: 'This link is no longer valid. Use the one in the latest email you received.',
+  },
+  excluded: { fr: 'adresse désabonnée', en: 'unsubscribed' },
+} as const;

@@ -1,26 +1,32 @@
 import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok } from '#kit/base/result.ts';
+import { scopeKindOf } from '#kit/context/scope.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import type { Visit } from '#kit/http/visit.ts';
+import type { Recipient } from '#kit/lists/list.ts';
 import { listWords } from '#kit/lists/messages.ts';
 import type { MailedList } from '#kit/lists/routes.ts';
 import { withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { addressesHiddenFromDemo } from '../core/demo.queries.ts';
-import { addressesOf } from '../core/persons.queries.ts';
 import { sendMailing, subjectMax, textMax } from './mailing.actions.ts';
-import { mailingRefusals, mailingWords } from './mailing.messages.ts';
+import { mailingRefusals, mailingWords, unsubscribeWords } from './mailing.messages.ts';
 import { type Mailing, mailingObstacle, mailingTo } from './mailing.rules.ts';
+import { signatureOf } from './signature.component.ts';
+import { unsubscribedAmong } from './unsubscribe.queries.ts';
 
 /** « Écrire à la sélection ». The form carries the list's query, never addresses: the list finds them again when it is sent. */
 export function mailingForm(list: MailedList): ActScreens {
+  // A territory's lists hold its contacts. The others hold people who must be told about their own role or application.
+  const isBulk = scopeKindOf(list.path) === 'territory';
   return actScreens({
     refusals: mailingRefusals,
     load: async (visit) => {
       const selection = await withSelection(visit);
       const audience = await list.audience(selection);
-      const mailing = mailingTo(audience.recipients, await addressesHiddenFromDemo(visit));
+      const recipients = isBulk ? await withoutUnsubscribed(visit, audience.recipients) : audience.recipients;
+      const mailing = mailingTo(recipients, await addressesHiddenFromDemo(visit));
       return {
         audience,
         mailing,
@@ -46,9 +52,10 @@ export function mailingForm(list: MailedList): ActScreens {
     },
     act: async (visit, { audience, mailing, obstacle }, sent) => {
       const signature = await signatureOf(visit);
+      const bulk = isBulk ? { publicUrl: visit.site.publicUrl, lang: visit.lang } : null;
       const done = await sendMailing(
         visit.ctx,
-        { listPath: list.path, writers: list.writers, mailing, obstacle, signature },
+        { listPath: list.path, writers: list.writers, mailing, obstacle, signature, bulk },
         sent,
       );
       if (!done.ok) return done;
@@ -58,14 +65,20 @@ export function mailingForm(list: MailedList): ActScreens {
   });
 }
 
-async function signatureOf({ ctx, viewer, lang }: Visit): Promise<string> {
-  const id = viewer.personId ?? '';
-  const address = (await addressesOf(ctx, [id])).get(id);
-  // An administrator's organisation is the instance itself, whose name means nothing to a recipient.
-  const organisation = viewer.acting?.role === 'administrator' ? null : viewer.acting?.organisationName;
-  return [viewer.name, organisation, address && mailingWords.replyTo[lang](address)]
-    .filter(Boolean)
-    .join('\n');
+async function withoutUnsubscribed(
+  { ctx, lang }: Visit,
+  recipients: readonly Recipient[],
+): Promise<Recipient[]> {
+  const refusing = await unsubscribedAmong(
+    ctx,
+    recipients.flatMap((one) => one.addresses),
+  );
+  return recipients.map((one) => {
+    const addresses = one.addresses.filter((address) => !refusing.has(address));
+    return addresses.length === 0 && one.addresses.length > 0
+      ? { ...one, excluded: unsubscribeWords.excluded[lang] }
+      : { ...one, addresses };
+  });
 }
 
 function Recipients({ lang, mailing }: { lang: Lang; mailing: Mailing }): VNode {

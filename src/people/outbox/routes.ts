@@ -6,11 +6,13 @@ import { discardForm, resendForm, showFailedMail } from './failures.page.tsx';
 import { mailingForm } from './mailing.page.tsx';
 import { showOutbox } from './outbox.page.tsx';
 import { outboxPermissions } from './permissions.ts';
+import { unsubscribeForm } from './unsubscribe.page.ts';
 
 const follow = those(outboxPermissions, 'mail.follow');
 
 export const outboxRoutes: readonly Route[] = [
   at('GET', '/boite-locale', everybody(), showOutbox),
+  ...form('/desabonnement/:token', everybody(), unsubscribeForm),
   at('GET', '/courriels', follow, showFailedMail),
   at('POST', '/courriels/renvoi', follow, resendForm.postOn(showFailedMail)),
   at('POST', '/courriels/:id/renvoi', follow, resendForm.postOn(showFailedMail)),

@@ -5,5 +5,6 @@ export type OutboxTables = {
   'people.outbox_message': PeopleTables['people.outbox_message'] & {
     failure: Failure | null;
     erased_at: Date | null;
+    bulk: boolean;
   };
 };

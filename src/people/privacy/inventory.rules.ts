@@ -11,6 +11,7 @@ export const keptKinds = [
   'label',
   'funding',
   'publishing',
+  'unsubscription',
   'journal',
 ] as const;
 export type ErasedKind = (typeof erasedKinds)[number];
@@ -114,6 +115,7 @@ const erasedReferences: readonly Reference[] = [
   }),
   // The text of a message may hold a link that still opens.
   erased('mail', 'people.outbox_message.recipient', 'action', 'own_rows', { omit: ['body'] }),
+  erased('mail', 'people.unsubscribe_link.mailbox_hash', 'delete', 'count'),
   erased('mail', 'people.mailbox_request.mailbox_hash', 'delete', 'rows'),
   erased('sign_in', 'people.sign_in_link_use.token_hash', 'delete', 'rows', {
     through: ['people.sign_in_link', 'token_hash', 'person_id'],
@@ -136,6 +138,17 @@ const erasedReferences: readonly Reference[] = [
   }),
   erased('outside', 'label.letter_invitation.recipient_email', { clear: 'recipient_email' }, 'rows'),
   erased('outside', 'register.claim_contact.email', 'delete', 'rows'),
+  // The figures of an answer are the company's, and stay.
+  erased('contact', 'register.survey_answer.id', { clear: 'name' }, 'withheld', {
+    through: ['register.survey_answer', 'id', 'email'],
+  }),
+  erased('contact', 'register.survey_answer.email', { clear: 'email' }, 'rows', {
+    omit: ['confidential', 'logo'],
+  }),
+  erased('contact', 'register.survey_invitation.contact_id', { clear: 'contact_id' }, 'rows', {
+    through: ['register.contact', 'id', 'email'],
+  }),
+  erased('contact', 'register.submission.email', 'delete', 'rows', { omit: ['undo'] }),
   erased('contact', 'register.note.contact_id', 'delete', 'rows', {
     through: ['register.contact', 'id', 'email'],
     omit: ['mandate_id'],
@@ -280,6 +293,7 @@ export const references: readonly Reference[] = [
   ...kept('funding', 'funding', 'rows', 'committee_member.person_id committee_revocation.person_id'),
   ...kept('funding', 'funding', 'count', 'entry.person_id approval.person_id bank_account.given_by'),
   ...publishing,
+  ...kept('unsubscription', 'people', 'rows', 'unsubscription.mailbox_hash'),
   // The export lists the journal's entries apart.
   ...kept('journal', 'journal', 'count', 'entry.author_id entry.mandate_id'),
 ];

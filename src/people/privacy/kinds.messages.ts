@@ -20,8 +20,8 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
     en: 'The name and address given for a letter of support, to review a draft application or to correct a profile, and the links received',
   },
   contact: {
-    fr: 'Les coordonnées enregistrées par l’équipe d’un territoire, et les notes liées à ce contact',
-    en: 'Contact details kept by a territory’s team, and the notes linked to that contact',
+    fr: 'Les coordonnées enregistrées par l’équipe d’un territoire, les notes liées à ce contact, ses demandes d’ajout à l’annuaire et son nom sur les réponses aux enquêtes',
+    en: 'Contact details kept by a territory’s team, the notes linked to that contact, their requests to join the directory and their name on survey answers',
   },
   mandates: { fr: 'Rôles', en: 'Roles' },
   council: {
@@ -31,6 +31,7 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   jury: { fr: 'Intérêts déclarés et évaluations du jury', en: 'Declared interests and jury reviews' },
   label: { fr: 'Candidatures, pièces et décisions', en: 'Applications, documents and decisions' },
   funding: { fr: 'Écritures comptables et paiements', en: 'Accounting entries and payments' },
+  unsubscription: { fr: 'Désabonnement', en: 'Unsubscription' },
   publishing: {
     fr: 'Contributions au registre et au site',
     en: 'Contributions to the directory and the site',
@@ -58,6 +59,10 @@ export const keptReasons: Readonly<Record<KeptKind, Said>> = {
   funding: {
     fr: 'Les documents comptables et leurs justificatifs sont conservés au moins dix ans (L123-22 du code de commerce ; RGPD, art. 17.3.b).',
     en: 'Accounting records and their supporting documents are kept for at least ten years (L123-22 code de commerce; GDPR art. 17(3)(b)).',
+  },
+  unsubscription: {
+    fr: 'L’empreinte d’une adresse désabonnée est conservée, pour qu’elle ne reçoive plus d’envois groupés (RGPD, art. 21).',
+    en: 'A checksum of an unsubscribed address is kept, so that it gets no more mailings (GDPR art. 21).',
   },
   publishing: {
     fr: 'Elles appartiennent à l’organisation qui les publie, dans sa mission d’intérêt public (RGPD, art. 17.3.b).',

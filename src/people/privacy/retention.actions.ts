@@ -56,6 +56,8 @@ export async function eraseExpiredMail(ctx: Ctx): Promise<number> {
       if (before !== null)
         await sql`delete from people.email_change where created_at < ${before}`.execute(tx);
       const count = before === null ? 0 : await eraseMessages(tx, sql`created_at < ${before}`, at);
+      await sql`delete from people.unsubscribe_link where message_id in (
+        select id from people.outbox_message where erased_at is not null)`.execute(tx);
       await eraseReaderNames(tx);
       return ok(count);
     },

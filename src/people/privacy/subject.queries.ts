@@ -24,6 +24,8 @@ const personColumns = sql`id, id as "personId", name, email, erased_at as "erase
 const addressRows = sql`(
   select id, recipient_email as email from label.letter_invitation
   union all select id, email from register.contact
+  union all select id, email from register.survey_answer
+  union all select id, email from register.submission
   union all select claim_id, email from register.claim_contact
   union all select id, lower(recipient) from people.outbox_message) as known`;
 

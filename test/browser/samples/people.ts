@@ -1,6 +1,7 @@
 import { exampleId } from '#kit/base/ids.ts';
 
 export const peopleSamples: Readonly<Record<string, string | null>> = {
+  '/desabonnement/:token': null,
   '/mon-compte/adresse/:token': null,
   // These need a passkey or a provider, which the example lacks.
   '/mon-compte/cles-d-acces/:id/nom': null,

@@ -1,0 +1,27 @@
+import { addressIn, type Lang, type Said } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { mailboxOf } from './mailbox.rules.ts';
+
+const footer: Said = {
+  fr: 'Pour ne plus recevoir ces envois groupés :',
+  en: 'To unsubscribe from these mailings:',
+};
+
+export interface BulkOrigin {
+  readonly publicUrl: string;
+  readonly lang: Lang;
+  readonly at: Date;
+}
+
+export function mailboxHash(address: string): string {
+  return sha256(mailboxOf(address));
+}
+
+/** The address is the text's last line, so it is erased whenever the text is. */
+export function withUnsubscribeUrl(body: string, token: string, { publicUrl, lang }: BulkOrigin): string {
+  return `${body}\n\n${footer[lang]}\n${publicUrl}${addressIn(lang, `/desabonnement/${token}`)}`;
+}
+
+export function unsubscribeUrlIn(body: string): string {
+  return body.slice(body.lastIndexOf('\n') + 1);
+}

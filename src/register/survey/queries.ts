@@ -1,0 +1,94 @@
+import { type RawBuilder, sql } from 'kysely';
+import { owned, type Reader } from '../core/territory.queries.ts';
+import type { StoredLogo } from '../logos/rules.ts';
+import type { Campaign, Values } from './questions.rules.ts';
+
+/** The latest year first. */
+export async function readCampaigns(ctx: Reader): Promise<Campaign[]> {
+  const { rows } =
+    await sql<Campaign>`select id, year, title, message, closes_on::text as "closesOn", questions
+    from register.campaign where ${owned(ctx)} order by year desc`.execute(ctx.db);
+  return rows;
+}
+
+/** The profile that stands for the invited one, after merges. */
+interface Invited {
+  readonly actorId: string;
+  readonly slug: string;
+  readonly actorName: string;
+  readonly isListed: boolean;
+}
+
+const invited = sql`a.id as "actorId", a.slug, a.name as "actorName", a.state = 'listed' as "isListed"`;
+
+/** Joins the invitation `i` to its profile `a`. An organisation that asked to leave the register is left out. */
+const withProfile: RawBuilder<unknown> = sql`join register.actor as origin on origin.id = i.actor_id
+  join register.actor as a on a.id = coalesce(origin.survivor_id, origin.id)
+    and (a.state = 'listed' or a.id not in (select actor_id from register.actor_left))`;
+
+export interface Invitation extends Invited {
+  readonly id: string;
+  readonly contactId: string | null;
+  readonly contactName: string | null;
+  readonly email: string | null;
+  readonly messageId: string | null;
+  readonly sentAt: Date | null;
+  readonly isRevoked: boolean;
+  /** Through any of the organisation's links. A refused answer does not count. */
+  readonly hasAnswered: boolean;
+}
+
+export async function readInvitations({ db }: Reader, campaignId: string): Promise<Invitation[]> {
+  const { rows } = await sql<Invitation>`
+    select i.id, ${invited}, c.id as "contactId", c.name as "contactName", c.email, i.message_id as "messageId",
+      i.sent_at as "sentAt", i.revoked_at is not null as "isRevoked",
+      bool_or(i.id in (select invitation_id from register.survey_answer where state in ('waiting', 'accepted')))
+        over (partition by a.id) as "hasAnswered"
+    from register.survey_invitation as i ${withProfile} left join register.contact as c on c.id = i.contact_id
+    where i.campaign_id = ${campaignId} order by a.sort_name, a.id, c.email, i.id`.execute(db);
+  return rows;
+}
+
+/** `replaced`: another answer of the same organisation is the one taken. */
+export type AnswerState = 'waiting' | 'accepted' | 'refused' | 'replaced';
+
+export interface Answer extends Invited {
+  readonly id: string;
+  readonly rank: number;
+  readonly name: string | null;
+  readonly email: string | null;
+  readonly answers: Values;
+  readonly confidential: Values;
+  readonly logo: StoredLogo | null;
+  readonly at: Date;
+  /** Of several answers that wait, or that were accepted before a merge, only the latest keeps that state. */
+  readonly state: AnswerState;
+  readonly decisionId: string | null;
+}
+
+/** By organisation, the latest first. */
+export async function readAnswers({ db }: Reader, campaignId: string): Promise<Answer[]> {
+  const { rows } = await sql<Answer>`
+    select r.id, r.rank::int, ${invited}, r.name, r.email, r.answers, r.confidential, r.logo, r.at, r.decision_id as "decisionId",
+      case when r.state = 'refused' or r.rank = max(r.rank) over (partition by a.id, r.state) then r.state else 'replaced' end as state
+    from register.survey_answer as r join register.survey_invitation as i on i.id = r.invitation_id ${withProfile}
+    where i.campaign_id = ${campaignId} order by a.sort_name, a.id, r.rank desc`.execute(db);
+  return rows;
+}
+
+/** Numbers of organisations, whatever the number of their contacts. */
+export interface Participation {
+  /** Those that were given a link which the team did not revoke, or that answered. */
+  readonly invited: number;
+  /** Those whose answer waits or is accepted. */
+  readonly answered: number;
+}
+
+export function participation(invitations: readonly Invitation[]): Participation {
+  const count = (keeps: (one: Invitation) => boolean): number =>
+    new Set(invitations.filter(keeps).map((one) => one.actorId)).size;
+  return {
+    invited: count((one) => one.hasAnswered || (one.sentAt !== null && !one.isRevoked)),
+    answered: count((one) => one.hasAnswered),
+  };
+}

@@ -1,0 +1,71 @@
+// What a survey asks, as fields: the profile, the year's figures and the team's own questions.
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { decimalEuros, formatAmount, readAmount } from '#kit/base/money.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { fieldRefusals } from '#kit/forms/messages.ts';
+import { ownField } from '../fields/describe.rules.ts';
+import type { CellValue, Field, OwnChoice } from '../fields/field.rules.ts';
+import type { FieldType } from '../model/shipped-fields.rules.ts';
+import { headcountField } from '../table/columns.rules.ts';
+
+export type Values = Readonly<Record<string, CellValue>>;
+
+export interface OwnQuestion {
+  /** `question_3` for the third row of the campaign's form. */
+  readonly key: string;
+  readonly label: string;
+  readonly type: FieldType;
+  readonly choices: readonly OwnChoice[];
+  /** The key of the own column that an accepted answer fills. */
+  readonly column: string | null;
+}
+
+export interface Campaign {
+  readonly id: string;
+  readonly year: number;
+  readonly title: string;
+  readonly message: string;
+  /** The last day on which its links open. */
+  readonly closesOn: string;
+  readonly questions: readonly OwnQuestion[];
+}
+
+export function isAmount(key: string): boolean {
+  return key === 'turnover' || key === 'raised';
+}
+
+/** Its value is in cents. */
+function amountField(key: string, label: Said): Field {
+  return {
+    ...ownField({ key, label, type: 'number', choices: [], public: true }),
+    parse: (text) => {
+      const read = readAmount(text);
+      if (read.ok) return ok(read.value?.toString() ?? null);
+      return refuse(...read.refusals.map((code) => ({ code, message: fieldRefusals[code] })));
+    },
+    show: (value) => (value === null ? '' : decimalEuros(BigInt(String(value))).replace(/\.00$/, '')),
+  };
+}
+
+export function figureFields({ year }: Campaign): Field[] {
+  return [
+    { ...headcountField(year), key: 'headcount' },
+    amountField('turnover', { fr: `Chiffre d’affaires ${year} (€)`, en: `Turnover ${year} (€)` }),
+    amountField('raised', { fr: `Fonds levés en ${year} (€)`, en: `Funds raised in ${year} (€)` }),
+  ];
+}
+
+export function questionFields({ questions }: Campaign): Field[] {
+  return questions.map((one) => ownField({ ...one, label: { fr: one.label, en: one.label }, public: false }));
+}
+
+/** Those that a company may mark confidential, and that the results hold. */
+export function surveyFields(campaign: Campaign): Field[] {
+  return [...figureFields(campaign), ...questionFields(campaign)];
+}
+
+export function valueText(field: Field, value: CellValue, lang: Lang): string {
+  return value !== null && isAmount(field.key)
+    ? formatAmount(BigInt(String(value)), lang)
+    : field.show(value, lang);
+}

@@ -1,0 +1,56 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import type { FieldChoice } from '../fields/field.rules.ts';
+import type { FieldType } from '../model/shipped-fields.rules.ts';
+import { type Participation, participation, readAnswers, readCampaigns, readInvitations } from './queries.ts';
+import { isAmount, surveyFields } from './questions.rules.ts';
+
+interface SurveyValue {
+  readonly actorId: string;
+  /** An amount in cents, a number such as "-1234.5", "yes" or "no", a date, a text, or the codes of choices. */
+  readonly value: string | readonly string[];
+  readonly confidential: boolean;
+}
+
+interface SurveyQuestion {
+  /** `headcount`, `turnover`, `raised`, then the team's own questions, from `question_1`. */
+  readonly key: string;
+  readonly label: Said;
+  readonly type: FieldType | 'amount';
+  readonly choices: readonly FieldChoice[];
+  /** One for each organisation whose accepted answer gives a value. */
+  readonly answers: readonly SurveyValue[];
+}
+
+export interface SurveyResults extends Participation {
+  readonly campaignId: string;
+  readonly title: string;
+  readonly closesOn: string;
+  /** The organisations that have an accepted answer. */
+  readonly accepted: number;
+  readonly questions: readonly SurveyQuestion[];
+}
+
+/** The territory's survey about this year; null without one. It holds confidential values: the caller applies the secrecy rules. */
+export async function surveyResults(ctx: Reader, year: number): Promise<SurveyResults | null> {
+  const campaign = (await readCampaigns(ctx)).find((one) => one.year === year);
+  if (!campaign) return null;
+  const accepted = (await readAnswers(ctx, campaign.id)).filter((one) => one.state === 'accepted');
+  return {
+    campaignId: campaign.id,
+    title: campaign.title,
+    closesOn: campaign.closesOn,
+    ...participation(await readInvitations(ctx, campaign.id)),
+    accepted: accepted.length,
+    questions: surveyFields(campaign).map(({ key, label, type, choices }) => ({
+      key,
+      label,
+      type: isAmount(key) ? 'amount' : type,
+      choices,
+      answers: accepted.flatMap(({ actorId, answers, confidential }) => {
+        const value = confidential[key] ?? answers[key] ?? null;
+        return value === null ? [] : [{ actorId, value, confidential: key in confidential }];
+      }),
+    })),
+  };
+}
