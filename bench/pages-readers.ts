@@ -51,6 +51,8 @@ const notPages = [
   '/conseil/seances/:slug/preparation/points/:id/pieces/:piece',
   '/conseil/seances/:slug/points/:rank/pieces/:id',
   '/financements/dossiers/:id/pieces/:piece',
+  '/financements/dossiers/:id/documents/:piece/pdf',
+  '/financements/dossiers/:id/documents/:piece/docx',
   '/financements/nature/pieces/:id',
 ];
 

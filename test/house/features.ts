@@ -156,6 +156,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'committee',
     'envelopes',
     'payments',
+    'agreements',
     'awards',
     'in-kind',
     'exports',

@@ -130,7 +130,13 @@ const races: Record<string, (ctx: Ctx, ids: Ids, url: string) => Promise<void>> 
       ),
     );
     const refusals = done.flatMap((one) => (one.ok ? [] : one.refusals.map(({ code }) => code)));
-    assert.deepEqual(refusals.sort(), ['NOT_NOW', 'NOT_NOW', 'NOT_NOW', 'OVER_ENVELOPE', 'OVER_ENVELOPE']);
+    assert.deepEqual(refusals.sort(), [
+      'OVER_ENVELOPE',
+      'OVER_ENVELOPE',
+      'WAS_AWARDED',
+      'WAS_AWARDED',
+      'WAS_AWARDED',
+    ]);
     const id = seen[0]?.call.envelope.id ?? '';
     assert.equal((await balancesOn(ctx, [id], hand.today))(id).committed, 90_000_000n);
   },

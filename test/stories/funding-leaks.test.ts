@@ -82,7 +82,7 @@ story('on a public award each step is its owner’s alone, and so are the receip
     for (const { by, noun } of Object.values(steps)) {
       const isTheirs = who === (by === 'manager' ? 'fund-manager' : 'beneficiary-1');
       assert.equal(
-        (await visitor.post(`${file}/${noun}`, {})).status,
+        (await visitor.post(`${file}/${noun}`, { template: 'none' })).status,
         isTheirs ? 422 : 403,
         `${who} ${noun}`,
       );

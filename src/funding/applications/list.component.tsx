@@ -12,8 +12,9 @@ import { callWords } from '../calls/messages.ts';
 import { reminderWords } from '../core/mail.messages.ts';
 import { fundingWords, totalNames } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
-import { awardTotals, stateOf, waitingReport } from '../model/application-state.rules.ts';
+import { awardTotals, isOpenTo, stateOf, waitingReport } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
+import { copyState } from '../model/signed-copy.rules.ts';
 import { duesOf } from './deadlines.rules.ts';
 import { expectedWords, stateNames } from './messages.ts';
 
@@ -74,6 +75,12 @@ export function expectedNow(application: Application, today: string, lang: Lang)
     ...dues.filter((one) => one.of === 'late'),
     ...when(state === 'filed', 'manager', 'examine'),
     ...when(state === 'proposed', 'manager', 'decide'),
+    ...when(isOpenTo(application, 'reviewCopy'), 'manager', 'reviewCopy'),
+    ...when(
+      state === 'running' && copyState(application.signedCopies) === 'rejected',
+      'applicant',
+      'sendCopy',
+    ),
     ...when(state !== 'cancelled' && waitingReport(application) !== null, 'manager', 'review'),
     ...when(payable > paid, 'manager', 'pay', payable - paid),
     ...when(state === 'awarded' && dues.length === 0, 'applicant', 'agree'),

@@ -125,6 +125,14 @@ export const expectedWords = {
     fr: 'Le bénéficiaire doit accepter l’attribution.',
     en: 'The beneficiary has to accept the award.',
   },
+  reviewCopy: {
+    fr: 'Le gestionnaire vérifie la convention signée.',
+    en: 'The manager is checking the signed agreement.',
+  },
+  sendCopy: {
+    fr: 'La convention signée a été refusée. Le bénéficiaire doit en envoyer un nouvel exemplaire.',
+    en: 'The signed agreement was rejected. The beneficiary has to send a new copy.',
+  },
   review: { fr: 'Le gestionnaire examine un rapport.', en: 'The manager is reviewing a report.' },
   pay: { fr: 'Montant à payer : {amount}.', en: 'Amount to pay: {amount}.' },
   repay: {
@@ -139,6 +147,10 @@ export const stepTitles = {
   refuse: { fr: 'Refuser la demande', en: 'Refuse the application' },
   withdraw: { fr: 'Retirer la demande', en: 'Withdraw the application' },
   agree: { fr: 'Accepter l’attribution', en: 'Accept the award' },
+  sendCopy: { fr: 'Envoyer un nouvel exemplaire signé', en: 'Send a new signed copy' },
+  reviewCopy: { fr: 'Vérifier la convention signée', en: 'Check the signed agreement' },
+  reopenCopy: { fr: 'Annuler la vérification', en: 'Undo the check' },
+  reissue: { fr: 'Rééditer les documents', en: 'Reissue the documents' },
   report: { fr: 'Remettre un rapport', en: 'Submit a report' },
   changeAccount: { fr: 'Changer de compte bancaire', en: 'Change bank account' },
   review: { fr: 'Examiner le rapport', en: 'Review the report' },
@@ -167,6 +179,22 @@ export const stepLeads = {
   agree: {
     fr: 'Relisez les conditions, puis indiquez le compte à créditer.',
     en: 'Read the terms, then enter the bank account to be paid.',
+  },
+  sendCopy: {
+    fr: 'Cet exemplaire remplace le précédent. Le gestionnaire le vérifie avant tout paiement.',
+    en: 'This copy replaces the previous one. The manager checks it before any payment.',
+  },
+  reviewCopy: {
+    fr: 'Vérifiez que la convention est complète et signée. Aucun paiement n’est possible avant son acceptation.',
+    en: 'Check that the agreement is complete and signed. No payment is possible until you accept it.',
+  },
+  reopenCopy: {
+    fr: 'La convention signée sera de nouveau à vérifier. C’est possible tant que rien n’a été payé.',
+    en: 'The signed agreement will have to be checked again. You can do this until something is paid.',
+  },
+  reissue: {
+    fr: 'Une nouvelle lettre est créée, ainsi qu’une nouvelle convention si l’aide reste à accepter. Les versions précédentes sont conservées et le demandeur est prévenu.',
+    en: 'This creates a new letter, and a new agreement if the award has yet to be accepted. Earlier versions are kept and the applicant is notified.',
   },
   report: {
     fr: 'Une tranche est payée après acceptation du rapport. Les chiffres du rapport seront publiés, mais pas son texte ni ses justificatifs.',

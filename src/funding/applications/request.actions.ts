@@ -13,7 +13,7 @@ import { fundingPermissions } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { readRequest, readTerms } from './forms.rules.ts';
 import { tell } from './notify.actions.ts';
-import { type StepScene, stepAction } from './step.actions.ts';
+import { type StepResult, type StepScene, stepAction } from './step.actions.ts';
 
 /** Files an application for the organisation that the person acts for. Answers its id. */
 export async function fileApplication(
@@ -61,7 +61,9 @@ export async function fileApplication(
 }
 
 /** Finds an application eligible and proposes its terms. Other terms are another version, on which no vote was taken yet. */
-export const proposeTerms = stepAction('propose', async ({ hand, form, application, awards, row }) => {
+export const proposeTerms = stepAction('propose', planTerms);
+
+export async function planTerms({ hand, form, application, awards, row }: StepScene): Promise<StepResult> {
   const terms = readTerms(form, application, await awards(), hand.today);
   if (!terms.ok) return terms;
   const { tranches, partners, pariPassu, finalReportOn, ...same } = terms.value;
@@ -87,14 +89,14 @@ export const proposeTerms = stepAction('propose', async ({ hand, form, applicati
       partner: partners.map(ranked),
     },
   });
-});
+}
 
-/** With its reasons, which the applicant reads. */
-export const refuseApplication = stepAction('refuse', (scene) => end(scene, 'refused'));
+export const withdrawApplication = stepAction('withdraw', (scene) => planEnd(scene, 'withdrawn'));
 
-export const withdrawApplication = stepAction('withdraw', (scene) => end(scene, 'withdrawn'));
-
-async function end({ form, row }: StepScene, outcome: 'refused' | 'withdrawn') {
+export async function planEnd(
+  { form, row }: StepScene,
+  outcome: 'refused' | 'withdrawn',
+): Promise<StepResult> {
   const read = new FormReader(form);
   const typed = read.result({
     act: outcome === 'refused' ? read.text('act') : null,

@@ -12,7 +12,7 @@ import type { FundingTables } from '../model/tables.ts';
 
 type Sequel = Pick<
   Application,
-  'proposal' | 'decision' | 'agreedOn' | 'accounts' | 'reports' | 'valuations' | 'entries'
+  'proposal' | 'decision' | 'agreedOn' | 'signedCopies' | 'accounts' | 'reports' | 'valuations' | 'entries'
 >;
 
 const one = (query: string) => `(select to_json(one) from (${query}) as one)`;
@@ -26,6 +26,9 @@ const columns = sql.raw(`
     from funding.proposal ${its} order by version desc limit 1`)} as proposal,
   ${one(`select on_day as day, outcome, act, reasons, vote from funding.decision ${its}`)} as decision,
   (select on_day from funding.agreement ${its}) as "agreedOn",
+  ${all(`select number, on_day as day,
+      ${all(`select outcome, reasons, on_day as day from funding.signed_copy_review ${its} and number = copy.number order by rank`)} as reviews
+    from funding.signed_copy as copy ${its} order by number`)} as "signedCopies",
   ${all(`select on_day as day, id, iban, given_by as "givenBy" from funding.bank_account ${its} order by seq`)} as accounts,
   ${all(`select on_day as day, cents, method from funding.valuation ${its} order by on_day, seq`)} as valuations,
   ${all(`select id, kind, said, results, on_day as day, tranche_id as "trancheId", spent_cents as "spentCents",

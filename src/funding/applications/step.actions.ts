@@ -63,20 +63,26 @@ interface StepDone extends Decided {
   readonly slot?: string;
 }
 
+export type StepResult = Result<StepDone, Objection<FundingRefusal>>;
+
+/** A manager who comes second is told that the application is decided. */
+export function whyClosed({ decision }: Application, step: Step): Objection<FundingRefusal> {
+  if (!decision || !['propose', 'award', 'refuse'].includes(step)) return { field: null, code: 'NOT_NOW' };
+  const codes = { awarded: 'WAS_AWARDED', refused: 'WAS_REFUSED', withdrawn: 'WAS_WITHDRAWN' } as const;
+  return { field: null, code: codes[decision.outcome], day: decision.day };
+}
+
 export type StepAction = ReturnType<typeof stepAction>;
 
 /** A verb of the table of steps: who may, from which state, its files, its entries and its message are seen to here, once. */
-export function stepAction(
-  step: Step,
-  work: (scene: StepScene) => Promise<Result<StepDone, Objection<FundingRefusal>>>,
-) {
+export function stepAction(step: Step, work: (scene: StepScene) => Promise<StepResult>) {
   return async (hand: ActionContext, seen: Application, sent: Sent) => {
     stopUnlessMayTake(hand, seen, step);
     // Before the rows that name them, so that no row ever lacks its file.
     for (const file of sent.files)
       await hand.ctx.files.put(file.sha256, await file.open(), mediaTypes[file.type]);
     return enqueueForApplication<FundingRefusal>(hand, seen, sent, async (held) => {
-      if (!isOpenTo(held.application, step)) return refuse({ field: null, code: 'NOT_NOW' });
+      if (!isOpenTo(held.application, step)) return refuse(whyClosed(held.application, step));
       const at = hand.ctx.now();
       const row = { application_id: seen.id, on_day: hand.today, at };
       const done = await work({ ...sent, ...held, hand, row });

@@ -2,8 +2,12 @@ import { newId } from '#kit/base/ids.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { assert, ok, present } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import type { DocumentOptions } from '../agreements/content.actions.ts';
+import { decisionDocuments, readDocumentOptions } from '../agreements/documents.actions.ts';
+import { stepWithCopy } from '../agreements/signed-copy.actions.ts';
 import { acceptBy } from '../applications/deadlines.rules.ts';
-import { type StepScene, stepAction } from '../applications/step.actions.ts';
+import { planEnd } from '../applications/request.actions.ts';
+import { type StepResult, type StepScene, stepAction } from '../applications/step.actions.ts';
 import { ceilingsPassed, reachesThreshold } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
@@ -12,8 +16,35 @@ import { isAward } from '../model/application.rules.ts';
 import { unclaimedTranches } from '../model/application-state.rules.ts';
 import { readIban } from '../model/identifiers.rules.ts';
 
+export const awardApplication = stepAction('award', async (scene) => {
+  const options = await readDocumentOptions(scene, 'award');
+  return options.ok ? planAward(scene, options.value) : options;
+});
+
+export const refuseApplication = stepAction('refuse', async (scene) => {
+  const options = await readDocumentOptions(scene, 'refusal');
+  return options.ok ? planRefusal(scene, options.value) : options;
+});
+
+/** With its reasons and its letter, which the applicant reads. */
+export async function planRefusal(scene: StepScene, options: DocumentOptions): Promise<StepResult> {
+  const { application, form, row } = scene;
+  const ended = await planEnd(scene, 'refused');
+  if (!ended.ok) return ended;
+  const decision = {
+    outcome: 'refused',
+    act: form.text('act'),
+    reasons: form.text('reasons'),
+    vote: null,
+    day: row.on_day,
+  } as const;
+  const document = decisionDocuments(row, { ...application, decision }, options);
+  return ok({ ...ended.value, rows: { ...ended.value.rows, document } });
+}
+
 /** Awards the terms that were read, on the committee's vote where the call wants one, and commits every tranche or none. */
-export const awardApplication = stepAction('award', async ({ hand, db, form, application, awards, row }) => {
+export async function planAward(scene: StepScene, options: DocumentOptions): Promise<StepResult> {
+  const { hand, db, form, application, awards, row } = scene;
   const { call } = application;
   const proposal = present(application.proposal, 'a proposed application has terms');
   const read = new FormReader<FundingRefusal>(form);
@@ -33,10 +64,14 @@ export const awardApplication = stepAction('award', async ({ hand, db, form, app
     proposal_id: proposal.id,
     vote: vote && JSON.stringify(vote),
   };
-  const day = acceptBy({ ...application, decision: { ...typed.value, vote, day: hand.today } });
+  const award = { ...application, decision: { ...typed.value, vote, day: hand.today } };
+  const day = acceptBy(award);
   return ok({
     event: 'application.awarded',
-    rows: { decision: [{ ...row, ...typed.value, ...terms }] },
+    rows: {
+      decision: [{ ...row, ...typed.value, ...terms }],
+      document: decisionDocuments(row, award, options),
+    },
     postings: proposal.tranches.map(({ id, cents }) => ({
       kind: 'commitment',
       trancheId: id,
@@ -49,10 +84,10 @@ export const awardApplication = stepAction('award', async ({ hand, db, form, app
       ...(day ? { says: mailWords.awardedUntil, day } : { says: mailWords.awarded }),
     },
   });
-});
+}
 
 /** The laureate accepts in time, says where to pay, and joins the signed agreement where the law wants one. */
-export const acceptAward = stepAction('agree', async (scene) => {
+export const acceptAward = stepWithCopy('agree', async (scene, fault) => {
   const { hand, form, files, application, awards, row } = scene;
   assert(isAward(application), 'only an award is accepted');
   const read = new FormReader<FundingRefusal>(form);
@@ -60,14 +95,19 @@ export const acceptAward = stepAction('agree', async (scene) => {
   if (day !== null && hand.today > day) read.object(null, 'TOO_LATE', { day });
   const iban = readIban(read);
   if (!read.has('attests')) read.object('attests', 'NOT_ATTESTED');
+  if (fault) read.object(fault.field, fault.code, fault);
   if (files.length === 0 && reachesThreshold(application, await awards()))
     read.object('files', 'AGREEMENT_REQUIRED', { limit: BigInt(application.call.rules.threshold.cents) });
   const typed = read.result(iban);
   if (!typed.ok) return typed;
   return ok({
     event: 'award.accepted',
-    rows: { agreement: [row], bank_account: [accountRow(scene, iban)] },
-    news: { to: ['manager'], says: mailWords.agreed },
+    rows: {
+      agreement: [row],
+      signed_copy: files.length > 0 ? [{ ...row, number: 1 }] : [],
+      bank_account: [accountRow(scene, iban)],
+    },
+    news: { to: ['manager'], says: files.length > 0 ? mailWords.agreedWithCopy : mailWords.agreed },
   });
 });
 

@@ -1,9 +1,12 @@
+import type { VNode } from 'preact';
 import { pieceStream, piecesOf } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { mediaTypes } from '#kit/files/file-types.ts';
+import { download } from '#kit/http/answers.ts';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -12,6 +15,8 @@ import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
+import { Documents, SignedCopies, StepLink } from '../agreements/documents.component.tsx';
+import { documentFile, documentsOf } from '../agreements/queries.ts';
 import { hasLapsed } from '../applications/deadlines.rules.ts';
 import { expectedNow, Pieces, type Reading, StateBadge } from '../applications/list.component.tsx';
 import { applicationWords, stepTitles } from '../applications/messages.ts';
@@ -33,6 +38,7 @@ import {
   steps,
 } from '../model/application-state.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
+import type { DocumentFormat } from '../model/document.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import {
   applicationPath,
@@ -50,6 +56,7 @@ import {
   oversees,
   withAnyMandate,
 } from '../model/rights.rules.ts';
+import { copySlot, copyState } from '../model/signed-copy.rules.ts';
 import { awardObstacle } from './obstacles.queries.ts';
 import { Reports, RequestFacts, Terms } from './summary.component.tsx';
 
@@ -92,6 +99,7 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
   const w = inLang(applicationWords, lang);
   const { vote } = decision;
   const account = application.accounts.at(-1);
+  const copies = application.signedCopies.length;
   return (
     <section id="decision">
       <h2>{w.decision}</h2>
@@ -118,8 +126,23 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
         {agreedOn && <Fact term={w.agreedOn}>{formatPartialDate(agreedOn, lang)}</Fact>}
         {account && reader !== 'public' && <Fact term="IBAN">{formatIban(account.iban)}</Fact>}
       </dl>
-      <Pieces {...reading} slot="agree" />
+      {(reader === 'public' || copies === 0) && <Pieces {...reading} slot={copySlot(copies || 1)} />}
     </section>
+  );
+}
+
+/** The documents of a decision and the signed copies, which are not public. */
+async function decisionFiles(reading: Reading): Promise<VNode | null> {
+  const { visit, application, reader } = reading;
+  if (reader === 'public' || !application.decision?.act) return null;
+  return (
+    <>
+      <Documents {...reading} documents={await documentsOf(visit.ctx, application.id)} />
+      <StepLink {...reading} step="reissue" />
+      <SignedCopies {...reading} />
+      <StepLink {...reading} step="sendCopy" />
+      <StepLink {...reading} step="reopenCopy" />
+    </>
   );
 }
 
@@ -179,6 +202,7 @@ export const showApplication: Screen = async (visit) => {
         {award && <AwardThread visit={visit} award={award} />}
         {(award || reader === 'overseer') && <Terms {...reading} />}
         <DecisionFacts {...reading} linksMinutes={await mayReadMinutes(reading)} />
+        {await decisionFiles(reading)}
         {application.agreedOn && (
           <Reports
             {...reading}
@@ -225,6 +249,10 @@ function actionsOf({ visit, application, reader }: Reading, isAwardable: boolean
   const blocked: Partial<Record<Step, boolean>> = {
     award: !isAwardable,
     agree: hasLapsed(application, hand.today),
+    // Corrections are linked beside what they correct.
+    sendCopy: copyState(application.signedCopies) !== 'rejected',
+    reopenCopy: true,
+    reissue: true,
   };
   const w = inLang(applicationWords, visit.lang);
   const { call, id } = application;
@@ -245,6 +273,24 @@ function actionsOf({ visit, application, reader }: Reading, isAwardable: boolean
         label: stepTitles[step][visit.lang],
       })),
   ];
+}
+
+const fileNames = {
+  award_letter: 'lettre-attribution',
+  refusal_letter: 'lettre-refus',
+  agreement: 'convention',
+  amendment: 'avenant',
+};
+
+/** GET /financements/dossiers/:id/documents/:piece/pdf, or /docx */
+export function downloadDocument(format: DocumentFormat): Screen {
+  return async (visit) => {
+    const { application, reader } = await readingOf(visit);
+    const documents = reader === 'public' ? [] : await documentsOf(visit.ctx, application.id);
+    const { id, kind, number, day } = found(documents.find((one) => one.id === visit.params['piece']));
+    const name = [fileNames[kind], number, day, application.id.slice(-6)].filter(Boolean).join('-');
+    return download(await documentFile(visit.ctx, id, format), `${name}.${format}`, mediaTypes[format]);
+  };
 }
 
 /** GET /financements/dossiers/:id/pieces/:piece: an agreement or a receipt. */

@@ -1,8 +1,9 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { type Step, steps } from '../model/application-state.rules.ts';
+import { documentFormats } from '../model/document.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { downloadPiece, showApplication } from './detail.page.tsx';
+import { downloadDocument, downloadPiece, showApplication } from './detail.page.tsx';
 import { stepForms } from './steps.page.tsx';
 
 const steady = { steady: true } as const;
@@ -15,6 +16,9 @@ const gates = {
 export const awardRoutes: readonly Route[] = [
   at('GET', '/financements/dossiers/:id', everybody(), showApplication, steady),
   at('GET', '/financements/dossiers/:id/pieces/:piece', concerned, downloadPiece),
+  ...documentFormats.map((format) =>
+    at('GET', `/financements/dossiers/:id/documents/:piece/${format}`, concerned, downloadDocument(format)),
+  ),
   ...(Object.keys(steps) as Step[]).flatMap((step) =>
     form(`/financements/dossiers/:id/${steps[step].noun}`, gates[steps[step].by], stepForms[step]),
   ),

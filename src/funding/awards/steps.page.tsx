@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
@@ -5,10 +6,16 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
+import { reissueDocuments } from '../agreements/documents.actions.ts';
+import { Documents, documentQuestions, SignedCopies } from '../agreements/documents.component.tsx';
+import { agreementWords } from '../agreements/messages.ts';
+import { documentsOf, type IssuedDocument, offeredTemplates } from '../agreements/queries.ts';
+import { reopenCopy, reviewCopy, sendCopy } from '../agreements/signed-copy.actions.ts';
+import type { LetterTemplate } from '../agreements/template.rules.ts';
 import { payableOnCosts, reportKinds, returnKinds } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, reportNames, stepLeads, stepTitles, stepWords } from '../applications/messages.ts';
-import { proposeTerms, refuseApplication, withdrawApplication } from '../applications/request.actions.ts';
+import { proposeTerms, withdrawApplication } from '../applications/request.actions.ts';
 import type { StepAction } from '../applications/step.actions.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords, demandNames } from '../calls/messages.ts';
@@ -28,7 +35,14 @@ import {
 import { applicationPath } from '../model/paths.rules.ts';
 import { measures, measuresOf } from '../model/results.rules.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
-import { acceptAward, awardApplication, changeAccount, decommitAward } from './award.actions.ts';
+import { copyVersion } from '../model/signed-copy.rules.ts';
+import {
+  acceptAward,
+  awardApplication,
+  changeAccount,
+  decommitAward,
+  refuseApplication,
+} from './award.actions.ts';
 import { readingOf } from './detail.page.tsx';
 import { recordReturn, valueHolding } from './investment.actions.ts';
 import { fileReport, reviewReport } from './reports.actions.ts';
@@ -213,18 +227,61 @@ const files = {
   allowed: ['pdf', 'png', 'jpeg', 'xlsx', 'ods', 'csv'],
 } as const;
 
+/** What the forms that issue or show documents need as well. */
+interface StepReading extends Reading {
+  readonly templates: readonly LetterTemplate[];
+  readonly documents: readonly IssuedDocument[];
+}
+
+const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
+const signingSteps: readonly Step[] = ['agree', 'sendCopy', 'reviewCopy'];
+
+function copyContext(reading: StepReading): VNode {
+  return (
+    <>
+      <SignedCopies {...reading} />
+      {reading.documents.length > 0 && <Documents {...reading} />}
+    </>
+  );
+}
+
+function copyReviewForm(reading: StepReading): StepPage {
+  const { lang } = reading.visit;
+  const w = inLang(agreementWords, lang);
+  return {
+    before: copyContext(reading),
+    hidden: { seen: copyVersion(reading.application.signedCopies) },
+    button: stepWords.conclude[lang],
+    questions: [
+      { kind: 'radio', name: 'outcome', label: w.outcome, choices: choicesOf(w, ['accepted', 'rejected']) },
+      {
+        kind: 'long',
+        name: 'reasons',
+        label: w.rejectionReason,
+        hint: w.reasonHint,
+        when: { name: 'outcome', is: ['rejected'] },
+      },
+    ],
+  };
+}
+
 function stepForm(
   step: Step,
   action: StepAction,
-  own: (reading: Reading, words: ReturnType<typeof wordsIn>) => StepPage,
+  own: (reading: StepReading, words: ReturnType<typeof wordsIn>) => StepPage,
 ): ActScreens {
   return actScreens({
     refusals: fundingRefusals,
-    ...((step === 'agree' || step === 'report') && { files }),
+    ...((step === 'agree' || step === 'sendCopy' || step === 'report') && { files }),
     load: async (visit) => {
       const reading = await readingOf(visit);
-      stopUnlessMayTake(actionContextOf(visit), reading.application, step);
-      return reading;
+      const hand = actionContextOf(visit);
+      stopUnlessMayTake(hand, reading.application, step);
+      return {
+        ...reading,
+        templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
+        documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
+      };
     },
     page: ({ lang }, reading) => {
       const { application, visit, reader } = reading;
@@ -250,13 +307,20 @@ function stepForm(
 /** /financements/dossiers/:id/<the step's noun> */
 export const stepForms: Readonly<Record<Step, ActScreens>> = {
   propose: stepForm('propose', proposeTerms, termsForm),
-  award: stepForm('award', awardApplication, (reading, { ask }) => ({
+  award: stepForm('award', awardApplication, (reading, { ask, lang }) => ({
     before: <Terms {...reading} />,
     hidden: { seen: reading.application.proposal?.id ?? '' },
-    questions: [ask.reference, ask.reasons],
+    questions: [
+      { ...ask.reference, hint: agreementWords.referenceHint[lang] },
+      ask.reasons,
+      ...documentQuestions('award', reading.templates, lang),
+    ],
   })),
-  refuse: stepForm('refuse', refuseApplication, (_, { ask }) => ({
-    questions: [ask.reference, ask.reasons],
+  refuse: stepForm('refuse', refuseApplication, ({ templates }, { ask, lang }) => ({
+    questions: [ask.reference, ask.reasons, ...documentQuestions('refusal', templates, lang)],
+  })),
+  reissue: stepForm('reissue', reissueDocuments, ({ application, templates }, { lang }) => ({
+    questions: documentQuestions(isAward(application) ? 'award' : 'refusal', templates, lang),
   })),
   withdraw: stepForm('withdraw', withdrawApplication, (_, { ask }) => ({ questions: [ask.reasons] })),
   agree: stepForm('agree', acceptAward, (reading, { ask, w, lang }) => {
@@ -266,7 +330,12 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
         ? worded(stepWords.agreementHint, { limit: BigInt(call.rules.threshold.cents) }, lang)
         : '';
     return {
-      before: <Terms {...reading} />,
+      before: (
+        <>
+          <Terms {...reading} />
+          {copyContext(reading)}
+        </>
+      ),
       questions: [
         ask.iban,
         { kind: 'tick', name: 'attests', label: w.accepts },
@@ -274,12 +343,22 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
           kind: 'files',
           name: 'files',
           label: w.agreement,
-          hint: `${rule} ${w.fileHint}`,
+          hint: `${rule} ${agreementWords.copyHint[lang]}`,
           optional: rule === '',
         },
       ],
     };
   }),
+  sendCopy: stepForm('sendCopy', sendCopy, (reading, { w, lang }) => ({
+    before: copyContext(reading),
+    questions: [{ kind: 'files', name: 'files', label: w.agreement, hint: agreementWords.copyHint[lang] }],
+  })),
+  reviewCopy: stepForm('reviewCopy', reviewCopy, copyReviewForm),
+  reopenCopy: stepForm('reopenCopy', reopenCopy, (reading, { ask, lang }) => ({
+    before: copyContext(reading),
+    hidden: { seen: copyVersion(reading.application.signedCopies) },
+    questions: [{ ...ask.reasons, hint: agreementWords.reasonHint[lang] }],
+  })),
   changeAccount: stepForm('changeAccount', changeAccount, (_, { ask }) => ({ questions: [ask.iban] })),
   report: stepForm('report', fileReport, reportForm),
   review: stepForm('review', reviewReport, reviewForm),

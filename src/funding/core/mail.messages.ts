@@ -9,22 +9,43 @@ export const mailWords = {
     en: 'An application for {amount} was submitted on {day}.',
   },
   awarded: {
-    fr: 'Une aide de {amount} vous est attribuée. Acceptez-la et indiquez votre compte bancaire.',
-    en: 'You have been awarded {amount}. Please accept the award and enter your bank account.',
+    fr: 'Une aide de {amount} vous est attribuée. Acceptez-la et indiquez votre compte bancaire. La lettre d’attribution et la convention sont dans votre dossier.',
+    en: 'You have been awarded {amount}. Please accept the award and enter your bank account. The award letter and the agreement are on your application’s page.',
   },
   awardedUntil: {
-    fr: 'Une aide de {amount} vous est attribuée. Acceptez-la d’ici le {day}, sinon l’attribution sera caduque.',
-    en: 'You have been awarded {amount}. Please accept by {day}, or the award will lapse.',
+    fr: 'Une aide de {amount} vous est attribuée. Acceptez-la d’ici le {day}, sinon l’attribution sera caduque. La lettre d’attribution et la convention sont dans votre dossier.',
+    en: 'You have been awarded {amount}. Please accept by {day}, or the award will lapse. The award letter and the agreement are on your application’s page.',
   },
   refused: {
-    fr: 'La demande n’est pas retenue. Motifs : {text}',
-    en: 'The application was not successful. Reasons: {text}',
+    fr: 'La demande n’est pas retenue. Motifs : {text}\nLa lettre de refus est dans le dossier.',
+    en: 'The application was not successful. Reasons: {text}\nThe refusal letter is on the application’s page.',
   },
   withdrawn: {
     fr: 'La demande est retirée. Motifs : {text}',
     en: 'The application is withdrawn. Reasons: {text}',
   },
   agreed: { fr: 'Le bénéficiaire a accepté l’attribution.', en: 'The beneficiary has accepted the award.' },
+  agreedWithCopy: {
+    fr: 'Le bénéficiaire a accepté l’attribution. La convention signée est à vérifier.',
+    en: 'The beneficiary has accepted the award. Please check the signed agreement.',
+  },
+  copySent: {
+    fr: 'Un nouvel exemplaire de la convention signée est à vérifier.',
+    en: 'Please check the new copy of the signed agreement.',
+  },
+  copyAccepted: { fr: 'Votre convention signée est acceptée.', en: 'Your signed agreement is accepted.' },
+  copyRejected: {
+    fr: 'Votre convention signée est refusée. Envoyez un nouvel exemplaire. Motif : {text}',
+    en: 'Your signed agreement was rejected. Please send a new copy. Reason: {text}',
+  },
+  copyReopened: {
+    fr: 'Votre convention signée sera vérifiée de nouveau. Motif : {text}',
+    en: 'Your signed agreement will be checked again. Reason: {text}',
+  },
+  reissued: {
+    fr: 'De nouveaux documents sont disponibles dans votre dossier.',
+    en: 'New documents are available on your application’s page.',
+  },
   accountChanged: {
     fr: 'Le compte à créditer a changé ; il finit par {text}. Si vous ne vous y attendiez pas, vérifiez par téléphone.',
     en: 'The account to be credited has changed; it ends in {text}. If you did not expect this, check by telephone.',

@@ -165,6 +165,43 @@ export const fundingRefusals = {
     fr: 'Vos subventions de l’année franchissent le seuil de {limit} : joignez la convention signée (loi 2000-321, art. 10).',
     en: 'Your grants for the year reach the threshold of {limit}: attach the signed agreement (law 2000-321, art. 10).',
   },
+  WAS_AWARDED: {
+    fr: 'Cette aide a déjà été attribuée le {day}. Rien n’a été modifié.',
+    en: 'This application was already awarded on {day}. Nothing was changed.',
+  },
+  WAS_REFUSED: {
+    fr: 'Cette demande a déjà été refusée le {day}. Rien n’a été modifié.',
+    en: 'This application was already refused on {day}. Nothing was changed.',
+  },
+  WAS_WITHDRAWN: {
+    fr: 'Cette demande a été retirée le {day}. Rien n’a été modifié.',
+    en: 'This application was withdrawn on {day}. Nothing was changed.',
+  },
+  COPY_REQUIRED: { fr: 'Joignez la convention signée.', en: 'Attach the signed agreement.' },
+  COPY_WRONG_TYPE: {
+    fr: '« {text} » n’est ni un PDF ni une image. Joignez la convention signée au format PDF, PNG ou JPEG.',
+    en: '“{text}” is not a PDF or a picture. Attach the signed agreement as a PDF, PNG or JPEG file.',
+  },
+  COPY_DAMAGED: {
+    fr: '« {text} » est un PDF incomplet ou endommagé. Numérisez ou enregistrez de nouveau la convention.',
+    en: '“{text}” is an incomplete or damaged PDF. Scan or save the agreement again.',
+  },
+  COPY_TOO_SMALL: {
+    fr: 'L’image « {text} » est trop petite pour être lisible. Numérisez de nouveau la convention.',
+    en: 'The picture “{text}” is too small to read. Scan the agreement again.',
+  },
+  COPY_UNSIGNED: {
+    fr: '« {text} » est le document que vous avez téléchargé, sans signature. Signez la convention, puis joignez-la.',
+    en: '“{text}” is the document that you downloaded, without a signature. Sign the agreement, then attach it.',
+  },
+  COPY_NOT_ACCEPTED: {
+    fr: 'Le gestionnaire doit accepter la convention signée avant tout paiement.',
+    en: 'The manager must accept the signed agreement before any payment.',
+  },
+  COPY_ORDERED: {
+    fr: 'Un ordre de paiement est en cours. Annulez-le d’abord.',
+    en: 'A payment order is in progress. Cancel it first.',
+  },
   SPENT_REQUIRED: {
     fr: 'Saisissez le montant dépensé.',
     en: 'Enter the amount spent.',

@@ -8,6 +8,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { type Fault, formOf } from '#kit/http/form.ts';
 import { mandatesInForce } from '#people/public.ts';
+import { reviewCopy } from '../agreements/signed-copy.actions.ts';
 import { settleDues } from '../applications/deadlines.actions.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { fileApplication, proposeTerms } from '../applications/request.actions.ts';
@@ -25,6 +26,7 @@ import { findCall, findEnvelope } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
 import { tranchesNow, waitingReport } from '../model/application-state.rules.ts';
 import { accountInForce } from '../model/order.rules.ts';
+import { copyVersion } from '../model/signed-copy.rules.ts';
 import { approveOrder, confirmPayment, prepareOrder } from '../payments/orders.actions.ts';
 
 export type Fields = Readonly<Record<string, string>>;
@@ -39,12 +41,28 @@ export function played<T>(done: Result<T, Fault>): T {
 
 const wording = Buffer.from('Pièce de répétition, sans valeur.\n');
 
-/** Stands for a signed agreement or for receipts. Held in memory: it has no path. */
-export const rehearsalPaper: Sent['files'][number] = {
-  ...{ name: 'piece-fictive.txt', type: 'txt', size: wording.length, sha256: sha256(wording), path: '' },
-  open: async () => new Blob([wording]).stream(),
-  discard: async () => {},
-};
+type Upload = Sent['files'][number];
+
+/** Held in memory: it has no path. */
+function upload(name: string, type: Upload['type'], bytes: Buffer): Upload {
+  return {
+    name,
+    type,
+    size: bytes.length,
+    sha256: sha256(bytes),
+    path: '',
+    open: async () => new Blob([new Uint8Array(bytes)]).stream(),
+    discard: async () => {},
+  };
+}
+
+/** Stands for receipts. */
+export const rehearsalPaper = upload('piece-fictive.txt', 'txt', wording);
+
+async function signedAgreement(): Promise<Upload> {
+  const name = 'convention-fictive.pdf';
+  return upload(name, 'pdf', await readFile(new URL(`../../../example/${name}`, import.meta.url)));
+}
 
 /** Where the rehearsal is played, through the very actions that people use. Days count from today: -30 is a month ago. */
 export class Stage {
@@ -280,8 +298,16 @@ export async function rehearseProject(stage: Stage, project: Project): Promise<s
     ['reported', reviewReport, manager, 20],
   ] as const) {
     if (from === until) return id;
-    const files = project.papers && hand === applicant ? [rehearsalPaper] : [];
-    await stage.step(action, { ...hand, today: stage.day(days + later) }, id, fields, files);
+    const files =
+      project.papers && hand === applicant
+        ? [from === 'awarded' ? await signedAgreement() : rehearsalPaper]
+        : [];
+    const today = stage.day(days + later);
+    await stage.step(action, { ...hand, today }, id, fields, files);
+    if (project.papers && from === 'awarded') {
+      const seen = copyVersion((await stage.application(id)).signedCopies);
+      await stage.step(reviewCopy, { ...manager, today }, id, { seen, outcome: 'accepted' });
+    }
   }
   if (until === 'paid') await rehearsePayment(stage, id, days + 25);
   return id;

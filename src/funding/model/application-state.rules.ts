@@ -3,6 +3,7 @@ import { type Balances, type Totals, totalsOf } from './accounts.rules.ts';
 import type { Application, Report, Tranche } from './application.rules.ts';
 import { balancesAfter } from './entry.rules.ts';
 import type { MeasureName } from './results.rules.ts';
+import { blocksPayment, copyState } from './signed-copy.rules.ts';
 
 export const applicationStates = [
   'filed',
@@ -23,6 +24,10 @@ export const steps = {
   refuse: { by: 'manager', from: ['filed', 'proposed'], noun: 'refus' },
   withdraw: { by: 'applicant', from: ['filed', 'proposed'], noun: 'retrait' },
   agree: { by: 'applicant', from: ['awarded'], noun: 'convention' },
+  sendCopy: { by: 'applicant', from: ['running'], noun: 'exemplaire' },
+  reviewCopy: { by: 'manager', from: ['running'], noun: 'controle' },
+  reopenCopy: { by: 'manager', from: ['running'], noun: 'reexamen' },
+  reissue: { by: 'manager', from: ['refused', 'awarded', 'running', 'closed'], noun: 'reedition' },
   report: { by: 'applicant', from: ['running', 'closed'], noun: 'rapport' },
   changeAccount: { by: 'applicant', from: ['running'], noun: 'compte' },
   review: { by: 'manager', from: ['running', 'closed'], noun: 'examen' },
@@ -59,7 +64,11 @@ export function isOpenTo(application: Application, step: Step): boolean {
   const from: readonly ApplicationState[] = steps[step].from;
   if (!from.includes(stateOf(application))) return false;
   const { committed, payable, paid, outstanding } = awardTotals(application);
+  const copy = copyState(application.signedCopies);
   const needs: Partial<Record<Step, boolean>> = {
+    sendCopy: blocksPayment(application.signedCopies),
+    reviewCopy: copy === 'waiting',
+    reopenCopy: copy !== null && copy !== 'waiting' && paid === 0n,
     report: waitingReport(application) === null,
     review: waitingReport(application) !== null,
     recover: paid > 0n,

@@ -3,6 +3,7 @@ import type { Cents } from '#kit/base/money.ts';
 import type { Call, Instrument } from './call.rules.ts';
 import type { Entry } from './entry.rules.ts';
 import type { Results } from './results.rules.ts';
+import type { SignedCopy } from './signed-copy.rules.ts';
 
 /** What an applicant files. */
 export interface Request {
@@ -99,6 +100,7 @@ export interface Application extends Request {
   readonly proposal: Proposal | null;
   readonly decision: Decision | null;
   readonly agreedOn: string | null;
+  readonly signedCopies: readonly SignedCopy[];
   /** The last one is in force. */
   readonly accounts: readonly {
     readonly id: string;

@@ -4,6 +4,7 @@ import type { Application } from './application.rules.ts';
 import type { TrancheNow } from './application-state.rules.ts';
 import type { Entry } from './entry.rules.ts';
 import { isInterested, keepsBooks, manages } from './rights.rules.ts';
+import { blocksPayment } from './signed-copy.rules.ts';
 
 export interface Approval {
   readonly orderId: string;
@@ -82,8 +83,8 @@ export function mayPay(hand: ActionContext, award: Application): boolean {
 }
 
 /** Why no order can be prepared for this tranche (FND-08); null when one can. */
-export function trancheObstacle({ balances, state }: TrancheNow) {
-  if (balances.payable > 0n) return null;
+export function trancheObstacle({ balances, state }: TrancheNow, { signedCopies }: Application) {
+  if (balances.payable > 0n) return blocksPayment(signedCopies) ? 'COPY_NOT_ACCEPTED' : null;
   if (state === 'ordered' || state === 'paid') return 'ALREADY_ORDERED';
   return state === 'cancelled' ? 'NOT_NOW' : 'CONDITION_NOT_MET';
 }

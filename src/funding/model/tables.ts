@@ -4,9 +4,11 @@ import type { Jsonb } from '#kit/db/parameters.ts';
 import type { Account } from './accounts.rules.ts';
 import type { CitedVote, Decision, Report } from './application.rules.ts';
 import type { CallRules, Instrument, Purpose } from './call.rules.ts';
+import type { DocumentContent, DocumentKind } from './document.rules.ts';
 import type { EntryKind } from './entry.rules.ts';
 import type { Axis, Standing } from './envelope.rules.ts';
 import type { Results } from './results.rules.ts';
+import type { CopyReview } from './signed-copy.rules.ts';
 
 type Dated = { on_day: string; at: Date };
 type Ordered = { seq: Defaulted<bigint> };
@@ -88,7 +90,22 @@ export type FundingTables = {
     reasons: string;
     vote: Jsonb<CitedVote> | null;
   };
+  'funding.document': OfApplication &
+    Ordered & {
+      id: string;
+      kind: DocumentKind;
+      number: number | null;
+      organisation_id: string | null;
+      content: Jsonb<DocumentContent>;
+    };
   'funding.agreement': OfApplication;
+  'funding.signed_copy': OfApplication & { number: number };
+  'funding.signed_copy_review': OfApplication & {
+    number: number;
+    rank: number;
+    outcome: CopyReview['outcome'];
+    reasons: string | null;
+  };
   'funding.bank_account': OfApplication & Ordered & { id: string; iban: string; given_by: string };
   'funding.report': OfApplication &
     Ordered & {

@@ -39,6 +39,7 @@ import {
   statementsPath,
 } from '../model/paths.rules.ts';
 import { fundingPermissions, isInterested, keepsBooks, manages } from '../model/rights.rules.ts';
+import { copyState } from '../model/signed-copy.rules.ts';
 import { isUnexplained } from '../payments/lists.component.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import { isSendable } from '../payments/pain-001.rules.ts';
@@ -101,7 +102,9 @@ function applicantTasks({ today }: ActionContext, application: Application): Tas
   const [due] = duesOf(application, today);
   if (isOpenTo(application, 'agree'))
     return hasLapsed(application, today) ? [] : [stepTask(application, 'agree', due?.day)];
+  const isRejected = isOpenTo(application, 'sendCopy') && copyState(application.signedCopies) === 'rejected';
   return [
+    ...(isRejected ? [stepTask(application, 'sendCopy')] : []),
     ...(due && isOpenTo(application, 'report') ? [stepTask(application, 'report', due.day)] : []),
     ...(overpaid(application) > 0n
       ? [task(applicationPath(application.id), taskWords.repay, application)]
@@ -129,6 +132,7 @@ function examinationTasks(hand: ActionContext, application: Application): Task[]
   const tasks = late ? [task(applicationPath(application.id), taskWords.late, application, late.day)] : [];
   if (!manages(hand, application.call.envelope)) return tasks;
   if (stateOf(application) === 'filed') tasks.push(stepTask(application, 'propose'));
+  if (isOpenTo(application, 'reviewCopy')) tasks.push(stepTask(application, 'reviewCopy'));
   const report = waitingReport(application);
   if (report && isOpenTo(application, 'review'))
     tasks.push(stepTask(application, 'review', trancheDue(application, report.trancheId)));

@@ -42,7 +42,7 @@ export async function prepareOrder(hand: ActionContext, award: Application, tran
     );
     const cents = tranche.balances.payable;
     const code =
-      trancheObstacle(tranche) ?? (sent.form.text('seen') === `${cents}` ? null : 'CHANGED_MEANWHILE');
+      trancheObstacle(tranche, held) ?? (sent.form.text('seen') === `${cents}` ? null : 'CHANGED_MEANWHILE');
     if (code) return refuse({ field: null, code });
     // The bank may have executed an order that was voided here.
     for (const { resolves } of held.entries.filter(

@@ -102,7 +102,7 @@ export const prepareForm = actScreens({
     return { ...tranche, cents: tranche.balances.payable || tranche.cents };
   },
   page: (visit, tranche) => ({
-    ...about(visit, 'prepare', tranche, trancheObstacle(tranche)),
+    ...about(visit, 'prepare', tranche, trancheObstacle(tranche, tranche.award)),
     hidden: { seen: `${tranche.cents}` },
     questions: [],
   }),

@@ -12,6 +12,7 @@ import type { TrancheNow } from '../model/application-state.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import { bankId, mayPay, type Order } from '../model/order.rules.ts';
 import { oversees } from '../model/rights.rules.ts';
+import { blocksPayment } from '../model/signed-copy.rules.ts';
 import { isSendable } from './pain-001.rules.ts';
 import { unexplainedDebits } from './statements.queries.ts';
 import type { BankTables } from './tables.ts';
@@ -43,7 +44,10 @@ export async function findPaymentFile(hand: ActionContext, id = '') {
 
 /** What an action on an order would refuse whatever is typed. Pages show the reason in place of the button. */
 export interface PaymentObstacles {
-  toPrepare(award: Application, tranche: TrancheNow): Objection<'OVER_CREDITS' | 'WAS_DEBITED'> | null;
+  toPrepare(
+    award: Application,
+    tranche: TrancheNow,
+  ): Objection<'OVER_CREDITS' | 'WAS_DEBITED' | 'COPY_NOT_ACCEPTED'> | null;
   /** A statement shows this order's debit, so it cannot be voided. */
   wasDebited(orderId: string): boolean;
 }
@@ -62,6 +66,7 @@ export async function readPaymentObstacles(
   return {
     wasDebited: (orderId) => debitDays.has(bankId(orderId)),
     toPrepare: (award, { id, balances: { payable } }) => {
+      if (blocksPayment(award.signedCopies)) return { field: null, code: 'COPY_NOT_ACCEPTED' };
       for (const { kind, trancheId, resolves } of award.entries) {
         const day = kind === 'void' && trancheId === id && resolves && debitDays.get(bankId(resolves));
         if (day) return { field: null, code: 'WAS_DEBITED', day };

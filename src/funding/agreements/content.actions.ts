@@ -1,0 +1,266 @@
+// Writes the text of letters, agreements and amendments.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { formatShare } from '#kit/base/numbers.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { type Particulars, worded } from '#kit/http/objection.ts';
+import type { PdfBlock, PdfFact } from '#kit/pdf/pdf-document.ts';
+import { formatSiret } from '#sirene/public.ts';
+import { acceptBy } from '../applications/deadlines.rules.ts';
+import { applicationWords } from '../applications/messages.ts';
+import { deMinimisOn, legalThreshold } from '../calls/ceilings.rules.ts';
+import { demandNames } from '../calls/messages.ts';
+import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { type Application, type Award, type Decision, isAward } from '../model/application.rules.ts';
+import type { DocumentContent } from '../model/document.rules.ts';
+import { measures, measuresOf } from '../model/results.rules.ts';
+import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
+import { type LetterTemplate, mergedLetter, usesField } from './template.rules.ts';
+
+/** What the manager chooses for the documents of a decision. */
+export interface DocumentOptions {
+  readonly template: LetterTemplate;
+  /** The name and position of whoever signs for the funder. */
+  readonly signatory: string | null;
+  readonly inKind: string | null;
+  /** To whom the grant may be passed on; null forbids it. */
+  readonly passingOn: string | null;
+  /** Of the unspent grant, what a non-profit may keep, in hundredths of a per cent. */
+  readonly keptShare: number | null;
+}
+
+export interface AmendmentText {
+  readonly number: number;
+  /** The reference of the decision that approves it. */
+  readonly act: string;
+  readonly reasons: string;
+  readonly day: string;
+  /** Worded in the document's language. */
+  readonly changes: readonly { readonly label: string; readonly before: string; readonly after: string }[];
+}
+
+export type Decided = Application & { readonly decision: Decision };
+
+type Absent = false | null;
+type Section = readonly [title: string, ...blocks: (PdfBlock | Absent)[]];
+
+function paragraph(text: string): PdfBlock {
+  return { kind: 'paragraph', text };
+}
+
+function clausesIn(lang: Lang): (name: keyof typeof clauses, particulars?: Particulars) => PdfBlock {
+  return (name, particulars = {}) => paragraph(worded(clauses[name], particulars, lang));
+}
+
+function sections(all: readonly (Section | Absent)[], numbered: boolean): PdfBlock[] {
+  return all
+    .filter((one) => !!one)
+    .flatMap(([title, ...blocks], index): PdfBlock[] => [
+      { kind: 'heading', level: 1, text: numbered ? `Article ${index + 1}. ${title}` : title },
+      ...blocks.filter((one) => !!one),
+    ]);
+}
+
+function party(name: string, siret: string | null): string {
+  return siret ? `${name}, SIRET ${formatSiret(siret)}` : name;
+}
+
+function references(application: Decided, lang: Lang, addressee: string): PdfFact[] {
+  const w = inLang(documentWords, lang);
+  const { call, decision } = application;
+  const { funder } = call.envelope;
+  const { vote } = decision;
+  return [
+    { label: w.funder, value: party(funder.name, funder.siret) },
+    { label: addressee, value: party(application.beneficiary, application.siret) },
+    { label: fundingWords.call[lang], value: call.title[lang] },
+    { label: w.decision, value: `${decision.act}, ${formatPartialDate(decision.day, lang)}` },
+    ...(vote ? [{ label: w.vote, value: `${vote.committee}, ${formatPartialDate(vote.day, lang)}` }] : []),
+  ];
+}
+
+function frame(
+  application: Application,
+  lang: Lang,
+  title: string,
+): Omit<DocumentContent, 'meta' | 'blocks'> {
+  const isRehearsal = application.call.envelope.standing === 'rehearsal';
+  const footer = isRehearsal ? fundingWords.rehearsal[lang] : '';
+  return { standard: 'a-2a', lang, title, subtitle: application.title, footer };
+}
+
+function bothSignatures(award: Award, lang: Lang, signatory: string | null): PdfBlock {
+  const w = inLang(documentWords, lang);
+  return {
+    kind: 'signatures',
+    text: w.signedOn,
+    signers: [
+      { capacity: w.forFunder, name: signatory ?? award.call.envelope.funder.name },
+      { capacity: w.forBeneficiary, name: award.beneficiary },
+    ],
+  };
+}
+
+/** Tells the beneficiary the amount, that it is de minimis aid, and under which regulation. */
+function deMinimisSection(award: Award, lang: Lang, day: string): Section | Absent {
+  if (award.deMinimisCents === null) return null;
+  const say = clausesIn(lang);
+  const { limit, text } = deMinimisOn(day);
+  const regulation = deMinimisRegulations[text as keyof typeof deMinimisRegulations][lang];
+  return [
+    documentWords.deMinimis[lang],
+    say('deMinimis', { amount: award.proposal.cents, limit, text: regulation }),
+    award.instrument !== 'grant' && say('faceValue'),
+  ];
+}
+
+function schedule({ proposal }: Award, lang: Lang): PdfBlock {
+  const w = inLang(applicationWords, lang);
+  return {
+    kind: 'table',
+    caption: w.tranches,
+    head: [fundingWords.tranche[lang], w.condition, w.dueOn, fundingWords.amount[lang]],
+    rows: proposal.tranches.map((one) => [
+      `${one.rank}`,
+      one.condition,
+      formatPartialDate(one.dueOn, lang),
+      formatAmount(one.cents, lang),
+    ]),
+  };
+}
+
+/** Whatever its template says, an award letter values the aid (loi 2000-321, art. 9-1) and says how it is paid. */
+function awardSections(award: Award, { template: { lang }, inKind }: DocumentOptions): (Section | Absent)[] {
+  const [w, say] = [inLang(documentWords, lang), clausesIn(lang)];
+  const day = acceptBy(award);
+  return [
+    [applicationWords.terms[lang], ...amountClauses(award, lang, inKind), schedule(award, lang)],
+    deMinimisSection(award, lang, award.decision.day),
+    award.agreedOn === null && [
+      w.acceptance,
+      say('accept'),
+      award.instrument === 'grant' && say('signAbove', { limit: BigInt(award.call.rules.threshold.cents) }),
+      day !== null && say('acceptBy', { day }),
+    ],
+  ];
+}
+
+function amountClauses(award: Award, lang: Lang, inKind: string | null): (PdfBlock | Absent)[] {
+  const say = clausesIn(lang);
+  const { cents, stake, seat } = award.proposal;
+  const share = award.call.rules.costShareMax;
+  const rows = [
+    ...(stake === null ? [] : [{ label: applicationWords.stake[lang], value: formatShare(stake, lang) }]),
+    ...(seat === null ? [] : [{ label: demandNames.seat[lang], value: seat }]),
+  ];
+  const text = instrumentNames[award.instrument][lang].toLowerCase();
+  return [
+    say('amount', { amount: cents, limit: award.costCents, text }),
+    share !== null && say('costShare', { share }),
+    inKind !== null && say('inKind', { text: inKind }),
+    rows.length > 0 && { kind: 'facts', rows },
+  ];
+}
+
+export function letterContent(application: Decided, options: DocumentOptions): DocumentContent {
+  const { template, signatory } = options;
+  const { lang } = template;
+  const w = inLang(documentWords, lang);
+  const { call, decision } = application;
+  const award = isAward(application) ? application : null;
+  const body = mergedLetter(template, {
+    beneficiary: application.beneficiary,
+    project: application.title,
+    call: call.title[lang],
+    funder: call.envelope.funder.name,
+    asked: formatAmount(application.askedCents, lang),
+    amount: formatAmount(award?.proposal.cents ?? null, lang),
+    reference: decision.act ?? '',
+    reasons: decision.reasons,
+    date: formatPartialDate(decision.day, lang),
+  });
+  const signer = { capacity: w.forFunder, name: signatory ?? call.envelope.funder.name };
+  const notices: (Section | Absent)[] = [
+    !usesField(template, 'reasons') && [applicationWords.reasons[lang], paragraph(decision.reasons)],
+    ...(award ? awardSections(award, options) : []),
+    [w.appeal, clausesIn(lang)('appeal')],
+  ];
+  return {
+    ...frame(application, lang, documentNames[award ? 'award_letter' : 'refusal_letter'][lang]),
+    meta: references(application, lang, w.recipient),
+    blocks: [
+      paragraph(body),
+      { kind: 'signatures', text: '', signers: [signer] },
+      ...sections(notices, false),
+    ],
+  };
+}
+
+/** Purpose, amount, payment terms, conditions of use, control, evaluation and the unspent part: loi 2000-321, art. 10. */
+export function agreementContent(award: Award, options: DocumentOptions): DocumentContent {
+  const { template, signatory, inKind, passingOn, keptShare } = options;
+  const { lang } = template;
+  const [w, say] = [inLang(documentWords, lang), clausesIn(lang)];
+  const isGrant = award.instrument === 'grant';
+  const results = measuresOf[award.call.purpose].map((name) => measures[name].name[lang]);
+  const articles: (Section | Absent)[] = [
+    [
+      w.purpose,
+      say('project', { text: award.title }),
+      award.description !== '' && { kind: 'quote', text: award.description },
+      isGrant && say('grant'),
+      isGrant && say('required', { limit: BigInt(legalThreshold.cents) }),
+    ],
+    [fundingWords.amount[lang], ...amountClauses(award, lang, inKind)],
+    [w.payment, say('payment'), schedule(award, lang), isGrant && say('paymentDelay')],
+    [
+      w.use,
+      say('use'),
+      isGrant && (passingOn === null ? say('noPassingOn') : say('passingOn', { text: passingOn })),
+      isGrant && say('republicanContract'),
+    ],
+    [
+      w.control,
+      say('control', { day: award.proposal.finalReportOn }),
+      isGrant && say('financialReport'),
+      say('measures'),
+      { kind: 'list', items: results },
+    ],
+    [
+      w.unspent,
+      isGrant && (keptShare === null ? say('nothingKept') : say('partKept', { share: keptShare })),
+      say('recovery'),
+    ],
+    deMinimisSection(award, lang, award.decision.day),
+    [w.duration, say('duration')],
+  ];
+  return {
+    ...frame(award, lang, isGrant ? w.grantAgreement : w.fundingAgreement),
+    meta: references(award, lang, fundingWords.beneficiary[lang]),
+    blocks: [...sections(articles, true), bothSignatures(award, lang, signatory)],
+  };
+}
+
+/** `award` has the terms as amended. */
+export function amendmentContent(award: Award, amendment: AmendmentText, lang: Lang): DocumentContent {
+  const [w, say] = [inLang(documentWords, lang), clausesIn(lang)];
+  const { number, act, reasons, day, changes } = amendment;
+  const title = worded(documentNames.amendment, { text: `${number}` }, lang);
+  const rows = changes.map(({ label, before, after }) => [label, before, after]);
+  const articles: (Section | Absent)[] = [
+    [w.purpose, say('amends', { text: award.decision.act, day: award.decision.day }), paragraph(reasons)],
+    rows.length > 0 && [
+      w.changes,
+      { kind: 'table', caption: title, head: [w.changed, w.before, w.after], rows },
+    ],
+    [applicationWords.terms[lang], ...amountClauses(award, lang, null), schedule(award, lang)],
+    deMinimisSection(award, lang, day),
+    [w.otherClauses, say('unchanged')],
+  ];
+  const approved = { ...award, decision: { ...award.decision, act, day, vote: null } };
+  return {
+    ...frame(award, lang, title),
+    meta: references(approved, lang, fundingWords.beneficiary[lang]),
+    blocks: [...sections(articles, true), bothSignatures(award, lang, null)],
+  };
+}

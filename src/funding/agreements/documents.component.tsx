@@ -1,0 +1,137 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Question } from '#kit/forms/questions.tsx';
+import { worded } from '#kit/http/objection.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { Pieces, type Reading } from '../applications/list.component.tsx';
+import { stepTitles, stepWords } from '../applications/messages.ts';
+import { fundingWords } from '../core/messages.ts';
+import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
+import { documentFormats, documentPath } from '../model/document.rules.ts';
+import { applicationPath } from '../model/paths.rules.ts';
+import { mayTake, withAnyMandate } from '../model/rights.rules.ts';
+import { copySlot, copyState } from '../model/signed-copy.rules.ts';
+import { documentNames } from './documents.messages.ts';
+import { agreementWords, copyReviewNames, copyStateNames } from './messages.ts';
+import type { IssuedDocument } from './queries.ts';
+import type { LetterKind, LetterTemplate } from './template.rules.ts';
+
+/** The link to a step, for whoever may take it now. */
+export function StepLink({ visit, application, step }: Reading & { readonly step: Step }): VNode | null {
+  const isTheirs = withAnyMandate(actionContextOf(visit), (one) => mayTake(one, application, step));
+  if (!isTheirs || !isOpenTo(application, step)) return null;
+  return (
+    <p class="no-print">
+      <a href={visit.href(`${applicationPath(application.id)}/${steps[step].noun}`)}>
+        {stepTitles[step][visit.lang]}
+      </a>
+    </p>
+  );
+}
+
+/** The letters, the agreement and its amendments, each as PDF and DOCX. */
+export function Documents(props: Reading & { readonly documents: readonly IssuedDocument[] }): VNode {
+  const { visit, application, documents } = props;
+  const { lang } = visit;
+  const w = inLang(agreementWords, lang);
+  const nameOf = (one: IssuedDocument): string =>
+    worded(documentNames[one.kind], { text: `${one.number}` }, lang);
+  const isReplaced = (one: IssuedDocument): boolean =>
+    documents.findLast(({ kind, number }) => kind === one.kind && number === one.number) !== one;
+  const links = (one: IssuedDocument): VNode => (
+    <span class="row">
+      {documentFormats.map((format) => (
+        <a key={format} href={visit.href(documentPath(application.id, one.id, format))} data-turbo="false">
+          {format.toUpperCase()}
+          <span class="visually-hidden">, {nameOf(one)}</span>
+        </a>
+      ))}
+    </span>
+  );
+  return (
+    <section id="documents">
+      <h2>{w.documents}</h2>
+      <DataTable
+        caption={w.documents}
+        hideCaption
+        empty={w.noDocument}
+        rows={documents}
+        columns={[
+          {
+            head: w.document,
+            cell: (one) => (
+              <>
+                {nameOf(one)} {isReplaced(one) && <span class="badge">{w.replaced}</span>}
+              </>
+            ),
+          },
+          { head: fundingWords.day[lang], cell: (one) => formatPartialDate(one.day, lang) },
+          { head: w.download, cell: links },
+        ]}
+      />
+    </section>
+  );
+}
+
+const copyTones = { waiting: 'info', accepted: 'success', rejected: 'warning' };
+
+/** Each copy that the beneficiary sent with its reviews, the latest first. */
+export function SignedCopies(reading: Reading): VNode | null {
+  const { lang } = reading.visit;
+  const { signedCopies } = reading.application;
+  const state = copyState(signedCopies);
+  if (state === null) return null;
+  return (
+    <section id="convention-signee">
+      <h2>{stepWords.agreement[lang]}</h2>
+      {signedCopies.toReversed().map(({ number, day, reviews }, index) => (
+        <article key={number} class="panel stack" data-gap="small">
+          <div class="row" data-align="apart">
+            <h3>{worded(agreementWords.copy, { text: `${number}`, day }, lang)}</h3>
+            <span class="badge" data-tone={index === 0 ? copyTones[state] : undefined}>
+              {(index === 0 ? copyStateNames[state] : agreementWords.replaced)[lang]}
+            </span>
+          </div>
+          <Pieces {...reading} slot={copySlot(number)} />
+          {reviews.map((review, rank) => (
+            <div key={rank}>
+              <strong>{worded(copyReviewNames[review.outcome], review, lang)}</strong>
+              {review.reasons && <TypedText text={review.reasons} />}
+            </div>
+          ))}
+        </article>
+      ))}
+    </section>
+  );
+}
+
+/** The fields that `readDocumentOptions` reads. */
+export function documentQuestions(
+  kind: LetterKind,
+  templates: readonly LetterTemplate[],
+  lang: Lang,
+): Question[] {
+  const w = inLang(agreementWords, lang);
+  const choices = templates
+    .filter((one) => one.kind === kind)
+    .map((one) => ({ value: one.id, label: one.title }));
+  const clauses: Question = {
+    kind: 'group',
+    name: 'clauses',
+    label: w.clauses,
+    folded: true,
+    questions: [
+      { kind: 'long', name: 'inKind', label: w.inKind, hint: w.inKindHint, optional: true },
+      { kind: 'long', name: 'passingOn', label: w.passingOn, hint: w.passingOnHint, optional: true },
+      { kind: 'number', name: 'keptShare', label: w.keptShare, hint: w.keptShareHint, optional: true },
+    ],
+  };
+  return [
+    { kind: 'choice', name: 'template', label: w.template, choices, prompt: false },
+    { kind: 'text', name: 'signatory', label: w.signatory, optional: true },
+    ...(kind === 'award' ? [clauses] : []),
+  ];
+}

@@ -1,0 +1,57 @@
+export const agreementWords = {
+  documents: { fr: 'Documents', en: 'Documents' },
+  document: { fr: 'Document', en: 'Document' },
+  download: { fr: 'Télécharger', en: 'Download' },
+  replaced: { fr: 'Version remplacée', en: 'Replaced version' },
+  noDocument: {
+    fr: 'Aucun document n’a été créé pour cette décision.',
+    en: 'No documents were created for this decision.',
+  },
+  copy: { fr: 'Exemplaire {text}, envoyé le {day}', en: 'Copy {text}, sent on {day}' },
+  copyHint: {
+    fr: 'PDF, PNG ou JPEG ; 20 fichiers de 20 Mo au plus.',
+    en: 'PDF, PNG or JPEG; at most 20 files of 20 MB.',
+  },
+  outcome: { fr: 'Décision', en: 'Decision' },
+  accepted: { fr: 'Accepter la convention', en: 'Accept the agreement' },
+  rejected: { fr: 'Refuser et demander un nouvel exemplaire', en: 'Reject it and ask for a new copy' },
+  rejectionReason: { fr: 'Motif du refus', en: 'Reason for rejection' },
+  reasonHint: { fr: 'Le bénéficiaire le reçoit par courriel.', en: 'The beneficiary receives it by email.' },
+  template: { fr: 'Modèle de lettre', en: 'Letter template' },
+  signatory: { fr: 'Nom et qualité du signataire', en: 'Signatory’s name and position' },
+  clauses: { fr: 'Clauses particulières de la convention', en: 'Special clauses of the agreement' },
+  inKind: { fr: 'Aides en nature et leur valeur', en: 'Contributions in kind and their value' },
+  inKindHint: {
+    fr: 'Elles doivent être valorisées dans l’acte d’attribution (loi 2000-321, art. 9-1).',
+    en: 'The award must state their value (law 2000-321, art. 9-1).',
+  },
+  passingOn: { fr: 'Reversement autorisé à des tiers', en: 'Passing the grant on to others' },
+  passingOnHint: {
+    fr: 'Indiquez à qui et à quelles conditions. Si ce champ est vide, la convention l’interdit (CGCT, art. L1611-4).',
+    en: 'Say to whom and on what terms. If you leave this blank, the agreement forbids it (CGCT, art. L1611-4).',
+  },
+  keptShare: {
+    fr: 'Part de la subvention non dépensée qu’un organisme à but non lucratif peut conserver',
+    en: 'Share of the unspent grant that a non-profit may keep',
+  },
+  keptShareHint: {
+    fr: 'En pourcentage. Si ce champ est vide, tout est à rembourser (loi 2000-321, art. 10).',
+    en: 'As a percentage. If you leave this blank, all of it must be repaid (law 2000-321, art. 10).',
+  },
+  referenceHint: {
+    fr: 'Pour une subvention d’une collectivité à une association, citez la délibération ou la décision prise par délégation.',
+    en: 'For a local authority’s grant to an association, cite the council’s resolution or the delegated decision.',
+  },
+} as const;
+
+export const copyStateNames = {
+  waiting: { fr: 'À vérifier', en: 'To be checked' },
+  accepted: { fr: 'Acceptée', en: 'Accepted' },
+  rejected: { fr: 'Refusée', en: 'Rejected' },
+} as const;
+
+export const copyReviewNames = {
+  accepted: { fr: 'Accepté le {day}', en: 'Accepted on {day}' },
+  rejected: { fr: 'Refusé le {day}', en: 'Rejected on {day}' },
+  reopened: { fr: 'Vérification annulée le {day}', en: 'Check undone on {day}' },
+} as const;

@@ -1,0 +1,112 @@
+import { buffer } from 'node:stream/consumers';
+import { sha256 } from '#kit/base/ids.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { IncomingFile } from '#kit/files/incoming-file.ts';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import {
+  type StepAction,
+  type StepResult,
+  type StepScene,
+  stepAction,
+} from '../applications/step.actions.ts';
+import { mailWords } from '../core/mail.messages.ts';
+import type { FundingRefusal } from '../core/refusals.messages.ts';
+import { tranchesNow } from '../model/application-state.rules.ts';
+import { type CopyReview, copySlot, copyVersion } from '../model/signed-copy.rules.ts';
+import { documentFile, documentsOf } from './queries.ts';
+
+type Fault = Objection<FundingRefusal>;
+
+/** No legible picture of a page is smaller. */
+const pictureBytesMin = 2000;
+
+/** Why one of these files cannot be a signed agreement. Whether it is signed is for the manager to see. */
+async function copyFault(
+  ctx: Ctx,
+  applicationId: string,
+  files: readonly IncomingFile[],
+): Promise<Fault | null> {
+  for (const file of files) {
+    const code = await fileFault(ctx, applicationId, file);
+    if (code) return { field: 'files', code, text: file.name };
+  }
+  return null;
+}
+
+async function fileFault(
+  ctx: Ctx,
+  applicationId: string,
+  file: IncomingFile,
+): Promise<FundingRefusal | null> {
+  if (file.type === 'png' || file.type === 'jpeg')
+    return file.size < pictureBytesMin ? 'COPY_TOO_SMALL' : null;
+  if (file.type !== 'pdf') return 'COPY_WRONG_TYPE';
+  const bytes = await buffer(await file.open());
+  // Every PDF has objects, and ends by saying where their table is (ISO 32000-1, 7.5.5).
+  if (!['endobj', 'startxref', '%%EOF'].every((mark) => bytes.includes(mark))) return 'COPY_DAMAGED';
+  // Only a file from Totem's own PDF compiler can be the agreement as issued, so others need no drawing.
+  if (!bytes.includes('Typst')) return null;
+  for (const { id } of await documentsOf(ctx, applicationId))
+    if (sha256(await documentFile(ctx, id, 'pdf')) === file.sha256) return 'COPY_UNSIGNED';
+  return null;
+}
+
+/** A step that takes a signed copy. Its files are read before the envelope is locked. */
+export function stepWithCopy(
+  step: 'agree' | 'sendCopy',
+  work: (scene: StepScene, fault: Fault | null) => Promise<StepResult>,
+): StepAction {
+  return async (hand, seen, sent) => {
+    const fault = await copyFault(hand.ctx, seen.id, sent.files);
+    return stepAction(step, (scene) => work(scene, fault))(hand, seen, sent);
+  };
+}
+
+/** Replaces a copy that was rejected, or that still waits for its review. */
+export const sendCopy = stepWithCopy('sendCopy', async ({ application, files, row }, fault) => {
+  if (fault) return refuse(fault);
+  if (files.length === 0) return refuse({ field: 'files', code: 'COPY_REQUIRED' });
+  const number = application.signedCopies.length + 1;
+  return ok({
+    event: 'signed_copy.sent',
+    rows: { signed_copy: [{ ...row, number }] },
+    slot: copySlot(number),
+    news: { to: ['manager'], says: mailWords.copySent },
+  });
+});
+
+function review(
+  { application: { signedCopies }, form, row }: StepScene,
+  read: FormReader<FundingRefusal>,
+  outcome: CopyReview['outcome'],
+): StepResult {
+  if (form.text('seen') !== copyVersion(signedCopies)) read.object(null, 'CHANGED_MEANWHILE');
+  const reasons = outcome === 'accepted' ? null : read.text('reasons', 2000);
+  const rank = (signedCopies.at(-1)?.reviews.length ?? 0) + 1;
+  const says = {
+    accepted: mailWords.copyAccepted,
+    rejected: mailWords.copyRejected,
+    reopened: mailWords.copyReopened,
+  }[outcome];
+  return read.result({
+    event: outcome === 'reopened' ? 'signed_copy.reopened' : 'signed_copy.reviewed',
+    rows: { signed_copy_review: [{ ...row, number: signedCopies.length, rank, outcome, reasons }] },
+    news: { to: ['applicant'], says, text: reasons ?? '' },
+  });
+}
+
+export const reviewCopy = stepAction('reviewCopy', async (scene) => {
+  const read = new FormReader<FundingRefusal>(scene.form);
+  const outcome = read.choice('outcome', ['accepted', 'rejected']);
+  return review(scene, read, read.sound('outcome') ? outcome : 'accepted');
+});
+
+/** Withdraws a mistaken review. An order in progress must be cancelled first, so that none is paid on a copy that waits. */
+export const reopenCopy = stepAction('reopenCopy', async (scene) => {
+  const read = new FormReader<FundingRefusal>(scene.form);
+  if (tranchesNow(scene.application).some((one) => one.balances.ordered > 0n))
+    read.object(null, 'COPY_ORDERED');
+  return review(scene, read, 'reopened');
+});
