@@ -6,8 +6,11 @@ import { rehearsalIbans } from '#funding/example/example.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { outsideVoteWords } from '#label/team/outside-vote.messages.ts';
+import { saveForm } from '../test/harness/actor-steps.ts';
 import { camt053 } from '../test/harness/bank-statement.ts';
 import { linkTo, press, upload } from '../test/harness/bank-steps.ts';
+import { criteriaFields, writeRules } from '../test/harness/champions-steps.ts';
 import { openLink } from '../test/harness/claim-steps.ts';
 import { path as committee, id as proposed } from '../test/harness/committee-file.ts';
 import {
@@ -19,7 +22,7 @@ import {
 } from '../test/harness/convocation-steps.ts';
 import { sendFacts } from '../test/harness/fact-steps.ts';
 import { rehearsalDesk, rehearsalFile } from '../test/harness/filed-candidature.ts';
-import { judgeList } from '../test/harness/import-steps.ts';
+import { confirmImport, judgeList } from '../test/harness/import-steps.ts';
 import { dossierSlug } from '../test/harness/jury-rows.ts';
 import { entrust, place, seat, session } from '../test/harness/jury-steps.ts';
 import { inviteLetter, letters, signLetter } from '../test/harness/letter-steps.ts';
@@ -35,8 +38,9 @@ type Steps = (site: Site) => Promise<SeenPage[]>;
 
 /** Each stage answers the addresses of its new records' pages, and of the pages that they link to. */
 export const recordStages = [
-  [inRegister, inCouncil, inLabel, inFunding, inAccounts, onSite],
+  [inRegister, inCouncil, outsideVote, inLabel, inFunding, inAccounts, onSite],
   [heldSitting, beforeJury, summaryFirst, fundCommittee],
+  [ownWords, sharedSiren],
 ].map((stage: readonly Steps[]) => async (site: Site): Promise<string[]> => {
   const pages: SeenPage[] = [];
   for (const steps of stage)
@@ -63,6 +67,7 @@ async function inRegister(as: Site): Promise<SeenPage[]> {
     }),
     await batchPreview(lead),
     await lead.get('/acteurs/corrections'),
+    await lead.get('/territoire/liens-personnels'),
     await lead.get('/acteurs/faits-entreprises'),
     await lead.get('/repertoire?q=atelier'),
     await judgeList(lead, `Nom\n${names.join('\n')}\n`),
@@ -71,6 +76,44 @@ async function inRegister(as: Site): Promise<SeenPage[]> {
     await lead.post('/donnees/registre', {}),
     await mergeProfiles(lead, ['minatec', 'minatec-entreprises'], 'Minatec'),
   ];
+}
+
+/** A column and a kind of the territory's own. */
+async function ownWords(as: Site): Promise<SeenPage[]> {
+  const lead = as('territory_lead');
+  return [
+    await saveForm(lead, '/territoire/colonnes/nouvelle', { nameFr: 'Surface', type: 'text' }),
+    await saveForm(lead, '/territoire/taxonomie/types/nouveau', { nameFr: 'Deeptech', kind: 'startup' }),
+  ];
+}
+
+/** A second territory lists a company under a SIREN that the first has too, and the programme selects among both. */
+async function sharedSiren(as: Site): Promise<SeenPage[]> {
+  const other = as.world.visitor();
+  await joinNew(as, other, { name: 'Littoral fictif', kind: 'territory' }, 'territory_lead');
+  const { actors } = JSON.parse((await as('territory_lead').get('/acteurs.json?q=soitec')).body) as {
+    actors: { siren: string }[];
+  };
+  await confirmImport(other, await judgeList(other, `Nom;Type;SIREN\nOcéane;Start-up;${actors[0]?.siren}\n`));
+  return [await writeRules(as('programme_office'), 'National', criteriaFields('turnover >= 5 M€'))];
+}
+
+/** The vote of a council that does not use Totem. */
+async function outsideVote(as: Site): Promise<SeenPage[]> {
+  const [lead, path] = [as('territory_lead'), `${rehearsalFile}/dossier/deliberations`];
+  const { fields } = (await lead.get(path)).form(outsideVoteWords.save.fr);
+  const vote = {
+    assembly: 'Conseil fictif',
+    date: inDays(-9),
+    number: 'D-1',
+    object: 'Soutien',
+    outcome: 'adopted',
+  };
+  const body = new FormData();
+  for (const [name, value] of Object.entries({ ...fields, ...vote })) body.set(name, value);
+  body.set('files', new File(['%PDF-1.7\n%%EOF\n'], 'deliberation.pdf'));
+  await (await lead.raw(path, { method: 'POST', body })).arrayBuffer();
+  return [await lead.get(path)];
 }
 
 /** One sitting stays a draft, and one is convened as urgent. */
@@ -226,20 +269,33 @@ async function inAccounts(as: Site): Promise<SeenPage[]> {
   await auditor.submit(await auditor.get('/mon-compte'), 'Enregistrer', {
     'Adresse électronique': 'nouvelle@exemple.invalid',
   });
-  const name = 'Conseil fictif';
-  await administrator.post('/mandats/organisation', { name, kind: 'council' });
+  await joinNew(as, clerk, { name: 'Conseil fictif', kind: 'council' }, 'council_secretariat');
+  await as.world.visitor().post('/connexion', { email: clerkEmail });
+  return [await administrator.get(ownKeys), await administrator.get(allKeys)];
+}
+
+const clerkEmail = 'council-secretariat@exemple.invalid';
+
+/** Gives the example's clerk this role in a new organisation, and signs `visitor` in under it. */
+async function joinNew(
+  as: Site,
+  visitor: Visitor,
+  created: { name: string; kind: string },
+  role: string,
+): Promise<void> {
+  const [administrator, { name }] = [as('administrator'), created];
+  await administrator.post('/mandats/organisation', created);
   const page = await administrator.get('/mandats/nouveau');
   const option = page.root.querySelectorAll('#f-organisation option').find((one) => one.text === name);
   const { action, fields } = page.form('Envoyer l’invitation');
-  const [email, organisation] = ['council-secretariat@exemple.invalid', option?.getAttribute('value') ?? ''];
-  await administrator.post(action, { ...fields, organisation, email, name, role: 'council_secretariat' });
-  await clerk.post('/entrer-comme', { mandate: exampleId('mandate/council-secretariat') });
-  const space = await clerk.get('/mon-espace');
-  await clerk.post('/mandat', {
-    mandate: space.root.querySelector('[name=mandate]')?.getAttribute('value') ?? '',
+  const organisation = option?.getAttribute('value') ?? '';
+  await administrator.post(action, { ...fields, organisation, email: clerkEmail, name, role });
+  await visitor.post('/entrer-comme', { mandate: exampleId('mandate/council-secretariat') });
+  const forms = (await visitor.get('/mon-espace')).root.querySelectorAll('form[action="/mandat"]');
+  const own = forms.find((one) => one.text.includes(name));
+  await visitor.post('/mandat', {
+    mandate: own?.querySelector('[name=mandate]')?.getAttribute('value') ?? '',
   });
-  await as.world.visitor().post('/connexion', { email });
-  return [await administrator.get(ownKeys), await administrator.get(allKeys)];
 }
 
 /** A post with an image, and a source of the programme's own figures. */
