@@ -67,7 +67,7 @@ export const numberForm = (issue: IssueExtracts): ActScreens =>
             {matter !== null && <p>{w.matterNow(matter.code, matter.name[lang])}</p>}
           </>
         ),
-        hidden: { matterRank: String(matterRank) },
+        hidden: { matterRank: String(matterRank), keepPublished: 'yes' },
         values: { matterCode: matter?.code ?? '' },
         saved: isFinal || number === null ? undefined : { number: number.text },
         questions: !isFinal
@@ -79,13 +79,23 @@ export const numberForm = (issue: IssueExtracts): ActScreens =>
           : [matterCode],
       };
     },
-    act: async (visit, { slug, sitting, isFinal }, { form, once }) => {
+    act: async (visit, { slug }, { form, once }) => {
       const read = readFields(form, numberSchema, refusals);
       if (!read.ok) return read;
       const { number, matterCode, matterRank } = read.value;
-      const given = { slug, number, matterCode, matterRank, once, source: sourceOf(read.value) };
+      const keepPublished = form.text('keepPublished') !== '';
+      const given = {
+        slug,
+        number,
+        matterCode,
+        matterRank,
+        keepPublished,
+        once,
+        source: sourceOf(read.value),
+      };
       const done = await numberDeliberation(visit.ctx, visit.viewer, given);
-      if (done.ok && isFinal && sitting) await issue(visit.ctx, visit.viewer, sitting.slug);
+      for (const sitting of done.ok ? done.value.corrected : [])
+        await issue(visit.ctx, visit.viewer, sitting);
       return done;
     },
     refusals,

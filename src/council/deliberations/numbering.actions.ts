@@ -19,9 +19,14 @@ function numbered(id: string, number: string): JournalEvent {
 
 /**
  * Gives the next number to a deliberation of a public assembly that has none. Taken under a lock and inside the caller's
- * transaction, so a rollback leaves no gap.
+ * transaction, so a rollback leaves no gap. `leaving` are published numbers whose correction is not stored yet.
  */
-export async function giveNextNumber(tx: Tx, id: string, at: Date): Promise<JournalEvent[]> {
+export async function giveNextNumber(
+  tx: Tx,
+  id: string,
+  at: Date,
+  leaving: readonly string[] = [],
+): Promise<JournalEvent[]> {
   const db = tx.withTables<RecordTables>();
   const act = await db
     .selectFrom('council.deliberation as d')
@@ -53,6 +58,7 @@ export async function giveNextNumber(tx: Tx, id: string, at: Date): Promise<Jour
   const others = [
     ...taken.map((one) => one.acts_number),
     ...former.flatMap((one) => one.former_number ?? []),
+    ...leaving,
   ];
   const number = nextNumber(await numberPattern(tx, assembly_id), act.decided_on, others);
   const acts = actsNumber(number);
@@ -74,6 +80,14 @@ export async function giveNextNumber(tx: Tx, id: string, at: Date): Promise<Jour
   return [numbered(id, number)];
 }
 
+export async function removeNumber(tx: Tx, id: string): Promise<void> {
+  await tx
+    .withTables<RecordTables>()
+    .deleteFrom('council.register_number')
+    .where('deliberation_id', '=', id)
+    .execute();
+}
+
 export interface TypedNumber {
   readonly number: string;
   readonly actsNumber: string;
@@ -89,6 +103,7 @@ export async function storeTypedNumber(
   { id, assembly, standing }: Deliberation,
   typed: TypedNumber,
   at: Date,
+  leaving: readonly string[] = [],
 ): Promise<JournalEvent[]> {
   const db = tx.withTables<RecordTables>();
   await lockRegister(tx, assembly.id);
@@ -119,7 +134,8 @@ export async function storeTypedNumber(
   const own = numbered(id, typed.number);
   if (!displaced) return [own];
   const { deliberation_id } = displaced;
-  if (!left || (await isPublished(tx, id))) return [own, ...(await giveNextNumber(tx, deliberation_id, at))];
+  if (!left || (await isPublished(tx, id)))
+    return [own, ...(await giveNextNumber(tx, deliberation_id, at, leaving))];
   await db
     .insertInto('council.register_number')
     .values({ ...left, deliberation_id, source: null, origin: 'automatic', at })
