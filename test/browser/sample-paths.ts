@@ -219,6 +219,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/conseil/seances/:slug/nouvelle-date': null,
   '/conseil/seances/:slug/diffusion': '/conseil/seances/repetition/diffusion',
   '/conseil/seances/:slug/ma-convocation': null,
+  '/conseil/seances/:slug/convocation.pdf': null,
   '/conseil/seances/:slug/ordre-du-jour.json': null,
   '/conseil/seances/:slug/points/:rank/pieces/:id': null,
   '/convocations/:token': null,

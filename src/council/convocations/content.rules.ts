@@ -101,6 +101,16 @@ function secondSaid(draft: Draft): string[] {
   ];
 }
 
+/** What a reader of `FrozenAgenda.text` needs of it. */
+export interface FrozenContent {
+  readonly sitting: { readonly fr: string; readonly en: string | null };
+  readonly items: readonly (Pick<Draft['items'][number], 'rank' | 'carriedFrom'> & {
+    readonly title: { readonly fr: string; readonly en: string | null };
+    readonly note: string | null;
+    readonly pieces: readonly { readonly name: string }[];
+  })[];
+}
+
 export interface FrozenAgenda {
   /** Canonical JSON: keys sorted, no spaces. */
   readonly text: string;

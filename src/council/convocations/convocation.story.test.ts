@@ -10,6 +10,7 @@ import {
   draftSitting,
   personalLinks,
 } from '../../../test/harness/convocation-steps.ts';
+import { pdfText } from '../../../test/harness/pdf-text.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { convenedWithTwoItems, lawful, sevenMembers } from '../../../test/harness/seven-members.ts';
 import { story } from '../../../test/harness/world.ts';
@@ -316,3 +317,18 @@ story('calendars and the feed tell the convened sittings, and the register holds
   const english = (await visitor.get(`/en${base}`)).text;
   assert.match(english, /Conseil de décembre \(fictif\) \(in French\)/);
 });
+
+story(
+  'the convocation prints with its agenda and notes, for those who prepare the sitting',
+  async (world) => {
+    const { secretary, base } = await convenedWithTwoItems(world);
+    const path = `${base}/convocation.pdf`;
+    assert.ok((await secretary.get(`${base}/convocation`)).root.querySelector(`a[href$="${path}"]`));
+    const bytes = new Uint8Array(await (await secretary.raw(path)).arrayBuffer());
+    assert.match(
+      pdfText(bytes).replace(/\s+/g, ' '),
+      /Convocation.*Ordre du jour.*Soutien à une candidature.*Point 2\. Vœu/,
+    );
+    assert.equal((await (await world.enter('mandate/council-member-2')).raw(path)).status, 403);
+  },
+);

@@ -26,6 +26,7 @@ import { AnotherDate, CancelLink, CancelledNotice } from './cancellation.compone
 import { ConvocationFacts, withSentences } from './convocation.component.tsx';
 import { lateWords } from './late.messages.ts';
 import { lateForm, shortNotice, UnconvenedNotice } from './late.page.tsx';
+import { letterWords } from './letter.messages.ts';
 import { cancellationWords, convocationWords } from './messages.ts';
 import { type Convocation, findConvocation, findReplacement } from './queries.ts';
 import { handConvocation } from './replies.actions.ts';
@@ -383,6 +384,7 @@ export async function drawFollowUp(from: Visit, draft: Draft): Promise<Response>
       kicker: titleSaid(draft.titleFr, draft.titleEn)[visit.lang],
       lead: follows ? w.followLead : w.followTotals,
     },
+    actions: [{ path: addressOf(draft, '/convocation.pdf'), label: letterWords.download[visit.lang] }],
     body: (
       <>
         <MailNotice visit={visit} />

@@ -6,6 +6,7 @@ import { cancelForm } from './cancel.page.tsx';
 import { copyForm } from './copies.page.tsx';
 import { downloadConvenedPiece, showFrozenAgenda } from './files.page.ts';
 import { postHandover, postLateConvocations } from './follow-up.page.tsx';
+import { downloadConvocation } from './letter.page.ts';
 import { showConvocations } from './list.page.tsx';
 import { postReading, postReply, showOwnConvocation } from './member.page.tsx';
 import { newDateForm, secondConvocationForm } from './reconvene.page.tsx';
@@ -21,6 +22,7 @@ const answer = those(convocationPermissions, 'convocation.answer');
 export const convocationRoutes: readonly Route[] = [
   at('GET', '/conseil/convocations', everybody(), showConvocations),
   at('GET', `${sitting}/convocation`, prepare, showConvocation),
+  at('GET', `${sitting}/convocation.pdf`, prepare, downloadConvocation),
   at('POST', `${sitting}/convocation`, prepare, postConvocation),
   at(
     'POST',

@@ -1,0 +1,80 @@
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatDay, formatInstant } from '#kit/dates/instant.ts';
+import { download } from '#kit/http/answers.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Screen } from '#kit/http/visit.ts';
+import { renderPdf } from '#kit/pdf/pdf.ts';
+import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { letterheadOf } from '#people/public.ts';
+import { draftOf } from '../agenda/request.page.ts';
+import { citation } from '../core/wording.rules.ts';
+import { profiles } from '../law/profiles.rules.ts';
+import { quorumRequired } from '../model/quorum-required.rules.ts';
+import type { FrozenContent } from './content.rules.ts';
+import { letterWords } from './letter.messages.ts';
+import { convocationWords } from './messages.ts';
+import { type Convocation, findConvocation } from './queries.ts';
+
+/** GET /conseil/seances/:slug/convocation.pdf: what was sent, with its notes, for members who get it on paper. */
+export const downloadConvocation: Screen = async (visit) => {
+  const draft = await draftOf(visit);
+  const convocation = found(await findConvocation(visit.ctx, draft.id));
+  const letterhead = await letterheadOf(visit.ctx, convocation.organisationId);
+  return download(
+    await renderPdf(convocationLetter(convocation, visit.lang), letterhead),
+    `convocation-${draft.slug}.pdf`,
+    'application/pdf',
+  );
+};
+
+function convocationLetter(convocation: Convocation, lang: Lang): PdfDocument {
+  const w = inLang({ ...convocationWords, ...letterWords }, lang);
+  const { notice, urgencyReason } = convocation;
+  const sent: FrozenContent = JSON.parse(convocation.agenda);
+  const titleOf = ({ title }: FrozenContent['items'][number]): string => title[lang] || title.fr;
+  const quorumOf = (item: FrozenContent['items'][number]): string => {
+    const rule = quorumRequired(convocation, item, profiles[convocation.profile].rules);
+    return notice === 'second' ? `\n(${rule.says[lang]}, ${citation(rule.article, lang)})` : '';
+  };
+  const notes = sent.items.flatMap((item): PdfBlock[] => {
+    if (item.note === null && item.pieces.length === 0) return [];
+    const names = item.pieces.map((piece) => piece.name).join(', ');
+    return [
+      { kind: 'heading', level: 1, text: `${w.item} ${item.rank}. ${titleOf(item)}` },
+      ...(item.note === null ? [] : [{ kind: 'markdown', text: item.note } as const]),
+      ...(names === '' ? [] : [{ kind: 'facts', rows: [{ label: w.attachments, value: names }] } as const]),
+    ];
+  });
+  return {
+    standard: 'ua-1',
+    lang,
+    title: notice === 'first' ? w.title : w[notice],
+    subtitle: sent.sitting[lang] || sent.sitting.fr,
+    meta: [
+      { label: w.when, value: formatInstant(convocation.plannedAt, lang) },
+      {
+        label: w.place,
+        value: convocation.venue === 'video' ? `${convocation.place} (${w.byVideo})` : convocation.place,
+      },
+      ...(notice === 'urgent' ? [{ label: w.reason, value: urgencyReason ?? '' }] : []),
+    ],
+    blocks: [
+      { kind: 'paragraph', text: w.greeting },
+      { kind: 'paragraph', text: convocation.openTo === 'everybody' ? w.invitation : w.committeeInvitation },
+      {
+        kind: 'table',
+        caption: w.agenda,
+        head: [w.item, w.subject],
+        rows: sent.items.map((item) => [String(item.rank), titleOf(item) + quorumOf(item)]),
+      },
+      {
+        kind: 'signatures',
+        text: w.dated(formatDay(convocation.sentAt, lang)),
+        signers: [{ capacity: w.signer, name: '' }],
+      },
+      ...notes,
+    ],
+    footer: `${w.title} ${w.registerNumber(convocation.number)}`,
+    at: convocation.sentAt,
+  };
+}
