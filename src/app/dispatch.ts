@@ -45,6 +45,15 @@ const sectionRoles: readonly (readonly [RegExp, readonly Role[]])[] = [
  * hand would. A screen that answers 403 or 404 has written nothing, so running it again is safe.
  */
 export async function dispatch(route: Route, request: Visit, parts: DispatchParts): Promise<Response> {
+  if (route.method !== 'GET') return tryMandates(route, request, parts);
+  const pageRead = { isOver: false };
+  return tryMandates(route, { ...request, ctx: { ...request.ctx, pageRead } }, parts).finally(() => {
+    // A streamed answer goes on reading after this.
+    pageRead.isOver = true;
+  });
+}
+
+async function tryMandates(route: Route, request: Visit, parts: DispatchParts): Promise<Response> {
   const kind = scopeKindOf(route.path);
   const { slug } = splitScope(request.address);
   // Without a prefix, a public page is the main organisation's, and a tool is that of whoever uses it.

@@ -60,7 +60,7 @@ export function createMenuReader(read: Pick<Ctx, 'db'>, log: Log): MenuReader {
     // Most posts end in a redirect. One that draws its form again shows the menu that the form had.
     const last = route.method === 'GET' ? undefined : menus.peek(key);
     const current = async (): Promise<MenuPages> => {
-      const state = await journalState(read);
+      const state = await journalState({ db: read.db, pageRead: ctx.pageRead });
       return menus.get(key, state.position.hash, () => readPages(ctx, person, key, state));
     };
     const pages = await (last ?? current()).catch((error: unknown): MenuPages => {

@@ -85,9 +85,14 @@ const stateReaders = memoize((db: ReadDb) => {
   });
 });
 
-/** One statement for all who ask at once, and one more after a write. Not for use inside a transaction. */
-export function journalState({ db }: Pick<Ctx, 'db'>): Promise<JournalState> {
-  return stateReaders(db)();
+const statesOfPages = new WeakMap<object, Promise<JournalState>>();
+
+/** One statement for all who ask at once or for one page, and one more after a write. Not for use inside a transaction. */
+export function journalState({ db, pageRead }: Pick<Ctx, 'db' | 'pageRead'>): Promise<JournalState> {
+  if (!pageRead || pageRead.isOver) return stateReaders(db)();
+  const state = statesOfPages.get(pageRead) ?? stateReaders(db)();
+  statesOfPages.set(pageRead, state);
+  return state;
 }
 
 async function stateAfter(db: ReadDb, before: JournalState | null): Promise<JournalState> {
