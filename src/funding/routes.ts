@@ -3,7 +3,9 @@ import { applicationRoutes } from './applications/routes.ts';
 import { auditRoutes } from './audit/routes.ts';
 import { awardRoutes } from './awards/routes.ts';
 import { callRoutes } from './calls/routes.ts';
+import { certificateRoutes } from './certificates/routes.ts';
 import { committeeRoutes } from './committee/routes.ts';
+import { deMinimisRoutes } from './de-minimis/routes.ts';
 import { envelopeRoutes } from './envelopes/routes.ts';
 import { exportRoutes } from './exports/routes.ts';
 import { factRoutes } from './facts/routes.ts';
@@ -18,6 +20,8 @@ export const fundingRoutes: readonly Route[] = [
   ...envelopeRoutes,
   ...paymentRoutes,
   ...awardRoutes,
+  ...certificateRoutes,
+  ...deMinimisRoutes,
   ...inKindRoutes,
   ...exportRoutes,
   ...auditRoutes,

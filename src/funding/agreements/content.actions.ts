@@ -1,4 +1,5 @@
 // Writes the text of letters, agreements and amendments.
+import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
@@ -72,7 +73,7 @@ function references(application: Decided, lang: Lang, addressee: string): PdfFac
   const { vote } = decision;
   return [
     { label: w.funder, value: party(funder.name, funder.siret) },
-    { label: addressee, value: party(application.beneficiary, application.siret) },
+    { label: addressee, value: `${application.beneficiary}, ${formatIdentity(application, lang)}` },
     { label: fundingWords.call[lang], value: call.title[lang] },
     { label: w.decision, value: `${decision.act}, ${formatPartialDate(decision.day, lang)}` },
     ...(vote ? [{ label: w.vote, value: `${vote.committee}, ${formatPartialDate(vote.day, lang)}` }] : []),

@@ -14,11 +14,11 @@ import { deMinimisOn } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { fundingRefusals as refusals } from '../core/refusals.messages.ts';
-import { entryQuestions } from '../ledger/entries.component.tsx';
 import { findCall } from '../ledger/envelopes.queries.ts';
 import { type Call, callState } from '../model/call.rules.ts';
 import { applicationPath, callPath } from '../model/paths.rules.ts';
 import { applicantMandates, fundingPermissions, isApplicant, manages } from '../model/rights.rules.ts';
+import { identityQuestions } from './abroad.component.tsx';
 import { applicantKinds } from './forms.rules.ts';
 import { ownApplications } from './queries.ts';
 import { fileApplication } from './request.actions.ts';
@@ -52,7 +52,14 @@ export const requestForm = actScreens({
       crumbs: callCrumbs(lang, call),
       before: <Tracks lang={lang} call={call} />,
       closed: callState(call, today) === 'open' ? null : refusals.CALL_NOT_OPEN[lang],
-      values: { beneficiary, siret, territory, organisation: viewer.acting?.organisationId ?? '' },
+      values: {
+        beneficiary,
+        siret,
+        country: last?.country,
+        registration: last?.registration,
+        territory,
+        organisation: viewer.acting?.organisationId ?? '',
+      },
       questions: [...(choices.length > 1 ? [onBehalf] : []), ...questions(lang, call, today)],
     };
   },
@@ -87,7 +94,7 @@ function questions(lang: Lang, { rules, purpose }: Call, today: string): Questio
       label: w.organisation,
       questions: [
         { kind: 'text', name: 'beneficiary', label: w.legalName },
-        entryQuestions(lang).siret,
+        ...identityQuestions(lang),
         ...(purpose === 'accelerator' ? [kind] : []),
         { kind: 'text', name: 'territory', label: names.territory, hint: w.territoryHint },
       ],

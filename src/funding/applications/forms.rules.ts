@@ -4,9 +4,10 @@ import type { Form } from '#kit/http/form.ts';
 import { type CeilingRefusal, ceilingsPassed, deMinimisOn, shareOf } from '../calls/ceilings.rules.ts';
 import type { Application, Award, Report, Request } from '../model/application.rules.ts';
 import { acceptedReports, awardTotals, nextTranche } from '../model/application-state.rules.ts';
+import { type IdentityRefusal, readIdentity } from '../model/beneficiary.rules.ts';
 import { type Call, callState, type Instrument } from '../model/call.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
-import { type IdentifierRefusal, readSiret } from '../model/identifiers.rules.ts';
+import { type ReceiptRefusal, readForeignReceipts } from '../model/receipt.rules.ts';
 import { measures, measuresOf, type Results } from '../model/results.rules.ts';
 
 /** The final report comes once every tranche is claimed; a guarantee may end without being called. */
@@ -28,8 +29,10 @@ export function isOnCosts({ instrument, call }: Application): boolean {
 }
 
 /** A report from its form. A grant, and any aid that is a share of costs, says what was spent and keeps the receipts (F2.15). */
-export function readReport(form: Form, application: Application, fileCount: number) {
-  const read = new FormReader<'RECEIPTS_REQUIRED' | 'SPENT_REQUIRED'>(form);
+export function readReport(form: Form, application: Application, fileCount: number, today: string) {
+  const read = new FormReader<
+    'RECEIPTS_REQUIRED' | 'SPENT_REQUIRED' | 'SPENT_BELOW_RECEIPTS' | ReceiptRefusal
+  >(form);
   const kind = read.choice('kind', reportKinds(application));
   const said = read.text('said', 10_000);
   const spentCents = read.optional('amountOrZero', 'spent');
@@ -37,13 +40,16 @@ export function readReport(form: Form, application: Application, fileCount: numb
     if (spentCents === null) read.object('spent', 'SPENT_REQUIRED');
     if (fileCount === 0) read.object('files', 'RECEIPTS_REQUIRED');
   }
+  const foreignReceipts = readForeignReceipts(read, today);
+  const abroad = sumCents(foreignReceipts.map((one) => one.cents));
+  if (abroad > (spentCents ?? 0n)) read.object('spent', 'SPENT_BELOW_RECEIPTS', { amount: abroad });
   const results: Results = Object.fromEntries(
     measuresOf[application.call.purpose]
       .filter((name) => read.has(name))
       .map((name) => [name, measures[name].unit ? read.count(name) : Number(read.amountOrZero(name))]),
   );
   const trancheId = kind === 'tranche' ? (nextTranche(application)?.id ?? null) : null;
-  return read.result({ kind, trancheId, said, spentCents, results });
+  return read.result({ kind, trancheId, said, spentCents, results, foreignReceipts });
 }
 
 /** The most that this report may make payable under the call's share of costs (FND-06); null where no share binds it. */
@@ -55,7 +61,7 @@ export function payableOnCosts(application: Application, { spentCents }: Report)
 }
 
 type RequestRefusal =
-  | IdentifierRefusal
+  | IdentityRefusal
   | 'CALL_NOT_OPEN'
   | 'OVER_CAP'
   | 'UNDER_FLOOR'
@@ -74,7 +80,7 @@ export function readRequest(form: Form, call: Call, today: string) {
   if (callState(call, today) !== 'open') read.object(null, 'CALL_NOT_OPEN');
   const request: Request = {
     beneficiary: read.text('beneficiary', 140),
-    siret: readSiret(read),
+    ...readIdentity(read),
     territory: read.text('territory', 100),
     title: read.text('title'),
     description: read.text('description', 5000),
@@ -191,6 +197,8 @@ export function readTerms(form: Form, application: Application, awards: readonly
   const share = rules.privateShareMin;
   if (share !== null && amount * 10_000n < (amount + terms.cents) * BigInt(share))
     read.object(null, 'PRIVATE_SHARE', { amount, share, limit: amount + terms.cents });
-  for (const one of ceilingsPassed(application, terms, awards, today)) read.object(one.field, one.code, one);
+  // Declarations that differ are only a warning until the award.
+  for (const one of ceilingsPassed(application, terms, awards, today))
+    if (one.code !== 'DE_MINIMIS_UNEXPLAINED') read.object(one.field, one.code, one);
   return read.result(terms);
 }

@@ -1,4 +1,4 @@
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -153,6 +153,29 @@ function columnsOf(
       head: w.books,
       value: (one) => one.call.envelope.standing,
       choices: choicesOf({ real: w.realBooks, rehearsal: w.rehearsalBooks }),
+      exportOnly: true,
+    },
+    ...abroadColumns(lang),
+  ];
+}
+
+/** What identifies a beneficiary abroad, whose SIRET is an empty cell. */
+function abroadColumns(lang: Lang): ListColumn<Application>[] {
+  const names = inLang(fundingWords, lang);
+  return [
+    {
+      type: 'text',
+      id: 'pays',
+      head: names.country,
+      value: (one) => one.country ?? 'FR',
+      exportOnly: true,
+      searchable: false,
+    },
+    {
+      type: 'text',
+      id: 'immatriculation',
+      head: names.registration,
+      value: (one) => one.registration,
       exportOnly: true,
     },
   ];

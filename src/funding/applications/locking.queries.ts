@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { prepared } from '#kit/db/connection.ts';
 import { type ReadDb, readOnly, type Tx } from '#kit/db/database.ts';
 import type { Application, Award } from '../model/application.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Order } from '../model/order.rules.ts';
 import { readOrders } from './orders.queries.ts';
 import { awardsTo } from './queries.ts';
@@ -16,8 +17,6 @@ export interface Held {
   readonly orders: () => Promise<Order[]>;
 }
 
-export const sirenOf = ({ siret }: Application): string => siret.slice(0, 9);
-
 /**
  * Takes the beneficiaries of these applications, since ceilings count all that one legal unit receives, and reads them again in as many
  * statements as one takes. Their envelope is held already. Only the sequel is read: what was filed and the call's rules never change.
@@ -27,10 +26,9 @@ export async function holdApplications(
   seen: readonly Application[],
 ): Promise<(one: Application) => Held> {
   // One order for everybody: two envelopes that serve the same beneficiaries wait for each other instead of dying together.
-  const sirens = seen.map(sirenOf).sort().join();
-  await sql`${prepared} select pg_advisory_xact_lock(140, siren::integer) from string_to_table(${sirens}, ',') as siren`.execute(
-    tx,
-  );
+  const units = seen.map(legalUnitOf).sort().join();
+  await sql`${prepared} select pg_advisory_xact_lock(140, case when unit ~ '^[0-9]' then unit::integer else hashtext(unit) end)
+    from string_to_table(${units}, ',') as unit`.execute(tx);
   const db = readOnly(tx);
   const sequelOf = await readSequels(
     { db },
@@ -43,8 +41,8 @@ export async function holdApplications(
     db,
     application: now(one),
     awards: async () => {
-      awards ??= await awardsTo({ db }, ...seen.map(({ siret }) => siret));
-      return awards.filter((award) => sirenOf(award) === sirenOf(one));
+      awards ??= await awardsTo({ db }, ...seen.map(legalUnitOf));
+      return awards.filter((award) => legalUnitOf(award) === legalUnitOf(one));
     },
     orders: async () => {
       orders ??= await readOrders({ db }, seen.map(now));

@@ -1,10 +1,11 @@
-import { sql } from 'kysely';
+import { type Expression, sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { among } from '#kit/db/parameters.ts';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { applicantMandates, oversees } from '../model/rights.rules.ts';
 import { cachedApplications } from './cache.queries.ts';
@@ -65,15 +66,33 @@ export async function readAwards(ctx: Db, of: (call: Call) => boolean = () => tr
   return cached.applications.filter((one): one is Award => isAward(one) && callIds.has(one.call.id));
 }
 
-/** The awards of the legal units to which these establishments belong. */
-export async function awardsTo(ctx: Db, ...sirets: readonly string[]): Promise<Award[]> {
-  const sirens = [...new Set(sirets.map((one) => one.slice(0, 9)))].join();
+/** The awards of these legal units, each given as `legalUnitOf` does, or by one of its SIRETs. */
+export async function awardsTo(ctx: Db, ...units: readonly string[]): Promise<Award[]> {
+  const isAwarded = sql<boolean>`(select outcome from funding.decision where application_id = id) = 'awarded'`;
+  return (await applicationsOfUnits(ctx, units, isAwarded)).filter(isAward);
+}
+
+/** What `ceilingsPassed` counts: the legal unit's awards, and its other de minimis declarations if this application has one. */
+export function countedWith(ctx: Db, application: Application): Promise<Application[]> {
+  const unit = legalUnitOf(application);
+  return application.deMinimisCents === null
+    ? awardsTo(ctx, unit)
+    : applicationsOfUnits(ctx, [unit], sql`true`);
+}
+
+async function applicationsOfUnits(
+  ctx: Db,
+  units: readonly string[],
+  where: Expression<boolean>,
+): Promise<Application[]> {
+  const keys = [...new Set(units.map((one) => (/^\d/.test(one) ? one.slice(0, 9) : one)))].join();
   // By key and without a join, whose plan would be as good as the statistics are fresh.
   const { rows } = await sql<{ id: string }>`
-    ${prepared} select unnest(array(
-      select id from funding.application where left(siret, 9) = siren
-        and (select outcome from funding.decision where application_id = id) = 'awarded')) as id
-    from unnest((select string_to_array(${sirens}, ','))) as siren`.execute(ctx.db);
+    ${prepared} select unnest(case when unit ~ '^[0-9]'
+      then array(select id from funding.application where left(siret, 9) = unit and ${where})
+      else array(select id from funding.application where country is not null and ${where}
+        and country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C") = unit) end) as id
+    from unnest((select string_to_array(${keys}, ','))) as unit`.execute(ctx.db);
   const ids = rows.map((one) => one.id);
-  return ids.length === 0 ? [] : (await applicationsById(ctx, ids)).filter(isAward);
+  return ids.length === 0 ? [] : applicationsById(ctx, ids);
 }

@@ -12,9 +12,10 @@ import { type Books, bookEntries, type LedgerRefusal, ledgerConstraints } from '
 import { holdEnvelopes, readBooks } from '../ledger/locking.queries.ts';
 import { insertEntries } from '../ledger/record.actions.ts';
 import type { Application } from '../model/application.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { entryEvent, type SignedPosting } from '../model/entry.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
-import { type Held, holdApplications, sirenOf } from './locking.queries.ts';
+import { type Held, holdApplications } from './locking.queries.ts';
 import { type Letter, tell } from './notify.actions.ts';
 
 /** Each after those that it refers to. */
@@ -29,9 +30,11 @@ const tables = [
   'signed_copy_review',
   'bank_account',
   'report',
+  'foreign_receipt',
   'report_review',
   'valuation',
   'approval',
+  'de_minimis_check',
 ] as const;
 
 /** What an act adds to an application, by table. */
@@ -82,7 +85,7 @@ export function enqueueForApplication<Code extends string>(
   // A queue mixes all kinds of jobs, but each gets only its own refusals and the ledger's.
   return enqueue(hand.ctx, {
     key: application.call.envelope.id,
-    apart: sirenOf(application),
+    apart: legalUnitOf(application),
     once: sent.once,
     print: contentHash(sent),
     asked: { application, plan },

@@ -12,7 +12,7 @@ import type { FundingTables } from '../model/tables.ts';
 
 type Sequel = Pick<
   Application,
-  'proposal' | 'decision' | 'agreedOn' | 'signedCopies' | 'accounts' | 'reports' | 'valuations' | 'entries'
+  'proposal' | 'decision' | 'agreedOn' | 'signedCopies' | 'accounts' | 'reports' | 'valuations' | 'entries' | 'deMinimisCheck'
 >;
 
 const one = (query: string) => `(select to_json(one) from (${query}) as one)`;
@@ -29,9 +29,13 @@ const columns = sql.raw(`
   ${all(`select number, on_day as day,
       ${all(`select outcome, reasons, on_day as day from funding.signed_copy_review ${its} and number = copy.number order by rank`)} as reviews
     from funding.signed_copy as copy ${its} order by number`)} as "signedCopies",
-  ${all(`select on_day as day, id, iban, given_by as "givenBy" from funding.bank_account ${its} order by seq`)} as accounts,
+  ${all(`select on_day as day, id, iban, holder, details, given_by as "givenBy" from funding.bank_account ${its} order by seq`)} as accounts,
+  ${one(`select on_day as day, reason, highest_cents as "highestCents", counted_cents as "countedCents"
+    from funding.de_minimis_check ${its} order by seq desc limit 1`)} as "deMinimisCheck",
   ${all(`select on_day as day, cents, method from funding.valuation ${its} order by on_day, seq`)} as valuations,
   ${all(`select id, kind, said, results, on_day as day, tranche_id as "trancheId", spent_cents as "spentCents",
+      ${all(`select label, currency, amount::text, rate::text, on_day as day, cents
+        from funding.foreign_receipt where report_id = report.id order by rank`)} as "foreignReceipts",
       ${one('select outcome, reasons, on_day as day from funding.report_review where report_id = report.id')} as review
     from funding.report ${its} order by seq`)} as reports,
   ${all(`select id, seq, key, kind, cents, act, resolves, reverses, at, on_day as day, envelope_id as "envelopeId",
@@ -51,7 +55,7 @@ export async function readSequels(
 }
 
 /** JSON has neither big integers nor moments. An amount has fifteen digits at most, which a number holds exactly. */
-function revived({ proposal, valuations, reports, entries, ...rest }: Sequel): Sequel {
+function revived({ proposal, valuations, reports, entries, deMinimisCheck, ...rest }: Sequel): Sequel {
   const exact = (cents: bigint | null) => (cents === null ? null : BigInt(cents));
   const priced = <Row extends { cents: bigint | null }>(row: Row): Row => ({
     ...row,
@@ -64,8 +68,17 @@ function revived({ proposal, valuations, reports, entries, ...rest }: Sequel): S
       partners: proposal.partners.map(priced),
       tranches: proposal.tranches.map(priced),
     },
+    deMinimisCheck: deMinimisCheck && {
+      ...deMinimisCheck,
+      highestCents: BigInt(deMinimisCheck.highestCents),
+      countedCents: BigInt(deMinimisCheck.countedCents),
+    },
     valuations: valuations.map(priced),
-    reports: reports.map((row) => ({ ...row, spentCents: exact(row.spentCents) })),
+    reports: reports.map((row) => ({
+      ...row,
+      spentCents: exact(row.spentCents),
+      foreignReceipts: row.foreignReceipts.map(priced),
+    })),
     entries: entries.map((row) => ({ ...priced(row), seq: BigInt(row.seq), at: new Date(row.at) })),
   };
 }
@@ -85,6 +98,7 @@ export async function readApplications(
     .withTables<FundingTables>()
     .selectFrom('funding.application as application')
     .select(['id', 'call_id', 'beneficiary', 'siret', 'territory', 'title', 'description', 'track'])
+    .select(['country', 'registration'])
     .select(['instrument', 'answers', 'organisation_id as organisationId', 'on_day as filedOn'])
     .select(['asked_cents as askedCents', 'cost_cents as costCents', 'de_minimis_cents as deMinimisCents'])
     .select([organisationName.as('organisationName'), departingTeam.as('departingTeam')])
@@ -102,6 +116,13 @@ export async function readApplications(
   );
 }
 
+const certificate = sql.raw(
+  one(`select version, on_day as day,
+      ${one(`select version, number, issued_on as "issuedOn", rejected_on as "rejectedOn", reason
+        from funding.payment_mandate where order_id = asked order by version desc limit 1`)} as mandate
+    from funding.certificate where order_id = asked order by version desc limit 1`),
+);
+
 /** The approvals of the orders of these awards, by award. */
 export async function readApprovals(
   ctx: Pick<Ctx, 'db'>,
@@ -112,8 +133,7 @@ export async function readApprovals(
   const ids = [...awardOf.keys()];
   if (ids.length === 0) return new Map();
   const { rows } = await sql<Approval>`
-    ${prepared} select order_id as "orderId", person_id as "personId", on_day as day,
-      (select iban from funding.bank_account where id = account_id),
+    ${prepared} select order_id as "orderId", person_id as "personId", on_day as day, account_id as "accountId", ${certificate} as certificate,
       (select file_id from funding.sending where order_id = approval.order_id) as "fileId"
     from unnest(${idArray(ids)}) as asked, lateral (select * from funding.approval where order_id = asked limit 1) as approval`.execute(
     ctx.db,

@@ -23,6 +23,7 @@ import { envelopePageWords, lookWords, portfolioWords } from '../ledger/position
 import type { Totals } from '../model/accounts.rules.ts';
 import type { Award } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
+import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { type Entry, signedCents } from '../model/entry.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
 import { auditWords } from './messages.ts';
@@ -96,7 +97,9 @@ function awardBlocks(award: Award, lang: Lang): PdfBlock[] {
   const totals = awardTotals(award);
   const voted = vote && `${vote.committee}, ${formatPartialDate(vote.day, lang)}. ${vote.wording[lang]}`;
   const rows = [
-    { label: 'SIRET', value: award.siret },
+    award.siret === null
+      ? { label: fundingWords.registration[lang], value: formatIdentity(award, lang) }
+      : { label: 'SIRET', value: award.siret },
     { label: fundingWords.envelope[lang], value: award.call.envelope.name[lang] },
     { label: w.decision, value: `${act}, ${formatPartialDate(day, lang)}` },
     { label: w.vote, value: voted ?? w.noVote },

@@ -8,13 +8,14 @@ import { stepWithCopy } from '../agreements/signed-copy.actions.ts';
 import { acceptBy } from '../applications/deadlines.rules.ts';
 import { planEnd } from '../applications/request.actions.ts';
 import { type StepResult, type StepScene, stepAction } from '../applications/step.actions.ts';
+import { countedWith } from '../applications/queries.ts';
 import { ceilingsPassed, reachesThreshold } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { isAward } from '../model/application.rules.ts';
 import { unclaimedTranches } from '../model/application-state.rules.ts';
-import { readIban } from '../model/identifiers.rules.ts';
+import { accountEnding, readAccount } from '../model/bank-account.rules.ts';
 
 export const awardApplication = stepAction('award', async (scene) => {
   const options = await readDocumentOptions(scene, 'award');
@@ -51,7 +52,9 @@ export async function planAward(scene: StepScene, options: DocumentOptions): Pro
   if (form.text('seen') !== proposal.id) read.object(null, 'CHANGED_MEANWHILE');
   const needsVote = call.rules.demands.includes('committee');
   const vote = needsVote ? await favourableVote({ db }, application, read) : null;
-  for (const one of ceilingsPassed(application, proposal, await awards(), hand.today))
+  const others =
+    application.deMinimisCents === null ? await awards() : await countedWith({ db }, application);
+  for (const one of ceilingsPassed(application, proposal, others, hand.today))
     read.object(null, one.code, one);
   const typed = read.result({
     outcome: 'awarded' as const,
@@ -93,19 +96,19 @@ export const acceptAward = stepWithCopy('agree', async (scene, fault) => {
   const read = new FormReader<FundingRefusal>(form);
   const day = acceptBy(application);
   if (day !== null && hand.today > day) read.object(null, 'TOO_LATE', { day });
-  const iban = readIban(read);
+  const account = readAccount(read, application);
   if (!read.has('attests')) read.object('attests', 'NOT_ATTESTED');
   if (fault) read.object(fault.field, fault.code, fault);
   if (files.length === 0 && reachesThreshold(application, await awards()))
     read.object('files', 'AGREEMENT_REQUIRED', { limit: BigInt(application.call.rules.threshold.cents) });
-  const typed = read.result(iban);
+  const typed = read.result(account);
   if (!typed.ok) return typed;
   return ok({
     event: 'award.accepted',
     rows: {
       agreement: [row],
       signed_copy: files.length > 0 ? [{ ...row, number: 1 }] : [],
-      bank_account: [accountRow(scene, iban)],
+      bank_account: [accountRow(scene, account)],
     },
     news: { to: ['manager'], says: files.length > 0 ? mailWords.agreedWithCopy : mailWords.agreed },
   });
@@ -114,20 +117,24 @@ export const acceptAward = stepWithCopy('agree', async (scene, fault) => {
 /** Both sides are told: a changed account is how payments are stolen. */
 export const changeAccount = stepAction('changeAccount', async (scene) => {
   const read = new FormReader<FundingRefusal>(scene.form);
-  const iban = read.result(readIban(read));
-  if (!iban.ok) return iban;
+  const account = read.result(readAccount(read, scene.application));
+  if (!account.ok) return account;
   return ok({
     event: 'account.changed',
-    rows: { bank_account: [accountRow(scene, iban.value)] },
-    news: { to: ['applicant', 'manager'], says: mailWords.accountChanged, text: iban.value.slice(-4) },
+    rows: { bank_account: [accountRow(scene, account.value)] },
+    news: {
+      to: ['applicant', 'manager'],
+      says: mailWords.accountChanged,
+      text: accountEnding(account.value),
+    },
   });
 });
 
-function accountRow({ hand, row }: StepScene, iban: string) {
+function accountRow({ hand, row }: StepScene, account: ReturnType<typeof readAccount>) {
   return {
     ...row,
     id: newId(row.at),
-    iban,
+    ...account,
     given_by: present(hand.viewer.personId, 'an applicant is somebody'),
   };
 }

@@ -17,6 +17,7 @@ import { type Crumb, page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Documents, SignedCopies, StepLink } from '../agreements/documents.component.tsx';
 import { documentFile, documentsOf } from '../agreements/queries.ts';
+import { abroadWords } from '../applications/abroad.messages.ts';
 import { hasLapsed } from '../applications/deadlines.rules.ts';
 import { expectedNow, Pieces, type Reading, StateBadge } from '../applications/list.component.tsx';
 import { applicationWords, stepTitles } from '../applications/messages.ts';
@@ -26,6 +27,7 @@ import { committeeOf, isKeptOut } from '../committee/queries.ts';
 import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, totalNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
+import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
 import { EntryTable } from '../ledger/entries.component.tsx';
 import { ledgerSource, TotalFigures } from '../ledger/position.component.tsx';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
@@ -37,9 +39,9 @@ import {
   stateOf,
   steps,
 } from '../model/application-state.rules.ts';
+import { accountNumber, holderOf } from '../model/bank-account.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
 import type { DocumentFormat } from '../model/document.rules.ts';
-import { formatIban } from '../model/identifiers.rules.ts';
 import {
   applicationPath,
   applicationSubject,
@@ -124,7 +126,12 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
           </Fact>
         )}
         {agreedOn && <Fact term={w.agreedOn}>{formatPartialDate(agreedOn, lang)}</Fact>}
-        {account && reader !== 'public' && <Fact term="IBAN">{formatIban(account.iban)}</Fact>}
+        {account && reader !== 'public' && (
+          <>
+            <Fact term={fundingWords.holder[lang]}>{holderOf(account, application)}</Fact>
+            <Fact term={account.iban ? 'IBAN' : abroadWords.noIban[lang]}>{accountNumber(account)}</Fact>
+          </>
+        )}
       </dl>
       {(reader === 'public' || copies === 0) && <Pieces {...reading} slot={copySlot(copies || 1)} />}
     </section>
@@ -197,6 +204,7 @@ export const showApplication: Screen = async (visit) => {
         </p>
         {hasConflict && <Notice kind="info" text={conflictOfInterest(application.organisationName)[lang]} />}
         {obstacle && <Notice kind="info" text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
+        {await deMinimisNotice(reading)}
         {award && <TotalFigures lang={lang} totals={awardTotals(award)} of="award" />}
         {award && <p class="muted">{ledgerSource(actionContextOf(visit).today, lang)}</p>}
         {award && <AwardThread visit={visit} award={award} />}

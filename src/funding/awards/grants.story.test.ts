@@ -4,6 +4,7 @@ import { anotherFile, events, fileOf, fills, says } from '../../../test/harness/
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { story } from '../../../test/harness/world.ts';
 import { settleDues } from '../applications/deadlines.actions.ts';
+import { fundingRefusals } from '../core/refusals.messages.ts';
 import { rehearsalIbans, rehearsalSirets } from '../example/example.ts';
 
 const apply = `/financements/appels/${events}/demande`;
@@ -33,7 +34,7 @@ story(
     says(
       page,
       422,
-      'obligatoire pour tout financement',
+      fundingRefusals.SIRET_REQUIRED.fr,
       'plafonné à 20 000 €',
       '60 % du coût, soit 18 000 €',
       '300 000,01 €',

@@ -1,6 +1,6 @@
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { awardsTo } from '../applications/queries.ts';
+import { countedWith } from '../applications/queries.ts';
 import { type CeilingRefusal, ceilingsPassed } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
@@ -21,7 +21,7 @@ export async function awardObstacle(
   const obstacles: Objection<AwardRefusal>[] = [];
   if (call.rules.demands.includes('committee'))
     await favourableVote(ctx, application, { object: (field, code) => obstacles.push({ field, code }) });
-  obstacles.push(...ceilingsPassed(application, proposal, await awardsTo(ctx, application.siret), today));
+  obstacles.push(...ceilingsPassed(application, proposal, await countedWith(ctx, application), today));
   const { available } = (await balancesOn(ctx, [call.envelope.id], today))(call.envelope.id);
   if (proposal.cents > available)
     obstacles.push({ field: null, code: 'OVER_ENVELOPE', amount: proposal.cents, limit: available });

@@ -13,10 +13,10 @@ import { applicationPath } from '../model/paths.rules.ts';
 import { indicatorSlug, type MeasureName, measures } from '../model/results.rules.ts';
 
 /** The beneficiary reports, with receipts: to claim the next tranche, to end, or to give news. */
-export const fileReport = stepAction('report', async ({ form, files, application, row }) => {
-  const typed = readReport(form, application, files.length);
+export const fileReport = stepAction('report', async ({ hand, form, files, application, row }) => {
+  const typed = readReport(form, application, files.length, hand.today);
   if (!typed.ok) return typed;
-  const { kind, said, trancheId, spentCents, results } = typed.value;
+  const { kind, said, trancheId, spentCents, results, foreignReceipts } = typed.value;
   const id = newId(row.at);
   const report = {
     ...row,
@@ -29,7 +29,15 @@ export const fileReport = stepAction('report', async ({ form, files, application
   };
   return ok({
     event: 'report.filed',
-    rows: { report: [report] },
+    rows: {
+      report: [report],
+      foreign_receipt: foreignReceipts.map(({ day, ...one }, index) => ({
+        ...one,
+        report_id: id,
+        rank: index + 1,
+        on_day: day,
+      })),
+    },
     slot: id,
     news: { to: ['manager'], says: mailWords.reported },
   });

@@ -12,6 +12,7 @@ import { agreementWords } from '../agreements/messages.ts';
 import { documentsOf, type IssuedDocument, offeredTemplates } from '../agreements/queries.ts';
 import { reopenCopy, reviewCopy, sendCopy } from '../agreements/signed-copy.actions.ts';
 import type { LetterTemplate } from '../agreements/template.rules.ts';
+import { accountQuestions, receiptQuestion } from '../applications/abroad.component.tsx';
 import { payableOnCosts, reportKinds, returnKinds } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, reportNames, stepLeads, stepTitles, stepWords } from '../applications/messages.ts';
@@ -21,6 +22,7 @@ import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords, demandNames } from '../calls/messages.ts';
 import { fundingWords, kindNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
+import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import { type Application, isAward } from '../model/application.rules.ts';
 import {
@@ -177,6 +179,7 @@ export function reportForm({ visit: { lang }, application }: Reading): StepPage 
         })),
       },
       { kind: 'amount', name: 'spent', label: applicationWords.spent[lang], hint: w.spentHint },
+      receiptQuestion(lang),
       { kind: 'files', name: 'files', label: w.receipts, hint: w.fileHint },
     ],
   };
@@ -279,6 +282,7 @@ function stepForm(
       stopUnlessMayTake(hand, reading.application, step);
       return {
         ...reading,
+        notice: (step === 'propose' || step === 'award') && (await deMinimisNotice(reading)),
         templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
         documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
       };
@@ -288,6 +292,7 @@ function stepForm(
       // An applicant reads no terms before they are decided.
       const shown =
         isAward(application) || reader === 'overseer' ? application : { ...application, proposal: null };
+      const content = own({ ...reading, application: shown }, wordsIn(lang));
       return {
         title: stepTitles[step][lang],
         lead: stepLeads[step][lang],
@@ -297,7 +302,13 @@ function stepForm(
         ],
         closed: isOpenTo(application, step) ? null : fundingRefusals.NOT_NOW[lang],
         values: { day: actionContextOf(visit).today },
-        ...own({ ...reading, application: shown }, wordsIn(lang)),
+        ...content,
+        before: (
+          <>
+            {reading.notice}
+            {content.before}
+          </>
+        ),
       };
     },
     act: (visit, { application }, sent) => action(actionContextOf(visit), application, sent),
@@ -323,7 +334,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
     questions: documentQuestions(isAward(application) ? 'award' : 'refusal', templates, lang),
   })),
   withdraw: stepForm('withdraw', withdrawApplication, (_, { ask }) => ({ questions: [ask.reasons] })),
-  agree: stepForm('agree', acceptAward, (reading, { ask, w, lang }) => {
+  agree: stepForm('agree', acceptAward, (reading, { w, lang }) => {
     const { instrument, call } = reading.application;
     const rule =
       instrument === 'grant'
@@ -337,7 +348,7 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
         </>
       ),
       questions: [
-        ask.iban,
+        ...accountQuestions(reading.application, lang),
         { kind: 'tick', name: 'attests', label: w.accepts },
         {
           kind: 'files',
@@ -359,7 +370,9 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
     hidden: { seen: copyVersion(reading.application.signedCopies) },
     questions: [{ ...ask.reasons, hint: agreementWords.reasonHint[lang] }],
   })),
-  changeAccount: stepForm('changeAccount', changeAccount, (_, { ask }) => ({ questions: [ask.iban] })),
+  changeAccount: stepForm('changeAccount', changeAccount, ({ application }, { lang }) => ({
+    questions: accountQuestions(application, lang),
+  })),
   report: stepForm('report', fileReport, reportForm),
   review: stepForm('review', reviewReport, reviewForm),
   recover: stepForm('recover', recordReturn, ({ application }, { ask, w, lang }) => ({

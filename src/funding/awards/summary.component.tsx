@@ -6,7 +6,7 @@ import { worded } from '#kit/http/objection.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
-import { formatSiret } from '#sirene/public.ts';
+import { ForeignReceipts } from '../applications/abroad.component.tsx';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords, reportNames, trancheStateNames } from '../applications/messages.ts';
 import { leverageOf } from '../calls/ceilings.rules.ts';
@@ -14,6 +14,7 @@ import { callWords, demandNames } from '../calls/messages.ts';
 import { fundingWords } from '../core/messages.ts';
 import type { Report } from '../model/application.rules.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
+import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { indicatorSlug, type MeasureName, measures, measuresOf } from '../model/results.rules.ts';
 
 const reportTones = { accepted: 'success', returned: 'warning', waiting: 'info' };
@@ -72,6 +73,7 @@ function ReportCard({ report, ...reading }: Reading & { readonly report: Report 
           </Fact>
         )}
       </dl>
+      {reader !== 'public' && <ForeignReceipts lang={lang} receipts={report.foreignReceipts} />}
       <Pieces {...reading} slot={report.id} />
     </article>
   );
@@ -86,7 +88,7 @@ export function RequestFacts({ visit: { lang }, application: one, reader }: Read
       <TypedText text={one.description} />
       <dl class="facts">
         <Fact term={fundingWords.beneficiary[lang]}>
-          {one.beneficiary}, SIRET {formatSiret(one.siret)}
+          {one.beneficiary}, {formatIdentity(one, lang)}
         </Fact>
         <Fact term={fundingWords.territory[lang]}>{one.territory}</Fact>
         <Fact term={applicationWords.filedOn[lang]}>{formatPartialDate(one.filedOn, lang)}</Fact>

@@ -1,8 +1,16 @@
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { addMonths } from '#kit/dates/calendar.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import type { Application, Award, Partner, Proposal, Request } from '../model/application.rules.ts';
+import {
+  type Application,
+  type Award,
+  isAward,
+  type Partner,
+  type Proposal,
+  type Request,
+} from '../model/application.rules.ts';
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Call, Threshold } from '../model/call.rules.ts';
 import { balancesAfter } from '../model/entry.rules.ts';
 
@@ -14,11 +22,14 @@ export function shareOf(cents: Cents, share: number): Cents {
 /** An agreement is signed for a yearly amount that exceeds 23,000 € (loi 2000-321, art. 10; décret 2001-495, art. 1). */
 export const legalThreshold: Threshold = { cents: 2_300_000, operator: 'above' };
 
-/** Among these awards, those of the same legal unit in the same books. */
-function ofBeneficiary(request: Request & { readonly call: Call }, awards: readonly Award[]): Award[] {
-  return awards.filter(
+/** Among these applications, those of the same legal unit in the same books. */
+function ofBeneficiary<T extends Application>(
+  request: Request & { readonly call: Call },
+  all: readonly T[],
+): T[] {
+  return all.filter(
     (one) =>
-      one.siret.slice(0, 9) === request.siret.slice(0, 9) &&
+      legalUnitOf(one) === legalUnitOf(request) &&
       one.call.envelope.standing === request.call.envelope.standing,
   );
 }
@@ -45,7 +56,44 @@ export function deMinimisOn(day: string) {
     : { limit: 30_000_000n, since: addMonths(day, -36), text: '2023/2831' };
 }
 
-export type CeilingRefusal = 'OVER_CAP' | 'OVER_DE_MINIMIS' | 'NOT_MINORITY';
+export interface DeMinimisCount {
+  /** The awards in these books over three years, plus what this application declares or the manager established. */
+  readonly total: Cents;
+  /** The application of the same legal unit that declares the most, if that is more than this one does. */
+  readonly higher: Application | null;
+  /** How much of that declaration is not in `total`, as long as the manager has not explained it. */
+  readonly unexplained: Cents;
+}
+
+/**
+ * The de minimis aid that a beneficiary has received apart from this application; null if its call asks for no declaration.
+ * A declaration gives no dates, so all of it may still count until three years after it was made.
+ */
+export function deMinimisCount(
+  application: Application,
+  all: readonly Application[],
+  day: string,
+): DeMinimisCount | null {
+  const { id, deMinimisCents: declared, deMinimisCheck: check } = application;
+  if (declared === null) return null;
+  const { since } = deMinimisOn(day);
+  const others = ofBeneficiary(application, all).filter(
+    (one) => one.id !== id && one.deMinimisCents !== null,
+  );
+  const [higher = null] = others
+    .filter((one) => one.filedOn >= since && (one.deMinimisCents ?? 0n) > declared)
+    .sort((a, b) => Number((b.deMinimisCents ?? 0n) - (a.deMinimisCents ?? 0n)));
+  const counted = check && check.countedCents > declared ? check.countedCents : declared;
+  const highest = higher?.deMinimisCents ?? 0n;
+  const isExplained = highest <= counted || (check !== null && highest <= check.highestCents);
+  return {
+    total: counted + committed(others.filter(isAward).filter((one) => one.decision.day >= since)),
+    higher,
+    unexplained: isExplained ? 0n : highest - counted,
+  };
+}
+
+export type CeilingRefusal = 'OVER_CAP' | 'OVER_DE_MINIMIS' | 'DE_MINIMIS_UNEXPLAINED' | 'NOT_MINORITY';
 
 /**
  * The ceilings that count what the beneficiary has already received: the cap of the track, de minimis, the fund's stake (FND-03, FND-06).
@@ -54,24 +102,27 @@ export type CeilingRefusal = 'OVER_CAP' | 'OVER_DE_MINIMIS' | 'NOT_MINORITY';
 export function ceilingsPassed(
   application: Application,
   terms: Pick<Proposal, 'cents' | 'stake'>,
-  awards: readonly Award[],
+  others: readonly Application[],
   day: string,
 ): Objection<CeilingRefusal>[] {
-  const { call, track, deMinimisCents } = application;
-  const earlier = ofBeneficiary(application, awards).filter((one) => one.id !== application.id);
+  const { call, track } = application;
+  const earlier = ofBeneficiary(application, others)
+    .filter(isAward)
+    .filter((one) => one.id !== application.id);
   const found: Objection<CeilingRefusal>[] = [];
   const { name = '', maxCents = null } = call.rules.tracks[track] ?? {};
   const inTrack =
     terms.cents + committed(earlier.filter((one) => one.call.id === call.id && one.track === track));
   if (maxCents !== null && inTrack > maxCents)
     found.push({ field: null, code: 'OVER_CAP', amount: inTrack, limit: BigInt(maxCents), text: name });
-  if (deMinimisCents !== null) {
-    const { limit, since, text } = deMinimisOn(day);
-    const amount =
-      terms.cents +
-      deMinimisCents +
-      committed(earlier.filter((one) => one.deMinimisCents !== null && one.decision.day >= since));
+  const received = deMinimisCount(application, others, day);
+  if (received) {
+    const { limit, text } = deMinimisOn(day);
+    const amount = terms.cents + received.total;
     if (amount > limit) found.push({ field: null, code: 'OVER_DE_MINIMIS', amount, limit, text });
+    // No amount: the other declaration may be in an envelope that this manager cannot read.
+    else if (amount + received.unexplained > limit)
+      found.push({ field: null, code: 'DE_MINIMIS_UNEXPLAINED', limit });
   }
   const share = call.rules.stakeBelow;
   const held = earlier

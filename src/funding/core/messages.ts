@@ -27,7 +27,22 @@ export const fundingWords = {
     en: 'The reference of the decision or agreement. This text is public.',
   },
   bankReference: { fr: 'Référence bancaire', en: 'Bank reference' },
+  holder: { fr: 'Titulaire du compte', en: 'Account holder' },
+  country: { fr: 'Pays', en: 'Country' },
+  registration: { fr: 'Numéro d’immatriculation', en: 'Registration number' },
   total: { fr: 'Total', en: 'Total' },
+} as const;
+
+export const selectionWords = {
+  save: { fr: 'Enregistrer', en: 'Save' },
+  noneApplies: {
+    fr: 'Cette action ne s’applique à aucune des lignes sélectionnées.',
+    en: 'This action does not apply to any of the selected rows.',
+  },
+  leftOut: {
+    fr: (count: number) => `Lignes ignorées, car cette action ne s’y applique pas : ${count}.`,
+    en: (count: number) => `Rows left out because this action does not apply to them: ${count}.`,
+  },
 } as const;
 
 export const totalNames = {

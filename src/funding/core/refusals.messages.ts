@@ -81,8 +81,8 @@ export const fundingRefusals = {
     en: 'This IBAN has the wrong check digits or length. Check it against your bank details.',
   },
   SIRET_REQUIRED: {
-    fr: 'Saisissez le SIRET. Il est obligatoire pour tout financement.',
-    en: 'Enter the SIRET. It is required for any funding.',
+    fr: 'Saisissez le SIRET. Il est obligatoire pour une organisation établie en France.',
+    en: 'Enter the SIRET. It is required for an organisation established in France.',
   },
   SIREN_ALONE: {
     fr: 'C’est le SIREN : ajoutez les cinq chiffres de l’établissement.',
@@ -91,6 +91,54 @@ export const fundingRefusals = {
   SIRET_INVALID: {
     fr: 'Ce SIRET n’est pas valide. Vérifiez ses 14 chiffres.',
     en: 'This SIRET is not valid. Check its 14 digits.',
+  },
+  ACCOUNT_IN_USE: {
+    fr: 'Cette enveloppe a déjà des ordres de paiement : son IBAN ne peut plus être modifié.',
+    en: 'This budget already has payment orders, so its IBAN cannot be changed.',
+  },
+  SIRET_AND_COUNTRY: {
+    fr: 'Saisissez soit un SIRET, soit un pays et un numéro d’immatriculation.',
+    en: 'Enter either a SIRET, or a country and a registration number.',
+  },
+  REGISTRATION_INVALID: {
+    fr: 'Saisissez ce numéro en chiffres ou en lettres latines.',
+    en: 'Enter this number in digits or Latin letters.',
+  },
+  IBAN_AND_NUMBER: {
+    fr: 'Saisissez soit un IBAN, soit un numéro de compte et sa banque.',
+    en: 'Enter either an IBAN, or an account number and its bank.',
+  },
+  NAME_NOT_WRITABLE: {
+    fr: 'Ce nom ne contient aucune lettre ni aucun chiffre utilisable dans un virement. Saisissez le nom du relevé d’identité bancaire.',
+    en: 'This name has no letter or digit that a bank transfer can use. Enter the name shown on the bank details.',
+  },
+  CURRENCY_INVALID: {
+    fr: 'Saisissez le code à trois lettres d’une devise autre que l’euro, par exemple USD.',
+    en: 'Enter the three-letter code of a currency other than the euro, for example USD.',
+  },
+  NUMBER_INVALID: {
+    fr: 'Saisissez un nombre supérieur à zéro, sans symbole.',
+    en: 'Enter a number above zero, without a symbol.',
+  },
+  CURRENCY_DECIMALS: {
+    fr: 'Ce montant a trop de décimales. Maximum pour cette devise : {text}.',
+    en: 'This amount has too many decimal places. The maximum for this currency is {text}.',
+  },
+  NUMBER_UNCLEAR: {
+    fr: 'Ce nombre peut se lire de deux façons. Saisissez la valeur en euros, écrivez les milliers sans séparateur, ou ajoutez un zéro aux décimales du taux.',
+    en: 'This number can be read in two ways. Enter the value in euros, write thousands without a separator, or add a zero to the rate’s decimals.',
+  },
+  RATE_MISMATCH: {
+    fr: 'Ce montant et ce taux donnent {amount}, soit plus de {share} d’écart. Vérifiez que le taux est bien celui d’un euro.',
+    en: 'This amount and rate give {amount}, a difference of more than {share}. Check that the rate is for one euro.',
+  },
+  RECEIPT_WORTHLESS: {
+    fr: 'La valeur en euros serait nulle ou trop grande. Vérifiez le montant et le taux.',
+    en: 'The value in euros would be zero or too large. Check the amount and the rate.',
+  },
+  SPENT_BELOW_RECEIPTS: {
+    fr: 'Les justificatifs en devises totalisent {amount}. Incluez-les dans le montant dépensé.',
+    en: 'The receipts in other currencies add up to {amount}. Include them in the amount spent.',
   },
   NO_INSTRUMENT: { fr: 'Cochez au moins un instrument.', en: 'Tick at least one instrument.' },
   CAP_UNDER_FLOOR: { fr: 'Le plafond est inférieur au plancher.', en: 'The maximum is below the minimum.' },
@@ -114,6 +162,10 @@ export const fundingRefusals = {
   OVER_DE_MINIMIS: {
     fr: 'Les aides de minimis atteindraient {amount} sur trois ans ; le plafond est de {limit} (règlement (UE) {text}, art. 3).',
     en: 'De minimis aid would reach {amount} over three years; the ceiling is {limit} (Regulation (EU) {text}, art. 3).',
+  },
+  DE_MINIMIS_UNEXPLAINED: {
+    fr: 'Ce bénéficiaire a déclaré plus d’aides de minimis dans une autre demande, et le plafond de {limit} serait dépassé. Expliquez d’abord l’écart depuis la page du dossier.',
+    en: 'This beneficiary declared more de minimis aid in another application, and the ceiling of {limit} would be exceeded. First explain the difference from the application’s page.',
   },
   OVER_ASKED: {
     fr: 'Le total des tranches est de {amount} ; la demande est de {limit}.',
@@ -156,6 +208,10 @@ export const fundingRefusals = {
   CHANGED_MEANWHILE: {
     fr: 'Le dossier a changé pendant votre saisie. Vérifiez-le, puis renvoyez le formulaire.',
     en: 'The application changed while you were editing. Check it, then send the form again.',
+  },
+  ROWS_CHANGED: {
+    fr: 'La sélection a changé pendant votre saisie. Vérifiez-la, puis renvoyez le formulaire.',
+    en: 'The selection changed while you were editing. Check it, then send the form again.',
   },
   TOO_LATE: {
     fr: 'Le délai pour accepter a pris fin le {day}.',

@@ -1,16 +1,17 @@
 import { newId } from '#kit/base/ids.ts';
-import { ok } from '#kit/base/result.ts';
+import { ok, present } from '#kit/base/result.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
-import { readOnly } from '#kit/db/database.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { endSecretariat } from '../committee/members.actions.ts';
-import { balancesOn } from '../ledger/entries.queries.ts';
+import { balancesOn, selectEntries } from '../ledger/entries.queries.ts';
 import { readEnvelopes, whoMayManage } from '../ledger/envelopes.queries.ts';
+import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import { axes, type Envelope, standings } from '../model/envelope.rules.ts';
+import { axes, type Envelope, paymentMethods, standings } from '../model/envelope.rules.ts';
 import { type IdentifierRefusal, readIban, readSiret } from '../model/identifiers.rules.ts';
 import { keepsBooks } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
@@ -24,6 +25,7 @@ export async function openEnvelope(hand: ActionContext, sent: Sent) {
   const name = read.said('name');
   // The address of this very form.
   if (slugOf(name.fr) === 'nouvelle') read.object('nameFr', 'NAME_TAKEN');
+  const method = read.has('method') ? read.choice('method', paymentMethods) : 'transfer';
   const typed = read.result({
     axis: read.choice('axis', axes),
     year: read.has('year') ? read.count('year', 1990, 2200) : null,
@@ -33,7 +35,7 @@ export async function openEnvelope(hand: ActionContext, sent: Sent) {
     credits: read.optional('amountOrZero', 'credits'),
     funder_name: read.text('funder', 140),
     funder_siret: readSiret(read),
-    iban: readIban(read),
+    iban: method === 'transfer' || read.has('iban') ? readIban(read) : null,
     promised_cents: read.optional('amount', 'promised'),
     promised_for: read.optional('day', 'promisedFor'),
   });
@@ -55,6 +57,8 @@ export async function openEnvelope(hand: ActionContext, sent: Sent) {
         .insertInto('funding.management')
         .values({ envelope_id: id, organisation_id: manager, since: entry.day, act: entry.act })
         .execute();
+      if (method !== 'transfer')
+        await db.insertInto('funding.payment_method').values({ envelope_id: id, method, at }).execute();
       return ok({
         event: 'envelope.opened',
         subject: `funding/envelope/${id}`,
@@ -108,6 +112,45 @@ export async function entrustEnvelope(hand: ActionContext, envelope: Envelope, s
       event: 'envelope.entrusted',
       subject: `funding/envelope/${id}`,
       data: { organisation: data.organisation_id, since: data.since },
+    });
+  });
+}
+
+type MethodRefusal = IdentifierRefusal | FieldRefusal | 'ACCOUNT_IN_USE';
+
+async function hasOrders(tx: Tx, envelopeId: string): Promise<boolean> {
+  const orders = selectEntries({ db: readOnly(tx) })
+    .where('envelope_id', '=', envelopeId)
+    .where('kind', '=', 'order');
+  return (await orders.limit(1).execute()).length > 0;
+}
+
+/** Applies to the orders that have not left yet. An envelope that was opened without an account needs one to pay by transfer. */
+export function changePaymentMethod(
+  hand: ActionContext,
+  { id }: Envelope,
+  sent: Sent,
+): ReturnType<typeof recordAct<MethodRefusal>> {
+  return recordAct<MethodRefusal>(hand, 'books.keep', sent, async (tx) => {
+    await holdEnvelopes(tx, [id]);
+    const envelopes = await readEnvelopes({ db: readOnly(tx) });
+    const { funder } = present(
+      envelopes.find((one) => one.id === id),
+      'an envelope is never removed',
+    );
+    const read = new FormReader<MethodRefusal>(sent.form);
+    const method = read.choice('method', paymentMethods);
+    const iban = method === 'transfer' && (funder.iban === null || read.has('iban')) ? readIban(read) : null;
+    const isNew = iban !== null && iban !== funder.iban;
+    // Statements are matched to orders through the envelope's account.
+    if (isNew && funder.iban !== null && (await hasOrders(tx, id))) read.object('iban', 'ACCOUNT_IN_USE');
+    const typed = read.result({ envelope_id: id, method, iban: isNew ? iban : null, at: hand.ctx.now() });
+    if (!typed.ok) return typed;
+    await tx.withTables<FundingTables>().insertInto('funding.payment_method').values(typed.value).execute();
+    return ok({
+      event: 'envelope.payment_method_changed',
+      subject: `funding/envelope/${id}`,
+      data: { method },
     });
   });
 }

@@ -13,17 +13,32 @@ import { findEntry } from '../ledger/entries.queries.ts';
 import { readEnvelopes, whoMayManage } from '../ledger/envelopes.queries.ts';
 import { envelopeFormWords } from '../ledger/messages.ts';
 import { irreversible } from '../model/entry.rules.ts';
-import { standings } from '../model/envelope.rules.ts';
+import { paymentMethods, standings } from '../model/envelope.rules.ts';
 import { entryPath, envelopePath } from '../model/paths.rules.ts';
 import { stopIfInterested } from '../model/rights.rules.ts';
 import { reverseEntry } from './entries.actions.ts';
-import { closePeriod, endowEnvelope, entrustEnvelope, openEnvelope } from './envelope.actions.ts';
+import {
+  changePaymentMethod,
+  closePeriod,
+  endowEnvelope,
+  entrustEnvelope,
+  openEnvelope,
+} from './envelope.actions.ts';
+import { methodWords } from './messages.ts';
 
 const said = (lang: Lang) => ({ w: inLang(envelopeFormWords, lang), ask: entryQuestions(lang) });
 
 async function managerQuestion({ ctx, lang }: Visit) {
   const choices = (await whoMayManage(ctx)).map((one) => ({ value: one.id, label: one.name }));
   return { kind: 'picker', name: 'manager', label: fundingWords.manager[lang], choices } satisfies Question;
+}
+
+function methodQuestions(lang: Lang): Question[] {
+  const w = inLang(methodWords, lang);
+  return [
+    { kind: 'radio', name: 'method', label: w.method, hint: w.hint, choices: choicesOf(w, paymentMethods) },
+    { ...entryQuestions(lang).iban, when: { name: 'method', is: ['transfer'] } },
+  ];
 }
 
 async function load(visit: Visit) {
@@ -55,6 +70,7 @@ export const openingForm = actScreens({
       values: {
         day: actionContextOf(visit).today,
         standing: visit.site.example ? 'rehearsal' : 'real',
+        method: 'transfer',
         manager: onlyManager?.id ?? '',
       },
       questions: [
@@ -74,7 +90,7 @@ export const openingForm = actScreens({
           kind: 'group',
           name: 'payer',
           label: w.whoPays,
-          questions: [{ kind: 'text', name: 'funder', label: w.funder }, ask.siret, ask.iban],
+          questions: [{ kind: 'text', name: 'funder', label: w.funder }, ask.siret, ...methodQuestions(lang)],
         },
         {
           kind: 'group',
@@ -152,6 +168,21 @@ export const managementForm = actScreens({
     questions: [manager, ask.day, ask.act],
   }),
   act: (visit, { envelope }, sent) => entrustEnvelope(actionContextOf(visit), envelope, sent),
+});
+
+/** /financements/enveloppes/:slug/paiement */
+export const methodForm = actScreens({
+  refusals: fundingRefusals,
+  load,
+  page: ({ lang }, { envelope, crumbs }) => ({
+    title: methodWords.method[lang],
+    lead: methodWords.lead[lang],
+    button: methodWords.save[lang],
+    crumbs,
+    saved: { method: envelope.paymentMethod, iban: envelope.funder.iban },
+    questions: methodQuestions(lang),
+  }),
+  act: (visit, { envelope }, sent) => changePaymentMethod(actionContextOf(visit), envelope, sent),
 });
 
 /** /financements/ecritures/:id/contrepassation */

@@ -1,7 +1,14 @@
 import type { Route } from '#kit/http/route.ts';
 import { form, those } from '#kit/http/route-line.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { closingForm, endowmentForm, managementForm, openingForm, reversalForm } from './forms.page.tsx';
+import {
+  closingForm,
+  endowmentForm,
+  managementForm,
+  methodForm,
+  openingForm,
+  reversalForm,
+} from './forms.page.tsx';
 
 const operator = those(fundingPermissions, 'books.keep');
 
@@ -10,5 +17,6 @@ export const envelopeRoutes: readonly Route[] = [
   ...form('/financements/enveloppes/:slug/dotation', operator, endowmentForm),
   ...form('/financements/enveloppes/:slug/cloture', operator, closingForm),
   ...form('/financements/enveloppes/:slug/gestion', operator, managementForm),
+  ...form('/financements/enveloppes/:slug/paiement', operator, methodForm),
   ...form('/financements/ecritures/:id/contrepassation', operator, reversalForm),
 ];

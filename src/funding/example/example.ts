@@ -185,7 +185,7 @@ export async function rehearseInKind(stage: Stage): Promise<void> {
     giver: 'Financeur 1 (fictif)',
     giverSiret: rehearsalSirets[0],
     beneficiary,
-    beneficiarySiret: siret,
+    beneficiarySiret: siret ?? '',
     act: 'Convention de répétition n° 2',
     url: 'https://exemple.invalid/convention-2',
   };

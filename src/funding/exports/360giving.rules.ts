@@ -4,6 +4,7 @@ import { awardTotals } from '../model/application-state.rules.ts';
 import { applicationPath, callPath } from '../model/paths.rules.ts';
 import {
   awardTransactions,
+  beneficiaryRef,
   type ExportBooks,
   exportsPath,
   grantsOf,
@@ -43,7 +44,13 @@ function grantOf(award: Award, books: ExportBooks) {
     awardDate: decision.day,
     url: books.publicUrl + applicationPath(id),
     plannedDates: [{ startDate: award.agreedOn ?? decision.day, endDate: award.proposal.finalReportOn }],
-    recipientOrganization: [{ id: organisationRef(award.siret), name: award.beneficiary }],
+    recipientOrganization: [
+      {
+        id: beneficiaryRef(award),
+        name: award.beneficiary,
+        ...(award.country && { addressCountry: award.country }),
+      },
+    ],
     beneficiaryLocation: [{ name: award.territory }],
     fundingOrganization: [{ id: organisationRef(funder.siret), name: funder.name }],
     grantProgramme: [{ code: call.slug, title: call.title.fr, url: books.publicUrl + callPath(call) }],

@@ -4,6 +4,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { disarmed } from '#kit/formats/csv.ts';
 import { type Account, accounts } from '../model/accounts.rules.ts';
 import type { Award } from '../model/application.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type Entry, type EntryKind, type Line, linesOf } from '../model/entry.rules.ts';
 import { type ExportBooks, isIn, marked } from './files.rules.ts';
 
@@ -69,7 +70,7 @@ export function generalLedger(books: ExportBooks, entries: readonly Entry[], nam
       for (const { account, award, cents } of own)
         rows.push([
           ...[slug, name.fr, `${number}`, date(day), accountNumbers[account], names.accounts[account].fr],
-          ...[award?.siret ?? '', award?.beneficiary ?? '', piece, date(day), marked(books, label)],
+          ...[auxiliaryAccount(award), award?.beneficiary ?? '', piece, date(day), marked(books, label)],
           ...[side(cents), side(-cents), '', '', date(writtenOn), '', ''],
         ]);
     }
@@ -80,11 +81,15 @@ export function generalLedger(books: ExportBooks, entries: readonly Entry[], nam
 function broughtForward(vouchers: readonly Voucher[], day: string): Voucher {
   const balances = new Map<string, Voucher['lines'][number]>();
   for (const line of vouchers.filter((one) => one.day < day).flatMap((one) => one.lines)) {
-    const key = [line.envelopeId, line.account, line.award?.siret].join();
+    const key = [line.envelopeId, line.account, auxiliaryAccount(line.award)].join();
     balances.set(key, { ...line, cents: line.cents + (balances.get(key)?.cents ?? 0n) });
   }
   const lines = [...balances.values()].filter((one) => one.cents !== 0n);
   return { piece: `AN-${date(day)}`, day, writtenOn: day, label: 'À-nouveaux', lines };
+}
+
+function auxiliaryAccount(award: Award | undefined): string {
+  return award ? (award.siret ?? legalUnitOf(award)) : '';
 }
 
 const date = (day: string) => day.replaceAll('-', '');

@@ -2,6 +2,7 @@ import type { Cents } from '#kit/base/money.ts';
 import { isAdvance, isOnCosts } from '../applications/forms.rules.ts';
 import type { InKind } from '../in-kind/rules.ts';
 import type { Award } from '../model/application.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type Entry, type EntryKind, linesOf, signedCents } from '../model/entry.rules.ts';
 import type { Envelope, Standing } from '../model/envelope.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
@@ -72,6 +73,13 @@ export const organisationRef = (siret: string) => `FR-RCS-${siret.slice(0, 9)}`;
 
 /** An envelope or one of its awards, the same in 360Giving and IATI. */
 export const recordRef = ({ funder }: Envelope, id: string) => `${organisationRef(funder.siret)}-${id}`;
+
+/** A beneficiary abroad gets an identifier under its funder's, as both standards allow: its register is not known. */
+export function beneficiaryRef(award: Award): string {
+  return award.siret === null
+    ? recordRef(award.call.envelope, legalUnitOf(award))
+    : organisationRef(award.siret);
+}
 
 /** IATI's codelist TransactionType, as far as the ledger needs it. */
 export const transactionCodes = {

@@ -10,6 +10,7 @@ import { measures, measuresOf } from '../model/results.rules.ts';
 import {
   awardsOf,
   awardTransactions,
+  beneficiaryRef,
   type ExportBooks,
   envelopeTransactions,
   marked,
@@ -55,7 +56,7 @@ function envelopeActivity(envelope: Envelope, endowments: readonly Entry[], book
 function awardActivity(award: Award, books: ExportBooks): Xml {
   const { agreedOn, decision, proposal } = award;
   const { envelope } = award.call;
-  const beneficiary = { name: award.beneficiary, siret: award.siret };
+  const beneficiary = { name: award.beneficiary, ref: beneficiaryRef(award) };
   const out = [party('provider-org', envelope.funder), party('receiver-org', beneficiary)];
   const back = [party('provider-org', beneficiary), party('receiver-org', envelope.funder)];
   // The books do not say who bought the shares.
@@ -73,7 +74,7 @@ function awardActivity(award: Award, books: ExportBooks): Xml {
       'iso-date': agreedOn ?? decision.day,
     }),
     xml('activity-date', { type: dates.plannedEnd, 'iso-date': proposal.finalReportOn }),
-    ...classification(envelope),
+    ...classification(envelope, award.country),
     ...plannedDisbursements(award),
     ...awardTransactions(award).map((one) => transaction(one, parties[one.type] ?? out)),
     xml('related-activity', { ref: recordRef(envelope, envelope.id), type: parent }),
@@ -94,10 +95,9 @@ function activity(envelope: Envelope, id: string, title: string, about: string |
   );
 }
 
-/** Every beneficiary has a SIRET, hence France. */
-function classification({ axis }: Envelope): Xml[] {
+function classification({ axis }: Envelope, country: string | null = null): Xml[] {
   return [
-    xml('recipient-country', { code: 'FR' }),
+    xml('recipient-country', { code: country ?? 'FR' }),
     told('sector', axis, { vocabulary: ownVocabulary, code: axis }),
   ];
 }
@@ -148,8 +148,12 @@ function results(award: Award): Xml[] {
 const dated = (element: string, day: string) => xml(element, { 'iso-date': day });
 const value = (cents: Cents, day: string) => xml('value', { 'value-date': day }, decimalEuros(cents));
 
-function party(element: string, { name, siret }: { name: string; siret: string }, attributes = {}): Xml {
-  return told(element, name, { ref: organisationRef(siret), ...attributes });
+function party(
+  element: string,
+  who: Envelope['funder'] | { name: string; ref: string },
+  attributes = {},
+): Xml {
+  return told(element, who.name, { ref: 'ref' in who ? who.ref : organisationRef(who.siret), ...attributes });
 }
 
 function told(element: string, text: string | Said, attributes = {}): Xml {

@@ -71,7 +71,10 @@ function readRow({ form, files }: Sent, awards: readonly Award[], today: string)
   if (!url && files.length === 0) read.object('url', 'EVIDENCE_REQUIRED');
   if (url && !(/^https?:\/\//.test(url) && URL.canParse(url))) read.object('url', 'URL_INVALID');
   const own = awards.filter(
-    (one) => one.siret === row.beneficiary_siret && one.call.envelope.standing === row.standing,
+    (one) =>
+      one.siret !== null &&
+      one.siret === row.beneficiary_siret &&
+      one.call.envelope.standing === row.standing,
   );
   if (row.award_id && !own.some((one) => one.id === row.award_id)) read.object('award', 'OTHER_AWARD');
   return read.result(row);

@@ -12,7 +12,7 @@ export function offeredAwards(visit: Visit, awards: readonly Award[]): readonly 
   if (visit.request.method === 'POST') return awards;
   const sought = soughtIn(visit).toLowerCase();
   const matches = ({ beneficiary, title, siret }: Award): boolean =>
-    `${beneficiary} ${title} ${siret}`.toLowerCase().includes(sought);
+    `${beneficiary} ${title} ${siret ?? ''}`.toLowerCase().includes(sought);
   return (sought === '' ? awards : awards.filter(matches)).slice(-offeredMax);
 }
 

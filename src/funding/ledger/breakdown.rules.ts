@@ -4,6 +4,7 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import { formOf } from '#kit/http/form.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { Award } from '../model/application.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { type Axis, managerOn } from '../model/envelope.rules.ts';
 import { type Position, totalsOfAwards } from '../model/position.rules.ts';
 
@@ -14,13 +15,13 @@ export type Grouping = (typeof groupings)[number];
 /** The three totals that an award has (FND-12). */
 export const spendingTotals = ['committed', 'payable', 'paid'] as const;
 
-/** Each award in one row: years in their order, otherwise the largest first. A beneficiary is a SIREN, a manager the one of that day. */
+/** Each award in one row: years in their order, otherwise the largest first. A beneficiary is a legal unit, a manager the one of that day. */
 export function breakdownOf({ awards, day }: Position, by: Grouping, axisName: Record<Axis, string>) {
   const groups: Record<Grouping, (award: Award) => { key: string | null; name: string | null }> = {
     axe: ({ call: { envelope } }) => ({ key: envelope.axis, name: axisName[envelope.axis] }),
     territoire: ({ territory }) => ({ key: territory.toLowerCase(), name: territory }),
     annee: ({ decision }) => ({ key: decision.day.slice(0, 4), name: decision.day.slice(0, 4) }),
-    beneficiaire: ({ siret, beneficiary }) => ({ key: siret.slice(0, 9), name: beneficiary }),
+    beneficiaire: (award) => ({ key: legalUnitOf(award), name: award.beneficiary }),
     gestionnaire: ({ call }) => {
       const manager = managerOn(call.envelope, day);
       return { key: manager?.organisationId ?? null, name: manager?.name ?? null };

@@ -27,6 +27,7 @@ export async function readEnvelopes(ctx: Pick<Ctx, 'db'>): Promise<Envelope[]> {
     .orderBy('since')
     .orderBy('seq')
     .execute();
+  const methods = await db.selectFrom('funding.payment_method').selectAll().orderBy('seq').execute();
   const names = new Map((await listOrganisations(ctx)).map((one) => [one.id, one.name]));
   return rows.map(({ id, slug, name, axis, year, standing, ...row }) => ({
     id,
@@ -35,7 +36,12 @@ export async function readEnvelopes(ctx: Pick<Ctx, 'db'>): Promise<Envelope[]> {
     axis,
     year,
     standing,
-    funder: { name: row.funder_name, siret: row.funder_siret, iban: row.iban },
+    funder: {
+      name: row.funder_name,
+      siret: row.funder_siret,
+      iban: methods.findLast((one) => one.envelope_id === id && one.iban)?.iban ?? row.iban,
+    },
+    paymentMethod: methods.findLast((one) => one.envelope_id === id)?.method ?? 'transfer',
     promised: { cents: row.promised_cents, day: row.promised_for },
     closedThrough: row.closed,
     managements: managements

@@ -80,6 +80,7 @@ export const envelopePageWords = {
   dotation: { fr: 'Ajouter ou transférer des fonds', en: 'Add or transfer funds' },
   cloture: { fr: 'Clore une période', en: 'Close a period' },
   gestion: { fr: 'Changer de gestionnaire', en: 'Change the manager' },
+  paiement: { fr: 'Changer le mode de paiement', en: 'Change the payment method' },
   appel: { fr: 'Publier un appel', en: 'Publish a call' },
   comite: { fr: 'Comité d’engagement', en: 'Investment committee' },
   years: { fr: 'pluriannuelle', en: 'multi-year' },

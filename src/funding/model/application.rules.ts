@@ -1,14 +1,20 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Cents } from '#kit/base/money.ts';
+import type { BankAccount } from './bank-account.rules.ts';
 import type { Call, Instrument } from './call.rules.ts';
 import type { Entry } from './entry.rules.ts';
+import type { ForeignReceipt } from './receipt.rules.ts';
 import type { Results } from './results.rules.ts';
 import type { SignedCopy } from './signed-copy.rules.ts';
 
 /** What an applicant files. */
 export interface Request {
   readonly beneficiary: string;
-  readonly siret: string;
+  /** Null for an organisation established abroad, which has a country and a registration number instead. */
+  readonly siret: string | null;
+  /** ISO 3166. */
+  readonly country: string | null;
+  readonly registration: string | null;
   readonly territory: string;
   readonly title: string;
   readonly description: string;
@@ -79,12 +85,22 @@ export interface Report {
   readonly said: string;
   readonly spentCents: Cents | null;
   readonly results: Results;
+  readonly foreignReceipts: readonly ForeignReceipt[];
   readonly day: string;
   readonly review: {
     readonly outcome: 'accepted' | 'returned';
     readonly reasons: string;
     readonly day: string;
   } | null;
+}
+
+/** Why the manager counts less de minimis aid than the same legal unit declared in another application. */
+interface DeMinimisCheck {
+  /** The highest declaration that the reason explains. */
+  readonly highestCents: Cents;
+  readonly countedCents: Cents;
+  readonly reason: string;
+  readonly day: string;
 }
 
 /** An application with all that followed it. Lists go from the oldest. */
@@ -102,12 +118,8 @@ export interface Application extends Request {
   readonly agreedOn: string | null;
   readonly signedCopies: readonly SignedCopy[];
   /** The last one is in force. */
-  readonly accounts: readonly {
-    readonly id: string;
-    readonly iban: string;
-    readonly givenBy: string;
-    readonly day: string;
-  }[];
+  readonly accounts: readonly BankAccount[];
+  readonly deMinimisCheck: DeMinimisCheck | null;
   readonly reports: readonly Report[];
   readonly valuations: readonly { readonly cents: Cents; readonly method: string; readonly day: string }[];
   readonly entries: readonly Entry[];

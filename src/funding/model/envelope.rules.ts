@@ -8,6 +8,10 @@ export type Axis = (typeof axes)[number];
 export const standings = ['real', 'rehearsal'] as const;
 export type Standing = (typeof standings)[number];
 
+/** A private funder sends transfers to its bank. A public one gives a certificate to its accountant, who pays (décret 2012-1246). */
+export const paymentMethods = ['transfer', 'certificate'] as const;
+export type PaymentMethod = (typeof paymentMethods)[number];
+
 export interface Management {
   readonly organisationId: string;
   readonly name: string;
@@ -23,8 +27,9 @@ export interface Envelope {
   /** Null: several years. */
   readonly year: number | null;
   readonly standing: Standing;
-  /** Who awards and pays. The account is never public. */
-  readonly funder: { readonly name: string; readonly siret: string; readonly iban: string };
+  /** Who awards and pays. The account is never public, and is not needed to pay by certificate. */
+  readonly funder: { readonly name: string; readonly siret: string; readonly iban: string | null };
+  readonly paymentMethod: PaymentMethod;
   /** What was announced: an amount, and a day for the first payment. */
   readonly promised: { readonly cents: Cents | null; readonly day: string | null };
   /** Oldest first. */

@@ -2,6 +2,7 @@ import { present } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Application } from './application.rules.ts';
 import type { TrancheNow } from './application-state.rules.ts';
+import { accountNumber, type BankAccount, isSameAccount } from './bank-account.rules.ts';
 import type { Entry } from './entry.rules.ts';
 import { isInterested, keepsBooks, manages } from './rights.rules.ts';
 import { blocksPayment } from './signed-copy.rules.ts';
@@ -9,19 +10,47 @@ import { blocksPayment } from './signed-copy.rules.ts';
 export interface Approval {
   readonly orderId: string;
   readonly personId: string;
-  readonly iban: string;
+  readonly accountId: string;
   readonly day: string;
   readonly fileId: string | null;
+  /** The last version. */
+  readonly certificate: Certificate | null;
+}
+
+/** An order that was given to a public accountant. */
+interface Certificate {
+  readonly version: number;
+  readonly day: string;
+  /** The last version. */
+  readonly mandate: PaymentMandate | null;
+}
+
+/** The « mandat de paiement ». It has no number and no date if the certificate was rejected before it was issued. */
+interface PaymentMandate {
+  readonly version: number;
+  readonly number: string | null;
+  readonly issuedOn: string | null;
+  readonly rejectedOn: string | null;
+  readonly reason: string | null;
 }
 
 export interface Order extends Entry {
   readonly award: Application;
   /** Of its tranche. */
   readonly rank: number;
-  /** `blocked`: approved for an account that is no longer the beneficiary's. */
-  readonly state: 'prepared' | 'approved' | 'blocked' | 'sent' | 'paid' | 'voided';
+  /** `blocked`: approved for an account that is no longer the beneficiary's. `sent`: in a transfer file. */
+  readonly state:
+    | 'prepared'
+    | 'approved'
+    | 'blocked'
+    | 'sent'
+    | 'certified'
+    | 'mandated'
+    | 'rejected'
+    | 'paid'
+    | 'voided';
   /** The account that was approved; until then, the one in force. */
-  readonly iban: string;
+  readonly account: BankAccount;
   readonly approval: Approval | null;
   /** The payment or the void that stands. */
   readonly settlement: Entry | null;
@@ -35,7 +64,9 @@ export function accountInForce({ accounts }: Application) {
 
 /** The account that the one in force replaced. */
 export function formerAccount(award: Application) {
-  return award.accounts.findLast((one) => one.iban !== accountInForce(award).iban) ?? null;
+  return (
+    award.accounts.findLast((one) => accountNumber(one) !== accountNumber(accountInForce(award))) ?? null
+  );
 }
 
 export function ordersOf(award: Application, approvals: ReadonlyMap<string, Approval>): Order[] {
@@ -45,7 +76,8 @@ export function ordersOf(award: Application, approvals: ReadonlyMap<string, Appr
       const approval = approvals.get(entry.id) ?? null;
       const answers = award.entries.filter((one) => one.resolves === entry.id);
       const settlement = answers.find((one) => !one.reverses && !one.reversedBy) ?? null;
-      const { iban } = accountInForce(award);
+      const inForce = accountInForce(award);
+      const account = award.accounts.find((one) => one.id === approval?.accountId) ?? inForce;
       return {
         ...entry,
         award,
@@ -55,8 +87,8 @@ export function ordersOf(award: Application, approvals: ReadonlyMap<string, Appr
           award.proposal?.tranches.find((one) => one.id === entry.trancheId),
           'it pays a tranche',
         ).rank,
-        state: orderState(settlement, approval, iban),
-        iban: approval?.iban ?? iban,
+        state: orderState(settlement, approval, isSameAccount(account, inForce, award)),
+        account,
         since:
           [approval ?? entry, ...answers]
             .map((one) => one.day)
@@ -66,11 +98,41 @@ export function ordersOf(award: Application, approvals: ReadonlyMap<string, Appr
     });
 }
 
-function orderState(settlement: Entry | null, approval: Approval | null, iban: string): Order['state'] {
+function orderState(
+  settlement: Entry | null,
+  approval: Approval | null,
+  isAccountInForce: boolean,
+): Order['state'] {
   if (settlement) return settlement.kind === 'payment' ? 'paid' : 'voided';
   if (!approval) return 'prepared';
   if (approval.fileId) return 'sent';
-  return approval.iban === iban ? 'approved' : 'blocked';
+  if (!approval.certificate) return isAccountInForce ? 'approved' : 'blocked';
+  const { mandate } = approval.certificate;
+  if (!mandate) return 'certified';
+  return mandate.rejectedOn ? 'rejected' : 'mandated';
+}
+
+export function hasAccountChanged({ account, award }: Order): boolean {
+  return !isSameAccount(account, accountInForce(award), award);
+}
+
+/** An order that has left keeps its method. Until then it follows its envelope. */
+export function isPaidByCertificate({ approval, award }: Order): boolean {
+  if (approval?.certificate) return true;
+  return !approval?.fileId && award.call.envelope.paymentMethod === 'certificate';
+}
+
+export function isWithAccountant({ state }: Order): boolean {
+  return state === 'certified' || state === 'mandated';
+}
+
+export function mandateOf({ approval }: Order): PaymentMandate | null {
+  return approval?.certificate?.mandate ?? null;
+}
+
+/** Also the bank reference of its payment, which a correction of the mandate's number then leaves true. */
+export function certificateReference({ seq }: Order): string {
+  return `CP-${seq}`;
 }
 
 export function mayPrepare(hand: ActionContext, award: Application): boolean {
@@ -97,6 +159,7 @@ export type OrderVerb = keyof typeof orderVerbs;
 export function orderObstacle({ viewer }: ActionContext, order: Order, verb: OrderVerb) {
   if (order.settlement) return 'ORDER_SETTLED';
   if (verb === 'confirm' && !order.approval) return 'NOT_APPROVED';
+  if (verb === 'confirm' && isPaidByCertificate(order)) return 'PAID_BY_CERTIFICATE';
   if (verb === 'approve' && order.approval) return 'ALREADY_APPROVED';
   const involved = [order.personId, accountInForce(order.award).givenBy];
   return verb === 'approve' && involved.includes(viewer.personId) ? 'FOUR_EYES' : null;

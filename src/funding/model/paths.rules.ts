@@ -6,6 +6,7 @@ export const applicationsPath = `${fundingPath}/dossiers`;
 export const awardsPath = `${fundingPath}/aides`;
 export const factsPath = `${fundingPath}/faits`;
 export const paymentsPath = `${fundingPath}/paiements`;
+export const deMinimisPath = `${fundingPath}/de-minimis`;
 
 export const envelopePath = ({ slug }: { readonly slug: string }) => `${fundingPath}/enveloppes/${slug}`;
 export const callPath = ({ slug }: { readonly slug: string }) => `${callsPath}/${slug}`;

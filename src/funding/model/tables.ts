@@ -6,7 +6,7 @@ import type { CitedVote, Decision, Report } from './application.rules.ts';
 import type { CallRules, Instrument, Purpose } from './call.rules.ts';
 import type { DocumentContent, DocumentKind } from './document.rules.ts';
 import type { EntryKind } from './entry.rules.ts';
-import type { Axis, Standing } from './envelope.rules.ts';
+import type { Axis, PaymentMethod, Standing } from './envelope.rules.ts';
 import type { Results } from './results.rules.ts';
 import type { CopyReview } from './signed-copy.rules.ts';
 
@@ -24,7 +24,7 @@ export type FundingTables = {
     standing: Standing;
     funder_name: string;
     funder_siret: string;
-    iban: string;
+    iban: string | null;
     promised_cents: bigint | null;
     promised_for: string | null;
     at: Date;
@@ -34,6 +34,12 @@ export type FundingTables = {
     organisation_id: string;
     since: string;
     act: string;
+  };
+  'funding.payment_method': Ordered & {
+    envelope_id: string;
+    method: PaymentMethod;
+    iban: string | null;
+    at: Date;
   };
   'funding.closing': { envelope_id: string; through: string; act: string; at: Date };
   'funding.call': {
@@ -52,7 +58,9 @@ export type FundingTables = {
     call_id: string;
     organisation_id: string;
     beneficiary: string;
-    siret: string;
+    siret: string | null;
+    country: string | null;
+    registration: string | null;
     territory: string;
     title: string;
     description: string;
@@ -106,7 +114,14 @@ export type FundingTables = {
     outcome: CopyReview['outcome'];
     reasons: string | null;
   };
-  'funding.bank_account': OfApplication & Ordered & { id: string; iban: string; given_by: string };
+  'funding.bank_account': OfApplication &
+    Ordered & {
+      id: string;
+      iban: string | null;
+      holder: string | null;
+      details: string | null;
+      given_by: string;
+    };
   'funding.report': OfApplication &
     Ordered & {
       id: string;
@@ -116,6 +131,18 @@ export type FundingTables = {
       spent_cents: bigint | null;
       results: Jsonb<Results>;
     };
+  'funding.foreign_receipt': {
+    report_id: string;
+    rank: number;
+    label: string;
+    currency: string;
+    amount: string;
+    rate: string;
+    on_day: string;
+    cents: bigint;
+  };
+  'funding.de_minimis_check': OfApplication &
+    Ordered & { highest_cents: bigint; counted_cents: bigint; reason: string };
   'funding.report_review': Dated & { report_id: string; outcome: 'accepted' | 'returned'; reasons: string };
   'funding.valuation': OfApplication & Ordered & { cents: bigint; method: string };
   'funding.reminder': { application_id: string; about: string; stage: 'soon' | 'late'; on_day: string };

@@ -12,6 +12,7 @@ import { page } from '#kit/ui/page.tsx';
 import { findApplication } from '../applications/queries.ts';
 import { fundingCrumb, rehearsalNotice } from '../core/layout.component.tsx';
 import { accountNames, axisNames, fundingWords } from '../core/messages.ts';
+import { methodWords } from '../envelopes/messages.ts';
 import { readLook } from '../ledger/breakdown.rules.ts';
 import { DebitCreditTable, EntryTable, entryName } from '../ledger/entries.component.tsx';
 import { balancesOn, findEntry, pageEntries, tiedEntries } from '../ledger/entries.queries.ts';
@@ -40,7 +41,7 @@ export const showEnvelope: Screen = async (visit) => {
   const { entries, older } = await pageEntries(ctx, envelope.id, before === null ? null : BigInt(before));
   const calls = (await readCalls(ctx)).filter((one) => one.envelope.id === envelope.id);
   const nouns = [
-    ...(withAnyMandate(hand, keepsBooks) ? (['dotation', 'cloture', 'gestion'] as const) : []),
+    ...(withAnyMandate(hand, keepsBooks) ? (['dotation', 'cloture', 'gestion', 'paiement'] as const) : []),
     ...(withAnyMandate(hand, (one) => manages(one, envelope)) ? (['appel'] as const) : []),
     'comite' as const,
   ];
@@ -85,6 +86,7 @@ function Particulars({ visit, envelope, calls }: { visit: Visit; envelope: Envel
       <Fact term={w.funder}>
         {funder.name}, SIRET {funder.siret}
       </Fact>
+      <Fact term={methodWords.method[lang]}>{methodWords[envelope.paymentMethod][lang]}</Fact>
       <Fact term={lookWords.promised[lang]}>{formatAmount(promised.cents, lang)}</Fact>
       {managements.map(({ since, name, act }) => (
         <Fact key={since} term={w.managerSince(formatPartialDate(since, lang))}>

@@ -13,6 +13,7 @@ import {
   applicationsPath,
   awardsPath,
   callsPath,
+  deMinimisPath,
   factsPath,
   fundingPath,
   paymentsPath,
@@ -39,6 +40,7 @@ const tools: readonly (readonly [Verb, Tool])[] = [
   ['payments.list', under('reports', `${fundingPath}/rapport`, w.report)],
   ['books.audit', under('reports', `${fundingPath}/verification`, w.verify)],
   ['payments.list', under('reports', `${fundingPath}/exports`, w.exports)],
+  ['payments.list', under('reports', deMinimisPath, w.deMinimis)],
   ['facts.write', under('reports', factsPath, w.facts)],
 ];
 

@@ -9,6 +9,7 @@ export const toolWords = {
   report: { fr: 'Rapport', en: 'Report' },
   verify: { fr: 'Vérification des comptes', en: 'Check the accounts' },
   exports: { fr: 'Exports', en: 'Exports' },
+  deMinimis: { fr: 'Aides de minimis', en: 'De minimis aid' },
   facts: { fr: 'Montants annoncés', en: 'Announced amounts' },
   pending: { fr: 'Demandes sans décision', en: 'Applications awaiting a decision' },
   running: { fr: 'Aides en cours', en: 'Active awards' },

@@ -1,4 +1,5 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
+import { present } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -13,6 +14,8 @@ import { overpaid } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { committeeWords } from '../committee/messages.ts';
 import { type CommitteeFile, committeeFiles, committeeOf } from '../committee/queries.ts';
+import { registerWords } from '../de-minimis/messages.ts';
+import { readAids } from '../de-minimis/queries.ts';
 import { inKindWords } from '../in-kind/messages.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import { readCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
@@ -27,12 +30,21 @@ import {
   waitingReport,
 } from '../model/application-state.rules.ts';
 import { type Call, callState } from '../model/call.rules.ts';
+import { certificateStepPath, nextCertificateStep } from '../model/certificate.rules.ts';
 import { committeePath, mayConstitute } from '../model/committee.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
-import { mayPrepare, type Order, type OrderVerb, orderObstacle, orderVerbs } from '../model/order.rules.ts';
+import {
+  mayPay,
+  mayPrepare,
+  type Order,
+  type OrderVerb,
+  orderObstacle,
+  orderVerbs,
+} from '../model/order.rules.ts';
 import {
   applicationPath,
   callPath,
+  deMinimisPath,
   envelopePath,
   inBooks,
   paymentsPath,
@@ -40,7 +52,7 @@ import {
 } from '../model/paths.rules.ts';
 import { fundingPermissions, isInterested, keepsBooks, manages } from '../model/rights.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
-import { isUnexplained } from '../payments/lists.component.tsx';
+import { certificateStepLabel, isUnexplained } from '../payments/lists.component.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import { isSendable } from '../payments/pain-001.rules.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
@@ -69,6 +81,7 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
   tasks.push(
     ...(await envelopeTasks(hand, envelopes, calls)),
     ...(await paymentTasks(hand, envelopes, examined)),
+    ...(await declarationTasks(hand, examined)),
   );
   for (const envelope of envelopes) {
     const proposed = examined.filter(
@@ -222,12 +235,25 @@ const nextVerbs: Partial<Record<Order['state'], OrderVerb>> = {
 
 function orderTasks(hand: ActionContext, order: Order): Task[] {
   const { award, id } = order;
+  const due = trancheDue(award, order.trancheId);
+  const step = nextCertificateStep(order);
+  if (step) return [task(certificateStepPath(step, order), certificateStepLabel(step, order), award, due)];
   const verb = nextVerbs[order.state];
   if (!verb || orderObstacle(hand, order, verb)) return [];
-  const due = trancheDue(award, order.trancheId);
   if (isSendable(order))
     return [task(`${paymentsPath}/envois/${order.envelopeId}`, paymentWords.send, award, due)];
   return [task(`${paymentsPath}/ordres/${id}/${orderVerbs[verb]}`, paymentWords[verb], award, due)];
+}
+
+/** One task for each envelope, due when its first aid is. */
+async function declarationTasks(hand: ActionContext, applications: readonly Application[]): Promise<Task[]> {
+  const aids = await readAids(hand.ctx, applications, hand.today);
+  const waiting = aids.filter((one) => one.deadline !== null && mayPay(hand, one.award));
+  return [...Map.groupBy(waiting, (one) => one.award.call.envelope.id).values()].map((own) => {
+    const { standing, slug, name } = present(own[0], 'a group has an aid').award.call.envelope;
+    const [due] = own.map((one) => one.deadline).sort();
+    return task(`${inBooks(deMinimisPath, standing)}&enveloppe=${slug}`, registerWords.task, name, due);
+  });
 }
 
 async function statementTasks({ ctx, viewer }: ActionContext): Promise<Task[]> {

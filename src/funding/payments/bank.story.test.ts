@@ -19,7 +19,7 @@ const [sendFile, confirm] = ['Créer le fichier de virements', 'Confirmer le pai
 onPeople('orders leave in one file, and the bank’s statement pays each of them once', async (world) => {
   const { stage, award, manager, operator, paid, send } = await payableLoans(world, [1, 2]);
   const file = await send();
-  assert.match(file.body, /<CtrlSum>18001\.00<.*<Ustrd>Tranche 1 - Coeur d'ete \+ R D</s);
+  assert.match(file.body, /<CtrlSum>18001\.00<.*<Ustrd>Tranche 1 - Coeur d'ete \+ R D DongJing</s);
   assert.match(
     (await manager.post(`${paymentsPath}/envois/${award.call.envelope.id}`, {})).text,
     /Aucun ordre/,

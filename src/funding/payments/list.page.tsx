@@ -15,18 +15,20 @@ import { readAwards } from '../applications/queries.ts';
 import { applicantRecipients } from '../applications/recipients.component.ts';
 import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
+import { DoneNotice } from '../core/selection.page.tsx';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
+import { certificateStepPath } from '../model/certificate.rules.ts';
 import { booksShown, type Envelope, type Standing } from '../model/envelope.rules.ts';
-import { mayPrepare, type Order } from '../model/order.rules.ts';
+import { isPaidByCertificate, mandateOf, mayPrepare, type Order } from '../model/order.rules.ts';
 import { applicationPath, awardsPath, inBooks, paymentsPath, statementsPath } from '../model/paths.rules.ts';
 import { fundingPermissions, isInterested, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { Links, linksOf, type Owed, orderStateCell } from './lists.component.tsx';
-import { bankRefusals, paymentStateNames, paymentWords, statementWords } from './messages.ts';
+import { bankRefusals, doneWords, paymentStateNames, paymentWords, statementWords } from './messages.ts';
 import { type PaymentObstacles, readPaymentObstacles } from './queries.ts';
 
 /** A tranche that waits for its order, or an order. */
-type Payment = Order | (Owed & TrancheNow & { readonly state: 'payable' });
+export type Payment = Order | (Owed & TrancheNow & { readonly state: 'payable' });
 
 const sectionOf = {
   payable: 'a-payer',
@@ -34,17 +36,20 @@ const sectionOf = {
   approved: 'a-envoyer',
   blocked: 'a-envoyer',
   sent: 'en-banque',
+  certified: 'comptable',
+  mandated: 'comptable',
+  rejected: 'comptable',
   paid: 'regles',
   voided: 'regles',
 } as const;
 
-interface Books {
+export interface Books {
   /** Those that the reader oversees, real or not. */
   readonly envelopes: readonly Envelope[];
   readonly standing: Standing;
 }
 
-async function booksOf(visit: Visit): Promise<Books> {
+export async function booksOf(visit: Visit): Promise<Books> {
   const hand = actionContextOf(visit);
   const envelopes = (await readEnvelopes(visit.ctx)).filter((one) => oversees(hand, one));
   return { envelopes, standing: booksShown(visit.url.searchParams.get('livres'), envelopes) };
@@ -67,7 +72,12 @@ export const showPayments: Screen = async (visit) => {
     tabs: fundingTabs(visit),
     notice: rehearsalNotice(standing, visit.lang),
     actions,
-    body: await listView(visit, await paymentsList(visit, books)),
+    body: (
+      <>
+        <DoneNotice visit={visit} messages={doneWords} />
+        {await listView(visit, await paymentsList(visit, books))}
+      </>
+    ),
   });
 };
 
@@ -114,6 +124,7 @@ export async function paymentsList(visit: Visit, books?: Books): Promise<List<Pa
         { id: sectionOf.prepared, caption: w.toApprove },
         { id: sectionOf.approved, caption: w.toSend },
         { id: sectionOf.sent, caption: w.atBank, note: w.atBankNote },
+        { id: sectionOf.certified, caption: w.atAccountant },
         { id: sectionOf.paid, caption: w.settled },
       ],
       of: (one) => sectionOf[one.state],
@@ -125,6 +136,13 @@ export async function paymentsList(visit: Visit, books?: Books): Promise<List<Pa
       text: w.noneHint,
       action: { path: awardsPath, label: applicationWords.awards[lang] },
     },
+    actions:
+      mayWithAny(visit.viewer, fundingPermissions, 'orders.answer') && orders.some(isPaidByCertificate)
+        ? (['certify', 'mandate', 'reject'] as const).map((step) => ({
+            path: certificateStepPath(step),
+            label: w[step],
+          }))
+        : [],
     recipients: applicantRecipients(visit, (one: Payment) => one.award),
   };
 }
@@ -182,6 +200,20 @@ function columnsOf(
       id: 'reference',
       head: names.bankReference,
       value: (one) => (one.state === 'payable' ? null : (one.settlement?.bankReference ?? null)),
+      exportOnly: true,
+    },
+    {
+      type: 'text',
+      id: 'mandat',
+      head: paymentWords.mandateNumber[lang],
+      value: (one) => (one.state === 'payable' ? null : (mandateOf(one)?.number ?? null)),
+      exportOnly: true,
+    },
+    {
+      type: 'date',
+      id: 'date-mandat',
+      head: paymentWords.mandateDay[lang],
+      value: (one) => (one.state === 'payable' ? null : (mandateOf(one)?.issuedOn ?? null)),
       exportOnly: true,
     },
   ];

@@ -1,16 +1,27 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { conflictOfInterest } from '#kit/context/conflict.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
-import { worded } from '#kit/http/objection.ts';
+import { type Particulars, worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type Column, DataTable } from '#kit/ui/data-table.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { fundingWords } from '../core/messages.ts';
 import {
-  accountInForce,
+  type CertificateStep,
+  certificatePath,
+  certificateStepPath,
+  certificateSteps,
+  hasCertificate,
+} from '../model/certificate.rules.ts';
+import {
+  certificateReference,
+  hasAccountChanged,
+  isPaidByCertificate,
+  isWithAccountant,
+  mandateOf,
   mayPay,
   type Order,
   type OrderVerb,
@@ -20,7 +31,7 @@ import {
 import { applicationPath, entryPath, paymentsPath, statementsPath } from '../model/paths.rules.ts';
 import { isInterested, keepsBooks, withAnyMandate } from '../model/rights.rules.ts';
 import { findingWords, orderStateWords, paymentWords, statementWords } from './messages.ts';
-import { isSendable } from './pain-001.rules.ts';
+import { isSendable, transferObstacle } from './pain-001.rules.ts';
 import type { PaymentObstacles } from './queries.ts';
 import type { ReconciledLine } from './statements.queries.ts';
 
@@ -62,29 +73,45 @@ export function orderStateCell(visit: Visit, orders: readonly Order[]): (order: 
   const { lang } = visit;
   const w = inLang(paymentWords, lang);
   const staleFiles = new Set(
-    orders
-      .filter((one) => one.settlement || one.iban !== accountInForce(one.award).iban)
-      .map((one) => one.approval?.fileId),
+    orders.filter((one) => one.settlement || hasAccountChanged(one)).map((one) => one.approval?.fileId),
   );
   return (order) => {
     const { settlement, approval } = order;
-    const said = {
-      day: (settlement ?? approval ?? order).day,
-      text: settlement?.bankReference ?? settlement?.act ?? '',
-    };
+    const mandate = mandateOf(order);
+    const obstacle = order.state === 'approved' && !isPaidByCertificate(order) && transferObstacle(order);
     return (
       <div>
         <a href={visit.href(entryPath((settlement ?? order).id))}>
-          {worded(orderStateWords[order.state], said, lang)}
+          {worded(orderStateWords[order.state], stateDetails(order), lang)}
         </a>
         {!settlement && isInterested(actionContextOf(visit), order.award) && (
           <p>{conflictOfInterest(order.award.organisationName)[lang]}</p>
         )}
-        {order.state === 'approved' && !isSendable(order) && <p>{w.byHand}</p>}
+        {mandate?.number && mandate.issuedOn && (
+          <p>{worded(paymentWords.mandateLine, { text: mandate.number, day: mandate.issuedOn }, lang)}</p>
+        )}
+        {obstacle && <p>{w[obstacle]}</p>}
+        {(isWithAccountant(order) || order.state === 'rejected') && hasAccountChanged(order) && (
+          <p class="field-error">{w.certificateStale}</p>
+        )}
         {order.state === 'sent' && staleFiles.has(approval?.fileId) && <p class="field-error">{w.stale}</p>}
       </div>
     );
   };
+}
+
+function stateDetails(order: Order): Particulars {
+  const { settlement, approval } = order;
+  if (settlement) return { day: settlement.day, text: settlement.bankReference ?? settlement.act };
+  const mandate = mandateOf(order);
+  if (mandate?.rejectedOn) return { day: mandate.rejectedOn, text: mandate.reason ?? '' };
+  return { day: (approval?.certificate ?? approval ?? order).day, text: certificateReference(order) };
+}
+
+export function certificateStepLabel(step: CertificateStep, { state }: Order): Said {
+  if (step === 'certify' && state !== 'approved') return paymentWords.recertify;
+  if (step === 'mandate' && state === 'mandated') return paymentWords.recordPayment;
+  return step === 'mandate' && state === 'paid' ? paymentWords.editMandate : paymentWords[step];
 }
 
 export function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles): Crumb[] {
@@ -98,7 +125,20 @@ export function linksOf(visit: Visit, order: Order, obstacles: PaymentObstacles)
         },
       ]
     : [];
+  if (hasCertificate(order))
+    links.push(
+      { path: `${certificatePath(order)}/certificat.pdf`, label: w.certificatePdf },
+      { path: `${certificatePath(order)}/pieces.zip`, label: w.certificateZip },
+    );
   if (!withAnyMandate(hand, (one) => mayPay(one, order.award))) return links;
+  for (const step of ['certify', 'mandate', 'reject'] as const) {
+    const needsOperator = step === 'reject' && order.state === 'paid';
+    if (certificateSteps[step].allows(order) && (!needsOperator || withAnyMandate(hand, keepsBooks)))
+      links.push({
+        path: certificateStepPath(step, order),
+        label: certificateStepLabel(step, order)[visit.lang],
+      });
+  }
   if (isSendable(order)) links.push({ path: `${paymentsPath}/envois/${order.envelopeId}`, label: w.send });
   for (const verb of Object.keys(orderVerbs) as OrderVerb[])
     if (!orderObstacle(hand, order, verb) && !(verb === 'void' && obstacles.wasDebited(order.id)))

@@ -4,8 +4,8 @@ import { type FundingRefusal, fundingRefusals } from '../core/refusals.messages.
 export const paymentWords = {
   payments: { fr: 'Les paiements', en: 'Payments' },
   lead: {
-    fr: 'Paiements de vos enveloppes au {day}, d’après le grand livre. Chaque ordre est préparé par une personne, approuvé par une autre, puis confirmé par la banque.',
-    en: 'Payments from your budgets as of {day}, according to the ledger. Each order is prepared by one person, approved by another, then confirmed by the bank.',
+    fr: 'Paiements de vos enveloppes au {day}, d’après le grand livre. Chaque ordre est préparé par une personne, approuvé par une autre, puis payé par la banque ou le comptable public.',
+    en: 'Payments from your budgets as of {day}, according to the ledger. Each order is prepared by one person, approved by another, then paid by the bank or the public accountant.',
   },
   real: { fr: 'Voir les comptes réels', en: 'See the real accounts' },
   rehearsal: { fr: 'Voir la répétition', en: 'See the practice accounts' },
@@ -26,6 +26,35 @@ export const paymentWords = {
   atBankNote: {
     fr: 'Remettez chaque fichier à la banque une seule fois.',
     en: 'Send each file to the bank only once.',
+  },
+  atAccountant: { fr: 'En attente du comptable public', en: 'Waiting for the public accountant' },
+  certify: { fr: 'Établir le certificat', en: 'Issue the certificate' },
+  recertify: { fr: 'Modifier le certificat', en: 'Edit the certificate' },
+  mandate: { fr: 'Enregistrer le mandat', en: 'Record the payment mandate' },
+  editMandate: { fr: 'Modifier le mandat', en: 'Edit the payment mandate' },
+  recordPayment: { fr: 'Enregistrer le paiement', en: 'Record the payment' },
+  reject: { fr: 'Enregistrer un rejet', en: 'Record a rejection' },
+  certificatePdf: { fr: 'Certificat (PDF)', en: 'Certificate (PDF)' },
+  certificateZip: { fr: 'Certificat et pièces (zip)', en: 'Certificate and documents (zip)' },
+  mandateNumber: { fr: 'Numéro du mandat', en: 'Mandate number' },
+  mandateDay: { fr: 'Date du mandat', en: 'Mandate date' },
+  mandateLine: { fr: 'Mandat n° {text} du {day}', en: 'Payment mandate no. {text} of {day}' },
+  certificateStale: {
+    fr: 'Le compte du bénéficiaire a changé depuis l’approbation. Prévenez le comptable public.',
+    en: 'The beneficiary’s account has changed since the approval. Tell the public accountant.',
+  },
+  notPaid: {
+    fr: 'J’atteste que le comptable public n’a pas payé cet ordre et ne le paiera pas',
+    en: 'I confirm that the public accountant has not paid this order and will not pay it',
+  },
+  nameInFile: { fr: 'Titulaire dans le fichier', en: 'Account holder in the file' },
+  holderName: {
+    fr: 'Le nom du titulaire ne contient aucune lettre utilisable dans un virement. Demandez au bénéficiaire de le corriger.',
+    en: 'The account holder’s name has no letter that a bank transfer can use. Ask the beneficiary to correct it.',
+  },
+  funderName: {
+    fr: 'Le nom du financeur ne contient aucune lettre utilisable dans un fichier de virements. Faites le virement auprès de la banque.',
+    en: 'The funder’s name has no letter that a transfer file can use. Make the transfer directly with the bank.',
   },
   settled: { fr: 'Ordres payés ou annulés', en: 'Orders paid or cancelled' },
   next: { fr: 'Prochaine étape', en: 'Next step' },
@@ -91,12 +120,28 @@ export const paymentWords = {
   },
 } as const;
 
+/** By the value of `?fait=`. */
+export const doneWords = {
+  certificat: {
+    fr: 'Certificat établi. Téléchargez-le dans la liste, puis transmettez-le au comptable public.',
+    en: 'Certificate issued. Download it from the list, then send it to the public accountant.',
+  },
+  mandat: { fr: 'Mandat enregistré.', en: 'Payment mandate saved.' },
+  rejet: {
+    fr: 'Rejet enregistré. Enregistrez un nouveau mandat, ou annulez l’ordre.',
+    en: 'Rejection saved. Record a new payment mandate, or cancel the order.',
+  },
+} as const;
+
 export const paymentStateNames = {
   payable: { fr: 'À payer', en: 'To pay' },
   prepared: { fr: 'À approuver', en: 'To approve' },
   approved: { fr: 'À envoyer', en: 'To send' },
   blocked: { fr: 'Bloqué', en: 'Blocked' },
   sent: { fr: 'Envoyé à la banque', en: 'Sent to the bank' },
+  certified: { fr: 'Certificat établi', en: 'Certificate issued' },
+  mandated: { fr: 'Mandaté', en: 'Mandate issued' },
+  rejected: { fr: 'Rejeté', en: 'Rejected' },
   paid: { fr: 'Payé', en: 'Paid' },
   voided: { fr: 'Annulé', en: 'Cancelled' },
 } as const;
@@ -109,6 +154,9 @@ export const orderStateWords = {
     en: 'Blocked: the account has changed since the approval. Cancel the order, then prepare it again.',
   },
   sent: { fr: 'Dans un fichier de virements', en: 'In a transfer file' },
+  certified: { fr: 'Certificat {text} établi le {day}', en: 'Certificate {text} issued on {day}' },
+  mandated: { fr: 'Mandaté, en attente de paiement', en: 'Mandate issued, waiting for payment' },
+  rejected: { fr: 'Rejeté le {day} : {text}', en: 'Rejected on {day}: {text}' },
   paid: { fr: 'Payé le {day}, référence {text}', en: 'Paid on {day}, reference {text}' },
   voided: { fr: 'Annulé le {day} : {text}', en: 'Cancelled on {day}: {text}' },
 } as const;
@@ -134,6 +182,14 @@ export const bankRefusals = {
   MAY_BE_EXECUTED: {
     fr: 'Cet ordre est dans un fichier de virements. Cochez l’attestation pour éviter que la tranche soit payée deux fois.',
     en: 'This order is in a transfer file. Tick the confirmation so that the instalment is not paid twice.',
+  },
+  MAY_BE_PAID: {
+    fr: 'Cet ordre a un certificat. Cochez l’attestation pour éviter que la tranche soit payée deux fois.',
+    en: 'This order has a certificate. Tick the confirmation so that the instalment is not paid twice.',
+  },
+  PAID_BY_CERTIFICATE: {
+    fr: 'Cet ordre est payé par le comptable public. Établissez son certificat, puis enregistrez le mandat.',
+    en: 'The public accountant pays this order. Issue its certificate, then record the payment mandate.',
   },
   WAS_DEBITED: {
     fr: 'Un relevé montre cet ordre débité le {day}. L’opérateur doit d’abord expliquer ce débit.',

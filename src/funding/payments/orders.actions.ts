@@ -12,10 +12,12 @@ import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
 import type { Application } from '../model/application.rules.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
+import { accountEnding } from '../model/bank-account.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import {
   accountInForce,
   formerAccount,
+  isWithAccountant,
   mayPay,
   mayPrepare,
   type Order,
@@ -136,6 +138,7 @@ export async function voidOrder(hand: ActionContext, { id, award }: OrderRef, se
     const read = new FormReader<BankRefusal>(sent.form);
     const notExecuted = read.has('notExecuted');
     if (order.state === 'sent' && !notExecuted) read.object('notExecuted', 'MAY_BE_EXECUTED');
+    if (isWithAccountant(order) && !notExecuted) read.object('notExecuted', 'MAY_BE_PAID');
     const debit = await unexplainedDebit(held, order.id);
     if (debit) read.object(null, 'WAS_DEBITED', { day: debit.day });
     return read.result(
@@ -153,7 +156,12 @@ export async function voidOrder(hand: ActionContext, { id, award }: OrderRef, se
 export function paymentOf(order: Order, day: string, bankReference: string) {
   return {
     postings: [{ ...resolving(order), kind: 'payment', day, bankReference }],
-    news: { to: ['applicant'], says: paymentWords.news, amount: order.cents, text: order.iban.slice(-4) },
+    news: {
+      to: ['applicant'],
+      says: paymentWords.news,
+      amount: order.cents,
+      text: accountEnding(order.account),
+    },
   } as const;
 }
 
@@ -171,7 +179,7 @@ export function sendOrders(hand: ActionContext, envelope: Envelope, sent: Sent) 
       if (ids.join() !== sent.form.text('seen')) return refuse({ field: null, code: 'ORDERS_CHANGED' });
       const at = hand.ctx.now();
       const id = newId(at);
-      const body = pain001({ id, at, day: hand.today }, envelope, orders);
+      const body = pain001({ id, at, day: hand.today }, orders[0]?.award.call.envelope ?? envelope, orders);
       const db = tx.withTables<BankTables>();
       await db
         .insertInto('funding.payment_file')

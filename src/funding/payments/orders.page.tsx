@@ -19,12 +19,15 @@ import { fundingCrumb, RehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { tranchesNow } from '../model/application-state.rules.ts';
+import { accountNumber, holderOf } from '../model/bank-account.rules.ts';
 import type { Standing } from '../model/envelope.rules.ts';
 import { formatIban } from '../model/identifiers.rules.ts';
 import {
   accountInForce,
   bankId,
   formerAccount,
+  isPaidByCertificate,
+  isWithAccountant,
   mayPay,
   mayPrepare,
   type Order,
@@ -34,6 +37,7 @@ import {
 } from '../model/order.rules.ts';
 import { inBooks, paymentsPath } from '../model/paths.rules.ts';
 import { keepsBooks, manages, oversees, stopIfInterested } from '../model/rights.rules.ts';
+import { sepaName } from '../model/sepa-text.rules.ts';
 import { type Owed, owedColumns } from './lists.component.tsx';
 import { bankRefusals, paymentWords } from './messages.ts';
 import { approveOrder, confirmPayment, prepareOrder, sendOrders, voidOrder } from './orders.actions.ts';
@@ -65,7 +69,7 @@ function about(
   const { lang } = visit;
   const { standing } = owed.award.call.envelope;
   const former = formerAccount(owed.award);
-  const change = former && { day: accountInForce(owed.award).day, text: formatIban(former.iban) };
+  const change = former && { day: accountInForce(owed.award).day, text: accountNumber(former) };
   return {
     title: paymentWords[verb][lang],
     lead: paymentWords[`${verb}Lead`][lang],
@@ -132,10 +136,11 @@ function orderForm(
       const name = (id: string | null) => names.get(id ?? '') ?? fundingWords.unknown[visit.lang];
       const facts = (
         <>
-          <Fact term={w.account}>{formatIban(order.iban)}</Fact>
+          <Fact term={fundingWords.holder[visit.lang]}>{holderOf(order.account, order.award)}</Fact>
+          <Fact term={w.account}>{accountNumber(order.account)}</Fact>
           <Fact term={w.preparedBy}>{name(order.personId)}</Fact>
           {order.approval && <Fact term={w.approvedBy}>{name(order.approval.personId)}</Fact>}
-          {order.approval && <Fact term={w.endToEnd}>{bankId(order.id)}</Fact>}
+          {order.approval && !isPaidByCertificate(order) && <Fact term={w.endToEnd}>{bankId(order.id)}</Fact>}
         </>
       );
       return {
@@ -162,11 +167,15 @@ export const confirmForm = orderForm('confirm', confirmPayment, (visit) => ({
   ],
 }));
 
-export const voidForm = orderForm('void', voidOrder, ({ lang }, { state }) => {
+export const voidForm = orderForm('void', voidOrder, ({ lang }, order) => {
   const w = inLang(paymentWords, lang);
   const reason = { kind: 'text', name: 'act', label: w.reason, hint: w.reasonHint } as const;
-  const assurance = { kind: 'tick', name: 'notExecuted', label: w.notExecuted } as const;
-  return { questions: state === 'sent' ? [reason, assurance] : [reason] };
+  const assurance = {
+    kind: 'tick',
+    name: 'notExecuted',
+    label: isWithAccountant(order) ? w.notPaid : w.notExecuted,
+  } as const;
+  return { questions: order.state === 'sent' || isWithAccountant(order) ? [reason, assurance] : [reason] };
 });
 
 export const sendForm = actScreens({
@@ -183,15 +192,18 @@ export const sendForm = actScreens({
     const { lang } = visit;
     const w = inLang(paymentWords, lang);
     const amount = sumCents(orders.map((one) => one.cents));
-    const account = { head: w.account, cell: (one: Order) => formatIban(one.iban) };
+    const account = { head: w.account, cell: (one: Order) => accountNumber(one.account) };
+    const holder = { head: w.nameInFile, cell: (one: Order) => sepaName(holderOf(one.account, one.award)) };
     return {
       title: w.send,
-      lead: worded(paymentWords.sendLead, { amount, text: formatIban(funder.iban) }, lang),
+      ...(funder.iban && {
+        lead: worded(paymentWords.sendLead, { amount, text: formatIban(funder.iban) }, lang),
+      }),
       crumbs: paymentCrumbs(lang, standing),
       before: (
         <>
           {standing === 'rehearsal' && <RehearsalNotice lang={lang} />}
-          <DataTable caption={w.toSend} columns={[...owedColumns(visit), account]} rows={orders} />
+          <DataTable caption={w.toSend} columns={[...owedColumns(visit), holder, account]} rows={orders} />
         </>
       ),
       closed: orders.length === 0 ? bankRefusals.NOTHING_TO_SEND[lang] : null,

@@ -1,41 +1,29 @@
 import { decimalEuros, sumCents } from '#kit/base/money.ts';
+import { present } from '#kit/base/result.ts';
 import { type Xml, xml, xmlDocument } from '#kit/formats/xml.ts';
+import { holderOf } from '../model/bank-account.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
-import { bankId, type Order } from '../model/order.rules.ts';
+import { bankId, isPaidByCertificate, type Order } from '../model/order.rules.ts';
+import { sepaName, sepaText } from '../model/sepa-text.rules.ts';
 
 // Beyond the European Economic Area a transfer carries the payer's address (regulation (EU) 2023/1113, art. 4 and 5), which is not kept.
 const area = /^(AT|BE|BG|CY|CZ|DE|DK|EE|ES|FI|FR|GR|HR|HU|IE|IS|IT|LI|LT|LU|LV|MT|NL|NO|PL|PT|RO|SE|SI|SK)/;
 const transferMax = 999_999_999_99n;
 
-/** Approved, and within what a SEPA file carries. */
-export function isSendable({ state, iban, cents, award }: Order): boolean {
-  return (
-    state === 'approved' &&
-    area.test(iban) &&
-    area.test(award.call.envelope.funder.iban) &&
-    cents <= transferMax
-  );
+/** Why a SEPA file cannot carry this order; null when it can. */
+export function transferObstacle({
+  account,
+  cents,
+  award,
+}: Order): 'byHand' | 'holderName' | 'funderName' | null {
+  const { funder } = award.call.envelope;
+  if (!area.test(account.iban ?? '') || !area.test(funder.iban ?? '') || cents > transferMax) return 'byHand';
+  if (sepaName(holderOf(account, award)) === '') return 'holderName';
+  return sepaName(funder.name) === '' ? 'funderName' : null;
 }
 
-const spelt: Readonly<Record<string, string>> = {
-  œ: 'oe',
-  Œ: 'OE',
-  æ: 'ae',
-  Æ: 'AE',
-  ß: 'ss',
-  '’': "'",
-  '&': '+',
-};
-
-/** In the Latin characters that every SEPA bank takes (EPC217-08). */
-function sepaText(text: string, lengthMax: number): string {
-  return text
-    .normalize('NFKD')
-    .replace(/\p{M}/gu, '')
-    .replace(/[^A-Za-z0-9?:().,'+-]/gu, (sign) => spelt[sign] ?? ' ')
-    .replace(/ +/g, ' ')
-    .trim()
-    .slice(0, lengthMax);
+export function isSendable(order: Order): boolean {
+  return order.state === 'approved' && !isPaidByCertificate(order) && transferObstacle(order) === null;
 }
 
 /** `A/B` is a B inside an A. */
@@ -50,7 +38,7 @@ export function pain001(
   { funder }: Envelope,
   orders: readonly Order[],
 ): string {
-  const debtor = sepaText(funder.name, 70) || funder.siret;
+  const debtor = sepaName(funder.name);
   const totals = [
     tag('NbOfTxs', `${orders.length}`),
     tag('CtrlSum', decimalEuros(sumCents(orders.map((one) => one.cents)))),
@@ -72,16 +60,16 @@ export function pain001(
     tag('PmtTpInf/SvcLvl/Cd', 'SEPA'),
     tag('ReqdExctnDt/Dt', file.day),
     tag('Dbtr/Nm', debtor),
-    tag('DbtrAcct/Id/IBAN', funder.iban),
+    tag('DbtrAcct/Id/IBAN', present(funder.iban, 'a transfer needs the funder’s IBAN')),
     tag('DbtrAgt/FinInstnId/Othr/Id', 'NOTPROVIDED'),
     tag('ChrgBr', 'SLEV'),
-    ...orders.map(({ id, cents, iban, rank, award }) =>
+    ...orders.map(({ id, cents, account, rank, award }) =>
       tag(
         'CdtTrfTxInf',
         tag('PmtId/EndToEndId', bankId(id)),
         tag('Amt', xml('InstdAmt', { Ccy: 'EUR' }, decimalEuros(cents))),
-        tag('Cdtr/Nm', sepaText(award.beneficiary, 70) || award.siret),
-        tag('CdtrAcct/Id/IBAN', iban),
+        tag('Cdtr/Nm', sepaName(holderOf(account, award))),
+        tag('CdtrAcct/Id/IBAN', present(account.iban, 'a transfer needs the holder’s IBAN')),
         tag('RmtInf/Ustrd', sepaText(`Tranche ${rank} - ${award.title}`, 140)),
       ),
     ),

@@ -34,7 +34,7 @@ export function reconcile<Line extends Movement & { readonly iban: string }>(
   awards: readonly Application[],
   orders: readonly Order[],
 ): (Line & Found)[] {
-  const accountOf = (award: Application) => award.call.envelope.funder.iban;
+  const accountOf = (award: Application) => award.call.envelope.funder.iban ?? '';
   const byId = new Map(orders.map((one) => [`${accountOf(one.award)} ${bankId(one.id)}`, one]));
   const key = (iban: string, isDebit: boolean, reference: string | null) =>
     `${iban} ${isDebit} ${reference?.replace(/\s/g, '').toUpperCase()}`;

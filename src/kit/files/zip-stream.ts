@@ -4,7 +4,7 @@ export interface ZipEntry {
   /** Folders, then the file's name. */
   readonly path: readonly string[];
   /** Null for a stored file that is lost, which becomes an empty file whose name says so. */
-  readonly content: string | ReadableStream<Uint8Array> | null;
+  readonly content: string | Uint8Array | ReadableStream<Uint8Array> | null;
 }
 
 /** An archive written as it is downloaded, one entry at a time and without compression. */
@@ -27,7 +27,8 @@ async function* zipChunks(entries: AsyncIterable<ZipEntry>): AsyncGenerator<Uint
     const name = path.map((part) => part.replace(/[\\/:*?"<>|\p{Cc}]|^\.+/gu, '_')).join('/');
     const file = new ZipPassThrough(content === null ? `${name}.MISSING` : name);
     zip.add(file);
-    for await (const chunk of typeof content === 'string' ? [Buffer.from(content)] : (content ?? [])) {
+    const isWhole = typeof content === 'string' || content instanceof Uint8Array;
+    for await (const chunk of isWhole ? [Buffer.from(content)] : (content ?? [])) {
       file.push(chunk);
       yield* ready.splice(0);
     }

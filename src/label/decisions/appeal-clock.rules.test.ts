@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { appealClock, isWorkingDay, lastAppealDay, silenceDay } from './appeal-clock.rules.ts';
+import { isWorkingDay } from '#kit/dates/working-days.ts';
+import { appealClock, lastAppealDay, silenceDay } from './appeal-clock.rules.ts';
 
 const noon = (day: string) => new Date(`${day}T11:00:00Z`);
 

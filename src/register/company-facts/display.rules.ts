@@ -1,10 +1,10 @@
+import { countryName } from '#kit/base/countries.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { decimalEuros, formatAmount } from '#kit/base/money.ts';
 import { formatNumber, formatShare } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type FactContent, factKinds, factTypes, measures } from '../figure-data/fact.rules.ts';
 import type { FactTotal } from '../figure-data/summary.rules.ts';
-import { countryName } from './countries.rules.ts';
 
 const words = {
   undisclosed: { fr: 'montant non communiqué', en: 'amount undisclosed' },

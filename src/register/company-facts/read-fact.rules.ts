@@ -1,4 +1,5 @@
 import { parseBoolean } from '#kit/base/boolean.ts';
+import { parseCountry } from '#kit/base/countries.ts';
 import { splitCurrency } from '#kit/base/currency.ts';
 import { type DecimalMark, namesOtherCurrency } from '#kit/base/decimal.ts';
 import type { Said } from '#kit/base/i18n.ts';
@@ -22,7 +23,6 @@ import {
   type Party,
 } from '../figure-data/fact.rules.ts';
 import { readNumber } from '../figures/read-number.rules.ts';
-import { parseCountry } from './countries.rules.ts';
 
 export const factFields = [
   'date',

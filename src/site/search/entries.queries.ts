@@ -96,7 +96,7 @@ const applicationEntry = memoize(
     path: applicationPath(one.id),
     title: { fr: one.title, en: one.title },
     detail: inBoth((lang) => `${one.beneficiary} · ${one.call.title[lang]}`),
-    text: `${one.description}\n${one.siret}\n${one.territory}`,
+    text: `${one.description}\n${one.siret ?? one.registration}\n${one.territory}`,
     date: one.decision?.day ?? one.filedOn,
     flag: !isAward(one) ? 'restricted' : one.call.envelope.standing === 'rehearsal' ? 'rehearsal' : null,
   }),

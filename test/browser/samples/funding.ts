@@ -10,4 +10,12 @@ export const fundingSamples: Readonly<Record<string, string | null>> = {
   '/financements/dossiers/:id/reedition': `/financements/dossiers/${exampleId('application/equity')}/reedition`,
   '/financements/faits/:slug/ajout': '/financements/faits/ticket/ajout',
   '/financements/faits/:slug/modification': '/financements/faits/ticket/modification',
+  '/financements/enveloppes/:slug/paiement': '/financements/enveloppes/acceleration-repetition/paiement',
+  '/financements/paiements/certificats/:id/certificat.pdf': null,
+  '/financements/paiements/certificats/:id/pieces.zip': null,
+  '/financements/de-minimis.xlsx': null,
+  '/financements/de-minimis.csv': null,
+  '/financements/de-minimis/selection/declaration':
+    '/financements/de-minimis/selection/declaration?selection=page',
+  '/financements/dossiers/:id/de-minimis': `/financements/dossiers/${exampleId('application/filed')}/de-minimis`,
 };

@@ -1,5 +1,5 @@
-import { type Lang, languages, type Said } from '#kit/base/i18n.ts';
-import { plainWords } from '#kit/base/text.ts';
+import { type Lang, languages, type Said } from './i18n.ts';
+import { plainWords } from './text.ts';
 
 const names: Said<Intl.DisplayNames> = {
   fr: new Intl.DisplayNames('fr', { type: 'region', fallback: 'none' }),
@@ -40,4 +40,9 @@ function listCountries(): Map<string, string> {
 export function parseCountry(text: string): string | null {
   byName ??= listCountries();
   return byName.get(plainWords(text)) ?? null;
+}
+
+export function countryCodes(): string[] {
+  byName ??= listCountries();
+  return [...new Set(byName.values())];
 }

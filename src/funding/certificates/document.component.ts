@@ -1,0 +1,119 @@
+import type { Piece } from '#evidence/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount, sumCents } from '#kit/base/money.ts';
+import { formatSiret } from '#kit/base/siren.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { worded } from '#kit/http/objection.ts';
+import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import { receiptColumns } from '../applications/abroad.component.tsx';
+import { abroadWords } from '../applications/abroad.messages.ts';
+import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { accountNumber } from '../model/bank-account.rules.ts';
+import { formatIdentity } from '../model/beneficiary.rules.ts';
+import { certificateReference } from '../model/order.rules.ts';
+import { paymentWords } from '../payments/messages.ts';
+import { documentWords } from './messages.ts';
+import type { IssuedCertificate } from './queries.ts';
+
+/** What a public accountant checks before paying a grant (code général des collectivités territoriales, annexe I, rubrique 72). */
+export function certificateDocument(certificate: IssuedCertificate, lang: Lang): PdfDocument {
+  const { order, content, version, day, at, pieces } = certificate;
+  const { award, account } = order;
+  const { envelope } = award.call;
+  const [w, names] = [inLang(documentWords, lang), inLang(fundingWords, lang)];
+  const reference = certificateReference(order);
+  const notes = [
+    ...(envelope.standing === 'rehearsal' ? [names.rehearsal] : []),
+    ...(version > 1 ? [worded(documentWords.version, { text: `${version}` }, lang)] : []),
+  ];
+  const decision = worded(documentWords.attachDecision, { text: award.decision?.act ?? '' }, lang);
+  return {
+    standard: 'a-2a',
+    lang,
+    title: `${w.title} ${reference}`,
+    subtitle: content.earlier.length === 0 ? w.first : w.later,
+    meta: [
+      { label: w.funder, value: `${envelope.funder.name}, SIRET ${formatSiret(envelope.funder.siret)}` },
+      { label: names.envelope, value: envelope.name[lang] },
+      { label: names.beneficiary, value: `${content.beneficiary}, ${formatIdentity(award, lang)}` },
+      { label: names.holder, value: account.holder ?? content.beneficiary },
+      { label: paymentWords.account[lang], value: accountNumber(account) },
+    ],
+    blocks: [
+      ...notes.map((text): PdfBlock => ({ kind: 'note', text })),
+      { kind: 'heading', level: 1, text: w.award },
+      { kind: 'facts', rows: awardFacts(certificate, lang) },
+      statementOfPayments(certificate, lang),
+      ...foreignReceipts(certificate, lang),
+      { kind: 'heading', level: 1, text: w.documents },
+      { kind: 'list', items: [decision, ...pieces.map((one, index) => pieceName(one, index, lang))] },
+      { kind: 'paragraph', text: w.law },
+      {
+        kind: 'signatures',
+        text: worded(documentWords.certifies, { amount: order.cents, text: content.beneficiary, day }, lang),
+        signers: [content.signatory],
+      },
+    ],
+    footer: `${w.title} ${reference}`,
+    at,
+  };
+}
+
+/** The same in the certificate's list and in the zip. The number keeps two files of one name apart. */
+export function pieceName({ slot, filename }: Piece, index: number, lang: Lang): string {
+  return `${index + 1} - ${documentWords[slot === 'agree' ? 'agreement' : 'receipt'][lang]} - ${filename}`;
+}
+
+function awardFacts({ order: { award }, content }: IssuedCertificate, lang: Lang): PdfFact[] {
+  const w = inLang(documentWords, lang);
+  const { decision } = award;
+  const report = award.reports.find((one) => one.id === content.reportIds.at(-1));
+  const spent = report?.spentCents ?? null;
+  return [
+    {
+      label: w.decision,
+      value: worded(documentWords.dated, { text: decision?.act ?? '', day: decision?.day ?? '' }, lang),
+    },
+    { label: w.purpose, value: `${award.title} (${instrumentNames[award.instrument][lang]})` },
+    { label: w.acceptedOn, value: formatPartialDate(award.agreedOn, lang) },
+    { label: w.condition, value: content.condition },
+    { label: w.reportAcceptedOn, value: formatPartialDate(report?.review?.day ?? null, lang) },
+    ...(spent === null ? [] : [{ label: w.spent, value: formatAmount(spent, lang) }]),
+  ];
+}
+
+function statementOfPayments({ order, content }: IssuedCertificate, lang: Lang): PdfBlock {
+  const w = inLang(documentWords, lang);
+  const awarded = BigInt(content.awardedCents);
+  const earlier = content.earlier.map(({ rank, cents, paidOn, mandate }) => {
+    const what = worded(
+      documentWords[paidOn ? 'paid' : 'pending'],
+      { text: `${rank}`, day: paidOn ?? '' },
+      lang,
+    );
+    const label = mandate ? `${what}, ${worded(documentWords.mandate, { text: mandate }, lang)}` : what;
+    return { label, cents: BigInt(cents) };
+  });
+  const lines = [
+    { label: w.awarded, cents: awarded },
+    ...(earlier.length > 0 ? earlier : [{ label: w.nonePaid, cents: 0n }]),
+    { label: worded(documentWords.due, { text: `${order.rank}` }, lang), cents: order.cents },
+    { label: w.balance, cents: awarded - sumCents(earlier.map((one) => one.cents)) - order.cents },
+  ];
+  return {
+    kind: 'table',
+    caption: w.statement,
+    head: [w.item, fundingWords.amount[lang]],
+    rows: lines.map((one) => [one.label, formatAmount(one.cents, lang)]),
+  };
+}
+
+function foreignReceipts({ order, content }: IssuedCertificate, lang: Lang): PdfBlock[] {
+  const reports = order.award.reports.filter((one) => content.reportIds.includes(one.id));
+  const columns = receiptColumns(lang);
+  const rows = reports
+    .flatMap((one) => one.foreignReceipts)
+    .map((one) => columns.map(({ cell }) => cell(one)));
+  const head = columns.map((one) => one.head);
+  return rows.length > 0 ? [{ kind: 'table', caption: abroadWords.receipts[lang], head, rows }] : [];
+}

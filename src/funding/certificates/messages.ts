@@ -1,0 +1,97 @@
+import { type FundingRefusal, fundingRefusals } from '../core/refusals.messages.ts';
+
+export const certificateWords = {
+  orders: { fr: 'Ordres de paiement', en: 'Payment orders' },
+  certifyLead: {
+    fr: 'Chaque ordre reçoit un certificat, à faire signer puis à transmettre au comptable public avec ses pièces.',
+    en: 'Each order gets a certificate. Have it signed, then send it to the public accountant with its documents.',
+  },
+  signatory: { fr: 'Nom du signataire', en: 'Signatory’s name' },
+  capacity: { fr: 'Qualité du signataire', en: 'Signatory’s position' },
+  capacityHint: {
+    fr: 'Par exemple : Pour le président et par délégation, la directrice des finances.',
+    en: 'For example: Finance director, on behalf of the president.',
+  },
+  mandateLead: {
+    fr: 'Recopiez le numéro et la date du mandat de paiement émis par le service financier.',
+    en: 'Copy the number and date of the payment mandate, the instruction that the finance department gives to the accountant.',
+  },
+  sharedNumberHint: {
+    fr: 'Il s’applique aux ordres qui n’ont pas leur propre numéro ci-dessous.',
+    en: 'It applies to the orders that have no number of their own below.',
+  },
+  ownNumbers: { fr: 'Un numéro par ordre', en: 'A number for each order' },
+  paidOn: { fr: 'Date du paiement', en: 'Payment date' },
+  paidOnHint: {
+    fr: 'Laissez ce champ vide tant que le comptable public n’a pas payé.',
+    en: 'Leave this blank until the public accountant has paid.',
+  },
+  rejectLead: {
+    fr: 'Vous pourrez ensuite enregistrer un nouveau mandat ou annuler l’ordre. Un paiement déjà enregistré sera contre-passé.',
+    en: 'You can then record a new payment mandate or cancel the order. A payment that is already recorded will be reversed.',
+  },
+  rejectedOn: { fr: 'Date du rejet', en: 'Rejection date' },
+  reason: { fr: 'Motif du rejet', en: 'Reason for the rejection' },
+  dateCorrected: { fr: 'Correction de la date du paiement', en: 'Correction of the payment date' },
+  mandateRejected: { fr: 'Rejet du mandat de paiement', en: 'Rejection of the payment mandate' },
+} as const;
+
+export const documentWords = {
+  title: { fr: 'Certificat pour paiement', en: 'Payment certificate' },
+  first: { fr: 'Premier paiement', en: 'First payment' },
+  later: { fr: 'Paiement ultérieur', en: 'Later payment' },
+  version: {
+    fr: 'Version {text}. Elle annule et remplace la précédente.',
+    en: 'Version {text}. It replaces the previous one.',
+  },
+  funder: { fr: 'Financeur', en: 'Funder' },
+  award: { fr: 'Aide attribuée', en: 'Award' },
+  decision: { fr: 'Décision', en: 'Decision' },
+  dated: { fr: '{text}, du {day}', en: '{text}, dated {day}' },
+  purpose: { fr: 'Objet', en: 'Purpose' },
+  acceptedOn: { fr: 'Acceptée le', en: 'Accepted on' },
+  condition: { fr: 'Condition de versement', en: 'Condition for payment' },
+  reportAcceptedOn: { fr: 'Rapport accepté le', en: 'Report accepted on' },
+  spent: { fr: 'Dépenses justifiées', en: 'Documented costs' },
+  statement: { fr: 'Décompte', en: 'Statement of payments' },
+  item: { fr: 'Libellé', en: 'Item' },
+  awarded: { fr: 'Montant attribué', en: 'Amount awarded' },
+  nonePaid: { fr: 'Déjà versé', en: 'Already paid' },
+  paid: { fr: 'Tranche {text}, versée le {day}', en: 'Instalment {text}, paid on {day}' },
+  pending: { fr: 'Tranche {text}, en cours de paiement', en: 'Instalment {text}, being paid' },
+  mandate: { fr: 'mandat n° {text}', en: 'mandate no. {text}' },
+  due: {
+    fr: 'Tranche {text}, à payer sur ce certificat',
+    en: 'Instalment {text}, to pay on this certificate',
+  },
+  balance: { fr: 'Reste à verser après ce paiement', en: 'Left to pay after this payment' },
+  documents: { fr: 'Pièces justificatives', en: 'Supporting documents' },
+  attachDecision: {
+    fr: 'Décision d’attribution ({text}), à joindre par le service',
+    en: 'Award decision ({text}), to be attached by the department',
+  },
+  agreement: { fr: 'Convention', en: 'Agreement' },
+  receipt: { fr: 'Justificatif', en: 'Receipt' },
+  law: {
+    fr: 'Ce certificat ne remplace pas les pièces exigées par le comptable public (pour une collectivité : code général des collectivités territoriales, art. D1617-19 et annexe I, rubrique 72).',
+    en: 'This certificate does not replace the documents that the public accountant requires (for a local authority: French local government code, art. D1617-19 and annex I, heading 72).',
+  },
+  certifies: {
+    fr: 'Je certifie que la condition de versement est remplie et que la somme de {amount} peut être payée à {text}. Fait le {day}.',
+    en: 'I certify that the condition for payment is met and that {amount} may be paid to {text}. Dated {day}.',
+  },
+} as const;
+
+export type CertificateRefusal = keyof typeof certificateRefusals | FundingRefusal;
+
+export const certificateRefusals = {
+  ...fundingRefusals,
+  OPERATOR_REVERSES: {
+    fr: 'Le paiement est déjà enregistré. Seul l’opérateur peut changer sa date ou l’annuler.',
+    en: 'The payment is already recorded. Only the operator can change its date or cancel it.',
+  },
+  AFTER_PAYMENT: {
+    fr: 'Un de ces ordres a été payé le {day}. Choisissez cette date ou une date antérieure.',
+    en: 'One of these orders was paid on {day}. Choose that date or an earlier one.',
+  },
+} as const;

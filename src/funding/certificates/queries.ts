@@ -1,0 +1,52 @@
+import { type Piece, piecesOf } from '#evidence/public.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { readOrders } from '../applications/orders.queries.ts';
+import { findApplication } from '../applications/queries.ts';
+import { findEntry } from '../ledger/entries.queries.ts';
+import type { Application } from '../model/application.rules.ts';
+import { hasCertificate } from '../model/certificate.rules.ts';
+import type { Order } from '../model/order.rules.ts';
+import { applicationSubject } from '../model/paths.rules.ts';
+import { oversees } from '../model/rights.rules.ts';
+import type { CertificateContent } from './rules.ts';
+import type { CertificateTables } from './tables.ts';
+
+export interface IssuedCertificate {
+  readonly order: Order;
+  readonly content: CertificateContent;
+  readonly version: number;
+  readonly day: string;
+  readonly at: Date;
+  readonly pieces: readonly Piece[];
+}
+
+/** The last version of an order's certificate. Null unless this person oversees its envelope. */
+export async function findCertificate(hand: ActionContext, orderId = ''): Promise<IssuedCertificate | null> {
+  const { ctx } = hand;
+  const award = await findApplication(hand, (await findEntry(ctx, orderId))?.awardId ?? '');
+  if (!award || !oversees(hand, award.call.envelope)) return null;
+  const order = (await readOrders(ctx, [award])).find((one) => one.id === orderId);
+  if (!order || !hasCertificate(order)) return null;
+  const row = await ctx.db
+    .withTables<CertificateTables>()
+    .selectFrom('funding.certificate')
+    .select(['content', 'version', 'on_day as day', 'at'])
+    .where('order_id', '=', orderId)
+    .orderBy('version', 'desc')
+    .executeTakeFirstOrThrow();
+  const pieces = await piecesOf(ctx, applicationSubject(award.id));
+  return { ...row, order, pieces: pieces.filter((one) => row.content.pieceIds.includes(one.id)) };
+}
+
+/** The signed agreement, then the receipts of these reports. */
+export async function supportingPieces(
+  ctx: Pick<Ctx, 'db'>,
+  award: Application,
+  reportIds: readonly string[],
+): Promise<Piece[]> {
+  const slots = ['agree', ...reportIds];
+  return (await piecesOf(ctx, applicationSubject(award.id))).filter(
+    (one) => !one.withdrawal && slots.includes(one.slot),
+  );
+}

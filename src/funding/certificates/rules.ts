@@ -1,0 +1,67 @@
+import { sha256 } from '#kit/base/ids.ts';
+import { present } from '#kit/base/result.ts';
+import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
+import { isWithAccountant, mandateOf, type Order } from '../model/order.rules.ts';
+
+/** What a certificate says that could change after it is issued. Amounts are whole cents, as JSON holds them. */
+export interface CertificateContent {
+  readonly signatory: { readonly name: string; readonly capacity: string };
+  /** Whose letterhead it has. */
+  readonly issuerId: string | null;
+  readonly beneficiary: string;
+  readonly awardedCents: number;
+  readonly condition: string;
+  /** The accepted reports of its tranche. */
+  readonly reportIds: readonly string[];
+  readonly pieceIds: readonly string[];
+  /** The award's other orders that were paid, or were on their way (`paidOn` is then null). */
+  readonly earlier: readonly {
+    readonly rank: number;
+    readonly cents: number;
+    readonly paidOn: string | null;
+    readonly mandate: string | null;
+  }[];
+}
+
+/** `orders` are all those of the award. `issuedWith` get their certificate in the same action. */
+export function figuresOf(
+  order: Order,
+  orders: readonly Order[],
+  issuedWith: readonly Order[],
+): Omit<CertificateContent, 'signatory' | 'issuerId' | 'pieceIds'> {
+  const { award, trancheId } = order;
+  const hasLeft = (one: Order): boolean =>
+    issuedWith.some(({ id }) => id === one.id)
+      ? one.seq < order.seq
+      : one.state === 'paid' || one.state === 'sent' || isWithAccountant(one);
+  return {
+    beneficiary: award.beneficiary,
+    awardedCents: Number(awardTotals(award).committed),
+    condition: present(
+      award.proposal?.tranches.find((one) => one.id === trancheId),
+      'an order pays a tranche',
+    ).condition,
+    reportIds: acceptedReports(award)
+      .filter((one) => one.trancheId === trancheId)
+      .map((one) => one.id),
+    earlier: orders.filter(hasLeft).map((one) => ({
+      rank: one.rank,
+      cents: Number(one.cents),
+      paidOn: one.settlement?.day ?? null,
+      mandate: mandateOf(one)?.number ?? null,
+    })),
+  };
+}
+
+/** Changes whenever something is done to one of these orders. */
+export function versionOf(orders: readonly Order[]): string {
+  const lines = orders.map((one) =>
+    [one.id, one.settlement?.id, one.approval?.certificate?.version, mandateOf(one)?.version].join(),
+  );
+  return sha256(lines.sort().join('\n'));
+}
+
+/** The field that holds this order's own mandate number, in a form about several. */
+export function numberField({ id }: Order): string {
+  return `number-${id}`;
+}

@@ -1,0 +1,105 @@
+import type { VNode } from 'preact';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Result } from '#kit/base/result.ts';
+import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
+import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
+import type { FieldRefusal } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { Stop } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { List } from '#kit/lists/list.ts';
+import { listWords } from '#kit/lists/messages.ts';
+import { selectedRows, withSelection } from '#kit/lists/rows.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import type { Application } from '../model/application.rules.ts';
+import { mayPay } from '../model/order.rules.ts';
+import { inBooks } from '../model/paths.rules.ts';
+import { stopIfInterested } from '../model/rights.rules.ts';
+import { fundingCrumb, RehearsalNotice } from './layout.component.tsx';
+import { selectionWords } from './messages.ts';
+
+interface OfAward {
+  readonly award: Application;
+}
+
+interface SelectionForm<Listed extends OfAward, Row extends Listed, Code extends string> {
+  list(visit: Visit): Promise<List<Listed>>;
+  /** Whether the action applies to this row. The others are left out, and counted. */
+  applies(row: Listed): row is Row;
+  /** Sent back as `seen`. The action compares it with that of the rows that it locked. */
+  version(rows: readonly Row[]): string;
+  page(visit: Visit, rows: readonly Row[]): Omit<ActPage, 'crumbs' | 'closed' | 'hidden'>;
+  act(
+    hand: ActionContext,
+    rows: readonly Row[],
+    sent: Sent,
+  ): Promise<Result<unknown, Objection<NoInfer<Code> | FieldRefusal>>>;
+  readonly refusals: Readonly<Record<Code, Said>>;
+  /** The key of the message that `DoneNotice` then shows above the list. */
+  readonly done: string;
+}
+
+/** A form about one row or a selection of a list of awards or orders, for the operator or their manager. */
+export function selectionForm<Listed extends OfAward, Row extends Listed, Code extends string>(
+  form: SelectionForm<Listed, Row, Code>,
+): ActScreens {
+  return actScreens({
+    refusals: form.refusals,
+    reloads: true,
+    load: async (request: Visit) => {
+      const visit = await withSelection(request);
+      const hand = actionContextOf(visit);
+      const list = await form.list(visit);
+      const selected = await selectedRows(visit, list);
+      const allowed = selected.filter((one) => mayPay(hand, one.award));
+      const first = selected[0]?.award;
+      if (first && allowed.length === 0) {
+        stopIfInterested(hand, first);
+        throw new Stop('FORBIDDEN');
+      }
+      const standing = first?.call.envelope.standing;
+      const back = { path: standing ? inBooks(list.path, standing) : list.path, label: list.title };
+      return {
+        rows: allowed.filter(form.applies),
+        count: selected.length,
+        standing,
+        back,
+        query: visit.url.search,
+      };
+    },
+    page: (visit, { rows, count, standing, back, query }) => {
+      const { lang } = visit;
+      const shown = form.page(visit, rows);
+      const nothing = count === 0 ? listWords.noneSelected : selectionWords.noneApplies;
+      return {
+        ...shown,
+        crumbs: [fundingCrumb(lang), back],
+        closed: rows.length === 0 ? nothing[lang] : null,
+        hidden: { list: query, seen: form.version(rows) },
+        before: rows.length > 0 && (
+          <>
+            {standing === 'rehearsal' && <RehearsalNotice lang={lang} />}
+            {count > rows.length && (
+              <Notice kind="info" text={selectionWords.leftOut[lang](count - rows.length)} />
+            )}
+            {shown.before}
+          </>
+        ),
+      };
+    },
+    act: (visit, { rows }, sent) => form.act(actionContextOf(visit), rows, sent),
+    next: (_done, _visit, { back }) => `${back.path}&fait=${form.done}`,
+  });
+}
+
+export function DoneNotice({
+  visit,
+  messages,
+}: {
+  visit: Visit;
+  messages: Readonly<Record<string, Said>>;
+}): VNode | null {
+  const [, message] =
+    Object.entries(messages).find(([key]) => key === visit.url.searchParams.get('fait')) ?? [];
+  return message ? <Notice kind="success" text={message[visit.lang]} /> : null;
+}

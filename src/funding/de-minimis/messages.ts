@@ -1,0 +1,120 @@
+import { counted } from '#kit/base/grammar.ts';
+import { type FundingRefusal, fundingRefusals } from '../core/refusals.messages.ts';
+
+export const differenceWords = {
+  title: { fr: 'Les déclarations de minimis diffèrent', en: 'The de minimis declarations differ' },
+  here: {
+    fr: 'Cette demande déclare {amount} d’aides reçues ailleurs.',
+    en: 'This application declares {amount} of aid received elsewhere.',
+  },
+  other: {
+    fr: 'Le même bénéficiaire a déclaré {amount} le {day}.',
+    en: 'The same beneficiary declared {amount} on {day}.',
+  },
+  otherHidden: {
+    fr: 'Le même bénéficiaire a déclaré davantage depuis moins de trois ans, pour une enveloppe que vous ne gérez pas. L’opérateur peut voir ce montant.',
+    en: 'The same beneficiary declared more in the last three years, for a budget that you do not manage. The operator can see that amount.',
+  },
+  total: {
+    fr: 'Avec le montant le plus élevé et cette aide, le total sur trois ans serait de {amount}, pour un plafond de {limit}.',
+    en: 'With the higher amount and this award, the three-year total would be {amount}; the ceiling is {limit}.',
+  },
+  seeOther: { fr: 'Voir l’autre demande', en: 'See the other application' },
+  checked: {
+    fr: 'Montant retenu le {day} : {amount}. Motif : {text}',
+    en: 'Amount counted on {day}: {amount}. Reason: {text}',
+  },
+  explain: { fr: 'Expliquer l’écart', en: 'Explain the difference' },
+  edit: { fr: 'Modifier l’explication', en: 'Edit the explanation' },
+  lead: {
+    fr: 'Demandez au bénéficiaire le détail de ses aides. Le montant retenu remplace sa déclaration dans le calcul du plafond.',
+    en: 'Ask the beneficiary for the details of its aid. The amount that you enter replaces its declaration when the ceiling is checked.',
+  },
+  counted: { fr: 'Montant retenu, en euros', en: 'Amount to count, in euros' },
+  countedHint: {
+    fr: 'Les aides de minimis reçues ailleurs depuis le {day}.',
+    en: 'De minimis aid received elsewhere since {day}.',
+  },
+  reason: { fr: 'Motif', en: 'Reason' },
+  reasonHint: {
+    fr: 'Par exemple : l’aide déclarée auparavant date de plus de trois ans. Le bénéficiaire et le public ne voient pas ce texte.',
+    en: 'For example: the aid declared earlier is more than three years old. The beneficiary and the public do not see this text.',
+  },
+} as const;
+
+export const registerWords = {
+  title: { fr: 'Aides de minimis', en: 'De minimis aid' },
+  lead: {
+    fr: 'Chaque aide accordée depuis 2026 se déclare au registre dans les 20 jours ouvrables (règlement (UE) 2023/2831, art. 6 ; décret 2025-1361).',
+    en: 'Each aid granted since 2026 must be declared to the register within 20 working days (Regulation (EU) 2023/2831, art. 6; decree 2025-1361).',
+  },
+  note: {
+    fr: 'Les exports servent à recopier ces informations sur la Plateforme Aides d’État : ce ne sont pas des fichiers à y importer. Les montants sont nominaux. Pour un prêt, une avance ou une garantie, déclarez l’équivalent-subvention brut. Le code NACE vient du répertoire Sirene, s’il est chargé.',
+    en: 'Use the exports to copy these details to the French State aid platform: they are not files to import there. Amounts are face values. For a loan, an advance or a guarantee, declare the gross grant equivalent. The NACE code comes from the Sirene register, if it is loaded.',
+  },
+  count: {
+    fr: (count: number) => counted(count, 'fr', 'aide'),
+    en: (count: number) => counted(count, 'en', 'award'),
+  },
+  none: { fr: 'Aucune aide à déclarer', en: 'No aid to declare' },
+  noneHint: {
+    fr: 'Une aide apparaît ici dès son attribution, si son appel demande une déclaration de minimis.',
+    en: 'An award appears here as soon as it is granted, if its call asks for a de minimis declaration.',
+  },
+  identifier: { fr: 'SIREN ou identifiant étranger', en: 'SIREN or foreign identifier' },
+  grantedOn: { fr: 'Date d’octroi', en: 'Date granted' },
+  authority: { fr: 'Autorité d’octroi et financeur', en: 'Granting authority and funder' },
+  authoritySiret: { fr: 'SIRET de l’autorité d’octroi', en: 'Granting authority’s SIRET' },
+  sector: { fr: 'Secteur (code NACE)', en: 'Sector (NACE code)' },
+  regulation: { fr: 'Règlement', en: 'Regulation' },
+  regulationName: { fr: '(UE) {text}', en: '(EU) {text}' },
+  deadline: { fr: 'À déclarer au plus tard le', en: 'Declare by' },
+  declaredOn: { fr: 'Date de la déclaration', en: 'Date declared' },
+  aidNumber: { fr: 'Numéro de l’aide', en: 'Aid number' },
+  aidNumbers: { fr: 'Numéros attribués par le registre', en: 'Numbers given by the register' },
+  declaredFor: { fr: 'Montant déclaré : {amount}', en: 'Amount declared: {amount}' },
+  actions: { fr: 'Actions', en: 'Actions' },
+  mark: { fr: 'Marquer comme déclarée', en: 'Mark as declared' },
+  edit: { fr: 'Modifier la déclaration', en: 'Edit the declaration' },
+  markLead: {
+    fr: 'Totem n’envoie rien au registre. Notez ici ce que vous y avez déclaré.',
+    en: 'Totem sends nothing to the register. Record here what you declared there.',
+  },
+  unmark: { fr: 'Marquer comme non déclarée', en: 'Mark as not declared' },
+  unmarkLead: {
+    fr: 'La date de la déclaration et le numéro de l’aide seront effacés dans Totem. Le registre n’est pas modifié.',
+    en: 'The date declared and the aid number will be removed from Totem. The register is not changed.',
+  },
+  task: { fr: 'Déclarer les aides de minimis', en: 'Declare the de minimis aid' },
+} as const;
+
+export const aidStateNames = {
+  late: { fr: 'En retard', en: 'Overdue' },
+  due: { fr: 'À déclarer', en: 'To declare' },
+  changed: { fr: 'À mettre à jour', en: 'To update' },
+  declared: { fr: 'Déclarée', en: 'Declared' },
+} as const;
+
+/** By the value of `?fait=`. */
+export const doneWords = {
+  declaration: { fr: 'Déclaration enregistrée.', en: 'Declaration saved.' },
+  retrait: { fr: 'Déclaration retirée.', en: 'Declaration removed.' },
+} as const;
+
+export type DeMinimisRefusal = keyof typeof deMinimisRefusals | FundingRefusal;
+
+export const deMinimisRefusals = {
+  ...fundingRefusals,
+  NO_DIFFERENCE: {
+    fr: 'Ce bénéficiaire n’a pas déclaré de montant plus élevé depuis trois ans.',
+    en: 'This beneficiary has not declared a higher amount in the last three years.',
+  },
+  BELOW_DECLARED: {
+    fr: 'Saisissez au moins {limit}, le montant déclaré dans cette demande.',
+    en: 'Enter at least {limit}, the amount declared in this application.',
+  },
+  AID_NUMBER_TAKEN: {
+    fr: 'Un numéro saisi est déjà celui d’une autre aide. Chaque aide a son propre numéro.',
+    en: 'A number that you entered already belongs to another award. Each award has its own number.',
+  },
+} as const;

@@ -1,0 +1,65 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { worded } from '#kit/http/objection.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import type { Reading } from '../applications/list.component.tsx';
+import { countedWith } from '../applications/queries.ts';
+import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
+import { isAward } from '../model/application.rules.ts';
+import { awardTotals } from '../model/application-state.rules.ts';
+import { applicationPath } from '../model/paths.rules.ts';
+import { mayTake, oversees, withAnyMandate } from '../model/rights.rules.ts';
+import { differenceWords } from './messages.ts';
+
+/** Warns those who oversee an application that its legal unit declared more de minimis aid in another one. */
+export async function deMinimisNotice({
+  visit,
+  application,
+  reader,
+}: Omit<Reading, 'pieces'>): Promise<VNode | null> {
+  const { deMinimisCents: declared, deMinimisCheck: check, decision } = application;
+  if (reader !== 'overseer' || declared === null || (decision && decision.outcome !== 'awarded')) return null;
+  const { lang } = visit;
+  const hand = actionContextOf(visit);
+  const count = deMinimisCount(application, await countedWith(visit.ctx, application), hand.today);
+  if (!count || (!count.higher && !check)) return null;
+  const w = inLang(differenceWords, lang);
+  const other = count.higher && oversees(hand, count.higher.call.envelope) ? count.higher : null;
+  const own = isAward(application)
+    ? awardTotals(application).committed
+    : (application.proposal?.cents ?? application.askedCents);
+  const total = { amount: own + count.total + count.unexplained, limit: deMinimisOn(hand.today).limit };
+  const sentences = [
+    worded(differenceWords.here, { amount: declared }, lang),
+    other && worded(differenceWords.other, { amount: other.deMinimisCents ?? 0n, day: other.filedOn }, lang),
+    count.higher && !other && w.otherHidden,
+    other && count.unexplained > 0n && worded(differenceWords.total, total, lang),
+  ];
+  const formPath = `${applicationPath(application.id)}/de-minimis`;
+  const offersForm =
+    visit.path !== formPath && withAnyMandate(hand, (one) => mayTake(one, application, 'award'));
+  return (
+    <Notice
+      kind={count.unexplained > 0n ? 'warning' : 'info'}
+      title={w.title}
+      text={sentences.filter(Boolean).join(' ')}
+    >
+      {check && (
+        <p>
+          {worded(
+            differenceWords.checked,
+            { day: check.day, amount: check.countedCents, text: check.reason },
+            lang,
+          )}
+        </p>
+      )}
+      {(other || offersForm) && (
+        <p class="row">
+          {offersForm && <a href={visit.href(formPath)}>{check ? w.edit : w.explain}</a>}
+          {other && <a href={visit.href(applicationPath(other.id))}>{w.seeOther}</a>}
+        </p>
+      )}
+    </Notice>
+  );
+}

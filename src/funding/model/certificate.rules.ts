@@ -1,0 +1,36 @@
+import { hasAccountChanged, isPaidByCertificate, isWithAccountant, type Order } from './order.rules.ts';
+import { inBooks, paymentsPath } from './paths.rules.ts';
+
+/** What is done to orders paid by certificate, one or several at a time: the noun that ends its address, and when it is allowed. */
+export const certificateSteps = {
+  certify: {
+    noun: 'certificat',
+    allows: (order: Order): boolean =>
+      isPaidByCertificate(order) &&
+      ['approved', 'certified', 'rejected'].includes(order.state) &&
+      !hasAccountChanged(order),
+  },
+  mandate: { noun: 'mandat', allows: hasCertificate },
+  reject: { noun: 'rejet', allows: hasCertificate },
+} as const;
+export type CertificateStep = keyof typeof certificateSteps;
+
+/** A cancelled order's certificate must not be sent again. */
+export function hasCertificate({ approval, state }: Order): boolean {
+  return Boolean(approval?.certificate) && state !== 'voided';
+}
+
+/** What the order waits for, if it is paid by certificate. */
+export function nextCertificateStep(order: Order): CertificateStep | null {
+  if (order.state === 'approved' && isPaidByCertificate(order)) return 'certify';
+  return isWithAccountant(order) || order.state === 'rejected' ? 'mandate' : null;
+}
+
+export function certificateStepPath(step: CertificateStep, order?: Order): string {
+  const path = `${paymentsPath}/selection/${certificateSteps[step].noun}`;
+  return order ? `${inBooks(path, order.award.call.envelope.standing)}&ligne=${order.id}` : path;
+}
+
+export function certificatePath({ id }: Pick<Order, 'id'>): string {
+  return `${paymentsPath}/certificats/${id}`;
+}
