@@ -49,3 +49,18 @@ export function says(page: SeenPage, status: number, ...sentences: readonly stri
   assert.equal(page.status, status, page.text);
   for (const one of sentences) assert.ok(page.text.includes(one), `« ${one} » is not in: ${page.text}`);
 }
+
+/** What a beneficiary in Japan answers: no SIRET, no IBAN, and a receipt in yen at the rate of that day. */
+export function abroad(day: string): Fields {
+  const receipt = { label: 'Stand', currency: 'JPY', amount: '150 000', rate: '162,5', day };
+  return {
+    siret: '',
+    country: 'JP',
+    registration: '0104-01',
+    iban: '',
+    accountNumber: '1234567',
+    bank: 'Banque (fictive)',
+    spent: '1000',
+    ...Object.fromEntries(Object.entries(receipt).map(([name, text]) => [`receipt-1-${name}`, text])),
+  };
+}

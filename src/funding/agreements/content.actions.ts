@@ -1,5 +1,5 @@
 // Writes the text of letters, agreements and amendments.
-import { formatIdentity } from '../model/beneficiary.rules.ts';
+
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
@@ -13,6 +13,7 @@ import { deMinimisOn, legalThreshold } from '../calls/ceilings.rules.ts';
 import { demandNames } from '../calls/messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { type Application, type Award, type Decision, isAward } from '../model/application.rules.ts';
+import { formatIdentity } from '../model/beneficiary.rules.ts';
 import type { DocumentContent } from '../model/document.rules.ts';
 import { measures, measuresOf } from '../model/results.rules.ts';
 import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
@@ -62,17 +63,13 @@ function sections(all: readonly (Section | Absent)[], numbered: boolean): PdfBlo
     ]);
 }
 
-function party(name: string, siret: string | null): string {
-  return siret ? `${name}, SIRET ${formatSiret(siret)}` : name;
-}
-
 function references(application: Decided, lang: Lang, addressee: string): PdfFact[] {
   const w = inLang(documentWords, lang);
   const { call, decision } = application;
   const { funder } = call.envelope;
   const { vote } = decision;
   return [
-    { label: w.funder, value: party(funder.name, funder.siret) },
+    { label: w.funder, value: `${funder.name}, SIRET ${formatSiret(funder.siret)}` },
     { label: addressee, value: `${application.beneficiary}, ${formatIdentity(application, lang)}` },
     { label: fundingWords.call[lang], value: call.title[lang] },
     { label: w.decision, value: `${decision.act}, ${formatPartialDate(decision.day, lang)}` },

@@ -12,7 +12,15 @@ import type { FundingTables } from '../model/tables.ts';
 
 type Sequel = Pick<
   Application,
-  'proposal' | 'decision' | 'agreedOn' | 'signedCopies' | 'accounts' | 'reports' | 'valuations' | 'entries' | 'deMinimisCheck'
+  | 'proposal'
+  | 'decision'
+  | 'agreedOn'
+  | 'signedCopies'
+  | 'accounts'
+  | 'reports'
+  | 'valuations'
+  | 'entries'
+  | 'deMinimisCheck'
 >;
 
 const one = (query: string) => `(select to_json(one) from (${query}) as one)`;

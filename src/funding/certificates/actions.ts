@@ -17,7 +17,7 @@ import { certificateReference, mandateOf, mayPay, type Order } from '../model/or
 import { keepsBooks } from '../model/rights.rules.ts';
 import { paymentOf } from '../payments/orders.actions.ts';
 import { type CertificateRefusal, certificateWords } from './messages.ts';
-import { supportingPieces } from './queries.ts';
+import { supportingDocuments, supportingPieces } from './queries.ts';
 import { type CertificateContent, figuresOf, numberField, versionOf } from './rules.ts';
 import type { CertificateTables } from './tables.ts';
 
@@ -86,6 +86,7 @@ export const issueCertificates = ordersAction(
         ...figures,
         signatory: signatory.value,
         issuerId: managerOn(award.call.envelope, hand.today)?.organisationId ?? null,
+        documentIds: (await supportingDocuments({ db: readOnly(tx) }, award)).map((one) => one.id),
         pieceIds: pieces.map((one) => one.id),
       };
       await tx

@@ -5,6 +5,7 @@ import { formatSiret } from '#kit/base/siren.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { worded } from '#kit/http/objection.ts';
 import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import type { IssuedDocument } from '../agreements/queries.ts';
 import { receiptColumns } from '../applications/abroad.component.tsx';
 import { abroadWords } from '../applications/abroad.messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
@@ -17,7 +18,7 @@ import type { IssuedCertificate } from './queries.ts';
 
 /** What a public accountant checks before paying a grant (code général des collectivités territoriales, annexe I, rubrique 72). */
 export function certificateDocument(certificate: IssuedCertificate, lang: Lang): PdfDocument {
-  const { order, content, version, day, at, pieces } = certificate;
+  const { order, content, version, day, at, documents, pieces } = certificate;
   const { award, account } = order;
   const { envelope } = award.call;
   const [w, names] = [inLang(documentWords, lang), inLang(fundingWords, lang)];
@@ -46,7 +47,14 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
       statementOfPayments(certificate, lang),
       ...foreignReceipts(certificate, lang),
       { kind: 'heading', level: 1, text: w.documents },
-      { kind: 'list', items: [decision, ...pieces.map((one, index) => pieceName(one, index, lang))] },
+      {
+        kind: 'list',
+        items: [
+          decision,
+          ...documents.map((one) => documentName(one, lang)),
+          ...pieces.map((one, index) => pieceName(one, index, lang)),
+        ],
+      },
       { kind: 'paragraph', text: w.law },
       {
         kind: 'signatures',
@@ -59,9 +67,13 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
   };
 }
 
+export function documentName({ number }: IssuedDocument, lang: Lang): string {
+  return number === null ? documentWords.letter[lang] : `${documentWords.amendment[lang]} ${number}`;
+}
+
 /** The same in the certificate's list and in the zip. The number keeps two files of one name apart. */
 export function pieceName({ slot, filename }: Piece, index: number, lang: Lang): string {
-  return `${index + 1} - ${documentWords[slot === 'agree' ? 'agreement' : 'receipt'][lang]} - ${filename}`;
+  return `${index + 1} - ${documentWords[slot.startsWith('agree') ? 'agreement' : 'receipt'][lang]} - ${filename}`;
 }
 
 function awardFacts({ order: { award }, content }: IssuedCertificate, lang: Lang): PdfFact[] {

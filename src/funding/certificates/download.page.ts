@@ -6,8 +6,9 @@ import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import { letterheadOf } from '#people/public.ts';
+import { documentFile } from '../agreements/queries.ts';
 import { certificateReference } from '../model/order.rules.ts';
-import { certificateDocument, pieceName } from './document.component.ts';
+import { certificateDocument, documentName, pieceName } from './document.component.ts';
 import { findCertificate, type IssuedCertificate } from './queries.ts';
 
 interface Rendered {
@@ -38,6 +39,8 @@ async function* zipEntries(
   { certificate, name, pdf }: Rendered,
 ): AsyncGenerator<ZipEntry> {
   yield { path: [`${name}.pdf`], content: pdf };
+  for (const one of certificate.documents)
+    yield { path: [`${documentName(one, lang)}.pdf`], content: await documentFile(ctx, one.id, 'pdf') };
   for (const [index, piece] of certificate.pieces.entries())
     yield {
       path: [pieceName(piece, index, lang)],

@@ -70,7 +70,9 @@ export const documentWords = {
     fr: 'Décision d’attribution ({text}), à joindre par le service',
     en: 'Award decision ({text}), to be attached by the department',
   },
-  agreement: { fr: 'Convention', en: 'Agreement' },
+  letter: { fr: 'Lettre d’attribution', en: 'Award letter' },
+  amendment: { fr: 'Avenant', en: 'Amendment' },
+  agreement: { fr: 'Convention signée', en: 'Signed agreement' },
   receipt: { fr: 'Justificatif', en: 'Receipt' },
   law: {
     fr: 'Ce certificat ne remplace pas les pièces exigées par le comptable public (pour une collectivité : code général des collectivités territoriales, art. D1617-19 et annexe I, rubrique 72).',

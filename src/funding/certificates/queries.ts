@@ -1,6 +1,7 @@
 import { type Piece, piecesOf } from '#evidence/public.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { documentsOf, type IssuedDocument } from '../agreements/queries.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { findApplication } from '../applications/queries.ts';
 import { findEntry } from '../ledger/entries.queries.ts';
@@ -9,6 +10,7 @@ import { hasCertificate } from '../model/certificate.rules.ts';
 import type { Order } from '../model/order.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { oversees } from '../model/rights.rules.ts';
+import { copySlot } from '../model/signed-copy.rules.ts';
 import type { CertificateContent } from './rules.ts';
 import type { CertificateTables } from './tables.ts';
 
@@ -18,6 +20,7 @@ export interface IssuedCertificate {
   readonly version: number;
   readonly day: string;
   readonly at: Date;
+  readonly documents: readonly IssuedDocument[];
   readonly pieces: readonly Piece[];
 }
 
@@ -36,7 +39,20 @@ export async function findCertificate(hand: ActionContext, orderId = ''): Promis
     .orderBy('version', 'desc')
     .executeTakeFirstOrThrow();
   const pieces = await piecesOf(ctx, applicationSubject(award.id));
-  return { ...row, order, pieces: pieces.filter((one) => row.content.pieceIds.includes(one.id)) };
+  const documents = (await documentsOf(ctx, award.id)).filter((one) =>
+    row.content.documentIds.includes(one.id),
+  );
+  return { ...row, order, documents, pieces: pieces.filter((one) => row.content.pieceIds.includes(one.id)) };
+}
+
+/** The latest award letter, and the amendments. */
+export async function supportingDocuments(
+  ctx: Pick<Ctx, 'db'>,
+  award: Application,
+): Promise<IssuedDocument[]> {
+  const all = await documentsOf(ctx, award.id);
+  const letter = all.findLast((one) => one.kind === 'award_letter');
+  return all.filter((one) => one === letter || one.kind === 'amendment');
 }
 
 /** The signed agreement, then the receipts of these reports. */
@@ -45,7 +61,7 @@ export async function supportingPieces(
   award: Application,
   reportIds: readonly string[],
 ): Promise<Piece[]> {
-  const slots = ['agree', ...reportIds];
+  const slots = [copySlot(award.signedCopies.length || 1), ...reportIds];
   return (await piecesOf(ctx, applicationSubject(award.id))).filter(
     (one) => !one.withdrawal && slots.includes(one.slot),
   );

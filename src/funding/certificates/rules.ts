@@ -13,6 +13,7 @@ export interface CertificateContent {
   readonly condition: string;
   /** The accepted reports of its tranche. */
   readonly reportIds: readonly string[];
+  readonly documentIds: readonly string[];
   readonly pieceIds: readonly string[];
   /** The award's other orders that were paid, or were on their way (`paidOn` is then null). */
   readonly earlier: readonly {
@@ -28,7 +29,7 @@ export function figuresOf(
   order: Order,
   orders: readonly Order[],
   issuedWith: readonly Order[],
-): Omit<CertificateContent, 'signatory' | 'issuerId' | 'pieceIds'> {
+): Omit<CertificateContent, 'signatory' | 'issuerId' | 'documentIds' | 'pieceIds'> {
   const { award, trancheId } = order;
   const hasLeft = (one: Order): boolean =>
     issuedWith.some(({ id }) => id === one.id)

@@ -6,6 +6,7 @@ import { camt053, executed } from '../../../test/harness/bank-statement.ts';
 import { payableLoans } from '../../../test/harness/bank-steps.ts';
 import { eventfulBooks } from '../../../test/harness/eventful-books.ts';
 import { shapeOf } from '../../../test/harness/file-shape.ts';
+import { abroad, anotherFile } from '../../../test/harness/funding-steps.ts';
 import { readJsonSchema, schemaAssertion } from '../../../test/harness/schemas.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { xsdFaults } from '../../../test/harness/xml-validator.ts';
@@ -99,4 +100,24 @@ onPeople('pain.001 follows its schema, and the test statements keep their valida
     'camt.053.001.02.xml': camt053({ ...statement, version: '02' }),
     'camt.053.001.08.xml': camt053(statement),
   });
+});
+
+onPeople('exports stay valid with beneficiaries abroad, and keep them apart', async (world) => {
+  const { stage } = await payableLoans(world, [1]);
+  const says = abroad(stage.day(-30));
+  await anotherFile(world, { until: 'paid', says });
+  await anotherFile(world, { key: 'second', by: 2, until: 'paid', says: { ...says, country: 'KR' } });
+  const file = async (name: string) => (await world.visitor().raw(`/financements/${name}`)).text();
+  const activities = await file('exports/iati-repetition.xml');
+  assertIati(activities);
+  assert.match(activities, /ref="FR-RCS-000000109-JP-010401".*recipient-country code="JP"/s);
+  assertGiving(await file('exports/360giving-repetition.json'));
+  assert.match(await file('exports/fec-repetition.txt'), /\tJP-010401\t/);
+  assert.doesNotMatch(await file('exports/scdl-subventions-repetition.csv?seuil=aucun'), /Un salon/);
+  const { rows } = JSON.parse(await file('tableau.json?par=beneficiaire'));
+  assert.deepEqual(rows.map((one: { key: string }) => one.key).sort(), [
+    '000000117',
+    'JP-010401',
+    'KR-010401',
+  ]);
 });

@@ -1,0 +1,100 @@
+import assert from 'node:assert/strict';
+import { unzipSync } from 'fflate';
+import { linkTo, payableLoans, press } from '../../../test/harness/bank-steps.ts';
+import { abroad, anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
+import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+import { verifyBooks } from '../audit/verification.queries.ts';
+import { changeAccount } from '../awards/award.actions.ts';
+import { rehearsalIbans } from '../example/example.ts';
+import { envelopePath, paymentsPath } from '../model/paths.rules.ts';
+import { bankRefusals, doneWords, paymentWords as w } from '../payments/messages.ts';
+import { certificateRefusals } from './messages.ts';
+
+onPeople(
+  'orders are paid by certificate, never by file, and a mandate is corrected or rejected',
+  async (world) => {
+    const { stage, award, manager, operator, paid } = await payableLoans(world, [1, 2]);
+    const { envelope } = award.call;
+    const method = (method: string) => fills(operator, `${envelopePath(envelope)}/paiement`, { method });
+    const follow = async (label: string) => linkTo(await operator.get(paymentsPath), label);
+    const all = (noun: string) => `${paymentsPath}/selection/${noun}?selection=tout`;
+    const [day, signer] = [stage.day(0), { signatory: 'Signataire (fictif)', capacity: 'Direction' }];
+    says(await method('certificate'), 200);
+    for (const _ of [1, 2]) await press(manager, w.prepare.fr);
+    assert.equal((await manager.get(all('certificat'))).root.querySelector('main form'), null);
+    for (const _ of [1, 2]) await press(operator, w.approve.fr);
+    says(
+      await manager.post(`${paymentsPath}/envois/${envelope.id}`, {}),
+      422,
+      bankRefusals.NOTHING_TO_SEND.fr,
+    );
+    says(await fills(manager, all('certificat'), signer), 200, doneWords.certificat.fr);
+    await method('transfer');
+    says(
+      await manager.post(`${paymentsPath}/envois/${envelope.id}`, {}),
+      422,
+      bankRefusals.NOTHING_TO_SEND.fr,
+    );
+
+    const zipPath = await follow(w.certificateZip.fr);
+    const files = unzipSync(new Uint8Array(await (await manager.raw(zipPath)).arrayBuffer()));
+    assert.match(Object.keys(files).join(), /^CP-\d+\.pdf,Lettre d’attribution\.pdf$/);
+    if (!withoutPdftotext)
+      assert.match(
+        pdfText(Object.values(files)[0] ?? new Uint8Array()),
+        /Premier paiement.*15 ?000,50.*9 ?000,50.*6 ?000 €.*Signataire/,
+      );
+    assert.equal((await (await world.enter('mandate/beneficiary-1')).raw(zipPath)).status, 403);
+
+    says(await fills(manager, all('mandat'), { number: '41', day }), 200, 'Mandat n° 41');
+    says(await press(manager, w.void.fr, { Motif: 'Erreur' }), 422, bankRefusals.MAY_BE_PAID.fr);
+    says(await fills(manager, await follow(w.reject.fr), { reason: 'Pièce absente' }), 200, 'Pièce absente');
+    assert.deepEqual(await paid(), [0n, 0n]);
+    says(await fills(manager, all('mandat'), { number: '42', day, paidOn: day }), 200);
+    says(await fills(manager, await follow(w.editMandate.fr), { number: '43' }), 200, 'n° 42', 'n° 43');
+    assert.deepEqual(await paid(), [900_050n, 900_050n]);
+    const rejection = await follow(w.reject.fr);
+    says(
+      await fills(manager, rejection, { reason: 'Retour' }),
+      422,
+      certificateRefusals.OPERATOR_REVERSES.fr,
+    );
+    says(await fills(operator, rejection, { reason: 'Retour' }), 200);
+    assert.deepEqual((await paid()).sort(), [0n, 900_050n]);
+
+    world.at('2026-11-24T09:00:00Z');
+    const later = await world.enter('mandate/operator');
+    const edit = linkTo(await later.get(paymentsPath), w.editMandate.fr);
+    says(await fills(later, edit, { paidOn: '2026-11-24' }), 200, 'Payé le 24');
+    assert.deepEqual((await paid()).sort(), [0n, 900_050n]);
+    assert.equal((await verifyBooks(world.ctx)).intact, true);
+  },
+);
+
+onPeople('a transfer carries the account holder’s name, transliterated', async (world) => {
+  const { stage, award, manager, operator } = await payableLoans(world, [1]);
+  const [hand, iban] = [await stage.hand('beneficiary-1'), rehearsalIbans[1]];
+  assert.deepEqual(await changeAccount(hand, award, stage.sent({ iban, holder: '***' })), {
+    ok: false,
+    refusals: [{ field: 'holder', code: 'NAME_NOT_WRITABLE' }],
+  });
+  await stage.step(changeAccount, hand, award.id, { iban, holder: 'Ørsted Łódź' });
+  await press(manager, w.prepare.fr);
+  await press(operator, w.approve.fr);
+  const file = await manager.get(linkTo(await press(manager, w.send.fr), w.download.fr));
+  assert.match(file.body, /<Nm>Orsted Lodz</);
+});
+
+onPeople('a beneficiary abroad is paid outside SEPA, on receipts in another currency', async (world) => {
+  const { stage, manager, operator } = await payableLoans(world, [1]);
+  const file = await anotherFile(world, { until: 'payable', by: 2, says: abroad(stage.day(-30)) });
+  says(await manager.get(file), 200, 'Japon, 0104-01', '1234567, Banque', '162,5 JPY', '923,08');
+  assert.doesNotMatch((await world.visitor().get(file)).text, /1234567|JPY/);
+  const own = async (label: string) =>
+    linkTo(await (label === w.approve.fr ? operator : manager).get(`${paymentsPath}?q=salon`), label);
+  await fills(manager, await own(w.prepare.fr), {});
+  says(await fills(operator, await own(w.approve.fr), {}), 200, w.byHand.fr);
+  says(await fills(manager, await own(w.confirm.fr), { bankReference: 'SWIFT-1' }), 200, 'SWIFT-1');
+  assert.equal((await verifyBooks(world.ctx)).intact, true);
+});
