@@ -38,7 +38,7 @@ export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
     /^\/(site\/pages|appels|labels|mandats\/(fonctions|roles-publics)|instruction|decisions|jury|international|financements\/faits|candidatures\/:slug\/(synthese|suivi))\b/,
   deciding_authority: /^\/(decisions|instruction\/:slug\/label)\b/,
   operator:
-    /^\/financements\/(enveloppes|ecritures|paiements|releves|nature|faits|(dossiers|aides)\/selection)\b/,
+    /^\/financements\/(enveloppes|ecritures|paiements|de-minimis|releves|nature|faits|(dossiers|aides)\/selection)\b/,
 };
 
 /** Columns that point to something public, which two organisations may both use in records of their own. */
