@@ -7,6 +7,8 @@ import { championsRoutes } from '#champions/routes.ts';
 import { championSection } from '#champions/showcase/membership.component.tsx';
 import { showcaseRoutes } from '#champions/showcase/routes.ts';
 import { councilRoutes } from '#council/routes.ts';
+import { eventFiles } from '#events/editing/overview.page.tsx';
+import { eventRoutes } from '#events/routes.ts';
 import { evidenceRoutes } from '#evidence/routes.ts';
 import { whyVoteApprovesNothing } from '#funding/public.ts';
 import { fundingRoutes } from '#funding/routes.ts';
@@ -60,6 +62,7 @@ const fixedRoutes: readonly Route[] = [
   at('GET', '/donnees', everybody(), showOpenData(openDataFiles), steady),
   ...apiRoutes,
   ...fundingRoutes,
+  ...eventRoutes,
   ...outreachRoutes,
   ...proofRoutes,
   ...threadRoutes(candidatureThread),
@@ -73,7 +76,12 @@ export function routesWith(
   const declared = [
     ...fixedRoutes,
     ...peopleRoutes(provider),
-    ...registerRoutes(online, [championSection, acceleratorSection], [applicationFiles], ruleSetsUsing),
+    ...registerRoutes(
+      online,
+      [championSection, acceleratorSection],
+      [applicationFiles, eventFiles],
+      ruleSetsUsing,
+    ),
   ];
   const all = withPasskeys([...declared, ...mailingRoutes(declared)]);
   const pages = new Set(all.flatMap((one) => (one.method === 'GET' ? [one.path] : [])));

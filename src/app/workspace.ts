@@ -1,6 +1,7 @@
 import { workspace as champions } from '#champions/overview/overview.page.tsx';
 import { convocationWorkspace } from '#council/convocations/workspace.page.ts';
 import { workspace as council } from '#council/overview/workspace.page.ts';
+import { workspace as events } from '#events/editing/overview.page.tsx';
 import { workspace as evidence } from '#evidence/editing/overview.page.tsx';
 import { workspace as funding } from '#funding/overview/workspace.page.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -22,6 +23,7 @@ import { workspace as site } from '#site/workspace/workspace.page.ts';
 
 export const sources: readonly WorkspaceSource[] = [
   register,
+  events,
   label,
   council,
   convocationWorkspace,

@@ -1,5 +1,6 @@
 import { setTimeout as wait } from 'node:timers/promises';
 import { type AppParts, contextOf } from '#app/app.ts';
+import { eraseExpiredRegistrations } from '#events/registrations/actions.ts';
 import { deleteWithdrawnFiles } from '#evidence/pieces/retention.actions.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { nobody } from '#kit/context/viewer.ts';
@@ -9,6 +10,7 @@ import { findRetention } from '#people/privacy/retention.queries.ts';
 import { expiredBefore } from '#people/privacy/retention.rules.ts';
 import { eraseExpiredContacts } from '#register/contacts/actions.ts';
 import { expireHistory } from '#register/fields/history.actions.ts';
+import { eraseExpiredMembers } from '#register/memberships/actions.ts';
 import { eraseClaimContacts } from '#register/updates/claims.actions.ts';
 
 const checkEveryMs = 600_000;
@@ -22,6 +24,8 @@ export async function applyRetention(
   const ctx: Ctx = { ...base, author: { kind: 'system', id: 'retention', mandateId: null } };
   const messages = await eraseExpiredMail(ctx);
   await eraseExpiredContacts(ctx);
+  await eraseExpiredMembers(ctx);
+  await eraseExpiredRegistrations(ctx);
   await eraseClaimContacts(ctx);
   await expireHistory(ctx);
   const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());

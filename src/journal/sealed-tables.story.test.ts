@@ -18,13 +18,15 @@ const unsealed: Readonly<Record<string, string>> = {
     label.letter_invitation.recipient_email register.contact register.contact_undo register.note
     people.unsubscribe_link people.unsubscription register.survey_invitation register.survey_link register.survey_answer
     register.submission
+    register.membership.organisation register.membership.name register.membership.email
+    events.registration.name events.registration.email events.registration.organisation
     register.claim_contact register.claim_message label.reading_recipient
     council.member_precedence people.former_name`,
   'written without a journal entry, which would tell that a profile was claimed or that a challenge met an expert':
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
   'a means of signing in, not a record': `people.session people.sign_in_link people.sign_in_link_use people.passkey
     people.passkey_challenge people.passkey_requirement people.oidc_identity label.letter_link site.set_up_link
-    people.closed_link`,
+    events.link people.closed_link`,
   'a setting that a migration writes; the deletions that it causes are sealed': 'people.retention',
   'verifying the books recomputes it': 'funding.account funding.move funding.balance funding.turnover',
   'an index that triggers derive from sealed rows': 'register.moved_link register.standing_unit_decision',

@@ -41,6 +41,8 @@ export {
   mainOrganisation,
   type Organisation,
 } from './mandates/organisations.queries.ts';
+export { isEmail } from './mandates/rules.ts';
+export { mailboxOf } from './outbox/mailbox.rules.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
 export { isClosedLink, isNotClosedLink } from './privacy/links.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';

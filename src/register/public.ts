@@ -46,6 +46,7 @@ export { totalledIndicators } from './figures/indicators.queries.ts';
 export { latestTotal, sumSaid } from './figures/totals.rules.ts';
 export { actorLogos, logoBytes } from './logos/queries.ts';
 export { monogramOf, type StoredLogo } from './logos/rules.ts';
+export { membershipFields, membershipYear } from './memberships/queries.ts';
 export { facetLabel, inReadingOrder } from './model/facet-label.rules.ts';
 export { figureSaid } from './model/figure.rules.ts';
 export { type ActorFilters, type ActorRequest, addressOf, everyActor } from './model/filters.rules.ts';

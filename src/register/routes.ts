@@ -18,6 +18,7 @@ import { importsRoutes } from './imports/routes.ts';
 import { linksRoutes } from './links/routes.ts';
 import { logoRoutes } from './logos/routes.ts';
 import { registerMatchRoutes } from './matching/routes.ts';
+import { membershipRoutes } from './memberships/routes.ts';
 import { openDataRoutes } from './open-data/routes.ts';
 import type { ProfileSection } from './profile/profile.page.tsx';
 import { profileRoutes } from './profile/routes.ts';
@@ -50,6 +51,7 @@ export function registerRoutes(
     ...logoRoutes,
     ...downloadRoutes(territoryFiles),
     ...contactRoutes,
+    ...membershipRoutes,
     ...profileRoutes([contactsSection, ...profileSections]),
     ...searchRoutes,
     ...directoryRoutes.map(allowingTiles),

@@ -2,6 +2,7 @@ import { exampleId } from '#kit/base/ids.ts';
 import { championsSamples } from './samples/champions.ts';
 import { councilSamples } from './samples/council.ts';
 import { credentialSamples } from './samples/credentials.ts';
+import { eventSamples } from './samples/events.ts';
 import { evidenceSamples } from './samples/evidence.ts';
 import { fundingSamples } from './samples/funding.ts';
 import { labelSamples } from './samples/label.ts';
@@ -336,6 +337,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/international/missions/:slug/presse.pdf': null,
   '/international/presse.pdf': null,
   ...evidenceSamples,
+  ...eventSamples,
   ...siteSamples,
   ...peopleSamples,
   ...registerSamples,

@@ -83,6 +83,7 @@ const usual: Readonly<Record<string, string>> = {
     siren: '552032534',
     holder: 'label_digital-grenoble-2014',
     cohort: 'aucune',
+    registration: exampleId('none'),
     hash: '0'.repeat(64),
     page: 'programme',
     kind: 'text',

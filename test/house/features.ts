@@ -57,6 +57,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'company-facts',
     'logos',
     'contacts',
+    'memberships',
     'editing',
     'settings',
     'charts',
@@ -167,6 +168,8 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'overview',
     'example',
   ],
+
+  events: ['core', 'registrations', 'editing', 'attendance', 'agenda'],
 
   outreach: ['core', 'hubs', 'competitions', 'missions', 'accelerators', 'overview', 'example'],
 

@@ -7,7 +7,7 @@ export const floors: readonly (readonly string[])[] = [
   ['people'],
   ['evidence', 'sirene'],
   ['register', 'council'],
-  ['champions'],
+  ['champions', 'events'],
   ['label', 'funding'],
   ['outreach'],
   ['proof'],

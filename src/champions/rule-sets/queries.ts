@@ -5,7 +5,7 @@ import { isId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { findScope } from '#people/public.ts';
-import { actorFields, type Field, shippedField } from '#register/public.ts';
+import { actorFields, type Field, membershipFields, shippedField } from '#register/public.ts';
 import type { Cohort, Owner } from '../core/cohort.rules.ts';
 import { ruleSetPath } from '../core/paths.rules.ts';
 import { withFieldLabels } from './field-criteria.rules.ts';
@@ -45,7 +45,7 @@ const testableKeys = ['commune', 'kind', 'domains'] as const;
 export async function testableFields({ db }: Reader, owner: Owner): Promise<Field[]> {
   const territory = owner.kind === 'territory' ? await findScope({ db }, 'territory', owner.id) : null;
   if (!territory) return testableKeys.map((key) => shippedField(key));
-  return (await actorFields({ db, territory })).filter(
+  return [...(await actorFields({ db, territory })), ...(await membershipFields({ db, territory }))].filter(
     (field) => field.own || testableKeys.some((key) => key === field.key),
   );
 }

@@ -9,6 +9,7 @@ import {
   type Company,
   columnValues,
   companiesWithConfidentialFacts,
+  membershipFields,
   placeOf,
   sharedSirenHolders,
 } from '#register/public.ts';
@@ -91,7 +92,7 @@ async function measureFields(
     const territory = kind === 'territory' ? await findScope({ db }, 'territory', id) : null;
     if (!territory) continue;
     const [fields, actors] = [
-      await actorFields({ db, territory }),
+      [...(await actorFields({ db, territory })), ...(await membershipFields({ db, territory }))],
       await columnValues({ db, territory }, keys, Number(rules.asOf.slice(0, 4))),
     ];
     for (const { fact, test } of tests) {

@@ -101,3 +101,50 @@ export const choiceFaultWords = {
   },
   NO_ROW_BELOW: { fr: 'Il n’y a aucune ligne sous cet en-tête.', en: 'There is no row below this header.' },
 } as const;
+
+export const shortImportWords = {
+  file: { fr: 'Fichier', en: 'File' },
+  fileHint: {
+    fr: 'Un tableur (CSV, XLSX, ODS) ou un export HelloAsso. Le fichier n’est pas conservé.',
+    en: 'A spreadsheet (CSV, XLSX, ODS) or a HelloAsso export. The file is not kept.',
+  },
+  notYet: { fr: 'Rien n’est encore importé.', en: 'Nothing has been imported yet.' },
+  update: { fr: 'Actualiser l’aperçu', en: 'Update the preview' },
+  import: { fr: 'Importer', en: 'Import' },
+  line: { fr: 'Ligne', en: 'Row' },
+  name: { fr: 'Nom', en: 'Name' },
+  detail: { fr: 'Détail', en: 'Details' },
+  outcomes: {
+    fr: {
+      skipped: 'Non importées',
+      added: 'À ajouter',
+      updated: 'À mettre à jour',
+      unchanged: 'Déjà enregistrées',
+    },
+    en: { skipped: 'Not imported', added: 'To add', updated: 'To update', unchanged: 'Already recorded' },
+  },
+  firstRows: {
+    fr: (count: number) => `Seules les ${count} premières lignes sont affichées.`,
+    en: (count: number) => `Only the first ${count} rows are shown.`,
+  },
+  nothing: { fr: 'Ce fichier n’apporte aucun changement.', en: 'This file changes nothing.' },
+  ragged: { fr: 'La ligne a plus de cellules que l’en-tête.', en: 'The row has more cells than the header.' },
+  hidden: { fr: 'La ligne est masquée dans le tableur.', en: 'The row is hidden in the spreadsheet.' },
+  notCalculated: { fr: 'Une formule n’a pas de résultat.', en: 'A formula has no result.' },
+  tooLong: { fr: 'Une cellule dépasse 256 caractères.', en: 'A cell has more than 256 characters.' },
+  tooLarge: {
+    fr: 'Ce fichier est trop lourd. Enregistrez-le en CSV, ou importez-le en plusieurs parties.',
+    en: 'This file is too large. Save it as CSV, or import it in several parts.',
+  },
+  cancelled: { fr: 'Commande annulée ou remboursée.', en: 'Order cancelled or refunded.' },
+  cancelledButListed: {
+    fr: 'Commande annulée ou remboursée. Ce nom figure dans votre liste : retirez-le si nécessaire.',
+    en: 'Order cancelled or refunded. This name is on your list: remove it if necessary.',
+  },
+  noName: { fr: 'Le nom manque.', en: 'The name is missing.' },
+  badEmail: { fr: 'L’adresse électronique n’est pas valide.', en: 'The e-mail address is not valid.' },
+  repeated: {
+    fr: 'Ce nom figure déjà plus haut dans le fichier.',
+    en: 'This name appears earlier in the file.',
+  },
+} as const;

@@ -41,7 +41,7 @@ export function listRoutes<Row>(path: string, { readers, writers, load }: Option
     if (!list.recipients) throw new Stop('FORBIDDEN');
     return {
       listTitle: list.title,
-      back: withParameters(path, queryParameters(readQuery(list, visit.url.searchParams))),
+      back: withParameters(list.path, queryParameters(readQuery(list, visit.url.searchParams))),
       recipients: await list.recipients(await selectedRows(visit, list)),
     };
   };

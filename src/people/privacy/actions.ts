@@ -103,7 +103,9 @@ async function eraseReferences(tx: Tx, keys: readonly string[], at: Date): Promi
     if (table === 'people.outbox_message') await eraseMessages(tx, theirs, at);
     else if (erase === 'delete') await sql`delete from ${sql.table(table)} where ${theirs}`.execute(tx);
     else if (typeof erase === 'object')
-      await sql`update ${sql.table(table)} set ${sql.ref(erase.clear)} = null where ${theirs}`.execute(tx);
+      await sql`update ${sql.table(table)} set ${sql.join(erase.clear.split(' ').map((column) => sql`${sql.ref(column)} = null`))} where ${theirs}`.execute(
+        tx,
+      );
   }
   await eraseReaderNames(tx);
 }

@@ -35,7 +35,7 @@ export type Reference = {
   readonly omit?: readonly string[];
 } & (
   | { readonly kind: KeptKind; readonly erase: 'keep' }
-  /** `action`: erased by `erasePerson` itself. */
+  /** `action`: erased by `erasePerson` itself. `clear`: the columns to empty, separated by spaces. */
   | { readonly kind: ErasedKind; readonly erase: 'delete' | 'action' | { readonly clear: string } }
 );
 
@@ -78,6 +78,10 @@ function tableAndColumn(name: string): { table: string; column: string } {
 
 const signedLetters = `(select letter.id, invitation.recipient_email from label.letter as letter
   join label.letter_invitation as invitation on invitation.id = letter.invitation_id)`;
+
+/** A member's address also leads to their other years under the same name. */
+const membershipAddresses = `(select own.id, other.email from register.membership as own
+  join register.membership as other on other.holder = own.holder and (other.id = own.id or other.name = own.name))`;
 
 const readingMessages = `(select recipient.link_id, message.recipient from label.reading_recipient as recipient
   join people.outbox_message as message on message.id = recipient.message_id)`;
@@ -157,6 +161,10 @@ const erasedReferences: readonly Reference[] = [
     through: ['register.contact', 'id', 'email'],
   }),
   erased('contact', 'register.contact.email', 'delete', 'rows'),
+  erased('contact', 'register.membership.id', { clear: 'name email' }, 'rows', {
+    through: [membershipAddresses, 'id', 'email'],
+  }),
+  erased('contact', 'events.registration.email', { clear: 'name email organisation' }, 'rows'),
   erased('outside', 'label.reading_recipient.link_id', 'action', 'rows', {
     through: [readingMessages, 'link_id', 'recipient'],
   }),

@@ -20,8 +20,8 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
     en: 'The name and address given for a letter of support, to review a draft application or to correct a profile, and the links received',
   },
   contact: {
-    fr: 'Les coordonnées enregistrées par l’équipe d’un territoire, les notes liées à ce contact, ses demandes d’ajout à l’annuaire et son nom sur les réponses aux enquêtes',
-    en: 'Contact details kept by a territory’s team, the notes linked to that contact, their requests to join the directory and their name on survey answers',
+    fr: 'Les coordonnées enregistrées par l’équipe d’un territoire, les notes liées à ce contact, ses demandes d’ajout à l’annuaire et son nom sur les réponses aux enquêtes, ainsi que le nom et l’adresse sur les adhésions et les inscriptions aux événements',
+    en: 'Contact details kept by a territory’s team, the notes linked to that contact, their requests to join the directory and their name on survey answers, and the name and address on memberships and event registrations',
   },
   mandates: { fr: 'Rôles', en: 'Roles' },
   council: {
@@ -96,6 +96,7 @@ export const moduleNames: Readonly<Record<string, Said>> = {
   register: { fr: 'Registre des acteurs', en: 'Directory' },
   evidence: { fr: 'Chiffres, engagements et pièces', en: 'Figures, commitments and documents' },
   champions: { fr: 'Sélection des champions', en: 'Selecting champions' },
+  events: { fr: 'Événements', en: 'Events' },
   outreach: { fr: 'International', en: 'International' },
   site: { fr: 'Pages et actualités', en: 'Pages and news' },
   journal: { fr: 'Journal', en: 'Audit log' },

@@ -138,6 +138,13 @@ export const retentionWords = {
     fr: (years: number) => `Supprimés ${years} ans après que l’organisation a quitté l’annuaire.`,
     en: (years: number) => `Deleted ${years} years after the organisation leaves the directory.`,
   },
+  members: { fr: 'Adhésions et inscriptions aux événements', en: 'Memberships and event registrations' },
+  membersKept: {
+    fr: (years: number) =>
+      `Les noms et les adresses sont effacés ${years} ans après la dernière adhésion ou après l’événement.`,
+    en: (years: number) =>
+      `Names and addresses are erased ${years} years after the last membership or after the event.`,
+  },
   history: { fr: 'Historique de l’annuaire', en: 'History of the register' },
   historyKept: {
     fr: (days: number) =>

@@ -24,6 +24,9 @@ export function RetentionNotice({ lang, retention }: { lang: Lang; retention: Re
           <strong>{w.contacts}.</strong> {w.contactsKept(contactRetentionYears)}
         </li>
         <li>
+          <strong>{w.members}.</strong> {w.membersKept(contactRetentionYears)}
+        </li>
+        <li>
           <strong>{w.history}.</strong> {w.historyKept(undoDays)}
         </li>
         <li>

@@ -24,6 +24,8 @@ const personColumns = sql`id, id as "personId", name, email, erased_at as "erase
 const addressRows = sql`(
   select id, recipient_email as email from label.letter_invitation
   union all select id, email from register.contact
+  union all select id, email from register.membership
+  union all select id, email from events.registration
   union all select id, email from register.survey_answer
   union all select id, email from register.submission
   union all select claim_id, email from register.claim_contact
@@ -146,7 +148,7 @@ export async function isInOffice(ctx: Pick<Ctx, 'db' | 'now'>, personId: string 
 export async function countMentions(ctx: Reader, name: string): Promise<{ module: string; count: number }[]> {
   const tables = await sql<{ module: string; name: string }>`
     select schemaname::text as module, tablename::text as name from pg_tables
-    where schemaname in ('council', 'label', 'funding', 'register', 'evidence', 'champions', 'outreach', 'site', 'journal')
+    where schemaname in ('council', 'label', 'funding', 'register', 'evidence', 'champions', 'events', 'outreach', 'site', 'journal')
       and tablename <> 'contour'`.execute(ctx.db);
   const found: { module: string; count: number }[] = [];
   for (const [module, own] of Map.groupBy(tables.rows, (table) => table.module)) {

@@ -11,6 +11,7 @@ import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import type { StoredLogo } from '../logos/rules.ts';
+import { memberWords } from '../memberships/messages.ts';
 import { facetLabel } from '../model/facet-label.rules.ts';
 import { type ActorFilters, type ActorRequest, addressOf, sorts } from '../model/filters.rules.ts';
 import type { ActorCounts } from '../search/filters.queries.ts';
@@ -23,10 +24,12 @@ type CardProps = {
   namesake?: string | null | undefined;
   /** Given where the list is sorted or filtered on figures. */
   facts?: FactsByType | undefined;
+  /** The year on its member's badge. */
+  memberIn?: number | undefined;
 };
 
 /** An actor in the list: the whole card answers to its one link. */
-export function ActorCard({ visit, actor, logo, namesake, facts }: CardProps) {
+export function ActorCard({ visit, actor, logo, namesake, facts, memberIn }: CardProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
   const summary = summaryIn(actor, lang);
@@ -56,6 +59,11 @@ export function ActorCard({ visit, actor, logo, namesake, facts }: CardProps) {
         <li class="tag" data-kind={tagKind(actor.kind)}>
           {(actor.ownKind?.name ?? kinds[actor.kind])[lang]}
         </li>
+        {memberIn && (
+          <li class="tag" data-kind="member">
+            {memberWords.badge[lang](memberIn)}
+          </li>
+        )}
         {fieldsInOrder(actor).map(({ code, name }) => (
           <li key={code} class="tag">
             {name[lang]}

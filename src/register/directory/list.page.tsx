@@ -16,6 +16,7 @@ import { editWords } from '../editing/messages.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { actorLogos } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
+import { memberBadges } from '../memberships/queries.ts';
 import { figureLimits } from '../model/figure-filters.rules.ts';
 import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
@@ -35,6 +36,10 @@ export const showActors: Screen = async (visit) => {
   const filters = withoutValues(asked.request.filters, ignored);
   const request = { ...asked.request, filters, page: list.page };
   const logos = await actorLogos(
+    visit.ctx,
+    list.actors.map((one) => one.slug),
+  );
+  const badges = await memberBadges(
     visit.ctx,
     list.actors.map((one) => one.slug),
   );
@@ -66,7 +71,7 @@ export const showActors: Screen = async (visit) => {
         <ViewTabs visit={visit} filters={request.filters} current="list" />
         <ListNotices notices={notices} lang={visit.lang} />
         <FacetForm visit={visit} request={request} counts={list.counts}>
-          <Results visit={visit} request={request} list={list} logos={logos} facts={facts} />
+          <Results visit={visit} request={request} list={list} logos={logos} badges={badges} facts={facts} />
         </FacetForm>
         <Landscape visit={visit} heading={heading} request={request} list={list} />
         {may(visit.viewer, registerPermissions, 'view.save') && (
@@ -106,10 +111,11 @@ function Landscape({ visit, heading, request, list }: Shown & { heading: string 
 
 type ResultsProps = Shown & {
   logos: ReadonlyMap<string, StoredLogo>;
+  badges: ReadonlyMap<string, number>;
   facts: ReadonlyMap<string, FactsByType>;
 };
 
-function Results({ visit, request, list, logos, facts }: ResultsProps) {
+function Results({ visit, request, list, logos, badges, facts }: ResultsProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
   const { counts, actors, page: number, pages } = list;
@@ -142,6 +148,7 @@ function Results({ visit, request, list, logos, facts }: ResultsProps) {
               visit={visit}
               actor={actor}
               logo={logos.get(actor.slug)}
+              memberIn={badges.get(actor.slug)}
               facts={facts.get(actor.slug)}
               namesake={list.namesakes.get(actor.slug)}
             />

@@ -9,6 +9,7 @@ export const downloadWords = {
     fr: `organisations.xlsx : l’annuaire, avec vos colonnes, même privées
 archives.xlsx : les organisations archivées
 contacts.xlsx, notes.csv : vos contacts et vos notes
+adherents.xlsx, evenements.xlsx, evenements/ : vos adhésions, vos événements et leurs inscrits, si vous en avez
 relations.csv : les liens entre organisations
 faits.csv, chiffres.csv : levées de fonds, comptes et indicateurs
 faits-publics.csv : les seuls faits de faits.csv qui ne sont pas confidentiels
@@ -20,6 +21,7 @@ Les fichiers CSV sont en UTF-8, séparés par des virgules. Une cellule vide est
     en: `organisations.xlsx: the directory, with your own columns, private ones too
 archives.xlsx: archived organisations
 contacts.xlsx, notes.csv: your contacts and notes
+adherents.xlsx, evenements.xlsx, evenements/: your memberships, events and registrations, if you have any
 relations.csv: links between organisations
 faits.csv, chiffres.csv: funding rounds, accounts and indicators
 faits-publics.csv: only those facts of faits.csv that are not confidential

@@ -21,6 +21,8 @@ import { figureFileColumns } from '../figures/export.rules.ts';
 import { listFigures } from '../figures/figures.queries.ts';
 import { namedActors } from '../logos/batch.queries.ts';
 import { actorLogos } from '../logos/queries.ts';
+import { listOf as memberList } from '../memberships/list.page.tsx';
+import { readMemberships } from '../memberships/queries.ts';
 import { relationFileColumns } from '../model/export-columns.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { registerCsv } from '../open-data/documents.rules.ts';
@@ -47,6 +49,8 @@ async function* entries(visit: Visit, others: readonly TerritoryFiles[]): AsyncG
   yield workbook(await actorTable(visit));
   yield workbook(await archivedList(visit));
   yield workbook(await contactList(visit));
+  const memberships = await readMemberships(ctx);
+  if (memberships.length > 0) yield workbook(memberList(visit, memberships));
   const notes = (await readNotes(ctx, 'all')).map((one) => [one.slug, one.actorName, one.notedOn, one.body]);
   yield csv('notes.csv', toCsv(['actor', 'actor_name', 'date', 'note'], notes));
   yield csv(

@@ -7,6 +7,7 @@ import { websiteStanding } from '../core/website.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import type { StoredLogo } from '../logos/rules.ts';
+import { memberWords } from '../memberships/messages.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { headlineTypes, yearTotals } from './company-figures.rules.ts';
 import type { KeyFigure } from './key-figures.rules.ts';
@@ -18,10 +19,12 @@ interface OverviewProps {
   readonly actor: Actor;
   readonly logo: StoredLogo | undefined;
   readonly figures: readonly KeyFigure[];
+  /** The year on its member's badge. */
+  readonly memberIn?: number | undefined;
 }
 
 /** The top of a profile. It shows what is known; the provenance below also lists what is not. */
-export function ProfileOverview({ visit, actor, logo, figures }: OverviewProps): VNode {
+export function ProfileOverview({ visit, actor, logo, figures, memberIn }: OverviewProps): VNode {
   const { lang } = visit;
   const summary = summaryIn(actor, lang);
   return (
@@ -31,6 +34,11 @@ export function ProfileOverview({ visit, actor, logo, figures }: OverviewProps):
         <div>
           <p class="page-kicker">{kindText(actor, lang)}</p>
           <h1>{actor.name}</h1>
+          {memberIn && (
+            <span class="tag" data-kind="member">
+              {memberWords.badge[lang](memberIn)}
+            </span>
+          )}
           {summary !== null && (
             <p class="lead" lang={summary.lang === lang ? undefined : summary.lang}>
               {summary.text}

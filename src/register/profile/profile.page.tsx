@@ -47,6 +47,7 @@ import { logoWords } from '../logos/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
 import { ActorUnitsSection, unitsJson } from '../matching/units.component.tsx';
 import { actorUnits } from '../matching/units.queries.ts';
+import { memberBadges } from '../memberships/queries.ts';
 import { actorInclusion } from '../settings/inclusion.queries.ts';
 import { changeNotice } from '../table/history.page.tsx';
 import { correctionWords } from '../updates/corrections.messages.ts';
@@ -144,6 +145,7 @@ async function drawProfile(
   const { slug } = actor;
   const whole = await wholeProfile(visit, profile);
   const logo = (await actorLogos(visit.ctx, [slug])).get(slug);
+  const memberIn = (await memberBadges(visit.ctx, [slug])).get(slug);
   const ownValues = await ownValuesSection(visit, slug);
   const added = await Promise.all(sections.map((section) => section(visit, actor)));
   const facts = (await publicFacts(visit.ctx, [slug])).get(slug) ?? noFacts;
@@ -162,7 +164,7 @@ async function drawProfile(
           dangerouslySetInnerHTML={{ __html: jsonLd(actor, territoryUrl(visit), lang) }}
         />
         {notice}
-        <ProfileOverview visit={visit} actor={actor} logo={logo} figures={figures} />
+        <ProfileOverview visit={visit} actor={actor} logo={logo} figures={figures} memberIn={memberIn} />
         {whole.may.merge && <TeamActions visit={visit} actor={actor} />}
         <MergeNotice visit={visit} merges={whole.merges} />
         <CompanyCharts lang={lang} facts={facts} today={today} />

@@ -17,14 +17,19 @@ interface ValuesRow {
 }
 
 /** Private values included: only `publicFields` may read them. */
-const valueRows = cachedRows(async (ctx, those): Promise<ValuesRow[]> => {
-  const { rows } = await sql<ValuesRow>`
+const valueRows = cachedRows(
+  async (ctx, those): Promise<ValuesRow[]> => {
+    const { rows } = await sql<ValuesRow>`
     select a.id, a.rank, jsonb_object_agg(case v.field when 'kind' then 'ownKind' else v.field end, v.value) as "values"
-    from register.standing_own_value as v join register.actor as a on a.id = v.actor_id
+    from (select actor_id, field, value from register.standing_own_value
+      union all select actor_id, 'member', to_jsonb(year::text) from register.public_member) as v
+    join register.actor as a on a.id = v.actor_id
     where ${owned(ctx, 'a')} and ${those('v.actor_id')} and (v.field <> 'kind' or starts_with(v.value #>> '{}', a.kind || '.'))
     group by a.id`.execute(ctx.db);
-  return rows;
-});
+    return rows;
+  },
+  { reloadOn: ['membership', 'membership_display'] },
+);
 
 /** The directory is the same for everybody, so it filters on public columns only, even for the team. */
 const publicFields: (ctx: Reader) => Promise<Field[]> = keptUntilAct(async (ctx) => {
@@ -35,7 +40,20 @@ const publicFields: (ctx: Reader) => Promise<Field[]> = keptUntilAct(async (ctx)
     label: { fr: 'Type précis', en: 'Detailed type' },
     choices,
   };
-  return [...(choices.length > 0 ? [kind] : []), ...(await ownFields(ctx)).filter((field) => field.public)];
+  const { rows } = await sql<{
+    year: string;
+  }>`select year::text from register.membership_display where ${owned(ctx)}`.execute(ctx.db);
+  const members = rows.map(({ year }) => ({
+    ...kind,
+    key: 'member',
+    label: { fr: 'Adhésion', en: 'Membership' },
+    choices: [{ code: year, label: { fr: `Adhérent ${year}`, en: `${year} member` }, parent: null }],
+  }));
+  return [
+    ...(choices.length > 0 ? [kind] : []),
+    ...members,
+    ...(await ownFields(ctx)).filter((field) => field.public),
+  ];
 });
 
 interface FieldFilter {

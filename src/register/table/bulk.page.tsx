@@ -82,7 +82,7 @@ function bulkForm<Thing extends Selection>(bulk: BulkForm<Thing>): ActScreens {
   });
 }
 
-async function tableSelection(visit: Visit): Promise<Selection> {
+export async function tableSelection(visit: Visit): Promise<Selection> {
   const table = await actorTable(visit);
   const actors = await selectedRows(visit, table);
   return { rows: actors.map((actor) => ({ id: actor.id, name: nameOf(actor) })), back: table.address };

@@ -9,6 +9,8 @@ import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
 import { rowVersion, versionHeading } from '../fields/version.rules.ts';
+import { memberWords } from '../memberships/messages.ts';
+import { membershipYears } from '../memberships/queries.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { actingOf } from './change.actions.ts';
@@ -86,7 +88,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
           ),
       },
     ],
-    filters: await choiceFilters(visit, fields),
+    filters: [...(await choiceFilters(visit, fields)), ...(await membershipFilters(visit))],
     empty: {
       title: w.empty,
       text: w.emptyHint,
@@ -95,12 +97,25 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
     actions: [
       { path: `${tablePath}/selection/valeur`, label: w.setValue },
       { path: `${tablePath}/selection/confirmation`, label: w.confirm },
+      { path: `${tablePath}/selection/adhesion`, label: memberWords.memberships[lang] },
       { path: `${tablePath}/selection/archivage`, label: w.archive },
     ],
     recipients: (actors) => actorRecipients(ctx, actors),
   };
   const query = readQuery(list, visit.url.searchParams);
   return { ...list, rows, fields, query, address: withParameters(tablePath, queryParameters(query)) };
+}
+
+async function membershipFilters({ ctx, lang }: Visit): Promise<ChoiceFilter<StoredActor>[]> {
+  if ((await membershipYears(ctx)).length === 0) return [];
+  return [
+    {
+      id: 'membership',
+      label: memberWords.filter[lang](currentYear(ctx)),
+      choices: Object.entries(memberWords.filterChoices[lang]).map(([value, label]) => ({ value, label })),
+      keeps: (actor, value) => valueList(actor.values['membership'] ?? null).includes(value),
+    },
+  ];
 }
 
 async function choiceFilters(

@@ -2,7 +2,8 @@ import type { Route } from '#kit/http/route.ts';
 import { at, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { registerPermissions } from '../core/permissions.ts';
-import { archiveForm, confirmationForm, restorationForm, valueForm } from './bulk.page.tsx';
+import { organisationsForm } from '../memberships/bulk.page.tsx';
+import { archiveForm, confirmationForm, restorationForm, tableSelection, valueForm } from './bulk.page.tsx';
 import { readGridRows, saveGridCells, undoInGrid } from './grid.page.ts';
 import { showHistory, undoForm } from './history.page.tsx';
 import { actorTable } from './list.page.tsx';
@@ -20,6 +21,7 @@ export const tableRoutes: readonly Route[] = [
   at('POST', '/territoire/acteurs/annulation', edit, undoForm.postOn(showHistory)),
   ...form('/territoire/acteurs/selection/valeur', edit, valueForm),
   ...form('/territoire/acteurs/selection/confirmation', edit, confirmationForm),
+  ...form('/territoire/acteurs/selection/adhesion', edit, organisationsForm(tableSelection)),
   ...form('/territoire/acteurs/selection/archivage', edit, archiveForm),
   ...form('/territoire/archives/selection/restauration', edit, restorationForm),
   ...form('/territoire/acteurs/vues/nouvelle', edit, viewForm),

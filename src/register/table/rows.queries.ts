@@ -16,6 +16,7 @@ import { actorFields, storedActors } from '../fields/queries.ts';
 import { figureDependencies } from '../figure-data/cache.queries.ts';
 import { readFacts } from '../figure-data/figures.queries.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
+import { withMemberships } from '../memberships/queries.ts';
 import { everyActor, type Facet } from '../model/filters.rules.ts';
 import { matchedActors } from '../search/filters.queries.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
@@ -39,7 +40,9 @@ export async function readActors(
   which: { readonly ids: readonly string[] } | { readonly ranks: readonly number[] },
   keys: readonly string[],
 ): Promise<StoredActor[]> {
-  const stored = await storedActors(ctx, which);
+  const plain = await storedActors(ctx, which);
+  const asksMembers = keys.includes('member') || keys.includes('membership');
+  const stored = asksMembers ? await withMemberships(ctx, plain, currentYear(ctx)) : plain;
   const actors = keys.includes('contact') ? await withMainContact(ctx, stored) : stored;
   if (!keys.some(isFigure)) return actors;
   const held = await readFacts(
@@ -192,7 +195,7 @@ export const columnValues = cachedRows(
         });
     return slim;
   },
-  figureDependencies,
+  { ...figureDependencies, reloadOn: [...(figureDependencies.reloadOn ?? []), 'membership'] },
 );
 
 /** Whom a message to these actors goes to: the main contact, or else all contacts, or else the confirmed holders of a personal link. */

@@ -20,6 +20,7 @@ import { downloadWords } from '../download/messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { logoWords } from '../logos/messages.ts';
 import { countMatchStates } from '../matching/queue.queries.ts';
+import { memberWords } from '../memberships/messages.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
@@ -45,6 +46,7 @@ const tools: readonly Tool[] = [
   tab('directory', '/territoire/logos', { fr: 'Logos', en: 'Logos' }),
   tab('directory', '/acteurs/imports', { fr: 'Imports', en: 'Imports' }),
   tab('directory', '/territoire/archives', { fr: 'Archives', en: 'Archive' }),
+  tab('community', '/territoire/adherents', memberWords.title),
   tab('figures', '/acteurs/tableau', { fr: 'Tableau de bord', en: 'Dashboard' }, [
     '/acteurs/tableau',
     '/acteurs/comparaison',

@@ -17,6 +17,7 @@ export function sectionsOf(
   runs: readonly Activity[],
   listsTerritories: boolean,
   homeLabel?: Said,
+  hasAgenda = false,
 ): MenuEntry[] {
   const territory = runs.includes('territory');
   const programme = runs.includes('programme');
@@ -87,6 +88,11 @@ export function sectionsOf(
       },
       parent: '/territoire',
     },
+    hasAgenda && {
+      path: '/agenda',
+      label: { fr: 'Agenda', en: 'Events' },
+      about: { fr: 'Les prochains événements et les inscriptions.', en: 'Upcoming events and registration.' },
+    },
     {
       path: '/actualites',
       label: { fr: 'Actualités', en: 'News' },
@@ -104,7 +110,7 @@ export function sectionsOf(
 const menuSize = 6;
 
 /** The sections that leave a full menu, first to last. The site's name always leads home. */
-const leaveFirst = ['/', '/candidatures', '/chiffres', '/financements', '/territoires'];
+const leaveFirst = ['/', '/candidatures', '/chiffres', '/financements', '/territoires', '/actualites'];
 
 /** The main menu: six sections at most. The footer lists them all. */
 export function menuOf(sections: readonly MenuEntry[]): MenuEntry[] {

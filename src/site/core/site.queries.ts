@@ -1,4 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
+import { agendaTopic, territoriesWithAgenda } from '#events/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
@@ -20,16 +21,22 @@ export interface SiteState extends SiteSettings {
   /** The territory whose site is served at `/`; none when the instance runs only a programme or a council. */
   readonly root: Scope | undefined;
   readonly councilId: string | undefined;
+  /** The territories that have a public event. */
+  readonly agendas: ReadonlySet<string>;
   /** By territory; the instance's own is under null. */
   readonly identities: ReadonlyMap<string | null, ShownIdentity>;
 }
 
 const cache = new WeakMap<Live, { readonly version: number; readonly state: Promise<SiteState> }>();
 
-/** Read once, then again after a change of the settings, an identity or an organisation. */
+/** Read once, then again after a change of the settings, an identity, an organisation or an event. */
 export async function siteState(ctx: Pick<Ctx, 'db' | 'live' | 'territory'>): Promise<SiteState> {
   const { live, territory } = ctx;
-  const version = Math.max(live.version(settingsTopic), live.version('people/organisations'));
+  const version = Math.max(
+    live.version(settingsTopic),
+    live.version('people/organisations'),
+    live.version(agendaTopic),
+  );
   const kept = cache.get(live);
   if (kept?.version === version) {
     const state = await kept.state;
@@ -55,15 +62,17 @@ export async function storedSettings(ctx: Pick<Ctx, 'db'>): Promise<SiteSettings
 }
 
 async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
-  const [settings, organisations, main, council, identities] = await Promise.all([
+  const [settings, organisations, main, council, identities, agendas] = await Promise.all([
     storedSettings(ctx),
     listOrganisations(ctx),
     mainOrganisation(ctx, 'territory'),
     mainOrganisation(ctx, 'council'),
     ctx.db.withTables<SiteTables>().selectFrom('site.identity').selectAll().execute(),
+    territoriesWithAgenda(ctx),
   ]);
   return {
     ...settings,
+    agendas,
     territories: organisations
       .filter((one) => one.kind === 'territory')
       .map((one) => ({ ...one, main: one.id === main?.id })),
@@ -115,6 +124,7 @@ export function siteSections(state: SiteState, territory: Scope | undefined): Me
     territory ? [...state.runs, 'territory'] : state.runs,
     state.territories.some((one) => one.id !== state.root?.id),
     identityOf(state, territory).homeLabel,
+    state.agendas.has(territory?.id ?? ''),
   );
 }
 

@@ -2,6 +2,7 @@ const lists = [
   '/instruction',
   '/conseil/membres',
   '/territoire/contacts',
+  '/territoire/adherents',
   '/mandats',
   '/financements/dossiers',
   '/financements/aides',
@@ -18,7 +19,7 @@ const sharedSamples = Object.fromEntries(
   ]),
 );
 
-const bulkForms = ['valeur', 'confirmation', 'archivage'].map(
+const bulkForms = ['valeur', 'confirmation', 'adhesion', 'archivage'].map(
   (name) => `/territoire/acteurs/selection/${name}`,
 );
 

@@ -1,0 +1,104 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { iCalendar } from '#kit/formats/icalendar.ts';
+import { download } from '#kit/http/answers.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
+import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
+import { isTeam } from '../core/access.page.ts';
+import { eventWords } from '../core/messages.ts';
+import { findEvent, publicEvents } from '../core/queries.ts';
+import { givesSeats, isOver, publicPlace, type TerritoryEvent, whenText } from '../core/rules.ts';
+import { agendaWords } from './messages.ts';
+import { calendarEntry, seatsLeft } from './rules.ts';
+
+const pageSize = 30;
+
+/** The event in the address. Only the team sees a draft. */
+export async function visibleEvent(visit: Visit): Promise<TerritoryEvent> {
+  const event = found(await findEvent(visit.ctx, visit.params['id'] ?? ''));
+  return found(event.state !== 'draft' || isTeam(visit) ? event : null);
+}
+
+export function eventUrl(visit: Visit, { id }: TerritoryEvent): string {
+  return visit.site.publicUrl + visit.href(`/agenda/${id}`);
+}
+
+function EventCard({ visit, event }: { visit: Visit; event: TerritoryEvent }): VNode {
+  const { lang, ctx } = visit;
+  const day = new Date(civilDay(event.startsAt));
+  const isFull = event.takesRegistrations && givesSeats(event, ctx.now()) && seatsLeft(event) === 0;
+  const tag =
+    event.state === 'cancelled' ? eventWords.states[lang].cancelled : isFull && agendaWords.full[lang];
+  return (
+    <li class="card">
+      <p class="event-day" aria-hidden="true">
+        <strong>{day.getUTCDate()}</strong>{' '}
+        {day.toLocaleDateString(lang, { month: 'short', timeZone: 'UTC' })}
+      </p>
+      <div>
+        <h2 class="card-title">
+          <a href={visit.href(`/agenda/${event.id}`)}>{event.title}</a>
+        </h2>
+        <p>{whenText(event, lang)}</p>
+        <p class="card-meta">{publicPlace(event, lang)}</p>
+        {tag && <span class="tag">{tag}</span>}
+      </div>
+    </li>
+  );
+}
+
+/** GET /agenda?vue=passes&page= */
+export const showAgenda: Screen = async (visit) => {
+  const w = inLang(agendaWords, visit.lang);
+  const isPast = visit.url.searchParams.get('vue') === 'passes';
+  const events = (await publicEvents(visit.ctx)).filter((one) => isOver(one, visit.ctx.now()) === isPast);
+  if (isPast) events.reverse();
+  const last = Math.min(askedPage(visit), Math.ceil(events.length / pageSize)) * pageSize;
+  return page(visit, {
+    title: w.title,
+    heading: {},
+    tabs: [
+      { path: '/agenda', label: w.upcoming, current: !isPast },
+      { path: '/agenda?vue=passes', label: w.past, current: isPast },
+    ],
+    body: (
+      <>
+        {events.length === 0 ? (
+          <p class="empty">{isPast ? w.noPast : w.noUpcoming}</p>
+        ) : (
+          <ul class="event-list" id="liste">
+            {events.slice(last - pageSize, last).map((event) => (
+              <EventCard key={event.id} visit={visit} event={event} />
+            ))}
+          </ul>
+        )}
+        {pageLinks(visit, events.length, {
+          label: w.title,
+          parameter: 'page',
+          anchor: 'liste',
+          size: pageSize,
+        })}
+        <p>
+          <a href={visit.href('/agenda.ics')} data-turbo="false">
+            {w.subscribe}
+          </a>
+        </p>
+      </>
+    ),
+  });
+};
+
+/** GET /agenda.ics and /agenda/:id/evenement.ics */
+export const showCalendar: Screen = async (visit) => {
+  const isOne = 'id' in visit.params;
+  const events = isOne ? [await visibleEvent(visit)] : await publicEvents(visit.ctx);
+  const text = iCalendar({
+    name: `${agendaWords.title[visit.lang]} · ${visit.site.identity.name}`,
+    product: '-//Totem//Events//EN',
+    events: events.map((event) => calendarEntry(event, eventUrl(visit, event), visit.lang)),
+  });
+  return download(text, isOne ? 'evenement.ics' : 'agenda.ics', 'text/calendar; charset=utf-8');
+};

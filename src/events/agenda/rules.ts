@@ -1,0 +1,51 @@
+import type { Lang } from '#kit/base/i18n.ts';
+import type { CalendarEvent } from '#kit/formats/icalendar.ts';
+import { firstParagraph } from '#kit/formats/markdown.ts';
+import { publicPlace, type TerritoryEvent } from '../core/rules.ts';
+
+/** Null without a capacity. */
+export function seatsLeft({ capacity, registered }: TerritoryEvent): number | null {
+  return capacity === null ? null : Math.max(0, capacity - registered);
+}
+
+/** Closing the registrations of an online event does not make its link public. */
+export function hasPublicLink({ takesRegistrations, registered, waiting }: TerritoryEvent): boolean {
+  return !takesRegistrations && registered + waiting === 0;
+}
+
+export function calendarEntry(event: TerritoryEvent, url: string, lang: Lang): CalendarEvent {
+  return {
+    uid: `${event.id}@${new URL(url).hostname}`,
+    sequence: event.revision,
+    stamp: event.updatedAt,
+    start: event.startsAt,
+    end: event.endsAt,
+    status: event.state === 'cancelled' ? 'CANCELLED' : 'CONFIRMED',
+    summary: event.title,
+    location: publicPlace(event, lang),
+    description: firstParagraph(event.description),
+    url,
+  };
+}
+
+/** A schema.org Event, safe inside a script element. */
+export function eventJsonLd(event: TerritoryEvent, url: string, organiser: string): string {
+  const isOnline = event.venue === 'online';
+  const data = {
+    '@context': 'https://schema.org',
+    '@type': 'Event',
+    name: event.title,
+    url,
+    description: firstParagraph(event.description) || undefined,
+    startDate: event.startsAt,
+    endDate: event.endsAt ?? undefined,
+    eventStatus: `https://schema.org/Event${event.state === 'cancelled' ? 'Cancelled' : 'Scheduled'}`,
+    eventAttendanceMode: `https://schema.org/${isOnline ? 'Online' : 'Offline'}EventAttendanceMode`,
+    location: isOnline
+      ? { '@type': 'VirtualLocation', url }
+      : { '@type': 'Place', name: event.place, address: event.place },
+    organizer: { '@type': 'Organization', name: organiser },
+    maximumAttendeeCapacity: event.capacity ?? undefined,
+  };
+  return JSON.stringify(data).replaceAll('<', '\\u003c');
+}

@@ -1,0 +1,153 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { newId } from '#kit/base/ids.ts';
+import { plainWords } from '#kit/base/text.ts';
+import { type DeclaredForm, declareForm } from '#kit/forms/declare-form.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
+import { ownEvent } from '../core/access.page.ts';
+import { eventsPath, registrationsPath, type TerritoryEvent } from '../core/rules.ts';
+import { changeRegistrations, saveRegistration } from '../registrations/actions.ts';
+import { personQuestions, readPerson } from '../registrations/forms.page.tsx';
+import { personName } from '../registrations/list.page.tsx';
+import { registrationRefusals, registrationWords } from '../registrations/messages.ts';
+import { readRegistrations } from '../registrations/queries.ts';
+import { isActive, type Registration, withAttendance } from '../registrations/rules.ts';
+import { attendanceWords } from './messages.ts';
+
+const rowsShown = 300;
+
+function checkInPath({ id }: TerritoryEvent): string {
+  return `${eventsPath}/${id}/presences`;
+}
+
+function searchOf({ url }: Visit): string {
+  return (url.searchParams.get('q') ?? '').trim().slice(0, 100);
+}
+
+function withSearch(visit: Visit, path: string): string {
+  return searchOf(visit) === '' ? path : `${path}?${new URLSearchParams({ q: searchOf(visit) })}`;
+}
+
+/** It sends the value wanted, so that two people at the door who tick the same name agree. */
+export const tickForm: DeclaredForm<{ event: TerritoryEvent; id: string; attended: boolean }> = declareForm({
+  load: async (visit) => {
+    const [event, form] = [await ownEvent(visit), await visit.form()];
+    return { event, id: form.text('registration'), attended: form.text('attended') === 'yes' };
+  },
+  form: (visit, { event, id, attended }) => ({
+    path: withSearch(visit, checkInPath(event)),
+    hidden: { registration: id, attended: attended ? 'yes' : 'no' },
+    button: {
+      label: attendanceWords[attended ? 'checkIn' : 'undo'][visit.lang],
+      kind: attended ? 'secondary' : 'quiet',
+    },
+    data: { 'turbo-action': 'replace' },
+  }),
+  act: (visit, { event, id, attended }) =>
+    changeRegistrations(
+      visit,
+      event.id,
+      (held) =>
+        held.filter((row) => row.id === id && isActive(row)).map((row) => withAttendance(row, attended)),
+      null,
+    ),
+  refusals: registrationRefusals,
+  back: (visit, { event }) => withSearch(visit, checkInPath(event)),
+});
+
+export const walkInForm: DeclaredForm<TerritoryEvent> = declareForm({
+  load: ownEvent,
+  form: ({ lang }, event) => ({
+    path: `${checkInPath(event)}/ajout`,
+    folded: attendanceWords.walkIn[lang],
+    questions: personQuestions(lang, 'team'),
+    button: attendanceWords.addPresent[lang],
+  }),
+  act: async (visit, event, { form, once }) => {
+    const read = new FormReader<'EMAIL_INVALID'>(form);
+    const person = read.result(readPerson(read));
+    if (!person.ok) return person;
+    const id = newId(visit.ctx.now());
+    return saveRegistration(
+      visit,
+      event.id,
+      { ...person.value, id, state: 'registered', attended: true, lang: visit.lang },
+      once,
+    );
+  },
+  refusals: registrationRefusals,
+  faultFields: { ALREADY_REGISTERED: 'email' },
+  back: (_, event) => checkInPath(event),
+});
+
+function Row({ visit, event, row }: { visit: Visit; event: TerritoryEvent; row: Registration }): VNode {
+  const w = inLang(registrationWords, visit.lang);
+  const name = personName(row, visit.lang);
+  const notes = [
+    row.attended && `✓ ${w.present}`,
+    row.state === 'waiting' && w.states.waiting,
+    row.organisation,
+  ];
+  return (
+    <li id={`inscrit-${row.id}`} data-state={row.attended ? 'present' : undefined}>
+      <p>
+        <strong>{name}</strong> <span>{notes.filter(Boolean).join(' · ')}</span>
+      </p>
+      <tickForm.Form visit={visit} thing={{ event, id: row.id, attended: !row.attended }} about={name} />
+    </li>
+  );
+}
+
+/** GET /territoire/evenements/:id/presences?q= */
+export const showCheckIn: Screen = async (visit) => {
+  const { lang } = visit;
+  const w = inLang(attendanceWords, lang);
+  const event = await ownEvent(visit);
+  const words = plainWords(searchOf(visit)).split(' ');
+  const { compare } = new Intl.Collator(lang);
+  const rows = (await readRegistrations(visit.ctx, event.id))
+    .filter((row) => {
+      const text = plainWords([row.name, row.organisation, row.email].join(' '));
+      return isActive(row) && words.every((word) => text.includes(word));
+    })
+    .sort((a, b) => compare(personName(a, lang), personName(b, lang)));
+  return page(visit, {
+    title: w.title,
+    crumbs: [{ path: registrationsPath(event), label: event.title }],
+    heading: { lead: <span role="status">{w.tally(event.attended ?? 0, event.registered)}</span> },
+    body: (
+      <div class="check-in">
+        <form class="check-in-search" method="get" action={visit.href(checkInPath(event))}>
+          <div class="field">
+            <label for="check-in-q">{w.search}</label>
+            <input
+              id="check-in-q"
+              type="search"
+              name="q"
+              maxlength={100}
+              value={searchOf(visit)}
+              autocomplete="off"
+            />
+          </div>
+          <button class="button" data-kind="secondary" type="submit">
+            {w.find}
+          </button>
+        </form>
+        {searchOf(visit) !== '' && <a href={visit.href(checkInPath(event))}>{w.showAll}</a>}
+        <walkInForm.Form visit={visit} thing={event} />
+        {rows.length === 0 ? (
+          <p>{w.nobody}</p>
+        ) : (
+          <ul>
+            {rows.slice(0, rowsShown).map((row) => (
+              <Row key={row.id} visit={visit} event={event} row={row} />
+            ))}
+          </ul>
+        )}
+        {rows.length > rowsShown && <p>{w.more}</p>}
+      </div>
+    ),
+  });
+};

@@ -1,0 +1,57 @@
+import { type RawBuilder, sql } from 'kysely';
+import { isId } from '#kit/base/ids.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { type EventYear, isOver, type TerritoryEvent, yearTotals } from './rules.ts';
+
+export type Reader = Pick<Ctx, 'db' | 'territory'>;
+type ClockReader = Reader & Pick<Ctx, 'now'>;
+
+/** The territory's events, drafts included, earliest first. */
+export async function readEvents(
+  { db, territory }: Reader,
+  which: RawBuilder<unknown> = sql`true`,
+): Promise<TerritoryEvent[]> {
+  const { rows } = await sql<TerritoryEvent>`
+    select e.id, e.state, title, description, starts_at as "startsAt", ends_at as "endsAt", venue, place,
+      takes_registrations as "takesRegistrations", capacity, revision, updated_at as "updatedAt", counts.*
+    from events.event as e, lateral (
+      select count(seat)::int as registered, count(*) filter (where r.state = 'waiting')::int as waiting,
+        nullif(count(seat) filter (where r.attended), 0)::int as attended
+      from events.registration as r where r.event_id = e.id) as counts
+    where territory_id = ${territory?.id ?? null}::uuid and ${which} order by starts_at, e.id`.execute(db);
+  return rows;
+}
+
+export async function findEvent(ctx: Reader, id: string): Promise<TerritoryEvent | null> {
+  return isId(id) ? ((await readEvents(ctx, sql`e.id = ${id}`))[0] ?? null) : null;
+}
+
+/** Every write to an event or to its registrations takes this lock first. */
+export async function lockEvent(ctx: Reader, id: string): Promise<TerritoryEvent | null> {
+  await sql`select from events.event where id = ${id} for update`.execute(ctx.db);
+  return findEvent(ctx, id);
+}
+
+/** Cancelled events stay on the agenda. */
+export function publicEvents(ctx: Reader): Promise<TerritoryEvent[]> {
+  return readEvents(ctx, sql`e.state <> 'draft'`);
+}
+
+/** The published events that are not over, earliest first. */
+export async function nextEvents(ctx: ClockReader, limit: number): Promise<TerritoryEvent[]> {
+  const recent = sql`e.state = 'published' and coalesce(ends_at, starts_at + interval '2 days') > ${ctx.now()}`;
+  return (await readEvents(ctx, recent)).filter((one) => !isOver(one, ctx.now())).slice(0, limit);
+}
+
+/** The totals of a year; null if no event was held, since the team may not have recorded them. */
+export async function eventYear(ctx: ClockReader, year: number): Promise<EventYear | null> {
+  return yearTotals(await publicEvents(ctx), year, ctx.now());
+}
+
+/** The ids of the territories whose agenda has an event. */
+export async function territoriesWithAgenda({ db }: Pick<Ctx, 'db'>): Promise<Set<string>> {
+  const { rows } = await sql<{
+    id: string;
+  }>`select distinct territory_id as id from events.event where state <> 'draft'`.execute(db);
+  return new Set(rows.map((row) => row.id));
+}

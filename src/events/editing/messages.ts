@@ -1,0 +1,77 @@
+export const editWords = {
+  add: { fr: 'Créer un événement', en: 'Create an event' },
+  edit: { fr: 'Modifier', en: 'Edit' },
+  editTitle: { fr: 'Modifier l’événement', en: 'Edit the event' },
+  duplicate: { fr: 'Dupliquer', en: 'Duplicate' },
+  publicPage: { fr: 'Voir la page', en: 'View the page' },
+  agenda: { fr: 'Voir l’agenda public', en: 'View the public calendar' },
+  checkIn: { fr: 'Pointer les présences', en: 'Check people in' },
+  empty: { fr: 'Aucun événement', en: 'No events' },
+  emptyHint: {
+    fr: 'Créez un événement pour l’annoncer dans l’agenda public et recevoir les inscriptions.',
+    en: 'Create an event to list it in the public calendar and take registrations.',
+  },
+  title: { fr: 'Titre', en: 'Title' },
+  description: { fr: 'Description', en: 'Description' },
+  startHour: { fr: 'Heure de début', en: 'Start time' },
+  endHour: { fr: 'Heure de fin', en: 'End time' },
+  endDay: { fr: 'Date de fin', en: 'End date' },
+  endDayHint: { fr: 'Si l’événement dure plusieurs jours.', en: 'If the event lasts several days.' },
+  venues: {
+    fr: { own: 'Dans nos locaux', elsewhere: 'Ailleurs', online: 'En ligne' },
+    en: { own: 'In our building', elsewhere: 'Elsewhere', online: 'Online' },
+  },
+  ownPlace: { fr: 'Nom et adresse de vos locaux', en: 'Name and address of your building' },
+  otherPlace: { fr: 'Nom et adresse du lieu', en: 'Name and address of the venue' },
+  linkHint: {
+    fr: 'Réservé aux inscrits. Si l’événement n’a ni inscriptions en ligne ni inscrits, le lien est public.',
+    en: 'Only for people registered. If the event has no online registration and nobody registered, the link is public.',
+  },
+  takesRegistrations: { fr: 'Ouvrir les inscriptions en ligne', en: 'Open online registration' },
+  capacity: { fr: 'Nombre de places', en: 'Number of seats' },
+  capacityHint: {
+    fr: 'Au-delà, les inscriptions vont sur une liste d’attente. Réduire ce nombre ne retire sa place à personne.',
+    en: 'Further registrations go on a waiting list. Lowering this number takes nobody’s seat away.',
+  },
+  savedAsDraft: {
+    fr: 'L’événement reste un brouillon jusqu’à sa publication.',
+    en: 'The event stays a draft until you publish it.',
+  },
+  willBeTold: {
+    fr: 'Les inscrits sont prévenus par courriel d’un changement de date ou de lieu.',
+    en: 'People registered are told by e-mail of a change of date or place.',
+  },
+  steps: {
+    fr: { publish: 'Publier', cancel: 'Annuler l’événement', delete: 'Supprimer l’événement' },
+    en: { publish: 'Publish', cancel: 'Cancel the event', delete: 'Delete the event' },
+  },
+  leads: {
+    fr: {
+      publish:
+        'L’événement apparaîtra dans l’agenda public. S’il était annulé, les inscrits sont prévenus qu’il est maintenu.',
+      cancel:
+        'L’événement reste dans l’agenda, marqué comme annulé. Les inscrits et la liste d’attente sont prévenus par courriel.',
+      delete: 'L’événement sera supprimé définitivement.',
+    },
+    en: {
+      publish:
+        'The event will appear in the public calendar. If it was cancelled, people registered are told that it is going ahead.',
+      cancel:
+        'The event stays in the calendar, marked as cancelled. People registered or waiting are told by e-mail.',
+      delete: 'The event will be permanently deleted.',
+    },
+  },
+  note: { fr: 'Message aux inscrits', en: 'Message to people registered' },
+} as const;
+
+export const editRefusals = {
+  END_BEFORE_START: { fr: 'La fin doit être après le début.', en: 'The end must be after the start.' },
+  LINK_INVALID: {
+    fr: 'Saisissez une adresse qui commence par https://.',
+    en: 'Enter an address that starts with https://.',
+  },
+  STATE_CHANGED: {
+    fr: 'Cette action n’est pas possible : l’état de l’événement a changé, ou il a des inscrits.',
+    en: 'This cannot be done: the event’s status has changed, or it has registrations.',
+  },
+} as const;

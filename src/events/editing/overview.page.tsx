@@ -1,0 +1,181 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { may } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { ZipEntry } from '#kit/files/zip-stream.ts';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { exportList } from '#kit/lists/export.ts';
+import type { List } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { ownEvent, requireTeam } from '../core/access.page.ts';
+import { eventWords } from '../core/messages.ts';
+import { eventPermissions } from '../core/permissions.ts';
+import { readEvents } from '../core/queries.ts';
+import { eventsPath, publicPlace, registrationsPath, type TerritoryEvent, whenText } from '../core/rules.ts';
+import { changeNotice, registrationList } from '../registrations/list.page.tsx';
+import { registrationWords } from '../registrations/messages.ts';
+import { editWords } from './messages.ts';
+import { mayTake, stepPaths } from './rules.ts';
+
+export const workspace: WorkspaceSource = {
+  dependsOn: ['events/event'],
+  tools: (viewer) =>
+    may(viewer, eventPermissions, 'event.manage') ? [tab('community', eventsPath, eventWords.events)] : [],
+  tasks: async () => [],
+};
+
+export async function eventList(visit: Visit): Promise<List<TerritoryEvent>> {
+  requireTeam(visit);
+  const { lang } = visit;
+  const [w, e] = [inLang(editWords, lang), inLang(eventWords, lang)];
+  return {
+    path: eventsPath,
+    title: e.events,
+    fileName: 'evenements',
+    count: e.count,
+    rows: (await readEvents(visit.ctx)).reverse(),
+    key: (row) => row.id,
+    name: (row) => row.title,
+    columns: [
+      {
+        id: 'titre',
+        head: e.event,
+        type: 'text',
+        value: (row) => row.title,
+        cell: (row) => <a href={visit.href(registrationsPath(row))}>{row.title}</a>,
+      },
+      { id: 'date', head: e.date, type: 'date', filter: true, value: (row) => civilDay(row.startsAt) },
+      {
+        id: 'horaire',
+        head: w.startHour,
+        type: 'text',
+        exportOnly: true,
+        sortable: false,
+        value: (row) => whenText(row, lang),
+      },
+      {
+        id: 'lieu',
+        head: e.place,
+        type: 'choice',
+        filter: true,
+        choices: choicesOf(w.venues),
+        value: (row) => row.venue,
+      },
+      {
+        id: 'adresse',
+        head: w.otherPlace,
+        type: 'text',
+        exportOnly: true,
+        value: (row) => row.place || null,
+      },
+      {
+        id: 'etat',
+        head: e.state,
+        type: 'choice',
+        filter: true,
+        choices: choicesOf(e.states),
+        value: (row) => row.state,
+      },
+      { id: 'places', head: w.capacity, type: 'number', exportOnly: true, value: (row) => row.capacity },
+      { id: 'inscrits', head: e.registered, type: 'number', value: (row) => row.registered },
+      { id: 'attente', head: e.waiting, type: 'number', value: (row) => row.waiting },
+      { id: 'presents', head: e.attended, type: 'number', value: (row) => row.attended },
+      {
+        id: 'description',
+        head: w.description,
+        type: 'text',
+        exportOnly: true,
+        value: (row) => row.description || null,
+      },
+    ],
+    empty: { title: w.empty, text: w.emptyHint },
+  };
+}
+
+/** GET /territoire/evenements */
+export const showEvents: Screen = async (visit) => {
+  const [w, e] = [inLang(editWords, visit.lang), inLang(eventWords, visit.lang)];
+  return page(visit, {
+    title: e.events,
+    actions: [
+      { path: `${eventsPath}/nouveau`, label: w.add, main: true },
+      { path: '/agenda', label: w.agenda },
+    ],
+    notice: visit.url.searchParams.has('fait') && { kind: 'success', text: e.saved },
+    body: await listView(visit, await eventList(visit)),
+  });
+};
+
+function EventDetails({ visit, event }: { visit: Visit; event: TerritoryEvent }): VNode {
+  const [w, e] = [inLang(editWords, visit.lang), inLang(eventWords, visit.lang)];
+  const steps = (['cancel', 'delete'] as const).filter((step) => mayTake(step, event));
+  const links = [
+    { path: `/agenda/${event.id}`, label: w.publicPage },
+    { path: `${eventsPath}/${event.id}/modifier`, label: w.edit },
+    { path: `${eventsPath}/nouveau?depuis=${event.id}`, label: w.duplicate },
+    ...steps.map((step) => ({ path: `${eventsPath}/${event.id}/${stepPaths[step]}`, label: w.steps[step] })),
+  ];
+  return (
+    <>
+      <ul class="tags">
+        <li class="tag">{e.states[event.state]}</li>
+        <li class="tag">
+          {e.registered} {event.registered}
+          {event.capacity !== null && ` / ${event.capacity}`}
+        </li>
+        {event.waiting > 0 && <li class="tag">{`${e.waiting} ${event.waiting}`}</li>}
+        {event.attended !== null && <li class="tag">{`${e.attended} ${event.attended}`}</li>}
+      </ul>
+      <p class="event-links no-print">
+        {links.map(({ path, label }) => (
+          <a key={path} href={visit.href(path)}>
+            {label}
+          </a>
+        ))}
+      </p>
+    </>
+  );
+}
+
+/** GET /territoire/evenements/:id/inscrits: an event and its registrations. */
+export const showRegistrations: Screen = async (visit) => {
+  const { lang } = visit;
+  const event = await ownEvent(visit);
+  const [w, r] = [inLang(editWords, lang), inLang(registrationWords, lang)];
+  const base = `${eventsPath}/${event.id}`;
+  return page(visit, {
+    title: event.title,
+    crumbs: [{ path: eventsPath, label: eventWords.events[lang] }],
+    heading: {
+      lead: `${whenText(event, lang)} · ${publicPlace(event, lang)}`,
+      details: <EventDetails visit={visit} event={event} />,
+    },
+    actions: [
+      mayTake('publish', event)
+        ? { path: `${base}/${stepPaths.publish}`, label: w.steps.publish, main: true }
+        : { path: `${base}/presences`, label: w.checkIn, main: true },
+      { path: `${registrationsPath(event)}/nouvelle`, label: r.add },
+      { path: `${base}/import`, label: r.import },
+    ],
+    notice: await changeNotice(visit, event),
+    body: await listView(visit, await registrationList(visit, event)),
+  });
+};
+
+/** The events and their registrations, for the team's download of all its data. */
+export async function* eventFiles(visit: Visit): AsyncGenerator<ZipEntry> {
+  const events = await readEvents(visit.ctx);
+  if (events.length === 0) return;
+  yield {
+    path: ['evenements.xlsx'],
+    content: (await exportList(visit, await eventList(visit), 'xlsx')).body,
+  };
+  for (const [rank, event] of events.entries())
+    yield {
+      path: ['evenements', `${rank + 1}-${civilDay(event.startsAt)}-${event.title}.xlsx`],
+      content: (await exportList(visit, await registrationList(visit, event), 'xlsx')).body,
+    };
+}

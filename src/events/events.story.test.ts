@@ -1,0 +1,170 @@
+import assert from 'node:assert/strict';
+import { createApp } from '#app/app.ts';
+import { shortImportWords } from '#kit/imports/messages.ts';
+import { mainOrganisation } from '#people/public.ts';
+import { saveForm } from '../../test/harness/actor-steps.ts';
+import { eraseAddress, previewList, publishEvent } from '../../test/harness/community-steps.ts';
+import { exported, mailedTo, openMail, rowNames, sendMail } from '../../test/harness/list-steps.ts';
+import { sqlOn } from '../../test/harness/other-file.ts';
+import { tablesWith } from '../../test/harness/tables-with.ts';
+import { territoryLead } from '../../test/harness/territories.ts';
+import { Visitor } from '../../test/harness/visitor.ts';
+import { onPeople } from '../../test/harness/world.ts';
+import { agendaWords } from './agenda/messages.ts';
+import { attendanceWords } from './attendance/messages.ts';
+import { editWords } from './editing/messages.ts';
+import { eventYear, nextEvents } from './public.ts';
+import { eraseExpiredRegistrations } from './registrations/actions.ts';
+import { mailWords, registrationWords as w } from './registrations/messages.ts';
+import { readRegistrations } from './registrations/queries.ts';
+
+const events = '/territoire/evenements';
+const address = (name: string) => `${name}@exemple.invalid`;
+
+onPeople('visitors register, wait, cancel by link, and are told of changes', async (world) => {
+  const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+  const menu = async () => (await visitor.get('/acteurs')).root.querySelector('.site-nav a[href="/agenda"]');
+  assert.equal(await menu(), null);
+  const id = await publishEvent(lead, { capacity: '1', description: '</script> Venez' });
+  assert.ok(await menu());
+  const told = (kind: keyof typeof mailWords) =>
+    mailedTo(world, `${mailWords[kind].fr[0]} – Café des start-up`);
+  const ask = (name: string) => visitor.post(`/agenda/${id}`, { name, email: address(name) });
+  const page = await visitor.get(`/agenda/${id}`);
+  assert.equal(
+    JSON.parse(page.root.querySelector('script[type="application/ld+json"]')?.rawText ?? '').startDate,
+    '2026-12-10T08:00:00.000Z',
+  );
+  const ana = await visitor.submit(page, agendaWords.register.fr, {
+    [w.name.fr]: 'Ana',
+    [w.email.fr]: address('ana'),
+  });
+  assert.ok(ana.text.includes(agendaWords.standings.fr.registered) && ana.text.includes(ana.path));
+  assert.ok((await ask('bob')).text.includes(agendaWords.standings.fr.waiting));
+  const cleo = await ask('cleo');
+  assert.equal((await ask('BOB')).status, 422);
+  await visitor.submit(await visitor.get(ana.path), agendaWords.cancel.fr);
+  assert.deepEqual(await told('promoted'), [address('bob')]);
+  await saveForm(lead, `${events}/${id}/modifier`, { capacity: '2' });
+  assert.deepEqual(
+    [await told('promoted'), await told('eventMoved')],
+    [[address('bob'), address('cleo')], []],
+  );
+  await saveForm(lead, `${events}/${id}/modifier`, { day: '11/12/2026' });
+  await lead.submit(await lead.get(`${events}/${id}/annulation`), editWords.steps.fr.cancel);
+  for (const kind of ['eventMoved', 'eventCancelled'] as const)
+    assert.deepEqual(await told(kind), [address('bob'), address('cleo')]);
+  assert.equal((await ask('dan')).status, 422);
+  for (const path of ['/agenda.ics', `/agenda/${id}/evenement.ics`])
+    assert.match(
+      (await visitor.get(path)).body,
+      /SEQUENCE:4\r\nDTSTART:20261211T080000Z\r\nSTATUS:CANCELLED/,
+    );
+  assert.match((await visitor.get('/agenda')).text, /Café des start-up.*Annulé/s);
+  const copy = await saveForm(lead, `${events}/nouveau?depuis=${id}`, { day: '12/01/2027' });
+  const copyId = copy.path.split('/')[3];
+  assert.equal((await visitor.get(`/agenda/${copyId}`)).status, 404);
+  const left = await lead.submit(
+    await lead.get(`${events}/${copyId}/suppression`),
+    editWords.steps.fr.delete,
+  );
+  assert.deepEqual(rowNames(left), ['Café des start-up']);
+  world.at('2026-12-12T09:00:00Z');
+  assert.ok((await visitor.get(cleo.path)).text.includes('Ce lien a expiré'));
+});
+
+onPeople(
+  'with a mail server the form tells nobody who is registered, and a flood is stopped, in a second territory',
+  async (world) => {
+    const lead = await territoryLead(world, 'Armor', 'lead@armor.invalid');
+    const id = await publishEvent(
+      lead,
+      { venue: 'online', online: 'https://visio.invalid/secret' },
+      '/territoires/armor',
+    );
+    const visitor = new Visitor(createApp({ ...world.parts, demo: false, smtp: true }));
+    const path = `/territoires/armor/agenda/${id}`;
+    assert.equal((await visitor.get(`/agenda/${id}`)).status, 404);
+    assert.doesNotMatch(
+      (await visitor.get(path)).body + (await visitor.get('/territoires/armor/agenda.ics')).body,
+      /visio\.invalid/,
+    );
+    const answers = [];
+    for (const _ of [1, 2, 3, 4, 5])
+      answers.push(await visitor.post(path, { name: 'Ana', email: address('ana') }));
+    assert.deepEqual(
+      answers.map((one) => one.status),
+      [200, 200, 200, 200, 429],
+    );
+    assert.deepEqual([answers[0]?.path, answers[1]?.path], [`${path}?envoi=1`, `${path}?envoi=1`]);
+    assert.equal((await readRegistrations(world.ctx, id)).length, 1);
+    const mails = JSON.stringify(
+      await sqlOn(world, 'select body from people.outbox_message where recipient = $1', [address('ana')]),
+    );
+    const link = await visitor.get(
+      /\/territoires\/armor\/agenda\/inscription\/[\w-]+/.exec(mails)?.[0] ?? '',
+    );
+    assert.match(link.text, /visio\.invalid\/secret/);
+    assert.doesNotMatch(link.text, /ana@/);
+    assert.equal(
+      (await (await world.enter('mandate/territory-lead')).get(`${events}/${id}/inscrits.csv`)).status,
+      404,
+    );
+  },
+);
+
+onPeople('the team imports, corrects and checks people in; totals outlive erasure', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const ctx = { ...world.ctx, territory: (await mainOrganisation(world.ctx, 'territory')) ?? undefined };
+  const id = await publishEvent(lead, { capacity: '2' });
+  const [base, list] = [`${events}/${id}`, `${events}/${id}/inscrits`];
+  assert.deepEqual(
+    (await nextEvents(ctx, 3)).map((one) => one.id),
+    [id],
+  );
+  const tickets = `Statut de la commande;Nom participant;Prénom participant;Nom payeur;Prénom payeur;Email payeur
+Validé;Zqmark;Zoé;Zqmark;Zoé;zqmark@exemple.invalid
+Validé;Fictif;Léo;Zqmark;Zoé;zqmark@exemple.invalid
+Annulé;Fictif;Max;Fictif;Max;max@exemple.invalid
+`;
+  const importTickets = async () =>
+    lead.submit(await previewList(lead, `${base}/import`, tickets), shortImportWords.import.fr);
+  assert.deepEqual(rowNames(await lead.submit(await importTickets(), w.undo.fr)), []);
+  assert.deepEqual(rowNames(await importTickets()), ['Zoé Zqmark', 'Léo Fictif']);
+  assert.match((await previewList(lead, `${base}/import`, tickets)).text, /Déjà enregistrées \(2\)/);
+  await saveForm(lead, `${list}/nouvelle`, { name: 'Eva Fictive', state: 'waiting' });
+  const [, leo, eva] = await readRegistrations(ctx, id);
+  await saveForm(lead, `${list}/${eva?.id}`, { email: address('eva') });
+  await lead.submit(
+    await lead.submit(await lead.get(`${list}/selection/retrait?ligne=${leo?.id}`), w.remove.fr),
+    w.undo.fr,
+  );
+  const sent = await sendMail(lead, await openMail(lead, await lead.get(list), 'tout'));
+  assert.ok(sent.path.startsWith(list));
+  assert.deepEqual(await mailedTo(world), [address('eva'), address('zqmark')]);
+  const door = await lead.submit(
+    await lead.get(`${base}/presences?q=zoe`),
+    `${attendanceWords.checkIn.fr}, Zoé Zqmark`,
+  );
+  await lead.submit(door, attendanceWords.addPresent.fr, { [w.name.fr]: 'Noé Fictif' });
+  await lead.submit(await lead.get(`${list}/selection/presence?ligne=${eva?.id}`), w.markPresent.fr);
+  assert.deepEqual(
+    (await exported(lead, await lead.get(list))).map((row) => row[w.attendance.fr] === w.present.fr),
+    [true, false, true, true],
+  );
+  await eraseAddress(world, address('zqmark'));
+  assert.deepEqual(await tablesWith(world, 'zqmark', 'Zqmark'), []);
+  const archive = await lead.submit(await lead.get('/territoire/donnees'), 'Télécharger');
+  assert.match(archive.body, /evenements\/1-2026-12-10/);
+  assert.equal(JSON.parse((await lead.get('/journal/verification?format=json')).body).intact, true);
+  world.at('2030-01-01T09:00:00Z');
+  await eraseExpiredRegistrations(ctx);
+  assert.deepEqual(await tablesWith(world, 'Léo Fictif', 'Eva Fictive'), []);
+  assert.deepEqual(await eventYear(ctx, 2026), {
+    count: 1,
+    inOwnBuilding: 1,
+    registered: 4,
+    attended: 3,
+    withAttendance: 1,
+  });
+});

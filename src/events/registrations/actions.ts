@@ -1,0 +1,183 @@
+// The journal is public: its entries name neither a person nor an event.
+import { sql } from 'kysely';
+import { type Repeated, runAction } from '#journal/action.ts';
+import { record } from '#journal/record.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Gate } from '#kit/http/route.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import { contactRetentionYears, mailboxOf, undoDays } from '#people/public.ts';
+import { countMailboxRequest } from '#people/writes.ts';
+import { eventPermissions } from '../core/permissions.ts';
+import { lockEvent } from '../core/queries.ts';
+import { givesSeats, type TerritoryEvent } from '../core/rules.ts';
+import { readRegistrations } from './queries.ts';
+import { isActive, type Registration, type RegistrationValues, registrationsMax } from './rules.ts';
+import { addLinks, fillSeats, type Locked, type Sender, store, tell } from './seats.actions.ts';
+
+type Refusal = 'ALREADY_REGISTERED' | 'REGISTRATION_CLOSED' | 'LIST_FULL' | 'MAILBOX_BUSY';
+type Done<Value> = Promise<Result<Value, Refusal | Repeated>>;
+
+const team = those(eventPermissions, 'event.manage');
+
+function change<Value>(
+  { ctx, site }: Sender,
+  { eventId, allowed, name, once }: { eventId: string; allowed: Gate; name: string; once: string | null },
+  work: (locked: Locked, held: readonly Registration[]) => Promise<Result<Value, Refusal>>,
+): Done<Value> {
+  return runAction<Value, Refusal, TerritoryEvent>(ctx, {
+    allowed,
+    once,
+    events: { event: name, subject: 'events/registrations' },
+    lock: async (tx) => found(await lockEvent({ db: tx, territory: ctx.territory }, eventId)),
+    work: async (tx, event) => work({ ctx, site, tx, event }, await readRegistrations({ db: tx }, eventId)),
+    constraints: { registration_address_once: 'ALREADY_REGISTERED' },
+  });
+}
+
+/** Fills the free seats, then tells this person where they stand. */
+async function confirm(locked: Locked, id: string): Promise<void> {
+  await fillSeats(locked, id);
+  const row = (await readRegistrations({ db: locked.tx }, locked.event.id)).find((one) => one.id === id);
+  if (row && row.state !== 'removed') await tell(locked, [row], row.state);
+}
+
+/**
+ * A visitor's registration. With a mail server the link goes by mail only, again for an address that is already registered, so
+ * the page tells nobody who is coming. Without one, this answers the link's path.
+ */
+export function register(
+  sender: Sender,
+  eventId: string,
+  person: Pick<RegistrationValues, 'name' | 'organisation' | 'lang'> & { readonly email: string },
+  once: string,
+): Done<string | null> {
+  const { ctx, site } = sender;
+  return change(
+    sender,
+    { eventId, allowed: everybody(), name: 'registration.requested', once },
+    async (locked, held) => {
+      const { tx, event } = locked;
+      if (!event.takesRegistrations || !givesSeats(event, ctx.now())) return refuse('REGISTRATION_CLOSED');
+      if (held.length >= registrationsMax) return refuse('LIST_FULL');
+      const mailbox = mailboxOf(person.email);
+      const isRepeat = held.some((row) => row.email !== null && mailboxOf(row.email) === mailbox);
+      if (isRepeat && (await countMailboxRequest(tx, person.email, ctx.now()))) return refuse('MAILBOX_BUSY');
+      const same = site.mail === 'smtp' && held.find((row) => isActive(row) && row.email === person.email);
+      const id = same ? same.id : newId(ctx.now());
+      if (!same) await store(locked, [{ ...person, id, state: 'waiting', attended: false }]);
+      await confirm(locked, id);
+      return ok(site.mail === 'smtp' ? null : present((await addLinks(tx, [id]))[0], 'a link was added'));
+    },
+  );
+}
+
+/** For the holder of a personal link. Cancelling twice does nothing more. */
+export function cancelRegistration(sender: Sender, eventId: string, id: string): Done<null> {
+  return change(
+    sender,
+    { eventId, allowed: everybody(), name: 'registration.cancelled', once: null },
+    async (locked, held) => {
+      const row = held.find((one) => one.id === id);
+      if (!row || !isActive(row) || row.attended) return refuse('REGISTRATION_CLOSED');
+      await store(locked, [{ ...row, state: 'cancelled' }]);
+      await confirm(locked, id);
+      return ok(null);
+    },
+  );
+}
+
+/** The team adds or corrects one. The person is told of a new state or address, unless they have come already. */
+export function saveRegistration(
+  sender: Sender,
+  eventId: string,
+  row: RegistrationValues,
+  once: string,
+): Done<null> {
+  return change(
+    sender,
+    { eventId, allowed: team, name: 'registration.saved', once },
+    async (locked, held) => {
+      const { id, name, email, organisation } = row;
+      const before = held.find((one) => one.id === id);
+      // The links went to a wrong address.
+      if (before?.email && before.email !== email)
+        await sql`delete from events.link where registration_id = ${id}`.execute(locked.tx);
+      await sql`update events.registration set name = ${name}, email = ${email}, organisation = ${organisation} where id = ${id}`.execute(
+        locked.tx,
+      );
+      await store(locked, [row]);
+      const isNews = !row.attended && (before?.state !== row.state || before.email !== email);
+      await (isNews ? confirm(locked, id) : fillSeats(locked));
+      return ok(null);
+    },
+  );
+}
+
+/** An import, a bulk action or a check-in: the people changed get no mail. Answers the id that undoes it. */
+export function changeRegistrations(
+  sender: Sender,
+  eventId: string,
+  plan: (held: readonly Registration[]) => readonly RegistrationValues[],
+  once: string | null,
+): Done<string> {
+  return change(
+    sender,
+    { eventId, allowed: team, name: 'registrations.changed', once },
+    async (locked, held) => {
+      const changeId = newId(sender.ctx.now());
+      await store(locked, plan(held.filter((row) => row.state !== 'removed')), changeId);
+      await fillSeats(locked);
+      return ok(changeId);
+    },
+  );
+}
+
+/** Rows that were changed again since are left as they are, and nobody loses a seat that they were given. */
+export function undoChange(sender: Sender, eventId: string, changeId: string, once: string): Done<null> {
+  return change(
+    sender,
+    { eventId, allowed: team, name: 'registrations.undone', once },
+    async (locked, held) => {
+      const changed = held.filter((row) => row.changeId === changeId);
+      const added = changed.filter((row) => row.earlier === null).map((row) => row.id);
+      await sql`delete from events.registration where id = any(${added}::uuid[])`.execute(locked.tx);
+      await store(
+        locked,
+        changed.flatMap((row) => (row.earlier ? [{ ...row, ...row.earlier }] : [])),
+      );
+      await fillSeats(locked);
+      return ok(null);
+    },
+  );
+}
+
+/** After an event, deletes its links and removed rows; years later, erases who registered. */
+export async function eraseExpiredRegistrations(ctx: Ctx): Promise<void> {
+  const endedBefore = (
+    years: number,
+    days: number,
+  ): ReturnType<typeof sql> => sql`event_id in (select id from events.event
+    where coalesce(ends_at, starts_at) < ${ctx.now()}::timestamptz - make_interval(years => ${years}, days => ${days}))`;
+  await record<number, never>(
+    ctx,
+    (count) =>
+      count === 0 ? [] : { event: 'registrations.erased', subject: 'events/registrations', data: { count } },
+    async (tx) => {
+      await sql`delete from events.link using events.registration where id = registration_id and ${endedBefore(0, undoDays)}`.execute(
+        tx,
+      );
+      const deleted =
+        await sql`delete from events.registration where state = 'removed' and ${endedBefore(0, undoDays)} returning id`.execute(
+          tx,
+        );
+      const cleared = await sql`update events.registration set name = null, email = null, organisation = null
+        where coalesce(name, email, organisation) is not null and ${endedBefore(contactRetentionYears, 0)} returning id`.execute(
+        tx,
+      );
+      return ok(deleted.rows.length + cleared.rows.length);
+    },
+  );
+}

@@ -1,0 +1,125 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const registrationWords = {
+  count: {
+    fr: (count: number) => counted(count, 'fr', 'inscription'),
+    en: (count: number) => counted(count, 'en', 'registration'),
+  },
+  name: { fr: 'Prénom et nom', en: 'Full name' },
+  email: { fr: 'Adresse électronique', en: 'E-mail address' },
+  organisation: { fr: 'Organisation', en: 'Organisation' },
+  erased: { fr: 'Nom effacé', en: 'Name erased' },
+  state: { fr: 'Inscription', en: 'Registration' },
+  states: {
+    fr: { registered: 'Confirmée', waiting: 'Liste d’attente', cancelled: 'Annulée' },
+    en: { registered: 'Confirmed', waiting: 'Waiting list', cancelled: 'Cancelled' },
+  },
+  stateHint: {
+    fr: 'Vous pouvez confirmer une inscription même si l’événement est complet. La personne est prévenue par courriel.',
+    en: 'You can confirm a registration even if the event is full. The person is told by e-mail.',
+  },
+  registeredOn: { fr: 'Date d’inscription', en: 'Registered on' },
+  attendance: { fr: 'Présence', en: 'Attendance' },
+  present: { fr: 'Présent', en: 'Present' },
+  notTicked: { fr: 'Non pointé', en: 'Not checked in' },
+  add: { fr: 'Ajouter une inscription', en: 'Add a registration' },
+  edit: { fr: 'Modifier l’inscription', en: 'Edit the registration' },
+  import: { fr: 'Importer des participants', en: 'Import attendees' },
+  markPresent: { fr: 'Marquer comme présents', en: 'Mark as present' },
+  remove: { fr: 'Retirer', en: 'Remove' },
+  leads: {
+    fr: {
+      markPresent: 'Ces personnes seront comptées parmi les présents.',
+      remove:
+        'Ces personnes seront retirées de la liste, sans être prévenues. Leurs places iront à la liste d’attente.',
+    },
+    en: {
+      markPresent: 'These people will be counted as present.',
+      remove:
+        'These people will be removed from the list and will not be told. Their seats go to the waiting list.',
+    },
+  },
+  empty: { fr: 'Aucune inscription', en: 'No registrations' },
+  emptyHint: {
+    fr: 'Les personnes qui s’inscrivent sur la page publique apparaissent ici. Vous pouvez aussi en ajouter ou en importer.',
+    en: 'People who register on the public page appear here. You can also add or import them.',
+  },
+  changed: {
+    fr: (count: number) => `${counted(count, 'fr', 'inscription enregistrée', 'inscriptions enregistrées')}.`,
+    en: (count: number) => `${counted(count, 'en', 'registration')} saved.`,
+  },
+  removed: {
+    fr: (count: number) => `${counted(count, 'fr', 'inscription retirée', 'inscriptions retirées')}.`,
+    en: (count: number) => `${counted(count, 'en', 'registration')} removed.`,
+  },
+  noChange: { fr: 'Aucune inscription n’a été modifiée.', en: 'No registration was changed.' },
+  undo: { fr: 'Annuler', en: 'Undo' },
+  undone: { fr: 'Modification annulée.', en: 'Change undone.' },
+} as const;
+
+/** Each mail's subject, before the event's title, and its first sentence. */
+export const mailWords = {
+  registered: {
+    fr: ['Inscription confirmée', 'Votre inscription est confirmée.'],
+    en: ['Registration confirmed', 'Your registration is confirmed.'],
+  },
+  waiting: {
+    fr: [
+      'Liste d’attente',
+      'L’événement est complet. Vous êtes sur la liste d’attente et serez prévenu si une place se libère.',
+    ],
+    en: [
+      'Waiting list',
+      'The event is full. You are on the waiting list, and will be told if a seat becomes free.',
+    ],
+  },
+  promoted: {
+    fr: ['Une place s’est libérée', 'Une place s’est libérée : votre inscription est confirmée.'],
+    en: ['You have a seat', 'A seat has become free: your registration is confirmed.'],
+  },
+  cancelled: {
+    fr: ['Inscription annulée', 'Votre inscription est annulée.'],
+    en: ['Registration cancelled', 'Your registration is cancelled.'],
+  },
+  eventMoved: {
+    fr: ['Changement de date ou de lieu', 'La date ou le lieu de cet événement a changé.'],
+    en: ['Change of date or place', 'The date or place of this event has changed.'],
+  },
+  eventCancelled: {
+    fr: ['Événement annulé', 'Cet événement est annulé.'],
+    en: ['Event cancelled', 'This event is cancelled.'],
+  },
+  eventRestored: {
+    fr: ['Événement maintenu', 'Cet événement aura finalement lieu. Votre inscription reste valable.'],
+    en: ['Event going ahead', 'This event will take place after all. Your registration still stands.'],
+  },
+} as const;
+
+export const linkSentence = {
+  fr: 'Pour voir ou annuler votre inscription, ouvrez ce lien personnel. Ne le transférez pas.',
+  en: 'To view or cancel your registration, open this personal link. Do not forward it.',
+} as const;
+
+export const registrationRefusals = {
+  EMAIL_INVALID: {
+    fr: 'Saisissez une adresse électronique, par exemple nom@exemple.fr.',
+    en: 'Enter an e-mail address, for example name@example.org.',
+  },
+  ALREADY_REGISTERED: {
+    fr: 'Cette adresse est déjà inscrite à cet événement.',
+    en: 'This address is already registered for this event.',
+  },
+  REGISTRATION_CLOSED: { fr: 'Les inscriptions sont fermées.', en: 'Registration is closed.' },
+  LIST_FULL: {
+    fr: 'Cet événement ne peut plus recevoir d’inscriptions. Contactez l’organisateur.',
+    en: 'This event cannot take any more registrations. Contact the organiser.',
+  },
+  MAILBOX_BUSY: {
+    fr: 'Trop de demandes ont été faites avec cette adresse. Consultez vos courriels, ou réessayez demain.',
+    en: 'Too many requests were made with this address. Check your e-mail, or try again tomorrow.',
+  },
+  SELECTION_CHANGED: {
+    fr: 'La sélection a changé. Vérifiez-la, puis confirmez de nouveau.',
+    en: 'The selection has changed. Check it, then confirm again.',
+  },
+} as const;

@@ -1,0 +1,61 @@
+import type { Lang } from '#kit/base/i18n.ts';
+import type { Person } from '#kit/imports/person-columns.ts';
+
+/** Bounds what a flood on the public form can store. */
+export const registrationsMax = 5000;
+
+export interface RegistrationValues extends Person {
+  readonly id: string;
+  /** `removed`: by the team, who can undo it. */
+  readonly state: 'registered' | 'waiting' | 'cancelled' | 'removed';
+  readonly attended: boolean;
+  readonly lang: Lang;
+}
+
+export interface Registration extends RegistrationValues {
+  readonly seat: number | null;
+  readonly rank: number;
+  readonly createdAt: Date;
+  /** The last import or bulk action, and the values that undo it: null if it added the row. */
+  readonly changeId: string | null;
+  readonly earlier: Pick<RegistrationValues, 'state' | 'attended'> | null;
+}
+
+export function isActive({ state }: RegistrationValues): boolean {
+  return state === 'registered' || state === 'waiting';
+}
+
+/** Somebody who came has a seat, even in a full room. */
+export function withAttendance(row: RegistrationValues, attended: boolean): RegistrationValues {
+  return { ...row, attended, state: attended ? 'registered' : row.state };
+}
+
+/** Gives each registered row the lowest free seat, and each new row the last place in the queue. */
+export function placed(
+  held: readonly Registration[],
+  rows: readonly RegistrationValues[],
+): (RegistrationValues & Pick<Registration, 'seat' | 'rank'>)[] {
+  const byId = new Map(held.map((row) => [row.id, row]));
+  const taken = new Set(held.map((row) => row.seat));
+  let seat = 0;
+  let rank = held.reduce((last, row) => Math.max(last, row.rank), 0);
+  const freeSeat = (): number => {
+    do seat += 1;
+    while (taken.has(seat));
+    return seat;
+  };
+  return rows.map((row) => ({
+    ...row,
+    seat: row.state === 'registered' ? (byId.get(row.id)?.seat ?? freeSeat()) : null,
+    rank: byId.get(row.id)?.rank ?? ++rank,
+  }));
+}
+
+/** The first of the waiting list, as many as there are free seats. A person whose data was erased cannot be told, and is passed over. */
+export function promotions(held: readonly Registration[], capacity: number | null): RegistrationValues[] {
+  const free = (capacity ?? Infinity) - held.filter((row) => row.state === 'registered').length;
+  return held
+    .filter((row) => row.state === 'waiting' && row.name !== null)
+    .slice(0, Math.max(0, free))
+    .map((row) => ({ ...row, state: 'registered' }));
+}

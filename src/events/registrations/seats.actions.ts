@@ -1,0 +1,107 @@
+// The steps that actions on an event share. They run in the caller's transaction, under the event's lock.
+import { sql } from 'kysely';
+import { addressIn } from '#kit/base/i18n.ts';
+import { newSecret, sha256 } from '#kit/base/ids.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { scopedPath } from '#kit/context/scope.ts';
+import { timeZoneName } from '#kit/dates/instant.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { rowsAsJson } from '#kit/db/parameters.ts';
+import type { SiteFrame } from '#kit/http/visit.ts';
+import { addMessages } from '#people/writes.ts';
+import { givesSeats, isOver, publicPlace, type TerritoryEvent, whenText } from '../core/rules.ts';
+import { linkSentence, mailWords } from './messages.ts';
+import { readRegistrations } from './queries.ts';
+import { placed, promotions, type RegistrationValues } from './rules.ts';
+
+export interface Sender {
+  readonly ctx: Ctx;
+  readonly site: Pick<SiteFrame, 'publicUrl' | 'mail' | 'identity'>;
+}
+
+export interface Locked extends Sender {
+  readonly tx: Tx;
+  readonly event: TerritoryEvent;
+}
+
+/** Adds rows, or sets the state and attendance of stored ones. With `changeId`, it can be undone. */
+export async function store(
+  { ctx, tx, event }: Locked,
+  rows: readonly RegistrationValues[],
+  changeId: string | null = null,
+): Promise<void> {
+  if (rows.length === 0) return;
+  const given = rowsAsJson(placed(await readRegistrations({ db: tx }, event.id), rows));
+  await sql`insert into events.registration as r
+      (id, event_id, rank, state, seat, attended, name, email, organisation, lang, created_at, change_id)
+    select id, ${event.id}::uuid, rank, state, seat, attended, name, email, organisation, lang, ${ctx.now()}::timestamptz, ${changeId}::uuid
+    from jsonb_to_recordset(${given}::jsonb) as given
+      (id uuid, rank int, state text, seat int, attended boolean, name text, email text, organisation text, lang text)
+    on conflict (id) do update set state = excluded.state, seat = excluded.seat, attended = excluded.attended,
+      change_id = excluded.change_id, earlier = jsonb_build_object('state', r.state, 'attended', r.attended)`.execute(
+    tx,
+  );
+}
+
+/** A new personal link for each registration: the paths, in the same order. */
+export async function addLinks(tx: Tx, ids: readonly string[]): Promise<string[]> {
+  const tokens = ids.map(() => newSecret());
+  await sql`insert into events.link (token_hash, registration_id)
+    select * from unnest(${tokens.map((token) => sha256(token))}::text[], ${ids}::uuid[])`.execute(tx);
+  return tokens.map((token) => `/agenda/inscription/${token}`);
+}
+
+/** Mails these people about an event that is public and not over. A mail repeats nothing that a stranger typed. */
+export async function tell(
+  { ctx, site, tx, event }: Locked,
+  rows: readonly RegistrationValues[],
+  kind: keyof typeof mailWords,
+  note = '',
+): Promise<void> {
+  const reached = rows.filter((row) => row.email !== null);
+  if (reached.length === 0 || site.mail === 'none' || event.state === 'draft' || isOver(event, ctx.now()))
+    return;
+  const links = await addLinks(
+    tx,
+    reached.map((row) => row.id),
+  );
+  const messages = reached.map(({ email, lang, state }, index) => {
+    const [subject, sentence] = mailWords[kind][lang];
+    const link = site.publicUrl + addressIn(lang, scopedPath('territory', ctx.territory, links[index] ?? ''));
+    const joins = event.venue === 'online' && event.state === 'published' && state === 'registered';
+    const facts = [
+      event.title,
+      `${whenText(event, lang)} (${timeZoneName(lang)})`,
+      publicPlace(event, lang),
+      joins && event.place,
+    ];
+    const paragraphs = [
+      sentence,
+      note,
+      facts.filter(Boolean).join('\n'),
+      `${linkSentence[lang]}\n${link}`,
+      site.identity.name,
+    ];
+    return {
+      recipient: email ?? '',
+      subject: `${subject} – ${event.title}`,
+      body: paragraphs.filter(Boolean).join('\n\n'),
+      confidential: true,
+      at: ctx.now(),
+    };
+  });
+  await addMessages(tx, messages);
+}
+
+/** Gives the free seats to the waiting list and tells those people, apart from one whom the caller tells itself. */
+export async function fillSeats(locked: Locked, exceptId?: string): Promise<void> {
+  const { ctx, tx, event } = locked;
+  if (!givesSeats(event, ctx.now())) return;
+  const promoted = promotions(await readRegistrations({ db: tx }, event.id), event.capacity);
+  await store(locked, promoted);
+  await tell(
+    locked,
+    promoted.filter((row) => row.id !== exceptId),
+    'promoted',
+  );
+}

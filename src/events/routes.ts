@@ -1,0 +1,52 @@
+import type { Route } from '#kit/http/route.ts';
+import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { shortImportRoutes } from '#kit/imports/short-import.tsx';
+import { listRoutes } from '#kit/lists/routes.ts';
+import { showAgenda, showCalendar } from './agenda/agenda.page.tsx';
+import { cancellationForm, publicForm, showEvent, showRegistration } from './agenda/event.page.tsx';
+import { showCheckIn, tickForm, walkInForm } from './attendance/check-in.page.tsx';
+import { attendeesImport } from './attendance/import.page.ts';
+import { ownEvent } from './core/access.page.ts';
+import { eventPermissions } from './core/permissions.ts';
+import { eventsPath } from './core/rules.ts';
+import { eventForm, stepForm } from './editing/forms.page.ts';
+import { eventList, showEvents, showRegistrations } from './editing/overview.page.tsx';
+import { stepPaths } from './editing/rules.ts';
+import { bulkForm, registrationForm } from './registrations/forms.page.tsx';
+import { registrationList, undoForm } from './registrations/list.page.tsx';
+
+const team = those(eventPermissions, 'event.manage');
+const event = `${eventsPath}/:id`;
+const registrations = `${event}/inscrits`;
+
+export const eventRoutes: readonly Route[] = [
+  at('GET', '/agenda', everybody(), showAgenda, { steady: 'for a moment' }),
+  at('GET', '/agenda.ics', everybody(), showCalendar),
+  at('GET', '/agenda/:id', everybody(), showEvent),
+  at('POST', '/agenda/:id', everybody(), publicForm.postOn(showEvent), { mailsStrangers: true }),
+  at('GET', '/agenda/:id/evenement.ics', everybody(), showCalendar),
+  at('GET', '/agenda/inscription/:token', everybody(), showRegistration),
+  at('POST', '/agenda/inscription/:token', everybody(), cancellationForm.postOn(showRegistration)),
+  at('GET', eventsPath, team, showEvents),
+  ...listRoutes(eventsPath, { readers: team, load: eventList }),
+  ...form(`${eventsPath}/nouveau`, team, eventForm),
+  ...form(`${event}/modifier`, team, eventForm),
+  ...(['publish', 'cancel', 'delete'] as const).flatMap((step) =>
+    form(`${event}/${stepPaths[step]}`, team, stepForm(step)),
+  ),
+  at('GET', registrations, team, showRegistrations),
+  ...listRoutes(registrations, {
+    readers: team,
+    writers: team,
+    load: async (visit) => registrationList(visit, await ownEvent(visit)),
+  }),
+  ...form(`${registrations}/selection/presence`, team, bulkForm('markPresent')),
+  ...form(`${registrations}/selection/retrait`, team, bulkForm('remove')),
+  at('POST', `${registrations}/annulation`, team, undoForm.postOn(showRegistrations)),
+  ...form(`${registrations}/nouvelle`, team, registrationForm),
+  ...form(`${registrations}/:registration`, team, registrationForm),
+  ...shortImportRoutes(`${event}/import`, team, attendeesImport),
+  at('GET', `${event}/presences`, team, showCheckIn),
+  at('POST', `${event}/presences`, team, tickForm.postOn(showCheckIn)),
+  at('POST', `${event}/presences/ajout`, team, walkInForm.postOn(showCheckIn)),
+];

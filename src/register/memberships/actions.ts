@@ -1,0 +1,147 @@
+// The journal is public: its entries name no member.
+import { sql } from 'kysely';
+import { type Repeated, runAction } from '#journal/action.ts';
+import { record } from '#journal/record.ts';
+import { isId, newId } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { rowsAsJson } from '#kit/db/parameters.ts';
+import { those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import { contactRetentionYears, undoDays } from '#people/public.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import { owned, territoryOf } from '../core/territory.queries.ts';
+import { readMemberships } from './queries.ts';
+import { MemberIndex, type Membership, type MembershipValues } from './rules.ts';
+
+type Done<Value> = Promise<Result<Value, 'ALREADY_MEMBER' | Repeated>>;
+
+function change<Value>(
+  ctx: Ctx,
+  event: string,
+  once: string,
+  work: (tx: Tx, all: readonly Membership[]) => Promise<Result<Value, 'ALREADY_MEMBER'>>,
+): Done<Value> {
+  return runAction<Value, 'ALREADY_MEMBER', unknown>(ctx, {
+    allowed: those(registerPermissions, 'actor.edit'),
+    once,
+    events: { event, subject: 'register/memberships' },
+    // A member is recognised by comparing names, so a territory's writes take turns.
+    lock: (tx) =>
+      sql`select pg_advisory_xact_lock(hashtext('register.membership'), hashtext(${territoryOf(ctx)}::text))`.execute(
+        tx,
+      ),
+    work: async (tx) => work(tx, await readMemberships({ db: tx, territory: ctx.territory })),
+    constraints: { membership_once: 'ALREADY_MEMBER' },
+  });
+}
+
+/** Adds a membership, or corrects the one with this id. */
+export function saveMembership(
+  ctx: Ctx,
+  id: string | null,
+  values: MembershipValues,
+  once: string,
+): Done<null> {
+  return change(ctx, 'membership.saved', once, async (tx, all) => {
+    const before = id === null ? null : found(all.find((row) => row.id === id));
+    const { year, actorId, organisation, name, email, category, duesCents, paid } = values;
+    const known = new MemberIndex(all.filter((row) => row !== before)).find(values);
+    // Two merged profiles may each have a membership, and both can still be corrected.
+    const isSameProfile = actorId !== null && before?.actorId === actorId;
+    if (!(isSameProfile && before.year === year) && known.some((row) => row.year === year))
+      return refuse('ALREADY_MEMBER');
+    const corrected = before?.actorId === null ? before.holder : newId(ctx.now());
+    const holder = isSameProfile ? before.holder : (known[0]?.holder ?? corrected);
+    await sql`insert into register.membership as m (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid)
+      values (${id ?? newId(ctx.now())}, ${territoryOf(ctx)}, ${year}, ${holder}, ${actorId}, ${actorId ? null : organisation},
+        ${name}, ${email}, ${category}, ${duesCents}, ${paid})
+      on conflict (id) do update set year = excluded.year, holder = excluded.holder,
+        actor_id = ${isSameProfile ? sql`m.actor_id` : sql`excluded.actor_id`}, organisation = excluded.organisation,
+        name = excluded.name, email = excluded.email, category = excluded.category, dues_cents = excluded.dues_cents,
+        paid = excluded.paid, change_id = null, earlier = null`.execute(tx);
+    return ok(null);
+  });
+}
+
+/** The rows to add, or whose terms change, given those stored. */
+export type Plan = (all: readonly Membership[]) => readonly (Membership & { readonly deleted?: true })[];
+
+/** An import or a bulk action. Answers the id that undoes it. */
+export function changeMemberships(ctx: Ctx, plan: Plan, once: string): Done<string> {
+  return change(ctx, 'memberships.changed', once, async (tx, all) => {
+    const changeId = newId(ctx.now());
+    await sql`insert into register.membership as m
+        (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid, deleted_at, change_id)
+      select id, ${territoryOf(ctx)}, year, holder, "actorId", case when "actorId" is null then organisation end, name, email,
+        category, "duesCents", paid, case when deleted then ${ctx.now()}::timestamptz end, ${changeId}::uuid
+      from jsonb_to_recordset(${rowsAsJson(plan(all))}::jsonb) as given (id uuid, year int, holder uuid, "actorId" uuid,
+        organisation text, name text, email text, category text, "duesCents" bigint, paid boolean, deleted boolean)
+      on conflict (id) do update set category = excluded.category, dues_cents = excluded.dues_cents, paid = excluded.paid,
+        deleted_at = excluded.deleted_at, change_id = excluded.change_id,
+        earlier = jsonb_build_object('category', m.category, 'dues', m.dues_cents, 'paid', m.paid, 'change', m.change_id,
+          'earlier', m.earlier)`.execute(tx);
+    return ok(changeId);
+  });
+}
+
+/** Rows that were changed again since are left as they are. */
+export function undoChange(ctx: Ctx, changeId: string, once: string): Done<null> {
+  const changed = sql`${owned(ctx)} and change_id = ${isId(changeId) ? changeId : null}`;
+  return change(ctx, 'memberships.undone', once, async (tx, all) => {
+    await sql`delete from register.membership where ${changed} and earlier is null`.execute(tx);
+    const { rows } = await sql<{
+      id: string;
+    }>`update register.membership set category = earlier ->> 'category',
+      dues_cents = (earlier ->> 'dues')::bigint, paid = (earlier ->> 'paid')::boolean, deleted_at = null,
+      change_id = (earlier ->> 'change')::uuid, earlier = nullif(earlier -> 'earlier', 'null') where ${changed} returning id`.execute(
+      tx,
+    );
+    // A deleted membership may have been entered again since.
+    const restored = new Set(rows.map((row) => row.id));
+    for (const row of all) restored.delete(row.id);
+    const index = new MemberIndex(all);
+    const after = await readMemberships({ db: tx, territory: ctx.territory });
+    const isTwice = after.some(
+      (row) =>
+        restored.has(row.id) &&
+        index.find(row).some((other) => other.year === row.year && other.id > changeId),
+    );
+    return isTwice ? refuse('ALREADY_MEMBER') : ok(null);
+  });
+}
+
+export function setPublicYear(ctx: Ctx, year: number | null, once: string): Done<null> {
+  return change(ctx, 'memberships.display_set', once, async (tx) => {
+    await sql`delete from register.membership_display where ${owned(ctx)}`.execute(tx);
+    if (year !== null)
+      await sql`insert into register.membership_display (territory_id, year) values (${territoryOf(ctx)}, ${year})`.execute(
+        tx,
+      );
+    return ok(null);
+  });
+}
+
+/** Removes deleted rows that can no longer be restored, and the names and addresses of members who left long ago. */
+export async function eraseExpiredMembers(ctx: Ctx): Promise<void> {
+  const oldestKept = Number(civilDay(ctx.now()).slice(0, 4)) - contactRetentionYears;
+  await record<number, never>(
+    ctx,
+    (count) =>
+      count === 0 ? [] : { event: 'members.erased', subject: 'register/memberships', data: { count } },
+    async (tx) => {
+      const deleted = await sql`delete from register.membership
+        where deleted_at < ${ctx.now()}::timestamptz - make_interval(days => ${undoDays}) returning id`.execute(
+        tx,
+      );
+      const cleared = await sql`update register.membership as m set name = null, email = null
+        where coalesce(name, email) is not null and not exists (
+          select from register.membership where holder = m.holder and year >= ${oldestKept}) returning id`.execute(
+        tx,
+      );
+      return ok(deleted.rows.length + cleared.rows.length);
+    },
+  );
+}

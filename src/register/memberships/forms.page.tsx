@@ -1,0 +1,174 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { newId } from '#kit/base/ids.ts';
+import { decimalEuros } from '#kit/base/money.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import type { ImportFile, ShortImport } from '#kit/imports/short-import.tsx';
+import { isEmail } from '#people/public.ts';
+import { contactRefusals } from '../contacts/messages.ts';
+import { changeMemberships, saveMembership, setPublicYear } from './actions.ts';
+import { membersTarget, planImport } from './import.rules.ts';
+import { askedYear, thisYear, yearPath } from './list.page.tsx';
+import { memberRefusals, memberWords } from './messages.ts';
+import { actorFinder, membershipYears, publicYear, readMemberships } from './queries.ts';
+import { type Membership, membersPath } from './rules.ts';
+
+const refusals = { ...memberRefusals, ADDRESS_INVALID: contactRefusals.ADDRESS_INVALID };
+
+/** /territoire/adherents/nouvelle and /territoire/adherents/:id */
+export const membershipForm: ActScreens = actScreens({
+  load: async (visit) => {
+    const [year, id] = [askedYear(visit), visit.params['id']];
+    const row =
+      id === undefined ? null : found((await readMemberships(visit.ctx)).find((one) => one.id === id));
+    return { row, year: row?.year ?? year };
+  },
+  page: (visit, { row, year }) => {
+    const w = inLang(memberWords, visit.lang);
+    const field = { optional: true, autocomplete: 'off' };
+    return {
+      title: row ? w.edit : w.add,
+      crumbs: [{ path: yearPath(year), label: w.title }],
+      questions: [
+        { ...field, kind: 'text', name: 'organisation', label: w.organisation, hint: w.organisationHint },
+        { ...field, kind: 'text', name: 'name', label: w.name },
+        { ...field, kind: 'email', name: 'email', label: w.email },
+        { kind: 'number', name: 'year', label: w.year, width: 'short' },
+        { ...field, kind: 'text', name: 'category', label: w.category, hint: w.categoryHint, maxlength: 100 },
+        { ...field, kind: 'amount', name: 'dues', label: w.dues },
+        { kind: 'tick', name: 'paid', label: w.isPaid, optional: true },
+      ],
+      values: { year: String(year) },
+      saved: row
+        ? {
+            organisation: row.organisation,
+            name: row.name,
+            email: row.email,
+            year: String(row.year),
+            category: row.category,
+            dues: row.duesCents === null ? null : decimalEuros(row.duesCents),
+            paid: row.paid ? 'yes' : '',
+          }
+        : undefined,
+      button: w.save,
+      after: row && (
+        <p>
+          <a href={visit.href(`${membersPath}/selection/suppression?annee=${year}&ligne=${row.id}`)}>
+            {w.delete}
+          </a>
+        </p>
+      ),
+    };
+  },
+  act: async ({ ctx }, { row }, { form, once }) => {
+    const read = new FormReader<keyof typeof refusals>(form);
+    const [organisation, name] = [read.optional('text', 'organisation'), read.optional('text', 'name')];
+    const email = read.optional('text', 'email')?.toLowerCase() ?? null;
+    const typed = organisation ?? '';
+    const isSiren = /^[\d\s]{9,}$/.test(typed);
+    const actor =
+      row?.actorId && row.organisation === organisation
+        ? { id: row.actorId, name: typed }
+        : (await actorFinder(ctx, [typed]))(typed, isSiren ? typed : '');
+    if (isSiren && !actor) read.object('organisation', 'SIREN_UNKNOWN');
+    const isErased = row !== null && (row.organisation ?? row.name) === null;
+    if ((organisation ?? name) === null && !isErased) read.object('organisation', 'MEMBER_UNNAMED');
+    if (email !== null && !isEmail(email)) read.object('email', 'ADDRESS_INVALID');
+    const values = read.result({
+      actorId: actor?.id ?? null,
+      organisation: actor?.name ?? organisation,
+      name,
+      email,
+      year: read.count('year', 1990, 2199),
+      category: read.optional('text', 'category'),
+      duesCents: read.optional('amountOrZero', 'dues'),
+      paid: read.has('paid'),
+    });
+    if (!values.ok) return values;
+    const done = await saveMembership(ctx, row?.id ?? null, values.value, once);
+    return done.ok ? ok(values.value.year) : done;
+  },
+  refusals,
+  next: (year) => `${yearPath(year)}&fait=enregistrement`,
+});
+
+/** /territoire/adherents/affichage */
+export const displayForm: ActScreens = actScreens({
+  load: async (visit) => {
+    const [year, shown] = [askedYear(visit), await publicYear(visit.ctx)];
+    const years = new Set([year, shown ?? year, ...(await membershipYears(visit.ctx))]);
+    return { shown, years: [...years].sort((a, b) => b - a) };
+  },
+  page: ({ lang }, { shown, years }) => {
+    const w = inLang(memberWords, lang);
+    const choices = years.map((year) => ({ value: String(year), label: `${w.title} ${year}` }));
+    return {
+      title: w.display,
+      lead: w.displayLead,
+      crumbs: [{ path: membersPath, label: w.title }],
+      questions: [
+        {
+          kind: 'radio',
+          name: 'year',
+          label: w.shown,
+          choices: [{ value: 'none', label: w.none }, ...choices],
+        },
+      ],
+      saved: { year: String(shown ?? 'none') },
+      button: w.save,
+    };
+  },
+  act: async ({ ctx }, { years }, { form, once }) => {
+    const read = new FormReader(form);
+    const year = read.result(read.choice('year', ['none', ...years.map(String)]));
+    return year.ok ? setPublicYear(ctx, Number(year.value) || null, once) : year;
+  },
+  refusals,
+  next: () => `${membersPath}?fait=enregistrement`,
+});
+
+async function plannerOf(
+  { ctx, lang }: Visit,
+  file: ImportFile,
+): Promise<(all: readonly Membership[]) => ReturnType<typeof planImport>> {
+  const texts = file.rows.flatMap(({ cells }) => ['organisation', 'name', 'siren'].map(cells));
+  const findActor = await actorFinder(ctx, [...new Set(texts)]);
+  return (all) => planImport(all, file, { findActor, lang, newId: () => newId(ctx.now()) });
+}
+
+export const membersImport: ShortImport<number> = {
+  target: membersTarget,
+  load: askedYear,
+  page: (visit, year) => {
+    const w = inLang(memberWords, visit.lang);
+    const recent = Array.from({ length: 17 }, (_, age) => thisYear(visit) + 1 - age);
+    const years = [...new Set([...recent.filter((one) => one === year), ...recent])].map(String);
+    const question = { kind: 'choice', hint: w.ifUnstated, prompt: false } as const;
+    return {
+      path: `${membersPath}/import`,
+      title: w.import,
+      back: { path: yearPath(year), label: w.title },
+      questions: [
+        {
+          ...question,
+          name: 'year',
+          label: w.year,
+          choices: years.map((one) => ({ value: one, label: one })),
+        },
+        { ...question, name: 'paid', label: w.dues, choices: choicesOf({ yes: w.paid, no: w.unpaid }) },
+      ],
+    };
+  },
+  preview: async (visit, _, file) => (await plannerOf(visit, file))(await readMemberships(visit.ctx)).preview,
+  apply: async (visit, _, file, once) => {
+    const plan = await plannerOf(visit, file);
+    const done = await changeMemberships(visit.ctx, (all) => plan(all).writes, once);
+    if (done.ok) return ok(`${yearPath(Number(file.answers['year']))}&modification=${done.value}`);
+    const sentence = memberRefusals.ALREADY_MEMBER[visit.lang];
+    return refuse(...done.refusals.map((one) => (one === 'ALREADY_MEMBER' ? { code: one, sentence } : one)));
+  },
+};

@@ -1,0 +1,132 @@
+import assert from 'node:assert/strict';
+import { shortImportWords } from '#kit/imports/messages.ts';
+import { mainOrganisation } from '#people/public.ts';
+import { columnValues, membershipFields, membershipYear } from '#register/public.ts';
+import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
+import { eraseAddress, previewList } from '../../../test/harness/community-steps.ts';
+import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { exported, mailedTo, openMail, rowNames, sendMail } from '../../../test/harness/list-steps.ts';
+import { mergeProfiles, separateProfile } from '../../../test/harness/merge-steps.ts';
+import { tablesWith } from '../../../test/harness/tables-with.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+import { eraseExpiredMembers } from './actions.ts';
+import { memberWords as w } from './messages.ts';
+import { readMemberships } from './queries.ts';
+
+const list = '/territoire/adherents';
+const helloAsso = `\ufeffRéférence commande;Statut de la commande;Nom adhérent;Prénom adhérent;Nom payeur;Prénom payeur;Email payeur;Raison sociale;Tarif;Montant tarif
+1;Validé;Fictif;Ana;Fictif;Ana;ana@exemple.invalid;ALGOLAB;Start-up;85,00
+2;Validé;Zqmark;Zoé;Zqmark;Zoé;zqmark@exemple.invalid;;Individuel;20,50
+3;Validé;Fictif;Léo;Zqmark;Zoé;zqmark@exemple.invalid;;Individuel;20,00
+4;Remboursé;Fictif;Max;Fictif;Max;max@exemple.invalid;;Individuel;20,00
+5;Validé;Fictif;Eva;Fictif;Eva;eva@exemple.invalid;;Individuel;vingt
+`;
+
+onPeople(
+  'a HelloAsso export is previewed, imported once, undone, renewed, and erased without changing totals',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\n'));
+    const preview = () => previewList(lead, `${list}/import`, helloAsso);
+    const first = await preview();
+    assert.match(first.text, /Non importées \(2\).*remboursée.*montant en euros.*À ajouter \(3\)/s);
+    assert.equal(await membershipYear(world.ctx, 2026), null);
+    const { action, fields } = first.form(shortImportWords.import.fr);
+    assert.match((await lead.post(action, { ...fields, c9: '' })).text, /À ajouter \(4\)/);
+    await lead.submit(await lead.submit(first, shortImportWords.import.fr), w.undo.fr);
+    assert.deepEqual(await readMemberships(world.ctx), []);
+    const imported = await lead.submit(await preview(), shortImportWords.import.fr);
+    assert.deepEqual(
+      (await exported(lead, imported)).map((row) => [row[w.member.fr], row[w.email.fr]]),
+      [
+        ['Algolab', 'ana@exemple.invalid'],
+        ['Léo Fictif', ''],
+        ['Zoé Zqmark', 'zqmark@exemple.invalid'],
+      ],
+    );
+    assert.match((await preview()).text, /Déjà enregistrées \(3\).*aucun changement/s);
+    const [algolab, , zoe] = await readMemberships(world.ctx);
+    const renewal = `${list}/selection/renouvellement?ligne=${algolab?.id}&ligne=${zoe?.id}`;
+    for (const _ of [1, 2]) await lead.submit(await lead.get(renewal), w.renew.fr);
+    assert.deepEqual(rowNames(await lead.get(`${list}?annee=2027&vue=non-renouvelees`)), ['Léo Fictif']);
+    await lead.submit(
+      await lead.get(`${list}/selection/paiement?annee=2027&selection=tout&q=zoe`),
+      w.markPaid.fr,
+    );
+    const deleted = await lead.submit(
+      await lead.get(`${list}/selection/suppression?annee=2027&selection=tout`),
+      w.delete.fr,
+    );
+    assert.equal(await membershipYear(world.ctx, 2027), null);
+    await lead.submit(deleted, w.undo.fr);
+    const totals = {
+      count: 2,
+      byCategory: [
+        { category: 'Start-up', count: 1 },
+        { category: 'Individuel', count: 1 },
+      ],
+      duesPaidCents: 2050n,
+      paidWithoutAmount: 0,
+      unpaid: 1,
+      joined: 0,
+      notRenewed: 1,
+    };
+    assert.deepEqual(await membershipYear(world.ctx, 2027), totals);
+    await sendMail(lead, await openMail(lead, await lead.get(list), 'tout'));
+    assert.deepEqual(await mailedTo(world), ['ana@exemple.invalid', 'zqmark@exemple.invalid']);
+    await eraseAddress(world, 'zqmark@exemple.invalid');
+    assert.deepEqual(await tablesWith(world, 'zqmark', 'Zqmark'), []);
+    assert.equal(JSON.parse((await lead.get('/journal/verification?format=json')).body).intact, true);
+    world.at('2031-01-02T09:00:00Z');
+    await eraseExpiredMembers(world.ctx);
+    assert.deepEqual(await tablesWith(world, 'Léo Fictif', 'Ana Fictif'), []);
+    assert.deepEqual(await membershipYear(world.ctx, 2027), totals);
+  },
+);
+
+onPeople(
+  'membership is a filter, a criterion and a badge that the team chooses to show, and follows merges',
+  async (world) => {
+    const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+    await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\nBioxa,PME\nCryo,PME\n'));
+    const ctx = {
+      db: world.ctx.db,
+      territory: (await mainOrganisation(world.ctx, 'territory')) ?? undefined,
+    };
+    const tested = async (year: number) =>
+      (await columnValues(ctx, ['member'], year))
+        .sort((a, b) => a.rank - b.rank)
+        .map((one) => one.values['member']);
+    await saveForm(lead, `${list}/nouvelle`, { organisation: 'bioxa', year: '2025', dues: '4 321' });
+    await saveForm(lead, '/territoire/acteurs/selection/adhesion?selection=tout&q=algolab', { dues: '4321' });
+    assert.equal((await saveForm(lead, `${list}/nouvelle`, { organisation: 'Algolab' })).status, 422);
+    await saveForm(lead, `${list}/${(await readMemberships(ctx))[0]?.id}`, { paid: 'yes' });
+    assert.equal((await membershipYear(ctx, 2026))?.duesPaidCents, 432_100n);
+    const filtered = async (value: string) =>
+      (await exported(lead, await lead.get(`/territoire/acteurs?membership=${value}`))).map(
+        (row) => row['Nom'],
+      );
+    assert.deepEqual([await filtered('yes'), await filtered('lapsed')], [['Algolab'], ['Bioxa']]);
+    assert.deepEqual(
+      [await tested(2026), await tested(2024)],
+      [
+        ['yes', 'no', 'no'],
+        [null, null, null],
+      ],
+    );
+    assert.equal((await membershipFields(ctx))[0]?.public, false);
+    assert.doesNotMatch((await visitor.get('/acteurs')).text, /Adhérent 2026/);
+    assert.equal((await listedNames(visitor, '/acteurs.json?member=2026')).length, 3);
+    await saveForm(lead, `${list}/affichage`, { year: '2026' });
+    assert.deepEqual(await listedNames(visitor, '/acteurs.json?member=2026'), ['Algolab']);
+    assert.match((await visitor.get('/acteurs')).root.querySelector('.card')?.text ?? '', /Adhérent 2026/);
+    await mergeProfiles(lead, ['algolab', 'bioxa'], 'Bioxa');
+    const profile = await visitor.get('/acteurs/bioxa');
+    assert.match(profile.text, /Adhérent 2026/);
+    assert.doesNotMatch(profile.text, /4 ?321/);
+    assert.deepEqual(await listedNames(visitor, '/acteurs.json?member=2026'), ['Bioxa']);
+    assert.equal((await membershipYear(ctx, 2026))?.notRenewed, 0);
+    await separateProfile(lead, 'algolab');
+    assert.deepEqual(await filtered('yes'), ['Algolab']);
+  },
+);

@@ -1,0 +1,128 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const memberWords = {
+  title: { fr: 'Adhérents', en: 'Members' },
+  count: {
+    fr: (count: number) => counted(count, 'fr', 'adhésion'),
+    en: (count: number) => counted(count, 'en', 'membership'),
+  },
+  badge: { fr: (year: number) => `Adhérent ${year}`, en: (year: number) => `${year} member` },
+  member: { fr: 'Adhérent', en: 'Member' },
+  erased: { fr: 'Nom effacé', en: 'Name erased' },
+  organisation: { fr: 'Organisation', en: 'Organisation' },
+  organisationHint: {
+    fr: 'Son nom dans l’annuaire, ou son SIREN. Laissez vide pour une adhésion individuelle.',
+    en: 'Its name in the directory, or its SIREN. Leave blank for an individual member.',
+  },
+  name: { fr: 'Nom de la personne', en: 'Person’s name' },
+  email: { fr: 'Adresse électronique', en: 'E-mail address' },
+  year: { fr: 'Année', en: 'Year' },
+  category: { fr: 'Catégorie', en: 'Category' },
+  categoryHint: { fr: 'Par exemple : start-up, partenaire.', en: 'For example: start-up, partner.' },
+  dues: { fr: 'Cotisation', en: 'Dues' },
+  payment: { fr: 'Paiement', en: 'Payment' },
+  isPaid: { fr: 'La cotisation est payée', en: 'The dues are paid' },
+  paid: { fr: 'Payée', en: 'Paid' },
+  unpaid: { fr: 'Non payée', en: 'Not paid' },
+  profile: { fr: 'Fiche', en: 'Profile' },
+  openProfile: { fr: 'Voir la fiche', en: 'View profile' },
+  unlisted: { fr: 'Absente de l’annuaire', en: 'Not in the directory' },
+  add: { fr: 'Ajouter une adhésion', en: 'Add a membership' },
+  edit: { fr: 'Modifier l’adhésion', en: 'Edit the membership' },
+  import: { fr: 'Importer des adhésions', en: 'Import memberships' },
+  ifUnstated: { fr: 'Si le fichier ne le précise pas.', en: 'Used if the file does not say.' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  markPaid: { fr: 'Marquer comme payées', en: 'Mark as paid' },
+  renew: { fr: 'Renouveler', en: 'Renew' },
+  delete: { fr: 'Supprimer', en: 'Delete' },
+  leads: {
+    fr: {
+      markPaid: 'Les cotisations de ces adhésions seront marquées comme payées.',
+      renew:
+        'Chaque adhérent est ajouté à l’année suivante, avec la même catégorie et la même cotisation, non payée.',
+      delete: 'Ces adhésions seront supprimées. Les fiches restent dans l’annuaire.',
+    },
+    en: {
+      markPaid: 'The dues of these memberships will be marked as paid.',
+      renew: 'Each member is added to the following year, with the same category and dues, not yet paid.',
+      delete: 'These memberships will be deleted. Profiles stay in the directory.',
+    },
+  },
+  memberships: { fr: 'Gérer les adhésions', en: 'Manage memberships' },
+  action: { fr: 'Action', en: 'Action' },
+  addOrRenew: { fr: 'Ajouter ou renouveler', en: 'Add or renew' },
+  lastTerms: {
+    fr: 'Si vide, celle de la dernière adhésion.',
+    en: 'If blank, that of the latest membership.',
+  },
+  organisations: { fr: 'Tableau', en: 'Table' },
+  notRenewed: {
+    fr: (year: number) => `Non renouvelées en ${year}`,
+    en: (year: number) => `Not renewed in ${year}`,
+  },
+  members: {
+    fr: (count: number) => counted(count, 'fr', 'adhérent'),
+    en: (count: number) => counted(count, 'en', 'member'),
+  },
+  joined: {
+    fr: (count: number) => counted(count, 'fr', 'nouveau', 'nouveaux'),
+    en: (count: number) => `${count} new`,
+  },
+  duesPaid: {
+    fr: (amount: string) => `cotisations payées : ${amount}`,
+    en: (amount: string) => `dues paid: ${amount}`,
+  },
+  withoutAmount: {
+    fr: (count: number) => counted(count, 'fr', 'paiement sans montant', 'paiements sans montant'),
+    en: (count: number) => `${counted(count, 'en', 'payment')} without an amount`,
+  },
+  empty: { fr: 'Aucune adhésion pour cette année', en: 'No memberships for this year' },
+  emptyHint: {
+    fr: 'Ajoutez une adhésion, importez un tableur ou un export HelloAsso, ou renouvelez celles de l’année précédente.',
+    en: 'Add a membership, import a spreadsheet or a HelloAsso export, or renew last year’s.',
+  },
+  allRenewed: { fr: 'Aucune adhésion à renouveler', en: 'No memberships to renew' },
+  allRenewedHint: {
+    fr: 'Les adhérents de l’année précédente qui n’ont pas renouvelé apparaissent ici.',
+    en: 'Members of the previous year who have not renewed appear here.',
+  },
+  saved: {
+    fr: (count: number) => `${counted(count, 'fr', 'adhésion enregistrée', 'adhésions enregistrées')}.`,
+    en: (count: number) => `${counted(count, 'en', 'membership')} saved.`,
+  },
+  deleted: {
+    fr: (count: number) => `${counted(count, 'fr', 'adhésion supprimée', 'adhésions supprimées')}.`,
+    en: (count: number) => `${counted(count, 'en', 'membership')} deleted.`,
+  },
+  noChange: { fr: 'Aucune adhésion n’a été modifiée.', en: 'No membership was changed.' },
+  done: { fr: 'Modification enregistrée.', en: 'Change saved.' },
+  undo: { fr: 'Annuler', en: 'Undo' },
+  undone: { fr: 'Modification annulée.', en: 'Change undone.' },
+  display: { fr: 'Affichage public', en: 'Public display' },
+  displayLead: {
+    fr: 'Les organisations adhérentes peuvent avoir un badge et un filtre dans l’annuaire public. Les personnes, les catégories et les cotisations restent privées.',
+    en: 'Member organisations can have a badge and a filter in the public directory. People, categories and dues stay private.',
+  },
+  shown: { fr: 'Adhérents affichés', en: 'Members shown' },
+  none: { fr: 'Aucun', en: 'None' },
+  filter: { fr: (year: number) => `Adhésion ${year}`, en: (year: number) => `${year} membership` },
+  filterChoices: {
+    fr: { yes: 'Adhérent', unpaid: 'Cotisation non payée', lapsed: 'Non renouvelée', no: 'Non adhérent' },
+    en: { yes: 'Member', unpaid: 'Dues not paid', lapsed: 'Not renewed', no: 'Not a member' },
+  },
+} as const;
+
+export const memberRefusals = {
+  ALREADY_MEMBER: {
+    fr: 'Cet adhérent a déjà une adhésion pour cette année.',
+    en: 'This member already has a membership for that year.',
+  },
+  MEMBER_UNNAMED: {
+    fr: 'Saisissez une organisation ou le nom d’une personne.',
+    en: 'Enter an organisation or a person’s name.',
+  },
+  SIREN_UNKNOWN: {
+    fr: 'Ce SIREN ne correspond à aucune fiche, ou à plusieurs. Saisissez le nom de l’organisation.',
+    en: 'This SIREN matches no profile, or several. Enter the organisation’s name.',
+  },
+} as const;

@@ -1,0 +1,122 @@
+import { sql } from 'kysely';
+import { isId } from '#kit/base/ids.ts';
+import { identifierDigits } from '#kit/base/siren.ts';
+import { plainText } from '../core/plain-text.rules.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
+import { ownField } from '../fields/describe.rules.ts';
+import type { Field, StoredActor } from '../fields/field.rules.ts';
+import type { FindActor } from './import.rules.ts';
+import { type Membership, type MembershipYear, yearTotals } from './rules.ts';
+
+/** Every year's memberships, by name, of the whole territory or of some organisations. */
+export async function readMemberships(ctx: Reader, actorIds?: readonly string[]): Promise<Membership[]> {
+  const { rows } = await sql<Membership>`
+    select m.id, m.holder, m.year, a.id as "actorId", case a.state when 'listed' then a.slug end as slug,
+      coalesce(a.name, m.organisation) as organisation, m.name, m.email, m.category, m.dues_cents as "duesCents", m.paid
+    from register.membership as m
+    left join register.actor as origin on origin.id = m.actor_id
+    left join register.actor as a on a.id = coalesce(origin.survivor_id, origin.id)
+    where ${owned(ctx, 'm')} and m.deleted_at is null and ${actorIds ? sql`a.id = any(${actorIds}::uuid[])` : sql`true`}
+    order by register.plain(coalesce(a.name, m.organisation, m.name)), m.year, m.id`.execute(ctx.db);
+  return rows;
+}
+
+/** The totals of a year; null if it has no membership, since the team may not have recorded them. */
+export async function membershipYear(ctx: Reader, year: number): Promise<MembershipYear | null> {
+  const totals = yearTotals(await readMemberships(ctx), year);
+  return totals.count === 0 ? null : totals;
+}
+
+export async function membershipYears(ctx: Reader): Promise<number[]> {
+  const { rows } = await sql<{ year: number }>`
+    select distinct year from register.membership where ${owned(ctx)} and deleted_at is null order by year desc`.execute(
+    ctx.db,
+  );
+  return rows.map((row) => row.year);
+}
+
+/** The year whose members the public sees; null for none. */
+export async function publicYear(ctx: Reader): Promise<number | null> {
+  const { rows } = await sql<{
+    year: number;
+  }>`select year from register.membership_display where ${owned(ctx)}`.execute(ctx.db);
+  return rows[0]?.year ?? null;
+}
+
+/** The year on the badge of each of these organisations that has one, by slug. */
+export async function memberBadges({ db }: Reader, slugs: readonly string[]): Promise<Map<string, number>> {
+  const { rows } = await sql<{
+    slug: string;
+    year: number;
+  }>`select a.slug, m.year from register.public_member as m
+    join register.actor as a on a.id = m.actor_id where a.slug = any(${slugs}::text[])`.execute(db);
+  return new Map(rows.map((row) => [row.slug, row.year]));
+}
+
+/** The field that selection rules may test, once the territory has members. */
+export async function membershipFields(ctx: Reader): Promise<Field[]> {
+  if ((await membershipYears(ctx)).length === 0) return [];
+  const label = { fr: 'Adhésion de l’année', en: 'Member for the year' };
+  return [
+    ownField({
+      key: 'member',
+      label,
+      type: 'boolean',
+      choices: [],
+      public: (await publicYear(ctx)) !== null,
+    }),
+  ];
+}
+
+/** Adds `member`, which is unknown in a year without memberships, and `membership`, which the table filters on. */
+export async function withMemberships(
+  ctx: Reader,
+  actors: readonly StoredActor[],
+  year: number,
+): Promise<StoredActor[]> {
+  const isRecorded = (await membershipYears(ctx)).includes(year);
+  const held = Map.groupBy(
+    await readMemberships(
+      ctx,
+      actors.map((one) => one.id),
+    ),
+    (row) => row.actorId,
+  );
+  return actors.map((actor) => {
+    const rows = held.get(actor.id) ?? [];
+    const current = rows.filter((row) => row.year === year);
+    const membership =
+      current.length > 0
+        ? ['yes', ...(current.some((row) => row.paid) ? [] : ['unpaid'])]
+        : ['no', ...(rows.some((row) => row.year === year - 1) ? ['lapsed'] : [])];
+    return {
+      ...actor,
+      values: { ...actor.values, membership, member: isRecorded ? (membership[0] ?? null) : null },
+    };
+  });
+}
+
+/** Looks these names and SIRENs up in the directory at once. A name that several organisations share finds none. */
+export async function actorFinder(ctx: Reader, texts: readonly string[]): Promise<FindActor> {
+  const sirenOf = (text: string): string => identifierDigits(text).slice(0, 9);
+  const { rows } = await sql<{ id: string; name: string; key: string; siren: string | null }>`
+    select id, name, sort_name as key, siren from register.actor where state = 'listed' and ${owned(ctx)}
+      and (sort_name = any(${texts.map(plainText)}::text[]) or siren = any(${texts.map(sirenOf)}::text[]))`.execute(
+    ctx.db,
+  );
+  const [byName, bySiren] = [Map.groupBy(rows, (row) => row.key), Map.groupBy(rows, (row) => row.siren)];
+  return (name, siren = '') =>
+    [bySiren.get(sirenOf(siren)), byName.get(plainText(name))].find((some) => some?.length === 1)?.[0] ??
+    null;
+}
+
+/** What an import or a bulk action changed, and nothing has changed since. */
+export async function countChanged(
+  ctx: Reader,
+  changeId: string,
+): Promise<{ saved: number; deleted: number }> {
+  const { rows } = await sql<{ saved: number; deleted: number }>`
+    select (count(*) - count(deleted_at))::int as saved, count(deleted_at)::int as deleted from register.membership
+    where ${owned(ctx)} and change_id = ${isId(changeId) ? changeId : null}`.execute(ctx.db);
+  return rows[0] ?? { saved: 0, deleted: 0 };
+}

@@ -1,0 +1,141 @@
+import type { Cents } from '#kit/base/money.ts';
+import { nameKey, type Person } from '#kit/imports/person-columns.ts';
+import { plainText } from '../core/plain-text.rules.ts';
+
+export const membersPath = '/territoire/adherents';
+
+/** An organisation, with a person to write to, or a person alone. `actorId` is the profile that stands for it after merges. */
+export interface Member extends Person {
+  readonly actorId: string | null;
+}
+
+export interface Terms {
+  readonly category: string | null;
+  readonly duesCents: Cents | null;
+  readonly paid: boolean;
+}
+
+export interface MembershipValues extends Member, Terms {
+  readonly year: number;
+}
+
+export interface Membership extends MembershipValues {
+  readonly id: string;
+  /** The same for one member in every year. It outlives an erasure. */
+  readonly holder: string;
+  /** Null unless the organisation is listed in the directory. */
+  readonly slug: string | null;
+}
+
+export function isYear(text: string): boolean {
+  return /^(199|2[01]\d)\d$/.test(text);
+}
+
+function keysOf({ actorId, organisation, name }: Member): string[] {
+  if (organisation === null) return name === null ? [] : [`person ${nameKey(name)}`];
+  return [...(actorId === null ? [] : [actorId]), `organisation ${plainText(organisation)}`];
+}
+
+/** Finds a member's rows in every year. Namesakes are told apart by their profile or, for people, their address. */
+export class MemberIndex {
+  readonly #rows = new Map<string, Membership[]>();
+
+  constructor(rows: readonly Membership[]) {
+    for (const row of rows) this.add(row);
+  }
+
+  add(row: Membership): void {
+    for (const key of [...keysOf(row), row.holder])
+      this.#rows.set(key, [...(this.#rows.get(key) ?? []), row]);
+  }
+
+  /** Latest year first. */
+  find(member: Member & { readonly holder?: string }): Membership[] {
+    const field = member.organisation === null ? 'email' : 'actorId';
+    const named = keysOf(member)
+      .flatMap((key) => this.#rows.get(key) ?? [])
+      .filter((row) => row[field] === null || member[field] === null || row[field] === member[field]);
+    const holders = new Set([member.holder ?? '', ...named.map((row) => row.holder)]);
+    return [...holders].flatMap((holder) => this.#rows.get(holder) ?? []).sort((a, b) => b.year - a.year);
+  }
+}
+
+/** One row for each member of the year, with what became of them. Merged profiles are one member. */
+export function membersOfYear(
+  all: readonly Membership[],
+  year: number,
+): { members: Membership[]; joined: Membership[]; notRenewed: Membership[] } {
+  const actors = new Map(
+    all.flatMap((row) => (row.actorId === null ? [] : [[row.holder, row.actorId] as const])),
+  );
+  const of = (keeps: (year: number) => boolean): Map<string, Membership> =>
+    new Map(
+      all
+        .filter((row) => keeps(row.year))
+        .map((row) => [row.actorId ?? actors.get(row.holder) ?? row.holder, row]),
+    );
+  const without = (some: Map<string, Membership>, others: Map<string, Membership>): Membership[] =>
+    [...some].flatMap(([key, row]) => (others.has(key) ? [] : [row]));
+  const members = of((one) => one === year);
+  return {
+    members: [...members.values()],
+    joined: without(
+      members,
+      of((one) => one < year),
+    ),
+    notRenewed: without(
+      of((one) => one === year - 1),
+      members,
+    ),
+  };
+}
+
+export interface MembershipYear {
+  readonly count: number;
+  /** Largest first. A null category was not provided. */
+  readonly byCategory: readonly { readonly category: string | null; readonly count: number }[];
+  /** Of the paid memberships that have an amount; null if some are paid and none has one. */
+  readonly duesPaidCents: Cents | null;
+  /** Paid memberships that `duesPaidCents` leaves out. */
+  readonly paidWithoutAmount: number;
+  readonly unpaid: number;
+  /** Members who were in no earlier year. Null if no earlier year is recorded. */
+  readonly joined: number | null;
+  /** Last year's members who are not members this year. Null if last year is not recorded. */
+  readonly notRenewed: number | null;
+}
+
+export function yearTotals(all: readonly Membership[], year: number): MembershipYear {
+  const { members, joined, notRenewed } = membersOfYear(all, year);
+  const rows = all.filter((row) => row.year === year);
+  const paid = rows.filter((row) => row.paid);
+  const amounts = paid.flatMap((row) => row.duesCents ?? []);
+  return {
+    count: members.length,
+    byCategory: [...Map.groupBy(members, (row) => row.category)]
+      .map(([category, own]) => ({ category, count: own.length }))
+      .sort((a, b) => b.count - a.count),
+    duesPaidCents:
+      paid.length > 0 && amounts.length === 0 ? null : amounts.reduce((sum, one) => sum + one, 0n),
+    paidWithoutAmount: paid.length - amounts.length,
+    unpaid: rows.length - paid.length,
+    joined: all.some((row) => row.year < year) ? joined.length : null,
+    notRenewed: all.some((row) => row.year === year - 1) ? notRenewed.length : null,
+  };
+}
+
+/** The rows that make these members for their year, without those who are members already. */
+export function additions(
+  all: readonly Membership[],
+  wanted: readonly (MembershipValues & { readonly holder?: string })[],
+  newId: () => string,
+): Membership[] {
+  const index = new MemberIndex(all);
+  return wanted.flatMap((values) => {
+    const known = index.find(values);
+    if (known.some((row) => row.year === values.year)) return [];
+    const row = { ...values, id: newId(), holder: values.holder ?? known[0]?.holder ?? newId(), slug: null };
+    index.add(row);
+    return [row];
+  });
+}

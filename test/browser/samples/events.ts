@@ -1,0 +1,14 @@
+const eventPages = `modifier publication annulation suppression import presences inscrits inscrits.xlsx inscrits.csv
+  inscrits/nouvelle inscrits/:registration inscrits/selection/presence inscrits/selection/retrait inscrits/selection/courriel`;
+
+/** The example has no event and no member: the stories of `src/events` and `src/register/memberships` open these pages. */
+export const eventSamples: Readonly<Record<string, null>> = {
+  '/agenda.ics': null,
+  '/agenda/:id': null,
+  '/agenda/:id/evenement.ics': null,
+  '/agenda/inscription/:token': null,
+  '/territoire/adherents/:id': null,
+  '/territoire/evenements.xlsx': null,
+  '/territoire/evenements.csv': null,
+  ...Object.fromEntries(eventPages.split(/\s+/).map((page) => [`/territoire/evenements/:id/${page}`, null])),
+};
