@@ -51,8 +51,8 @@ onPeople(
     says(await press(manager, w.void.fr, { Motif: 'Erreur' }), 422, bankRefusals.MAY_BE_PAID.fr);
     says(await fills(manager, await follow(w.reject.fr), { reason: 'Pièce absente' }), 200, 'Pièce absente');
     assert.deepEqual(await paid(), [0n, 0n]);
-    says(await fills(manager, all('mandat'), { number: '42', day, paidOn: day }), 200);
-    says(await fills(manager, await follow(w.editMandate.fr), { number: '43' }), 200, 'n° 42', 'n° 43');
+    says(await fills(manager, all('mandat'), { number: '42', day, paidOn: day }), 200, 'n° 41', 'n° 42');
+    says(await fills(manager, await follow(w.editMandate.fr), { number: '43' }), 200, 'n° 43');
     assert.deepEqual(await paid(), [900_050n, 900_050n]);
     const rejection = await follow(w.reject.fr);
     says(
