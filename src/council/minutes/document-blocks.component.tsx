@@ -1,5 +1,5 @@
 import { markdownHtml } from '#kit/formats/markdown.ts';
-import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
+import { asFacts, type PdfBlock } from '#kit/pdf/pdf-document.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 
@@ -38,6 +38,9 @@ function Block({ block, top }: { block: PdfBlock; top: number }) {
           ))}
         </dl>
       );
+    case 'figures':
+    case 'chart':
+      return <Block block={{ kind: 'facts', rows: asFacts(block) }} top={top} />;
     case 'table':
       return <BlockTable table={block} />;
     case 'quote':

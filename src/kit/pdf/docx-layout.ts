@@ -1,10 +1,12 @@
 import {
+  Bookmark,
   Document,
   ExternalHyperlink,
   Footer,
   Header,
   ImageRun,
   type INumberingOptions,
+  InternalHyperlink,
   type IParagraphOptions,
   type IRunOptions,
   type IStylesOptions,
@@ -12,6 +14,8 @@ import {
   Packer,
   PageNumber,
   Paragraph,
+  SimpleField,
+  Tab,
   Table,
   TableBorders,
   TableCell,
@@ -19,7 +23,15 @@ import {
   TextRun,
 } from 'docx';
 import { type MarkdownNode, type MarkdownRun, markdownTree } from '../formats/markdown-tree.ts';
-import { type Letterhead, logoSize, type PdfBlock, type PdfDocument, type PdfFact } from './pdf-document.ts';
+import {
+  barLengths,
+  columnWeight,
+  type Letterhead,
+  logoSize,
+  type PdfBlock,
+  type PdfDocument,
+  type PdfFact,
+} from './pdf-document.ts';
 import { settable } from './pdf-text.ts';
 
 type Part = Paragraph | Table;
@@ -31,31 +43,38 @@ const margin = 1360;
 const textWidth = 11_906 - 2 * margin;
 const headings = ['Heading1', 'Heading2', 'Heading3'] as const;
 const small = { size: 17, color: '41545D' } as const;
+const deep = '1C4450';
+const stratum = '55838F';
+const stamp = { bold: true, allCaps: true, color: 'A8330F' } as const;
 const tight = { spacing: { after: 0 } } as const;
 
 export async function packDocx(document: PdfDocument, letterhead: Letterhead | null): Promise<Uint8Array> {
   const numberings: Numberings = [];
-  const alignment = document.centered ? 'center' : 'left';
   const children = [
-    paragraph(document.title, { heading: 'Title', alignment }),
-    ...(document.subtitle
-      ? [paragraph(document.subtitle, { alignment, spacing: { after: 280 } }, { size: 24 })]
-      : []),
-    ...facts(document.meta),
-    ...document.blocks.flatMap((block) => partsOf(block, numberings)),
+    ...(document.cover ? coverParts(document) : titleParts(document)),
+    ...contentsParts(document),
+    ...document.blocks.flatMap((block, rank) =>
+      document.contents !== undefined && isChapter(block)
+        ? chapterHeading(block.text, rank)
+        : partsOf(block, numberings),
+    ),
+  ];
+  const running = [
+    ...runs(letterhead?.name ?? '', small),
+    ...(document.status ? runs(` – ${document.status}`, { ...small, ...stamp }) : []),
   ];
   const footer = (): Footer => footerOf([document.footer, letterhead?.footer ?? '']);
   const file = new Document({
     title: clean(document.title),
     creator: clean(letterhead?.name ?? ''),
-    styles: stylesIn(document.lang === 'fr' ? 'fr-FR' : 'en-GB'),
+    styles: stylesIn(document.lang === 'fr' ? 'fr-FR' : 'en-GB', document.cover ? deep : '12232B'),
     numbering: { config: numberings },
     sections: [
       {
         properties: { titlePage: true, page: { margin: { left: margin, right: margin } } },
         headers: {
           first: new Header({ children: letterhead ? letterheadParts(letterhead) : [] }),
-          default: new Header({ children: [paragraph(letterhead?.name ?? '', {}, small)] }),
+          default: new Header({ children: [new Paragraph({ children: running })] }),
         },
         footers: { first: footer(), default: footer() },
         children,
@@ -65,9 +84,67 @@ export async function packDocx(document: PdfDocument, letterhead: Letterhead | n
   return Packer.toBuffer(file);
 }
 
-function stylesIn(language: string): IStylesOptions {
+function titleParts({ title, subtitle, centered, meta }: PdfDocument): Part[] {
+  const alignment = centered ? 'center' : 'left';
+  return [
+    paragraph(title, { heading: 'Title', alignment }),
+    ...(subtitle ? [paragraph(subtitle, { alignment, spacing: { after: 280 } }, { size: 24 })] : []),
+    ...facts(meta),
+  ];
+}
+
+function coverParts({ title, subtitle = '', status = '', meta, contents }: PdfDocument): Part[] {
+  const band = new TableCell({
+    shading: { fill: deep },
+    margins: { top: 800, bottom: 800, left: 500, right: 500 },
+    children: [
+      paragraph(title, { heading: 'Title' }, { size: title.length > 90 ? 44 : 60, color: 'FFFFFF' }),
+      paragraph(subtitle, {}, { size: 30, color: 'FFFFFF' }),
+    ],
+  });
+  return [
+    paragraph('', { spacing: { after: 2200 } }),
+    fixedTable([[band]], [textWidth]),
+    paragraph(status, { spacing: { before: 500, after: 300 } }, stamp),
+    ...facts(meta),
+    ...(contents === undefined ? [paragraph('', { pageBreakBefore: true })] : []),
+  ];
+}
+
+function isChapter(block: PdfBlock): block is Extract<PdfBlock, { kind: 'heading' }> {
+  return block.kind === 'heading' && block.level === 1;
+}
+
+function chapterHeading(text: string, rank: number): Paragraph {
+  return new Paragraph({
+    heading: 'Heading1',
+    spacing: { before: 480, after: 160 },
+    border: { bottom: { style: 'single', size: 8, color: stratum, space: 4 } },
+    children: [new Bookmark({ id: `chapter${rank}`, children: runs(text) })],
+  });
+}
+
+/** Each line links to its heading. The word processor fills in the page numbers. */
+function contentsParts({ contents, cover = false, blocks }: PdfDocument): Paragraph[] {
+  if (contents === undefined) return [];
+  const line = (text: string, rank: number): Paragraph =>
+    new Paragraph({
+      tabStops: [{ type: 'right', position: textWidth, leader: 'dot' }],
+      children: [
+        new InternalHyperlink({ anchor: `chapter${rank}`, children: runs(text) }),
+        new TextRun({ children: [new Tab()] }),
+        new SimpleField(`PAGEREF chapter${rank} \\h`),
+      ],
+    });
+  return [
+    paragraph(contents, { pageBreakBefore: cover }, { size: 27, bold: true, color: deep }),
+    ...blocks.flatMap((block, rank) => (isChapter(block) ? line(block.text, rank) : [])),
+  ];
+}
+
+function stylesIn(language: string, color: string): IStylesOptions {
   const heading = (size: number): { run: IRunOptions; paragraph: IParagraphOptions } => ({
-    run: { size, bold: true, color: '12232B' },
+    run: { size, bold: true, color },
     paragraph: { keepNext: true, spacing: { before: 240, after: 120 } },
   });
   return {
@@ -140,19 +217,77 @@ function layoutTable(
   widths: readonly number[],
   verticalAlign: ITableCellOptions['verticalAlign'] = 'top',
 ): Table {
+  return fixedTable(
+    rows.map((cells) => cells.map((children) => new TableCell({ children, verticalAlign }))),
+    widths,
+  );
+}
+
+function fixedTable(rows: readonly TableCell[][], widths: readonly number[]): Table {
   return new Table({
     borders: TableBorders.NONE,
     columnWidths: widths,
     width: { size: textWidth, type: 'dxa' },
     layout: 'fixed',
-    rows: rows.map(
-      (cells) =>
-        new TableRow({
-          cantSplit: true,
-          children: cells.map((children) => new TableCell({ children, verticalAlign })),
-        }),
-    ),
+    rows: rows.map((children) => new TableRow({ cantSplit: true, children })),
   });
+}
+
+const gap = { style: 'single', size: 36, color: 'FFFFFF' } as const;
+
+function figureCards({ items }: Extract<PdfBlock, { kind: 'figures' }>): Part[] {
+  if (items.length === 0) return [];
+  const columns = items.length === 4 ? 2 : Math.min(3, items.length);
+  const cards = items.map(
+    ({ value, label, note }) =>
+      new TableCell({
+        shading: { fill: 'E7EEEE' },
+        borders: { top: gap, bottom: gap, left: gap, right: gap },
+        margins: { top: 140, bottom: 140, left: 180, right: 180 },
+        children: [
+          paragraph(value, tight, { size: value.length > 16 ? 25 : 34, bold: true, color: deep }),
+          paragraph(label, tight, { size: 20 }),
+          paragraph(note, tight, small),
+        ],
+      }),
+  );
+  const rows = Array.from({ length: Math.ceil(cards.length / columns) }, (_, row) =>
+    cards.slice(row * columns, (row + 1) * columns),
+  );
+  return [fixedTable(rows, Array(columns).fill(Math.floor(textWidth / columns))), paragraph('', tight)];
+}
+
+const barSteps = 50;
+const barStepWidth = 78;
+
+/** A table in which each bar is a shaded cell, so that the labels and values stay editable text. */
+function barChart({ caption, bars }: Extract<PdfBlock, { kind: 'chart' }>): Part[] {
+  if (bars.length === 0) return [];
+  const cell = (text: string, options: Partial<ITableCellOptions>, isLabel = false): TableCell =>
+    new TableCell({
+      verticalAlign: 'center',
+      borders: { top: gap, bottom: gap },
+      margins: text === '' ? { left: 0, right: 0 } : { left: 100, right: 100 },
+      ...options,
+      children: [
+        paragraph(
+          text,
+          { ...tight, keepNext: bars.length <= 12, alignment: isLabel ? 'right' : 'left' },
+          { size: 19, bold: !isLabel },
+        ),
+      ],
+    });
+  const lengths = barLengths(bars);
+  const rows = bars.map(({ label, text }, rank) => {
+    const steps = Math.ceil((lengths[rank] ?? 0) * barSteps);
+    return [
+      cell(label, {}, true),
+      ...(steps === 0 ? [] : [cell('', { columnSpan: steps, shading: { fill: stratum } })]),
+      cell(text, { columnSpan: barSteps - steps + 1 }),
+    ];
+  });
+  const widths = [2950, ...Array(barSteps).fill(barStepWidth), textWidth - 2950 - barSteps * barStepWidth];
+  return [paragraph(caption, { keepNext: true }, { italics: true }), fixedTable(rows, widths), paragraph('')];
 }
 
 function facts(rows: readonly PdfFact[]): Paragraph[] {
@@ -172,7 +307,13 @@ function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
     case 'heading':
       return [paragraph(block.text, { heading: headings[block.level - 1] ?? 'Heading3' })];
     case 'paragraph':
-      return block.text.split(/\n{2,}/).map((text) => paragraph(text));
+      return block.text
+        .split(/\n{2,}/)
+        .map((text) => paragraph(text, {}, block.muted && { ...small, size: 19 }));
+    case 'figures':
+      return figureCards(block);
+    case 'chart':
+      return barChart(block);
     case 'note':
       return [
         paragraph(
@@ -182,7 +323,9 @@ function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
         ),
       ];
     case 'markdown':
-      return markdownTree(block.text).flatMap((node) => markdownParts(node, numberings, -1));
+      return markdownTree(block.text).flatMap((node) =>
+        markdownParts(block.under && node.kind === 'heading' ? { ...node, level: 2 } : node, numberings, -1),
+      );
     case 'list':
       return block.items.map((item) => paragraph(item, { bullet: { level: 0 } }));
     case 'facts':
@@ -214,17 +357,28 @@ function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
 }
 
 function dataTable({ head, rows }: Extract<PdfBlock, { kind: 'table' }>): Table {
+  const weights = head.map((title, column) =>
+    columnWeight(
+      title,
+      rows.map((cells) => cells[column] ?? ''),
+    ),
+  );
+  const total = weights.reduce((sum, weight) => sum + weight, 0);
   const row = (cells: readonly string[], isHead: boolean): TableRow =>
     new TableRow({
       ...(isHead && { tableHeader: true }),
       children: head.map(
         (_, column) =>
-          new TableCell({ children: [paragraph(cells[column] ?? '', tight, { size: 19, bold: isHead })] }),
+          new TableCell({
+            ...(isHead && { shading: { fill: 'E7EEEE' } }),
+            children: [paragraph(cells[column] ?? '', tight, { size: 19, bold: isHead })],
+          }),
       ),
     });
   return new Table({
     width: { size: textWidth, type: 'dxa' },
-    columnWidths: head.map(() => Math.floor(textWidth / head.length)),
+    layout: 'fixed',
+    columnWidths: weights.map((weight) => Math.floor((textWidth * weight) / total)),
     margins: { top: 50, bottom: 50, left: 90, right: 90 },
     rows: [row(head, true), ...rows.map((cells) => row(cells, false))],
   });

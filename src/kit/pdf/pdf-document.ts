@@ -5,11 +5,23 @@ export interface PdfFact {
   readonly value: string;
 }
 
+/** A bar of a chart. `text` is the value as it is printed. An unknown value has no bar. */
+export interface PdfBar {
+  readonly label: string;
+  readonly value: number | null;
+  readonly text: string;
+}
+
 export type PdfBlock =
   | { readonly kind: 'heading'; readonly level: 1 | 2 | 3; readonly text: string }
-  | { readonly kind: 'paragraph'; readonly text: string }
-  /** A text that somebody wrote in Totem's Markdown. Its headings come below the document's first level. */
-  | { readonly kind: 'markdown'; readonly text: string }
+  /** `muted`: small and grey, for a source or a missing answer. */
+  | { readonly kind: 'paragraph'; readonly text: string; readonly muted?: true }
+  /** A text that somebody wrote in Totem's Markdown. Its headings come below the first level, or below `under`. */
+  | { readonly kind: 'markdown'; readonly text: string; readonly under?: 2 }
+  /** Key figures as cards, three to a row. `note` is for the date and the source. */
+  | { readonly kind: 'figures'; readonly items: readonly (PdfFact & { readonly note: string })[] }
+  /** Horizontal bars that start at zero. */
+  | { readonly kind: 'chart'; readonly caption: string; readonly bars: readonly PdfBar[] }
   /** `text` comes first, such as the place and date. Each signer has room to sign below their name. */
   | {
       readonly kind: 'signatures';
@@ -41,6 +53,10 @@ export interface PdfDocument {
   readonly lang: Lang;
   readonly title: string;
   readonly subtitle?: string;
+  /** Gives the letterhead, the title and `meta` a page of their own, and colours the headings. */
+  readonly cover?: boolean;
+  /** A few words such as "Draft", on the cover and at the top of the other pages. */
+  readonly status?: string | undefined;
   /** Centres the title and the subtitle, as on an official act. */
   readonly centered?: boolean;
   /** An SVG that Totem wrote, beside the title. */
@@ -78,4 +94,24 @@ export function logoSize(png: Buffer): { readonly width: number; readonly height
   const [width, height] = [png.readUInt32BE(16), png.readUInt32BE(20)];
   const scale = Math.min(110 / width, 56 / height);
   return { width: width * scale, height: height * scale };
+}
+
+/** The length of each bar, from 0 to 1. An unknown or negative value has none. */
+export function barLengths(bars: readonly PdfBar[]): number[] {
+  const values = bars.map(({ value }) => Math.max(0, value ?? 0));
+  const longest = Math.max(...values);
+  return values.map((value) => (value === 0 ? 0 : value / longest));
+}
+
+/** Key figures or a chart as labels and values, for a format that draws neither. */
+export function asFacts(block: Extract<PdfBlock, { kind: 'figures' | 'chart' }>): PdfFact[] {
+  return block.kind === 'chart'
+    ? block.bars.map(({ label, text }) => ({ label: `${block.caption}, ${label}`, value: text }))
+    : block.items.map(({ label, value, note }) => ({ label, value: note ? `${value} (${note})` : value }));
+}
+
+/** Wider for longer texts, but less than in proportion, so that a short column keeps room for its title. */
+export function columnWeight(title: string, cells: readonly string[]): number {
+  const longest = cells.reduce((most, cell) => Math.max(most, cell.length), title.length);
+  return Math.sqrt(Math.min(120, Math.max(6, longest)));
 }

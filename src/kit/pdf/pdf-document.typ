@@ -9,6 +9,10 @@
 #let wash = rgb("#e7eeee")
 #let signal = rgb("#e5532a")
 #let stratum = rgb("#55838f")
+#let deep = rgb("#1c4450")
+#let alert = rgb("#a8330f")
+#let cover = data.at("cover", default: false)
+#let status = data.at("status", default: none)
 
 #set document(
   title: data.title,
@@ -40,7 +44,12 @@
       grid(columns: (auto, 1fr), column-gutter: 1cm, align: horizon, brand, running)
     } else {
       let name = box(height: 1em, clip: true, text(size: 8.5pt, weight: "bold", letterhead.name))
-      grid(columns: (1fr, 1fr), column-gutter: 1cm, align: horizon, name, running)
+      if status == none {
+        grid(columns: (1fr, 1fr), column-gutter: 1cm, align: horizon, name, running)
+      } else {
+        let stamp = box(height: 1em, text(size: 8.5pt, weight: "bold", tracking: 1pt, fill: alert, upper(status)))
+        grid(columns: (1fr, auto, 1fr), column-gutter: 0.6cm, align: horizon, name, stamp, running)
+      }
     }
     v(-4pt)
     line(length: 100%, stroke: 0.6pt + line-colour)
@@ -102,6 +111,37 @@
 #let draw(it) = {
   if it.kind == "heading" { heading(level: it.level, it.text) }
   if it.kind == "paragraph" { paragraphs(it.text) }
+  if it.kind == "muted" { set text(size: 9.5pt, fill: soft); paragraphs(it.text) }
+  if it.kind == "figures" {
+    let card(item) = grid.cell(breakable: false, fill: wash, stroke: (top: 2pt + stratum), inset: 10pt, {
+      set par(leading: 0.45em, spacing: 0.7em)
+      par(text(size: if item.value.clusters().len() > 16 { 12.5pt } else { 18pt }, weight: "bold", fill: deep, item.value))
+      par(text(size: 10pt, item.label))
+      if item.note != "" { par(text(size: 8.5pt, fill: soft, item.note)) }
+    })
+    let columns = if it.items.len() == 4 { 2 } else { calc.min(3, it.items.len()) }
+    block(above: 1.4em, below: 1.6em, grid(columns: (1fr,) * columns, gutter: 8pt, ..it.items.map(card)))
+  }
+  if it.kind == "chart" {
+    // The labels and values are text, so a screen reader needs no description of the bars.
+    let row(bar) = (
+      par(leading: 0.45em, text(bar.label)),
+      grid(
+        columns: (bar.length * 62%, 1fr), column-gutter: 5pt, align: horizon,
+        pdf.artifact(rect(width: 100%, height: 12pt, fill: stratum)), text(weight: "bold", bar.text),
+      ),
+    )
+    block(breakable: it.bars.len() > 12, above: 1.6em, below: 1.6em, width: 100%, {
+      set text(size: 9.5pt)
+      block(sticky: true, text(style: "italic", fill: soft, it.caption))
+      grid(
+        columns: (5.2cm, 1fr), align: (right + horizon, left + horizon),
+        inset: (x, _) => (y: 3.5pt, right: if x == 0 { 8pt } else { 0pt }),
+        stroke: (x, _) => if x == 1 { (left: 0.6pt + soft) },
+        ..it.bars.map(row).flatten(),
+      )
+    })
+  }
   if it.kind == "list" { list(..it.items.map(item => text(item))) }
   if it.kind == "runs" {
     par(for run in it.runs {
@@ -199,13 +239,38 @@
     grid(columns: if logo == none { (1fr, auto) } else { (auto, 1fr, auto) }, column-gutter: 0.5cm, align: horizon, ..cells),
   )
 }
-#if data.at("centered", default: false) {
+#show: body => if not cover { body } else {
+  show heading: set text(fill: deep)
+  show heading.where(level: 1): set text(size: 17pt)
+  show heading.where(level: 1): it => block(
+    width: 100%, above: 1.9em, below: 0.9em, sticky: true, inset: (bottom: 7pt), stroke: (bottom: 1pt + stratum), it,
+  )
+  show outline.entry: set block(above: 0.95em)
+  body
+}
+#if cover {
+  v(2fr)
+  block(width: 100%, fill: deep, outset: (x: 2.4cm), inset: (y: 2cm), {
+    show title: set text(size: if data.title.len() > 90 { 22pt } else { 32pt }, fill: white)
+    pdf.artifact(rect(width: 2cm, height: 4pt, fill: signal))
+    v(8pt)
+    title(data.title)
+    if data.subtitle != none { block(above: 1.8em, text(size: 15pt, fill: wash, data.subtitle)) }
+  })
+  v(1cm)
+  if status != none {
+    block(stroke: 1pt + alert, inset: 8pt, below: 2em, text(weight: "bold", tracking: 1.5pt, fill: alert, upper(status)))
+  }
+  if data.meta.len() > 0 { facts(data.meta) }
+  v(3fr)
+  pagebreak()
+} else if data.at("centered", default: false) {
   show title: set text(size: 17pt)
   align(center, head)
 } else if "logo" not in data { head } else {
   grid(columns: (2.2cm, 1fr), column-gutter: 0.6cm, pdf.artifact(image(bytes(data.logo), format: "svg", width: 100%)), head)
 }
-#if data.meta.len() > 0 {
+#if data.meta.len() > 0 and not cover {
   block(
     width: 100%, inset: (y: 10pt), below: 1.6em,
     stroke: (top: 0.6pt + line-colour, bottom: 0.6pt + line-colour),

@@ -1,6 +1,8 @@
 import { renderSVG } from 'uqr';
 import { type MarkdownNode, markdownTree } from '../formats/markdown-tree.ts';
 import {
+  barLengths,
+  columnWeight,
   type Letterhead,
   logoSize,
   type PageHead,
@@ -26,6 +28,8 @@ export function pageData(document: PdfDocument, head: PageHead, settle: (text: s
     running: title.replaceAll('\n', ' ').slice(0, 300).toWellFormed(),
     subtitle: document.subtitle === undefined ? null : set(document.subtitle),
     letterhead: head === 'legacy' ? undefined : letterheadData(head, set),
+    cover: document.cover,
+    status: document.status && set(document.status),
     centered: document.centered,
     logo: document.logo,
     picture: document.picture,
@@ -69,10 +73,13 @@ function blocksData(blocks: readonly PdfBlock[], set: SetText): object[] {
     level = Math.min(wanted, level + 1);
     return [{ kind: 'heading', level, text }];
   };
-  const markdown = (node: MarkdownNode): object[] => {
-    if (node.kind === 'heading') return heading(node.runs.map((run) => run.text).join(''), node.level + 1);
-    if (node.kind === 'list')
-      return [{ kind: 'items', start: node.start, items: node.items.map((item) => item.flatMap(markdown)) }];
+  const markdown = (node: MarkdownNode, under: number): object[] => {
+    if (node.kind === 'heading')
+      return heading(node.runs.map((run) => run.text).join(''), node.level + under);
+    if (node.kind === 'list') {
+      const items = node.items.map((item) => item.flatMap((child) => markdown(child, under)));
+      return [{ kind: 'items', start: node.start, items }];
+    }
     return [{ kind: 'runs', runs: node.runs.map((run) => ({ ...run, text: set(run.text) })) }];
   };
   return blocks.flatMap((block): object | object[] => {
@@ -80,7 +87,12 @@ function blocksData(blocks: readonly PdfBlock[], set: SetText): object[] {
       case 'heading':
         return heading(block.text, block.level);
       case 'markdown':
-        return markdownTree(block.text).flatMap(markdown);
+        return markdownTree(block.text).flatMap((node) => markdown(node, block.under ?? 1));
+      case 'paragraph':
+        return { kind: block.muted ? 'muted' : block.kind, text: set(block.text) };
+      case 'figures':
+      case 'chart':
+        return numbersData(block, set);
       case 'signatures': {
         const signers = block.signers.map((one) => set(`${one.capacity}\n${one.name}`, 24));
         return { kind: block.kind, text: set(block.text), signers };
@@ -108,6 +120,24 @@ function blocksData(blocks: readonly PdfBlock[], set: SetText): object[] {
   });
 }
 
+function numbersData(block: Extract<PdfBlock, { kind: 'figures' | 'chart' }>, set: SetText): object[] {
+  if (block.kind === 'figures') {
+    const items = block.items.map(({ value, label, note }) => ({
+      value: set(value, 16),
+      label: set(label, 24),
+      note: set(note, 28),
+    }));
+    return items.length === 0 ? [] : [{ kind: block.kind, items }];
+  }
+  const lengths = barLengths(block.bars);
+  const bars = block.bars.map(({ label, text }, rank) => ({
+    label: set(label, 26),
+    text: set(text, 20),
+    length: lengths[rank],
+  }));
+  return bars.length === 0 ? [] : [{ kind: block.kind, caption: set(block.caption), bars }];
+}
+
 const number = /^[\s\d.,€%+−–-]*\d[\s\d.,€%]*$/u;
 
 function tableOf(table: Extract<PdfBlock, { kind: 'table' }>, set: SetText): object {
@@ -118,9 +148,7 @@ function tableOf(table: Extract<PdfBlock, { kind: 'table' }>, set: SetText): obj
     const cells = table.rows.map((each) => each[column] ?? '').filter((cell) => cell !== '');
     if (cells.length > 0 && title.length < 20 && cells.every((cell) => cell.length < 20 && number.test(cell)))
       return null;
-    // Wider for longer texts, but less than in proportion, so that a short column keeps room for its title.
-    const longest = cells.reduce((most, cell) => Math.max(most, cell.length), title.length);
-    return Math.sqrt(Math.min(120, Math.max(6, longest)));
+    return columnWeight(title, cells);
   });
   return {
     kind: 'table',

@@ -1,5 +1,12 @@
 import { inLang } from '../base/i18n.ts';
-import { logoSize, type PageHead, type PdfBlock, type PdfDocument, type PdfFact } from './pdf-document.ts';
+import {
+  asFacts,
+  logoSize,
+  type PageHead,
+  type PdfBlock,
+  type PdfDocument,
+  type PdfFact,
+} from './pdf-document.ts';
 
 // Rich Text Format 1.9: plain ASCII that every office suite opens, titles and tables included, without a library.
 
@@ -64,6 +71,9 @@ function blockLines(block: PdfBlock): string[] {
       );
     case 'facts':
       return factLines(block.rows);
+    case 'figures':
+    case 'chart':
+      return factLines(asFacts(block));
     case 'table':
       return [
         `\\pard\\s0\\keepn\\sa60\\fs20\\i ${escaped(block.caption)}\\i0\\par`,
