@@ -9,7 +9,14 @@ export type {
   CommitmentNow,
   Wording,
 } from './core/commitment.rules.ts';
-export { commitmentKinds, type Sum, slippageMonths, sumAmounts, sumByBook } from './core/commitment.rules.ts';
+export {
+  commitmentKinds,
+  commitmentNow,
+  type Sum,
+  slippageMonths,
+  sumAmounts,
+  sumByBook,
+} from './core/commitment.rules.ts';
 export type {
   Figure,
   Indicator,

@@ -85,3 +85,6 @@ export function checkEntry(before: ChainLink, entry: ChainedEntry): ChainFault |
 export function withholdsAuthor(subject: string): boolean {
   return /^(label\/(review|invitation|declaration)|funding\/application)\//.test(subject);
 }
+
+/** After this event, the public journal shows neither the author, the action nor the subject of any entry on the same subject. */
+export const madePrivate = 'subject.made_private';

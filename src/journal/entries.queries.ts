@@ -1,5 +1,6 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { madePrivate } from './chain.rules.ts';
 import type { JournalTables } from './tables.ts';
 
 export interface JournalRow {
@@ -14,6 +15,8 @@ export interface JournalRow {
   readonly veiled: boolean;
   /** A step of a debate in closed session: neither its author nor its action is shown. */
   readonly closedDebate: boolean;
+  /** Its subject is private: only its number, date and hash are shown. */
+  readonly isPrivate: boolean;
   readonly hash: string;
   readonly previous: string;
 }
@@ -27,10 +30,12 @@ export const isClosedDebate: RawBuilder<boolean> = sql<boolean>`case
     order by earlier.seq desc limit 1), false)
   else false end`;
 
+const isPrivate = sql<boolean>`subject in (select subject from journal.entry where event = ${sql.lit(madePrivate)})`;
+
 /** Rows of the journal, newest first. `subject` keeps one subject and what is below it; `before` pages back. */
 export async function listEntries(
   ctx: Pick<Ctx, 'db'>,
-  options: { subject?: string; before?: bigint; limit: number },
+  options: { subject?: string; before?: bigint; limit: number; withoutPrivate?: boolean },
 ): Promise<JournalRow[]> {
   let query = ctx.db
     .withTables<JournalTables>()
@@ -39,8 +44,10 @@ export async function listEntries(
     .select(['author_kind as authorKind', 'author_id as authorId', 'mandate_id as mandateId'])
     .select(sql<boolean>`data -> 'veil' is not null`.as('veiled'))
     .select(isClosedDebate.as('closedDebate'))
+    .select(isPrivate.as('isPrivate'))
     .orderBy('seq', 'desc')
     .limit(options.limit);
+  if (options.withoutPrivate) query = query.where(({ not }) => not(isPrivate));
   if (options.before !== undefined) query = query.where('seq', '<', options.before);
   const { subject } = options;
   if (subject !== undefined) {

@@ -35,7 +35,7 @@ export function EntryTable({ visit, rows }: { visit: Visit; rows: readonly Journ
               <td>
                 <time datetime={row.at.toISOString()}>{formatInstant(row.at, visit.lang)}</time>
               </td>
-              {row.veiled || row.closedDebate || withholdsAuthor(row.subject) ? (
+              {row.isPrivate || row.veiled || row.closedDebate || withholdsAuthor(row.subject) ? (
                 <td colspan={2}>{w.withheld}</td>
               ) : (
                 <>
@@ -45,12 +45,18 @@ export function EntryTable({ visit, rows }: { visit: Visit; rows: readonly Journ
                   <td>{row.mandateId ? <code>{row.mandateId.slice(0, 8)}</code> : w.noMandate}</td>
                 </>
               )}
-              <td>{row.closedDebate ? w.closedDebate : <code>{row.event}</code>}</td>
-              <td>
-                <a href={visit.href(`/journal?sujet=${encodeURIComponent(row.subject)}`)}>
-                  <code>{row.subject}</code>
-                </a>
-              </td>
+              {row.isPrivate ? (
+                <td colspan={2}>{w.privateAction}</td>
+              ) : (
+                <>
+                  <td>{row.closedDebate ? w.closedDebate : <code>{row.event}</code>}</td>
+                  <td>
+                    <a href={visit.href(`/journal?sujet=${encodeURIComponent(row.subject)}`)}>
+                      <code>{row.subject}</code>
+                    </a>
+                  </td>
+                </>
+              )}
               <td>
                 <code class="hash" title={row.hash}>
                   {row.hash.slice(0, 12)}
@@ -74,7 +80,7 @@ export const showJournal: Screen = async (visit) => {
   const before = /^\d{1,18}$/.test(beforeText) ? BigInt(beforeText) : undefined;
   const rows = await listEntries(visit.ctx, {
     limit: pageSize,
-    ...(subject ? { subject } : {}),
+    ...(subject ? { subject, withoutPrivate: true } : {}),
     ...(before !== undefined ? { before } : {}),
   });
   const last = rows.at(-1);

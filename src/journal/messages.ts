@@ -38,6 +38,7 @@ export const journalWords = {
   },
   withheld: { fr: 'Auteur non publié', en: 'Author not published' },
   closedDebate: { fr: 'Débat à huis clos', en: 'Debate in closed session' },
+  privateAction: { fr: 'Action privée', en: 'Private action' },
   noMandate: { fr: 'sans rôle', en: 'no role' },
   only: {
     fr: (subject: string) => `Actions sur ${subject}`,

@@ -6,7 +6,7 @@ export {
   journalHead,
   verifyJournal,
 } from './chain.queries.ts';
-export { entryHash, type Json, withholdsAuthor } from './chain.rules.ts';
+export { entryHash, type Json, madePrivate, withholdsAuthor } from './chain.rules.ts';
 export {
   isInTransaction,
   type JournalState,

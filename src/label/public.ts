@@ -14,6 +14,7 @@ export { listWaivers, type Waiver } from './candidatures/waivers.queries.ts';
 export { type GrantedLabel, grantedLabels, grantHashes } from './decisions/grants.queries.ts';
 export { type LabelGrant, labelHolder } from './decisions/grants.rules.ts';
 export { evidenceSlug } from './dossier/figures/queries.ts';
+export { type TerritoryCommitment, territoryCommitments } from './external/commitments.queries.ts';
 export type { CallContent, CallCriterion, CallIndicator, SourceRef } from './model/call-content.rules.ts';
 export type { Actor, CandidatureEvent, CandidatureState } from './model/candidature-states.rules.ts';
 export type { HistoryItem } from './model/known-history.rules.ts';

@@ -9,7 +9,9 @@ import { conflictsRoutes } from './conflicts/routes.ts';
 import { deadlinesRoutes } from './deadlines/routes.ts';
 import { decisionsRoutes } from './decisions/routes.ts';
 import { dossierRoutes } from './dossier/routes.ts';
+import { downloadsRoutes } from './downloads/routes.ts';
 import { examinationRoutes } from './examination/routes.ts';
+import { externalRoutes } from './external/routes.ts';
 import { filingRoutes } from './filing/routes.ts';
 import { followUpRoutes } from './follow-up/routes.ts';
 import { juryRoutes } from './jury/routes.ts';
@@ -34,7 +36,9 @@ export const labelRoutes: readonly Route[] = guarded([
   ...deadlinesRoutes,
   ...decisionsRoutes,
   ...dossierRoutes,
+  ...downloadsRoutes,
   ...examinationRoutes,
+  ...externalRoutes,
   ...filingRoutes,
   ...followUpRoutes,
   ...juryRoutes,

@@ -176,6 +176,7 @@ const ofTheOffice: readonly string[] = [
 /** What the team of the other territory knows, and nobody else but those who examine. */
 const ofTheTeam: readonly string[] = [
   `insert into label.outside_advice select c.id, 1, '2026-11-19', 'unfavourable', M, M, AT, BY from FILED`,
+  `insert into label.external_call (candidature_id, organiser) select c.id, M from FOREIGN`,
   `insert into label.council_request select c.id, ID(council), AT, BY from FOREIGN`,
   `insert into label.answer select c.id, 'directeur', M, null, 'ready', 1, ${person('ailleurs-lead')}, AT from FOREIGN`,
   `insert into label.answer_revision select c.id, 'directeur', 1, M, null, 'ready', ${person('ailleurs-lead')}, AT from FOREIGN`,

@@ -1,4 +1,4 @@
-import type { Selectable } from 'kysely';
+import type { Selectable, SelectQueryBuilder } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
@@ -18,11 +18,28 @@ export function callOf(row: Selectable<LabelTables['label.edition']>): Call {
   };
 }
 
-/** The version in force of a call, null when there is no such call. */
-export async function lastEdition(ctx: Pick<Ctx, 'db'>, slug: string): Promise<Call | null> {
+function publishedEditions(ctx: Pick<Ctx, 'db'>): SelectQueryBuilder<LabelTables, 'label.edition', object> {
+  return ctx.db.withTables<LabelTables>().selectFrom('label.edition').where('organisation_id', 'is', null);
+}
+
+/** The version of a call that a submitted version answered, published or not. The caller may read that submission. */
+export async function answeredCall(
+  ctx: Pick<Ctx, 'db'>,
+  { slug, version }: Pick<Call, 'slug' | 'version'>,
+): Promise<Call> {
   const row = await ctx.db
     .withTables<LabelTables>()
     .selectFrom('label.edition')
+    .selectAll()
+    .where('slug', '=', slug)
+    .where('version', '=', version)
+    .executeTakeFirstOrThrow();
+  return callOf(row);
+}
+
+/** The version in force of a call, null when there is no such call. */
+export async function lastEdition(ctx: Pick<Ctx, 'db'>, slug: string): Promise<Call | null> {
+  const row = await publishedEditions(ctx)
     .selectAll()
     .where('slug', '=', slug)
     .orderBy('version', 'desc')
@@ -40,9 +57,7 @@ export interface OpenEdition {
 
 /** The last version of each call that still takes candidatures today. */
 export async function openEditions(ctx: Pick<Ctx, 'db' | 'now'>): Promise<OpenEdition[]> {
-  const rows = await ctx.db
-    .withTables<LabelTables>()
-    .selectFrom('label.edition')
+  const rows = await publishedEditions(ctx)
     .select(['id', 'slug', 'name_fr', 'name_en', 'closes', 'content'])
     .distinctOn('slug')
     .orderBy('slug')
@@ -63,13 +78,7 @@ export async function findCall(
   slug: string,
   version?: number,
 ): Promise<{ readonly call: Call; readonly versions: readonly number[] } | null> {
-  const rows = await ctx.db
-    .withTables<LabelTables>()
-    .selectFrom('label.edition')
-    .selectAll()
-    .where('slug', '=', slug)
-    .orderBy('version')
-    .execute();
+  const rows = await publishedEditions(ctx).selectAll().where('slug', '=', slug).orderBy('version').execute();
   const row = version === undefined ? rows.at(-1) : rows.find((one) => one.version === version);
   if (!row) return null;
   return { versions: rows.map((one) => one.version), call: callOf(row) };
@@ -77,9 +86,7 @@ export async function findCall(
 
 /** The last version of every call, those that opened first first; without a known opening, by their closing, then by name. */
 export async function listCalls(ctx: Pick<Ctx, 'db'>): Promise<readonly Call[]> {
-  const rows = await ctx.db
-    .withTables<LabelTables>()
-    .selectFrom('label.edition')
+  const rows = await publishedEditions(ctx)
     .selectAll()
     .distinctOn('slug')
     .orderBy('slug')

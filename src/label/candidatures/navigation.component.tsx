@@ -4,6 +4,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { type Tab, Tabs } from '#kit/ui/page-head.tsx';
 import { dossierNavWords } from '../core/dossier.messages.ts';
+import type { Candidature } from './queries.ts';
 
 const words = {
   candidatures: { fr: 'Candidatures', en: 'Applications' },
@@ -47,6 +48,38 @@ export function dossierTabs(lang: Lang, slug: string): Tab[] {
     path: `/candidatures/${slug}/${place}`,
     label: dossierNavWords[word][lang],
   }));
+}
+
+export const externalCallsPath = '/candidatures/externes';
+
+const externalPlaces = [
+  ['dossier', 'tasks'],
+  ['dossier/pieces', 'pieces'],
+  ['dossier/lettres', 'letters'],
+  ['dossier/engagements', 'commitments'],
+  ['dossier/gouvernance', 'governance'],
+  ['dossier/equipe', 'team'],
+  ['dossier/verification', 'check'],
+  ['externe', 'outcome'],
+  ['suivi', 'progress'],
+] as const;
+
+/** The crumbs and tabs of a page of the editor, whoever runs the call. */
+export function dossierFrame(
+  lang: Lang,
+  { slug, title, isExternal }: Candidature,
+): { readonly crumbs: Crumb[]; readonly tabs: Tab[] } {
+  if (!isExternal) return { crumbs: fileCrumbs(lang, slug, title), tabs: dossierTabs(lang, slug) };
+  return {
+    crumbs: [
+      { path: externalCallsPath, label: dossierNavWords.externalCalls[lang] },
+      { path: `/candidatures/${slug}/dossier`, label: title[lang] },
+    ],
+    tabs: externalPlaces.map(([place, word]) => ({
+      path: `/candidatures/${slug}/${place}`,
+      label: dossierNavWords[word][lang],
+    })),
+  };
 }
 
 /** The same tabs, for a page that draws its own heading. */

@@ -44,7 +44,7 @@ interface Row {
 }
 
 /** Somebody of the office may look at it: it was filed here. Facts of the past are read, not examined. */
-export const isFiled = sql`c.standing <> 'historical' and c.state not in ('summary_received', 'invited', 'draft')
+export const isFiled = sql`c.standing <> 'historical' and c.known_from <> 'never' and c.state not in ('summary_received', 'invited', 'draft')
   and (c.state not in ('abandoned', 'closed') or exists (select from label.deposit as d where d.candidature_id = c.id))`;
 
 /** The months that each edition gives to check a file: read once, whatever the number of candidatures. */
@@ -101,7 +101,7 @@ export async function filesInProgress(
       ? sql`c.state not in ('invited', 'draft')`
       : sql`c.organisation_id = ${organisationId}`;
   const { rows } = await sql<Row>`${withEditions} select ${filesNow}
-    where c.standing <> 'historical' and c.state not in ('abandoned', 'closed') and ${whose} order by c.slug`.execute(
+    where c.standing <> 'historical' and c.known_from <> 'never' and c.state not in ('abandoned', 'closed') and ${whose} order by c.slug`.execute(
     ctx.db,
   );
   return rows.map((row) => fileOf(row, ctx.now()));

@@ -26,6 +26,8 @@ export interface Candidature {
   readonly call: Call;
   /** The slug of the label that it asks for again; null for a first candidature. */
   readonly renews: string | null;
+  /** It answers a call that is run outside this instance. Only its team ever sees it, and its state stays `draft`. */
+  readonly isExternal: boolean;
 }
 
 type StoredContent = Parameters<typeof wholeContent>[0];
@@ -62,6 +64,7 @@ export function selectCandidatures(
       'edition.closes',
       'edition.numerus_clausus',
       content.as('content'),
+      sql<boolean>`candidature.known_from = 'never'`.as('is_external'),
       sql<
         string | null
       >`(select renewed.slug from label.renewal join label.candidature as renewed on renewed.id = renewal.renews
@@ -86,6 +89,7 @@ export function candidatureOf(row: Row): Candidature {
     version: row.version,
     addedAt: row.added_at,
     renews: row.renews,
+    isExternal: row.is_external,
     call: {
       id: row.edition_id,
       slug: row.edition_slug,
@@ -124,16 +128,21 @@ export interface Eyes {
   readonly teams?: readonly string[];
 }
 
+/** False for the row `candidature` of an application to an external call that its team deleted. */
+export const isNotDeleted = sql<boolean>`(candidature.known_from <> 'never' or candidature.state <> 'abandoned')`;
+
 export const publicEyes: Eyes = { organisationId: null, examines: false };
 
 /**
  * Whether these eyes may know that the row `candidature` exists: everybody from its first deposit on, its own team always, those who
  * examine from its summary on. In the query itself, so that no list, count or address tells more than another.
+ * An application to an external call is known to its team alone, until the team deletes it.
  */
 export function isKnownTo({ organisationId, examines, teams = [] }: Eyes): RawBuilder<boolean> {
   return sql<boolean>`(candidature.known_from = 'opening'
-    or exists (select from label.deposit as known where known.candidature_id = candidature.id)
-    or candidature.organisation_id = ${organisationId}::uuid or candidature.organisation_id = any(${teams}::uuid[])
+    or (candidature.known_from = 'deposit' and exists (select from label.deposit as known where known.candidature_id = candidature.id))
+    or ((candidature.organisation_id = ${organisationId}::uuid or candidature.organisation_id = any(${teams}::uuid[]))
+      and ${isNotDeleted})
     or (${examines}::boolean and exists (select from label.summary as sent where sent.candidature_id = candidature.id)))`;
 }
 

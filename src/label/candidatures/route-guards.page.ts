@@ -6,6 +6,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { withMandate, withViewer } from '#kit/http/with-mandate.ts';
 import { officePermissions } from '../core/office.permissions.ts';
 import { answersFor, type ChainStep } from '../model/approval-chain.rules.ts';
+import { isExternalSlug } from './external.queries.ts';
 import {
   candidatureConflicts,
   isTeamRole,
@@ -24,11 +25,24 @@ export function guarded(routes: readonly Route[]): Route[] {
     const isShared =
       route.path.startsWith('/candidatures/:slug') ||
       (route.path.startsWith('/jury/') && route.gate.kind === 'signed-in');
-    if (isShared) return { ...route, screen: sharedScreen(route) };
+    if (isShared) return { ...route, screen: sharedScreen(programmeOnly(route)) };
     return /^\/(instruction|decisions|jury|labels\/anterieurs)\b/.test(route.path)
       ? { ...route, screen: programmeScreen(route) }
       : route;
   });
+}
+
+/** The pages that an application to an external call has. Any other belongs to this instance's programme. */
+const externalPages =
+  /^\/candidatures\/:slug($|\/(externe|suivi)\b|(\/depots\/:number)?(\/dossier(\.\w+)?)?$|\/dossier\/(questions|chiffres|pieces|lettres|engagements|gouvernance|equipe|assemblee|deliberations|verification)\b)/;
+
+function programmeOnly(route: Route): Route {
+  if (externalPages.test(route.path) || !route.path.startsWith('/candidatures/')) return route;
+  const screen: Screen = async (visit) => {
+    if (await isExternalSlug(visit.ctx, visit.params['slug'] ?? '')) throw new Stop('NOT_FOUND');
+    return route.screen(visit);
+  };
+  return { ...route, screen };
 }
 
 /** A page of the programme alone: refused to the team's members. */

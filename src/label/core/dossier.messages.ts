@@ -42,6 +42,9 @@ export const dossierWords = {
   },
   check: { fr: 'Vérifier le dossier', en: 'Check the application' },
   file: { fr: 'Déposer', en: 'Submit' },
+  download: { fr: 'Télécharger le dossier', en: 'Download the application' },
+  withAttachments: { fr: 'ZIP avec les pièces', en: 'ZIP with attachments' },
+  earlierValues: { fr: 'Valeurs antérieures :', en: 'Earlier values:' },
   toPublic: { fr: 'Page publique', en: 'Public page' },
   reason: { fr: (reason: string) => `Raison : ${reason}`, en: (reason: string) => `Reason: ${reason}` },
   closed: {
@@ -215,5 +218,8 @@ export const dossierNavWords = {
   exchanges: { fr: 'Échanges', en: 'Messages' },
   governance: { fr: 'Gouvernance', en: 'Governance' },
   team: { fr: 'Équipe', en: 'Team' },
+  outcome: { fr: 'Dépôt et décision', en: 'Submission and decision' },
+  progress: { fr: 'Suivi', en: 'Progress' },
+  externalCalls: { fr: 'Appels externes', en: 'External calls' },
   challenge: { fr: 'Récuser un expert', en: 'Object to an expert' },
 } as const;

@@ -30,7 +30,15 @@ export interface OwnedCandidature {
   readonly organisationId: string;
 }
 
-type Known = { 'label.candidature': { id: string; slug: string; organisation_id: string } };
+type Known = {
+  'label.candidature': {
+    id: string;
+    slug: string;
+    organisation_id: string;
+    known_from: string;
+    state: string;
+  };
+};
 
 /**
  * The candidature at this address, for a member of the team that carries it. Throws `Stop('NOT_FOUND')` for anybody
@@ -46,6 +54,8 @@ export async function ownCandidature(
     .selectFrom('label.candidature')
     .select(['id', 'organisation_id as organisationId'])
     .where('slug', '=', slug ?? '')
+    // Not an application to an external call that its team deleted.
+    .where((where) => where('known_from', '<>', 'never').or('state', '<>', 'abandoned'))
     .executeTakeFirst();
   if (!row || !may(viewer, labelPermissions, 'candidature.edit', row.organisationId))
     throw new Stop('NOT_FOUND');
@@ -105,13 +115,15 @@ export async function followedCandidature(
   ctx: Pick<Ctx, 'db'>,
   viewer: Viewer,
   slug: string,
-): Promise<{ readonly id: string; readonly organisationId: string }> {
+): Promise<OwnedCandidature & { readonly isExternal: boolean }> {
   const row = await ctx.db
     .withTables<Known>()
     .selectFrom('label.candidature')
-    .select(['id', 'organisation_id as organisationId'])
+    .select(['id', 'organisation_id as organisationId', 'known_from'])
     .where('slug', '=', slug)
     .executeTakeFirst();
   if (!row || !mayFollowUp(viewer, row.organisationId)) throw new Stop('NOT_FOUND');
-  return row;
+  const isExternal = row.known_from === 'never';
+  if (isExternal) await ownCandidature(ctx, viewer, slug);
+  return { id: row.id, organisationId: row.organisationId, isExternal };
 }

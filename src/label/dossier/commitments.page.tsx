@@ -14,7 +14,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
-import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { findCandidature, pastSources } from '../candidatures/queries.ts';
 import { commitmentsPath, newAmendment, newCommitment } from '../commitments/forms.page.ts';
 import { commitmentWords } from '../commitments/messages.ts';
@@ -118,9 +118,8 @@ export async function showTeamCommitments(visit: Visit): Promise<Response> {
   const path = commitmentsPath(slug);
   return page(visit, {
     title: w.title,
-    crumbs: fileCrumbs(lang, slug, candidature.title),
+    ...dossierFrame(lang, candidature),
     headers: { 'cache-control': 'private, no-store' },
-    tabs: dossierTabs(lang, slug),
     heading: { kicker: candidature.title[lang], lead: w.lead },
     body: (
       <>
@@ -179,7 +178,7 @@ export async function showTeamCommitment(visit: Visit): Promise<Response> {
   const list = commitmentsPath(slug);
   return page(visit, {
     title: commitment.wording.fr,
-    crumbs: [...fileCrumbs(lang, slug, candidature.title), { path: list, label: w.title }],
+    crumbs: [...dossierFrame(lang, candidature).crumbs, { path: list, label: w.title }],
     headers: { 'cache-control': 'private, no-store' },
     heading: { kicker: w.title, text: w.followTitle },
     body: (

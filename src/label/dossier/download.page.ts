@@ -3,18 +3,24 @@ import type { ZipEntry } from '#kit/files/zip-stream.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { eyesOf } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
+import { decisionSubject, externalCall } from '../candidatures/external.queries.ts';
 import { listCandidatures } from '../candidatures/queries.ts';
 
 /** The documents and the submitted versions of the territory's own applications. */
 export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<ZipEntry> {
-  for (const { id, slug, organisationId } of await listCandidatures(ctx, eyesOf(viewer))) {
+  for (const { id, slug, organisationId, isExternal, call } of await listCandidatures(ctx, eyesOf(viewer))) {
     if (organisationId !== ctx.territory?.id) continue;
     const pieces = [
       ...(await piecesOf(ctx, `label/candidature/${id}`)),
       ...(await piecesOf(ctx, `label/follow-up/${id}`)),
+      ...(await piecesOf(ctx, decisionSubject(id))),
     ];
     for (const [rank, { filename, sha256 }] of pieces.filter((one) => one.withdrawal === null).entries())
       yield { path: ['candidatures', slug, `${rank + 1}-${filename}`], content: await ctx.files.get(sha256) };
+    if (isExternal) {
+      const content = JSON.stringify({ call, ...(await externalCall(ctx, id)) }, null, 2);
+      yield { path: ['candidatures', slug, 'appel-externe.json'], content };
+    }
     for (const { number } of await listDeposits(ctx, id)) {
       const content = JSON.stringify((await findDeposit(ctx, id, number))?.content, null, 2);
       yield { path: ['candidatures', slug, `depot-${number}.json`], content };

@@ -40,6 +40,21 @@ export async function freezeDeposit(
   candidatureId: string,
   { content, basis }: { readonly content: DepositContent; readonly basis: Said },
 ): Promise<string> {
+  const sha256 = await storeDeposit(tx, at, viewer, candidatureId, content);
+  const details = { deposit: content.number };
+  const step = await takeStep(tx, at, viewer, { candidatureId, event: 'deposited', basis, details });
+  assert(step.ok, 'a candidature held since it was decided may still be filed');
+  return sha256;
+}
+
+/** Keeps a version and answers its hash. */
+export async function storeDeposit(
+  tx: Tx,
+  at: Date,
+  viewer: Viewer,
+  candidatureId: string,
+  content: DepositContent,
+): Promise<string> {
   const { number } = content;
   const sha256 = depositHash(content);
   await tx
@@ -53,9 +68,6 @@ export async function freezeDeposit(
       pieces: JSON.stringify(content.pieces.flatMap(({ piece }) => ('given' in piece ? piece.given : []))),
     })
     .execute();
-  const details = { deposit: number };
-  const step = await takeStep(tx, at, viewer, { candidatureId, event: 'deposited', basis, details });
-  assert(step.ok, 'a candidature held since it was decided may still be filed');
   return sha256;
 }
 

@@ -3,7 +3,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { ownDossier } from '../candidatures/access.page.ts';
-import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { WaiverNote } from '../candidatures/waiver.component.tsx';
@@ -21,12 +21,11 @@ export const showCompleteness: Screen = async (visit) => {
   const draft = await readDraft(ctx, candidature.id);
   const missing = missingFrom(call.content, draft);
   const tasks = tasksOf(call.content, draft).flatMap((group) => group.tasks);
-  const file = await fileNow(ctx, candidature.slug);
+  const file = candidature.isExternal ? null : await fileNow(ctx, candidature.slug);
   return page(visit, {
     title: w.checkTitle,
-    crumbs: fileCrumbs(lang, slug, candidature.title),
+    ...dossierFrame(lang, candidature),
     heading: { lead: w.checkLead },
-    tabs: dossierTabs(lang, slug),
     body: (
       <>
         {file && candidature.standing !== 'historical' && (
@@ -35,7 +34,10 @@ export const showCompleteness: Screen = async (visit) => {
         <Notice kind={missing.length === 0 ? 'success' : 'warning'} text={w.missingCount(missing.length)}>
           {missing.length === 0 && (
             <p>
-              <a class="button" href={visit.href(`/candidatures/${slug}/depot`)}>
+              <a
+                class="button"
+                href={visit.href(`/candidatures/${slug}/${candidature.isExternal ? 'externe' : 'depot'}`)}
+              >
                 {w.goFile}
               </a>
             </p>

@@ -1,14 +1,15 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { markdownHtml } from '#kit/formats/markdown.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { TypedText } from '#kit/ui/typed-text.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { letterAddress, pieceAddress } from '../dossier/pieces/slots.component.tsx';
 import type { CallContent, CallCriterion, CallIndicator } from '../model/call-content.rules.ts';
-import type { DepositContent, Filled } from '../model/deposit-content.rules.ts';
+import type { DepositContent, DepositFigure, Filled } from '../model/deposit-content.rules.ts';
 import { filingWords } from './messages.ts';
 
 type FrozenAnswersProps = {
@@ -53,9 +54,10 @@ export function FrozenCriterion({
           <article key={question.key}>
             <h3>{question.ask[visit.lang]}</h3>
             {answer && 'given' in answer && (
-              <div class="prose">
-                <TypedText text={answer.given} />
-              </div>
+              <div
+                class="prose"
+                dangerouslySetInnerHTML={{ __html: markdownHtml(answer.given, { topHeading: 4 }) }}
+              />
             )}
             <Blank visit={visit} filled={answer} />
           </article>
@@ -92,6 +94,7 @@ export function FrozenFigures({ visit, indicators, figures }: FigureProps) {
                 <>
                   <strong>{figureText(figure.given, lang)}</strong>
                   <FigureProof visit={visit} figure={figure.given} />
+                  <EarlierValues visit={visit} figure={figure.given} />
                 </>
               )}
               <Blank visit={visit} filled={figure} />
@@ -100,6 +103,18 @@ export function FrozenFigures({ visit, indicators, figures }: FigureProps) {
         );
       })}
     </dl>
+  );
+}
+
+function EarlierValues({ visit: { lang }, figure }: { visit: Visit; figure: DepositFigure }): VNode | null {
+  if (!figure.earlier) return null;
+  const values = figure.earlier.map(
+    (one) => `${figureText(one, lang)} (${formatPartialDate(one.asOf, lang)})`,
+  );
+  return (
+    <p class="field-hint">
+      {dossierWords.earlierValues[lang]} {values.join(', ')}.
+    </p>
   );
 }
 

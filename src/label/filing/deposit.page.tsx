@@ -6,10 +6,12 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
+import { answeredCall } from '../calls/queries.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { type Deposit, findDeposit } from '../candidatures/deposits.queries.ts';
-import { dossierTabs, fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
+import { DownloadLinks } from '../core/download-links.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { examinerPermissions, labelPermissions } from '../core/permissions.ts';
 import { FrozenGovernance } from '../dossier/governance/governance.component.tsx';
@@ -17,35 +19,53 @@ import { FrozenAnswers, FrozenSupport } from './deposit-content.component.tsx';
 import { ReceiptLink } from './deposit-list.component.tsx';
 import { comparisonWords, filingWords } from './messages.ts';
 
+/** The submitted version at this address, for its team and for those who examine it. */
+export async function readableDeposit(
+  visit: Visit,
+): Promise<{ candidature: Candidature; deposit: Deposit; ours: boolean }> {
+  const { ctx, viewer } = visit;
+  const candidature = await knownCandidature(visit);
+  const ours = may(viewer, labelPermissions, 'candidature.edit', candidature.organisationId);
+  if (!ours && !may(viewer, examinerPermissions, 'deposit.read')) throw new Stop('NOT_FOUND');
+  const number = /^\d{1,6}$/.test(visit.params['number'] ?? '') ? Number(visit.params['number']) : 0;
+  return { candidature, deposit: found(await findDeposit(ctx, candidature.id, number)), ours };
+}
+
 /**
  * GET /candidatures/:slug/depots/:number?format=json: a filed version as it was frozen. For the team, and for those who
  * examine and decide; the public reads its date and hash on the candidature's page.
  */
 export const showDeposit: Screen = async (visit) => {
-  const { ctx, lang, viewer } = visit;
+  const { ctx, lang } = visit;
   const w = inLang(filingWords, lang);
-  const candidature = await knownCandidature(visit);
-  const ours = may(viewer, labelPermissions, 'candidature.edit', candidature.organisationId);
-  if (!ours && !may(viewer, examinerPermissions, 'deposit.read')) throw new Stop('NOT_FOUND');
-  const number = /^\d{1,6}$/.test(visit.params['number'] ?? '') ? Number(visit.params['number']) : 0;
-  const deposit = found(await findDeposit(ctx, candidature.id, number));
+  const { candidature, deposit, ours } = await readableDeposit(visit);
+  const { number } = deposit;
   if (visit.url.searchParams.get('format') === 'json') {
     return json({ sha256: deposit.sha256, content: deposit.content });
   }
-  const { slug, title, call } = candidature;
+  const { slug, title, isExternal } = candidature;
+  const call = isExternal ? await answeredCall(ctx, deposit.content.call) : candidature.call;
   const filedBy = (await personName(ctx, [deposit.personId])).get(deposit.personId) ?? null;
   return page(visit, {
-    title: w.frozen(number),
-    crumbs: ours ? fileCrumbs(lang, slug, title) : publicCrumbs(lang, slug, title),
+    title: isExternal ? w.version(number) : w.frozen(number),
+    ...(ours ? dossierFrame(lang, candidature) : { crumbs: publicCrumbs(lang, slug, title) }),
     heading: { kicker: title[lang] },
-    tabs: ours ? dossierTabs(lang, slug) : [],
-    notice: ours && { kind: 'success', title: w.done(number), text: w.livesOn },
+    notice: ours && !isExternal && { kind: 'success', title: w.done(number), text: w.livesOn },
     body: (
       <>
-        <p class="no-print">
-          <a href={visit.href(`/candidatures/${slug}/depots/comparaison`)}>{comparisonWords.link[lang]}</a>
-        </p>
-        <Facts visit={visit} candidature={candidature} deposit={deposit} filedBy={filedBy} />
+        <DownloadLinks visit={visit} folder={`/candidatures/${slug}/depots/${number}`} />
+        {isExternal ? (
+          <p>{w.frozenOn(formatInstant(deposit.at, lang))}</p>
+        ) : (
+          <>
+            <p class="no-print">
+              <a href={visit.href(`/candidatures/${slug}/depots/comparaison`)}>
+                {comparisonWords.link[lang]}
+              </a>
+            </p>
+            <Facts visit={visit} candidature={candidature} deposit={deposit} filedBy={filedBy} />
+          </>
+        )}
         <FrozenAnswers visit={visit} slug={slug} call={call.content} content={deposit.content} />
         <FrozenSupport visit={visit} slug={slug} content={deposit.content} />
         <FrozenGovernance visit={visit} content={deposit.content.governance} />

@@ -46,6 +46,10 @@ export const filingWords = {
   deposits: { fr: 'Versions déposées', en: 'Submitted versions' },
   noDeposit: { fr: 'Aucune version déposée ici.', en: 'No version has been submitted here.' },
   version: { fr: (number: number) => `Version ${number}`, en: (number: number) => `Version ${number}` },
+  frozenOn: {
+    fr: (when: string) => `Copie du dossier enregistrée le ${when}. Elle ne change plus.`,
+    en: (when: string) => `Copy of the application saved on ${when}. It cannot be changed.`,
+  },
   filedAt: { fr: 'Déposée le', en: 'Submitted on' },
   filedBy: { fr: 'Déposée par', en: 'Submitted by' },
   formerMember: { fr: 'un membre de l’équipe', en: 'a team member' },

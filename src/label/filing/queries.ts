@@ -1,5 +1,13 @@
-import { type CitedFigure, type Commitment, commitmentsOf, findFigures } from '#evidence/public.ts';
+import {
+  type CitedFigure,
+  type Commitment,
+  commitmentsOf,
+  figuresOf,
+  findFigures,
+  type IndicatorFigures,
+} from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { findScope } from '#people/public.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
@@ -12,6 +20,7 @@ import type {
   DraftToFreeze,
 } from '../model/deposit-content.rules.ts';
 import type { InstructionTables } from '../model/examination.tables.ts';
+import { earlierValues } from './earlier-values.rules.ts';
 
 /** The recommendations still open, with the team's answer: what the next deposit lists (LBL-10). Unanswered: `how` is null. */
 export async function openRecommendations(
@@ -56,6 +65,9 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
     ...(await findFigures(ctx, chosenIds)),
     ...counted.filter((one) => chosenIds.includes(one.figure.id)),
   ];
+  const territory = await findScope(ctx, 'territory', candidature.organisationId);
+  const slugs = chosen.map((one) => one.indicator.slug);
+  const recorded = territory && slugs.length > 0 ? await figuresOf({ ...ctx, territory }, slugs) : [];
   const letters = await lettersInForce(ctx, candidature.id);
   const commitments = await commitmentsOf(ctx, `label/candidature/${candidature.id}`);
   const governance = (await findGovernance(ctx, candidature.id))?.content ?? null;
@@ -69,7 +81,7 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       call: { slug, version, content },
       answers: draft.answers,
       figures: draft.figures,
-      chosen: chosen.map(frozenFigure),
+      chosen: chosen.map((one) => withEarlierValues(one, recorded)),
       pieces: draft.pieces,
       blanks: draft.blanks,
       waivers: draft.waivers,
@@ -85,6 +97,13 @@ export async function readFiling(ctx: Ctx, candidature: Candidature): Promise<Fi
       governance: governance !== null && governance.seats.length > 0 ? governance : null,
     },
   };
+}
+
+function withEarlierValues(cited: CitedFigure, recorded: readonly IndicatorFigures[]): DepositFigure {
+  const { indicator, figure } = cited;
+  const others = recorded.find((one) => one.indicator.id === indicator.id)?.figures ?? [];
+  const earlier = earlierValues(figure, others).map((one) => frozenFigure({ indicator, figure: one }));
+  return { ...frozenFigure(cited), ...(earlier.length > 0 && { earlier }) };
 }
 
 /** A figure of evidence as a filed text keeps it. */

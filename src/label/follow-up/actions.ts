@@ -46,16 +46,16 @@ export async function followCommitment(
   viewer: Viewer,
   input: Input,
 ): Promise<Result<null, FollowCommitmentRefusal | Repeated>> {
-  const { id } = await followedCandidature(ctx, viewer, input.slug);
+  const { id, isExternal } = await followedCandidature(ctx, viewer, input.slug);
   const commitment = await findCommitment(ctx, input.commitmentId);
   const isTheirs = commitment?.subject === `label/candidature/${id}`;
-  if (!isTheirs || commitment.publishedAt === null) throw new Stop('NOT_FOUND');
+  if (!isTheirs || (commitment.publishedAt === null && !isExternal)) throw new Stop('NOT_FOUND');
   const { file, followUp } = input;
   // Before the row that names them, so that no row ever lacks its file.
   if (file !== null) await ctx.files.put(file.sha256, await file.open(), mediaTypes[file.type]);
   const event = {
     event: 'commitment.followed',
-    subject: `label/candidature/${id}`,
+    subject: `label/${isExternal ? 'draft' : 'candidature'}/${id}`,
     data: { commitment: commitment.id, what: followUp.what },
   };
   return runAction<null, FollowCommitmentRefusal>(ctx, {
@@ -63,7 +63,7 @@ export async function followCommitment(
     once: input.once,
     events: event,
     work: async (tx) => {
-      if (!isFollowed(await holdCandidature(tx, id))) return refuse('NOT_FOLLOWED');
+      if (!isFollowed({ ...(await holdCandidature(tx, id)), isExternal })) return refuse('NOT_FOLLOWED');
       await write(ctx, tx, viewer, { ...input, candidatureId: id });
       return ok(null);
     },

@@ -28,10 +28,11 @@ export function FollowedCard({ visit, slug, followed, notePath, level = 3 }: Fol
   const w = inLang(followUpWords, lang);
   const { commitment, deliveries, standing, slippage } = followed;
   const facts = commitmentFacts(commitment, deliveries);
+  const folder = commitment.publishedAt === null ? `/candidatures/${slug}/dossier` : '';
   return (
     <article class="panel" id={`engagement-${commitment.id}`}>
       <Heading>
-        <a href={visit.href(`/engagements/${commitment.id}`)}>
+        <a href={visit.href(`${folder}/engagements/${commitment.id}`)}>
           <Worded wording={commitment.wording} lang={lang} />
         </a>
       </Heading>

@@ -7,7 +7,7 @@ import { readForm } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
-import { publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { commitmentWords } from '../commitments/messages.ts';
 import { followedCandidature } from '../core/permissions.ts';
 import { pieceWords } from '../dossier/pieces/messages.ts';
@@ -34,7 +34,7 @@ export const followCommitmentScreens = actScreens({
   load: async (visit) => {
     const candidature = await knownCandidature(visit);
     await followedCandidature(visit.ctx, visit.viewer, candidature.slug);
-    const all = await readFollowUp(visit.ctx, candidature.id);
+    const all = await readFollowUp(visit.ctx, candidature.id, candidature.isExternal);
     return { candidature, followed: found(all.find((one) => one.commitment.id === visit.params['id'])) };
   },
   files: pieceLimits,
@@ -48,7 +48,12 @@ export const followCommitmentScreens = actScreens({
     return {
       kicker: w.title,
       title: w.note,
-      crumbs: [...publicCrumbs(lang, slug, candidature.title), { path: followUpPath(slug), label: w.title }],
+      crumbs: [
+        ...(candidature.isExternal
+          ? dossierFrame(lang, candidature).crumbs
+          : publicCrumbs(lang, slug, candidature.title)),
+        { path: followUpPath(slug), label: w.title },
+      ],
       before: <FollowedCard visit={visit} slug={slug} followed={followed} notePath={null} level={2} />,
       closed: isFollowed(candidature) ? null : w.closed,
       questions: [

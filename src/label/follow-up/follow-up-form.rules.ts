@@ -17,7 +17,9 @@ const followedStates: readonly CandidatureState[] = [
 export function isFollowed(file: {
   readonly state: CandidatureState;
   readonly standing: 'historical' | 'rehearsal' | 'real';
+  readonly isExternal?: boolean;
 }): boolean {
+  if (file.isExternal) return true;
   return file.standing !== 'historical' && followedStates.includes(file.state);
 }
 

@@ -10,7 +10,7 @@ import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { candidatureHistory } from '../candidatures/history.queries.ts';
-import { publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { followedCandidature, mayFollowUp } from '../core/permissions.ts';
@@ -84,6 +84,7 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(followUpWords, lang);
   const candidature = await knownCandidature(visit);
+  if (candidature.isExternal) return showExternalFollowUp(visit, candidature);
   const followed = await readFollowUp(ctx, candidature.id);
   const meetings = await listMeetings(ctx, candidature.id);
   const labelled = (await candidatureHistory(ctx, candidature.id)).flatMap((one) =>
@@ -133,9 +134,27 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
   });
 }
 
+async function showExternalFollowUp(visit: Visit, candidature: Candidature): Promise<Response> {
+  const { ctx, lang } = visit;
+  const w = inLang(followUpWords, lang);
+  const followed = await readFollowUp(ctx, candidature.id, true);
+  return page(visit, {
+    title: w.title,
+    ...dossierFrame(lang, candidature),
+    heading: { kicker: candidature.title[lang], lead: w.lead },
+    actions: [{ path: `/candidatures/${candidature.slug}/dossier/engagements`, label: w.addCommitment }],
+    body: (
+      <section aria-labelledby="engagements">
+        <h2 id="engagements">{w.commitments}</h2>
+        <Commitments visit={visit} candidature={candidature} followed={followed} writes={true} />
+      </section>
+    ),
+  });
+}
+
 function Commitments({
   visit,
-  candidature: { slug },
+  candidature: { slug, isExternal },
   followed,
   writes,
 }: {
@@ -148,8 +167,8 @@ function Commitments({
   if (followed.length === 0)
     return (
       <div class="empty">
-        <p>{w.none}</p>
-        <p>{w.noneHint}</p>
+        {!isExternal && <p>{w.none}</p>}
+        <p>{isExternal ? w.noneExternal : w.noneHint}</p>
       </div>
     );
   const counts = commitmentStandings
@@ -175,9 +194,11 @@ function Commitments({
           />
         ))}
       </div>
-      <p class="no-print">
-        <a href={visit.href(`/candidatures/${slug}/engagements`)}>{w.document}</a>
-      </p>
+      {!isExternal && (
+        <p class="no-print">
+          <a href={visit.href(`/candidatures/${slug}/engagements`)}>{w.document}</a>
+        </p>
+      )}
       <MarksKey visit={visit} />
     </>
   );

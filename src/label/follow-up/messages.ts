@@ -41,6 +41,11 @@ export const followUpWords = {
     fr: 'Le suivi commence quand le territoire labellisé publie son document d’engagement.',
     en: 'Tracking begins when the territory that holds the label publishes its commitment document.',
   },
+  noneExternal: {
+    fr: 'Ajoutez les engagements pris pour ce label, avec leur échéance, pour les suivre ici.',
+    en: 'Add the commitments made for this label, with their due dates, to track them here.',
+  },
+  addCommitment: { fr: 'Ajouter un engagement', en: 'Add a commitment' },
   document: { fr: 'Lire le document d’engagement', en: 'Read the commitment document' },
   by: { fr: 'Qui s’engage', en: 'Committed by' },
   firstDue: { fr: 'Échéance initiale', en: 'Original due date' },

@@ -20,13 +20,17 @@ export interface Followed {
   readonly slippage: Slippage | null;
 }
 
-/** The published commitments of a candidature and where each stands today. Public: a draft's commitments are not here. */
-export async function readFollowUp(ctx: Pick<Ctx, 'db' | 'now'>, candidatureId: string): Promise<Followed[]> {
+/** The published commitments of a candidature and where each stands today. Unpublished ones are only for the team of an external call. */
+export async function readFollowUp(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  candidatureId: string,
+  withUnpublished = false,
+): Promise<Followed[]> {
   const commitments = await commitmentsOf(ctx, `label/candidature/${candidatureId}`);
   const deliveries = await readDeliveries(ctx, candidatureId);
   const today = civilDay(ctx.now());
   return commitments
-    .filter((one) => one.publishedAt !== null)
+    .filter((one) => withUnpublished || one.publishedAt !== null)
     .map((commitment) => {
       const own = deliveries.filter((one) => one.commitmentId === commitment.id);
       const followed = followedOf(commitment, own);
@@ -39,7 +43,7 @@ export async function readFollowUp(ctx: Pick<Ctx, 'db' | 'now'>, candidatureId: 
     });
 }
 
-function followedOf({ due, now }: Commitment, deliveries: readonly Delivery[]): FollowedCommitment {
+export function followedOf({ due, now }: Commitment, deliveries: readonly Delivery[]): FollowedCommitment {
   return {
     firstDue: due,
     due: now.due,

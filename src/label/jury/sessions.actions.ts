@@ -44,6 +44,7 @@ export async function createSession(
         .selectFrom('label.edition')
         .select('id')
         .where('slug', '=', draft.call)
+        .where('organisation_id', 'is', null)
         .orderBy('version', 'desc')
         .executeTakeFirst();
       if (!call) return refuse('CALL_UNKNOWN');

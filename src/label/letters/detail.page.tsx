@@ -7,7 +7,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { filedLetters } from '../candidatures/locks.queries.ts';
-import { fileCrumbs, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { examinerPermissions, supportPermissions } from '../core/permissions.ts';
 import { LetterProof, LetterSheet } from './letter.component.tsx';
 import { lettersPath } from './list.page.tsx';
@@ -34,7 +34,7 @@ export const showLetter: Screen = async (visit) => {
   return page(visit, {
     title: current.structureName,
     crumbs: ours
-      ? [...fileCrumbs(visit.lang, slug, candidature.title), { path: lettersPath(slug), label: title }]
+      ? [...dossierFrame(visit.lang, candidature).crumbs, { path: lettersPath(slug), label: title }]
       : publicCrumbs(visit.lang, slug, candidature.title),
     headers: { 'cache-control': 'private, no-store' },
     heading: { kicker: title },

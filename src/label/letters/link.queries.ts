@@ -2,6 +2,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isNotClosedLink } from '#people/public.ts';
 import { filedLetters } from '../candidatures/locks.queries.ts';
+import { isNotDeleted } from '../candidatures/queries.ts';
 import { type LetterWindow, letterWindow } from '../model/support-window.rules.ts';
 import type { LabelTables, SupportTables } from '../model/tables.ts';
 import { letterDoor } from './letter.rules.ts';
@@ -46,6 +47,7 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
     .select(['edition.name_fr', 'edition.name_en', 'edition.content'])
     .where('link.token_hash', '=', sha256(secret))
     .where(isNotClosedLink('link.token_hash'))
+    .where(isNotDeleted)
     .executeTakeFirst();
   if (!row) return { door: 'unknown' };
   const door = letterDoor({ expiresAt: row.expires_at, revokedAt: row.revokedAt }, ctx.now());

@@ -13,7 +13,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { mayInvite } from '#people/public.ts';
-import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { findCandidature } from '../candidatures/queries.ts';
 import { candidatureFor } from '../core/permissions.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
@@ -268,9 +268,8 @@ export async function showLetters(visit: Visit): Promise<Response> {
   const { oneSignatoryPerStructure } = candidature.call.content.parameters;
   return page(visit, {
     title: w.title,
-    crumbs: fileCrumbs(visit.lang, slug, candidature.title),
+    ...dossierFrame(visit.lang, candidature),
     headers: { 'cache-control': 'private, no-store', ...link?.headers },
-    tabs: dossierTabs(visit.lang, slug),
     heading: { kicker: candidature.title[visit.lang], lead: w.lead },
     body: (
       <>

@@ -56,6 +56,8 @@ export interface DepositFigure {
   readonly source: { readonly name: string; readonly url: string | null } | null;
   readonly asOf: PartialDate | null;
   readonly mark: Mark;
+  /** The same figure at earlier dates, oldest first, for a chart. Absent when there is none. */
+  readonly earlier?: readonly DepositFigure[];
 }
 
 interface DepositLetter {

@@ -32,6 +32,8 @@ interface EditionRow {
   numerus_clausus: number | null;
   content: Jsonb<CallContent>;
   added_at: Date;
+  /** The territory that keeps this call for itself; null for a published call. */
+  organisation_id: Defaulted<string | null>;
 }
 
 export interface CandidatureRow {
@@ -139,7 +141,7 @@ export type CandidatureTables = {
   /** What 0128 and 0131 add to the table of 0060; the rest of the row is in `LabelTables`. */
   'label.candidature': {
     id: string;
-    known_from: 'opening' | 'deposit';
+    known_from: 'opening' | 'deposit' | 'never';
     variant: string | null;
     city: string | null;
     country: string | null;
@@ -233,5 +235,20 @@ export type CallsTables = {
     file: Jsonb<JsonObject>;
     edited_at: Date;
     edited_by: string;
+  };
+};
+
+export type ExternalCallTables = {
+  'label.external_call': {
+    candidature_id: string;
+    organiser: string;
+    filed_on: string | null;
+    deposit: number | null;
+    reference: Defaulted<string>;
+    decision: 'awarded' | 'refused' | 'withdrawn' | null;
+    decided_on: string | null;
+    label_from: string | null;
+    label_until: string | null;
+    note: Defaulted<string>;
   };
 };

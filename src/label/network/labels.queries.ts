@@ -72,7 +72,7 @@ async function readCandidatures(
         'details', t.details, 'sources', t.sources) order by t.number)
         from label.candidature_transition as t where t.candidature_id = c.id), '[]') as steps
     from label.candidature as c join label.edition as e on e.id = c.edition_id
-    where c.standing <> 'rehearsal'
+    where c.standing <> 'rehearsal' and c.known_from <> 'never'
       and (select bool_or((v ->> 'isLabel')::boolean) from jsonb_array_elements(e.content -> 'variants') as v
         where c.variant is null or v ->> 'key' = c.variant) is not false
       and (c.known_from = 'opening' or exists (select from label.deposit as d where d.candidature_id = c.id)) order by c.title_fr, c.slug`.execute(

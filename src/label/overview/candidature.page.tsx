@@ -230,6 +230,7 @@ export const showCandidature: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(labelWords, lang);
   const candidature = await knownCandidature(visit);
+  if (candidature.isExternal) return redirect(visit, `/candidatures/${candidature.slug}/dossier`);
   const isPublic = (await findKnownCandidature(ctx, publicEyes, candidature.slug)) !== null;
   const file = await fileNow(ctx, candidature.slug);
   const map = await onTheMap(ctx, candidature, eyesOf(visit.viewer));

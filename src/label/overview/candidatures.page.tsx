@@ -15,7 +15,9 @@ import { labelsWords } from '../network/messages.ts';
 export const showCandidatures: Screen = async (visit) => {
   const { lang } = visit;
   const w = inLang(labelWords, lang);
-  const candidatures = await listCandidatures(visit.ctx, eyesOf(visit.viewer));
+  const candidatures = (await listCandidatures(visit.ctx, eyesOf(visit.viewer))).filter(
+    (one) => !one.isExternal,
+  );
   // Those whose carrier nobody knows are facts read elsewhere: they have a line, not a card.
   const [ours, others] = [
     candidatures.filter((one) => one.carrier !== ''),

@@ -1,3 +1,5 @@
+import type { VNode } from 'preact';
+import { citedDeliberations } from '#council/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { may, roleNames } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -9,18 +11,22 @@ import { hiddenFromDemo, listOrganisations, type TeamMember, teamOf } from '#peo
 import { callWords } from '../calls/messages.ts';
 import { lastEdition } from '../calls/queries.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
-import { dossierTabs, publicCrumbs } from '../candidatures/navigation.component.tsx';
+import { externalCall } from '../candidatures/external.queries.ts';
+import { dossierFrame, dossierTabs, publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { fileNow } from '../candidatures/progress.queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { ExpectedLine, StandingNotice, StateBadge } from '../candidatures/status.component.tsx';
 import { WaiverNote } from '../candidatures/waiver.component.tsx';
 import type { Waiver } from '../candidatures/waivers.queries.ts';
 import { dossierWords } from '../core/dossier.messages.ts';
+import { DownloadLinks } from '../core/download-links.component.tsx';
 import { taskNames, taskTones } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
-import { readDraft } from '../dossier/draft.queries.ts';
+import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { missingFrom, progressOf, type Task, type TaskGroup, tasksOf } from '../dossier/tasks.rules.ts';
 import { requestWords } from '../examination/messages.ts';
+import { externalWords } from '../external/messages.ts';
+import { ExternalStatus } from '../external/status.component.tsx';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
 import { mayStillChange } from '../model/support-window.rules.ts';
 import { TeamVisits } from '../site-visits/plan.component.tsx';
@@ -28,6 +34,7 @@ import { siteVisitsOf } from '../site-visits/queries.ts';
 import { requestedCouncils } from '../team/council-request.queries.ts';
 import { councilRequestWords, teamWords } from '../team/messages.ts';
 import { outsideVoteWords } from '../team/outside-vote.messages.ts';
+import { CouncilSupport } from './candidature.page.tsx';
 
 type Props = {
   readonly visit: Visit;
@@ -105,14 +112,11 @@ export const showDossier: Screen = async (visit) => {
   if (candidature.state === 'summary_received' || candidature.state === 'invited')
     return redirect(visit, `/candidatures/${slug}/synthese`);
   const draft = await readDraft(ctx, candidature.id);
+  if (candidature.isExternal) return showExternalDossier(visit, candidature, draft);
   const hiddenIds = await hiddenFromDemo(visit);
   const team = (await teamOf(ctx, candidature.organisationId)).filter((one) => !hiddenIds.has(one.mandateId));
   const file = await fileNow(ctx, candidature.slug);
   const missing = missingFrom(call.content, draft);
-  const requested = await requestedCouncils(ctx, candidature.id);
-  const mayOffer = (await listOrganisations(ctx)).some(
-    ({ id, kind }) => kind === 'council' && !requested.includes(id),
-  );
   const open = mayStillChange(candidature.state);
   return page(visit, {
     title: w.dossier,
@@ -147,27 +151,9 @@ export const showDossier: Screen = async (visit) => {
               />
             </div>
             <aside class="aside">
-              <h2>{w.missing}</h2>
-              <p>{w.missingCount(missing.length)}</p>
-              <p>
-                <a class="button" href={visit.href(`/candidatures/${slug}/dossier/verification`)}>
-                  {w.check}
-                </a>
-              </p>
-              {mayOffer &&
-                candidature.state === 'draft' &&
-                may(visit.viewer, labelPermissions, 'candidature.lend') && (
-                  <p>
-                    <a href={visit.href(`/candidatures/${slug}/dossier/assemblee`)}>
-                      {councilRequestWords.title[lang]}
-                    </a>
-                  </p>
-                )}
-              <p>
-                <a href={visit.href(`/candidatures/${slug}/dossier/deliberations`)}>
-                  {outsideVoteWords.title[lang]}
-                </a>
-              </p>
+              <WhatIsMissing visit={visit} slug={slug} count={missing.length} />
+              {await councilLinks(visit, candidature)}
+              <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
               <Team visit={visit} team={team} />
               <p>
                 <a href={visit.href(`/candidatures/${slug}/dossier/equipe`)}>{teamWords.manage[lang]}</a>
@@ -186,6 +172,83 @@ export const showDossier: Screen = async (visit) => {
     ),
   });
 };
+
+async function showExternalDossier(
+  visit: Visit,
+  candidature: Candidature,
+  draft: SavedDraft,
+): Promise<Response> {
+  const { ctx, lang } = visit;
+  const w = inLang(externalWords, lang);
+  const { slug, call } = candidature;
+  const { crumbs, tabs } = dossierFrame(lang, candidature);
+  const groups = tasksOf(call.content, draft).filter((group) => group.tasks.length > 0);
+  const deliberations = await citedDeliberations(ctx, `label/candidature/${candidature.id}`);
+  return page(visit, {
+    title: candidature.title[lang],
+    crumbs: crumbs.slice(0, -1),
+    tabs,
+    heading: {
+      kicker: call.name[lang],
+      lead: dossierWords.lead[lang],
+      details: (
+        <ExternalStatus visit={visit} closes={call.closes} record={await externalCall(ctx, candidature.id)} />
+      ),
+    },
+    actions: [{ path: `/candidatures/${slug}/externe/appel`, label: w.editCall }],
+    notice: visit.url.searchParams.has('enregistre') && { kind: 'success', text: w.saved },
+    body: (
+      <div class="with-aside">
+        <div class="stack">
+          <TaskList visit={visit} slug={slug} groups={groups} waivers={[]} />
+          {deliberations.length > 0 && <CouncilSupport visit={visit} deliberations={deliberations} />}
+        </div>
+        <aside class="aside">
+          <WhatIsMissing visit={visit} slug={slug} count={missingFrom(call.content, draft).length} />
+          {await councilLinks(visit, candidature)}
+          <DownloadLinks visit={visit} folder={`/candidatures/${slug}`} />
+        </aside>
+      </div>
+    ),
+  });
+}
+
+function WhatIsMissing({ visit, slug, count }: { visit: Visit; slug: string; count: number }): VNode {
+  const w = inLang(dossierWords, visit.lang);
+  return (
+    <>
+      <h2>{w.missing}</h2>
+      <p>{w.missingCount(count)}</p>
+      <p>
+        <a class="button" href={visit.href(`/candidatures/${slug}/dossier/verification`)}>
+          {w.check}
+        </a>
+      </p>
+    </>
+  );
+}
+
+async function councilLinks(visit: Visit, { id, slug, state }: Candidature): Promise<VNode> {
+  const { ctx, lang } = visit;
+  const requested = await requestedCouncils(ctx, id);
+  const mayOffer = (await listOrganisations(ctx)).some(
+    (one) => one.kind === 'council' && !requested.includes(one.id),
+  );
+  return (
+    <>
+      {mayOffer && state === 'draft' && may(visit.viewer, labelPermissions, 'candidature.lend') && (
+        <p>
+          <a href={visit.href(`/candidatures/${slug}/dossier/assemblee`)}>
+            {councilRequestWords.title[lang]}
+          </a>
+        </p>
+      )}
+      <p>
+        <a href={visit.href(`/candidatures/${slug}/dossier/deliberations`)}>{outsideVoteWords.title[lang]}</a>
+      </p>
+    </>
+  );
+}
 
 function Team({ visit, team }: { visit: Visit; team: readonly TeamMember[] }) {
   const { lang } = visit;

@@ -1,6 +1,7 @@
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { Stop } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { knownCandidature } from '../candidatures/access.page.ts';
 import { findDeposit, lastDeposit } from '../candidatures/deposits.queries.ts';
@@ -32,6 +33,7 @@ const decisionEvents: readonly CandidatureEvent[] = [
 /** The label's part of the thread, for the candidature at this address and under this reader's rights. */
 export async function candidatureThread(visit: Visit): Promise<CandidatureThread> {
   const candidature = await knownCandidature(visit);
+  if (candidature.isExternal) throw new Stop('NOT_FOUND');
   const ours = mayWithAny(visit.viewer, labelPermissions, 'candidature.edit', candidature.organisationId);
   return {
     candidature,

@@ -13,6 +13,7 @@ import {
   tab,
   type WorkspaceSource,
 } from '#kit/http/workspace.ts';
+import { listOrganisations } from '#people/public.ts';
 import { draftName } from '../call-editor/draft.component.tsx';
 import { listEditionDrafts } from '../call-editor/queries.ts';
 import { publishCallWords } from '../calls/editor.messages.ts';
@@ -31,6 +32,7 @@ import { silenceDay } from '../decisions/appeal-clock.rules.ts';
 import { chainWords } from '../decisions/messages.ts';
 import { reportsOf, signaturesBy } from '../decisions/queries.ts';
 import { type DecisionLine, listDecisionFiles } from '../decisions/record.queries.ts';
+import { externalTasks, externalTools } from '../external/workspace.page.ts';
 import { juryWords } from '../jury/messages.ts';
 import { answersFor } from '../model/approval-chain.rules.ts';
 import { takesReviews } from '../model/candidature-states.rules.ts';
@@ -171,12 +173,18 @@ export const workspace: WorkspaceSource = {
     if (!acting) return [];
     const files = isTeamRole(acting.role) ? await filesInProgress(ctx, acting.organisationId) : [];
     const hasCalls = office.includes(acting.role) && (await listCalls(ctx)).length > 0;
+    const external = isTeamRole(acting.role) ? externalTools(acting.role) : [];
+    // Without a programme here, a team has no published call to answer.
+    const isAlone =
+      external.length > 0 && !(await listOrganisations(ctx)).some((one) => one.kind === 'programme_office');
+    if (isAlone) return external;
     return [
       ...files
         .map((file) => task(workspaceWords.dossier, file, '/candidatures/:slug/dossier'))
         .map(({ path, label }) => shortcut(path, label)),
       ...toolPages.filter(([, roles]) => roles.includes(acting.role)).map(([tool]) => tool),
       ...(hasCalls ? [tab('labels', '/labels/anterieurs', pastWords.title)] : []),
+      ...external,
     ];
   },
   figures,
@@ -197,6 +205,7 @@ export const workspace: WorkspaceSource = {
     );
     const slugs = new Set(files.map((one) => one.slug));
     const tasks = await callTasks(ctx, role, files);
+    if (inTeam) tasks.push(...(await externalTasks(ctx, acting.organisationId)));
     for (const file of files) tasks.push(...(await fileTasks(ctx, role, file)));
     for (const line of await listDecisionFiles(ctx))
       if (slugs.has(line.candidature.slug)) tasks.push(...decisionTasks(viewer, line));

@@ -7,7 +7,9 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import type { Deposit } from '../candidatures/deposits.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
+import { DownloadLinks } from '../core/download-links.component.tsx';
 import { entrustedReview } from '../core/office.permissions.ts';
+import type { DossierVersion } from '../downloads/queries.ts';
 import { conflictedNow } from '../jury/conflicts.queries.ts';
 import { expertiseWords } from '../jury/experts.messages.ts';
 import { findJury, type ReviewedJurySession } from '../jury/sessions.queries.ts';
@@ -135,7 +137,12 @@ function draw(visit: Visit, file: EntrustedFile, shown: Shown, status: number): 
     crumbs: [{ path: '/expertise', label: expertiseWords.title[visit.lang] }],
     headers: { 'cache-control': 'private, no-store' },
     heading: reviewHeading(visit.lang, file),
-    body: <ReviewPage visit={visit} file={file} {...shown} />,
+    body: (
+      <>
+        {file.deposit && <DownloadLinks visit={visit} folder={`/expertise/${file.review.assignmentId}`} />}
+        <ReviewPage visit={visit} file={file} {...shown} />
+      </>
+    ),
   });
 }
 
@@ -161,3 +168,10 @@ export const downloadEntrustedPiece: Screen = async (visit) => {
   if (!deposit?.pieces.some((one) => one.id === id)) throw new Stop('NOT_FOUND');
   return found(await pieceStream(visit.ctx, found(await findPiece(visit.ctx, id))));
 };
+
+/** The version that this expert reads, to download. As on their page, it leaves out the steering body. */
+export async function entrustedVersion(visit: Visit): Promise<DossierVersion> {
+  const { candidature, deposit } = await entrustedFile(visit);
+  const { governance: _governance, ...content } = found(deposit).content;
+  return { candidature, content, deposit };
+}

@@ -2,7 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { listOrganisations } from '#people/public.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
-import { fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import { requestCouncil } from './council-request.actions.ts';
 import { requestedCouncils } from './council-request.queries.ts';
 import { councilRequestWords } from './messages.ts';
@@ -22,8 +22,8 @@ export const councilRequestForm = actScreens({
     const w = inLang(councilRequestWords, lang);
     return {
       title: w.title,
-      lead: w.lead,
-      crumbs: fileCrumbs(lang, candidature.slug, candidature.title),
+      lead: candidature.isExternal ? `${w.lead} ${w.becomesPublic}` : w.lead,
+      crumbs: dossierFrame(lang, candidature).crumbs,
       before: offered.length > 0 && (
         <p role="status">
           {w.offered} {offered.map((one) => one.name).join(', ')}

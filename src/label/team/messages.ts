@@ -127,6 +127,10 @@ export const councilRequestWords = {
     fr: 'Son secrétariat pourra l’inscrire à un ordre du jour avant le dépôt. Il n’en verra que le titre.',
     en: 'The council’s clerk can then put it on an agenda before it is submitted. The clerk will only see its title.',
   },
+  becomesPublic: {
+    fr: 'Ce titre sera public s’il figure à l’ordre du jour d’une séance publique.',
+    en: 'The title becomes public if it is on the agenda of a public meeting.',
+  },
   council: { fr: 'Assemblée', en: 'Council' },
   offered: { fr: 'Déjà proposée à :', en: 'Already sent to:' },
   none: {

@@ -7,7 +7,7 @@ import { declareForm } from '#kit/forms/declare-form.tsx';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
-import { fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { managedCandidature } from '../dossier/pieces/forms.page.ts';
 import { pieceLimits } from '../model/completeness.rules.ts';
@@ -37,7 +37,7 @@ export const outsideVoteForm: ActScreens = actScreens({
     const { candidature, vote } = thing;
     const { lang } = visit;
     const w = inLang(outsideVoteWords, lang);
-    const crumbs = fileCrumbs(lang, candidature.slug, candidature.title);
+    const crumbs = dossierFrame(lang, candidature).crumbs;
     const saved = Object.entries(vote?.content ?? {}).map(([name, value]) => [name, String(value ?? '')]);
     const hint = vote ? w.keptHint : w.fileHint;
     return {

@@ -1,6 +1,7 @@
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isClosedLink } from '#people/public.ts';
+import { isNotDeleted } from '../candidatures/queries.ts';
 import type { CandidatureTables } from '../model/tables.ts';
 import { type ReadingState, readingState } from './rules.ts';
 
@@ -36,6 +37,7 @@ export async function openReadingLink(
     .innerJoin('label.candidature as candidature', 'candidature.id', 'link.candidature_id')
     .select('candidature.slug')
     .where('link.token_hash', '=', sha256(secret))
+    .where(isNotDeleted)
     .executeTakeFirst();
   if (!row || row.isErased) return null;
   const state = readingState(row, ctx.now());

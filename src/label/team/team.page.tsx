@@ -9,7 +9,7 @@ import { page } from '#kit/ui/page.tsx';
 import { MailNotice } from '#people/parts.tsx';
 import { hiddenFromDemo, type InvitedMember, invitedTeam, mayKeepMandate } from '#people/public.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
-import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
+import { dossierFrame } from '../candidatures/navigation.component.tsx';
 import type { Candidature } from '../candidatures/queries.ts';
 import { labelPermissions } from '../core/permissions.ts';
 import { takeLetterLink } from '../letters/link-cookie.page.ts';
@@ -113,17 +113,16 @@ export const showTeam: Screen = async (visit) => {
   const candidature = await ownDossier(visit);
   const { lang, ctx, viewer } = visit;
   const w = inLang(teamWords, lang);
-  const { id, slug, title, organisationId } = candidature;
+  const { id, title, organisationId } = candidature;
   const keeps = mayKeepMandate(viewer, 'territory_editor', organisationId);
   const lends = may(viewer, labelPermissions, 'candidature.lend', organisationId);
   const hiddenIds = await hiddenFromDemo(visit);
   const link = takeLetterLink(visit, teamPath(visit));
   return page(visit, {
     title: w.title,
-    crumbs: fileCrumbs(lang, slug, title),
+    ...dossierFrame(lang, candidature),
     headers: { 'cache-control': 'private, no-store', ...link?.headers },
     heading: { kicker: title[lang], lead: w.lead },
-    tabs: dossierTabs(lang, slug),
     body: (
       <>
         {visit.site.mail === 'none' && <MailNotice visit={visit} />}

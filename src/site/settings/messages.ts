@@ -22,13 +22,13 @@ export const settingsWords = {
   },
   territory: { fr: 'Un territoire', en: 'A territory' },
   territoryHint: {
-    fr: 'Un annuaire et des chiffres clés. Pour préparer une candidature sur ce site, cochez aussi « Un programme », nécessaire pour publier l’appel.',
-    en: 'A directory and key figures. To prepare an application on this site, also tick “A programme”, which is needed to publish the call.',
+    fr: 'Un annuaire, des chiffres clés et vos dossiers de candidature à un label.',
+    en: 'A directory, key figures and your applications for a label.',
   },
   programme: { fr: 'Un programme', en: 'A programme' },
   programmeHint: {
-    fr: 'Des appels, l’instruction des dossiers, des labels, des financements.',
-    en: 'Calls, application reviews, labels and funding.',
+    fr: 'Vous publiez des appels, instruisez les dossiers et attribuez des labels ou des financements. Inutile pour répondre à un appel.',
+    en: 'You publish calls, review applications and award labels or funding. You do not need this to answer a call.',
   },
   council: { fr: 'Un conseil', en: 'A council' },
   councilHint: { fr: 'Des séances, des votes, des délibérations.', en: 'Meetings, votes and resolutions.' },

@@ -6,6 +6,22 @@ export const labelSamples: Readonly<Record<string, string | null>> = {
   // The same form as above, filled in; the example records no such vote.
   '/candidatures/:slug/dossier/deliberations/:id': null,
   '/candidatures/:slug/dossier/assemblee': '/candidatures/digital-grenoble-repetition/dossier/assemblee',
+  // The example has no application to an external call.
+  '/candidatures/:slug/externe': null,
+  '/candidatures/:slug/externe/appel': null,
+  '/candidatures/:slug/externe/depot': null,
+  '/candidatures/:slug/externe/decision': null,
+  // Files.
+  '/candidatures/:slug/externe/decision/document': null,
+  '/candidatures/:slug/dossier.pdf': null,
+  '/candidatures/:slug/dossier.docx': null,
+  '/candidatures/:slug/dossier.zip': null,
+  '/candidatures/:slug/depots/:number/dossier.pdf': null,
+  '/candidatures/:slug/depots/:number/dossier.docx': null,
+  '/candidatures/:slug/depots/:number/dossier.zip': null,
+  '/expertise/:assignment/dossier.pdf': null,
+  '/expertise/:assignment/dossier.docx': null,
+  '/expertise/:assignment/dossier.zip': null,
   // Needs a filed dossier; the journey opens it.
   '/instruction/:slug/avis': null,
 };

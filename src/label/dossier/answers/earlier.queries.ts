@@ -1,6 +1,7 @@
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { findCall } from '../../calls/queries.ts';
+import { answeredCall } from '../../calls/queries.ts';
+import { isNotDeleted } from '../../candidatures/queries.ts';
 import type { LabelTables } from '../../model/tables.ts';
 
 /** What an organisation answered in the last file it deposited for another candidature. */
@@ -25,12 +26,13 @@ export async function earlierAnswers(
     .select(['candidature.title_fr as fr', 'candidature.title_en as en'])
     .where('candidature.organisation_id', '=', organisationId)
     .where('candidature.id', '<>', id)
+    .where(isNotDeleted)
     .orderBy('deposit.at', 'desc')
     .orderBy('deposit.number', 'desc')
     .executeTakeFirst();
   if (!row) return null;
   const { call, answers } = row.content;
-  const asked = (await findCall(ctx, call.slug, call.version))?.call.content.criteria ?? [];
+  const asked = (await answeredCall(ctx, call)).content.criteria;
   const questions = new Map(asked.flatMap((one) => one.questions).map((one) => [one.key, one.ask]));
   return {
     ...{ slug: row.slug, title: { fr: row.fr, en: row.en }, number: row.number, at: row.at },

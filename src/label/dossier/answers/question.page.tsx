@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { ErrorSummary, TextArea } from '#kit/forms/fields.tsx';
 import { FormView } from '#kit/forms/form-view.tsx';
+import { MarkdownToolbar } from '#kit/forms/markdown-toolbar.tsx';
 import { json, redirect } from '#kit/http/answers.ts';
 import { type FormState, readForm, untouched } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
@@ -12,7 +13,7 @@ import type { Heading } from '#kit/ui/page-head.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { personName } from '#people/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
-import { dossierTabs, fileCrumbs } from '../../candidatures/navigation.component.tsx';
+import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { WaiverNote } from '../../candidatures/waiver.component.tsx';
 import { listWaivers, type Waiver } from '../../candidatures/waivers.queries.ts';
@@ -128,6 +129,7 @@ export function QuestionForm({ visit, action, saved, savedHint, state }: Questio
         label={w.answer}
         hint={w.answerHint}
         rows={14}
+        toolbar={<MarkdownToolbar lang={visit.lang} field="f-text" />}
         maxlength={answerMax}
         value={saved?.text ?? ''}
       />
@@ -194,12 +196,14 @@ function questionHeading(visit: Visit, place: QuestionPlace, waivers: readonly W
   const details = (
     <>
       <p class="question-number">{w.questionNumber(place.rank, place.all)}</p>
-      <details class="question-help">
-        <summary>{w.whyAsked}</summary>
-        <p>{question.why[lang]}</p>
-        <p>{criterion.looksAt[lang]}</p>
-        <Cited visit={visit} sources={question.sources} />
-      </details>
+      {(question.why[lang] !== '' || criterion.looksAt[lang] !== '') && (
+        <details class="question-help">
+          <summary>{w.whyAsked}</summary>
+          <p>{question.why[lang]}</p>
+          <p>{criterion.looksAt[lang]}</p>
+          <Cited visit={visit} sources={question.sources} />
+        </details>
+      )}
       {waiver && <WaiverNote visit={visit} waiver={waiver} />}
     </>
   );
@@ -309,9 +313,8 @@ async function draw(
   return page(visit, {
     title: question.ask[lang],
     status,
-    crumbs: fileCrumbs(lang, slug, candidature.title),
+    ...dossierFrame(lang, candidature),
     heading: questionHeading(visit, place, waivers),
-    tabs: dossierTabs(lang, slug),
     body: (
       <>
         {conflict ? (

@@ -13,7 +13,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { findScope } from '#people/public.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
-import { dossierTabs, fileCrumbs } from '../../candidatures/navigation.component.tsx';
+import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import type { Candidature } from '../../candidatures/queries.ts';
 import { WaiverNote } from '../../candidatures/waiver.component.tsx';
 import { listWaivers } from '../../candidatures/waivers.queries.ts';
@@ -211,7 +211,7 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
   const gone = saved !== null && saved.figureId !== null && !offered.some((one) => one.id === saved.figureId);
   return page(visit, {
     title: indicator.name[lang],
-    crumbs: fileCrumbs(lang, slug, candidature.title),
+    ...dossierFrame(lang, candidature),
     heading: {
       kicker: `${indicator.criterion}. ${w.figureTitle}`,
       lead: indicator.definition[lang],
@@ -222,7 +222,6 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
         </>
       ),
     },
-    tabs: dossierTabs(lang, slug),
     body: (
       <>
         <p>{offered.length === 0 ? w.figureNoEvidence : w.figureLead}</p>

@@ -9,7 +9,7 @@ import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
 import { type Call, listCalls } from '../../calls/queries.ts';
 import { ownDossier } from '../../candidatures/access.page.ts';
-import { dossierTabs, fileCrumbs } from '../../candidatures/navigation.component.tsx';
+import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import { type Candidature, findAim } from '../../candidatures/queries.ts';
 import { judgeDeclared, type Measure, measureKeys } from '../../model/call-content.rules.ts';
 import { composed, declaredBy, type GovernanceContent, noGovernance } from '../../model/governance.rules.ts';
@@ -161,9 +161,8 @@ async function draw(visit: Visit, shown: Composition): Promise<Response> {
   const { variant } = await findAim(visit.ctx, candidature.id);
   return page(visit, {
     title: w.title,
-    crumbs: fileCrumbs(lang, slug, title),
+    ...dossierFrame(lang, candidature),
     heading: { kicker: title[lang], lead: w.lead },
-    tabs: dossierTabs(lang, slug),
     body: (
       <>
         <GovernanceSeats visit={visit} content={content} />

@@ -5,7 +5,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { knownCandidature } from '../../candidatures/access.page.ts';
-import { dossierTabs, fileCrumbs } from '../../candidatures/navigation.component.tsx';
+import { dossierFrame } from '../../candidatures/navigation.component.tsx';
 import { examinerPermissions, supportPermissions } from '../../core/permissions.ts';
 import { mayStillChange } from '../../model/support-window.rules.ts';
 import { managedCandidature, pieceBlank, pieceUpload, pieceWithdrawal } from './forms.page.ts';
@@ -24,10 +24,9 @@ export const showPieces: Screen = async (visit) => {
   const common = { visit, slug, changes } as const;
   return page(visit, {
     title: w.title,
-    crumbs: fileCrumbs(lang, slug, candidature.title),
+    ...dossierFrame(lang, candidature),
     headers: { 'cache-control': 'private, no-store' },
     heading: { kicker: candidature.title[lang], lead: w.lead },
-    tabs: dossierTabs(lang, slug),
     notice: changes === 'closed' && { kind: 'info', text: w.closed },
     body: (
       <>

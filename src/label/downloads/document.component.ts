@@ -1,0 +1,212 @@
+import { sumAmounts } from '#evidence/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { PdfBlock, PdfDocument, PdfFact } from '#kit/pdf/pdf-document.ts';
+import { governanceWords } from '../dossier/governance/messages.ts';
+import { filingWords } from '../filing/messages.ts';
+import type { CallCriterion } from '../model/call-content.rules.ts';
+import type { DepositCommitment, DepositPiece, Filled, Frozen } from '../model/deposit-content.rules.ts';
+import { colleges, holders } from '../model/governance.rules.ts';
+import { PrintedFigures } from './figures.component.ts';
+import { downloadWords } from './messages.ts';
+import type { PrintedDossier } from './queries.ts';
+
+/** An application as a funder reads it. A chapter with nothing in it is left out. */
+export function dossierDocument(dossier: PrintedDossier, lang: Lang): PdfDocument {
+  const w = inLang(downloadWords, lang);
+  const { candidature, content, call, deposit } = dossier;
+  const figures = new PrintedFigures(call.content, content, lang);
+  const status = [!deposit && w.draft, candidature.standing === 'rehearsal' && w.fictitious].filter(Boolean);
+  const checksum: PdfBlock[] = deposit ? [{ kind: 'hash', label: w.checksum, value: deposit.sha256 }] : [];
+  return {
+    standard: 'ua-1',
+    lang,
+    cover: true,
+    title: content.title[lang],
+    subtitle: `${w.application}\n${call.name[lang]}`,
+    status: status.join(' – ') || undefined,
+    meta: coverFacts(dossier, lang),
+    contents: w.contents,
+    blocks: [
+      ...chapter(w.keyFigures, figures.keyFigures()),
+      ...call.content.criteria.flatMap((criterion, rank) =>
+        chapter(`${rank + 1}. ${criterion.name[lang]}`, [
+          ...answerBlocks(content, criterion, lang),
+          ...figures.ofCriterion(criterion.key),
+          ...missingFigures(dossier, criterion, lang),
+        ]),
+      ),
+      ...chapter(w.governance, governanceBlocks(content, lang)),
+      ...chapter(w.commitments, commitmentBlocks(content.commitments, lang)),
+      ...chapter(w.resolutions, resolutionBlocks(dossier, lang)),
+      ...chapter(w.letters, letterBlocks(dossier, lang)),
+      ...chapter(filingWords.recommendations[lang], recommendationBlocks(content, lang)),
+      ...chapter(w.attachments, attachmentBlocks(dossier, lang)),
+      ...chapter(w.sources, figures.sources()),
+      ...checksum,
+    ],
+    footer: '',
+    at: dossier.at,
+  };
+}
+
+/** The attached files, numbered as in the document and in the archive. */
+export function attachmentsOf({ pieces }: Frozen): (DepositPiece & { readonly number: string })[] {
+  return pieces
+    .flatMap(({ piece }) => ('given' in piece ? piece.given : []))
+    .map((piece, rank) => ({ ...piece, number: String(rank + 1).padStart(2, '0') }));
+}
+
+function chapter(title: string, blocks: readonly PdfBlock[]): PdfBlock[] {
+  return blocks.length === 0 ? [] : [{ kind: 'heading', level: 1, text: title }, ...blocks];
+}
+
+function muted(text: string): PdfBlock {
+  return { kind: 'paragraph', text, muted: true };
+}
+
+function coverFacts({ content, deposit, external, at }: PrintedDossier, lang: Lang): PdfFact[] {
+  const w = inLang(downloadWords, lang);
+  const sent = deposit && external?.deposit === deposit.number ? external : null;
+  return [
+    { label: w.applicant, value: content.carrier },
+    { label: w.organiser, value: external?.organiser ?? '' },
+    { label: w.reference, value: sent?.reference ?? '' },
+    { label: w.version, value: deposit ? String(deposit.number) : '' },
+    {
+      label: sent || (deposit && !external) ? w.submittedOn : w.date,
+      value: sent ? formatPartialDate(sent.filed_on, lang) : formatDay(at, lang),
+    },
+  ].filter(({ value }) => value !== '');
+}
+
+/** Why an item is empty; null where the team gave no reason. */
+function reasonOf(filled: Filled<unknown> | undefined, lang: Lang): string | null {
+  if (filled && 'waived' in filled) return downloadWords.waived[lang](filled.waived[lang]);
+  return filled && 'blank' in filled && filled.blank !== ''
+    ? downloadWords.missingBecause[lang](filled.blank)
+    : null;
+}
+
+function answerBlocks({ answers }: Frozen, { questions }: CallCriterion, lang: Lang): PdfBlock[] {
+  return questions.flatMap(({ key, ask }): PdfBlock[] => {
+    const answer = answers.find((one) => one.question === key)?.answer;
+    return [
+      { kind: 'heading', level: 2, text: ask[lang] },
+      answer && 'given' in answer
+        ? { kind: 'markdown', text: answer.given, under: 2 }
+        : muted(reasonOf(answer, lang) ?? downloadWords.missing[lang]),
+    ];
+  });
+}
+
+function missingFigures({ call, content }: PrintedDossier, { key }: CallCriterion, lang: Lang): PdfBlock[] {
+  const missing = call.content.indicators.flatMap((indicator) => {
+    const filled = content.figures.find((one) => one.indicator === indicator.key)?.figure;
+    if (indicator.criterion !== key || (filled && 'given' in filled)) return [];
+    return [{ name: indicator.name[lang], reason: reasonOf(filled, lang) }];
+  });
+  const unexplained = missing.filter((one) => one.reason === null).map((one) => one.name);
+  return [
+    ...missing.flatMap(({ name, reason }) => (reason === null ? [] : muted(`${name}. ${reason}`))),
+    ...(unexplained.length === 0 ? [] : [muted(downloadWords.missingFigures[lang](unexplained))]),
+  ];
+}
+
+function governanceBlocks({ governance }: Frozen, lang: Lang): PdfBlock[] {
+  if (!governance) return [];
+  const w = inLang(governanceWords, lang);
+  const groups = colleges(governance.seats);
+  const total = groups.reduce((sum, one) => sum + one.seats, 0);
+  const bars = groups.map(({ college, seats }) => ({
+    label: college,
+    value: seats,
+    text: formatNumber(seats, lang),
+  }));
+  const rows = governance.seats.map((one) => [
+    one.college,
+    [holders[one.holder][lang], one.name, one.capacity, one.presides && w.presides, one.byRight && w.byRight]
+      .filter(Boolean)
+      .join(', '),
+    formatNumber(one.seats, lang),
+  ]);
+  return [
+    { kind: 'chart', caption: downloadWords.seatsByCategory[lang](formatNumber(total, lang)), bars },
+    { kind: 'table', caption: downloadWords.composition[lang], head: [w.college, w.holder, w.seats], rows },
+  ];
+}
+
+function commitmentBlocks(commitments: readonly DepositCommitment[], lang: Lang): PdfBlock[] {
+  if (commitments.length === 0) return [];
+  const w = inLang(downloadWords, lang);
+  const cents = ({ amountCents }: DepositCommitment): bigint | null =>
+    amountCents === null ? null : BigInt(amountCents);
+  const amount = (one: DepositCommitment): string => {
+    if (one.kind === 'in_kind') return `${formatAmount(cents(one), lang)} (${w.inKind})`;
+    return one.kind === 'cash' ? formatAmount(cents(one), lang) : w.notApplicable;
+  };
+  const rows = commitments.map((one) => [
+    one.wording[lang] ?? one.wording.fr,
+    one.owner,
+    amount(one),
+    formatPartialDate(one.due, lang),
+  ]);
+  const cash = commitments.filter((one) => one.kind === 'cash');
+  const bars = [...Map.groupBy(cash, (one) => one.owner)].map(([label, own]) => {
+    const { total } = sumAmounts(own.map(cents));
+    return { label, value: total === null ? null : Number(total), text: formatAmount(total, lang) };
+  });
+  const isWorthAChart = bars.filter((one) => one.value !== null).length > 1;
+  return [
+    { kind: 'table', caption: w.commitmentsCaption, head: [w.commitment, w.owner, w.amount, w.due], rows },
+    ...(isWorthAChart ? [{ kind: 'chart', caption: w.cashByPartner, bars } as const] : []),
+  ];
+}
+
+function resolutionBlocks({ deliberations }: PrintedDossier, lang: Lang): PdfBlock[] {
+  const items = deliberations.map(
+    ({ assembly, date, title, wording }) =>
+      `${assembly.name}, ${date === null ? downloadWords.noDate[lang] : formatPartialDate(date, lang)}\n${title[lang]} – ${wording[lang]}`,
+  );
+  return items.length === 0 ? [] : [{ kind: 'list', items }];
+}
+
+function letterBlocks({ letters }: PrintedDossier, lang: Lang): PdfBlock[] {
+  return letters.flatMap(({ structureName, body, signatoryName, capacity, signedAt }): PdfBlock[] => [
+    { kind: 'heading', level: 2, text: structureName },
+    { kind: 'paragraph', text: body },
+    muted([signatoryName, capacity, formatDay(signedAt, lang)].filter(Boolean).join(', ')),
+  ]);
+}
+
+function recommendationBlocks({ recommendations = [] }: Frozen, lang: Lang): PdfBlock[] {
+  const w = inLang(filingWords, lang);
+  return recommendations.flatMap(({ asked, how, answer }): PdfBlock[] => [
+    { kind: 'quote', text: asked },
+    how === null
+      ? muted(w.unanswered)
+      : { kind: 'paragraph', text: how === 'corrected' ? `${w.correctedHere} ${answer}` : answer },
+  ]);
+}
+
+function attachmentBlocks({ call, content }: PrintedDossier, lang: Lang): PdfBlock[] {
+  const w = inLang(downloadWords, lang);
+  const nameOf = (slot: string): string =>
+    call.content.pieces.find((one) => one.slot === slot)?.name[lang] ?? w.annex;
+  const rows = attachmentsOf(content).map(({ number, slot, filename }) => [number, nameOf(slot), filename]);
+  const table: PdfBlock = {
+    kind: 'table',
+    caption: w.attachmentsCaption,
+    head: [w.number, w.attachment, w.file],
+    rows,
+  };
+  return [
+    ...(rows.length === 0 ? [] : [table]),
+    ...content.pieces.flatMap(({ slot, piece }) =>
+      'given' in piece ? [] : muted(`${nameOf(slot)}. ${reasonOf(piece, lang) ?? w.missing}`),
+    ),
+  ];
+}

@@ -1,0 +1,101 @@
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { PdfBar, PdfBlock } from '#kit/pdf/pdf-document.ts';
+import { figureText } from '../dossier/figures/figure.component.tsx';
+import type { CallContent, CallIndicator } from '../model/call-content.rules.ts';
+import type { DepositFigure, Frozen } from '../model/deposit-content.rules.ts';
+import { downloadWords } from './messages.ts';
+
+const keyFiguresMax = 6;
+
+interface Given {
+  readonly indicator: CallIndicator;
+  readonly figure: DepositFigure;
+}
+
+/** The figures of an application as blocks. Sources are numbered in the order of the call. */
+export class PrintedFigures {
+  readonly #lang: Lang;
+  readonly #given: readonly Given[];
+  readonly #sources: readonly string[];
+
+  constructor(call: CallContent, { figures }: Frozen, lang: Lang) {
+    const indicators = call.criteria.flatMap(({ key }) =>
+      call.indicators.filter((one) => one.criterion === key),
+    );
+    this.#lang = lang;
+    this.#given = indicators.flatMap((indicator) => {
+      const filled = figures.find((one) => one.indicator === indicator.key)?.figure;
+      return filled && 'given' in filled ? [{ indicator, figure: filled.given }] : [];
+    });
+    const all = this.#given.flatMap(({ figure }) => [figure, ...(figure.earlier ?? [])]);
+    this.#sources = [...new Set(all.map(sourceText))].filter((text) => text !== '');
+  }
+
+  keyFigures(): PdfBlock[] {
+    const items = this.#given
+      .filter(({ figure }) => figure.value !== null)
+      .slice(0, keyFiguresMax)
+      .map(({ indicator, figure }) => ({
+        value: figureText(figure, this.#lang),
+        label: indicator.name[this.#lang],
+        note: `${figure.perimeter[this.#lang]}, ${this.#dated(figure)}`,
+      }));
+    return items.length === 0 ? [] : [{ kind: 'figures', items }];
+  }
+
+  /** A table, a chart for each figure that has earlier values, and one for figures of the same unit and perimeter. */
+  ofCriterion(key: string): PdfBlock[] {
+    const lang = this.#lang;
+    const w = inLang(downloadWords, lang);
+    const given = this.#given.filter(({ indicator }) => indicator.criterion === key);
+    if (given.length === 0) return [];
+    const rows = given.map(({ indicator, figure }) => [
+      indicator.name[lang],
+      figureText(figure, lang),
+      figure.perimeter[lang],
+      this.#dated(figure),
+    ]);
+    const series = given.flatMap(({ indicator, figure }): PdfBlock[] => {
+      if (!figure.earlier) return [];
+      const bars = [...figure.earlier, figure].map((one) => this.#bar(this.#dated(one), one));
+      return [{ kind: 'chart', caption: `${indicator.name[lang]} (${figure.perimeter[lang]})`, bars }];
+    });
+    const comparable = Map.groupBy(
+      given.filter(({ figure }) => figure.value !== null && figure.unit.fr !== ''),
+      ({ figure }) => `${figure.unit.fr}\n${figure.perimeter.fr}`,
+    );
+    const comparisons = [...comparable.values()].flatMap(([first, ...others]): PdfBlock[] => {
+      if (!first || others.length === 0) return [];
+      const bars = [first, ...others].map(({ indicator, figure }) =>
+        this.#bar(`${indicator.name[lang]}, ${this.#dated(figure)}`, figure),
+      );
+      return [{ kind: 'chart', caption: w.comparison(first.figure.perimeter[lang]), bars }];
+    });
+    const head = [w.indicator, w.value, w.perimeter, w.dateAndSource];
+    return [{ kind: 'table', caption: w.figures, head, rows }, ...series, ...comparisons];
+  }
+
+  sources(): PdfBlock[] {
+    return this.#sources.map((text, rank) => ({
+      kind: 'paragraph',
+      text: `[${rank + 1}] ${text}`,
+      muted: true,
+    }));
+  }
+
+  #bar(label: string, figure: DepositFigure): PdfBar {
+    return { label, value: figure.value, text: figureText(figure, this.#lang) };
+  }
+
+  #dated(figure: DepositFigure): string {
+    const w = inLang(downloadWords, this.#lang);
+    const date = figure.asOf === null ? w.noDate : formatPartialDate(figure.asOf, this.#lang);
+    const number = this.#sources.indexOf(sourceText(figure)) + 1;
+    return number === 0 ? `${date}, ${w.noSource}` : `${date}\u00a0[${number}]`;
+  }
+}
+
+function sourceText({ source }: DepositFigure): string {
+  return [source?.name, source?.url].filter(Boolean).join('\n');
+}

@@ -1,0 +1,193 @@
+import { type Repeated, runAction } from '#journal/action.ts';
+import { madePrivate } from '#journal/public.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import { slugOf } from '#kit/base/slug-of.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Viewer } from '#kit/context/viewer.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { hidden } from '#kit/http/route-line.ts';
+import { personCards } from '#people/public.ts';
+import { holdCandidature } from '../candidatures/locks.queries.ts';
+import { type Candidature, findCandidature } from '../candidatures/queries.ts';
+import { labelPermissions } from '../core/permissions.ts';
+import { readDraft } from '../dossier/draft.queries.ts';
+import { tasksOf } from '../dossier/tasks.rules.ts';
+import type { CallContent } from '../model/call-content.rules.ts';
+import type { CandidatureTables, ExternalCallTables, LabelTables } from '../model/tables.ts';
+import { type OutlineFault, withOutline } from './outline.rules.ts';
+
+export interface CallDetails {
+  readonly title: string;
+  readonly carrier: string;
+  readonly callName: string;
+  readonly organiser: string;
+  readonly closes: string | null;
+}
+
+interface Edition {
+  readonly slug: string;
+  readonly version: number;
+  readonly organisationId: string;
+  readonly content: CallContent;
+}
+
+type Tables = ExternalCallTables & {
+  'label.candidature': LabelTables['label.candidature'] & CandidatureTables['label.candidature'];
+};
+
+/** Starts a private application, with the first version of its call. Answers its slug. */
+export async function startExternal(
+  ctx: Ctx,
+  viewer: Viewer,
+  input: { readonly details: CallDetails; readonly content: CallContent; readonly once: string },
+): Promise<Result<string, Repeated>> {
+  const { details, content, once } = input;
+  const { organisationId } = present(viewer.acting, 'a team member acts under a mandate');
+  const at = ctx.now();
+  const id = newId(at);
+  // The random end keeps a title from clashing with, and so revealing, another team's.
+  const slug = `${slugOf(details.title.slice(0, 50))}-${id.slice(-8)}`;
+  const personId = viewer.personId ?? '';
+  const isFictitious = (await personCards(ctx, [personId])).get(personId)?.naming === 'public';
+  const subject = `label/draft/${id}`;
+  return runAction<string>(ctx, {
+    allowed: hidden(labelPermissions, 'candidature.open'),
+    once,
+    events: [
+      { event: madePrivate, subject },
+      { event: 'external_call.started', subject },
+    ],
+    work: async (tx) => {
+      const db = tx.withTables<Tables>();
+      const edition = { slug: `externe-${id}`, version: 1, organisationId, content };
+      const editionId = await addPrivateEdition(tx, at, edition, details);
+      await db
+        .insertInto('label.candidature')
+        .values({
+          id,
+          slug,
+          edition_id: editionId,
+          organisation_id: organisationId,
+          carrier: details.carrier,
+          title_fr: details.title,
+          title_en: details.title,
+          about_fr: '',
+          about_en: '',
+          standing: isFictitious ? 'rehearsal' : 'real',
+          state: 'draft',
+          version: 0,
+          added_at: at,
+          known_from: 'never',
+        })
+        .execute();
+      await db
+        .insertInto('label.external_call')
+        .values({ candidature_id: id, organiser: details.organiser })
+        .execute();
+      return ok(slug);
+    },
+  });
+}
+
+interface CallEdit {
+  readonly details: CallDetails;
+  readonly outline: string;
+  readonly lang: Lang;
+  readonly mayDropAnswers: boolean;
+  readonly once: string;
+}
+
+type EditRefusal = {
+  readonly field: 'questions';
+  readonly code: OutlineFault['code'] | 'DROPS_ANSWER';
+  readonly text?: string;
+};
+
+/** Adds a version of the call. Submitted versions keep the one that they answered. */
+export function editExternalCall(
+  ctx: Ctx,
+  { id, slug, organisationId }: Candidature,
+  edit: CallEdit,
+): Promise<Result<null, EditRefusal | Repeated>> {
+  const { details, lang } = edit;
+  return runAction<null, EditRefusal>(ctx, {
+    allowed: hidden(labelPermissions, 'candidature.edit'),
+    once: edit.once,
+    events: { event: 'external_call.edited', subject: `label/draft/${id}` },
+    work: async (tx) => {
+      await holdCandidature(tx, id);
+      const held: Ctx = { ...ctx, db: readOnly(tx) };
+      const { call } = present(await findCandidature(held, slug), 'a held candidature exists');
+      const content = withOutline(call.content, edit.outline, lang);
+      if (!content.ok)
+        return refuse(...content.refusals.map((one) => ({ ...one, field: 'questions' as const })));
+      const dropped = edit.mayDropAnswers ? [] : await droppedAnswers(held, id, call.content, content.value);
+      if (dropped.length > 0)
+        return refuse(
+          ...dropped.map((name) => ({ field: 'questions', code: 'DROPS_ANSWER', text: name[lang] }) as const),
+        );
+      const edition = { slug: call.slug, version: call.version + 1, organisationId, content: content.value };
+      const editionId = await addPrivateEdition(tx, ctx.now(), edition, details);
+      const db = tx.withTables<Tables>();
+      await db
+        .updateTable('label.candidature')
+        .set({
+          edition_id: editionId,
+          carrier: details.carrier,
+          title_fr: details.title,
+          title_en: details.title,
+        })
+        .where('id', '=', id)
+        .execute();
+      await db
+        .updateTable('label.external_call')
+        .set({ organiser: details.organiser })
+        .where('candidature_id', '=', id)
+        .execute();
+      return ok(null);
+    },
+  });
+}
+
+/** The names of the items that are filled in and that `after` no longer asks for. */
+async function droppedAnswers(
+  ctx: Ctx,
+  id: string,
+  before: CallContent,
+  after: CallContent,
+): Promise<Said[]> {
+  const draft = await readDraft(ctx, id);
+  const kept = tasksOf(after, draft).flatMap((group) => group.tasks.map((task) => task.path));
+  return tasksOf(before, draft)
+    .flatMap((group) => group.tasks)
+    .filter(({ state, path }) => (state === 'done' || state === 'in-progress') && !kept.includes(path))
+    .map((task) => task.name);
+}
+
+async function addPrivateEdition(
+  tx: Tx,
+  at: Date,
+  edition: Edition,
+  { callName, closes }: CallDetails,
+): Promise<string> {
+  const id = newId(at);
+  await tx
+    .withTables<LabelTables>()
+    .insertInto('label.edition')
+    .values({
+      id,
+      slug: edition.slug,
+      version: edition.version,
+      organisation_id: edition.organisationId,
+      name_fr: callName,
+      name_en: callName,
+      kind: closes === null ? 'permanent' : 'dated',
+      closes,
+      content: JSON.stringify(edition.content),
+      added_at: at,
+    })
+    .execute();
+  return id;
+}

@@ -1,0 +1,165 @@
+import { readFile } from 'node:fs/promises';
+import { keyWithContent } from '#journal/action.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { callTemplates } from '../call-editor/queries.ts';
+import { publishCallWords } from '../calls/editor.messages.ts';
+import { dossierFrame, externalCallsPath } from '../candidatures/navigation.component.tsx';
+import type { CallContent } from '../model/call-content.rules.ts';
+import { type CallDetails, editExternalCall, startExternal } from './call.actions.ts';
+import { readCallText, templateContent } from './call-file.rules.ts';
+import { callFileRefusals, externalRefusals, externalWords } from './messages.ts';
+import { loadExternal } from './outcome.page.tsx';
+import { emptyCall, outlineOf, withOutline } from './outline.rules.ts';
+
+type Refusal = FormRefusal<keyof typeof externalRefusals | FieldRefusal>;
+type Templates = Awaited<ReturnType<typeof callTemplates>>;
+
+function detailQuestions(lang: Lang): Question[] {
+  const w = inLang(externalWords, lang);
+  return [
+    { kind: 'text', name: 'title', label: w.dossierTitle, maxlength: 200 },
+    { kind: 'text', name: 'carrier', label: w.carrier, maxlength: 200 },
+    { kind: 'text', name: 'callName', label: w.callName, maxlength: 200 },
+    { kind: 'text', name: 'organiser', label: w.organiser, maxlength: 200, optional: true },
+    { kind: 'day', name: 'closes', label: w.closes, optional: true },
+  ];
+}
+
+function outlineQuestion(lang: Lang, lines: number): Question {
+  const w = inLang(externalWords, lang);
+  return { kind: 'long', name: 'questions', label: w.questions, hint: w.questionsHint, lines };
+}
+
+function readDetails({ form }: Sent): Result<CallDetails, Refusal> {
+  const read = new FormReader(form);
+  return read.result({
+    title: read.text('title', 200),
+    carrier: read.text('carrier', 200),
+    callName: read.text('callName', 200),
+    organiser: read.has('organiser') ? read.text('organiser', 200) : '',
+    closes: read.optional('day', 'closes'),
+  });
+}
+
+async function readContent(
+  { form, files: [file] }: Sent,
+  templates: Templates,
+  lang: Lang,
+): Promise<Result<CallContent, Refusal>> {
+  const source = form.text('source');
+  if (source === 'typed') {
+    const read = withOutline(emptyCall, form.text('questions'), lang);
+    return read.ok ? read : refuse(...read.refusals.map((one) => ({ ...one, field: 'questions' })));
+  }
+  if (source === 'template') {
+    const template = templates.find((one) => one.key === form.text('template'));
+    return template ? ok(templateContent(template.file)) : refuse({ field: 'template', code: 'NOT_OFFERED' });
+  }
+  if (source !== 'file') return refuse({ field: 'source', code: 'NOT_OFFERED' });
+  if (!file) return refuse({ field: 'files', code: 'FILE_MISSING' });
+  const read = readCallText(await readFile(file.path, 'utf8'));
+  if (read.ok) return read;
+  const w = inLang(publishCallWords, lang);
+  return refuse(
+    ...read.refusals.slice(0, 5).map(({ code, at }) => ({ field: 'files', code, sentence: w[code](at) })),
+  );
+}
+
+/** /candidatures/externes/nouveau */
+export const newExternalForm: ActScreens = actScreens({
+  load: callTemplates,
+  files: { maxBytes: 2_000_000, allowed: ['json'] },
+  page: ({ lang, viewer }, templates) => {
+    const w = inLang(externalWords, lang);
+    const when = (source: string): NonNullable<Question['when']> => ({ name: 'source', is: [source] });
+    const sources = choicesOf({ typed: w.typed, template: w.template, file: w.file });
+    const choices = templates.map(({ key, file }) => ({ value: key, label: file.name[lang] }));
+    return {
+      title: w.start,
+      lead: w.private,
+      crumbs: [{ path: externalCallsPath, label: w.title }],
+      values: { carrier: viewer.acting?.organisationName, source: 'typed' },
+      questions: [
+        ...detailQuestions(lang),
+        { kind: 'radio', name: 'source', label: w.source, hint: w.sourceHint, choices: sources },
+        { ...outlineQuestion(lang, 10), when: when('typed') },
+        { kind: 'choice', name: 'template', label: w.templateName, choices, when: when('template') },
+        {
+          kind: 'files',
+          name: 'files',
+          label: w.fileName,
+          hint: w.fileHint,
+          accept: '.json',
+          when: when('file'),
+        },
+      ],
+      button: w.create,
+    };
+  },
+  act: async (
+    { ctx, viewer, lang },
+    templates,
+    sent,
+  ): Promise<Result<string, Refusal | { code: 'ALREADY_DONE' }>> => {
+    const [details, content] = [readDetails(sent), await readContent(sent, templates, lang)];
+    if (!details.ok || !content.ok)
+      return refuse(...(details.ok ? [] : details.refusals), ...(content.ok ? [] : content.refusals));
+    return startExternal(ctx, viewer, {
+      details: details.value,
+      content: content.value,
+      once: keyWithContent(sent),
+    });
+  },
+  refusals: callFileRefusals,
+  next: (slug) => `/candidatures/${slug}/dossier`,
+});
+
+/** /candidatures/:slug/externe/appel */
+export const editCallForm: ActScreens = actScreens({
+  load: loadExternal,
+  page: ({ lang }, { candidature, record }) => {
+    const w = inLang(externalWords, lang);
+    const { title, carrier, call } = candidature;
+    return {
+      title: w.editCall,
+      lead: w.editLead,
+      crumbs: dossierFrame(lang, candidature).crumbs,
+      saved: {
+        title: title[lang],
+        carrier,
+        callName: call.name[lang],
+        organiser: record.organiser,
+        closes: call.closes,
+        questions: outlineOf(call.content, lang),
+      },
+      questions: [
+        ...detailQuestions(lang),
+        outlineQuestion(lang, 18),
+        { kind: 'tick', name: 'drop', label: w.dropAnswers, optional: true },
+      ],
+      button: w.save,
+    };
+  },
+  act: async (
+    { ctx, lang },
+    { candidature },
+    sent,
+  ): Promise<Result<null, Refusal | { code: 'ALREADY_DONE' }>> => {
+    const details = readDetails(sent);
+    if (!details.ok) return details;
+    return editExternalCall(ctx, candidature, {
+      details: details.value,
+      outline: sent.form.text('questions'),
+      lang,
+      mayDropAnswers: sent.form.text('drop') !== '',
+      once: keyWithContent(sent),
+    });
+  },
+  refusals: externalRefusals,
+  next: (_done, _visit, { candidature }) => `/candidatures/${candidature.slug}/dossier?enregistre`,
+});

@@ -1,0 +1,68 @@
+import { type CommitmentKind, commitmentNow, type Wording } from '#evidence/public.ts';
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { earliestDay, type PartialDate } from '#kit/dates/partial-date.ts';
+import { candidatureOf, selectCandidatures } from '../candidatures/queries.ts';
+import { followedOf, readFollowUp } from '../follow-up/queries.ts';
+import { type CommitmentStanding, commitmentStanding } from '../model/commitment-standing.rules.ts';
+import { externalApplications } from './queries.ts';
+
+export interface TerritoryCommitment {
+  readonly id: string;
+  /** The title of the application. */
+  readonly application: Said;
+  readonly wording: Wording;
+  readonly owner: string;
+  readonly kind: CommitmentKind;
+  readonly amountCents: bigint | null;
+  readonly due: PartialDate | null;
+  readonly standing: CommitmentStanding;
+  /** False for an external call: the commitment and its `path` are for the team only. */
+  readonly isPublic: boolean;
+  readonly path: string;
+}
+
+/**
+ * A territory's commitments, each with its amount, due date and status on `day`: those it published for a label of this instance,
+ * and those of the external calls that it had won by then. Rehearsals are left out.
+ */
+export async function territoryCommitments(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  organisationId: string,
+  day: string,
+): Promise<TerritoryCommitment[]> {
+  const hadHappened = (date: PartialDate | null): boolean => date === null || earliestDay(date) <= day;
+  const won = (await externalApplications(ctx, [organisationId]))
+    .filter((one) => one.decision === 'awarded' && hadHappened(one.decided_on))
+    .map((one) => one.slug);
+  const rows = await selectCandidatures(ctx)
+    .where('candidature.organisation_id', '=', organisationId)
+    .where('candidature.standing', '<>', 'rehearsal')
+    .execute();
+  const commitments: TerritoryCommitment[] = [];
+  for (const { id, slug, title, isExternal } of rows.map(candidatureOf)) {
+    if (isExternal && !won.includes(slug)) continue;
+    for (const { commitment, deliveries } of await readFollowUp(ctx, id, isExternal)) {
+      // A team may type the commitments of an external call long after it made them.
+      if (!isExternal && !hadHappened(commitment.asOf)) continue;
+      const then = commitmentNow(
+        commitment,
+        commitment.events.filter((one) => hadHappened(one.at)),
+      );
+      const outcomes = deliveries.filter((one) => hadHappened(one.happened));
+      commitments.push({
+        id: commitment.id,
+        application: title,
+        wording: commitment.wording,
+        owner: commitment.owner,
+        kind: commitment.kind,
+        amountCents: then.amountCents,
+        due: then.due,
+        standing: commitmentStanding(followedOf({ ...commitment, now: then }, outcomes), day),
+        isPublic: !isExternal,
+        path: `/candidatures/${slug}/suivi#engagement-${commitment.id}`,
+      });
+    }
+  }
+  return commitments;
+}

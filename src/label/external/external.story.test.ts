@@ -1,0 +1,261 @@
+import assert from 'node:assert/strict';
+import { sampleFiles } from '#kit/files/sample-files.ts';
+import { settingsWords } from '#site/settings/messages.ts';
+import { inviteLetter } from '../../../test/harness/letter-steps.ts';
+import { attachFile } from '../../../test/harness/piece-steps.ts';
+import { leadOfNewTerritory, setUpWith } from '../../../test/harness/site-steps.ts';
+import { SeenPage, type Visitor } from '../../../test/harness/visitor.ts';
+import { onEmpty, story } from '../../../test/harness/world.ts';
+import { findCandidature } from '../candidatures/queries.ts';
+import { commitmentWords } from '../commitments/messages.ts';
+import { dossierNavWords, dossierWords } from '../core/dossier.messages.ts';
+import { followUpWords } from '../follow-up/messages.ts';
+import { agendaCandidatures, listCalls, territoryCommitments } from '../public.ts';
+import { externalRefusals, externalWords as w } from './messages.ts';
+
+const list = '/candidatures/externes';
+const details = {
+  title: 'Zéphyr <b>',
+  callName: 'Appel Zéphyr',
+  organiser: 'Mission Zéphyr',
+  closes: '15/12/2026',
+};
+const questions = '# Écosystème\nVos atouts ?\nChiffre : Emplois\n# Projet\nVotre projet ?\nPièce : Budget';
+const plain = (text: string) => text.replace(/\s/g, ' ');
+
+/** Sends the form of a page as a browser does, with a file if the form takes one. */
+async function send(who: Visitor, path: string, button: string, fields: Record<string, string>, file?: File) {
+  const page = await who.get(path);
+  const all = { ...page.form(button).fields, ...fields };
+  if (!page.root.querySelector('input[type=file]')) return who.post(path, all);
+  const body = new FormData();
+  for (const [name, value] of Object.entries(all)) if (!/^files?$/.test(name)) body.set(name, value);
+  if (file) body.set('files', file);
+  const answer = await who.raw(path, { method: 'POST', body });
+  if (answer.status === 303) return who.get(answer.headers.get('location') ?? '');
+  return new SeenPage(answer.status, path, await answer.text(), answer.headers);
+}
+
+async function start(lead: Visitor, fields: Record<string, string>, file?: File) {
+  const page = await send(lead, `${list}/nouveau`, w.create.fr, { ...details, ...fields }, file);
+  assert.match(page.path, /\/dossier$/, page.text);
+  return page.path.replace(/\/dossier$/, '');
+}
+
+onEmpty(
+  'a territory with no programme starts an application from its menu, and no link of it is dead',
+  async (world) => {
+    const anna = await setUpWith(world, { [settingsWords.territory.fr]: true });
+    await anna.open('/mon-espace');
+    await anna.follow('Candidatures', w.start.fr);
+    await anna.submit(w.create.fr, {
+      [w.dossierTitle.fr]: 'Armor 2027',
+      [w.callName.fr]: 'Capitales',
+      [w.questions.fr]: questions,
+    });
+    const paths = new Set<string>();
+    for (const tab of [
+      'tasks',
+      'pieces',
+      'letters',
+      'commitments',
+      'governance',
+      'team',
+      'check',
+      'outcome',
+      'progress',
+    ] as const) {
+      await anna.follow(dossierNavWords[tab].fr);
+      for (const link of anna.root.querySelectorAll('main a[href^="/"]'))
+        paths.add(link.getAttribute('href') ?? '');
+    }
+    for (const path of paths) if (!/\.(pdf|docx|zip)$/.test(path)) await anna.open(path);
+    await anna.open([...paths].find((path) => path.endsWith('/chiffres/emplois')) ?? '');
+    await anna.follow(dossierWords.figureNew.fr);
+    anna.sees('Emplois');
+  },
+);
+
+onEmpty(
+  'a team edits its questions, records the submission and the decision, and tracks its commitments',
+  async (world) => {
+    const lead = await leadOfNewTerritory(world, 'Armor');
+    const refused = await send(lead, `${list}/nouveau`, w.create.fr, {
+      ...details,
+      questions: '# Titre seul',
+    });
+    assert.equal(refused.status, 422);
+    assert.ok(
+      refused.text.includes(externalRefusals.NO_QUESTION.fr) && refused.body.includes('# Titre seul'),
+    );
+    const file = await start(lead, { questions });
+    assert.match((await lead.get('/mon-espace')).text, /Compléter le dossier : Zéphyr <b>/);
+    const answer = (text: string) =>
+      send(lead, `${file}/dossier/questions/vos-atouts`, dossierWords.save.fr, { text });
+    await answer('La **mer**');
+
+    const filing = (fields) => send(lead, `${file}/externe/depot`, w.save.fr, fields);
+    assert.equal((await filing({ filedOn: '2099-01-01' })).status, 422);
+    assert.match(
+      (await filing({ filedOn: '02/11/2026', reference: 'R-1' })).text,
+      /2 novembre 2026.*R-1.*Version 1/,
+    );
+    await answer('Le port');
+    const edit = (fields) => send(lead, `${file}/externe/appel`, w.save.fr, fields);
+    await edit({ questions: 'Votre projet ?\nVos grands atouts ?' });
+    assert.match((await lead.get(`${file}/dossier/questions/vos-atouts`)).text, /Vos grands atouts.*Le port/);
+    assert.match(
+      (await edit({ questions: 'Votre projet ?' })).text,
+      /« Vos grands atouts \? » est déjà rempli/,
+    );
+    assert.equal((await edit({ questions: 'Votre projet ?', drop: 'yes' })).status, 200);
+    const frozen = await lead.get(`${file}/depots/1`);
+    assert.match(frozen.text, /Vos atouts \?.*La mer.*Emplois/);
+    assert.match(frozen.body, /<strong>mer<\/strong>/);
+    assert.doesNotMatch((await filing({ filedOn: '03/11/2026' })).text, /Version 2/);
+    assert.match((await filing({ freeze: 'yes' })).text, /3 novembre 2026.*Version 2.*Version 1/);
+
+    const decide = (fields, document?) => send(lead, `${file}/externe/decision`, w.save.fr, fields, document);
+    const won = {
+      decision: 'awarded',
+      decidedOn: '2026-11-10',
+      labelFrom: '2026-11-15',
+      labelUntil: '2027-03-31',
+    };
+    assert.ok(
+      (await decide({ ...won, decidedOn: '2026-10-01' })).text.includes(
+        externalRefusals.DECIDED_BEFORE_FILING.fr,
+      ),
+    );
+    assert.ok(
+      (await decide({ ...won, labelUntil: '2026-01-01' })).text.includes(
+        externalRefusals.UNTIL_BEFORE_FROM.fr,
+      ),
+    );
+    await decide({ ...won, decision: 'refused' }, new File([sampleFiles.pdf], 'décision.pdf'));
+    assert.match((await decide(won)).text, /Retenu.*31 mars 2027.*décision\.pdf/);
+    const document = `${file}/externe/decision/document`;
+    assert.deepEqual(Buffer.from(await (await lead.raw(document)).arrayBuffer()), sampleFiles.pdf);
+
+    const commitment = { wording: 'Ouvrir le lieu', owner: 'Armor', kind: 'result', due: '2026-11-15' };
+    await send(lead, `${file}/dossier/engagements`, commitmentWords.add.fr, commitment);
+    const home = await lead.get('/mon-espace');
+    assert.match(home.text, /Engagement à tenir : Ouvrir le lieu/);
+    assert.ok(home.text.includes(w.renew.fr));
+    const progress = home.root.querySelector(`a[href^="${file}/suivi/"]`)?.getAttribute('href') ?? '';
+    const kept = {
+      what: 'kept',
+      said: 'Ouvert',
+      happened: '2026-11-20',
+      url: 'https://armor.example',
+      seen_on: '2026-11-20',
+    };
+    assert.match((await send(lead, progress, followUpWords.add.fr, kept)).text, /1 Tenu/);
+    assert.doesNotMatch((await lead.get('/mon-espace')).text, /Engagement à tenir/);
+    const organisationId = (await findCandidature(world.ctx, file.split('/')[2] ?? ''))?.organisationId ?? '';
+    const standings = async (day: string) =>
+      (await territoryCommitments(world.ctx, organisationId, day)).map((one) => one.standing);
+    assert.deepEqual(
+      await Promise.all(['2026-11-09', '2026-11-12', '2026-11-18', '2026-11-20'].map(standings)),
+      [[], ['announced'], ['late'], ['kept']],
+    );
+
+    const press = async (button: string) => lead.submit(await lead.get(`${file}/externe`), button);
+    assert.ok(
+      (await lead.post(`${file}/externe`, { act: 'delete' })).text.includes(
+        plain(externalRefusals.NOT_A_DRAFT.fr),
+      ),
+    );
+    await press(w.removeDecision.fr);
+    assert.equal((await lead.raw(document)).status, 404);
+    await press(w.removeFiling.fr);
+    const deleted = await press(w.delete.fr);
+    for (const path of ['', '/dossier', '/depots/1', '/dossier.docx', '/suivi'])
+      assert.equal((await lead.raw(file + path)).status, 404, path);
+    assert.match((await lead.submit(deleted, w.undo.fr)).text, /Zéphyr <b> Appel Zéphyr Brouillon/);
+    assert.equal((await lead.raw(`${file}/dossier`)).status, 200);
+  },
+);
+
+story('nothing of an external call shows outside its team', async (world) => {
+  const lead = await world.enter('mandate/territory-lead');
+  const calls = await listCalls(world.ctx);
+  const published = await (await lead.raw('/appels/french-tech-2014?format=json')).text();
+  const notACall = await send(
+    lead,
+    `${list}/nouveau`,
+    w.create.fr,
+    { ...details, source: 'file' },
+    new File(['{}'], 'a.json'),
+  );
+  assert.match(notACall.text, /« slug » est absent/);
+  const fromTemplate = await start(lead, { source: 'template', template: 'template:short' });
+  assert.match((await lead.get(`${fromTemplate}/dossier`)).text, /Quels sont les atouts/);
+  const file = await start(lead, { source: 'file' }, new File([published], 'appel.json'));
+  await attachFile(lead, `${file}/dossier/pieces`, 'annexe', new File([sampleFiles.pdf], 'Zéphyr.pdf'));
+  const { link } = await inviteLetter(world, 'Zéphyr SA', `${file}/dossier/lettres`);
+  await world.visitor().get(link);
+  await send(lead, `${file}/dossier/engagements`, commitmentWords.add.fr, {
+    wording: 'Zéphyr',
+    owner: 'Zéphyr',
+    kind: 'result',
+  });
+  await send(lead, `${file}/externe/depot`, w.save.fr, {});
+  await send(lead, `${file}/externe/decision`, w.save.fr, { decision: 'awarded', decidedOn: '2026-11-23' });
+  const { id = '' } = (await findCandidature(world.ctx, file.split('/')[2] ?? '')) ?? {};
+
+  assert.deepEqual(await listCalls(world.ctx), calls);
+  assert.deepEqual(
+    (await agendaCandidatures(world.ctx, { personId: null, name: null, acting: null, mandates: [] })).filter(
+      (one) => one.subject.endsWith(id),
+    ),
+    [],
+  );
+  const [visitor, office] = [world.visitor(), await world.enter('mandate/programme-office')];
+  const pages = [
+    '/candidatures',
+    '/appels',
+    '/programme',
+    '/labels.json',
+    '/engagements',
+    '/sitemap.xml',
+    '/journal',
+  ];
+  for (const [who, paths] of [
+    [visitor, pages],
+    [office, ['/mon-espace', '/instruction', '/candidatures', '/decisions']],
+  ] as const)
+    for (const path of paths) {
+      const { status, body } = await who.get(path);
+      assert.equal(status, 200, path);
+      assert.doesNotMatch(body, new RegExp(`z[eé]phyr|external_|${id}`, 'i'), path);
+    }
+  assert.match((await visitor.get('/journal')).text, /Action privée/);
+  assert.ok(!(await visitor.get('/journal?sujet=label')).text.includes('Action privée'));
+  assert.doesNotMatch((await visitor.get('/recherche?q=zephyr')).text, /Zéphyr/);
+  for (const who of [office, await leadOfNewTerritory(world, 'Armor')])
+    for (const path of [
+      '',
+      '/dossier',
+      '/depots/1',
+      '/depots/1/dossier.pdf',
+      '/dossier.zip',
+      '/suivi',
+      '/externe',
+      '/fil',
+    ])
+      assert.equal((await who.raw(file + path)).status, 404, path);
+  for (const path of [
+    '/depot',
+    '/decision',
+    '/fil',
+    '/engagements',
+    '/depots/1/recepisse.pdf',
+    '/dossier/retrait',
+  ])
+    assert.equal((await lead.raw(file + path)).status, 404, path);
+  assert.equal(
+    (await (await world.enter('mandate/territory-editor')).raw(`${file}/externe/depot`)).status,
+    404,
+  );
+});

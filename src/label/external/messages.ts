@@ -1,0 +1,148 @@
+import { pieceRefusals } from '../dossier/pieces/messages.ts';
+
+export const externalWords = {
+  title: { fr: 'Appels externes', en: 'External calls' },
+  lead: {
+    fr: 'Préparez ici votre réponse à un appel organisé ailleurs, puis suivez vos engagements. Seule votre équipe voit ces dossiers.',
+    en: 'Prepare your answer to a call that is run elsewhere, then track your commitments. Only your team can see these applications.',
+  },
+  none: {
+    fr: 'Vos dossiers apparaîtront ici. Le responsable du territoire en crée un à partir d’un modèle, d’un fichier ou des questions de l’appel.',
+    en: 'Your applications will be listed here. The territory’s lead starts one from a template, a file or the call’s questions.',
+  },
+  start: { fr: 'Nouveau dossier', en: 'New application' },
+  shortcut: { fr: 'Répondre à un appel externe', en: 'Answer an external call' },
+  create: { fr: 'Créer le dossier', en: 'Create the application' },
+  application: { fr: 'Dossier', en: 'Application' },
+  status: { fr: 'État', en: 'Status' },
+  dossierTitle: { fr: 'Titre du dossier', en: 'Title of the application' },
+  carrier: { fr: 'Nom du candidat', en: 'Applicant’s name' },
+  callName: { fr: 'Nom de l’appel', en: 'Name of the call' },
+  organiser: { fr: 'Organisateur', en: 'Organiser' },
+  closes: { fr: 'Date limite de dépôt', en: 'Deadline' },
+  source: { fr: 'Point de départ', en: 'Start from' },
+  sourceHint: {
+    fr: 'Vous pourrez modifier les questions ensuite.',
+    en: 'You can edit the questions afterwards.',
+  },
+  typed: { fr: 'Les questions que je saisis', en: 'Questions that I type' },
+  template: { fr: 'Un modèle', en: 'A template' },
+  file: { fr: 'Le fichier de l’appel', en: 'The call’s file' },
+  templateName: { fr: 'Modèle', en: 'Template' },
+  fileName: { fr: 'Fichier JSON de l’appel', en: 'JSON file of the call' },
+  fileHint: {
+    fr: 'Si l’organisateur utilise Totem, ce fichier se télécharge sur la page de son appel.',
+    en: 'If the organiser uses Totem, you can download this file from the call’s page.',
+  },
+  questions: { fr: 'Questions', en: 'Questions' },
+  questionsHint: {
+    fr: 'Une question par ligne. Commencez une ligne par « # » pour un titre de partie, par « Chiffre : » pour un chiffre, par « Pièce : » pour un document à joindre.',
+    en: 'One question per line. Start a line with “#” for a section title, “Figure:” for a figure, or “Attachment:” for a document to attach.',
+  },
+  editCall: { fr: 'Modifier l’appel et les questions', en: 'Edit the call and its questions' },
+  editLead: {
+    fr: 'Une question déplacée ou reformulée garde sa réponse. Les versions déposées ne changent pas.',
+    en: 'A question that you move or reword keeps its answer. Submitted versions do not change.',
+  },
+  dropAnswers: {
+    fr: 'Autoriser la suppression de lignes déjà remplies',
+    en: 'Allow the removal of lines that are already filled in',
+  },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  saved: { fr: 'Modifications enregistrées.', en: 'Changes saved.' },
+  private: { fr: 'Visible par votre équipe uniquement.', en: 'Visible to your team only.' },
+  draft: { fr: 'Brouillon', en: 'Draft' },
+  filed: { fr: 'Déposé', en: 'Submitted' },
+  awarded: { fr: 'Retenu', en: 'Successful' },
+  refused: { fr: 'Non retenu', en: 'Unsuccessful' },
+  withdrawn: { fr: 'Candidature retirée', en: 'Withdrawn' },
+  dueBy: { fr: (day: string) => `Date limite : ${day}.`, en: (day: string) => `Deadline: ${day}.` },
+  outcomeLead: {
+    fr: 'Totem n’envoie rien à l’organisateur. Téléchargez le dossier, envoyez-le, puis enregistrez ici le dépôt et la décision.',
+    en: 'Totem sends nothing to the organiser. Download the application, send it, then record the submission and the decision here.',
+  },
+  leadOnly: {
+    fr: 'Seul le responsable du territoire enregistre le dépôt et la décision.',
+    en: 'Only the territory’s lead can record the submission and the decision.',
+  },
+  filing: { fr: 'Dépôt', en: 'Submission' },
+  notFiled: { fr: 'Aucun dépôt n’est enregistré.', en: 'No submission has been recorded.' },
+  recordFiling: { fr: 'Enregistrer le dépôt', en: 'Record the submission' },
+  editFiling: { fr: 'Modifier le dépôt', en: 'Edit the submission' },
+  removeFiling: { fr: 'Retirer le dépôt', en: 'Remove the submission' },
+  filingLead: {
+    fr: 'Une copie du dossier actuel sera conservée comme version déposée. Le brouillon restera modifiable.',
+    en: 'A copy of the application as it is now will be kept as the submitted version. You can still edit the draft.',
+  },
+  filedOn: { fr: 'Date du dépôt', en: 'Submission date' },
+  reference: { fr: 'Référence donnée par l’organisateur', en: 'Organiser’s reference' },
+  freezeAgain: {
+    fr: 'Remplacer la version déposée par une copie du brouillon actuel',
+    en: 'Replace the submitted version with a copy of the current draft',
+  },
+  sentVersion: { fr: 'Version déposée', en: 'Submitted version' },
+  otherVersions: { fr: 'Autres versions conservées', en: 'Other saved versions' },
+  decision: { fr: 'Décision', en: 'Decision' },
+  notDecided: { fr: 'Aucune décision n’est enregistrée.', en: 'No decision has been recorded.' },
+  recordDecision: { fr: 'Enregistrer la décision', en: 'Record the decision' },
+  editDecision: { fr: 'Modifier la décision', en: 'Edit the decision' },
+  removeDecision: { fr: 'Retirer la décision', en: 'Remove the decision' },
+  removeDecisionHint: { fr: 'Son document sera retiré aussi.', en: 'Its document will be removed too.' },
+  removeFilingHint: {
+    fr: 'La copie du dossier sera conservée.',
+    en: 'The copy of the application will be kept.',
+  },
+  result: { fr: 'Résultat', en: 'Result' },
+  decidedOn: { fr: 'Date de la décision', en: 'Decision date' },
+  labelFrom: { fr: 'Début du label', en: 'Label start date' },
+  labelUntil: { fr: 'Fin du label', en: 'Label end date' },
+  note: { fr: 'Commentaire', en: 'Comment' },
+  document: { fr: 'Document de la décision', en: 'Decision document' },
+  keepsDocument: {
+    fr: 'Laissez vide pour garder le fichier actuel.',
+    en: 'Leave empty to keep the current file.',
+  },
+  removeDocument: { fr: 'Retirer le fichier actuel', en: 'Remove the current file' },
+  delete: { fr: 'Supprimer le brouillon', en: 'Delete the draft' },
+  deleted: {
+    fr: (title: string) => `Le brouillon « ${title} » est supprimé.`,
+    en: (title: string) => `The draft “${title}” has been deleted.`,
+  },
+  undo: { fr: 'Annuler', en: 'Undo' },
+  finish: { fr: 'Compléter le dossier', en: 'Fill in the application' },
+  commitment: { fr: 'Engagement à tenir', en: 'Commitment due' },
+  renew: { fr: 'Préparer le renouvellement du label', en: 'Prepare to renew the label' },
+} as const;
+
+export const externalRefusals = {
+  ...pieceRefusals,
+  NO_QUESTION: { fr: 'Saisissez au moins une question.', en: 'Enter at least one question.' },
+  TOO_MANY_LINES: { fr: 'Saisissez {text} lignes au plus.', en: 'Enter no more than {text} lines.' },
+  LINE_TOO_LONG: {
+    fr: 'La ligne « {text}… » dépasse 1 000 caractères.',
+    en: 'The line “{text}…” is over 1,000 characters.',
+  },
+  DROPS_ANSWER: {
+    fr: '« {text} » est déjà rempli. Remettez cette ligne, ou cochez la case ci-dessous pour la supprimer.',
+    en: '“{text}” is already filled in. Put that line back, or tick the box below to remove it.',
+  },
+  UNTIL_BEFORE_FROM: {
+    fr: 'Saisissez une date de fin postérieure au début du label.',
+    en: 'Enter an end date after the start of the label.',
+  },
+  DECIDED_BEFORE_FILING: {
+    fr: 'La décision ne peut pas précéder le dépôt. Vérifiez les deux dates.',
+    en: 'The decision cannot come before the submission. Check both dates.',
+  },
+  NOT_A_DRAFT: {
+    fr: 'Retirez d’abord le dépôt et la décision de ce dossier.',
+    en: 'Remove this application’s submission and decision first.',
+  },
+} as const;
+
+/** For the form that takes a call's file. */
+export const callFileRefusals = {
+  ...externalRefusals,
+  FILE_TYPE_NOT_ALLOWED: { fr: 'Choisissez un fichier .json.', en: 'Choose a .json file.' },
+  FILE_TOO_LARGE: { fr: 'Ce fichier dépasse 2 Mo.', en: 'This file is over 2 MB.' },
+} as const;

@@ -1,0 +1,46 @@
+import type { Said } from '#kit/base/i18n.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Role } from '#kit/context/viewer.ts';
+import { addMonths, lastDay } from '#kit/dates/calendar.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { shortcut, type Task, type Tool, tab } from '#kit/http/workspace.ts';
+import { externalCallsPath } from '../candidatures/navigation.component.tsx';
+import { readFollowUp } from '../follow-up/queries.ts';
+import { externalWords } from './messages.ts';
+import { externalApplications } from './queries.ts';
+
+const renewalNoticeMonths = 6;
+
+export function externalTools(role: Role): Tool[] {
+  return [
+    tab('candidatures', externalCallsPath, externalWords.title, ['/candidatures']),
+    ...(role === 'territory_lead' ? [shortcut(`${externalCallsPath}/nouveau`, externalWords.shortcut)] : []),
+  ];
+}
+
+/** Drafts to finish; for a label that was won, its open commitments and its renewal. */
+export async function externalTasks(ctx: Ctx, organisationId: string): Promise<Task[]> {
+  const today = civilDay(ctx.now());
+  const tasks: Task[] = [];
+  for (const one of await externalApplications(ctx, [organisationId])) {
+    if (one.isDeleted) continue;
+    const add = (what: Said, about: Said, path: string, due: string | null): number =>
+      tasks.push({
+        path: `/candidatures/${one.slug}/${path}`,
+        label: { fr: `${what.fr} : ${about.fr}`, en: `${what.en}: ${about.en}` },
+        due: due && lastDay(due),
+      });
+    if (one.filed_on === null && one.decision === null)
+      add(externalWords.finish, one.title, 'dossier', one.closes);
+    if (one.decision !== 'awarded') continue;
+    for (const { commitment, standing } of await readFollowUp(ctx, one.candidature_id, true)) {
+      const { id, wording, now } = commitment;
+      if (now.due === null || ['kept', 'not_kept', 'void'].includes(standing)) continue;
+      add(externalWords.commitment, { fr: wording.fr, en: wording.en ?? wording.fr }, `suivi/${id}`, now.due);
+    }
+    const until = one.label_until;
+    if (until !== null && today <= until && until <= addMonths(today, renewalNoticeMonths))
+      add(externalWords.renew, one.title, 'externe', until);
+  }
+  return tasks;
+}
