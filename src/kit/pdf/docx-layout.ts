@@ -238,6 +238,7 @@ const gap = { style: 'single', size: 36, color: 'FFFFFF' } as const;
 function figureCards({ items }: Extract<PdfBlock, { kind: 'figures' }>): Part[] {
   if (items.length === 0) return [];
   const columns = items.length === 4 ? 2 : Math.min(3, items.length);
+  const size = items.length > 2 && items.some(({ value }) => value.length > 16) ? 26 : 34;
   const cards = items.map(
     ({ value, label, note }) =>
       new TableCell({
@@ -245,7 +246,7 @@ function figureCards({ items }: Extract<PdfBlock, { kind: 'figures' }>): Part[] 
         borders: { top: gap, bottom: gap, left: gap, right: gap },
         margins: { top: 140, bottom: 140, left: 180, right: 180 },
         children: [
-          paragraph(value, tight, { size: value.length > 16 ? 25 : 34, bold: true, color: deep }),
+          paragraph(value, tight, { size, bold: true, color: deep }),
           paragraph(label, tight, { size: 20 }),
           paragraph(note, tight, small),
         ],

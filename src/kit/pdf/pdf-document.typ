@@ -113,9 +113,10 @@
   if it.kind == "paragraph" { paragraphs(it.text) }
   if it.kind == "muted" { set text(size: 9.5pt, fill: soft); paragraphs(it.text) }
   if it.kind == "figures" {
+    let size = if it.items.len() > 2 and it.items.any(item => item.value.clusters().len() > 16) { 13pt } else { 18pt }
     let card(item) = grid.cell(breakable: false, fill: wash, stroke: (top: 2pt + stratum), inset: 10pt, {
       set par(leading: 0.45em, spacing: 0.7em)
-      par(text(size: if item.value.clusters().len() > 16 { 12.5pt } else { 18pt }, weight: "bold", fill: deep, item.value))
+      par(text(size: size, weight: "bold", fill: deep, item.value))
       par(text(size: 10pt, item.label))
       if item.note != "" { par(text(size: 8.5pt, fill: soft, item.note)) }
     })

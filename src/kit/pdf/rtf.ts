@@ -1,4 +1,3 @@
-import { inLang } from '../base/i18n.ts';
 import {
   asFacts,
   logoSize,

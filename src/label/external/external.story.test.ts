@@ -72,7 +72,7 @@ onEmpty(
     for (const path of paths) if (!/\.(pdf|docx|zip)$/.test(path)) await anna.open(path);
     await anna.open([...paths].find((path) => path.endsWith('/chiffres/emplois')) ?? '');
     await anna.follow(dossierWords.figureNew.fr);
-    anna.sees('Emplois');
+    assert.ok(anna.root.querySelector('input[value="Emplois"]'));
   },
 );
 
