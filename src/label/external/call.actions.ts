@@ -1,4 +1,4 @@
-import { type Repeated, runAction } from '#journal/action.ts';
+import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
 import { madePrivate } from '#journal/public.ts';
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
@@ -7,6 +7,7 @@ import { slugOf } from '#kit/base/slug-of.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/declare-form.tsx';
 import { hidden } from '#kit/http/route-line.ts';
 import { personCards } from '#people/public.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
@@ -41,9 +42,9 @@ type Tables = ExternalCallTables & {
 export async function startExternal(
   ctx: Ctx,
   viewer: Viewer,
-  input: { readonly details: CallDetails; readonly content: CallContent; readonly once: string },
+  input: { readonly details: CallDetails; readonly content: CallContent; readonly sent: Sent },
 ): Promise<Result<string, Repeated>> {
-  const { details, content, once } = input;
+  const { details, content, sent } = input;
   const { organisationId } = present(viewer.acting, 'a team member acts under a mandate');
   const at = ctx.now();
   const id = newId(at);
@@ -54,7 +55,7 @@ export async function startExternal(
   const subject = `label/draft/${id}`;
   return runAction<string>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.open'),
-    once,
+    once: keyWithContent(sent),
     events: [
       { event: madePrivate, subject },
       { event: 'external_call.started', subject },
@@ -96,7 +97,7 @@ interface CallEdit {
   readonly outline: string;
   readonly lang: Lang;
   readonly mayDropAnswers: boolean;
-  readonly once: string;
+  readonly sent: Sent;
 }
 
 type EditRefusal = {
@@ -114,7 +115,7 @@ export function editExternalCall(
   const { details, lang } = edit;
   return runAction<null, EditRefusal>(ctx, {
     allowed: hidden(labelPermissions, 'candidature.edit'),
-    once: edit.once,
+    once: keyWithContent(edit.sent),
     events: { event: 'external_call.edited', subject: `label/draft/${id}` },
     work: async (tx) => {
       await holdCandidature(tx, id);

@@ -1,5 +1,4 @@
 import { readFile } from 'node:fs/promises';
-import { keyWithContent } from '#journal/action.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
@@ -112,7 +111,7 @@ export const newExternalForm: ActScreens = actScreens({
     return startExternal(ctx, viewer, {
       details: details.value,
       content: content.value,
-      once: keyWithContent(sent),
+      sent,
     });
   },
   refusals: callFileRefusals,
@@ -157,7 +156,7 @@ export const editCallForm: ActScreens = actScreens({
       outline: sent.form.text('questions'),
       lang,
       mayDropAnswers: sent.form.text('drop') !== '',
-      once: keyWithContent(sent),
+      sent,
     });
   },
   refusals: externalRefusals,

@@ -1,5 +1,5 @@
 import { addPiece, withdrawPiece } from '#evidence/writes.ts';
-import { type Repeated, runAction } from '#journal/action.ts';
+import { contentHash, type Repeated, runAction } from '#journal/action.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -7,6 +7,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
+import type { Sent } from '#kit/forms/declare-form.tsx';
 import { hidden } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { nextDeposit } from '../candidatures/deposits.queries.ts';
@@ -45,12 +46,12 @@ export function saveFiling(
   ctx: Ctx,
   viewer: Viewer,
   { id, slug }: Candidature,
-  input: { readonly filing: Filing; readonly freezesAgain: boolean; readonly once: string },
+  input: { readonly filing: Filing; readonly freezesAgain: boolean; readonly sent: Sent },
 ): Done {
   const { filing } = input;
   return runAction<null, Refusal>(ctx, {
     allowed,
-    once: input.once,
+    once: `${input.sent.once}/${contentHash(input.sent)}`,
     events: {
       event: 'external_filing.saved',
       subject: `label/draft/${id}`,
@@ -81,7 +82,7 @@ export async function saveDecision(
   input: {
     readonly decision: Decision;
     readonly document: IncomingFile | 'keep' | 'remove';
-    readonly once: string;
+    readonly sent: Sent;
   },
 ): Done {
   const { decision, document } = input;
@@ -90,7 +91,7 @@ export async function saveDecision(
   const data = { decision: decision.decision, decidedOn: decision.decided_on };
   return runAction<null, Refusal>(ctx, {
     allowed,
-    once: input.once,
+    once: `${input.sent.once}/${contentHash(input.sent)}`,
     events: { event: 'external_decision.saved', subject: `label/draft/${id}`, data },
     work: async (tx) => {
       const before = await holdRecord(tx, id);

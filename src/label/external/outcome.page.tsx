@@ -1,6 +1,5 @@
 import type { VNode } from 'preact';
 import { type Piece, pieceStream } from '#evidence/public.ts';
-import { contentHash, keyWithContent } from '#journal/action.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -85,7 +84,7 @@ export const filingForm: ActScreens = actScreens({
       reference: read.optional('text', 'reference') ?? '',
     });
     if (!filing.ok) return filing;
-    const input = { filing: filing.value, freezesAgain: read.has('freeze'), once: keyWithContent(sent) };
+    const input = { filing: filing.value, freezesAgain: read.has('freeze'), sent };
     return saveFiling(ctx, viewer, candidature, input);
   },
   refusals: externalRefusals,
@@ -155,8 +154,7 @@ export const decisionForm: ActScreens = actScreens({
     });
     if (!decision.ok) return decision;
     const document = sent.files[0] ?? (read.has('removeDocument') ? 'remove' : 'keep');
-    const once = `${sent.once}/${contentHash(sent)}`;
-    return saveDecision(ctx, viewer, candidature, { decision: decision.value, document, once });
+    return saveDecision(ctx, viewer, candidature, { decision: decision.value, document, sent });
   },
   refusals: externalRefusals,
   faultFields: { DECIDED_BEFORE_FILING: 'decidedOn' },
@@ -173,10 +171,10 @@ function removalForm(what: 'Filing' | 'Decision'): DeclaredForm<External> {
       intro: externalWords[`remove${what}Hint`][lang],
       button: { label: externalWords[`remove${what}`][lang], kind: 'danger' },
     }),
-    act: ({ ctx, viewer }, { candidature }, { once }) =>
+    act: ({ ctx, viewer }, { candidature }, sent) =>
       what === 'Filing'
-        ? saveFiling(ctx, viewer, candidature, { filing: noFiling, freezesAgain: false, once })
-        : saveDecision(ctx, viewer, candidature, { decision: noDecision, document: 'remove', once }),
+        ? saveFiling(ctx, viewer, candidature, { filing: noFiling, freezesAgain: false, sent })
+        : saveDecision(ctx, viewer, candidature, { decision: noDecision, document: 'remove', sent }),
     refusals: externalRefusals,
     back: (_visit, { path }) => `${path}?enregistre`,
   });
