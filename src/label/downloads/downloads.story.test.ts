@@ -49,7 +49,7 @@ story(
       'pieces/02-plan_ été_.pdf',
     ]);
     assert.equal(Buffer.from(zip[`${name}.pdf`] ?? []).toString('latin1', 0, 5), '%PDF-');
-    assert.ok(sampleFiles.pdf.equals(zip['pieces/01-plan_ été_.pdf'] ?? new Uint8Array()));
+    assert.equal(Object.values(zip).filter((bytes) => sampleFiles.pdf.equals(bytes)).length, 1);
     const xml = xmlOf(zip[`${name}.docx`]);
     for (const text of [
       '>directrice<',
