@@ -1,3 +1,4 @@
+import { inLang } from '../base/i18n.ts';
 import {
   asFacts,
   logoSize,
