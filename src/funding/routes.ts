@@ -6,6 +6,7 @@ import { callRoutes } from './calls/routes.ts';
 import { certificateRoutes } from './certificates/routes.ts';
 import { committeeRoutes } from './committee/routes.ts';
 import { deMinimisRoutes } from './de-minimis/routes.ts';
+import { decisionRoutes } from './decisions/routes.ts';
 import { envelopeRoutes } from './envelopes/routes.ts';
 import { exportRoutes } from './exports/routes.ts';
 import { factRoutes } from './facts/routes.ts';
@@ -22,6 +23,7 @@ export const fundingRoutes: readonly Route[] = [
   ...awardRoutes,
   ...certificateRoutes,
   ...deMinimisRoutes,
+  ...decisionRoutes,
   ...inKindRoutes,
   ...exportRoutes,
   ...auditRoutes,

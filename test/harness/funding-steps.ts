@@ -31,6 +31,7 @@ export async function fills(
   path: string,
   fields: Fields,
   filename?: string,
+  bytes: Uint8Array = smallPdf(),
 ): Promise<SeenPage> {
   const page = await who.get(path);
   const button = page.root.querySelector('main form button');
@@ -39,10 +40,15 @@ export async function fills(
   if (!page.body.includes('multipart/form-data')) return who.post(path, all);
   const body = new FormData();
   for (const [name, value] of Object.entries(all)) body.set(name, value);
-  if (filename) body.set('files', new Blob([new Uint8Array(smallPdf())]), filename);
+  if (filename) body.set('files', new Blob([new Uint8Array(bytes)]), filename);
   const answer = await who.raw(path, { method: 'POST', body });
   const next = answer.headers.get('location');
   return next ? who.get(next) : new SeenPage(answer.status, path, await answer.text(), answer.headers);
+}
+
+/** The manager accepts the signed agreement that came with an award's acceptance, so that it can be paid. */
+export async function acceptsCopy(manager: Visitor, file: string): Promise<void> {
+  says(await fills(manager, `${file}/controle`, { outcome: 'accepted' }), 200, 'Accepté le');
 }
 
 export function says(page: SeenPage, status: number, ...sentences: readonly string[]): void {

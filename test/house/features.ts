@@ -163,6 +163,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'de-minimis',
     'awards',
     'certificates',
+    'decisions',
     'in-kind',
     'exports',
     'audit',

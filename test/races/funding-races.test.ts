@@ -1,11 +1,18 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { readDocumentOptions } from '#funding/agreements/documents.actions.ts';
+import type { LetterKind } from '#funding/agreements/template.rules.ts';
+import { applicationsById } from '#funding/applications/queries.ts';
+import { decideBulk } from '#funding/decisions/bulk.actions.ts';
+import { findBulkDecision } from '#funding/decisions/queries.ts';
 import { rehearseCalls, Stage } from '#funding/example/example.ts';
 import { balancesOn } from '#funding/ledger/entries.queries.ts';
 import { findEnvelope } from '#funding/ledger/envelopes.queries.ts';
+import type { Application } from '#funding/model/application.rules.ts';
 import { sendOrders } from '#funding/payments/orders.actions.ts';
 import { sendableOrders } from '#funding/payments/queries.ts';
 import { present } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
 import { codesOf, crowdVerbs, fileCrowd, readyTo } from '../ledger/crowd.ts';
 import { assertIntact, freshLedger } from '../ledger/fresh-ledger.ts';
 import { openLedger } from '../ledger/open-ledger.ts';
@@ -59,6 +66,39 @@ test('whole acts from two programs, each with its own lines, leave books that ve
     }
   });
 
+  await t.test('of two managers who decide the same applications, the second is told', async () => {
+    const seen = await applicationsById(ctx, await fileCrowd(ctx, 40));
+    const hand = await stage.hand('fund-manager');
+    const day = stage.day(30);
+    const fields = { act: 'Essai', reasons: 'Essai', condition: 'Essai', eligible: 'yes' };
+    const decide = async (ctx: Ctx, kind: LetterKind, part: readonly Application[]) => {
+      const sent = stage.sent({ ...fields, dueOn: day, finalReportOn: day });
+      const options = await readDocumentOptions({ db: ctx.db, hand, form: sent.form }, kind);
+      assert.ok(options.ok);
+      const lines = part.map((application) => ({ application, proposalId: '', cents: 1000n }));
+      const done = await decideBulk(
+        { ...hand, ctx },
+        { lines, form: sent.form, options: options.value },
+        sent,
+      );
+      assert.ok(done.ok);
+      return present(await findBulkDecision(hand, done.value), 'it was saved').results;
+    };
+    const results = await Promise.all([
+      decide(ctx, 'award', seen.slice(0, 30)),
+      decide(other.ctx, 'refusal', seen.slice(10)),
+      decide(other.ctx, 'award', seen),
+    ]);
+    const done = results.flat().filter((one) => !one.fault);
+    assert.deepEqual(done.map((one) => one.id).sort(), seen.map((one) => one.id).sort());
+    for (const { fault } of results.flat()) if (fault) assert.match(fault.en, /already (awarded|refused)/);
+    const awards = await readyTo(ctx, 'award', await fileCrowd(ctx, 10));
+    assert.deepEqual(await tally(awards.flatMap((one) => [here.award(one), there.award(one)])), {
+      done: 10,
+      WAS_AWARDED: 10,
+    });
+  });
+
   await t.test('300 awards take what is left, and those refused leave no decision', async () => {
     const seen = await readyTo(ctx, 'award', await fileCrowd(ctx, 300, { euros: 5000 }));
     assert.deepEqual(await tally(seen.map((one, rank) => (rank % 2 ? here : there).award(one))), {
@@ -68,7 +108,7 @@ test('whole acts from two programs, each with its own lines, leave books that ve
     assert.ok((await balancesOn(ctx, [envelope.id], stage.day(0)))(envelope.id).available < 500_000n);
     const bare = await runSql(
       ctx,
-      'select application_id from funding.decision except select award_id from funding.entry',
+      `select application_id from funding.decision where outcome = 'awarded' except select award_id from funding.entry`,
     );
     assert.deepEqual(bare.rows, []);
   });

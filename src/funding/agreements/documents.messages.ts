@@ -37,7 +37,6 @@ export const documentWords = {
 } as const;
 
 export const clauses = {
-  callVersion: { fr: 'version {text}, en vigueur au dépôt', en: 'version {text}, in force on submission' },
   project: {
     fr: 'Le financeur soutient le projet « {text} », que le bénéficiaire a conçu et réalise sous sa responsabilité.',
     en: 'The funder supports the project “{text}”, which the beneficiary designed and is responsible for carrying out.',

@@ -1,5 +1,6 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
@@ -10,9 +11,10 @@ import { fundingTabs } from '../core/layout.component.tsx';
 import { fundingWords, totalNames } from '../core/messages.ts';
 import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
-import { applicationPath, applicationsPath, awardsPath, callsPath } from '../model/paths.rules.ts';
+import { applicationPath, applicationsPath, awardsPath, bulkPaths, callsPath } from '../model/paths.rules.ts';
+import { fundingPermissions } from '../model/rights.rules.ts';
 import { expectedNow, StateBadge, turnOf } from './list.component.tsx';
-import { applicationWords, countWords, stateNames } from './messages.ts';
+import { applicationWords, bulkTitles, countWords, stateNames } from './messages.ts';
 import { ownApplications } from './queries.ts';
 import { applicantRecipients } from './recipients.component.ts';
 
@@ -39,6 +41,12 @@ export async function applicationsList(visit: Visit): Promise<List<Application>>
       of: (one) => turnIds[turnOf(one, hand.today)],
     },
     pageSize: 25,
+    actions: mayWithAny(visit.viewer, fundingPermissions, 'envelope.manage')
+      ? (['award', 'refusal'] as const).map((kind) => ({
+          path: bulkPaths[kind],
+          label: bulkTitles[kind][lang],
+        }))
+      : [],
     empty: { title: w.none, text: w.noneHint, action: { path: callsPath, label: w.seeCalls } },
     recipients: applicantRecipients(visit, (one: Application) => one),
   };

@@ -159,6 +159,11 @@ export const stepTitles = {
   decommit: { fr: 'Dégager le solde non utilisé', en: 'Release the unused balance' },
 } as const;
 
+export const bulkTitles = {
+  award: { fr: 'Attribuer la sélection', en: 'Award selection' },
+  refusal: { fr: 'Refuser la sélection', en: 'Refuse selection' },
+} as const;
+
 export const stepLeads = {
   propose: {
     fr: 'Rien n’est encore engagé. Si vous modifiez des conditions déjà votées, il faudra un nouveau vote.',
@@ -193,8 +198,8 @@ export const stepLeads = {
     en: 'The signed agreement will have to be checked again. You can do this until something is paid.',
   },
   reissue: {
-    fr: 'Une nouvelle lettre est créée, ainsi qu’une nouvelle convention si l’aide reste à accepter. Les versions précédentes sont conservées et le demandeur est prévenu.',
-    en: 'This creates a new letter, and a new agreement if the award has yet to be accepted. Earlier versions are kept and the applicant is notified.',
+    fr: 'Une nouvelle lettre est créée, ainsi qu’une nouvelle convention si l’aide reste à accepter. Saisissez de nouveau le signataire et les clauses particulières. Les versions précédentes sont conservées et le demandeur est prévenu.',
+    en: 'This creates a new letter, and a new agreement if the award has yet to be accepted. Enter the signatory and any special clauses again. Earlier versions are kept and the applicant is notified.',
   },
   report: {
     fr: 'Une tranche est payée après acceptation du rapport. Les chiffres du rapport seront publiés, mais pas son texte ni ses justificatifs.',

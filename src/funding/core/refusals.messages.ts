@@ -233,6 +233,14 @@ export const fundingRefusals = {
     fr: 'Cette demande a été retirée le {day}. Rien n’a été modifié.',
     en: 'This application was withdrawn on {day}. Nothing was changed.',
   },
+  TERMS_FIRST: {
+    fr: 'Proposez d’abord les conditions sur la page du dossier (part du capital, siège ou co-investisseurs).',
+    en: 'First propose terms on the application’s page (stake, seat or co-investors).',
+  },
+  ABOVE_REQUEST: {
+    fr: 'Le montant de {amount} dépasse le montant demandé, {limit}.',
+    en: '{amount} is more than the {limit} requested.',
+  },
   COPY_REQUIRED: { fr: 'Joignez la convention signée.', en: 'Attach the signed agreement.' },
   COPY_WRONG_TYPE: {
     fr: '« {text} » n’est ni un PDF ni une image. Joignez la convention signée au format PDF, PNG ou JPEG.',

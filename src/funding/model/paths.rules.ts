@@ -3,6 +3,11 @@ import type { Standing } from './envelope.rules.ts';
 export const fundingPath = '/financements';
 export const callsPath = `${fundingPath}/appels`;
 export const applicationsPath = `${fundingPath}/dossiers`;
+export const bulkPaths = {
+  award: `${applicationsPath}/selection/attribution`,
+  refusal: `${applicationsPath}/selection/refus`,
+} as const;
+export const templatesPath = `${fundingPath}/modeles`;
 export const awardsPath = `${fundingPath}/aides`;
 export const factsPath = `${fundingPath}/faits`;
 export const paymentsPath = `${fundingPath}/paiements`;

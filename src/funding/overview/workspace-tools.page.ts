@@ -2,10 +2,11 @@ import { formatAmount, sumCents } from '#kit/base/money.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type ChangeKind, type KeyFigure, shortcut, type Tool, tab } from '#kit/http/workspace.ts';
+import { type ChangeKind, type KeyFigure, setting, shortcut, type Tool, tab } from '#kit/http/workspace.ts';
 import type { SectionName } from '#kit/http/workspace-sections.ts';
 import { applicationWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';
+import { templateWords } from '../decisions/messages.ts';
 import { envelopeFormWords } from '../ledger/messages.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
 import { booksShown } from '../model/envelope.rules.ts';
@@ -18,6 +19,7 @@ import {
   fundingPath,
   paymentsPath,
   statementsPath,
+  templatesPath,
 } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { toolWords as w } from './workspace.messages.ts';
@@ -41,6 +43,7 @@ const tools: readonly (readonly [Verb, Tool])[] = [
   ['books.audit', under('reports', `${fundingPath}/verification`, w.verify)],
   ['payments.list', under('reports', `${fundingPath}/exports`, w.exports)],
   ['payments.list', under('reports', deMinimisPath, w.deMinimis)],
+  ['envelope.manage', setting(templatesPath, templateWords.templates, templateWords.lead)],
   ['facts.write', under('reports', factsPath, w.facts)],
 ];
 

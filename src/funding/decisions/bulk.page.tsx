@@ -1,0 +1,263 @@
+import type { VNode } from 'preact';
+import { DocumentBlocks } from '#council/parts.tsx';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
+import { conflictOfInterest } from '#kit/context/conflict.ts';
+import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { Button } from '#kit/forms/form-spec.ts';
+import { fieldsOf, type Question } from '#kit/forms/questions.tsx';
+import { type Objection, worded } from '#kit/http/objection.ts';
+import { Stop } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
+import { selectedRows, withSelection } from '#kit/lists/rows.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { readDocumentOptions } from '../agreements/documents.actions.ts';
+import { documentQuestions } from '../agreements/documents.component.tsx';
+import { agreementWords } from '../agreements/messages.ts';
+import { offeredTemplates } from '../agreements/queries.ts';
+import type { LetterKind, LetterTemplate } from '../agreements/template.rules.ts';
+import { applicationsList } from '../applications/lists.page.tsx';
+import { applicationWords, bulkTitles, stepWords } from '../applications/messages.ts';
+import { ownApplications } from '../applications/queries.ts';
+import { whyClosed } from '../applications/step.actions.ts';
+import type { Application } from '../model/application.rules.ts';
+import { isOpenTo } from '../model/application-state.rules.ts';
+import { templatesPath } from '../model/paths.rules.ts';
+import { isInterested, manages, mayTake, withAnyMandate } from '../model/rights.rules.ts';
+import { decideBulk, faultText, type Preview, previewBulk } from './bulk.actions.ts';
+import { bulkRefusals, bulkWords, templateWords } from './messages.ts';
+import { Rows, type ShownRow } from './rows.component.tsx';
+import {
+  type BulkFormRefusal,
+  decodeLines,
+  encodeLines,
+  type Line,
+  readLines,
+  resultsPath,
+  rowField,
+  selectionMax,
+  takesSimpleTerms,
+} from './rules.ts';
+
+interface Selection {
+  readonly kind: LetterKind;
+  /** The list's query, and its address with the same filters. */
+  readonly query: string;
+  readonly back: string;
+  /** The selected applications that this person may decide, including those that somebody has just decided. */
+  readonly lines: readonly Line[];
+  readonly open: readonly Application[];
+  readonly leftOut: readonly ShownRow[];
+  readonly templates: readonly LetterTemplate[];
+}
+
+interface Previewed extends Preview {
+  readonly values: Readonly<Record<string, string>>;
+  /** Of the answers and the template that the preview shows. */
+  readonly hash: string;
+  /** The person pressed the confirm button after changing an answer. */
+  readonly isOutdated: boolean;
+}
+
+type Refusal = Objection<keyof typeof bulkRefusals | FieldRefusal>;
+
+function whyLeftOut(hand: ActionContext, application: Application): Said | null {
+  if (isInterested(hand, application)) return conflictOfInterest(application.organisationName);
+  if (!manages(hand, application.call.envelope)) return bulkWords.notManaged;
+  return isOpenTo(application, 'refuse') ? null : faultText([whyClosed(application, 'refuse')]);
+}
+
+/** The list's filters choose the rows once. The form then carries them, so one that is submitted meanwhile is not decided unseen. */
+async function loadSelection(visit: Visit, kind: LetterKind): Promise<Selection> {
+  const hand = actionContextOf(visit);
+  const asked = await withSelection(visit);
+  const list = await applicationsList(asked);
+  const lines =
+    visit.request.method === 'POST'
+      ? decodeLines((await visit.form()).text('lines'), await ownApplications(hand))
+      : (await selectedRows(asked, list)).map((application) => ({ application, proposalId: '', cents: 0n }));
+  const rows = lines.map(({ application }) => ({ application, fault: whyLeftOut(hand, application) }));
+  const managesAny = (who: ActionContext): boolean =>
+    rows.some((one) => manages(who, one.application.call.envelope));
+  // The request then runs under the person's other mandate.
+  if (!managesAny(hand) && withAnyMandate(hand, managesAny)) throw new Stop('FORBIDDEN');
+  return {
+    kind,
+    query: asked.url.search,
+    back: withParameters(list.path, queryParameters(readQuery(list, asked.url.searchParams))),
+    lines: lines.filter((one) => mayTake(hand, one.application, 'award')),
+    open: rows.filter((one) => !one.fault).map((one) => one.application),
+    leftOut: rows.filter((one) => one.fault),
+    templates: await offeredTemplates(visit.ctx, hand),
+  };
+}
+
+function obstacleOf(count: number): Objection<'NONE_SELECTED' | 'TOO_MANY'> | null {
+  if (count === 0) return { field: null, code: 'NONE_SELECTED' };
+  return count > selectionMax ? { field: null, code: 'TOO_MANY', text: `${selectionMax}` } : null;
+}
+
+function rowQuestion(kind: LetterKind, application: Application, lang: Lang): Question {
+  const w = inLang(bulkWords, lang);
+  const { title, beneficiary, askedCents, proposal } = application;
+  const field = { name: rowField(kind, application), label: `${title} (${beneficiary})`, optional: true };
+  if (kind === 'refusal') return { ...field, kind: 'long', lines: 2 };
+  const proposed = proposal ? ` ${w.proposed(formatAmount(proposal.cents, lang))}` : '';
+  return { ...field, kind: 'amount', hint: `${w.asked(formatAmount(askedCents, lang))}${proposed}` };
+}
+
+function questionsOf({ kind, open, templates }: Selection, lang: Lang): Question[] {
+  const w = inLang(bulkWords, lang);
+  const isAward = kind === 'award';
+  const rate: Question = { kind: 'number', name: 'rate', label: w.rate, hint: w.rateHint, optional: true };
+  const terms: Question = {
+    kind: 'group',
+    name: 'terms',
+    label: w.terms,
+    hint: w.termsHint,
+    questions: [
+      { kind: 'day', name: 'dueOn', label: w.dueOn },
+      { kind: 'text', name: 'condition', label: w.condition },
+      { kind: 'day', name: 'finalReportOn', label: applicationWords.finalReportOn[lang] },
+      { kind: 'tick', name: 'eligible', label: w.eligible },
+    ],
+  };
+  const hint = isAward ? { hint: agreementWords.referenceHint[lang] } : {};
+  return [
+    { kind: 'text', name: 'act', label: stepWords.reference[lang], ...hint },
+    { kind: 'long', name: 'reasons', label: applicationWords.reasons[lang] },
+    ...(isAward ? [rate] : []),
+    {
+      kind: 'group',
+      name: 'own',
+      label: isAward ? w.ownAmounts : w.ownReasons,
+      folded: 'always',
+      questions: open.map((one) => rowQuestion(kind, one, lang)),
+    },
+    ...(isAward && open.some(takesSimpleTerms) ? [terms] : []),
+    ...documentQuestions(kind, templates, lang),
+  ];
+}
+
+function PreviewSection({ visit, preview }: { readonly visit: Visit; readonly preview: Previewed }): VNode {
+  const w = inLang(bulkWords, visit.lang);
+  const { lines, letter, isOutdated } = preview;
+  const [ready, blocked] = [lines.filter((one) => !one.fault), lines.filter((one) => one.fault)];
+  return (
+    <>
+      <Notice kind={isOutdated ? 'warning' : 'info'} role="status" text={isOutdated ? w.changed : w.notYet} />
+      <h2>{w.preview}</h2>
+      <Rows visit={visit} caption={w.blocked(blocked.length)} note={w.blockedNote} rows={blocked} />
+      <Rows visit={visit} caption={w.ready(ready.length)} rows={ready} />
+      {letter && (
+        <section>
+          <h2>{w.firstLetter}</h2>
+          <div class="panel" lang={letter.lang}>
+            <DocumentBlocks blocks={[{ kind: 'facts', rows: letter.meta }, ...letter.blocks]} />
+          </div>
+        </section>
+      )}
+      <h2>{w.settings}</h2>
+    </>
+  );
+}
+
+function buttonsOf(kind: LetterKind, preview: Previewed | null, lang: Lang): Button[] {
+  const w = inLang(bulkWords, lang);
+  if (!preview) return [{ label: w.preview }];
+  const label = kind === 'award' ? w.confirmAward : w.confirmRefusal;
+  // Enter presses the first button, which decides nothing.
+  return [
+    { label: w.previewAgain, kind: 'secondary' },
+    { label, name: 'confirm', value: preview.hash, blocked: preview.letter ? undefined : w.noneReady },
+  ];
+}
+
+function bulkPage(visit: Visit, selection: Selection, preview: Previewed | null): ActPage {
+  const { lang } = visit;
+  const w = inLang(bulkWords, lang);
+  const { kind, open, leftOut } = selection;
+  const obstacle = obstacleOf(open.length);
+  const lines = preview?.lines ?? open.map((application) => ({ application, proposalId: '', cents: 0n }));
+  return {
+    title: bulkTitles[kind][lang],
+    lead: w[`${kind}Lead`],
+    crumbs: [{ path: selection.back, label: applicationWords.list[lang] }],
+    before: (
+      <>
+        <Rows visit={visit} caption={w.leftOut(leftOut.length)} rows={leftOut} />
+        {preview && <PreviewSection visit={visit} preview={preview} />}
+        {!preview && !obstacle && <Rows visit={visit} caption={w.selected(open.length)} rows={lines} />}
+      </>
+    ),
+    closed: obstacle && worded(bulkRefusals[obstacle.code], obstacle, lang),
+    hidden: { list: selection.query, lines: encodeLines(lines) },
+    values: preview?.values,
+    questions: questionsOf(selection, lang),
+    button: buttonsOf(kind, preview, lang),
+    // The preview answers the POST itself, without a redirection.
+    data: { turbo: 'false' },
+    after: (
+      <p>
+        <a href={visit.href(templatesPath)}>{templateWords.templates[lang]}</a>
+      </p>
+    ),
+  };
+}
+
+/** Decides the lines if the form is the one that was previewed, and answers the results' id. Otherwise answers a preview. */
+async function previewOrDecide(
+  visit: Visit,
+  selection: Selection,
+  sent: Sent,
+): Promise<Result<string | Previewed, Refusal>> {
+  const hand = actionContextOf(visit);
+  const { kind, lines, open } = selection;
+  const { form } = sent;
+  const read = new FormReader<BulkFormRefusal>(form);
+  const typed = read.result(readLines(read, kind, open, hand.today));
+  const options = await readDocumentOptions({ db: visit.ctx.db, hand, form }, kind);
+  const obstacle = obstacleOf(lines.length);
+  if (obstacle) return refuse(obstacle);
+  if (!typed.ok || !options.ok)
+    return refuse(...(typed.ok ? [] : typed.refusals), ...(options.ok ? [] : options.refusals));
+  // The fields of every line, so that a row that somebody else has just decided does not outdate the preview.
+  const shown = lines.map((one) => one.application);
+  const names = ['dueOn', 'condition', 'finalReportOn', 'eligible'].concat(
+    fieldsOf(questionsOf({ ...selection, open: shown }, visit.lang), visit.lang).map((one) => one.name),
+  );
+  const answers = [...new Set(names)].sort().filter((name) => form.text(name) !== '');
+  const values = Object.fromEntries(answers.map((name) => [name, form.text(name)]));
+  const hash = sha256(JSON.stringify([values, options.value.template]));
+  const bulk = { lines, form, options: options.value };
+  if (form.text('confirm') === hash) return decideBulk(hand, bulk, sent);
+  const preview = await previewBulk(hand, { ...bulk, lines: typed.value });
+  return ok({ ...preview, values, hash, isOutdated: read.has('confirm') });
+}
+
+function screensOf(
+  kind: LetterKind,
+  load: (visit: Visit) => Promise<Selection>,
+  preview: Previewed | null,
+): ActScreens {
+  return actScreens({
+    refusals: bulkRefusals,
+    load,
+    page: (visit, selection) => bulkPage(visit, selection, preview),
+    act: previewOrDecide,
+    next: (done, visit, selection) =>
+      typeof done === 'string'
+        ? `${resultsPath}/${done}`
+        : screensOf(kind, async () => selection, done).show(visit),
+  });
+}
+
+/** /financements/dossiers/selection/attribution, or /refus */
+export function bulkForm(kind: LetterKind): ActScreens {
+  return screensOf(kind, (visit) => loadSelection(visit, kind), null);
+}

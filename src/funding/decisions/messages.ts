@@ -1,0 +1,152 @@
+import { counted } from '#kit/base/grammar.ts';
+import { fundingRefusals } from '../core/refusals.messages.ts';
+
+export const bulkWords = {
+  awardLead: {
+    fr: 'Chaque dossier passe les mêmes contrôles qu’une attribution seule. Les décisions, leurs motifs et leurs conditions deviennent publics.',
+    en: 'Each application goes through the same checks as a single award. The decisions, their reasons and their terms become public.',
+  },
+  refusalLead: {
+    fr: 'Chaque demandeur reçoit une lettre avec vos motifs. Un refus est définitif et n’est pas publié.',
+    en: 'Each applicant receives a letter with your reasons. A refusal is final and is not published.',
+  },
+  selected: {
+    fr: (count: number) => `${counted(count, 'fr', 'dossier')} à décider`,
+    en: (count: number) => `${counted(count, 'en', 'application')} to decide`,
+  },
+  leftOut: {
+    fr: (count: number) =>
+      counted(count, 'fr', 'dossier exclu de la sélection', 'dossiers exclus de la sélection'),
+    en: (count: number) => `${counted(count, 'en', 'application')} left out of the selection`,
+  },
+  notManaged: { fr: 'Vous ne gérez pas cette enveloppe.', en: 'You do not manage this budget.' },
+  rate: { fr: 'Taux appliqué au montant demandé', en: 'Rate applied to the amount requested' },
+  rateHint: {
+    fr: 'En pourcentage. Si ce champ est vide, le montant est celui des conditions proposées, ou à défaut le montant demandé.',
+    en: 'As a percentage. If you leave this blank, the amount is that of the proposed terms, or else the amount requested.',
+  },
+  ownAmounts: {
+    fr: 'Modifier le montant de certains dossiers',
+    en: 'Change the amount of some applications',
+  },
+  ownReasons: {
+    fr: 'Donner d’autres motifs à certains dossiers',
+    en: 'Give other reasons for some applications',
+  },
+  asked: { fr: (amount: string) => `Demandé : ${amount}.`, en: (amount: string) => `Requested: ${amount}.` },
+  proposed: {
+    fr: (amount: string) => `Proposé : ${amount}.`,
+    en: (amount: string) => `Proposed: ${amount}.`,
+  },
+  terms: { fr: 'Dossiers sans conditions proposées', en: 'Applications with no proposed terms' },
+  termsHint: {
+    fr: 'Leur aide est versée en une seule tranche.',
+    en: 'Their award is paid in a single instalment.',
+  },
+  dueOn: { fr: 'Versement prévu le', en: 'Payment planned for' },
+  condition: { fr: 'Condition du versement', en: 'Condition for payment' },
+  eligible: {
+    fr: 'J’ai vérifié que ces dossiers remplissent les conditions de l’appel',
+    en: 'I have checked that these applications meet the conditions of the call',
+  },
+  preview: { fr: 'Aperçu', en: 'Preview' },
+  previewAgain: { fr: 'Actualiser l’aperçu', en: 'Update the preview' },
+  confirmAward: { fr: 'Confirmer l’attribution', en: 'Confirm the awards' },
+  confirmRefusal: { fr: 'Confirmer le refus', en: 'Confirm the refusals' },
+  notYet: {
+    fr: 'Rien n’est encore enregistré. Vérifiez l’aperçu, puis confirmez en bas de la page.',
+    en: 'Nothing is saved yet. Check the preview, then confirm at the bottom of the page.',
+  },
+  changed: {
+    fr: 'Le formulaire ou le modèle a changé depuis l’aperçu. Rien n’est enregistré. Vérifiez ce nouvel aperçu, puis confirmez.',
+    en: 'The form or the template has changed since the preview. Nothing is saved. Check this new preview, then confirm.',
+  },
+  noneReady: { fr: 'Aucun dossier ne peut être décidé.', en: 'None of these applications can be decided.' },
+  ready: {
+    fr: (count: number) => counted(count, 'fr', 'dossier prêt', 'dossiers prêts'),
+    en: (count: number) => `${counted(count, 'en', 'application')} ready`,
+  },
+  blocked: {
+    fr: (count: number) => counted(count, 'fr', 'dossier bloqué', 'dossiers bloqués'),
+    en: (count: number) => `${counted(count, 'en', 'application')} blocked`,
+  },
+  blockedNote: {
+    fr: 'Les contrôles sont refaits à la confirmation. Un dossier bloqué reste inchangé.',
+    en: 'The checks run again when you confirm. A blocked application stays as it is.',
+  },
+  total: { fr: (amount: string) => `Total : ${amount}`, en: (amount: string) => `Total: ${amount}` },
+  cause: { fr: 'Cause', en: 'Cause' },
+  firstLetter: { fr: 'Lettre du premier dossier', en: 'Letter for the first application' },
+  settings: { fr: 'Décision', en: 'Decision' },
+  results: { fr: 'Résultat des décisions', en: 'Results of the decisions' },
+  award: {
+    fr: (count: number) => counted(count, 'fr', 'aide attribuée', 'aides attribuées'),
+    en: (count: number) => `${counted(count, 'en', 'award')} made`,
+  },
+  refusal: {
+    fr: (count: number) => counted(count, 'fr', 'demande refusée', 'demandes refusées'),
+    en: (count: number) => `${counted(count, 'en', 'application')} refused`,
+  },
+  failed: {
+    fr: (count: number) => counted(count, 'fr', 'dossier inchangé', 'dossiers inchangés'),
+    en: (count: number) => `${counted(count, 'en', 'application')} unchanged`,
+  },
+  lettersReady: {
+    fr: 'Chaque demandeur trouve sa lettre dans son dossier.',
+    en: 'Each applicant can find their letter on their application’s page.',
+  },
+} as const;
+
+export const bulkRefusals = {
+  ...fundingRefusals,
+  NONE_SELECTED: {
+    fr: 'Aucun dossier à décider dans cette sélection. Revenez à la liste et cochez des dossiers en attente de décision.',
+    en: 'There is nothing to decide in this selection. Go back to the list and tick applications that are awaiting a decision.',
+  },
+  TOO_MANY: {
+    fr: 'Vous pouvez décider {text} dossiers à la fois. Filtrez la liste.',
+    en: 'You can decide up to {text} applications at a time. Filter the list.',
+  },
+} as const;
+
+export const templateWords = {
+  templates: { fr: 'Modèles de lettres', en: 'Letter templates' },
+  lead: {
+    fr: 'Les textes de vos lettres d’attribution et de refus.',
+    en: 'The text of your award and refusal letters.',
+  },
+  none: {
+    fr: 'Vous n’avez pas encore de modèle. Les décisions utilisent la lettre standard.',
+    en: 'You have no templates yet. Decisions use the standard letter.',
+  },
+  award: { fr: 'Ajouter un modèle d’attribution', en: 'Add an award template' },
+  refusal: { fr: 'Ajouter un modèle de refus', en: 'Add a refusal template' },
+  edit: { fr: 'Modifier le modèle', en: 'Edit the template' },
+  formLead: {
+    fr: 'Totem ajoute l’en-tête, les références, les conditions de l’aide et les mentions légales. Les lettres déjà créées ne changent pas.',
+    en: 'Totem adds the letterhead, the references, the terms of the award and the legal notices. Existing letters do not change.',
+  },
+  title: { fr: 'Nom du modèle', en: 'Template name' },
+  kind: { fr: 'Type', en: 'Type' },
+  lang: { fr: 'Langue', en: 'Language' },
+  body: { fr: 'Texte de la lettre', en: 'Text of the letter' },
+  bodyHint: {
+    fr: (fields: string) => `Champs remplacés pour chaque dossier : ${fields}.`,
+    en: (fields: string) => `Fields filled in for each application: ${fields}.`,
+  },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  delete: { fr: 'Supprimer le modèle', en: 'Delete the template' },
+  confirmDelete: { fr: 'Confirmer la suppression', en: 'Confirm deletion' },
+  saved: { fr: 'Le modèle est enregistré.', en: 'The template is saved.' },
+  deleted: { fr: 'Le modèle est supprimé.', en: 'The template is deleted.' },
+} as const;
+
+export const languageNames = { fr: 'Français', en: 'English' } as const;
+
+export const templateRefusals = {
+  UNKNOWN_FIELD: {
+    fr: 'Champ inconnu : {text}. Utilisez les champs indiqués au-dessus du texte.',
+    en: 'Unknown field: {text}. Use the fields listed above the text.',
+  },
+  TITLE_TAKEN: { fr: 'Un modèle porte déjà ce nom.', en: 'A template already has this name.' },
+} as const;

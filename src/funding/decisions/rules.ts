@@ -1,0 +1,153 @@
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { type Cents, decimalEuros, sumCents } from '#kit/base/money.ts';
+import type { FormReader } from '#kit/forms/form-reader.ts';
+import type { Form } from '#kit/http/form.ts';
+import { type LetterKind, type LetterTemplate, unknownPlaceholders } from '../agreements/template.rules.ts';
+import { shareOf } from '../calls/ceilings.rules.ts';
+import type { Application } from '../model/application.rules.ts';
+import { fundingPath } from '../model/paths.rules.ts';
+
+export const resultsPath = `${fundingPath}/decisions`;
+export const kindSlugs = { award: 'attribution', refusal: 'refus' } as const;
+
+/** The form has a field for each application, and must stay under the size limit of a request. */
+export const selectionMax = 2000;
+export const letterMax = 10_000;
+
+/** What a manager confirms for one application. */
+export interface Line {
+  readonly application: Application;
+  /** The terms that the preview showed; blank where there were none. */
+  readonly proposalId: string;
+  /** Zero for a refusal. */
+  readonly cents: Cents;
+}
+
+export interface RowResult {
+  readonly id: string;
+  /** Why it was not decided; null when it was. */
+  readonly fault: Said | null;
+}
+
+/** The lines as a hidden field, so that the confirmation decides the very rows and amounts of the preview. */
+export function encodeLines(lines: readonly Line[]): string {
+  return lines.map((one) => `${one.application.id}:${one.proposalId}:${one.cents}`).join(' ');
+}
+
+/** Leaves out what is unreadable, repeated or not among these applications. */
+export function decodeLines(text: string, applications: readonly Application[]): Line[] {
+  const byId = new Map(applications.map((one) => [one.id, one]));
+  return text.split(' ').flatMap((line) => {
+    const [, id = '', proposalId = '', cents = '0'] = /^([\w-]+):([\w-]*):(\d{1,15})$/.exec(line) ?? [];
+    const application = byId.get(id);
+    byId.delete(id);
+    return application ? [{ application, proposalId, cents: BigInt(cents) }] : [];
+  });
+}
+
+/** The name of one application's own amount, or of its own reasons for a refusal. */
+export function rowField(kind: LetterKind, { id }: Application): string {
+  return `${kind === 'award' ? 'amount' : 'reasons'}-${id}`;
+}
+
+export function usualAmount({ proposal, askedCents }: Application): Cents {
+  return proposal?.cents ?? askedCents;
+}
+
+/** Has no terms yet, and can get them in bulk: they need no vote, stake, seat or co-investor. */
+export function takesSimpleTerms({ proposal, instrument, call: { rules } }: Application): boolean {
+  return (
+    proposal === null &&
+    instrument !== 'equity' &&
+    rules.privateShareMin === null &&
+    rules.demands.every((one) => one === 'de_minimis')
+  );
+}
+
+export type BulkFormRefusal = 'DAY_BEFORE' | 'NOT_ATTESTED';
+
+/** Checks what all the rows share, and gives each its amount: its own, else the rate of what it asked, else the usual one. */
+export function readLines(
+  read: FormReader<BulkFormRefusal>,
+  kind: LetterKind,
+  applications: readonly Application[],
+  today: string,
+): Line[] {
+  read.text('act');
+  read.text('reasons', 5000);
+  const rate = kind === 'award' ? read.optional('share', 'rate') : null;
+  if (kind === 'award' && applications.some(takesSimpleTerms)) {
+    const [dueOn, finalReportOn] = [read.day('dueOn'), read.day('finalReportOn')];
+    if (dueOn < today) read.object('dueOn', 'DAY_BEFORE', { day: today });
+    if (read.sound('dueOn') && finalReportOn < dueOn)
+      read.object('finalReportOn', 'DAY_BEFORE', { day: dueOn });
+    read.text('condition');
+    if (!read.has('eligible')) read.object('eligible', 'NOT_ATTESTED');
+  }
+  return applications.map((application) => {
+    const field = rowField(kind, application);
+    const proposalId = application.proposal?.id ?? '';
+    if (kind === 'refusal') {
+      if (read.has(field)) read.text(field, 5000);
+      return { application, proposalId, cents: 0n };
+    }
+    const shared = rate === null ? usualAmount(application) : shareOf(application.askedCents, rate);
+    return { application, proposalId, cents: read.optional('amount', field) ?? shared };
+  });
+}
+
+/** Each part in proportion, rounded down; the last takes the remaining cents. */
+export function scaled(parts: readonly Cents[], total: Cents): Cents[] {
+  const before = sumCents(parts);
+  const first = parts.slice(0, -1).map((one) => (one * total) / before);
+  return [...first, total - sumCents(first)];
+}
+
+/** The terms form as a manager would fill it in for this amount. Existing terms keep their schedule, with no date in the past. */
+export function termsFields(
+  { proposal, call }: Application,
+  cents: Cents,
+  form: Form,
+  today: string,
+): Record<string, string> {
+  const future = (day: string): string => (day < today ? today : day);
+  const tranches = proposal?.tranches ?? [
+    { cents, dueOn: form.text('dueOn'), condition: form.text('condition') },
+  ];
+  const amounts = scaled(
+    tranches.map((one) => one.cents),
+    cents,
+  );
+  const isChecked = proposal !== null || form.text('eligible') !== '';
+  return Object.fromEntries([
+    ['finalReportOn', future(proposal?.finalReportOn ?? form.text('finalReportOn'))],
+    ['stake', proposal?.stake ? (proposal.stake / 100).toFixed(2) : ''],
+    ['seat', proposal?.seat ?? ''],
+    ['pariPassu', proposal?.pariPassu ?? ''],
+    ...call.rules.checklist.map((_, rank) => [`met${rank}`, isChecked ? 'yes' : '']),
+    ...tranches.flatMap(({ dueOn, condition }, index) => [
+      [`tranche-${index + 1}-amount`, decimalEuros(amounts[index] ?? 0n)],
+      [`tranche-${index + 1}-day`, future(dueOn)],
+      [`tranche-${index + 1}-condition`, condition],
+    ]),
+    ...(proposal?.partners ?? []).flatMap((one, index) => [
+      [`partner-${index + 1}-name`, one.name],
+      [`partner-${index + 1}-amount`, one.cents === null ? '' : decimalEuros(one.cents)],
+    ]),
+  ]);
+}
+
+export function readTemplate(
+  read: FormReader<'UNKNOWN_FIELD'>,
+  form: Form,
+  kind: LetterKind,
+): Pick<LetterTemplate, 'title' | 'lang' | 'body'> {
+  const unknown = unknownPlaceholders(form.text('body'), kind);
+  const template = {
+    title: read.text('title', 100),
+    lang: read.choice<Lang>('lang', ['fr', 'en']),
+    body: read.text('body', letterMax),
+  };
+  if (unknown.length > 0) read.object('body', 'UNKNOWN_FIELD', { text: unknown.join(', ') });
+  return template;
+}

@@ -1,0 +1,14 @@
+import type { Jsonb } from '#kit/db/parameters.ts';
+import type { LetterKind } from '../agreements/template.rules.ts';
+import type { RowResult } from './rules.ts';
+
+export type DecisionTables = {
+  'funding.bulk_decision': {
+    id: string;
+    key: string;
+    organisation_id: string;
+    kind: LetterKind;
+    results: Jsonb<RowResult[]>;
+    at: Date;
+  };
+};
