@@ -17,6 +17,7 @@ import { planAward, planRefusal } from '../awards/award.actions.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import type { Proposal } from '../model/application.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { DocumentContent } from '../model/document.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { type Line, type RowResult, rowField, takesSimpleTerms, termsFields } from './rules.ts';
@@ -120,7 +121,7 @@ export async function previewBulk(hand: ActionContext, bulk: Bulk): Promise<Prev
   const envelopes = [...new Set(applications.map((one) => one.call.envelope.id))];
   const balancesOf = await balancesOn(ctx, envelopes, today);
   const left = new Map(envelopes.map((id) => [id, balancesOf(id).available]));
-  const earlier = await awardsTo(ctx, ...applications.map((one) => one.siret));
+  const earlier = await awardsTo(ctx, ...applications.map(legalUnitOf));
   const held = { db: ctx.db, awards: async () => earlier, orders: async () => [] };
   const lines: PreviewLine[] = [];
   let letter: DocumentContent | null = null;
