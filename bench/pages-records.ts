@@ -31,6 +31,7 @@ import { mergeProfiles } from '../test/harness/merge-steps.ts';
 import { addKey, allKeys, ownKeys } from '../test/harness/passkey-steps.ts';
 import { rehearsal, seatsFrom } from '../test/harness/rehearsal.ts';
 import { siteVisits, withVisit } from '../test/harness/site-visit-steps.ts';
+import { answerSurvey, askToBeListed, createSurvey, downloadLinks } from '../test/harness/survey-steps.ts';
 import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
 import { linksIn, type Site } from './pages-readers.ts';
 
@@ -38,7 +39,7 @@ type Steps = (site: Site) => Promise<SeenPage[]>;
 
 /** Each stage answers the addresses of its new records' pages, and of the pages that they link to. */
 export const recordStages = [
-  [inRegister, inCouncil, outsideVote, inLabel, inFunding, inAccounts, onSite],
+  [inRegister, inSurvey, inCouncil, outsideVote, inLabel, inFunding, inAccounts, onSite],
   [heldSitting, beforeJury, summaryFirst, fundCommittee],
   [ownWords, sharedSiren],
 ].map((stage: readonly Steps[]) => async (site: Site): Promise<string[]> => {
@@ -49,6 +50,22 @@ export const recordStages = [
 });
 
 const inDays = (days: number): string => addDays(civilDay(new Date()), days);
+
+async function inSurvey(as: Site): Promise<SeenPage[]> {
+  const [lead, company] = [as('territory_lead'), as('beneficiary')];
+  const survey = await createSurvey(lead);
+  const [link = ''] = (
+    await downloadLinks(lead, '/territoire/acteurs/selection/enquete?selection=page')
+  ).values();
+  await answerSurvey(company, link, { headcount: '12' });
+  await askToBeListed(company, { name: 'Atelier fictif à ajouter' });
+  return [
+    await company.get(link),
+    await lead.get(`${survey}/invitations`),
+    await lead.get(`${survey}/reponses`),
+    await lead.get('/territoire/demandes'),
+  ];
+}
 
 async function inRegister(as: Site): Promise<SeenPage[]> {
   const [lead, company] = [as('territory_lead'), as('beneficiary')];

@@ -11,6 +11,8 @@ import { expiredBefore } from '#people/privacy/retention.rules.ts';
 import { eraseExpiredContacts } from '#register/contacts/actions.ts';
 import { expireHistory } from '#register/fields/history.actions.ts';
 import { eraseExpiredMembers } from '#register/memberships/actions.ts';
+import { eraseExpiredSubmissions } from '#register/submissions/actions.ts';
+import { eraseExpiredAnswers } from '#register/survey/campaign.actions.ts';
 import { eraseClaimContacts } from '#register/updates/claims.actions.ts';
 
 const checkEveryMs = 600_000;
@@ -27,6 +29,8 @@ export async function applyRetention(
   await eraseExpiredMembers(ctx);
   await eraseExpiredRegistrations(ctx);
   await eraseClaimContacts(ctx);
+  await eraseExpiredAnswers(ctx);
+  await eraseExpiredSubmissions(ctx);
   await expireHistory(ctx);
   const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());
   let files = 0;

@@ -44,6 +44,7 @@ export {
 export { isEmail } from './mandates/rules.ts';
 export { mailboxOf } from './outbox/mailbox.rules.ts';
 export { type MessageState, messageStates } from './outbox/queries.ts';
+export { unsubscribedAmong } from './outbox/unsubscribe.queries.ts';
 export { isClosedLink, isNotClosedLink } from './privacy/links.queries.ts';
 export { findRetention } from './privacy/retention.queries.ts';
 export { contactRetentionYears, undoDays } from './privacy/retention.rules.ts';

@@ -26,6 +26,8 @@ import { reconciliationRoutes } from './reconciliation/routes.ts';
 import { savedViewsRoutes } from './saved-views/routes.ts';
 import { searchRoutes } from './search/routes.ts';
 import { settingsRoutes } from './settings/routes.ts';
+import { submissionRoutes } from './submissions/routes.ts';
+import { surveyRoutes } from './survey/routes.ts';
 import { changeNotice } from './table/history.page.tsx';
 import { tableRoutes } from './table/routes.ts';
 import { registerLivingRoutes } from './updates/routes.ts';
@@ -52,6 +54,8 @@ export function registerRoutes(
     ...downloadRoutes(territoryFiles),
     ...contactRoutes,
     ...membershipRoutes,
+    ...surveyRoutes,
+    ...submissionRoutes,
     ...profileRoutes([contactsSection, ...profileSections]),
     ...searchRoutes,
     ...directoryRoutes.map(allowingTiles),

@@ -80,6 +80,8 @@ const usual: Readonly<Record<string, string>> = {
     token: 'jeton',
     piece: exampleId('none'),
     id: exampleId('none'),
+    answer: exampleId('none'),
+    invitation: exampleId('none'),
     siren: '552032534',
     holder: 'label_digital-grenoble-2014',
     cohort: 'aucune',

@@ -70,6 +70,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'imports',
     'columns',
     'survey',
+    'submissions',
     'profile',
     'download',
     'workspace',

@@ -27,6 +27,8 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/desabonnement/:token': 'the secret link is the right',
   '/agenda/:id': 'anybody may register for an event',
   '/agenda/inscription/:token': 'the secret link is the right',
+  '/territoire/questionnaire/:token': 'the secret link is the right',
+  '/territoire/ajouter-mon-entreprise': 'anybody may ask to be listed',
   '/installation/:token': 'the secret link is the right',
   '/lettres/:token': 'the secret link is the right',
   '/acteurs/:slug/correction/:token': 'the secret link is the right',

@@ -112,6 +112,10 @@ export const signInWords = {
   },
   demoEnterAs: { fr: 'Choisir une personne', en: 'Choose a person' },
   noMail: { fr: 'Ce site n’envoie pas de courriel', en: 'This site sends no e-mail' },
+  askTeam: {
+    fr: 'Contactez directement l’équipe du territoire.',
+    en: 'Contact the territory’s team directly.',
+  },
   noMailHint: {
     fr: 'Il n’a pas de serveur de messagerie (SMTP). La personne qui gère le serveur peut afficher un lien personnel, puis le transmettre à son destinataire :',
     en: 'It has no mail server (SMTP). Whoever runs the server can generate a personal link, then pass it on to its recipient:',

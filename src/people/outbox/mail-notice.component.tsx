@@ -6,10 +6,12 @@ import { signInWords } from '../core/messages.ts';
 interface Props {
   readonly visit: Visit;
   readonly email?: string | null | undefined;
+  /** For a reader who does not run the server: no command is shown. */
+  readonly forCompany?: boolean;
 }
 
 /** Says that no mail leaves this instance, and how a person gets their link instead. Nothing when mail is sent. */
-export function MailNotice({ visit, email }: Props): VNode | null {
+export function MailNotice({ visit, email, forCompany }: Props): VNode | null {
   if (visit.site.mail === 'smtp') return null;
   const w = inLang(signInWords, visit.lang);
   // The operator pastes the command into a shell: only a plain address may appear in it.
@@ -17,12 +19,24 @@ export function MailNotice({ visit, email }: Props): VNode | null {
   const command = <code>totem sign-in-link {address}</code>;
   return visit.site.mail === 'outbox' ? (
     <p class="muted">
-      {w.demoMail} <a href={visit.href('/boite-locale')}>{w.demoMailLink}</a>. {w.realAccountLink} {command}
+      {w.demoMail} <a href={visit.href('/boite-locale')}>{w.demoMailLink}</a>.{' '}
+      {!forCompany && (
+        <>
+          {w.realAccountLink} {command}
+        </>
+      )}
     </p>
   ) : (
     <div class="notice" data-kind="warning">
       <p>
-        <strong>{w.noMail}.</strong> {w.noMailHint} {command}
+        <strong>{w.noMail}.</strong>{' '}
+        {forCompany ? (
+          w.askTeam
+        ) : (
+          <>
+            {w.noMailHint} {command}
+          </>
+        )}
       </p>
     </div>
   );

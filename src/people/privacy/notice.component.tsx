@@ -27,6 +27,9 @@ export function RetentionNotice({ lang, retention }: { lang: Lang; retention: Re
           <strong>{w.members}.</strong> {w.membersKept(contactRetentionYears)}
         </li>
         <li>
+          <strong>{w.surveys}.</strong> {w.surveysKept(contactRetentionYears, undoDays)}
+        </li>
+        <li>
           <strong>{w.history}.</strong> {w.historyKept(undoDays)}
         </li>
         <li>

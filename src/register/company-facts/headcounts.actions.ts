@@ -4,6 +4,7 @@ import type { Tx } from '#kit/db/database.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import type { FactContent } from '../figure-data/fact.rules.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
+import type { YearlyType } from '../figure-data/figures.rules.ts';
 import { type NewFact, storeFacts, storeWithdrawals } from './facts.actions.ts';
 
 export interface HeadcountChange {
@@ -15,7 +16,19 @@ export interface HeadcountChange {
   readonly restored?: readonly string[] | undefined;
 }
 
-export interface HeadcountOrigin {
+interface YearlyChange extends Omit<HeadcountChange, 'headcount'> {
+  /** People, or cents of euros. */
+  readonly value: bigint | null;
+  /** Unless given, a figure is confidential when the one that it replaces was. */
+  readonly confidential?: boolean | undefined;
+}
+
+interface Yearly {
+  readonly type: YearlyType;
+  readonly year: number;
+}
+
+export interface FigureOrigin {
   readonly sourceId: string;
   readonly mark: Mark;
   readonly readOn: string;
@@ -23,23 +36,36 @@ export interface HeadcountOrigin {
   readonly at: Date;
 }
 
-/**
- * Sets or clears the headcounts of a year. Every other value of that year, fact or indicator figure, is withdrawn, so that the new
- * one is shown. A confidential headcount stays confidential, even after being cleared. The caller checks the permission and writes
- * the journal row, which must not hold the values. Returns the ids withdrawn, by actor.
- */
-export async function storeHeadcounts(
+export function storeHeadcounts(
   tx: Tx,
   year: number,
   changes: readonly HeadcountChange[],
-  { sourceId, mark, readOn, mandateId, at }: HeadcountOrigin,
+  origin: FigureOrigin,
+): Promise<Map<string, string[]>> {
+  const values = changes.map((one) => ({
+    ...one,
+    value: one.headcount === null ? null : BigInt(one.headcount),
+  }));
+  return storeYearlyFigures(tx, { type: 'headcount', year }, values, origin);
+}
+
+/**
+ * Sets or clears a year's headcounts or turnovers. Every other value of that year, fact or indicator figure, is withdrawn, so that the new
+ * one is shown. A confidential figure stays confidential, even after being cleared. The caller checks the permission and writes
+ * the journal row, which must not hold the values. Returns the ids withdrawn, by actor.
+ */
+export async function storeYearlyFigures(
+  tx: Tx,
+  { type, year }: Yearly,
+  changes: readonly YearlyChange[],
+  { sourceId, mark, readOn, mandateId, at }: FigureOrigin,
 ): Promise<Map<string, string[]>> {
   const withdrawn = new Map<string, string[]>();
   const ids = changes.map((one) => one.actorId);
   const held = await readFigures({ db: tx }, 'team', ids);
-  const confidential = await lastEnteredConfidential(tx, ids, year);
+  const confidential = await lastEnteredConfidential(tx, ids, { type, year });
   const before = [...held].flatMap(([actorId, { years }]) => {
-    const own = years.find((one) => one.type === 'headcount' && one.year === year);
+    const own = years.find((one) => one.type === type && one.year === year);
     const figures = own ? [...own.shown, ...own.competing] : [];
     if (figures.some((one) => one.confidential)) confidential.add(actorId);
     withdrawn.set(
@@ -48,14 +74,18 @@ export async function storeHeadcounts(
     );
     return figures;
   });
+  for (const change of changes) {
+    if (change.confidential === true) confidential.add(change.actorId);
+    if (change.confidential === false) confidential.delete(change.actorId);
+  }
   const factIds = before.filter((one) => one.code === null).map((one) => one.id);
   const figureIds = before.filter((one) => one.code !== null).map((one) => one.id);
   await storeWithdrawals(tx, factIds, mandateId, at);
   await withdrawFigures(tx, figureIds, mandateId, at);
   const restored = await enterAgain(tx, changes, confidential, { mandateId, at });
-  const facts = changes.flatMap(({ actorId, headcount }): NewFact[] => {
-    if (headcount === null || restored.has(actorId)) return [];
-    const content = headcountContent(year, headcount, confidential.has(actorId));
+  const facts = changes.flatMap(({ actorId, value }): NewFact[] => {
+    if (value === null || restored.has(actorId)) return [];
+    const content = yearContent({ type, year }, value, confidential.has(actorId));
     return [{ id: newId(at), actorId, content, sourceId, mark, readOn, replaces: null }];
   });
   await storeFacts(tx, facts, { importId: null, mandateId, at });
@@ -65,9 +95,9 @@ export async function storeHeadcounts(
 /** Copies withdrawn facts and figures, and returns the actors that got one. A figure is public: none comes back once confidential. */
 async function enterAgain(
   tx: Tx,
-  changes: readonly HeadcountChange[],
+  changes: readonly YearlyChange[],
   confidential: ReadonlySet<string>,
-  { mandateId, at }: Pick<HeadcountOrigin, 'mandateId' | 'at'>,
+  { mandateId, at }: Pick<FigureOrigin, 'mandateId' | 'at'>,
 ): Promise<Set<string>> {
   const copies = changes.flatMap(({ actorId, restored = [] }) =>
     restored.map((was) => ({ was, copy: newId(at), owner: actorId, hidden: confidential.has(actorId) })),
@@ -77,24 +107,28 @@ async function enterAgain(
   const { rows } = await sql<{ owner: string }>`with copies as (
       select * from jsonb_to_recordset(${JSON.stringify(copies)}::jsonb) as one (was uuid, copy uuid, owner uuid, hidden boolean)
     ), facts as (
-      insert into register.company_fact (id, ${shared}, type, date, separate, confidential, mandate_id, entered_at)
-      select copy, ${shared}, type, date, separate, confidential or hidden, ${mandateId}::uuid, ${at}::timestamptz
+      insert into register.company_fact (id, ${shared}, type, date, cents, currency, euro_cents, separate, confidential, mandate_id, entered_at)
+      select copy, ${shared}, type, date, cents, currency, euro_cents, separate, confidential or hidden, ${mandateId}::uuid, ${at}::timestamptz
       from copies join register.company_fact on id = was order by rank returning id
     ), figures as (
-      insert into register.actor_figure (id, ${shared}, indicator_id, measure, kind, period, words, unknown_reason, mandate_id, entered_at)
-      select copy, ${shared}, indicator_id, measure, kind, period, words, unknown_reason, ${mandateId}::uuid, ${at}::timestamptz
+      insert into register.actor_figure (id, ${shared}, indicator_id, measure, kind, period, amount_cents, words, unknown_reason, mandate_id, entered_at)
+      select copy, ${shared}, indicator_id, measure, kind, period, amount_cents, words, unknown_reason, ${mandateId}::uuid, ${at}::timestamptz
       from copies join register.actor_figure on id = was where not hidden order by rank returning id
     )
     select owner from copies where copy in (table facts union all table figures)`.execute(tx);
   return new Set(rows.map((row) => row.owner));
 }
 
-/** The actors whose last headcount entered for this year, withdrawn or not, was confidential. */
-async function lastEnteredConfidential(tx: Tx, ids: readonly string[], year: number): Promise<Set<string>> {
+/** The actors whose last figure entered for this year, withdrawn or not, was confidential. */
+async function lastEnteredConfidential(
+  tx: Tx,
+  ids: readonly string[],
+  { type, year }: Yearly,
+): Promise<Set<string>> {
   const { rows } = await sql<{ id: string; confidential: boolean }>`
     select distinct on (1) coalesce(a.survivor_id, a.id) as id, f.confidential
     from register.actor as a join register.company_fact as f on f.actor_id = a.id
-    where (a.id = any(${ids}::uuid[]) or a.survivor_id = any(${ids}::uuid[])) and f.type = 'headcount' and f.date = ${String(year)}
+    where (a.id = any(${ids}::uuid[]) or a.survivor_id = any(${ids}::uuid[])) and f.type = ${type} and f.date = ${String(year)}
     order by 1, f.rank desc`.execute(tx);
   return new Set(rows.filter((row) => row.confidential).map((row) => row.id));
 }
@@ -110,16 +144,21 @@ async function withdrawFigures(tx: Tx, ids: readonly string[], mandateId: string
     where not exists (select from register.figure_withdrawal as w where w.figure_id = chain.id)`.execute(tx);
 }
 
-function headcountContent(year: number, number: number, confidential: boolean): FactContent {
+export function yearContent(
+  { type, year }: { readonly type: YearlyType | 'round'; readonly year: number },
+  value: bigint,
+  confidential: boolean,
+): FactContent {
+  const cents = type === 'headcount' ? null : value;
   return {
-    type: 'headcount',
+    type,
     date: String(year),
     until: null,
     kind: null,
-    cents: null,
-    currency: null,
-    euroCents: null,
-    number,
+    cents,
+    currency: cents === null ? null : 'EUR',
+    euroCents: cents,
+    number: cents === null ? Number(value) : null,
     country: null,
     city: null,
     parties: [],

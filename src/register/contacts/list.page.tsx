@@ -57,7 +57,10 @@ export async function contactList(visit: Visit): Promise<List<Contact>> {
       },
     ],
     empty: { title: w.empty, text: w.emptyHint },
-    actions: [{ path: `${path}/selection/suppression`, label: w.delete }],
+    actions: [
+      { path: `${path}/selection/enquete`, label: w.invite },
+      { path: `${path}/selection/suppression`, label: w.delete },
+    ],
     recipients: async (rows) =>
       rows.map((row) => ({
         name: contactName(row),

@@ -23,6 +23,7 @@ export const contactWords = {
     fr: 'La note sera exportée et supprimée avec ce contact.',
     en: 'The note will be exported and deleted with this contact.',
   },
+  invite: { fr: 'Inviter à une enquête', en: 'Invite to a survey' },
   save: { fr: 'Enregistrer', en: 'Save' },
   delete: { fr: 'Supprimer', en: 'Delete' },
   deleteTitle: { fr: 'Supprimer des contacts', en: 'Delete contacts' },

@@ -65,7 +65,12 @@ export const showActors: Screen = async (visit) => {
           { path: '/acteurs/nouveau', label: editWords.add[visit.lang], main: true },
           { path: '/acteurs/imports/nouveau', label: editWords.importSpreadsheet[visit.lang] },
         ]
-      : [],
+      : [
+          visit.ctx.territory && {
+            path: '/territoire/ajouter-mon-entreprise',
+            label: editWords.addMine[visit.lang],
+          },
+        ],
     body: (
       <>
         <ViewTabs visit={visit} filters={request.filters} current="list" />

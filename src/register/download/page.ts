@@ -26,6 +26,9 @@ import { readMemberships } from '../memberships/queries.ts';
 import { relationFileColumns } from '../model/export-columns.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { registerCsv } from '../open-data/documents.rules.ts';
+import { submissionList } from '../submissions/queue.page.tsx';
+import { answerList } from '../survey/answers.page.tsx';
+import { readCampaigns } from '../survey/queries.ts';
 import { actorTable } from '../table/list.page.tsx';
 import { recordDownload } from './actions.ts';
 import { downloadWords } from './messages.ts';
@@ -51,6 +54,8 @@ async function* entries(visit: Visit, others: readonly TerritoryFiles[]): AsyncG
   yield workbook(await contactList(visit));
   const memberships = await readMemberships(ctx);
   if (memberships.length > 0) yield workbook(memberList(visit, memberships));
+  yield workbook(await submissionList(visit));
+  for (const campaign of await readCampaigns(ctx)) yield workbook(await answerList(visit, campaign));
   const notes = (await readNotes(ctx, 'all')).map((one) => [one.slug, one.actorName, one.notedOn, one.body]);
   yield csv('notes.csv', toCsv(['actor', 'actor_name', 'date', 'note'], notes));
   yield csv(

@@ -3,6 +3,7 @@ import { claimWords } from '../updates/claims.messages.ts';
 
 /** Texts of the forms that add, edit, archive and restore an actor. */
 export const editWords = {
+  addMine: { fr: 'Ajouter mon entreprise', en: 'Add my company' },
   importSpreadsheet: { fr: 'Importer un tableur', en: 'Import a spreadsheet' },
   add: { fr: 'Ajouter un acteur', en: 'Add an organisation' },
   addLead: {

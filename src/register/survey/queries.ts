@@ -1,4 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
+import { isId, sha256 } from '#kit/base/ids.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { undoDays } from '#people/public.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import type { Campaign, Values } from './questions.rules.ts';
@@ -91,4 +94,56 @@ export function participation(invitations: readonly Invitation[]): Participation
     invited: count((one) => one.hasAnswered || (one.sentAt !== null && !one.isRevoked)),
     answered: count((one) => one.hasAnswered),
   };
+}
+
+/** By campaign, how many listed organisations have an answer that waits. */
+export async function countWaitingAnswers(ctx: Reader): Promise<Map<string, number>> {
+  const { rows } = await sql<{ id: string; count: number }>`
+    select i.campaign_id as id, count(distinct a.id)::int
+    from register.survey_answer as r join register.survey_invitation as i on i.id = r.invitation_id ${withProfile}
+    where r.state = 'waiting' and a.state = 'listed' and ${owned(ctx, 'a')} group by 1`.execute(ctx.db);
+  return new Map(rows.map(({ id, count }) => [id, count]));
+}
+
+export interface SurveyLink extends Invited {
+  readonly invitationId: string;
+  readonly campaignId: string;
+  readonly team: string;
+  readonly isAccepted: boolean;
+  /** The last answer sent through this invitation. */
+  readonly last:
+    | (Pick<Answer, 'answers' | 'confidential' | 'logo' | 'state'> & { readonly at: string })
+    | null;
+}
+
+/** Null for a link that is unknown, revoked or another territory's, or whose profile is no longer listed. */
+export async function findLink(ctx: Reader, token: string): Promise<SurveyLink | null> {
+  const { rows } = await sql<SurveyLink>`
+    select i.id as "invitationId", i.campaign_id as "campaignId", ${invited}, l.decision_id is not null as "isAccepted",
+      (select name from people.organisation where id = a.territory_id) as team,
+      (select to_jsonb(r) from (select answers, confidential, logo, state, at from register.survey_answer
+        where invitation_id = i.id order by rank desc limit 1) as r) as last
+    from register.survey_link as l join register.survey_invitation as i on i.id = l.invitation_id ${withProfile}
+    where l.token_hash = ${sha256(token)} and a.state = 'listed' and ${owned(ctx, 'a')}`.execute(ctx.db);
+  return rows[0] ?? null;
+}
+
+export interface Decision {
+  readonly id: string;
+  readonly verdict: 'accepted' | 'refused';
+  readonly count: number;
+  readonly isUndone: boolean;
+}
+
+/** Null once it is too old to be undone. */
+export async function findDecision(
+  ctx: Pick<Ctx, 'db' | 'now'>,
+  campaignId: string,
+  id: string,
+): Promise<Decision | null> {
+  const { rows } = await sql<Decision>`
+    select id, verdict, (undo -> 'count')::int as count, undone_at is not null as "isUndone" from register.survey_decision
+    where id = ${isId(id) ? id : null}::uuid and campaign_id = ${campaignId}
+      and at > ${ctx.now()}::timestamptz - make_interval(days => ${undoDays})`.execute(ctx.db);
+  return rows[0] ?? null;
 }

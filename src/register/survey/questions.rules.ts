@@ -69,3 +69,20 @@ export function valueText(field: Field, value: CellValue, lang: Lang): string {
     ? formatAmount(BigInt(String(value)), lang)
     : field.show(value, lang);
 }
+
+export const profileKeys: readonly string[] = [
+  'name',
+  'siren',
+  'commune',
+  'website',
+  'active_from',
+  'summary_fr',
+  'summary_en',
+  'domains',
+];
+
+/** A value of one field as a value of another, whose type or choices may differ. Null when it does not fit. */
+export function convert(value: CellValue, from: Field, to: Field): CellValue {
+  const read = to.parse(from.show(value, 'fr'), 'fr');
+  return read.ok ? read.value : null;
+}

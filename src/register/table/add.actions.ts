@@ -50,7 +50,7 @@ export async function newRowFaults<Row extends NewRow>(
 export async function addActors(writer: Writer, rows: readonly NewRow[]): Promise<ChangedCell[]> {
   if (rows.length === 0) return [];
   const { db: tx, at, acting } = writer;
-  const source = teamSource(acting.organisationName, civilDay(at));
+  const source = writer.source ?? teamSource(acting.organisationName, civilDay(at));
   const origin = { sourceId: await storeSource(tx, source, at), mark: source.mark, readOn: source.readOn };
   const slugs = await takenSlugs(tx);
   const actors = rows.map(({ values, outcome }) => {

@@ -5,7 +5,8 @@ import { newId } from '#kit/base/ids.ts';
 import type { Result } from '#kit/base/result.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { storeArchived } from '../fields/archive.actions.ts';
-import { type Requester, runChange, type Saved } from './change.actions.ts';
+import { type Requester, runChange, type Saved, type Writer } from './change.actions.ts';
+import type { ChangedCell } from './change.rules.ts';
 import { listedIds } from './rows.queries.ts';
 
 interface Selection {
@@ -17,17 +18,26 @@ type Done = Promise<Result<Saved<null>, Repeated>>;
 
 /** Says that these profiles are still right today. `lookedAt` is what was checked. */
 export function confirmActors(requester: Requester, { ids, once }: Selection, lookedAt: string): Done {
-  return runChange(requester, once, async (writer) => {
-    const { at, acting } = writer;
-    const listed = [...(await listedIds(writer, ids))];
-    const cells = listed.map((actorId) => ({ actorId, key: 'confirmed', before: null, value: newId(at) }));
-    await sql`insert into register.actor_confirmation (id, actor_id, confirmed_on, looked_at, at, mandate_id)
+  return runChange(requester, once, async (writer) => ({
+    cells: await storeConfirmations(writer, ids, lookedAt),
+    detail: null,
+  }));
+}
+
+export async function storeConfirmations(
+  writer: Writer,
+  ids: readonly string[],
+  lookedAt: string,
+): Promise<ChangedCell[]> {
+  const { at, acting } = writer;
+  const listed = [...(await listedIds(writer, ids))];
+  const cells = listed.map((actorId) => ({ actorId, key: 'confirmed', before: null, value: newId(at) }));
+  await sql`insert into register.actor_confirmation (id, actor_id, confirmed_on, looked_at, at, mandate_id)
       select value, "actorId", ${civilDay(at)}::date, ${lookedAt}, ${at}::timestamptz, ${acting.id}::uuid
       from jsonb_to_recordset(${JSON.stringify(cells)}::jsonb) as cell ("actorId" uuid, value uuid)`.execute(
-      writer.db,
-    );
-    return { cells, detail: null };
-  });
+    writer.db,
+  );
+  return cells;
 }
 
 /** Archives these actors for a reason, which may be empty. With null, restores them. */

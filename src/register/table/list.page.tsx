@@ -6,6 +6,7 @@ import type { Choice } from '#kit/forms/fields.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ChoiceFilter, List, RowReader } from '#kit/lists/list.ts';
 import { type ListQuery, queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
+import { contactWords } from '../contacts/messages.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { type Field, type StoredActor, valueList } from '../fields/field.rules.ts';
 import { rowVersion, versionHeading } from '../fields/version.rules.ts';
@@ -98,6 +99,7 @@ export async function actorTable(visit: Visit): Promise<ActorTable> {
       { path: `${tablePath}/selection/valeur`, label: w.setValue },
       { path: `${tablePath}/selection/confirmation`, label: w.confirm },
       { path: `${tablePath}/selection/adhesion`, label: memberWords.memberships[lang] },
+      { path: `${tablePath}/selection/enquete`, label: contactWords.invite[lang] },
       { path: `${tablePath}/selection/archivage`, label: w.archive },
     ],
     recipients: (actors) => actorRecipients(ctx, actors),

@@ -52,7 +52,7 @@ export const claimForm: ActScreens = actScreens<ClaimPage, ClaimRefusal['code'],
       before: (
         <>
           {moved}
-          {visit.site.mail === 'none' && <MailNotice visit={visit} />}
+          {visit.site.mail === 'none' && <MailNotice visit={visit} forCompany />}
           {own === null && <h2>{w.noneTitle}</h2>}
           <p>{own === null ? w.none : w.own(own.domain)}</p>
         </>
@@ -91,7 +91,7 @@ export const showClaimSent: Screen = async (visit) => {
     headers: noStore,
     body: (
       <>
-        <MailNotice visit={visit} />
+        <MailNotice visit={visit} forCompany />
         <p>
           <a class="button" data-kind="secondary" href={visit.href(`/acteurs/${actor.slug}`)}>
             {w.back}

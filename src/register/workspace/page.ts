@@ -24,6 +24,11 @@ import { memberWords } from '../memberships/messages.ts';
 import { addressOf, everyActor } from '../model/filters.rules.ts';
 import { mapSettingsWords } from '../settings/map.messages.ts';
 import { taxonomyWords } from '../settings/taxonomy.messages.ts';
+import { submissionWords } from '../submissions/messages.ts';
+import { countWaitingSubmissions } from '../submissions/queries.ts';
+import { campaignPath } from '../survey/campaign.rules.ts';
+import { campaignWords } from '../survey/messages.ts';
+import { countWaitingAnswers } from '../survey/queries.ts';
 import { claimantWords } from '../updates/claimants.messages.ts';
 import { listClaimants } from '../updates/claimants.queries.ts';
 import { keptProposals } from '../updates/proposals.queries.ts';
@@ -47,6 +52,8 @@ const tools: readonly Tool[] = [
   tab('directory', '/acteurs/imports', { fr: 'Imports', en: 'Imports' }),
   tab('directory', '/territoire/archives', { fr: 'Archives', en: 'Archive' }),
   tab('community', '/territoire/adherents', memberWords.title),
+  tab('community', '/territoire/enquetes', campaignWords.title),
+  tab('community', '/territoire/demandes', submissionWords.title),
   tab('figures', '/acteurs/tableau', { fr: 'Tableau de bord', en: 'Dashboard' }, [
     '/acteurs/tableau',
     '/acteurs/comparaison',
@@ -172,6 +179,10 @@ export const workspace: WorkspaceSource = {
         en: 'Reply to correction requests',
       }),
       ...queue('/territoire/liens-personnels', claimants.length, claimantWords.task),
+      ...queue('/territoire/demandes', await countWaitingSubmissions(ctx), submissionWords.task),
+      ...[...(await countWaitingAnswers(ctx))].flatMap(([id, count]) =>
+        queue(campaignPath({ id }, 'reponses'), count, campaignWords.task),
+      ),
       ...queue('/territoire/logos', requests.logos, logoWords.queue),
       ...queue('/acteurs/faits-entreprises', requests.facts, overviewWords.task),
       ...queue('/acteurs/rapprochements', matches.get('to_review') ?? 0, {

@@ -1,0 +1,84 @@
+// The journal is public: its entries name neither a company nor a person.
+import { sql } from 'kysely';
+import { keyWithContent, type Repeated, runAction } from '#journal/action.ts';
+import { record } from '#journal/record.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import { everybody } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import { contactRetentionYears, undoDays } from '#people/public.ts';
+import { owned } from '../core/territory.queries.ts';
+import type { Typed } from '../survey/answer.rules.ts';
+import { editors } from '../table/change.actions.ts';
+
+/** In 24 hours. The route also limits each client. */
+const dailyMax = { territory: 200, address: 5 } as const;
+
+export function submitCompany(
+  ctx: Ctx,
+  { name, email, values }: Typed,
+  lang: Lang,
+  sent: Sent,
+): Promise<Result<null, 'TOO_MANY_TODAY' | Repeated>> {
+  const at = ctx.now();
+  const id = newId(at);
+  const territoryId = found(ctx.territory).id;
+  return runAction<null, 'TOO_MANY_TODAY'>(ctx, {
+    allowed: everybody(),
+    once: keyWithContent(sent),
+    events: { event: 'submission.sent', subject: `register/submission/${id}` },
+    work: async (tx) => {
+      // The lock makes simultaneous requests count each other.
+      await sql`select pg_advisory_xact_lock(hashtext('register.submission'), hashtext(${territoryId}))`.execute(
+        tx,
+      );
+      const { numAffectedRows } = await sql`
+        insert into register.submission (id, territory_id, profile, name, email, lang, at, state)
+        select ${id}::uuid, ${territoryId}::uuid, ${JSON.stringify(values)}::jsonb, ${name}, ${email}, ${lang}, ${at}::timestamptz, 'waiting'
+        from register.submission where ${owned(ctx)} and state = 'waiting' and at > ${at}::timestamptz - interval '24 hours'
+        having count(*) < ${dailyMax.territory} and count(*) filter (where email = ${email}) < ${dailyMax.address}`.execute(
+        tx,
+      );
+      return numAffectedRows ? ok(null) : refuse('TOO_MANY_TODAY');
+    },
+  });
+}
+
+/** `actorId`: the existing profile to attach it to. */
+export function correctSubmission(
+  ctx: Ctx,
+  id: string,
+  { name, email, values }: Typed,
+  actorId: string | null,
+): Promise<Result<null, 'NOTHING_TO_DECIDE' | Repeated>> {
+  return runAction<null, 'NOTHING_TO_DECIDE'>(ctx, {
+    allowed: editors,
+    once: null,
+    events: { event: 'submission.corrected', subject: `register/submission/${id}` },
+    work: async (tx) => {
+      const { numAffectedRows } = await sql`update register.submission
+        set profile = ${JSON.stringify(values)}::jsonb, name = ${name}, email = ${email}, actor_id = ${actorId}
+        where id = ${id} and state = 'waiting' and ${owned(ctx)}`.execute(tx);
+      return numAffectedRows ? ok(null) : refuse('NOTHING_TO_DECIDE');
+    },
+  });
+}
+
+/** Deletes the submissions whose decision can no longer be undone, and those that nobody ever answered. */
+export async function eraseExpiredSubmissions(ctx: Ctx): Promise<void> {
+  const now = sql`${ctx.now()}::timestamptz`;
+  await record<number, never>(
+    ctx,
+    (count) =>
+      count === 0 ? [] : { event: 'submissions.erased', subject: 'register/submission', data: { count } },
+    async (tx) => {
+      const { numAffectedRows } = await sql`delete from register.submission
+        where decided_at < ${now} - make_interval(days => ${undoDays})
+          or at < ${now} - make_interval(years => ${contactRetentionYears})`.execute(tx);
+      return ok(Number(numAffectedRows));
+    },
+  );
+}

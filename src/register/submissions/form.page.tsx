@@ -1,0 +1,127 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
+import type { Form } from '#kit/http/form.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { contactRefusals, contactWords } from '../contacts/messages.ts';
+import { directoryCrumbs } from '../core/crumbs.page.ts';
+import { editWords } from '../editing/messages.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { formValues, readTyped, type Typed, type TypedFault } from '../survey/answer.rules.ts';
+import { surveyRefusals } from '../survey/messages.ts';
+import { authorSection, profileQuestion, sirenFaults } from '../survey/questionnaire.page.tsx';
+import { actingOf } from '../table/change.actions.ts';
+import { correctSubmission, submitCompany } from './actions.ts';
+import { submissionRefusals, submissionWords } from './messages.ts';
+import { likelyDuplicates, readSubmissions, submissionFields } from './queries.ts';
+
+export const publicPath = '/territoire/ajouter-mon-entreprise';
+export const queuePath = '/territoire/demandes';
+export const refusals = { ...contactRefusals, ...surveyRefusals, ...submissionRefusals };
+
+async function readSubmission(
+  visit: Visit,
+  fields: readonly Field[],
+  form: Form,
+): Promise<Result<Typed, TypedFault>> {
+  const typed = readTyped(form, fields, {}, visit.lang);
+  const faults = typed.ok ? await sirenFaults(visit, typed.value.values) : [];
+  return faults.length > 0 ? refuse(...faults) : typed;
+}
+
+/** /territoire/ajouter-mon-entreprise. It sends no mail until the team decides, so nobody can use it to write to a stranger. */
+export const submissionForm: ActScreens = actScreens<readonly Field[], keyof typeof refusals, null>({
+  load: ({ ctx }) => submissionFields({ db: ctx.db, territory: found(ctx.territory) }),
+  page: ({ lang, url }, fields) => {
+    const w = inLang(submissionWords, lang);
+    const isSent = url.searchParams.has('envoi');
+    return {
+      title: editWords.addMine[lang],
+      lead: isSent ? undefined : w.lead,
+      crumbs: directoryCrumbs(lang),
+      closed: isSent ? w.sent : null,
+      questions: [
+        {
+          kind: 'section',
+          name: 'profile',
+          label: w.profile,
+          questions: fields.map((field) => profileQuestion(field, lang)),
+        },
+        authorSection(lang),
+        { kind: 'note', name: 'privacy', label: w.privacy },
+      ],
+      button: w.send,
+    };
+  },
+  act: async (visit, fields, sent) => {
+    const typed = await readSubmission(visit, fields, sent.form);
+    if (!typed.ok) return typed;
+    const done = await submitCompany(visit.ctx, typed.value, visit.lang, sent);
+    return done.ok || done.refusals.includes('TOO_MANY_TODAY') ? done : ok(null);
+  },
+  refusals,
+  statuses: { TOO_MANY_TODAY: 429 },
+  next: () => `${publicPath}?envoi`,
+});
+
+/** /territoire/demandes/:id */
+export const correctionForm: ActScreens = actScreens({
+  load: async (visit: Visit) => {
+    const { ctx, params } = visit;
+    actingOf(visit);
+    const submission = found(
+      (await readSubmissions(ctx)).find((one) => one.id === params['id'] && one.state === 'waiting'),
+    );
+    const { id, actor } = submission;
+    const likely = (await likelyDuplicates(ctx, [submission])).get(id) ?? [];
+    const others = likely.filter((one) => one.state === 'listed' && one.id !== actor?.id);
+    return { submission, profiles: actor ? [actor, ...others] : others, fields: await submissionFields(ctx) };
+  },
+  page: ({ lang }, { submission, profiles, fields }) => {
+    const w = inLang(submissionWords, lang);
+    const choices = profiles.map((one) => ({ value: one.id, label: one.name }));
+    const attach: Question = {
+      kind: 'choice',
+      name: 'actor',
+      label: w.existing,
+      hint: w.existingHint,
+      prompt: w.newProfile,
+      choices,
+      optional: true,
+    };
+    return {
+      kicker: submission.company,
+      title: w.edit,
+      crumbs: [{ path: queuePath, label: w.title }],
+      questions: [
+        ...(choices.length > 0 ? [attach] : []),
+        ...fields.map((field) => profileQuestion(field, lang)),
+        { kind: 'text', name: 'author', label: w.author, autocomplete: 'off' },
+        { kind: 'email', name: 'email', label: contactWords.email[lang], autocomplete: 'off' },
+      ],
+      saved: {
+        ...formValues(fields, submission.profile, lang),
+        actor: submission.actor?.id,
+        author: submission.name,
+        email: submission.email,
+      },
+      button: contactWords.save[lang],
+    };
+  },
+  act: async (
+    visit,
+    { submission, profiles, fields },
+    { form },
+  ): Promise<Result<null, TypedFault | 'NOTHING_TO_DECIDE' | Objection<'ALREADY_DONE'>>> => {
+    const typed = await readSubmission(visit, fields, form);
+    if (!typed.ok) return typed;
+    const actor = profiles.find((one) => one.id === form.text('actor'));
+    if (!actor && form.text('actor') !== '') return refuse({ field: 'actor', code: 'NOT_OFFERED' });
+    return correctSubmission(visit.ctx, submission.id, typed.value, actor?.id ?? null);
+  },
+  refusals,
+  next: (_done, _visit, { submission }) => `${queuePath}/selection/decision?ligne=${submission.id}`,
+});

@@ -1,0 +1,96 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const submissionWords = {
+  lead: {
+    fr: 'Votre entreprise n’est pas dans l’annuaire ? Décrivez-la : l’équipe examinera votre demande.',
+    en: 'Is your company missing from the directory? Describe it, and the team will review your request.',
+  },
+  profile: { fr: 'Fiche publique', en: 'Public profile' },
+  privacy: {
+    fr: 'Si votre demande est acceptée, l’équipe garde vos coordonnées et peut vous écrire, par exemple pour son enquête annuelle. Vous pourrez vous désabonner.',
+    en: 'If your request is accepted, the team keeps your details and may write to you, for example about its annual survey. You can unsubscribe.',
+  },
+  send: { fr: 'Envoyer la demande', en: 'Send the request' },
+  sent: {
+    fr: 'Votre demande est enregistrée. L’équipe vous répondra par courriel.',
+    en: 'Your request is saved. The team will reply by email.',
+  },
+  title: { fr: 'Demandes d’ajout', en: 'Requests to be listed' },
+  queueLead: {
+    fr: 'Les entreprises qui demandent à figurer dans l’annuaire.',
+    en: 'Companies that ask to be listed in the directory.',
+  },
+  count: {
+    fr: (count: number) => counted(count, 'fr', 'demande'),
+    en: (count: number) => counted(count, 'en', 'request'),
+  },
+  empty: { fr: 'Aucune demande', en: 'No requests yet' },
+  emptyHint: {
+    fr: 'Les demandes envoyées avec le formulaire public « Ajouter mon entreprise » s’afficheront ici.',
+    en: 'Requests sent with the public “Add my company” form will appear here.',
+  },
+  openForm: { fr: 'Voir le formulaire public', en: 'View the public form' },
+  task: { fr: 'Examiner les demandes d’ajout à l’annuaire', en: 'Review requests to be listed' },
+  author: { fr: 'Demandeur', en: 'Requested by' },
+  duplicates: { fr: 'Doublons possibles', en: 'Possible duplicates' },
+  otherRequest: { fr: 'une autre demande', en: 'another request' },
+  edit: { fr: 'Corriger la demande', en: 'Correct the request' },
+  existing: { fr: 'Rattacher à une fiche existante', en: 'Attach to an existing profile' },
+  existingHint: {
+    fr: 'La fiche ne sera pas modifiée. Le demandeur sera ajouté à ses contacts.',
+    en: 'The profile will not change. The person will be added to its contacts.',
+  },
+  newProfile: { fr: 'Non, créer une fiche', en: 'No, add a profile' },
+  attached: { fr: (name: string) => `Rattachée à ${name}`, en: (name: string) => `Attached to ${name}` },
+  decideLead: {
+    fr: 'Accepter publie la fiche et ajoute le demandeur à vos contacts. Il est prévenu par courriel, même en cas de refus.',
+    en: 'Accepting publishes the profile and adds the person to your contacts. They are told by email, whatever you decide.',
+  },
+  noMail: {
+    fr: 'Ce site n’envoie pas de courriel : prévenez vous-même les demandeurs.',
+    en: 'This site sends no email: tell these people yourself.',
+  },
+  reason: { fr: 'Message au demandeur', en: 'Message to the person' },
+  accepted: {
+    fr: (count: number) => `Demandes acceptées : ${count}.`,
+    en: (count: number) => `Requests accepted: ${count}.`,
+  },
+  refused: {
+    fr: (count: number) => `Demandes refusées : ${count}.`,
+    en: (count: number) => `Requests refused: ${count}.`,
+  },
+  skipped: {
+    fr: 'Les demandes dont le nom ou le SIREN est déjà connu restent en attente. Corrigez-les, rattachez-les à une fiche ou refusez-les.',
+    en: 'Requests whose name or SIREN is already known are still waiting. Correct them, attach them to a profile or refuse them.',
+  },
+  undone: {
+    fr: 'La décision est annulée. Une fiche modifiée depuis reste dans l’annuaire, et les courriels déjà partis ne sont pas rappelés.',
+    en: 'The decision is undone. A profile edited since stays in the directory, and emails already sent cannot be recalled.',
+  },
+} as const;
+
+export const replyWords = {
+  subject: {
+    fr: (name: string) => `Votre demande d’ajout : ${name}`,
+    en: (name: string) => `Your request to list ${name}`,
+  },
+  hello: { fr: 'Bonjour,', en: 'Hello,' },
+  accepted: {
+    fr: (url: string) =>
+      `Votre entreprise figure dans l’annuaire :\n${url}\n\nVos coordonnées ne sont pas publiées. L’équipe les garde pour vous écrire.`,
+    en: (url: string) =>
+      `Your company is listed in the directory:\n${url}\n\nYour details are not published. The team keeps them to write to you.`,
+  },
+  refused: {
+    fr: 'L’équipe n’a pas retenu votre demande d’ajout à l’annuaire.',
+    en: 'The team did not accept your request to be listed in the directory.',
+  },
+} as const;
+
+export const submissionRefusals = {
+  TOO_MANY_TODAY: {
+    fr: 'Trop de demandes ont été envoyées aujourd’hui. Réessayez demain.',
+    en: 'Too many requests were sent today. Try again tomorrow.',
+  },
+  ALL_KNOWN: submissionWords.skipped,
+} as const;

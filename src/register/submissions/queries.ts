@@ -1,0 +1,100 @@
+import { sql } from 'kysely';
+import type { Lang } from '#kit/base/i18n.ts';
+import { ownHost } from '#sirene/public.ts';
+import { knownActors } from '../actors/lookup.queries.ts';
+import { type KnownActor, nameKey } from '../actors/name-index.rules.ts';
+import { plainText } from '../core/plain-text.rules.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { actorFields } from '../fields/queries.ts';
+import type { Values } from '../survey/questions.rules.ts';
+
+export interface Submission {
+  readonly id: string;
+  readonly profile: Values;
+  readonly company: string;
+  readonly name: string;
+  readonly email: string;
+  readonly lang: Lang;
+  readonly at: Date;
+  readonly state: 'waiting' | 'accepted' | 'refused';
+  /** The listed profile that it is attached to, or that accepting it added. */
+  readonly actor: Pick<KnownActor, 'id' | 'slug' | 'name'> | null;
+  readonly undo: {
+    readonly decision: string;
+    readonly changeId: string | null;
+    readonly contactId: string | null;
+  } | null;
+}
+
+/** Those that wait come first, then the latest. */
+export async function readSubmissions(ctx: Reader): Promise<Submission[]> {
+  const { rows } = await sql<Submission>`
+    select id, profile, profile ->> 'name' as company, name, email, lang, at, state, undo,
+      (select jsonb_build_object('id', a.id, 'slug', a.slug, 'name', a.name) from register.actor as a
+        where a.id = register.survivor(s.actor_id) and a.state = 'listed') as actor
+    from register.submission as s where ${owned(ctx)} order by state = 'waiting' desc, at desc, id`.execute(
+    ctx.db,
+  );
+  return rows;
+}
+
+export async function countWaitingSubmissions(ctx: Reader): Promise<number> {
+  const { rows } = await sql<{ count: number }>`
+    select count(*)::int from register.submission where state = 'waiting' and ${owned(ctx)}`.execute(ctx.db);
+  return rows[0]?.count ?? 0;
+}
+
+export async function submissionFields(ctx: Reader): Promise<Field[]> {
+  const fields = await actorFields(ctx);
+  const keys = ['name', 'kind', 'siren', 'commune', 'website', 'active_from', 'summary_fr', 'domains'];
+  return keys.flatMap((key) => fields.filter((one) => one.key === key));
+}
+
+function keysOf(names: readonly string[], sirens: readonly string[], website: string | null): string[] {
+  const host = website && ownHost(website);
+  const firstWords = names
+    .map((name) => plainText(name).split(' ')[0] ?? '')
+    .filter((word) => word.length > 3);
+  return [
+    ...names.map(nameKey),
+    ...sirens,
+    ...(host ? [host] : []),
+    ...firstWords.map((word) => `word ${word}`),
+  ];
+}
+
+/** A first word that more profiles than this share, such as « Laboratoire », tells nothing. */
+const namesakesMax = 3;
+
+/** For each submission that waits, the listed or archived profiles with the same name, first word, SIREN or website. */
+export async function likelyDuplicates(
+  ctx: Reader,
+  submissions: readonly Submission[],
+): Promise<Map<string, KnownActor[]>> {
+  const waiting = submissions.filter((one) => one.state === 'waiting');
+  if (waiting.length === 0) return new Map();
+  const { rows } = await sql<{ id: string; website: string }>`
+    select id, website from register.actor where website is not null and ${owned(ctx)}`.execute(ctx.db);
+  const websites = new Map(rows.map((row) => [row.id, row.website]));
+  const entries = (await knownActors(ctx))
+    .filter((one) => one.state === 'listed' || one.state === 'archived')
+    .flatMap((actor) =>
+      [...new Set(keysOf(actor.names, actor.sirens, websites.get(actor.id) ?? null))].map((key) => ({
+        key,
+        actor,
+      })),
+    );
+  const byKey = Map.groupBy(entries, (one) => one.key);
+  return new Map(
+    waiting.map(({ id, company, profile: { siren, website } }) => {
+      const found = keysOf([company], siren ? [String(siren)] : [], website ? String(website) : null).flatMap(
+        (key) => {
+          const same = byKey.get(key) ?? [];
+          return key.startsWith('word ') && same.length > namesakesMax ? [] : same;
+        },
+      );
+      return [id, [...new Set(found.map((one) => one.actor))]];
+    }),
+  );
+}

@@ -1,0 +1,218 @@
+// Writes accepted answers into the register through its usual writes, and takes them back.
+import { sql } from 'kysely';
+import { newId } from '#kit/base/ids.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { storeFacts } from '../company-facts/facts.actions.ts';
+import { type FigureOrigin, storeYearlyFigures, yearContent } from '../company-facts/headcounts.actions.ts';
+import { storeChange } from '../fields/history.actions.ts';
+import type { FieldEdit } from '../fields/queries.ts';
+import { writeFields } from '../fields/values.actions.ts';
+import type { YearlyType } from '../figure-data/figures.rules.ts';
+import { insertLogo } from '../logos/actions.ts';
+import { actorLogos } from '../logos/queries.ts';
+import type { StoredLogo } from '../logos/rules.ts';
+import type { ImportSource } from '../model/import-plan.rules.ts';
+import { storeSource } from '../sources/actions.ts';
+import { teamSource } from '../sources/rules.ts';
+import { storeConfirmations } from '../table/bulk.actions.ts';
+import type { Writer } from '../table/change.actions.ts';
+import { listedIds } from '../table/rows.queries.ts';
+import { revertChange } from '../table/undo.actions.ts';
+import { type Holdings, readHoldings } from './held.queries.ts';
+import type { Answer } from './queries.ts';
+import { type Campaign, convert, questionFields } from './questions.rules.ts';
+
+interface WrittenFigure {
+  readonly actorId: string;
+  readonly type: YearlyType;
+  readonly value: string;
+  readonly withdrawn: readonly string[];
+}
+
+interface WrittenLogo {
+  readonly actorId: string;
+  readonly slug: string;
+  readonly sha256: string;
+  readonly before: StoredLogo | null;
+}
+
+export interface Written {
+  /** The change of the table's history that holds the profiles' cells. */
+  readonly changeId: string | null;
+  readonly figures: readonly WrittenFigure[];
+  readonly roundIds: readonly string[];
+  readonly logos: readonly WrittenLogo[];
+}
+
+const yearlyTypes: readonly YearlyType[] = ['headcount', 'turnover'];
+
+function sourceOf({ acting, at }: Writer, { title }: Campaign): ImportSource {
+  return { ...teamSource(acting.organisationName, civilDay(at)), title };
+}
+
+async function originOf(writer: Writer, campaign: Campaign): Promise<FigureOrigin> {
+  const { db, at, acting } = writer;
+  const source = sourceOf(writer, campaign);
+  return {
+    sourceId: await storeSource(db, source, at),
+    mark: source.mark,
+    readOn: source.readOn,
+    mandateId: acting.id,
+    at,
+  };
+}
+
+/** `answers`: one for each organisation, all listed. Accepting also confirms their profiles. */
+export async function writeAnswers(
+  writer: Writer,
+  campaign: Campaign,
+  answers: readonly Answer[],
+): Promise<Written> {
+  const ids = answers.map((one) => one.actorId);
+  const holdings = await readHoldings(writer, campaign, ids, 'team');
+  const edits = answers.flatMap((answer) => editsOf(answer, campaign, holdings));
+  const cells = await writeFields(writer.db, writer, edits, {
+    ...writer,
+    source: sourceOf(writer, campaign),
+  });
+  const confirmed = await storeConfirmations(writer, ids, campaign.title);
+  const origin = await originOf(writer, campaign);
+  const written = {
+    changeId: await storeChange(writer.db, writer, [...cells, ...confirmed], writer),
+    figures: await writeFigures(writer, campaign, answers, holdings, origin),
+    roundIds: await writeRounds(writer, campaign, answers, holdings, origin),
+    logos: await writeLogos(writer, answers),
+  };
+  await followConfidentiality(writer, campaign, answers);
+  return written;
+}
+
+/** A confidential answer fills no column: a private one may be made public later. */
+function editsOf(
+  { actorId, answers }: Answer,
+  campaign: Campaign,
+  { profile, columns }: Holdings,
+): FieldEdit[] {
+  const changed = profile
+    .filter(({ key }) => key in answers)
+    .map(({ key }) => ({ actorId, key, value: answers[key] ?? null }));
+  const filled = questionFields(campaign).flatMap((question) => {
+    const column = columns.get(question.key);
+    const value = column && convert(answers[question.key] ?? null, question, column);
+    return column && value ? [{ actorId, key: column.key, value }] : [];
+  });
+  return [...changed, ...filled];
+}
+
+async function writeFigures(
+  { db }: Writer,
+  { year }: Campaign,
+  answers: readonly Answer[],
+  { byActor }: Holdings,
+  origin: FigureOrigin,
+): Promise<WrittenFigure[]> {
+  const written: WrittenFigure[] = [];
+  for (const type of yearlyTypes) {
+    const changes = answers.flatMap((answer) => {
+      const { actorId } = answer;
+      const isSecret = type in answer.confidential;
+      const value = answer.confidential[type] ?? answer.answers[type];
+      const held = byActor.get(actorId);
+      const isSame = held?.values[type] === value && (!isSecret || held?.confidential.includes(type));
+      return !value || isSame
+        ? []
+        : [{ actorId, value: BigInt(String(value)), confidential: isSecret || undefined }];
+    });
+    const withdrawn = await storeYearlyFigures(db, { type, year }, changes, origin);
+    for (const { actorId, value } of changes)
+      written.push({ actorId, type, value: String(value), withdrawn: withdrawn.get(actorId) ?? [] });
+  }
+  return written;
+}
+
+/** The year's total becomes one round only where none is known for that year: it would otherwise count them twice. */
+async function writeRounds(
+  { db }: Writer,
+  { year }: Campaign,
+  answers: readonly Answer[],
+  { byActor }: Holdings,
+  origin: FigureOrigin,
+): Promise<string[]> {
+  const facts = answers.flatMap(({ actorId, answers: open, confidential }) => {
+    const cents = BigInt(String(confidential['raised'] ?? open['raised'] ?? 0));
+    if (cents === 0n || byActor.get(actorId)?.hasRounds) return [];
+    const content = yearContent({ type: 'round', year }, cents, 'raised' in confidential);
+    return [{ ...origin, id: newId(origin.at), actorId, content, replaces: null }];
+  });
+  await storeFacts(db, facts, { ...origin, importId: null });
+  return facts.map((one) => one.id);
+}
+
+async function writeLogos(writer: Writer, answers: readonly Answer[]): Promise<WrittenLogo[]> {
+  const shown = await actorLogos(
+    writer,
+    answers.map((one) => one.slug),
+  );
+  const written: WrittenLogo[] = [];
+  for (const { actorId, slug, logo } of answers) {
+    const before = shown.get(slug) ?? null;
+    if (logo === null || logo.sha256 === before?.sha256) continue;
+    await insertLogo(writer.db, actorId, logo, writer.at);
+    written.push({ actorId, slug, sha256: logo.sha256, before });
+  }
+  return written;
+}
+
+/** A figure that the register keeps confidential is confidential in the survey's results too. */
+async function followConfidentiality(
+  writer: Writer,
+  campaign: Campaign,
+  answers: readonly Answer[],
+): Promise<void> {
+  const { byActor } = await readHoldings(
+    writer,
+    campaign,
+    answers.map((one) => one.actorId),
+    'team',
+  );
+  const rows = answers.flatMap(({ id, actorId, answers: open }) => {
+    const keys = byActor.get(actorId)?.confidential.filter((key) => key in open) ?? [];
+    return keys.length === 0
+      ? []
+      : [{ id, keys, moved: Object.fromEntries(keys.map((key) => [key, open[key]])) }];
+  });
+  await sql`update register.survey_answer as r set answers = answers - one.keys, confidential = confidential || one.moved
+    from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, keys text[], moved jsonb) where r.id = one.id`.execute(
+    writer.db,
+  );
+}
+
+/** Puts back what `writeAnswers` replaced, except where it has changed again since. */
+export async function revertAnswers(writer: Writer, campaign: Campaign, written: Written): Promise<void> {
+  const { db, at, acting } = writer;
+  if (written.changeId !== null) await revertChange(writer, written.changeId);
+  const ids = [
+    ...(await listedIds(
+      writer,
+      written.figures.map((one) => one.actorId),
+    )),
+  ];
+  const { byActor } = await readHoldings(writer, campaign, ids, 'team');
+  const origin = await originOf(writer, campaign);
+  for (const type of yearlyTypes) {
+    const changes = written.figures
+      .filter((one) => one.type === type && byActor.get(one.actorId)?.values[type] === one.value)
+      .map(({ actorId, withdrawn }) => ({ actorId, value: null, restored: withdrawn, confidential: false }));
+    await storeYearlyFigures(db, { type, year: campaign.year }, changes, origin);
+  }
+  await sql`insert into register.company_fact_withdrawal (fact_id, at, mandate_id)
+    select unnest(${written.roundIds}::uuid[]), ${at}::timestamptz, ${acting.id}::uuid on conflict do nothing`.execute(
+    db,
+  );
+  const shown = await actorLogos(
+    writer,
+    written.logos.map((one) => one.slug),
+  );
+  for (const { actorId, slug, sha256, before } of written.logos)
+    if (shown.get(slug)?.sha256 === sha256) await insertLogo(db, actorId, before, at);
+}

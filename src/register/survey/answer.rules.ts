@@ -1,0 +1,73 @@
+import type { Lang } from '#kit/base/i18n.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { FormRefusal } from '#kit/forms/faults.ts';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { Form } from '#kit/http/form.ts';
+import { type CellValue, type Field, sameValue } from '../fields/field.rules.ts';
+import { formValue, readAnswer } from '../fields/form.rules.ts';
+import { addressFaults } from '../updates/claims.rules.ts';
+import type { Values } from './questions.rules.ts';
+
+export type TypedFault = FormRefusal<FieldRefusal | 'ADDRESS_INVALID'>;
+
+export interface Typed {
+  readonly name: string;
+  readonly email: string;
+  readonly values: Values;
+}
+
+export function formValues(fields: readonly Field[], values: Values, lang: Lang): Record<string, string> {
+  return Object.fromEntries(fields.map((one) => [one.key, formValue(one, values[one.key] ?? null, lang)]));
+}
+
+/** Reads these fields, and who typed them, from `author` and `email`. A text left as it was `shown` keeps its value. */
+export function readTyped(
+  form: Form,
+  fields: readonly Field[],
+  shown: Values,
+  lang: Lang,
+): Result<Typed, TypedFault> {
+  const faults: TypedFault[] = [];
+  const values: Record<string, CellValue> = {};
+  for (const field of fields) {
+    const before = shown[field.key] ?? null;
+    const isUntouched = field.choices.length === 0 && form.text(field.key) === formValue(field, before, lang);
+    const read = isUntouched ? ok(before) : readAnswer(field, form, lang);
+    if (!read.ok)
+      faults.push(
+        ...read.refusals.map(({ code, message }) => ({ field: field.key, code, sentence: message[lang] })),
+      );
+    else if (field.required && read.value === null) faults.push({ field: field.key, code: 'REQUIRED' });
+    else values[field.key] = read.value;
+  }
+  const reader = new FormReader<'ADDRESS_INVALID'>(form);
+  const [name, email] = [reader.text('author'), reader.text('email').toLowerCase()];
+  if (addressFaults(email, null).length > 0) reader.object('email', 'ADDRESS_INVALID');
+  const typed = reader.result({ name, email, values });
+  return faults.length === 0 ? typed : refuse(...faults, ...(typed.ok ? [] : typed.refusals));
+}
+
+interface Sorting {
+  readonly profile: readonly Field[];
+  readonly held: Values;
+  /** The keys that the company marked confidential. */
+  readonly marked: readonly string[];
+  /** Confidential values saved earlier. The page does not show them, so a blank keeps them, and they stay confidential. */
+  readonly kept: Values;
+}
+
+/** What is stored of the typed values: the profile's changes and the open answers, apart from the confidential ones. */
+export function sortValues(
+  values: Values,
+  { profile, held, marked, kept }: Sorting,
+): { readonly answers: Values; readonly confidential: Values } {
+  const answers: Record<string, CellValue> = {};
+  const confidential: Record<string, CellValue> = {};
+  for (const [key, value] of Object.entries(values)) {
+    if (profile.some((field) => field.key === key)) {
+      if (!sameValue(value, held[key] ?? null)) answers[key] = value;
+    } else if (value !== null) (marked.includes(key) ? confidential : answers)[key] = value;
+    else if (kept[key]) confidential[key] = kept[key];
+  }
+  return { answers, confidential };
+}

@@ -1,0 +1,103 @@
+import { sql } from 'kysely';
+import { type Repeated, runAction } from '#journal/action.ts';
+import { record } from '#journal/record.ts';
+import { newId } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import type { Objection } from '#kit/http/objection.ts';
+import { found } from '#kit/http/stop.ts';
+import { contactRetentionYears } from '#people/public.ts';
+import { owned, territoryOf } from '../core/territory.queries.ts';
+import { ownColumns } from '../fields/queries.ts';
+import { editors } from '../table/change.actions.ts';
+import { type CampaignFault, readCampaign } from './campaign.rules.ts';
+import { readCampaigns } from './queries.ts';
+import type { Campaign } from './questions.rules.ts';
+
+/** Every write about a campaign starts here, so they run one at a time. Returns it as it then stands. */
+export async function lockCampaign(tx: Tx, { territory }: Ctx, id: string): Promise<Campaign> {
+  await sql`select from register.campaign where id = ${id} and ${owned({ territory })} for update`.execute(
+    tx,
+  );
+  return found((await readCampaigns({ db: tx, territory })).find((one) => one.id === id));
+}
+
+async function isAnswered(tx: Tx, id: string): Promise<boolean> {
+  const { rows } = await sql`select from register.survey_answer where invitation_id in (
+    select id from register.survey_invitation where campaign_id = ${id}) limit 1`.execute(tx);
+  return rows.length > 0;
+}
+
+type Refusal = CampaignFault | Objection<'YEAR_TAKEN'>;
+
+/** Creates a campaign when `storedId` is null. Answers its id. */
+export function saveCampaign(
+  ctx: Ctx,
+  storedId: string | null,
+  { form, once }: Sent,
+): Promise<Result<string, Refusal | Repeated>> {
+  const id = storedId ?? newId(ctx.now());
+  return runAction<string, Refusal>(ctx, {
+    allowed: editors,
+    once: storedId ? null : once,
+    events: { event: 'survey.saved', subject: `register/survey/${id}` },
+    constraints: { campaign_once_a_year: { field: 'year', code: 'YEAR_TAKEN' } },
+    work: async (tx) => {
+      const stored = storedId ? await lockCampaign(tx, ctx, id) : null;
+      const columns = (await ownColumns({ db: tx, territory: ctx.territory })).filter((one) => !one.removed);
+      const hasAnswers = await isAnswered(tx, id);
+      const read = readCampaign(form, { id, today: civilDay(ctx.now()), columns, stored, hasAnswers });
+      if (!read.ok) return read;
+      const { year, title, message, closesOn, questions } = read.value;
+      await sql`insert into register.campaign (id, territory_id, year, title, message, closes_on, questions)
+        values (${id}, ${territoryOf(ctx)}, ${year}, ${title}, ${message}, ${closesOn}, ${JSON.stringify(questions)}::jsonb)
+        on conflict (id) do update set year = excluded.year, title = excluded.title, message = excluded.message,
+          closes_on = excluded.closes_on, questions = excluded.questions`.execute(tx);
+      return ok(id);
+    },
+  });
+}
+
+export function deleteCampaign(ctx: Ctx, id: string): Promise<Result<null, 'HAS_ANSWERS' | Repeated>> {
+  return runAction<null, 'HAS_ANSWERS'>(ctx, {
+    allowed: editors,
+    once: null,
+    events: { event: 'survey.deleted', subject: `register/survey/${id}` },
+    work: async (tx) => {
+      await lockCampaign(tx, ctx, id);
+      if (await isAnswered(tx, id)) return refuse('HAS_ANSWERS');
+      await sql`delete from register.survey_decision where campaign_id = ${id}`.execute(tx);
+      await sql`delete from register.campaign where id = ${id}`.execute(tx);
+      return ok(null);
+    },
+  });
+}
+
+/** Of the campaigns that closed long ago, keeps only the accepted values and who was invited, without naming anybody. */
+export async function eraseExpiredAnswers(ctx: Ctx): Promise<void> {
+  const expired = sql`(select i.id from register.survey_invitation as i join register.campaign as c on c.id = i.campaign_id
+    where c.closes_on < ${ctx.now()}::timestamptz - make_interval(years => ${contactRetentionYears}))`;
+  await record<number, never>(
+    ctx,
+    (count) => (count === 0 ? [] : { event: 'survey.erased', subject: 'register/survey', data: { count } }),
+    async (tx) => {
+      const { rows } = await sql<{ count: number }>`with links as (
+          delete from register.survey_link where invitation_id in ${expired} returning 1
+        ), contacts as (
+          update register.survey_invitation set contact_id = null where contact_id is not null and id in ${expired} returning 1
+        ), others as (
+          delete from register.survey_answer where state <> 'accepted' and invitation_id in ${expired} returning 1
+        ), authors as (
+          update register.survey_answer set name = null, email = null
+          where state = 'accepted' and email is not null and invitation_id in ${expired} returning 1
+        )
+        select count(*)::int from (table links union all table contacts union all table others union all table authors) as erased`.execute(
+        tx,
+      );
+      return ok(rows[0]?.count ?? 0);
+    },
+  );
+}

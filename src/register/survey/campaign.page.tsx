@@ -1,0 +1,194 @@
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { addDays } from '#kit/dates/calendar.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { type PageOptions, page } from '#kit/ui/page.tsx';
+import { typeNames } from '../columns/messages.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { ownFields } from '../fields/queries.ts';
+import { actingOf } from '../table/change.actions.ts';
+import { deleteCampaign, saveCampaign } from './campaign.actions.ts';
+import { campaignPath, campaignValues, surveysPath } from './campaign.rules.ts';
+import { answerWords, campaignWords, invitationWords, surveyRefusals } from './messages.ts';
+import { countWaitingAnswers, participation, readCampaigns, readInvitations } from './queries.ts';
+import type { Campaign } from './questions.rules.ts';
+
+export async function loadCampaign(visit: Visit): Promise<Campaign> {
+  actingOf(visit);
+  return found((await readCampaigns(visit.ctx)).find((one) => one.id === visit.params['id']));
+}
+
+/** The heading and tabs that a campaign's pages share. */
+export async function campaignFrame(
+  { ctx, lang }: Visit,
+  campaign: Campaign,
+): Promise<Omit<PageOptions, 'body'>> {
+  const w = inLang(campaignWords, lang);
+  const { invited, answered } = participation(await readInvitations(ctx, campaign.id));
+  const count = (await countWaitingAnswers(ctx)).get(campaign.id);
+  return {
+    title: campaign.title,
+    heading: { lead: w.summary(invited, answered, formatPartialDate(campaign.closesOn, lang)) },
+    crumbs: [{ path: surveysPath, label: w.title }],
+    tabs: [
+      { path: campaignPath(campaign, 'invitations'), label: invitationWords.title[lang] },
+      { path: campaignPath(campaign, 'reponses'), label: answerWords.title[lang], count },
+    ],
+  };
+}
+
+/** GET /territoire/enquetes */
+export const showCampaigns: Screen = async (visit) => {
+  const { ctx, lang, href } = visit;
+  actingOf(visit);
+  const w = inLang(campaignWords, lang);
+  const rows = await Promise.all(
+    (await readCampaigns(ctx)).map(async (one) => ({
+      ...one,
+      ...participation(await readInvitations(ctx, one.id)),
+    })),
+  );
+  const [last] = rows;
+  const canCopy = last && last.year < Number(civilDay(ctx.now()).slice(0, 4));
+  return page(visit, {
+    title: w.title,
+    heading: { lead: w.lead },
+    actions: [
+      { path: `${surveysPath}/nouvelle`, label: w.create, main: true },
+      canCopy && { path: `${surveysPath}/nouvelle?copie=${last.id}`, label: w.copy },
+    ],
+    body: (
+      <DataTable
+        caption={w.title}
+        hideCaption
+        empty={w.empty}
+        rows={rows}
+        columns={[
+          { head: w.survey, cell: (one) => <a href={href(campaignPath(one, 'invitations'))}>{one.title}</a> },
+          { head: w.year, cell: (one) => one.year },
+          { head: w.closesOn, cell: (one) => formatPartialDate(one.closesOn, lang) },
+          { head: w.invited, cell: (one) => one.invited, num: true },
+          { head: w.answered, cell: (one) => one.answered, num: true },
+        ]}
+      />
+    ),
+  });
+};
+
+function campaignQuestions(lang: Lang, columns: readonly Field[]): Question[] {
+  const w = inLang(campaignWords, lang);
+  const row: Question[] = [
+    { kind: 'text', name: 'label', label: w.label, maxlength: 200 },
+    { kind: 'choice', name: 'type', label: w.type, choices: choicesOf(inLang(typeNames, lang)) },
+    { kind: 'long', name: 'choices', label: w.choices, hint: w.choicesHint, optional: true },
+  ];
+  const choices = columns.map((one) => ({ value: one.key, label: one.label[lang] }));
+  if (choices.length > 0)
+    row.push({
+      kind: 'choice',
+      name: 'column',
+      label: w.column,
+      hint: w.columnHint,
+      choices,
+      prompt: w.noColumn,
+      optional: true,
+    });
+  return [
+    { kind: 'text', name: 'title', label: w.name, hint: w.nameHint, maxlength: 150 },
+    { kind: 'number', name: 'year', label: w.year },
+    { kind: 'day', name: 'closesOn', label: w.closesOn },
+    { kind: 'long', name: 'message', label: w.message, hint: w.messageHint, lines: 6, maxlength: 5000 },
+    {
+      kind: 'section',
+      name: 'own',
+      label: w.questions,
+      hint: w.questionsHint,
+      questions: [
+        {
+          kind: 'rows',
+          name: 'question',
+          label: w.question,
+          more: w.addQuestion,
+          optional: true,
+          questions: row,
+        },
+      ],
+    },
+  ];
+}
+
+/** Until the summer, a survey is usually about the year before. */
+function suggestedValues({ ctx, lang }: Visit, copied: Campaign | undefined): Record<string, string> {
+  const today = civilDay(ctx.now());
+  const closesOn = addDays(today, 30);
+  if (copied) {
+    const year = copied.year + 1;
+    const inYear = (text: string): string => text.replaceAll(String(copied.year), String(year));
+    const questions = copied.questions.map((one) => ({ ...one, label: inYear(one.label) }));
+    return campaignValues({
+      ...copied,
+      year,
+      closesOn,
+      questions,
+      title: inYear(copied.title),
+      message: inYear(copied.message),
+    });
+  }
+  const year = Number(today.slice(0, 4)) - Number(today.slice(5, 7) < '07');
+  const w = inLang(campaignWords, lang);
+  return { year: String(year), closesOn, title: w.usualName(year), message: w.usualMessage };
+}
+
+/** /territoire/enquetes/nouvelle and /territoire/enquetes/:id/modifier */
+export const campaignForm: ActScreens = actScreens({
+  load: async (visit) => {
+    actingOf(visit);
+    const stored = visit.params['id'] === undefined ? null : await loadCampaign(visit);
+    const copied = (await readCampaigns(visit.ctx)).find(
+      (one) => one.id === visit.url.searchParams.get('copie'),
+    );
+    return { stored, copied, columns: await ownFields(visit.ctx) };
+  },
+  page: (visit, { stored, copied, columns }) => {
+    const w = inLang(campaignWords, visit.lang);
+    return {
+      title: stored ? w.edit : w.create,
+      crumbs: [
+        { path: surveysPath, label: w.title },
+        ...(stored ? [{ path: campaignPath(stored, 'invitations'), label: stored.title }] : []),
+      ],
+      questions: campaignQuestions(visit.lang, columns),
+      values: stored ? undefined : suggestedValues(visit, copied),
+      saved: stored ? campaignValues(stored) : undefined,
+      button: w.save,
+      after: stored && (
+        <p>
+          <a href={visit.href(campaignPath(stored, 'suppression'))}>{w.delete}</a>
+        </p>
+      ),
+    };
+  },
+  act: ({ ctx }, { stored }, sent) => saveCampaign(ctx, stored?.id ?? null, sent),
+  refusals: surveyRefusals,
+  next: (id) => campaignPath({ id }, 'invitations'),
+});
+
+/** /territoire/enquetes/:id/suppression */
+export const deletionForm: ActScreens = actScreens({
+  load: loadCampaign,
+  page: ({ lang }, campaign) => ({
+    kicker: campaign.title,
+    title: campaignWords.delete[lang],
+    lead: campaignWords.deleteLead[lang],
+    crumbs: [{ path: campaignPath(campaign, 'invitations'), label: campaign.title }],
+    button: { label: campaignWords.delete[lang], kind: 'danger' },
+  }),
+  act: ({ ctx }, { id }) => deleteCampaign(ctx, id),
+  refusals: surveyRefusals,
+  next: () => surveysPath,
+});

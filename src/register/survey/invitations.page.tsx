@@ -1,0 +1,120 @@
+import { counted } from '#kit/base/grammar.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import type { List } from '#kit/lists/list.ts';
+import { listView } from '#kit/lists/list-view.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { messageStates, unsubscribedAmong } from '#people/public.ts';
+import { contactWords } from '../contacts/messages.ts';
+import { campaignFrame, loadCampaign } from './campaign.page.tsx';
+import { campaignPath } from './campaign.rules.ts';
+import { awaitsAnswer } from './links.actions.ts';
+import { campaignWords, invitationStates, invitationWords } from './messages.ts';
+import { type Invitation, readInvitations } from './queries.ts';
+import type { Campaign } from './questions.rules.ts';
+
+export interface InvitationRow extends Invitation {
+  readonly state: keyof typeof invitationStates;
+}
+
+interface InvitationList extends List<InvitationRow> {
+  readonly campaign: Campaign;
+  readonly rows: readonly InvitationRow[];
+}
+
+async function withStates({ ctx }: Visit, all: readonly Invitation[]): Promise<InvitationRow[]> {
+  const messages = await messageStates(
+    ctx,
+    all.flatMap((one) => one.messageId ?? []),
+  );
+  const refusing = await unsubscribedAmong(
+    ctx,
+    all.flatMap((one) => one.email ?? []),
+  );
+  const stateOf = (one: Invitation): InvitationRow['state'] => {
+    if (one.isRevoked) return 'revoked';
+    if (one.hasAnswered) return 'answered';
+    if (refusing.has(one.email ?? '')) return 'unsubscribed';
+    if (messages.get(one.messageId ?? '')?.failed) return 'failed';
+    return one.sentAt ? 'sent' : 'unsent';
+  };
+  return all.map((one) => ({ ...one, state: stateOf(one) }));
+}
+
+export async function invitationList(visit: Visit): Promise<InvitationList> {
+  const { ctx, lang, href } = visit;
+  const campaign = await loadCampaign(visit);
+  const w = inLang(invitationWords, lang);
+  const path = campaignPath(campaign, 'invitations');
+  const isOpen = campaign.closesOn >= civilDay(ctx.now());
+  const inviteAll = `/territoire/acteurs/selection/enquete?selection=tout&enquete=${campaign.id}`;
+  return {
+    campaign,
+    path,
+    title: w.title,
+    fileName: `invitations-${campaign.year}`,
+    count: (count) => counted(count, lang, 'invitation'),
+    rows: await withStates(visit, await readInvitations(ctx, campaign.id)),
+    key: (row) => row.id,
+    name: (row) => `${row.actorName} ${row.contactName ?? row.email ?? ''}`,
+    columns: [
+      {
+        id: 'organisation',
+        head: contactWords.organisation[lang],
+        type: 'text',
+        value: (row) => row.actorName,
+      },
+      { id: 'contact', head: w.contact, type: 'text', value: (row) => row.contactName },
+      { id: 'courriel', head: contactWords.email[lang], type: 'text', value: (row) => row.email },
+      {
+        id: 'etat',
+        head: w.state,
+        type: 'choice',
+        filter: true,
+        choices: choicesOf(inLang(invitationStates, lang)),
+        value: (row) => row.state,
+      },
+      { id: 'envoi', head: w.sentOn, type: 'date', value: (row) => row.sentAt && civilDay(row.sentAt) },
+      {
+        type: 'links',
+        head: w.actions,
+        cell: (row) =>
+          isOpen &&
+          row.isListed && (
+            <a href={href(`${path}/nouveau-lien/${row.id}`)}>
+              {w.reissue}
+              <span class="visually-hidden">, {row.actorName}</span>
+            </a>
+          ),
+      },
+    ],
+    empty: { title: w.empty, text: w.emptyHint, action: isOpen && { path: inviteAll, label: w.inviteAll } },
+    actions: [
+      { path: `${path}/relance`, label: w.remind },
+      { path: `${path}/desactivation`, label: w.revoke },
+    ],
+  };
+}
+
+/** GET /territoire/enquetes/:id/invitations */
+export const showInvitations: Screen = async (visit) => {
+  const { ctx, lang, url } = visit;
+  const w = inLang(invitationWords, lang);
+  const list = await invitationList(visit);
+  const { campaign, rows } = list;
+  const unreached = rows.filter((row) => row.state === 'failed' || row.state === 'unsent').length;
+  const canRemind = campaign.closesOn >= civilDay(ctx.now()) && rows.some(awaitsAnswer);
+  return page(visit, {
+    ...(await campaignFrame(visit, campaign)),
+    actions: [
+      canRemind && { path: `${list.path}/relance?selection=tout`, label: w.remindAll, main: true },
+      { path: campaignPath(campaign, 'modifier'), label: campaignWords.edit[lang] },
+    ],
+    notice: url.searchParams.has('desactives')
+      ? { kind: 'success', text: w.revoked }
+      : unreached > 0 && { kind: 'warning', text: w.unreached(unreached) },
+    body: await listView(visit, list),
+  });
+};

@@ -1,0 +1,201 @@
+// Inviting, reminding, revoking and reissuing. Each is a fixed number of statements, whatever the number of contacts.
+import { sql } from 'kysely';
+import { type Repeated, runAction } from '#journal/action.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { found } from '#kit/http/stop.ts';
+import { unsubscribedAmong } from '#people/public.ts';
+import { addBulkMessages } from '#people/writes.ts';
+import { upsertContacts } from '../contacts/actions.ts';
+import { readContacts } from '../contacts/queries.ts';
+import { editors } from '../table/change.actions.ts';
+import { lockCampaign } from './campaign.actions.ts';
+import { mailWords } from './messages.ts';
+import { type Invitation, readInvitations } from './queries.ts';
+import type { Campaign } from './questions.rules.ts';
+
+export interface Sending {
+  readonly campaignId: string;
+  /** False to download the links instead. */
+  readonly byMail: boolean;
+  readonly lang: Lang;
+  readonly publicUrl: string;
+  /** The address of a link, without its token. */
+  readonly linkBase: string;
+  readonly signature: string;
+  readonly once: string;
+}
+
+export interface IssuedLink extends Invitation {
+  readonly url: string;
+}
+
+type Refusal = 'CAMPAIGN_CLOSED' | 'NOBODY' | 'TOO_MANY' | 'UNSUBSCRIBED' | 'ADDRESS_TAKEN';
+export type Issued = Promise<Result<IssuedLink[], Refusal | Repeated>>;
+
+/** Gives a new link to each invitation that `choose` returns, unless its address has unsubscribed. */
+function issueLinks(
+  ctx: Ctx,
+  sending: Sending,
+  event: 'survey.invited' | 'survey.reminded' | 'survey.link_reissued',
+  choose: (tx: Tx) => Promise<Result<readonly Invitation[], Refusal>>,
+): Issued {
+  const { campaignId, byMail, linkBase, once } = sending;
+  const at = ctx.now();
+  return runAction<IssuedLink[], Refusal>(ctx, {
+    allowed: editors,
+    // A download that was lost can be asked for again.
+    once: byMail ? once : null,
+    events: (links) => ({
+      event,
+      subject: `register/survey/${campaignId}`,
+      data: { count: links.length, byMail },
+    }),
+    constraints: { contact_address_once: 'ADDRESS_TAKEN', survey_invited_once: 'ADDRESS_TAKEN' },
+    work: async (tx) => {
+      const campaign = await lockCampaign(tx, ctx, campaignId);
+      if (campaign.closesOn < civilDay(at)) return refuse('CAMPAIGN_CLOSED');
+      const chosen = await choose(tx);
+      if (!chosen.ok) return chosen;
+      const refusing = await unsubscribedAmong(
+        { db: tx },
+        chosen.value.flatMap((one) => one.email ?? []),
+      );
+      const links = chosen.value
+        .filter(({ isListed, email }) => isListed && (email === null ? !byMail : !refusing.has(email)))
+        .map((one) => ({ ...one, url: linkBase + newSecret() }));
+      if (links.length === 0) return refuse('NOBODY');
+      const subject =
+        event === 'survey.reminded' ? mailWords.reminder[sending.lang](campaign.title) : campaign.title;
+      const messages = links.map((link) => ({
+        link,
+        subject,
+        recipient: link.email ?? '',
+        body: mailBody(campaign, link, sending),
+      }));
+      const queued = byMail ? await addBulkMessages(tx, messages, { ...sending, at }) : null;
+      const rows = messages.map((message) => ({
+        id: message.link.id,
+        contact: message.link.contactId,
+        hash: sha256(message.link.url.slice(linkBase.length)),
+        message: queued?.get(message),
+      }));
+      await sql`with given as (
+          select * from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, contact uuid, hash text, message uuid)
+        ), links as (
+          insert into register.survey_link (token_hash, invitation_id, contact_id) select hash, id, contact from given
+        )
+        update register.survey_invitation as i set sent_at = ${at}, message_id = given.message, revoked_at = null
+        from given where i.id = given.id`.execute(tx);
+      return ok(links);
+    },
+  });
+}
+
+function mailBody(campaign: Campaign, { actorName, url }: IssuedLink, { lang, signature }: Sending): string {
+  const w = inLang(mailWords, lang);
+  const link = `${w.link(actorName, formatPartialDate(campaign.closesOn, lang))}\n${url}`;
+  return [campaign.message, link, w.personal, `-- \n${signature}`].join('\n\n');
+}
+
+export interface Guest {
+  readonly actorId: string;
+  /** Null for an organisation that has no contact with an address. */
+  readonly contactId: string | null;
+}
+
+const guestsMax = 5000;
+
+export function invite(ctx: Ctx, sending: Sending, guests: readonly Guest[]): Issued {
+  const { campaignId, byMail } = sending;
+  return issueLinks(ctx, sending, 'survey.invited', async (tx) => {
+    if (guests.length > guestsMax) return refuse('TOO_MANY');
+    const rows = JSON.stringify(guests.map((one) => ({ ...one, id: newId(ctx.now()) })));
+    // An invitation that waited for an address gives way to the contact added since.
+    await sql`with given as (
+        select * from jsonb_to_recordset(${rows}::jsonb) as one (id uuid, "actorId" uuid, "contactId" uuid)
+      ), replaced as (
+        delete from register.survey_invitation where campaign_id = ${campaignId} and contact_id is null and sent_at is null
+          and actor_id in (select "actorId" from given where "contactId" is not null)
+      )
+      insert into register.survey_invitation (id, campaign_id, actor_id, contact_id)
+      select id, ${campaignId}::uuid, "actorId", "contactId" from given where "contactId" is not null
+        or "actorId" not in (select actor_id from register.survey_invitation where campaign_id = ${campaignId})
+      on conflict on constraint survey_invited_once do nothing`.execute(tx);
+    const keys = new Set(guests.map((one) => one.contactId ?? one.actorId));
+    const all = await readInvitations({ db: tx }, campaignId);
+    return ok(
+      all.filter(
+        (one) => keys.has(one.contactId ?? one.actorId) && awaitsAnswer(one) && !(byMail && one.sentAt),
+      ),
+    );
+  });
+}
+
+export function awaitsAnswer({ hasAnswered, isRevoked, isListed }: Invitation): boolean {
+  return isListed && !hasAnswered && !isRevoked;
+}
+
+export function remind(ctx: Ctx, sending: Sending, ids: ReadonlySet<string>): Issued {
+  return issueLinks(ctx, sending, 'survey.reminded', async (tx) =>
+    ok(
+      (await readInvitations({ db: tx }, sending.campaignId)).filter(
+        (one) => ids.has(one.id) && awaitsAnswer(one),
+      ),
+    ),
+  );
+}
+
+/** Replaces an invitation's links with a new one. `email` corrects its contact's address, or gives it a contact. */
+export function reissue(ctx: Ctx, sending: Sending, id: string, email: string | null): Issued {
+  return issueLinks(ctx, sending, 'survey.link_reissued', async (tx) => {
+    const read = async (): Promise<Invitation> =>
+      found((await readInvitations({ db: tx }, sending.campaignId)).find((one) => one.id === id));
+    const { actorId, contactId } = await read();
+    if (email !== null && (await unsubscribedAmong({ db: tx }, [email])).size > 0)
+      return refuse('UNSUBSCRIBED');
+    if (email !== null && contactId !== null)
+      await sql`update register.contact set email = ${email} where id = ${contactId}`.execute(tx);
+    else if (email !== null) {
+      const writer = { db: tx, territory: ctx.territory, at: ctx.now() };
+      await upsertContacts(writer, [{ actorId, email, name: null, jobTitle: null, phone: null }]);
+      const contact = found((await readContacts(writer, [actorId])).find((one) => one.email === email));
+      await sql`update register.survey_invitation set contact_id = ${contact.id} where id = ${id}`.execute(
+        tx,
+      );
+    }
+    await sql`delete from register.survey_link where invitation_id = ${id}`.execute(tx);
+    return ok([await read()]);
+  });
+}
+
+export function revokeLinks(
+  ctx: Ctx,
+  campaignId: string,
+  ids: readonly string[],
+  once: string,
+): Promise<Result<null, Repeated>> {
+  return runAction<null>(ctx, {
+    allowed: editors,
+    once,
+    events: {
+      event: 'survey.links_revoked',
+      subject: `register/survey/${campaignId}`,
+      data: { count: ids.length },
+    },
+    work: async (tx) => {
+      await lockCampaign(tx, ctx, campaignId);
+      await sql`with revoked as (
+          update register.survey_invitation set revoked_at = ${ctx.now()}
+          where campaign_id = ${campaignId} and id = any(${ids}::uuid[]) returning id
+        )
+        delete from register.survey_link where invitation_id in (table revoked)`.execute(tx);
+      return ok(null);
+    },
+  });
+}

@@ -1,0 +1,319 @@
+import { counted } from '#kit/base/grammar.ts';
+
+export const campaignWords = {
+  title: { fr: 'Enquêtes', en: 'Surveys' },
+  lead: {
+    fr: 'Chaque année, demandez aux entreprises de vérifier leur fiche et de donner leurs chiffres.',
+    en: 'Each year, ask companies to check their profile and give their figures.',
+  },
+  empty: {
+    fr: 'Aucune enquête. Créez la première, puis invitez vos contacts.',
+    en: 'No surveys yet. Create the first one, then invite your contacts.',
+  },
+  create: { fr: 'Créer une enquête', en: 'Create a survey' },
+  edit: { fr: 'Modifier l’enquête', en: 'Edit the survey' },
+  copy: { fr: 'Copier pour l’année suivante', en: 'Copy for the next year' },
+  delete: { fr: 'Supprimer l’enquête', en: 'Delete the survey' },
+  deleteLead: {
+    fr: 'L’enquête et ses invitations seront supprimées. Les liens envoyés ne fonctionneront plus.',
+    en: 'The survey and its invitations will be deleted. The links already sent will stop working.',
+  },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  survey: { fr: 'Enquête', en: 'Survey' },
+  name: { fr: 'Titre', en: 'Title' },
+  nameHint: {
+    fr: 'C’est l’objet du courriel, et la source citée sur les fiches.',
+    en: 'It is the email’s subject, and the source cited on profiles.',
+  },
+  usualName: {
+    fr: (year: number) => `Enquête annuelle ${year}`,
+    en: (year: number) => `Annual survey ${year}`,
+  },
+  year: { fr: 'Année des chiffres', en: 'Year of the figures' },
+  message: { fr: 'Message', en: 'Message' },
+  messageHint: {
+    fr: 'Le lien personnel, la date de clôture et votre signature sont ajoutés à la fin.',
+    en: 'The personal link, the closing date and your signature are added at the end.',
+  },
+  usualMessage: {
+    fr: 'Bonjour,\n\nMerci de vérifier la fiche de votre entreprise dans notre annuaire et de nous indiquer vos chiffres de l’année.',
+    en: 'Hello,\n\nPlease check your company’s profile in our directory and give us your figures for the year.',
+  },
+  closesOn: { fr: 'Date de clôture', en: 'Closing date' },
+  questions: { fr: 'Vos questions', en: 'Your questions' },
+  questionsHint: {
+    fr: 'La fiche, le logo, l’effectif, le chiffre d’affaires et les fonds levés sont toujours demandés.',
+    en: 'The profile, logo, headcount, turnover and funds raised are always asked for.',
+  },
+  question: { fr: 'Question', en: 'Question' },
+  addQuestion: { fr: 'Ajouter une question', en: 'Add a question' },
+  label: { fr: 'Intitulé', en: 'Wording' },
+  type: { fr: 'Type de réponse', en: 'Type of answer' },
+  choices: { fr: 'Choix proposés', en: 'Choices' },
+  choicesHint: { fr: 'Pour une liste, un choix par ligne.', en: 'For a list, one choice per line.' },
+  column: { fr: 'Colonne à remplir', en: 'Column to fill' },
+  columnHint: {
+    fr: 'La question prend le type et les choix de la colonne. Une réponse confidentielle n’y est pas copiée.',
+    en: 'The question takes the column’s type and choices. A confidential answer is not copied into it.',
+  },
+  noColumn: { fr: 'Aucune', en: 'None' },
+  invited: { fr: 'Organisations invitées', en: 'Organisations invited' },
+  answered: { fr: 'Ont répondu', en: 'Answered' },
+  summary: {
+    fr: (invited: number, answered: number, day: string) =>
+      `Organisations invitées : ${invited}. Ont répondu : ${answered}. Clôture le ${day}.`,
+    en: (invited: number, answered: number, day: string) =>
+      `Organisations invited: ${invited}. Answered: ${answered}. Closing date: ${day}.`,
+  },
+  task: { fr: 'Examiner les réponses à l’enquête', en: 'Review survey answers' },
+} as const;
+
+export const invitationWords = {
+  title: { fr: 'Invitations', en: 'Invitations' },
+  empty: { fr: 'Aucune invitation', en: 'No invitations yet' },
+  emptyHint: {
+    fr: 'Sélectionnez des lignes dans le tableau de l’annuaire ou dans les contacts, puis cliquez sur « Inviter à une enquête ».',
+    en: 'Select rows in the directory’s table or in the contacts, then press “Invite to a survey”.',
+  },
+  inviteAll: { fr: 'Inviter tout l’annuaire', en: 'Invite the whole directory' },
+  inviteLead: {
+    fr: 'Chaque contact reçoit un lien personnel vers un questionnaire prérempli. Les contacts déjà invités ne reçoivent pas de second courriel.',
+    en: 'Each contact gets a personal link to a prefilled questionnaire. Contacts already invited get no second email.',
+  },
+  noCampaign: { fr: 'Aucune enquête n’est ouverte.', en: 'No survey is open.' },
+  counts: {
+    fr: (mailed: number, others: number) => `Avec une adresse : ${mailed}. Sans adresse : ${others}.`,
+    en: (mailed: number, others: number) => `With an address: ${mailed}. Without an address: ${others}.`,
+  },
+  send: { fr: 'Envoyer', en: 'Send' },
+  download: { fr: 'Télécharger les liens', en: 'Download the links' },
+  noMail: {
+    fr: 'Ce site n’envoie pas de courriel. Téléchargez les liens, puis envoyez-les depuis votre messagerie.',
+    en: 'This site sends no email. Download the links, then send them from your own mailbox.',
+  },
+  link: { fr: 'Lien', en: 'Link' },
+  remind: { fr: 'Relancer', en: 'Remind' },
+  remindAll: { fr: 'Relancer les contacts sans réponse', en: 'Remind those who have not answered' },
+  remindLead: {
+    fr: 'Seules les organisations qui n’ont pas répondu sont relancées. Les liens déjà envoyés restent valables.',
+    en: 'Only organisations that have not answered are reminded. Links already sent stay valid.',
+  },
+  revoke: { fr: 'Désactiver les liens', en: 'Revoke the links' },
+  revokeLead: {
+    fr: 'Les liens de ces contacts ne fonctionneront plus. Leurs réponses sont conservées, et vous pourrez leur envoyer un nouveau lien.',
+    en: 'These contacts’ links will stop working. Their answers are kept, and you can send them a new link.',
+  },
+  revoked: { fr: 'Les liens sont désactivés.', en: 'The links are revoked.' },
+  reissue: { fr: 'Envoyer un nouveau lien', en: 'Send a new link' },
+  reissueLead: {
+    fr: 'Les anciens liens de ce contact ne fonctionneront plus. Le nouveau permet aussi de corriger une réponse déjà acceptée.',
+    en: 'This contact’s earlier links will stop working. The new one can also be used to correct an accepted answer.',
+  },
+  emailHint: {
+    fr: 'Si vous la corrigez, le contact est modifié aussi.',
+    en: 'If you correct it, the contact is updated too.',
+  },
+  contact: { fr: 'Contact', en: 'Contact' },
+  state: { fr: 'État', en: 'Status' },
+  sentOn: { fr: 'Dernier envoi', en: 'Last sent' },
+  actions: { fr: 'Actions', en: 'Actions' },
+  unreached: {
+    fr: (count: number) =>
+      `Invitations non remises : ${count}. Corrigez l’adresse avec « Envoyer un nouveau lien », ou téléchargez les liens.`,
+    en: (count: number) =>
+      `Invitations not delivered: ${count}. Correct the address with “Send a new link”, or download the links.`,
+  },
+} as const;
+
+export const invitationStates = {
+  failed: { fr: 'Courriel non remis', en: 'Email not delivered' },
+  unsent: { fr: 'Non envoyée', en: 'Not sent' },
+  sent: { fr: 'Sans réponse', en: 'No answer yet' },
+  answered: { fr: 'Réponse reçue', en: 'Answered' },
+  unsubscribed: { fr: 'Adresse désabonnée', en: 'Unsubscribed' },
+  revoked: { fr: 'Lien désactivé', en: 'Link revoked' },
+} as const;
+
+export const mailWords = {
+  reminder: { fr: (title: string) => `Rappel : ${title}`, en: (title: string) => `Reminder: ${title}` },
+  link: {
+    fr: (name: string, day: string) => `Répondez pour ${name} jusqu’au ${day}, sans créer de compte :`,
+    en: (name: string, day: string) => `Answer for ${name} by ${day}. You need no account:`,
+  },
+  personal: {
+    fr: 'Ne transmettez ce lien qu’à une personne de votre organisation.',
+    en: 'Share this link only with someone in your organisation.',
+  },
+} as const;
+
+export const questionnaireWords = {
+  lead: {
+    fr: (team: string, day: string) =>
+      `Enquête menée par ${team}. Vous pouvez modifier votre réponse jusqu’au ${day}, tant que l’équipe ne l’a pas acceptée.`,
+    en: (team: string, day: string) =>
+      `A survey by ${team}. You can change your answer until ${day}, unless the team has accepted it.`,
+  },
+  profile: { fr: 'Votre fiche publique', en: 'Your public profile' },
+  profileHint: { fr: 'Corrigez ce qui a changé.', en: 'Correct anything that has changed.' },
+  logoKept: {
+    fr: 'Nous avons votre logo. Choisissez un fichier pour le remplacer.',
+    en: 'We have your logo. Choose a file to replace it.',
+  },
+  sectors: { fr: 'Choisir les domaines d’activité', en: 'Choose the sectors' },
+  logo: { fr: 'Logo', en: 'Logo' },
+  figures: { fr: 'Vos chiffres', en: 'Your figures' },
+  figuresHint: {
+    fr: 'Ils seront publiés sur votre fiche, sauf ceux que vous déclarez confidentiels plus bas.',
+    en: 'They will be published on your profile, except those that you mark confidential below.',
+  },
+  questions: { fr: 'Nos questions', en: 'Our questions' },
+  published: {
+    fr: 'Cette réponse sera publiée sur votre fiche, sauf si vous la déclarez confidentielle.',
+    en: 'This answer will be published on your profile, unless you mark it confidential.',
+  },
+  kept: {
+    fr: 'Une réponse confidentielle est enregistrée. Laissez vide pour la conserver.',
+    en: 'A confidential answer is saved. Leave blank to keep it.',
+  },
+  confidential: { fr: 'Réponses confidentielles', en: 'Confidential answers' },
+  confidentialHint: {
+    fr: 'Seule l’équipe les voit. Elles peuvent compter dans un total publié, s’il ne permet pas de les retrouver.',
+    en: 'Only the team sees them. They may count in a published total, if it does not reveal them.',
+  },
+  forget: {
+    fr: 'Effacer les réponses confidentielles déjà enregistrées',
+    en: 'Delete the confidential answers already saved',
+  },
+  you: { fr: 'Vos coordonnées', en: 'Your details' },
+  youHint: { fr: 'Elles ne sont pas publiées.', en: 'They are not published.' },
+  author: { fr: 'Votre nom', en: 'Your name' },
+  email: { fr: 'Votre adresse électronique', en: 'Your email address' },
+  send: { fr: 'Envoyer ma réponse', en: 'Send my answer' },
+  saved: {
+    fr: (day: string) => `Une réponse a été enregistrée le ${day}. Merci. Vous pouvez fermer cette page.`,
+    en: (day: string) => `An answer was saved on ${day}. Thank you. You can close this page.`,
+  },
+  refused: {
+    fr: 'L’équipe n’a pas retenu la dernière réponse. Vous pouvez la corriger.',
+    en: 'The team did not accept the last answer. You can correct it.',
+  },
+  unknown: {
+    fr: 'Ce lien n’est pas valable, ou a été désactivé. Demandez un nouveau lien à l’équipe qui vous a écrit.',
+    en: 'This link is not valid, or was revoked. Ask the team that wrote to you for a new one.',
+  },
+} as const;
+
+export const answerWords = {
+  title: { fr: 'Réponses', en: 'Answers' },
+  count: {
+    fr: (count: number) => counted(count, 'fr', 'réponse'),
+    en: (count: number) => counted(count, 'en', 'answer'),
+  },
+  empty: { fr: 'Aucune réponse', en: 'No answers yet' },
+  emptyHint: {
+    fr: 'Les réponses des organisations invitées s’afficheront ici.',
+    en: 'Answers from the organisations you invited will appear here.',
+  },
+  author: { fr: 'Saisie par', en: 'Entered by' },
+  date: { fr: 'Date', en: 'Date' },
+  changed: { fr: 'Modifications de la fiche', en: 'Profile changes' },
+  decide: { fr: 'Accepter ou refuser', en: 'Accept or refuse' },
+  reviewAll: { fr: 'Examiner les réponses en attente', en: 'Review the waiting answers' },
+  decideLead: {
+    fr: 'Accepter met à jour les fiches et les chiffres, avec l’enquête pour source. Une seule réponse est retenue par organisation.',
+    en: 'Accepting updates profiles and figures, with the survey as their source. Only one answer is taken for each organisation.',
+  },
+  accept: { fr: 'Accepter', en: 'Accept' },
+  refuse: { fr: 'Refuser', en: 'Refuse' },
+  undo: { fr: 'Annuler', en: 'Undo' },
+  accepted: {
+    fr: (count: number) => `Réponses acceptées : ${count}.`,
+    en: (count: number) => `Answers accepted: ${count}.`,
+  },
+  refused: {
+    fr: (count: number) => `Réponses refusées : ${count}.`,
+    en: (count: number) => `Answers refused: ${count}.`,
+  },
+  undone: {
+    fr: 'La décision est annulée. Les valeurs modifiées depuis sont conservées.',
+    en: 'The decision is undone. Values changed since then are kept.',
+  },
+  several: {
+    fr: (names: string) =>
+      `Plusieurs réponses pour : ${names}. La plus récente est retenue, sauf si vous en acceptez une autre.`,
+    en: (names: string) => `Several answers for: ${names}. The latest is taken, unless you accept another.`,
+  },
+  field: { fr: 'Champ', en: 'Field' },
+  current: { fr: 'Valeur actuelle', en: 'Current value' },
+  answer: { fr: 'Réponse', en: 'Answer' },
+  noChange: {
+    fr: 'La fiche est confirmée sans modification.',
+    en: 'The profile is confirmed with no change.',
+  },
+  blank: { fr: 'non renseigné', en: 'not provided' },
+  confidential: { fr: 'confidentiel', en: 'confidential' },
+  roundsKept: {
+    fr: 'les levées déjà enregistrées pour cette année sont conservées',
+    en: 'the rounds already recorded for this year are kept',
+  },
+} as const;
+
+export const answerStates = {
+  waiting: { fr: 'En attente', en: 'Waiting' },
+  accepted: { fr: 'Acceptée', en: 'Accepted' },
+  refused: { fr: 'Refusée', en: 'Refused' },
+  replaced: { fr: 'Autre réponse retenue', en: 'Another answer taken' },
+} as const;
+
+export const surveyRefusals = {
+  YEAR_TAKEN: {
+    fr: 'Une enquête existe déjà pour cette année.',
+    en: 'There is already a survey for this year.',
+  },
+  DAY_PAST: { fr: 'Choisissez une date à venir.', en: 'Choose a future date.' },
+  CHOICES_INVALID: {
+    fr: 'Saisissez de 1 à 200 choix, de 100 caractères au plus.',
+    en: 'Enter 1 to 200 choices, of up to 100 characters each.',
+  },
+  COLUMN_TWICE: {
+    fr: 'Une autre question remplit déjà cette colonne.',
+    en: 'Another question already fills this column.',
+  },
+  HAS_ANSWERS: {
+    fr: 'L’enquête a reçu des réponses. Vous ne pouvez plus la supprimer, changer son année, retirer une question ni changer son type.',
+    en: 'The survey has answers. You can no longer delete it, change its year, remove a question or change its type.',
+  },
+  CAMPAIGN_CLOSED: {
+    fr: 'Cette enquête est close. Repoussez sa date de clôture pour envoyer des liens.',
+    en: 'This survey is closed. Move its closing date to send links.',
+  },
+  NOBODY: {
+    fr: 'Aucun lien à envoyer : ces contacts sont déjà invités, ont répondu, sont désabonnés ou n’ont pas d’adresse.',
+    en: 'No link to send: these contacts are already invited, have answered, have unsubscribed or have no address.',
+  },
+  UNSUBSCRIBED: { fr: 'Cette adresse est désabonnée.', en: 'This address has unsubscribed.' },
+  TOO_MANY: {
+    fr: 'Vous pouvez inviter 5 000 contacts à la fois. Filtrez la liste pour les inviter en plusieurs fois.',
+    en: 'You can invite 5,000 contacts at a time. Filter the list to invite them in several batches.',
+  },
+  EXPIRED: {
+    fr: 'Cette enquête est close. Pour répondre, demandez à l’équipe qui vous a écrit de la prolonger.',
+    en: 'This survey is closed. To answer, ask the team that wrote to you to extend it.',
+  },
+  ACCEPTED: {
+    fr: 'L’équipe a accepté la réponse de votre organisation. Merci. Pour la corriger, demandez un nouveau lien.',
+    en: 'The team has accepted your organisation’s answer. Thank you. To correct it, ask for a new link.',
+  },
+  TOO_MANY_ANSWERS: {
+    fr: 'Trop de personnes ont répondu avec ce lien. Écrivez à l’équipe qui vous l’a envoyé.',
+    en: 'Too many people have answered with this link. Write to the team that sent it.',
+  },
+  NOTHING_TO_DECIDE: {
+    fr: 'Aucune ligne de la sélection n’attend de décision.',
+    en: 'No selected row is waiting for a decision.',
+  },
+  DECIDED_SINCE: {
+    fr: 'Une autre décision a été prise depuis sur ces réponses. Annulez-la d’abord.',
+    en: 'Another decision has since been made on these answers. Undo it first.',
+  },
+} as const;

@@ -1,0 +1,186 @@
+// The page behind a personal link. The link may have been forwarded: it shows no contact, private column or confidential value.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { contactRefusals } from '../contacts/messages.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { editFaults } from '../fields/queries.ts';
+import { fieldQuestion } from '../fields/question.component.ts';
+import { storeLogo } from '../logos/actions.ts';
+import { logoRefusals, logoWords } from '../logos/messages.ts';
+import { actorLogos } from '../logos/queries.ts';
+import { logoLimits } from '../logos/rules.ts';
+import { formValues, readTyped, sortValues, type TypedFault } from './answer.rules.ts';
+import { type Holdings, readHoldings } from './held.queries.ts';
+import { questionnaireWords, surveyRefusals } from './messages.ts';
+import { findLink, readCampaigns, type SurveyLink } from './queries.ts';
+import { saveAnswer, whyClosed } from './questionnaire.actions.ts';
+import { type Campaign, figureFields, questionFields, surveyFields, type Values } from './questions.rules.ts';
+
+interface Questionnaire extends Holdings {
+  readonly link: SurveyLink & { readonly token: string };
+  readonly campaign: Campaign;
+  readonly held: Values;
+  readonly shown: Values;
+  readonly hasLogo: boolean;
+  readonly closed: ReturnType<typeof whyClosed>;
+}
+
+async function load({ ctx, params: { token = '' } }: Visit): Promise<Questionnaire> {
+  const link = await findLink(ctx, token);
+  if (link === null) throw new Stop('NOT_FOUND', questionnaireWords.unknown);
+  const campaign = found((await readCampaigns(ctx)).find((one) => one.id === link.campaignId));
+  const holdings = await readHoldings(ctx, campaign, [link.actorId], 'public');
+  const held = found(holdings.byActor.get(link.actorId)).values;
+  const blanks = Object.fromEntries(surveyFields(campaign).map((field) => [field.key, null]));
+  return {
+    ...holdings,
+    link: { ...link, token },
+    campaign,
+    held,
+    shown: link.last ? { ...held, ...blanks, ...link.last.answers } : held,
+    hasLogo: Boolean(link.last?.logo) || (await actorLogos(ctx, [link.slug])).size > 0,
+    closed: whyClosed(ctx, link, campaign),
+  };
+}
+
+/** The long list of sectors is folded, so that the page stays short on a phone. */
+export function profileQuestion(field: Field, lang: Lang): Question {
+  const question = fieldQuestion(field, lang);
+  if (field.key !== 'domains') return question;
+  return {
+    kind: 'group',
+    name: 'sectors',
+    label: questionnaireWords.sectors[lang],
+    folded: 'always',
+    questions: [question],
+  };
+}
+
+export function authorSection(lang: Lang): Question {
+  const w = inLang(questionnaireWords, lang);
+  const questions: Question[] = [
+    { kind: 'text', name: 'author', label: w.author, autocomplete: 'name' },
+    { kind: 'email', name: 'email', label: w.email },
+  ];
+  return { kind: 'section', name: 'you', label: w.you, hint: w.youHint, questions };
+}
+
+/** A SIREN is refused when it is an individual's. */
+export async function sirenFaults({ ctx, lang }: Visit, values: Values): Promise<TypedFault[]> {
+  const faults = await editFaults(ctx, [{ actorId: '', key: 'siren', value: values['siren'] ?? null }]);
+  return [...faults.values()].map(({ code, message }) => ({ field: 'siren', code, sentence: message[lang] }));
+}
+
+function questionsOf(lang: Lang, { campaign, profile, columns, link, hasLogo }: Questionnaire): Question[] {
+  const w = inLang(questionnaireWords, lang);
+  const kept = link.last?.confidential ?? {};
+  const ask = (field: Field): Question => {
+    const question = fieldQuestion(
+      field,
+      lang,
+      field.key in kept ? w.kept : columns.has(field.key) ? w.published : '',
+    );
+    return field.type === 'number' ? { ...question, kind: 'number' } : question;
+  };
+  const logo: Question = {
+    kind: 'files',
+    name: 'files',
+    label: w.logo,
+    hint: hasLogo ? w.logoKept : logoWords.fileHint[lang],
+    accept: '.png,.jpg,.jpeg,.webp,.gif,.svg',
+    optional: true,
+  };
+  const own: Question = {
+    kind: 'section',
+    name: 'own',
+    label: w.questions,
+    questions: questionFields(campaign).map(ask),
+  };
+  const choices = surveyFields(campaign).map((field) => ({ value: field.key, label: field.label[lang] }));
+  const forget: Question = { kind: 'tick', name: 'forget', label: w.forget, optional: true };
+  return [
+    {
+      kind: 'section',
+      name: 'profile',
+      label: w.profile,
+      hint: w.profileHint,
+      questions: [...profile.map((field) => profileQuestion(field, lang)), logo],
+    },
+    {
+      kind: 'section',
+      name: 'figures',
+      label: w.figures,
+      hint: w.figuresHint,
+      questions: figureFields(campaign).map(ask),
+    },
+    ...(campaign.questions.length > 0 ? [own] : []),
+    {
+      kind: 'ticks',
+      name: 'confidential',
+      label: w.confidential,
+      hint: w.confidentialHint,
+      choices,
+      optional: true,
+    },
+    ...(Object.keys(kept).length > 0 ? [forget] : []),
+    authorSection(lang),
+  ];
+}
+
+function questionnairePage({ lang }: Visit, thing: Questionnaire): ActPage {
+  const { campaign, profile, shown, closed, link } = thing;
+  const { last } = link;
+  const w = inLang(questionnaireWords, lang);
+  const frame = {
+    kicker: link.actorName,
+    title: campaign.title,
+    crumbs: [],
+    headers: { 'cache-control': 'private, no-store', 'x-robots-tag': 'noindex' },
+    questions: questionsOf(lang, thing),
+    button: w.send,
+  };
+  if (closed) return { ...frame, closed: surveyRefusals[closed][lang] };
+  // A turnover that is not public yet is confidential unless the company says otherwise.
+  const confidential = last ? Object.keys(last.confidential) : shown['turnover'] === null ? ['turnover'] : [];
+  return {
+    ...frame,
+    lead: w.lead(link.team, formatPartialDate(campaign.closesOn, lang)),
+    before:
+      last?.state === 'refused' ? (
+        <Notice kind="warning" text={w.refused} />
+      ) : (
+        last && <Notice kind="success" text={w.saved(formatDay(new Date(last.at), lang))} />
+      ),
+    saved: { ...formValues([...profile, ...surveyFields(campaign)], shown, lang), confidential },
+  };
+}
+
+const refusals = { ...logoRefusals, ...contactRefusals, ...surveyRefusals };
+
+/** /territoire/questionnaire/:token */
+export const questionnaireForm: ActScreens = actScreens<Questionnaire, keyof typeof refusals, null>({
+  load,
+  page: questionnairePage,
+  act: async (visit, { link, campaign, profile, held, shown, closed }, { form, files: [file] }) => {
+    if (closed) return refuse(closed);
+    const typed = readTyped(form, [...profile, ...surveyFields(campaign)], shown, visit.lang);
+    if (!typed.ok) return typed;
+    const kept = form.text('forget') === '' ? (link.last?.confidential ?? {}) : {};
+    const sorted = sortValues(typed.value.values, { profile, held, marked: form.all('confidential'), kept });
+    const faults = await sirenFaults(visit, sorted.answers);
+    if (faults.length > 0) return refuse(...faults);
+    const logo = file ? await storeLogo(visit.ctx, file) : ok(link.last?.logo ?? null);
+    return logo.ok ? saveAnswer(visit.ctx, link, { ...typed.value, ...sorted, logo: logo.value }) : logo;
+  },
+  refusals,
+  statuses: { EXPIRED: 410, ACCEPTED: 409 },
+  files: logoLimits,
+  next: (_, { path }) => path,
+});

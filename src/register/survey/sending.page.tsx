@@ -1,0 +1,261 @@
+// The forms that mail or download links, and the one that revokes them.
+
+import { counted } from '#kit/base/grammar.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { toCsv } from '#kit/formats/csv.ts';
+import { type ActPage, type ActScreens, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
+import { csvDownload } from '#kit/http/answers.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { listWords } from '#kit/lists/messages.ts';
+import { selectedRows, withSelection } from '#kit/lists/rows.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { signatureOf } from '#people/parts.tsx';
+import { contactList } from '../contacts/list.page.tsx';
+import { contactRefusals, contactWords } from '../contacts/messages.ts';
+import { readContacts } from '../contacts/queries.ts';
+import { actorTable } from '../table/list.page.tsx';
+import { addressFaults } from '../updates/claims.rules.ts';
+import { campaignPath, surveysPath } from './campaign.rules.ts';
+import { type InvitationRow, invitationList } from './invitations.page.tsx';
+import {
+  awaitsAnswer,
+  type Guest,
+  type Issued,
+  invite,
+  reissue,
+  remind,
+  revokeLinks,
+  type Sending,
+} from './links.actions.ts';
+import { campaignWords, invitationWords, surveyRefusals } from './messages.ts';
+import { readCampaigns } from './queries.ts';
+import type { Campaign } from './questions.rules.ts';
+
+const refusals = { ...contactRefusals, ...surveyRefusals };
+
+interface Addressed {
+  readonly email: string | null;
+}
+
+/** The buttons, and how many of the selection have an address. */
+function sendingLook({ lang, site }: Visit, people: readonly Addressed[] | null): Partial<ActPage> {
+  const w = inLang(invitationWords, lang);
+  const canMail = site.mail !== 'none';
+  const download = { label: w.download, name: 'act', value: 'download' };
+  const mailed = people?.filter((one) => one.email !== null).length ?? 0;
+  return {
+    before: (
+      <>
+        {!canMail && <Notice kind="info" text={w.noMail} />}
+        {people && <p>{w.counts(mailed, people.length - mailed)}</p>}
+      </>
+    ),
+    button: canMail ? [{ label: w.send }, { ...download, kind: 'secondary' }] : download,
+    data: { turbo: 'false' },
+  };
+}
+
+/** Answers the page that counts the mails, or the file of links. */
+async function sendLinks(
+  visit: Visit,
+  campaignId: string,
+  { form, once }: Sent,
+  issue: (sending: Sending) => Issued,
+): Promise<Result<string | Response, keyof typeof refusals | Objection<'ALREADY_DONE'>>> {
+  const { lang, site } = visit;
+  const byMail = site.mail !== 'none' && form.text('act') !== 'download';
+  const { publicUrl } = site;
+  const linkBase = publicUrl + visit.href('/territoire/questionnaire/');
+  const done = await issue({
+    campaignId,
+    byMail,
+    lang,
+    publicUrl,
+    linkBase,
+    once,
+    signature: await signatureOf(visit),
+  });
+  if (!done.ok) return done;
+  if (byMail) return ok(campaignPath({ id: campaignId }, `invitations?envoyes=${done.value.length}`));
+  const heads = [
+    contactWords.organisation,
+    invitationWords.contact,
+    contactWords.email,
+    invitationWords.link,
+  ];
+  const rows = done.value.map((one) => [one.actorName, one.contactName, one.email, one.url]);
+  return ok(
+    csvDownload(
+      toCsv(
+        heads.map((head) => head[lang]),
+        rows,
+      ),
+      'liens.csv',
+    ),
+  );
+}
+
+/** Each organisation's main contact, or else all those who have an address. */
+async function guestsOfTable(visit: Visit): Promise<(Guest & Addressed)[]> {
+  const ids = (await selectedRows(visit, await actorTable(visit))).map((one) => one.id);
+  const contacts = (await readContacts(visit.ctx, ids)).filter((one) => one.email !== null);
+  const byActor = Map.groupBy(contacts, (one) => one.actorId);
+  return ids.flatMap((actorId): (Guest & Addressed)[] => {
+    const own = byActor.get(actorId);
+    if (!own) return [{ actorId, contactId: null, email: null }];
+    return (own[0]?.main ? own.slice(0, 1) : own).map(({ id, email }) => ({ actorId, contactId: id, email }));
+  });
+}
+
+async function guestsOfContacts(visit: Visit): Promise<(Guest & Addressed)[]> {
+  const contacts = await selectedRows(visit, await contactList(visit));
+  return contacts
+    .filter((one) => one.isListed)
+    .map(({ id, actorId, email }) => ({ actorId, contactId: id, email }));
+}
+
+/** /territoire/acteurs/selection/enquete and /territoire/contacts/selection/enquete */
+export const invitationForm: ActScreens = actScreens({
+  load: async (request: Visit) => {
+    const visit = await withSelection(request);
+    const guests = await (visit.path.includes('/contacts/') ? guestsOfContacts(visit) : guestsOfTable(visit));
+    const campaigns = (await readCampaigns(visit.ctx)).filter(
+      (one) => one.closesOn >= civilDay(visit.ctx.now()),
+    );
+    return { guests, campaigns, query: visit.url.searchParams };
+  },
+  page: (visit, { guests, campaigns, query }) => {
+    const { lang } = visit;
+    const w = inLang(invitationWords, lang);
+    const choices = campaigns.map((one) => ({ value: one.id, label: one.title }));
+    return {
+      ...sendingLook(visit, guests),
+      title: contactWords.invite[lang],
+      lead: w.inviteLead,
+      crumbs: [{ path: surveysPath, label: campaignWords.title[lang] }],
+      closed:
+        campaigns.length === 0 ? w.noCampaign : guests.length === 0 ? listWords.noneSelected[lang] : null,
+      hidden: { list: String(query) },
+      questions: [
+        { kind: 'choice', name: 'campaign', label: campaignWords.survey[lang], choices, prompt: false },
+      ],
+      values: { campaign: query.get('enquete') },
+      after: campaigns.length === 0 && (
+        <p>
+          <a href={visit.href(`${surveysPath}/nouvelle`)}>{campaignWords.create[lang]}</a>
+        </p>
+      ),
+    };
+  },
+  act: async (visit, { guests, campaigns }, sent) => {
+    const campaign = campaigns.find((one) => one.id === sent.form.text('campaign'));
+    if (!campaign) return refuse({ field: 'campaign', code: 'NOT_OFFERED' } as const);
+    return sendLinks(visit, campaign.id, sent, (sending) => invite(visit.ctx, sending, guests));
+  },
+  refusals,
+  next: (answer) => answer,
+});
+
+interface Selection {
+  readonly campaign: Campaign;
+  readonly rows: readonly InvitationRow[];
+  readonly list: string;
+}
+
+async function loadSelection(request: Visit): Promise<Selection> {
+  const visit = await withSelection(request);
+  const list = await invitationList(visit);
+  return { campaign: list.campaign, rows: await selectedRows(visit, list), list: visit.url.search };
+}
+
+function selectionFrame({ lang }: Visit, { campaign, rows, list }: Selection): Omit<ActPage, 'title'> {
+  return {
+    crumbs: [{ path: campaignPath(campaign, 'invitations'), label: campaign.title }],
+    closed: rows.length === 0 ? listWords.noneSelected[lang] : null,
+    hidden: { list },
+  };
+}
+
+/** /territoire/enquetes/:id/invitations/relance */
+export const reminderForm: ActScreens = actScreens({
+  load: loadSelection,
+  page: (visit, selection) => ({
+    ...selectionFrame(visit, selection),
+    ...sendingLook(
+      visit,
+      selection.rows.filter((row) => awaitsAnswer(row) && row.state !== 'unsubscribed'),
+    ),
+    title: invitationWords.remindAll[visit.lang],
+    lead: invitationWords.remindLead[visit.lang],
+  }),
+  act: (visit, { campaign, rows }, sent) =>
+    sendLinks(visit, campaign.id, sent, (sending) =>
+      remind(visit.ctx, sending, new Set(rows.map((row) => row.id))),
+    ),
+  refusals,
+  next: (answer) => answer,
+});
+
+/** /territoire/enquetes/:id/invitations/nouveau-lien/:invitation */
+export const reissueForm: ActScreens = actScreens({
+  load: async (visit: Visit) => {
+    const { campaign, rows } = await invitationList(visit);
+    return { campaign, row: found(rows.find((one) => one.id === visit.params['invitation'])) };
+  },
+  page: (visit, { campaign, row }) => {
+    const { lang } = visit;
+    const w = inLang(invitationWords, lang);
+    const { actorName, contactName, email } = row;
+    return {
+      crumbs: [{ path: campaignPath(campaign, 'invitations'), label: campaign.title }],
+      ...sendingLook(visit, null),
+      kicker: contactName ? `${actorName} · ${contactName}` : actorName,
+      title: w.reissue,
+      lead: w.reissueLead,
+      questions: [
+        {
+          kind: 'email',
+          name: 'email',
+          label: contactWords.email[lang],
+          hint: w.emailHint,
+          autocomplete: 'off',
+          optional: true,
+        },
+      ],
+      saved: { email },
+    };
+  },
+  act: async (visit, { campaign, row }, sent) => {
+    const email = sent.form.text('email').toLowerCase() || null;
+    if (email !== null && addressFaults(email, null).length > 0) return refuse('ADDRESS_INVALID' as const);
+    return sendLinks(visit, campaign.id, sent, (sending) => reissue(visit.ctx, sending, row.id, email));
+  },
+  refusals,
+  faultFields: { ADDRESS_INVALID: 'email', ADDRESS_TAKEN: 'email', UNSUBSCRIBED: 'email' },
+  next: (answer) => answer,
+});
+
+/** /territoire/enquetes/:id/invitations/desactivation */
+export const revocationForm: ActScreens = actScreens({
+  load: loadSelection,
+  page: (visit, selection) => ({
+    ...selectionFrame(visit, selection),
+    kicker: counted(selection.rows.length, visit.lang, 'invitation'),
+    title: invitationWords.revoke[visit.lang],
+    lead: invitationWords.revokeLead[visit.lang],
+    button: { label: invitationWords.revoke[visit.lang], kind: 'danger' },
+  }),
+  act: ({ ctx }, { campaign, rows }, { once }) =>
+    revokeLinks(
+      ctx,
+      campaign.id,
+      rows.map((row) => row.id),
+      once,
+    ),
+  refusals,
+  next: (_done, _visit, { campaign }) => campaignPath(campaign, 'invitations?desactives'),
+});
