@@ -75,15 +75,14 @@ export async function awardsTo(ctx: Db, ...units: readonly string[]): Promise<Aw
 /** What `ceilingsPassed` counts: the legal unit's awards, and its other de minimis declarations if this application has one. */
 export function countedWith(ctx: Db, application: Application): Promise<Application[]> {
   const unit = legalUnitOf(application);
-  return application.deMinimisCents === null
-    ? awardsTo(ctx, unit)
-    : applicationsOfUnits(ctx, [unit], sql`true`);
+  return application.deMinimisCents === null ? awardsTo(ctx, unit) : applicationsOfUnits(ctx, [unit]);
 }
 
-async function applicationsOfUnits(
+/** Checks no right. */
+export async function applicationsOfUnits(
   ctx: Db,
   units: readonly string[],
-  where: Expression<boolean>,
+  where: Expression<boolean> = sql`true`,
 ): Promise<Application[]> {
   const keys = [...new Set(units.map((one) => (/^\d/.test(one) ? one.slice(0, 9) : one)))].join();
   // By key and without a join, whose plan would be as good as the statistics are fresh.

@@ -15,6 +15,11 @@ onPeople('a lower declaration needs a reason, and each aid is declared to the re
   const explain = (counted: string) =>
     fills(manager, `${second}/de-minimis`, { counted, reason: 'Aide ancienne' });
   says(await manager.get(`${second}/proposition`), 200, differenceWords.title.fr, '302 000 €');
+  says(
+    await manager.get('/financements/dossiers/selection/attribution?selection=tout'),
+    200,
+    differenceWords.title.fr,
+  );
   says(await award(), 422, 'Expliquez d’abord l’écart');
   says(await explain('284 000'), 200, 'Aide ancienne');
   says(await award(), 422, 'atteindraient 301 000 €');

@@ -2,12 +2,14 @@ import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { worded } from '#kit/http/objection.ts';
+import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { Reading } from '../applications/list.component.tsx';
-import { countedWith } from '../applications/queries.ts';
+import { applicationsOfUnits, countedWith } from '../applications/queries.ts';
 import { deMinimisCount, deMinimisOn } from '../calls/ceilings.rules.ts';
-import { isAward } from '../model/application.rules.ts';
+import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { mayTake, oversees, withAnyMandate } from '../model/rights.rules.ts';
 import { differenceWords } from './messages.ts';
@@ -60,6 +62,30 @@ export async function deMinimisNotice({
           {other && <a href={visit.href(applicationPath(other.id))}>{w.seeOther}</a>}
         </p>
       )}
+    </Notice>
+  );
+}
+
+/** The same warning before a bulk award: the applications whose difference nobody has explained. */
+export async function selectionNotice(visit: Visit, selected: readonly Application[]): Promise<VNode | null> {
+  const { today } = actionContextOf(visit);
+  const declaring = selected.filter((one) => one.deMinimisCents !== null);
+  const byUnit = Map.groupBy(await applicationsOfUnits(visit.ctx, declaring.map(legalUnitOf)), legalUnitOf);
+  const differing = declaring.filter(
+    (one) => deMinimisCount(one, byUnit.get(legalUnitOf(one)) ?? [], today)?.unexplained,
+  );
+  if (differing.length === 0) return null;
+  return (
+    <Notice kind="warning" title={differenceWords.title[visit.lang]}>
+      <ul>
+        {differing.map(({ id, title, beneficiary }) => (
+          <li key={id}>
+            <a href={visit.href(applicationPath(id))}>
+              {title} ({beneficiary})
+            </a>
+          </li>
+        ))}
+      </ul>
     </Notice>
   );
 }

@@ -25,6 +25,7 @@ import { applicationsList } from '../applications/lists.page.tsx';
 import { applicationWords, bulkTitles, stepWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';
 import { whyClosed } from '../applications/step.actions.ts';
+import { selectionNotice } from '../de-minimis/notice.component.tsx';
 import type { Application } from '../model/application.rules.ts';
 import { isOpenTo } from '../model/application-state.rules.ts';
 import { templatesPath } from '../model/paths.rules.ts';
@@ -54,6 +55,7 @@ interface Selection {
   readonly open: readonly Application[];
   readonly leftOut: readonly ShownRow[];
   readonly templates: readonly LetterTemplate[];
+  readonly deMinimisWarning: VNode | null;
 }
 
 interface Previewed extends Preview {
@@ -86,12 +88,14 @@ async function loadSelection(visit: Visit, kind: LetterKind): Promise<Selection>
     rows.some((one) => manages(who, one.application.call.envelope));
   // The request then runs under the person's other mandate.
   if (!managesAny(hand) && withAnyMandate(hand, managesAny)) throw new Stop('FORBIDDEN');
+  const open = rows.filter((one) => !one.fault).map((one) => one.application);
   return {
     kind,
     query: asked.url.search,
     back: withParameters(list.path, queryParameters(readQuery(list, asked.url.searchParams))),
     lines: lines.filter((one) => mayTake(hand, one.application, 'award')),
-    open: rows.filter((one) => !one.fault).map((one) => one.application),
+    open,
+    deMinimisWarning: kind === 'award' ? await selectionNotice(visit, open) : null,
     leftOut: rows.filter((one) => one.fault),
     templates: await offeredTemplates(visit.ctx, hand),
   };
@@ -190,6 +194,7 @@ function bulkPage(visit: Visit, selection: Selection, preview: Previewed | null)
     crumbs: [{ path: selection.back, label: applicationWords.list[lang] }],
     before: (
       <>
+        {selection.deMinimisWarning}
         <Rows visit={visit} caption={w.leftOut(leftOut.length)} rows={leftOut} />
         {preview && <PreviewSection visit={visit} preview={preview} />}
         {!preview && !obstacle && <Rows visit={visit} caption={w.selected(open.length)} rows={lines} />}
