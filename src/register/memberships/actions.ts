@@ -9,10 +9,11 @@ import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { rowsAsJson } from '#kit/db/parameters.ts';
 import { those } from '#kit/http/route-line.ts';
-import { found } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import { contactRetentionYears, undoDays } from '#people/public.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { owned, territoryOf } from '../core/territory.queries.ts';
+import { memberWords } from './messages.ts';
 import { readMemberships } from './queries.ts';
 import { MemberIndex, type Membership, type MembershipValues } from './rules.ts';
 
@@ -91,6 +92,8 @@ export function changeMemberships(ctx: Ctx, plan: Plan, once: string): Done<stri
 export function undoChange(ctx: Ctx, changeId: string, once: string): Done<null> {
   const changed = sql`${owned(ctx)} and change_id = ${isId(changeId) ? changeId : null}`;
   return change(ctx, 'memberships.undone', once, async (tx, all) => {
+    const known = await sql`select id from register.membership where ${changed} limit 1`.execute(tx);
+    if (known.rows.length === 0) throw new Stop('NOT_FOUND', memberWords.noChange);
     await sql`delete from register.membership where ${changed} and earlier is null`.execute(tx);
     const { rows } = await sql<{
       id: string;
