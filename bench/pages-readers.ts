@@ -53,6 +53,8 @@ const notPages = [
   '/financements/dossiers/:id/pieces/:piece',
   '/financements/dossiers/:id/documents/:piece/pdf',
   '/financements/dossiers/:id/documents/:piece/docx',
+  '/financements/dossiers/:id/avenants/:file',
+  '/financements/dossiers/:id/recouvrements/:file',
   '/financements/nature/pieces/:id',
 ];
 

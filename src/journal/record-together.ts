@@ -50,7 +50,7 @@ export interface TogetherAct<Asked> {
   /** The hash of what it says. */
   readonly print?: string | undefined;
   /** Acts that name the same thing here never share a transaction: the later one reads what the earlier one wrote. */
-  readonly apart?: string | undefined;
+  readonly apart?: string | readonly string[] | undefined;
   readonly asked: Asked;
 }
 

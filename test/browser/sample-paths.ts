@@ -42,6 +42,17 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/financements/dossiers/:id/retour': `/financements/dossiers/${exampleId('application/equity')}/retour`,
   '/financements/dossiers/:id/valorisation': `/financements/dossiers/${exampleId('application/equity')}/valorisation`,
   '/financements/dossiers/:id/degagement': `/financements/dossiers/${exampleId('application/equity')}/degagement`,
+  '/financements/dossiers/:id/avenant': `/financements/dossiers/${exampleId('application/equity')}/avenant`,
+  '/financements/dossiers/:id/recouvrement': `/financements/dossiers/${exampleId('application/equity')}/recouvrement`,
+  '/financements/dossiers/:id/procedure-collective': `/financements/dossiers/${exampleId('application/equity')}/procedure-collective`,
+  // The example has no amendment and no recovery: their stories read these.
+  '/financements/dossiers/:id/approbation-avenant': null,
+  '/financements/dossiers/:id/abandon-avenant': null,
+  '/financements/dossiers/:id/avenants/:file': null,
+  '/financements/dossiers/:id/observations': null,
+  '/financements/dossiers/:id/titre': null,
+  '/financements/dossiers/:id/abandon-recouvrement': null,
+  '/financements/dossiers/:id/recouvrements/:file': null,
   // One applicant's own, or open at one moment only: test/browser/funding.test.ts goes there and looks.
   '/financements/dossiers/:id/proposition': null,
   '/financements/dossiers/:id/attribution': null,

@@ -1,13 +1,15 @@
+import { approveAmendment, draftAmendment } from '#funding/amendments/actions.ts';
 import { decommitAward } from '#funding/awards/award.actions.ts';
 import { recordReturn } from '#funding/awards/investment.actions.ts';
 import { reverseEntry } from '#funding/envelopes/entries.actions.ts';
 import { endowEnvelope } from '#funding/envelopes/envelope.actions.ts';
-import { played, rehearseProject, Stage } from '#funding/example/example.ts';
+import { type Fields, played, rehearsalPaper, rehearseProject, Stage } from '#funding/example/example.ts';
+import { issueClaim, notifyRecovery } from '#funding/recoveries/actions.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import type { World } from './world.ts';
 
-/** Adds to the example a guarantee, cancellations, every return, reversals and a transfer, with cents and an awkward text. */
+/** Adds to the example a guarantee, cancellations, every return, an amendment, a recovery, reversals and a transfer, with cents and an awkward text. */
 export async function eventfulBooks({ ctx }: World): Promise<void> {
   const stage = new Stage(ctx);
   const [manager, operator] = [await stage.hand('fund-manager'), await stage.hand('operator')];
@@ -63,7 +65,42 @@ export async function eventfulBooks({ ctx }: World): Promise<void> {
     const entry = (await stage.application(id(key))).entries.find((one) => one.kind === kind);
     played(await reverseEntry(operator, present(entry, 'it was posted'), stage.sent(said)));
   }
+  await amendAndRecover(stage, id('fair'), said);
   const envelope = async (key: string) => (await stage.application(id(key))).call.envelope;
   const transfer = { ...said, kind: 'authorisation', amount: '1,01', from: (await envelope('loan')).id };
   played(await endowEnvelope(operator, await envelope('fair'), stage.sent(transfer)));
+}
+
+/** Renames the holder and commits the released tranche again, in part; then writes off a claim. */
+async function amendAndRecover(stage: Stage, id: string, said: Fields): Promise<void> {
+  const manager = await stage.hand('fund-manager');
+  const { organisationId: organisation, siret, proposal } = await stage.application(id);
+  const tranches = present(proposal, 'it was awarded').tranches.flatMap(({ rank, cents, dueOn }) => [
+    [`tranche-${rank}-amount`, rank === 1 ? `${cents / 100n}` : '1 000,01'],
+    [`tranche-${rank}-day`, dueOn],
+    [`tranche-${rank}-condition`, 'Bilan'],
+  ]);
+  const fields = {
+    ...said,
+    reasons: 'Essai',
+    grounds: 'Essai',
+    amount: '200,02',
+    replyUntil: stage.day(9),
+    dueOn: stage.day(9),
+  };
+  await stage.step(draftAmendment, manager, id, {
+    ...fields,
+    ...Object.fromEntries(tranches),
+    organisation,
+    siret: `${siret}`,
+    beneficiary: 'Nouveau nom (fictif)',
+    finalReportOn: stage.day(800),
+  });
+  const seen = `${(await stage.application(id)).amendments[0]?.terms.id}`;
+  await stage.step(approveAmendment, manager, id, { ...fields, seen }, [rehearsalPaper]);
+  await stage.step(notifyRecovery, manager, id, fields);
+  const claim = `${(await stage.application(id)).recoveries[0]?.id}`;
+  const texts = { reply: 'Oui', reference: 'T-1', calculation: 'Essai', appeal: 'Essai', capacity: 'Essai' };
+  await stage.step(issueClaim, manager, id, { ...fields, ...texts, seen: `${claim}/0/0` });
+  await stage.step(recordReturn, manager, id, { ...fields, kind: 'write_off', claim });
 }

@@ -162,6 +162,8 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'payments',
     'agreements',
     'de-minimis',
+    'amendments',
+    'recoveries',
     'awards',
     'certificates',
     'decisions',

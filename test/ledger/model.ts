@@ -31,7 +31,17 @@ export function figures(list: readonly Posting[], holder: string, day = '9999') 
   };
 }
 
+interface Amendment {
+  readonly awardId: string;
+  readonly day: string;
+  /** By tranche. */
+  readonly amounts: ReadonlyMap<string, bigint>;
+}
+
 export class Model {
+  readonly amendments: Amendment[] = [];
+  /** Of the first award: the amount of each version of its claim, and the entries set against it. */
+  readonly recovery = { claims: [] as bigint[], linked: new Set<string>() };
   readonly list: Noted[] = [];
   readonly closed = new Map<string, string>();
   readonly approved = new Set<string>();
@@ -52,9 +62,42 @@ export class Model {
   /** What the database knows besides. */
   accepts(one: Posting): boolean {
     const list = [...this.list, one];
+    const tranche = one.trancheId ?? '';
+    const amendments = this.amendments.filter(({ awardId }) => awardId === one.awardId);
+    const ceiling = (day: string) =>
+      amendments.findLast((other) => other.day <= day)?.amounts.get(tranche) ?? 100n;
     const holdsOn = (day: string) =>
-      this.#enough(one, day) && figures(list, one.trancheId ?? '', day).committed <= 100n;
+      this.#enough(one, day) && figures(list, tranche, day).committed <= ceiling(day);
+    if (one.kind.endsWith('commitment') && amendments.some(({ day }) => day > one.day)) return false;
     return this.affords(one) && this.follows(one) && list.every(({ day }) => holdsOn(day));
+  }
+
+  /** It comes after the award's commitments and amendments, stays within what was asked, and its entries make the difference. */
+  acceptsAmendment({ awardId, day, amounts }: Amendment, entries: readonly Posting[]): boolean {
+    const list = [...this.list, ...entries];
+    const earlier = [...this.amendments, ...this.list.filter((one) => one.kind.endsWith('commitment'))];
+    const total = [...amounts.values()].reduce((sum, cents) => sum + cents);
+    return (
+      total > 0n &&
+      total <= 200n &&
+      earlier.every((one) => one.awardId !== awardId || one.day <= day) &&
+      [...amounts].every(([id, cents]) => figures(list, id).committed === cents) &&
+      entries.every(
+        (one) =>
+          day > (this.closed.get(one.envelopeId) ?? '') &&
+          list.every((other) => this.#enough(one, other.day, list)),
+      )
+    );
+  }
+
+  /** What stands of the entries set against the claim, with one more if named. */
+  settled(more?: string): bigint {
+    return this.list
+      .filter(
+        ({ id }) =>
+          (id === more || this.recovery.linked.has(id)) && !this.list.some((one) => one.reverses === id),
+      )
+      .reduce((sum, one) => sum + one.cents, 0n);
   }
 
   /** Whether what it rests on is there. */
@@ -70,8 +113,7 @@ export class Model {
     return earlier.every(undone) && (one.kind === 'void' || this.approved.has(cause.id));
   }
 
-  #enough(one: Posting, day: string): boolean {
-    const list = [...this.list, one];
+  #enough(one: Posting, day: string, list: readonly Posting[] = [...this.list, one]): boolean {
     return [one.envelopeId, one.counterpartId, one.awardId, one.trancheId].every((holder, rank) => {
       if (!holder) return true;
       const is = figures(list, holder, day);

@@ -4,11 +4,13 @@ import { totalsOf } from '#funding/model/accounts.rules.ts';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { Chance } from './chance.ts';
+import { playAmendment, playRecovery } from './follow-ups.ts';
 import { figures, Model } from './model.ts';
 import { approve, closeThrough, someBooks } from './some-books.ts';
 import { ways } from './ways.ts';
 
-/** Thirty random postings, which the database must take or refuse as the model does. Answers each one's kind or refusal. */
+/** Thirty random postings, which the database must take or refuse as the model does. Answers each one's kind or refusal.
+ * After the first 24 seeds, amendments and a recovery come between them. */
 export async function playHistory(ctx: Ctx, seed: number): Promise<string[]> {
   const [chance, model] = [new Chance(seed), new Model(await someBooks(ctx))];
   const envelopes = [model.ids.envelopeId, model.ids.otherId];
@@ -27,6 +29,8 @@ export async function playHistory(ctx: Ctx, seed: number): Promise<string[]> {
       await approve(ctx, answer);
       model.approved.add(answer);
     }
+    if (seed > 24 && step % 5 === 0) outcomes.push(await playAmendment(ctx, chance, model));
+    if (seed > 24 && step > 15 && step % 3 === 0) outcomes.push(...(await playRecovery(ctx, chance, model)));
     if (step % 6 > 0) continue;
     const day = chance.day(70);
     const balances = await balancesOn(ctx, envelopes, day);

@@ -2,15 +2,19 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readDocumentOptions } from '#funding/agreements/documents.actions.ts';
 import type { LetterKind } from '#funding/agreements/template.rules.ts';
+import { approveAmendment, draftAmendment } from '#funding/amendments/actions.ts';
 import { applicationsById } from '#funding/applications/queries.ts';
+import type { StepAction } from '#funding/applications/step.actions.ts';
+import { recordReturn } from '#funding/awards/investment.actions.ts';
 import { decideBulk } from '#funding/decisions/bulk.actions.ts';
 import { findBulkDecision } from '#funding/decisions/queries.ts';
-import { rehearseCalls, Stage } from '#funding/example/example.ts';
+import { type Fields, rehearseCalls, Stage } from '#funding/example/example.ts';
 import { balancesOn } from '#funding/ledger/entries.queries.ts';
 import { findEnvelope } from '#funding/ledger/envelopes.queries.ts';
 import type { Application } from '#funding/model/application.rules.ts';
 import { sendOrders } from '#funding/payments/orders.actions.ts';
 import { sendableOrders } from '#funding/payments/queries.ts';
+import { issueClaim, notifyRecovery } from '#funding/recoveries/actions.ts';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { codesOf, crowdVerbs, fileCrowd, readyTo } from '../ledger/crowd.ts';
@@ -97,6 +101,73 @@ test('whole acts from two programs, each with its own lines, leave books that ve
       done: 10,
       WAS_AWARDED: 10,
     });
+  });
+
+  const manager = await stage.hand('fund-manager');
+  const take = (action: StepAction, seen: Application, fields: Fields, from = ctx) =>
+    action({ ...manager, ctx: from }, seen, stage.sent(fields));
+  const again = (seen: readonly Application[]) =>
+    applicationsById(
+      ctx,
+      seen.map((one) => one.id),
+    );
+
+  await t.test('a reduction is approved once, unless the whole tranche became payable first', async () => {
+    const reported = await readyTo(ctx, 'review', await fileCrowd(ctx, 20));
+    const terms = {
+      'tranche-1-amount': '4',
+      'tranche-1-day': stage.day(1),
+      'tranche-1-condition': 'Essai',
+      finalReportOn: stage.day(9),
+      reasons: 'Essai',
+    };
+    const drafts = reported.map((one) => {
+      const holder = {
+        organisation: one.organisationId,
+        beneficiary: one.beneficiary,
+        siret: `${one.siret}`,
+      };
+      return take(draftAmendment, one, { ...terms, ...holder, seen: `${one.proposal?.id}` });
+    });
+    assert.deepEqual(await tally(drafts), { done: 20 });
+    for (const [rank, one] of (await again(reported)).entries()) {
+      const fields = { act: 'Essai', seen: `${one.amendments[0]?.terms.id}` };
+      const acts = [
+        () => take(approveAmendment, one, fields),
+        () => take(approveAmendment, one, fields, other.ctx),
+        () => there.review(one),
+      ];
+      const { done, ...refused } = await tally((rank % 2 ? acts : acts.toReversed()).map((act) => act()));
+      assert.equal(done, 1);
+      assert.match(Object.keys(refused).sort().join(), /^(NOT_NOW,OVER_BALANCE|UNDER_PAYABLE)$/);
+    }
+  });
+
+  await t.test('one notice is sent, and receipts never pass the claim', async () => {
+    const paid = await readyTo(ctx, 'pay', await fileCrowd(ctx, 10));
+    await tally(paid.map((one) => here.pay(one)));
+    const both = [ctx, other.ctx];
+    const notice = { amount: '6', grounds: 'Essai', replyUntil: stage.day(30) };
+    const notices = paid.flatMap((one) => both.map((from) => take(notifyRecovery, one, notice, from)));
+    assert.deepEqual(await tally(notices), { done: 10, NOT_NOW: 10 });
+    const claim = {
+      ...notice,
+      reply: 'Oui',
+      reference: 'T',
+      calculation: 'C',
+      appeal: 'A',
+      capacity: 'Q',
+      dueOn: stage.day(30),
+    };
+    for (const one of await again(paid)) {
+      const id = `${one.recoveries[0]?.id}`;
+      assert.ok((await take(issueClaim, one, { ...claim, seen: `${id}/0/0` })).ok);
+      const receipt = { kind: 'repayment', amount: '4', day: stage.day(0), act: 'Essai', claim: id };
+      const receipts = both.map((from, rank) =>
+        take(recordReturn, one, { ...receipt, bankReference: `R${rank}` }, from),
+      );
+      assert.deepEqual(await tally(receipts), { done: 1, OVER_CLAIM: 1 });
+    }
   });
 
   await t.test('300 awards take what is left, and those refused leave no decision', async () => {

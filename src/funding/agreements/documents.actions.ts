@@ -69,10 +69,7 @@ export function decisionDocuments(row: Row, application: Decided, options: Docum
   return [...documents, documentRow(row, application, 'agreement', agreementContent(application, options))];
 }
 
-/**
- * For the `document` rows of an amendment's action. `award` has the terms as amended.
- * @public
- */
+/** For the `document` rows of an amendment's action. `award` has the terms as amended. */
 export function amendmentDocument(
   row: Row,
   award: Award,

@@ -8,6 +8,7 @@ import { type IdentityRefusal, readIdentity } from '../model/beneficiary.rules.t
 import { type Call, callState, type Instrument } from '../model/call.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
 import { type ReceiptRefusal, readForeignReceipts } from '../model/receipt.rules.ts';
+import { openClaim } from '../model/recovery.rules.ts';
 import { measures, measuresOf, type Results } from '../model/results.rules.ts';
 
 /** The final report comes once every tranche is claimed; a guarantee may end without being called. */
@@ -21,7 +22,7 @@ export function reportKinds(application: Application): Report['kind'][] {
 
 /** The first of several tranches is an advance: nothing has been spent yet. */
 export function isAdvance(application: Application, rank = nextTranche(application)?.rank): boolean {
-  return rank === 1 && application.proposal?.tranches.length !== 1;
+  return rank === 1 && application.proposal?.tranches.filter((one) => one.cents > 0n).length !== 1;
 }
 
 export function isOnCosts({ instrument, call }: Application): boolean {
@@ -121,7 +122,7 @@ function holdToCaps(
 export type ReturnKind = 'repayment' | 'interest' | 'sale' | 'write_off';
 
 /** How each instrument can come back, or be lost. `interest` is also a dividend or a guarantee's fee. */
-export const returnKinds: Readonly<Record<Instrument, readonly ReturnKind[]>> = {
+const returnKinds: Readonly<Record<Instrument, readonly ReturnKind[]>> = {
   grant: ['repayment'],
   equity: ['sale', 'interest', 'write_off'],
   loan: ['repayment', 'interest', 'write_off'],
@@ -129,10 +130,16 @@ export const returnKinds: Readonly<Record<Instrument, readonly ReturnKind[]>> = 
   guarantee: ['repayment', 'interest', 'write_off'],
 };
 
+/** A claim that will not be paid can be written off, whatever the instrument. */
+export function returnKindsOf(application: Application): ReturnKind[] {
+  const ofClaim: readonly ReturnKind[] = openClaim(application) ? ['repayment', 'write_off'] : [];
+  return [...new Set([...returnKinds[application.instrument], ...ofClaim])];
+}
+
 /** The entries of a return. A sale has two, what it fetched and what it had cost: the gain is their difference. */
-export function readReturn(form: Form, instrument: Instrument, today: string) {
+export function readReturn(form: Form, kinds: readonly ReturnKind[], today: string) {
   const read = new FormReader<'BANK_REFERENCE_REQUIRED'>(form);
-  const kind = read.choice('kind', returnKinds[instrument]);
+  const kind = read.choice('kind', kinds);
   const entry = { cents: read.amount('amount'), day: read.day('day', today), act: read.text('act') };
   if (kind !== 'write_off' && !read.has('bankReference'))
     read.object('bankReference', 'BANK_REFERENCE_REQUIRED');

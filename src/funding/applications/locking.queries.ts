@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { prepared } from '#kit/db/connection.ts';
 import { type ReadDb, readOnly, type Tx } from '#kit/db/database.ts';
+import { awaitingDecision } from '../model/amendment.rules.ts';
 import type { Application, Award } from '../model/application.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Order } from '../model/order.rules.ts';
@@ -17,6 +18,11 @@ export interface Held {
   readonly orders: () => Promise<Order[]>;
 }
 
+/** Its legal unit, and the one to which a draft amendment would move it. */
+export function legalUnitsOf(application: Application): string[] {
+  return [...new Set([application, awaitingDecision(application)].map(legalUnitOf))];
+}
+
 /**
  * Takes the beneficiaries of these applications, since ceilings count all that one legal unit receives, and reads them again in as many
  * statements as one takes. Their envelope is held already. Only the sequel is read: what was filed and the call's rules never change.
@@ -26,7 +32,7 @@ export async function holdApplications(
   seen: readonly Application[],
 ): Promise<(one: Application) => Held> {
   // One order for everybody: two envelopes that serve the same beneficiaries wait for each other instead of dying together.
-  const units = seen.map(legalUnitOf).sort().join();
+  const units = seen.flatMap(legalUnitsOf).sort().join();
   await sql`${prepared} select pg_advisory_xact_lock(140, case when unit ~ '^[0-9]' then unit::integer else hashtext(unit) end)
     from string_to_table(${units}, ',') as unit`.execute(tx);
   const db = readOnly(tx);

@@ -51,6 +51,7 @@ export const applicationWords = {
   condition: { fr: 'Condition', en: 'Condition' },
   dueOn: { fr: 'Prévue le', en: 'Planned for' },
   paidOn: { fr: '{amount}, le {day}', en: '{amount}, on {day}' },
+  repaid: { fr: 'Montant remboursé : {amount}', en: 'Amount repaid: {amount}' },
   finalReportOn: { fr: 'Rapport final attendu le', en: 'Final report due on' },
   stake: { fr: 'Part du capital', en: 'Stake' },
   partner: { fr: 'Co-investisseur privé', en: 'Private co-investor' },
@@ -112,6 +113,8 @@ export const trancheStateNames = {
   payable: { fr: 'À payer', en: 'Payable' },
   ordered: { fr: 'Paiement en cours', en: 'Being paid' },
   paid: { fr: 'Payée', en: 'Paid' },
+  partly_repaid: { fr: 'Remboursée en partie', en: 'Partly repaid' },
+  repaid: { fr: 'Remboursée', en: 'Repaid' },
   cancelled: { fr: 'Annulée', en: 'Cancelled' },
 } as const;
 
@@ -157,6 +160,14 @@ export const stepTitles = {
   recover: { fr: 'Enregistrer un encaissement ou une perte', en: 'Record money received or a loss' },
   value: { fr: 'Enregistrer une valorisation', en: 'Record a valuation' },
   decommit: { fr: 'Dégager le solde non utilisé', en: 'Release the unused balance' },
+  amend: { fr: 'Préparer un avenant', en: 'Prepare an amendment' },
+  approveAmendment: { fr: 'Approuver l’avenant', en: 'Approve the amendment' },
+  abandonAmendment: { fr: 'Abandonner le projet d’avenant', en: 'Abandon the draft amendment' },
+  notifyRecovery: { fr: 'Ouvrir un recouvrement', en: 'Start a recovery' },
+  replyToRecovery: { fr: 'Envoyer vos observations', en: 'Send your reply' },
+  claim: { fr: 'Enregistrer le titre de recette', en: 'Record the claim' },
+  abandonRecovery: { fr: 'Abandonner le recouvrement', en: 'Abandon the recovery' },
+  noteInsolvency: { fr: 'Signaler une procédure collective', en: 'Record insolvency proceedings' },
 } as const;
 
 export const bulkTitles = {
@@ -224,6 +235,38 @@ export const stepLeads = {
   decommit: {
     fr: 'Le montant non liquidé est rendu à l’enveloppe. Le bénéficiaire est prévenu.',
     en: 'The amount not yet payable is returned to the budget. The beneficiary is notified.',
+  },
+  amend: {
+    fr: 'Modifiez les montants, les dates ou le bénéficiaire. L’aide ne change qu’une fois l’avenant approuvé.',
+    en: 'Change the amounts, the dates or the beneficiary. The award changes only once the amendment is approved.',
+  },
+  approveAmendment: {
+    fr: 'La différence est engagée ou rendue à l’enveloppe. L’avenant devient public et le bénéficiaire est prévenu.',
+    en: 'The difference is committed or returned to the budget. The amendment becomes public and the beneficiary is notified.',
+  },
+  abandonAmendment: {
+    fr: 'L’aide garde ses conditions actuelles.',
+    en: 'The award keeps its current terms.',
+  },
+  notifyRecovery: {
+    fr: 'Le bénéficiaire reçoit vos motifs et peut répondre avant toute décision. Ce courrier n’est pas publié.',
+    en: 'The beneficiary receives your reasons and can reply before any decision. This notice is not published.',
+  },
+  replyToRecovery: {
+    fr: 'Le gestionnaire lira vos observations avant de décider. Elles ne sont pas publiées.',
+    en: 'The manager will read your reply before deciding. It is not published.',
+  },
+  claim: {
+    fr: 'Le bénéficiaire reçoit la décision et le montant à rembourser. Vous pourrez corriger le titre tant qu’il n’est pas soldé.',
+    en: 'The beneficiary receives the decision and the amount to repay. You can correct the claim until it is settled.',
+  },
+  abandonRecovery: {
+    fr: 'Le bénéficiaire est prévenu que ce remboursement ne lui est plus demandé.',
+    en: 'The beneficiary is told that this repayment is no longer requested.',
+  },
+  noteInsolvency: {
+    fr: 'En cas de sauvegarde, de redressement ou de liquidation, la créance doit être déclarée dans les deux mois suivant l’annonce au BODACC (code de commerce, art. R622-24).',
+    en: 'If the beneficiary is insolvent, the claim must be declared within two months of the notice in BODACC, the official bulletin (Commercial Code, art. R622-24).',
   },
 } as const;
 

@@ -3,13 +3,13 @@ import { isId } from '#kit/base/ids.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
-import { among } from '#kit/db/parameters.ts';
+import { among, idArray } from '#kit/db/parameters.ts';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import { applicantMandates, oversees } from '../model/rights.rules.ts';
 import { cachedApplications } from './cache.queries.ts';
-import { readApplications } from './rows.queries.ts';
+import { holderId, readApplications } from './rows.queries.ts';
 
 type Db = Pick<Ctx, 'db'>;
 
@@ -26,7 +26,7 @@ function reachOf(hand: ActionContext, calls: readonly Call[]): { overseen: strin
 /** Whose they are is a condition of the query: one that is not theirs costs what one that does not exist costs. */
 function theirs(hand: ActionContext, calls: readonly Call[]) {
   const { overseen, own } = reachOf(hand, calls);
-  return sql<boolean>`(${among('call_id', overseen)} or ${among('organisation_id', own)})`;
+  return sql<boolean>`(${among('call_id', overseen)} or ${holderId} = any (${idArray(own)}))`;
 }
 
 /** The applications that this person filed or oversees. */
@@ -84,14 +84,19 @@ export async function applicationsOfUnits(
   units: readonly string[],
   where: Expression<boolean> = sql`true`,
 ): Promise<Application[]> {
-  const keys = [...new Set(units.map((one) => (/^\d/.test(one) ? one.slice(0, 9) : one)))].join();
+  const asked = new Set(units.map((one) => (/^\d/.test(one) ? one.slice(0, 9) : one)));
+  const keys = [...asked].join();
   // By key and without a join, whose plan would be as good as the statistics are fresh.
   const { rows } = await sql<{ id: string }>`
     ${prepared} select unnest(case when unit ~ '^[0-9]'
       then array(select id from funding.application where left(siret, 9) = unit and ${where})
       else array(select id from funding.application where country is not null and ${where}
-        and country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C") = unit) end) as id
+        and country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C") = unit) end
+      || array(select application_id from funding.amendment
+        where coalesce(left(siret, 9), country || '-' || upper(regexp_replace(registration, '[^A-Za-z0-9]', '', 'g') collate "C")) = unit)) as id
     from unnest((select string_to_array(${keys}, ','))) as unit`.execute(ctx.db);
   const ids = rows.map((one) => one.id);
-  return ids.length === 0 ? [] : applicationsById(ctx, ids);
+  const found = ids.length === 0 ? [] : await applicationsById(ctx, ids);
+  // An amendment may have moved an award to another holder.
+  return found.filter((one) => asked.has(legalUnitOf(one)));
 }

@@ -11,11 +11,11 @@ import type { Objection } from '#kit/http/objection.ts';
 import { type Books, bookEntries, type LedgerRefusal, ledgerConstraints } from '../ledger/booking.rules.ts';
 import { holdEnvelopes, readBooks } from '../ledger/locking.queries.ts';
 import { insertEntries } from '../ledger/record.actions.ts';
+import { isOtherHolder } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
-import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { entryEvent, type SignedPosting } from '../model/entry.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
-import { type Held, holdApplications } from './locking.queries.ts';
+import { type Held, holdApplications, legalUnitsOf } from './locking.queries.ts';
 import { type Letter, tell } from './notify.actions.ts';
 
 /** Each after those that it refers to. */
@@ -35,6 +35,13 @@ const tables = [
   'valuation',
   'approval',
   'de_minimis_check',
+  'amendment',
+  'amendment_decision',
+  'recovery',
+  'recovery_reply',
+  'recovery_claim',
+  'recovery_abandonment',
+  'insolvency',
 ] as const;
 
 /** What an act adds to an application, by table. */
@@ -85,7 +92,7 @@ export function enqueueForApplication<Code extends string>(
   // A queue mixes all kinds of jobs, but each gets only its own refusals and the ledger's.
   return enqueue(hand.ctx, {
     key: application.call.envelope.id,
-    apart: legalUnitOf(application),
+    apart: legalUnitsOf(application),
     once: sent.once,
     print: contentHash(sent),
     asked: { application, plan },
@@ -134,7 +141,12 @@ async function planBatch(tx: Tx, _locked: unknown, jobs: readonly Job[]): Promis
       tx,
       unplanned.map((job) => job.application),
     );
-    for (const job of unplanned) plans.set(job, await job.plan(heldOf(job.application)));
+    for (const job of unplanned) {
+      const held = heldOf(job.application);
+      // Rights were checked, and the legal unit locked, for the holder that the request saw.
+      const hasMoved = isOtherHolder(job.application, held.application);
+      plans.set(job, hasMoved ? refuse({ field: null, code: 'CHANGED_MEANWHILE' }) : await job.plan(held));
+    }
   }
   const entries = [...plans.values()].flatMap((planned) => (planned.ok ? planned.value.entries : []));
   return { plans, books: await readBooks(tx, entries) };

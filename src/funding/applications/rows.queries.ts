@@ -1,14 +1,17 @@
 // Reads applications from their tables.
+
 import { type Expression, sql } from 'kysely';
 import { present } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { idArray } from '#kit/db/parameters.ts';
 import { readCalls } from '../ledger/envelopes.queries.ts';
-import type { Application } from '../model/application.rules.ts';
+import { applyAmendments, type StoredAmendment } from '../model/amendment.rules.ts';
+import type { Application, Holder, Proposal } from '../model/application.rules.ts';
 import type { Call } from '../model/call.rules.ts';
 import type { Approval } from '../model/order.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
+import { all, followUpColumns, one, termsColumns } from './follow-up.queries.ts';
 
 type Sequel = Pick<
   Application,
@@ -21,17 +24,22 @@ type Sequel = Pick<
   | 'valuations'
   | 'entries'
   | 'deMinimisCheck'
->;
+  | 'amendments'
+  | 'recoveries'
+  | 'insolvency'
+> &
+  Partial<Holder>;
 
-const one = (query: string) => `(select to_json(one) from (${query}) as one)`;
-const all = (query: string) => `to_json(array(select one from (${query}) as one))`;
+/** As the database answers it. Each amendment brings the first holder. */
+type StoredSequel = Omit<Sequel, 'amendments'> & {
+  readonly amendments: readonly (StoredAmendment & { readonly applicant: Holder })[];
+};
+
 const its = 'where application_id = asked';
 
 const columns = sql.raw(`
-  ${one(`select id, version, cents, stake, seat, pari_passu as "pariPassu", final_report_on as "finalReportOn",
-      ${all('select name, cents from funding.partner where proposal_id = proposal.id order by rank')} as partners,
-      ${all('select id, rank, cents, due_on as "dueOn", condition from funding.tranche where proposal_id = proposal.id order by rank')} as tranches
-    from funding.proposal ${its} order by version desc limit 1`)} as proposal,
+  ${one(`select ${termsColumns} from funding.proposal ${its}
+    and not exists (select from funding.amendment where proposal_id = proposal.id) order by version desc limit 1`)} as proposal,
   ${one(`select on_day as day, outcome, act, reasons, vote from funding.decision ${its}`)} as decision,
   (select on_day from funding.agreement ${its}) as "agreedOn",
   ${all(`select number, on_day as day,
@@ -49,38 +57,61 @@ const columns = sql.raw(`
   ${all(`select id, seq, key, kind, cents, act, resolves, reverses, at, on_day as day, envelope_id as "envelopeId",
       counterpart_id as "counterpartId", award_id as "awardId", tranche_id as "trancheId", bank_reference as "bankReference",
       person_id as "personId", (select id from funding.entry as other where other.reverses = entry.id) as "reversedBy"
-    from funding.entry where award_id = asked order by seq`)} as entries`);
+    from funding.entry where award_id = asked order by seq`)} as entries,
+  ${followUpColumns}`);
 
 /** All that followed the filing of these applications: in one statement, so at one instant. */
 export async function readSequels(
   ctx: Pick<Ctx, 'db'>,
   ids: readonly string[],
 ): Promise<(id: string) => Sequel> {
-  const { rows } = await sql<Sequel & { asked: string }>`
+  const { rows } = await sql<StoredSequel & { asked: string }>`
     ${prepared} select asked, ${columns} from unnest(${idArray(ids)}) as asked`.execute(ctx.db);
   const sequels = new Map(rows.map(({ asked, ...sequel }) => [asked, revived(sequel)]));
   return (id) => present(sequels.get(id), 'its sequel was asked for');
 }
 
 /** JSON has neither big integers nor moments. An amount has fifteen digits at most, which a number holds exactly. */
-function revived({ proposal, valuations, reports, entries, deMinimisCheck, ...rest }: Sequel): Sequel {
+function revived({
+  proposal,
+  valuations,
+  reports,
+  entries,
+  recoveries,
+  amendments,
+  deMinimisCheck,
+  ...rest
+}: StoredSequel): Sequel {
   const exact = (cents: bigint | null) => (cents === null ? null : BigInt(cents));
   const priced = <Row extends { cents: bigint | null }>(row: Row): Row => ({
     ...row,
     cents: exact(row.cents),
   });
+  const terms = (row: Proposal): Proposal => ({
+    ...priced(row),
+    partners: row.partners.map(priced),
+    tranches: row.tranches.map(priced),
+  });
+  const holder = (row: Holder): Holder => ({ ...row, deMinimisCents: exact(row.deMinimisCents) });
+  const amended =
+    proposal &&
+    amendments[0] &&
+    applyAmendments(
+      { terms: terms(proposal), holder: holder(amendments[0].applicant) },
+      amendments
+        .map(({ applicant: _, ...row }) => ({ ...row, terms: terms(row.terms), holder: holder(row.holder) }))
+        .sort((a, b) => a.terms.version - b.terms.version),
+      new Set([...reports, ...entries.filter((row) => row.kind === 'order')].map((row) => row.trancheId)),
+    );
   return {
     ...rest,
-    proposal: proposal && {
-      ...priced(proposal),
-      partners: proposal.partners.map(priced),
-      tranches: proposal.tranches.map(priced),
-    },
     deMinimisCheck: deMinimisCheck && {
       ...deMinimisCheck,
       highestCents: BigInt(deMinimisCheck.highestCents),
       countedCents: BigInt(deMinimisCheck.countedCents),
     },
+    ...(amended ?? { proposal: proposal && terms(proposal), amendments: [] }),
+    recoveries: recoveries.map((row) => ({ ...priced(row), claims: row.claims.map(priced) })),
     valuations: valuations.map(priced),
     reports: reports.map((row) => ({
       ...row,
@@ -91,9 +122,11 @@ function revived({ proposal, valuations, reports, entries, deMinimisCheck, ...re
   };
 }
 
-const organisationName = sql<string>`(select name from people.organisation where id = application.organisation_id)`;
+/** The organisation that holds the row `application` today. */
+export const holderId = sql`coalesce(funding.amended_organisation(application.id), application.organisation_id)`;
+const organisationName = sql<string>`(select name from people.organisation where id = (select ${holderId}))`;
 const departingTeam = sql<string[]>`to_json(array(
-  select person_id from people.mandate where organisation_id = application.organisation_id and ends_on >= application.on_day))`;
+  select person_id from people.mandate where organisation_id = (select ${holderId}) and ends_on >= application.on_day))`;
 
 /** In the order they were filed. */
 export async function readApplications(

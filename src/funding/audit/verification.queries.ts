@@ -113,7 +113,8 @@ export const rowsChecks = [
         join funding.application on application.id = application_id
         join funding.envelope on envelope.id = decision.envelope_id
         where application_id = award_id and outcome = 'awarded'
-          and siret = beneficiary_siret and envelope.standing = given.standing))
+          and envelope.standing = given.standing and (siret = beneficiary_siret or exists (
+            select from funding.amendment where amendment.application_id = award_id and amendment.siret = beneficiary_siret))))
     ) is not true order by subject`,
 
   ...(Object.keys(sealedTables) as SealedTable[]).map(earlierSealCheck),

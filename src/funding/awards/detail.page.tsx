@@ -17,11 +17,14 @@ import { type Crumb, page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Documents, SignedCopies, StepLink } from '../agreements/documents.component.tsx';
 import { documentFile, documentsOf } from '../agreements/queries.ts';
+import { draftDocuments } from '../amendments/document.page.ts';
+import { Amendments, amendmentSteps } from '../amendments/section.component.tsx';
 import { abroadWords } from '../applications/abroad.messages.ts';
 import { hasLapsed } from '../applications/deadlines.rules.ts';
 import { expectedNow, Pieces, type Reading, StateBadge } from '../applications/list.component.tsx';
 import { applicationWords, stepTitles } from '../applications/messages.ts';
 import { findApplication } from '../applications/queries.ts';
+import { downloadNamed } from '../applications/section.component.tsx';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { committeeOf, isKeptOut } from '../committee/queries.ts';
 import { rehearsalNotice } from '../core/layout.component.tsx';
@@ -59,6 +62,8 @@ import {
   withAnyMandate,
 } from '../model/rights.rules.ts';
 import { copySlot, copyState } from '../model/signed-copy.rules.ts';
+import { recoveryDocuments } from '../recoveries/documents.component.ts';
+import { Recoveries, recoverySteps } from '../recoveries/section.component.tsx';
 import { awardObstacle } from './obstacles.queries.ts';
 import { Reports, RequestFacts, Terms } from './summary.component.tsx';
 
@@ -211,6 +216,8 @@ export const showApplication: Screen = async (visit) => {
         {(award || reader === 'overseer') && <Terms {...reading} />}
         <DecisionFacts {...reading} linksMinutes={await mayReadMinutes(reading)} />
         {await decisionFiles(reading)}
+        <Amendments {...reading} />
+        <Recoveries {...reading} />
         {application.agreedOn && (
           <Reports
             {...reading}
@@ -252,6 +259,11 @@ async function mayReadMinutes({ visit, reader, application: { call, decision } }
   );
 }
 
+/** Their buttons are in their own sections. The beneficiary's reply is also at the top. */
+const sectionSteps: readonly Step[] = [...amendmentSteps, ...recoverySteps].filter(
+  (one) => one !== 'replyToRecovery',
+);
+
 function actionsOf({ visit, application, reader }: Reading, isAwardable: boolean): Crumb[] {
   const hand = actionContextOf(visit);
   const blocked: Partial<Record<Step, boolean>> = {
@@ -274,7 +286,7 @@ function actionsOf({ visit, application, reader }: Reading, isAwardable: boolean
       ? [{ path: inBooks(paymentsPath, call.envelope.standing), label: w.payments }]
       : []),
     ...(Object.keys(steps) as Step[])
-      .filter((step) => isOpenTo(application, step) && !blocked[step])
+      .filter((step) => isOpenTo(application, step) && !blocked[step] && !sectionSteps.includes(step))
       .filter((step) => withAnyMandate(hand, (one) => mayTake(one, application, step)))
       .map((step) => ({
         path: `${applicationPath(id)}/${steps[step].noun}`,
@@ -300,6 +312,18 @@ export function downloadDocument(format: DocumentFormat): Screen {
     return download(await documentFile(visit.ctx, id, format), `${name}.${format}`, mediaTypes[format]);
   };
 }
+
+/** GET /financements/dossiers/:id/avenants/:file */
+export const downloadDraftAmendment: Screen = async (visit) => {
+  const reading = await readingOf(visit);
+  return downloadNamed(visit, reading.application, draftDocuments(reading));
+};
+
+/** GET /financements/dossiers/:id/recouvrements/:file */
+export const downloadRecoveryLetter: Screen = async (visit) => {
+  const reading = await readingOf(visit);
+  return downloadNamed(visit, reading.application, recoveryDocuments(reading));
+};
 
 /** GET /financements/dossiers/:id/pieces/:piece: an agreement or a receipt. */
 export const downloadPiece: Screen = async (visit) => {

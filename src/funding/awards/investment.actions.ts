@@ -1,11 +1,12 @@
 import { ok, refuse } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
-import { readReturn } from '../applications/forms.rules.ts';
+import { readReturn, returnKindsOf } from '../applications/forms.rules.ts';
 import { stepAction } from '../applications/step.actions.ts';
+import { setAgainstClaim } from '../recoveries/actions.ts';
 
 /** A repayment, interest, a sale or a write-off. What comes back does not reopen the envelope: that takes an act. */
-export const recordReturn = stepAction('recover', async ({ hand, form, application }) => {
-  const typed = readReturn(form, application.instrument, hand.today);
+export const recordReturn = stepAction('recover', async ({ hand, form, once, application }) => {
+  const typed = readReturn(form, returnKindsOf(application), hand.today);
   if (!typed.ok) return typed;
   // One transfer may hold capital and interest, but not the same thing twice.
   const standing = application.entries.filter((one) => one.bankReference && !one.reverses && !one.reversedBy);
@@ -15,7 +16,10 @@ export const recordReturn = stepAction('recover', async ({ hand, form, applicati
     )
   )
     return refuse({ field: 'bankReference', code: 'RETURN_KNOWN' });
-  return ok({ event: 'return.recorded', postings: typed.value });
+  const setAgainst = setAgainstClaim(application, form, once, typed.value);
+  return setAgainst.ok
+    ? ok({ event: 'return.recorded', postings: typed.value, ...setAgainst.value })
+    : setAgainst;
 });
 
 /** Says what a holding is worth on a day, and by which method. The ledger stays at cost. */

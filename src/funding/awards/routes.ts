@@ -3,7 +3,13 @@ import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { type Step, steps } from '../model/application-state.rules.ts';
 import { documentFormats } from '../model/document.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { downloadDocument, downloadPiece, showApplication } from './detail.page.tsx';
+import {
+  downloadDocument,
+  downloadDraftAmendment,
+  downloadPiece,
+  downloadRecoveryLetter,
+  showApplication,
+} from './detail.page.tsx';
 import { stepForms } from './steps.page.tsx';
 
 const steady = { steady: true } as const;
@@ -19,6 +25,8 @@ export const awardRoutes: readonly Route[] = [
   ...documentFormats.map((format) =>
     at('GET', `/financements/dossiers/:id/documents/:piece/${format}`, concerned, downloadDocument(format)),
   ),
+  at('GET', '/financements/dossiers/:id/avenants/:file', concerned, downloadDraftAmendment),
+  at('GET', '/financements/dossiers/:id/recouvrements/:file', concerned, downloadRecoveryLetter),
   ...(Object.keys(steps) as Step[]).flatMap((step) =>
     form(`/financements/dossiers/:id/${steps[step].noun}`, gates[steps[step].by], stepForms[step]),
   ),

@@ -12,8 +12,11 @@ import { agreementWords } from '../agreements/messages.ts';
 import { documentsOf, type IssuedDocument, offeredTemplates } from '../agreements/queries.ts';
 import { reopenCopy, reviewCopy, sendCopy } from '../agreements/signed-copy.actions.ts';
 import type { LetterTemplate } from '../agreements/template.rules.ts';
+import { abandonAmendment, approveAmendment, draftAmendment } from '../amendments/actions.ts';
+import { abandonForm, approvalForm, draftForm } from '../amendments/forms.component.tsx';
+import { type PossibleHolder, possibleHolders } from '../amendments/queries.ts';
 import { accountQuestions, receiptQuestion } from '../applications/abroad.component.tsx';
-import { payableOnCosts, reportKinds, returnKinds } from '../applications/forms.rules.ts';
+import { payableOnCosts, reportKinds, returnKindsOf } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, reportNames, stepLeads, stepTitles, stepWords } from '../applications/messages.ts';
 import { proposeTerms, withdrawApplication } from '../applications/request.actions.ts';
@@ -22,6 +25,7 @@ import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords, demandNames } from '../calls/messages.ts';
 import { fundingWords, kindNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
+import { typedAmount } from '../core/typed-amount.component.ts';
 import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import { type Application, isAward } from '../model/application.rules.ts';
@@ -38,6 +42,22 @@ import { applicationPath } from '../model/paths.rules.ts';
 import { measures, measuresOf } from '../model/results.rules.ts';
 import { stopUnlessMayTake } from '../model/rights.rules.ts';
 import { copyVersion } from '../model/signed-copy.rules.ts';
+import {
+  abandonRecovery,
+  issueClaim,
+  noteInsolvency,
+  notifyRecovery,
+  replyToRecovery,
+} from '../recoveries/actions.ts';
+import {
+  abandonRecoveryForm,
+  claimForm,
+  claimQuestions,
+  claimValues,
+  insolvencyForm,
+  noticeForm,
+  replyForm,
+} from '../recoveries/forms.component.tsx';
 import {
   acceptAward,
   awardApplication,
@@ -113,15 +133,6 @@ export function termsForm(reading: Reading): StepPage {
       ...investment.filter((one) => application.instrument !== 'grant' || !one.optional),
     ],
   };
-}
-
-/** An amount as a field holds it: grouped by spaces, which read the same in both languages. */
-export function typedAmount(cents: bigint | null, lang: Lang): string {
-  return cents === null
-    ? ''
-    : formatAmount(cents, 'fr')
-        .replace(/\s€/, '')
-        .replace(',', lang === 'fr' ? ',' : '.');
 }
 
 function lastTerms({ proposal, answers }: Application, lang: Lang): Record<string, string> {
@@ -234,6 +245,7 @@ const files = {
 interface StepReading extends Reading {
   readonly templates: readonly LetterTemplate[];
   readonly documents: readonly IssuedDocument[];
+  readonly holders: readonly PossibleHolder[];
 }
 
 const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
@@ -275,7 +287,8 @@ function stepForm(
 ): ActScreens {
   return actScreens({
     refusals: fundingRefusals,
-    ...((step === 'agree' || step === 'sendCopy' || step === 'report') && { files }),
+    ...(['agree', 'sendCopy', 'report', 'replyToRecovery'].includes(step) && { files }),
+    ...(step === 'approveAmendment' && { files: { ...files, maxCount: 1, allowed: ['pdf'] as const } }),
     load: async (visit) => {
       const reading = await readingOf(visit);
       const hand = actionContextOf(visit);
@@ -285,6 +298,7 @@ function stepForm(
         notice: (step === 'propose' || step === 'award') && (await deMinimisNotice(reading)),
         templates: issuingSteps.includes(step) ? await offeredTemplates(visit.ctx, hand) : [],
         documents: signingSteps.includes(step) ? await documentsOf(visit.ctx, reading.application.id) : [],
+        holders: step === 'amend' ? await possibleHolders(visit.ctx, reading.application, hand.today) : [],
       };
     },
     page: ({ lang }, reading) => {
@@ -375,13 +389,14 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
   })),
   report: stepForm('report', fileReport, reportForm),
   review: stepForm('review', reviewReport, reviewForm),
-  recover: stepForm('recover', recordReturn, ({ application }, { ask, w, lang }) => ({
+  recover: stepForm('recover', recordReturn, ({ application, visit }, { ask, w, lang }) => ({
+    values: { day: actionContextOf(visit).today, ...claimValues(application) },
     questions: [
       {
         kind: 'choice',
         name: 'kind',
         label: w.about,
-        choices: choicesOf({ ...inLang(kindNames, lang), sale: w.sale }, returnKinds[application.instrument]),
+        choices: choicesOf({ ...inLang(kindNames, lang), sale: w.sale }, returnKindsOf(application)),
       },
       {
         ...ask.amount,
@@ -391,8 +406,17 @@ export const stepForms: Readonly<Record<Step, ActScreens>> = {
       ask.day,
       { kind: 'text', name: 'bankReference', label: fundingWords.bankReference[lang], hint: w.referenceHint },
       ask.act,
+      ...claimQuestions(application, lang),
     ],
   })),
+  amend: stepForm('amend', draftAmendment, (reading) => draftForm(reading, reading.holders)),
+  approveAmendment: stepForm('approveAmendment', approveAmendment, approvalForm),
+  abandonAmendment: stepForm('abandonAmendment', abandonAmendment, abandonForm),
+  notifyRecovery: stepForm('notifyRecovery', notifyRecovery, noticeForm),
+  replyToRecovery: stepForm('replyToRecovery', replyToRecovery, replyForm),
+  claim: stepForm('claim', issueClaim, claimForm),
+  abandonRecovery: stepForm('abandonRecovery', abandonRecovery, abandonRecoveryForm),
+  noteInsolvency: stepForm('noteInsolvency', noteInsolvency, insolvencyForm),
   value: stepForm('value', valueHolding, (_, { ask, lang }) => ({
     questions: [ask.amount, ask.day, { kind: 'text', name: 'method', label: applicationWords.method[lang] }],
   })),

@@ -116,6 +116,8 @@ const trancheTones = {
   payable: 'info',
   ordered: 'info',
   paid: 'success',
+  partly_repaid: 'warning',
+  repaid: 'blank',
   cancelled: 'blank',
 };
 
@@ -125,12 +127,13 @@ export function Terms({ visit: { lang }, application }: Reading) {
   if (proposal === null) return null;
   const [w, names] = [inLang(applicationWords, lang), inLang(fundingWords, lang)];
   const leverage = leverageOf(proposal.cents, proposal.partners);
-  const fate = ({ state, paidOn: day, balances }: TrancheNow) => (
+  const fate = ({ state, paidOn: day, balances, repaid }: TrancheNow) => (
     <>
       <span class="badge" data-tone={trancheTones[state]}>
         {trancheStateNames[state][lang]}
       </span>{' '}
       {day && worded(applicationWords.paidOn, { amount: balances.outstanding, day }, lang)}
+      {repaid > 0n && <p>{worded(applicationWords.repaid, { amount: repaid }, lang)}</p>}
     </>
   );
   return (

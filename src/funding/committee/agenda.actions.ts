@@ -10,6 +10,7 @@ import { teamOf } from '#people/public.ts';
 import { endMandates, openMandate } from '#people/writes.ts';
 import { holdEnvelopes } from '../ledger/locking.queries.ts';
 import { recordAct } from '../ledger/record.actions.ts';
+import { partiesOf } from '../model/amendment.rules.ts';
 import { proposalSubject } from '../model/committee.rules.ts';
 import { type Envelope, managerOn } from '../model/envelope.rules.ts';
 import { manages } from '../model/rights.rules.ts';
@@ -107,7 +108,8 @@ async function interestsIn(
   const presidents = (await teamOf(ctx, organisationId)).filter((one) => one.role === 'council_president');
   const interests: KnownInterest[] = [];
   for (const file of files) {
-    const interested = (await teamOf(ctx, file.organisationId)).map((one) => one.personId);
+    const teams = await Promise.all(partiesOf(file).map((id) => teamOf(ctx, id)));
+    const interested = [...new Set(teams.flat().map((one) => one.personId))];
     if (presidents.some((one) => interested.includes(one.personId)))
       read.object(`file-${file.proposal.id}`, 'PRESIDENT_INTERESTED');
     interests.push(

@@ -2,6 +2,7 @@ import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { instrumentNames } from '../core/messages.ts';
+import { pendingAmendment } from '../model/amendment.rules.ts';
 import type { Application, Proposal } from '../model/application.rules.ts';
 import { proposalSubject } from '../model/committee.rules.ts';
 
@@ -169,7 +170,10 @@ const day = (one: string) => formatPartialDate(one, 'fr');
 /** A file on the agenda. The council's engine keeps its question and its note in French alone. */
 export function agendaItem(file: Application, terms: Proposal) {
   const title = `${file.beneficiary} — ${file.title}`.slice(0, 300);
+  const draft = pendingAmendment(file);
   const note = [
+    draft &&
+      `Avenant à l’aide de ${euros(draft.before.terms.cents)} attribuée à ${draft.before.holder.beneficiary}. Motifs : ${draft.reasons}`,
     `${file.beneficiary} (SIRET ${file.siret}, ${file.territory}) demande ${euros(file.askedCents)} pour un projet de ${euros(file.costCents)}.`,
     file.description,
     `Proposition n° ${terms.version} : ${instrumentNames[file.instrument].fr.toLowerCase()} de ${euros(terms.cents)}.`,

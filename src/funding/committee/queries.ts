@@ -19,6 +19,7 @@ import type { Role } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { invitedTeam, teamBetween } from '#people/public.ts';
 import { applicationsById, ownApplications } from '../applications/queries.ts';
+import { awaitingDecision, partiesOf } from '../model/amendment.rules.ts';
 import type { Application, CitedVote, Proposal } from '../model/application.rules.ts';
 import { minutesPath, proposalSubject, unnamedCapacity, voidVotes } from '../model/committee.rules.ts';
 import { type Envelope, managerOn } from '../model/envelope.rules.ts';
@@ -138,7 +139,8 @@ export async function flawOf(
   if (sat.some((id) => !wasNamed(id) || managers.includes(id))) return 'VOTE_INTRUDED';
   const { members, quorum, castingVote } = await assemblyAt(ctx, committee, at);
   const inside = [...sat, ...members.filter((one) => one.isSeated).map((one) => one.personId)];
-  const interested = (await holders(file.organisationId)).filter((id) => inside.includes(id));
+  const teams = await Promise.all(partiesOf(file).map((id) => holders(id)));
+  const interested = teams.flat().filter((id) => inside.includes(id));
   if (interested.some((id) => !place.keptOut.includes(id))) return 'VOTE_INTERESTED';
   const ballots = new Map(cast);
   for (const id of interested) ballots.delete(id);
@@ -168,7 +170,7 @@ export async function committeeFiles(
   committee: InvestmentCommittee,
 ): Promise<CommitteeFile[]> {
   const files: CommitteeFile[] = [];
-  for (const application of await ownApplications(hand)) {
+  for (const application of (await ownApplications(hand)).map(awaitingDecision)) {
     const { call, proposal, decision } = application;
     if (!proposal || call.envelope.id !== envelope.id || !call.rules.demands.includes('committee')) continue;
     const places = committee.agendas.filter((one) => one.subject === proposalSubject(proposal.id));
@@ -202,7 +204,7 @@ export async function ownPendingApplication(
     (one) =>
       one.call.envelope.id === envelope.id &&
       one.call.rules.demands.includes('committee') &&
-      !one.decision &&
+      !awaitingDecision(one).decision &&
       isInterested(hand, one),
   );
 }

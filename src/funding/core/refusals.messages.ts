@@ -278,6 +278,58 @@ export const fundingRefusals = {
     fr: 'Recopiez la référence du relevé bancaire.',
     en: 'Copy the reference from the bank statement.',
   },
+  AMENDED_SINCE: {
+    fr: 'Un avenant a fixé les montants engagés. Pour les modifier, faites un nouvel avenant.',
+    en: 'An amendment has set the committed amounts. To change them, make another amendment.',
+  },
+  UNDER_PAYABLE: {
+    fr: 'La tranche {text} passerait à {amount}, mais {limit} sont déjà payés ou à payer.',
+    en: 'Instalment {text} would be {amount}, but {limit} is already paid or payable.',
+  },
+  NO_TRANCHE: {
+    fr: 'Gardez au moins une tranche. Pour annuler l’aide, dégagez son solde.',
+    en: 'Keep at least one instalment. To cancel the award, release its balance.',
+  },
+  NO_CHANGE: {
+    fr: 'Modifiez au moins un montant, une date, une condition ou le bénéficiaire.',
+    en: 'Change at least one amount, date or condition, or the beneficiary.',
+  },
+  HOLDER_BUSY: {
+    fr: 'Un paiement ou un recouvrement est en cours. Terminez-le ou annulez-le avant de changer de bénéficiaire.',
+    en: 'A payment or a recovery is in progress. Finish or cancel it before changing the beneficiary.',
+  },
+  HOLDER_INTERESTED: {
+    fr: 'Vous avez ou avez eu un rôle dans cette organisation. Un autre gestionnaire doit traiter cet avenant.',
+    en: 'You have or had a role in this organisation. Another manager must handle this amendment.',
+  },
+  SIGNED_AMENDMENT_REQUIRED: {
+    fr: 'Les subventions de l’année franchissent le seuil de {limit} : joignez l’avenant signé (loi 2000-321, art. 10).',
+    en: 'The grants for the year reach the threshold of {limit}: attach the signed amendment (law 2000-321, art. 10).',
+  },
+  NEW_ACCOUNT_NEEDED: {
+    fr: 'Le nouveau bénéficiaire doit d’abord indiquer son compte bancaire.',
+    en: 'The new beneficiary must first enter their bank account.',
+  },
+  OVER_OUTSTANDING: {
+    fr: 'Vous demandez {amount}, mais {limit} au plus peuvent être récupérés sur les sommes versées.',
+    en: 'You are asking for {amount}, but at most {limit} of what was paid can be recovered.',
+  },
+  OVER_NOTICE: {
+    fr: 'Le titre est de {amount}, mais le courrier préalable annonçait {limit}. Pour demander plus, envoyez un nouveau courrier.',
+    en: 'The claim is for {amount}, but the notice said {limit}. To ask for more, send a new notice.',
+  },
+  REPLY_AWAITED: {
+    fr: 'Le bénéficiaire peut répondre jusqu’au {day}. Attendez sa réponse ou la fin de ce délai (code des relations entre le public et l’administration, art. L122-1).',
+    en: 'The beneficiary can reply until {day}. Wait for the reply or for that date to pass (Code of relations between the public and the administration, art. L122-1).',
+  },
+  UNDER_SETTLED: {
+    fr: 'Le titre passerait à {amount}, mais {limit} sont déjà encaissés ou passés en perte.',
+    en: 'The claim would be {amount}, but {limit} is already received or written off.',
+  },
+  OVER_CLAIM: {
+    fr: 'Vous saisissez {amount}, mais il reste {limit} à recouvrer sur ce titre.',
+    en: 'You entered {amount}, but {limit} is left to recover on this claim.',
+  },
   RETURN_KNOWN: {
     fr: 'Ce virement est déjà enregistré dans ce dossier.',
     en: 'This transfer is already recorded for this award.',

@@ -13,6 +13,7 @@ import type { FundingRefusal } from '../core/refusals.messages.ts';
 import type { LedgerRefusal } from '../ledger/booking.rules.ts';
 import { selectEntries } from '../ledger/entries.queries.ts';
 import { envelopesOf, sign } from '../ledger/locking.queries.ts';
+import { amendmentAct, approvedAmendments } from '../model/amendment.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { contentOf, type Entry, irreversible, type Posting } from '../model/entry.rules.ts';
 import { keepsBooks, stopIfInterested } from '../model/rights.rules.ts';
@@ -40,6 +41,13 @@ export async function postEntry(
     : refuse({ field: null, code: 'KEY_REUSED' });
 }
 
+/** An amendment fixed the committed amounts with this entry, or after it. */
+function isAmendedSince({ application }: Held, { kind, at, act, day }: Entry): boolean {
+  const last = approvedAmendments(application).at(-1)?.decision;
+  if (!last || (kind !== 'commitment' && kind !== 'decommitment')) return false;
+  return day < last.day || at < new Date(last.at) || act === amendmentAct(last);
+}
+
 /** The only correction: the same entry the other way, with its reason, once (L4). What rests on it is reversed first. */
 export async function reverseEntry(hand: ActionContext, entry: Entry, sent: Sent) {
   if (!keepsBooks(hand)) throw new Stop('FORBIDDEN');
@@ -49,6 +57,7 @@ export async function reverseEntry(hand: ActionContext, entry: Entry, sent: Sent
     const read = new FormReader<FundingRefusal>(sent.form);
     const why = irreversible(entry);
     if (why) read.object(null, why);
+    else if (held && isAmendedSince(held, entry)) read.object(null, 'AMENDED_SINCE');
     else if (held && entry.kind === 'decommitment') {
       // It commits again, and the beneficiary may have received something else since.
       const { application, awards } = held;

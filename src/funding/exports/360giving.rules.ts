@@ -31,7 +31,7 @@ export function givingPackage(books: ExportBooks) {
 function grantOf(award: Award, books: ExportBooks) {
   const { id, call, decision } = award;
   const { funder } = call.envelope;
-  const { committed, outstanding } = awardTotals(award);
+  const { committed, paid, returned } = awardTotals(award);
   const moved = awardTransactions(award);
   return {
     id: recordRef(call.envelope, id),
@@ -40,7 +40,7 @@ function grantOf(award: Award, books: ExportBooks) {
     currency: 'EUR',
     amountAppliedFor: euros(award.askedCents),
     amountAwarded: euros(committed),
-    amountDisbursed: euros(outstanding),
+    amountDisbursed: euros(paid - returned),
     awardDate: decision.day,
     url: books.publicUrl + applicationPath(id),
     plannedDates: [{ startDate: award.agreedOn ?? decision.day, endDate: award.proposal.finalReportOn }],

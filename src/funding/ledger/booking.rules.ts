@@ -23,6 +23,7 @@ export const ledgerConstraints = {
   FOUR_EYES: { field: null, code: 'FOUR_EYES' },
   CONDITION_NOT_MET: { field: null, code: 'CONDITION_NOT_MET' },
   OVER_TRANCHE: { field: null, code: 'OVER_TRANCHE' },
+  AMENDED_SINCE: { field: null, code: 'AMENDED_SINCE' },
   OTHER_BOOKS: { field: null, code: 'OTHER_BOOKS' },
 } as const;
 
@@ -33,6 +34,7 @@ export type LedgerRefusal =
   | 'OVER_CREDITS'
   | 'OVER_BALANCE'
   | 'KEY_REUSED'
+  | 'CHANGED_MEANWHILE'
   | 'BUSY';
 
 const shortOf: Partial<Record<Account, LedgerRefusal>> = {

@@ -163,3 +163,20 @@ onPeople('FND-09: 24 random histories go as an independent model says', async ({
     assert.ok(seen.includes(one), `no history came to ${one}`);
   await assertIntact(ctx);
 });
+
+onPeople('random histories with amendments and recoveries go as the model says', async ({ ctx }) => {
+  const seen: string[] = [];
+  for (let seed = 25; seed <= 40; seed++) seen.push(...(await playHistory(ctx, seed)));
+  const refusals = [
+    'AMENDMENT_NOT_BOOKED',
+    'AMENDMENT_OUT_OF_ORDER',
+    'AMENDED_SINCE',
+    'OVER_NOTICE',
+    'OVER_CLAIM',
+  ];
+  assert.deepEqual(
+    ['amendment', 'receipt', ...refusals].filter((one) => !seen.includes(one)),
+    [],
+  );
+  await assertIntact(ctx);
+});

@@ -1,7 +1,10 @@
 import { memoize } from '#kit/base/memoize.ts';
+import type { Cents } from '#kit/base/money.ts';
 import { type Balances, type Totals, totalsOf } from './accounts.rules.ts';
+import { pendingAmendment } from './amendment.rules.ts';
 import type { Application, Report, Tranche } from './application.rules.ts';
 import { balancesAfter } from './entry.rules.ts';
+import { openRecovery, repaidByTranche } from './recovery.rules.ts';
 import type { MeasureName } from './results.rules.ts';
 import { blocksPayment, copyState } from './signed-copy.rules.ts';
 
@@ -34,6 +37,18 @@ export const steps = {
   recover: { by: 'manager', from: ['running', 'closed'], noun: 'retour' },
   value: { by: 'manager', from: ['running', 'closed'], noun: 'valorisation' },
   decommit: { by: 'manager', from: ['awarded', 'running'], noun: 'degagement' },
+  amend: { by: 'manager', from: ['awarded', 'running', 'closed'], noun: 'avenant' },
+  approveAmendment: { by: 'manager', from: ['awarded', 'running', 'closed'], noun: 'approbation-avenant' },
+  abandonAmendment: {
+    by: 'manager',
+    from: ['awarded', 'running', 'closed', 'cancelled'],
+    noun: 'abandon-avenant',
+  },
+  notifyRecovery: { by: 'manager', from: ['running', 'closed'], noun: 'recouvrement' },
+  replyToRecovery: { by: 'applicant', from: ['running', 'closed'], noun: 'observations' },
+  claim: { by: 'manager', from: ['running', 'closed'], noun: 'titre' },
+  abandonRecovery: { by: 'manager', from: ['running', 'closed', 'cancelled'], noun: 'abandon-recouvrement' },
+  noteInsolvency: { by: 'manager', from: ['running', 'closed'], noun: 'procedure-collective' },
 } as const satisfies Record<
   string,
   { by: 'manager' | 'applicant'; from: readonly ApplicationState[]; noun: string }
@@ -65,6 +80,7 @@ export function isOpenTo(application: Application, step: Step): boolean {
   if (!from.includes(stateOf(application))) return false;
   const { committed, payable, paid, outstanding } = awardTotals(application);
   const copy = copyState(application.signedCopies);
+  const recovery = openRecovery(application);
   const needs: Partial<Record<Step, boolean>> = {
     sendCopy: blocksPayment(application.signedCopies),
     reviewCopy: copy === 'waiting',
@@ -74,6 +90,13 @@ export function isOpenTo(application: Application, step: Step): boolean {
     recover: paid > 0n,
     value: outstanding > 0n && application.instrument !== 'grant',
     decommit: committed > payable,
+    approveAmendment: pendingAmendment(application) !== null,
+    abandonAmendment: pendingAmendment(application) !== null,
+    notifyRecovery: outstanding > 0n && recovery === null,
+    replyToRecovery: recovery?.claim === null,
+    claim: recovery !== null,
+    abandonRecovery: recovery !== null && recovery.received + recovery.writtenOff === 0n,
+    noteInsolvency: outstanding > 0n || application.insolvency !== null,
   };
   return needs[step] ?? true;
 }
@@ -92,22 +115,39 @@ export function lastResult(application: Application, name: MeasureName) {
   return report ? { value: report.results[name] ?? 0, day: report.day } : null;
 }
 
-export type TrancheState = 'proposed' | 'waiting' | 'reported' | 'payable' | 'ordered' | 'paid' | 'cancelled';
+export type TrancheState =
+  | 'proposed'
+  | 'waiting'
+  | 'reported'
+  | 'payable'
+  | 'ordered'
+  | 'paid'
+  | 'partly_repaid'
+  | 'repaid'
+  | 'cancelled';
 
 export interface TrancheNow extends Tranche {
   readonly state: TrancheState;
   readonly balances: Balances;
   readonly paidOn: string | null;
+  readonly repaid: Cents;
 }
 
 export const tranchesNow = memoize((application: Application): readonly TrancheNow[] => {
-  return (application.proposal?.tranches ?? []).map((tranche) => {
+  const tranches = (application.proposal?.tranches ?? []).map((tranche) => {
     const entries = application.entries.filter((one) => one.trancheId === tranche.id);
     const balances = balancesAfter(entries);
     const payment = entries.findLast((one) => one.kind === 'payment' && !one.reverses && !one.reversedBy);
     const isReported = waitingReport(application)?.trancheId === tranche.id;
-    const state = entries.length === 0 ? 'proposed' : trancheState(balances, isReported);
+    const state: TrancheState = entries.length === 0 ? 'proposed' : trancheState(balances, isReported);
     return { ...tranche, state, balances, paidOn: payment?.day ?? null };
+  });
+  const paid = tranches.map(({ id, balances, paidOn }) => ({ id, cents: balances.outstanding, paidOn }));
+  const repaidOf = repaidByTranche(application, paid);
+  return tranches.map((one): TrancheNow => {
+    const repaid = repaidOf.get(one.id) ?? 0n;
+    const back = repaid === one.balances.outstanding ? 'repaid' : 'partly_repaid';
+    return { ...one, repaid, state: one.state === 'paid' && repaid > 0n ? back : one.state };
   });
 });
 

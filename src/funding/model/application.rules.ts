@@ -103,6 +103,73 @@ interface DeMinimisCheck {
   readonly day: string;
 }
 
+/** Who holds an award. */
+export interface Holder
+  extends Pick<Request, 'beneficiary' | 'siret' | 'country' | 'registration' | 'deMinimisCents'> {
+  readonly organisationId: string;
+}
+
+interface AmendmentDecision {
+  /** From 1; null, like the act, when the draft was abandoned. */
+  readonly number: number | null;
+  readonly act: string | null;
+  readonly vote: CitedVote | null;
+  readonly closedAccountId: string | null;
+  readonly day: string;
+  /** ISO 8601, as for every `at` below. */
+  readonly at: string;
+}
+
+/** New terms or a new holder for an award. It is public once approved. */
+export interface Amendment {
+  readonly terms: Proposal;
+  readonly holder: Holder;
+  readonly before: { readonly terms: Proposal; readonly holder: Holder };
+  readonly reasons: string;
+  readonly day: string;
+  readonly at: string;
+  readonly decision: AmendmentDecision | null;
+}
+
+export interface ApprovedAmendment extends Amendment {
+  readonly decision: AmendmentDecision & { readonly number: number; readonly act: string };
+}
+
+/** The decision to recover, with what its titre de recette must state. */
+export interface Claim {
+  readonly version: number;
+  readonly cents: Cents;
+  readonly reference: string;
+  readonly grounds: string;
+  readonly calculation: string;
+  readonly appeal: string;
+  /** Of whoever signs it. */
+  readonly capacity: string;
+  readonly dueOn: string;
+  readonly day: string;
+  readonly at: string;
+}
+
+/** A notice that paid money may be asked back, and what followed. Only its ledger entries are public. */
+export interface Recovery {
+  readonly id: string;
+  readonly number: number;
+  readonly cents: Cents;
+  readonly grounds: string;
+  readonly replyUntil: string;
+  readonly day: string;
+  readonly at: string;
+  readonly replies: readonly {
+    readonly id: string;
+    readonly said: string;
+    readonly isCopied: boolean;
+    readonly day: string;
+  }[];
+  readonly claims: readonly Claim[];
+  readonly abandonment: { readonly reasons: string; readonly day: string } | null;
+  readonly entryIds: readonly string[];
+}
+
 /** An application with all that followed it. Lists go from the oldest. */
 export interface Application extends Request {
   readonly id: string;
@@ -112,7 +179,7 @@ export interface Application extends Request {
   /** The people whose mandate with the applicant ended, or will end, on or after the day of filing. */
   readonly departingTeam: readonly string[];
   readonly filedOn: string;
-  /** The last version, which is the one decided on. */
+  /** The last version, which is the one decided on; then that of the last approved amendment, like the holder. */
   readonly proposal: Proposal | null;
   readonly decision: Decision | null;
   readonly agreedOn: string | null;
@@ -123,6 +190,9 @@ export interface Application extends Request {
   readonly reports: readonly Report[];
   readonly valuations: readonly { readonly cents: Cents; readonly method: string; readonly day: string }[];
   readonly entries: readonly Entry[];
+  readonly amendments: readonly Amendment[];
+  readonly recoveries: readonly Recovery[];
+  readonly insolvency: { readonly publishedOn: string | null; readonly declaredOn: string | null } | null;
 }
 
 /** An application that was granted: from then on it is public, save its answers, accounts, reports' texts, files and valuations. */

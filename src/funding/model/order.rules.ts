@@ -1,5 +1,6 @@
 import { present } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
+import { needsNewAccount } from './amendment.rules.ts';
 import type { Application } from './application.rules.ts';
 import type { TrancheNow } from './application-state.rules.ts';
 import { accountNumber, type BankAccount, isSameAccount } from './bank-account.rules.ts';
@@ -145,9 +146,10 @@ export function mayPay(hand: ActionContext, award: Application): boolean {
 }
 
 /** Why no order can be prepared for this tranche (FND-08); null when one can. */
-export function trancheObstacle({ balances, state }: TrancheNow, { signedCopies }: Application) {
-  if (balances.payable > 0n) return blocksPayment(signedCopies) ? 'COPY_NOT_ACCEPTED' : null;
-  if (state === 'ordered' || state === 'paid') return 'ALREADY_ORDERED';
+export function trancheObstacle({ balances, state }: TrancheNow, award: Application) {
+  if (balances.payable > 0n && needsNewAccount(award)) return 'NEW_ACCOUNT_NEEDED';
+  if (balances.payable > 0n) return blocksPayment(award.signedCopies) ? 'COPY_NOT_ACCEPTED' : null;
+  if (['ordered', 'paid', 'partly_repaid', 'repaid'].includes(state)) return 'ALREADY_ORDERED';
   return state === 'cancelled' ? 'NOT_NOW' : 'CONDITION_NOT_MET';
 }
 

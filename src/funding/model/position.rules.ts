@@ -2,6 +2,7 @@ import { memoize } from '#kit/base/memoize.ts';
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { daysBetween } from '#kit/dates/calendar.ts';
 import { type Totals, totalsOf } from './accounts.rules.ts';
+import { termsAsOf } from './amendment.rules.ts';
 import type { Award } from './application.rules.ts';
 import { awardTotals, tranchesNow } from './application-state.rules.ts';
 import { balancesAfter, signedCents } from './entry.rules.ts';
@@ -28,7 +29,7 @@ export const awardAsOf = memoize((award: Award, day: string): Award => {
   const entries = award.entries.filter(happened);
   const reversed = new Set(entries.map((one) => one.reverses));
   return {
-    ...award,
+    ...termsAsOf(award, day),
     agreedOn: award.agreedOn !== null && award.agreedOn <= day ? award.agreedOn : null,
     entries: entries.map((one) => (reversed.has(one.id) ? one : { ...one, reversedBy: null })),
     reports: award.reports

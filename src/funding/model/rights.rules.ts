@@ -9,6 +9,7 @@ import {
   type Viewer,
 } from '#kit/context/viewer.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { partiesOf } from './amendment.rules.ts';
 import type { Application } from './application.rules.ts';
 import { type Step, steps } from './application-state.rules.ts';
 import { type Envelope, managerOn } from './envelope.rules.ts';
@@ -61,10 +62,11 @@ export function isApplicant({ viewer }: Who, { organisationId }: Application): b
 }
 
 /** Nobody examines the application of an organisation in which they hold a mandate, or held one since it was filed. */
-export function isInterested({ viewer }: Who, { organisationId, departingTeam }: Application): boolean {
+export function isInterested({ viewer }: Who, application: Application): boolean {
+  const parties = partiesOf(application);
   return (
-    viewer.mandates.some((one) => one.organisationId === organisationId) ||
-    departingTeam.includes(viewer.personId ?? '')
+    viewer.mandates.some((one) => parties.includes(one.organisationId)) ||
+    application.departingTeam.includes(viewer.personId ?? '')
   );
 }
 

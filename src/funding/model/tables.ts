@@ -145,6 +145,45 @@ export type FundingTables = {
     Ordered & { highest_cents: bigint; counted_cents: bigint; reason: string };
   'funding.report_review': Dated & { report_id: string; outcome: 'accepted' | 'returned'; reasons: string };
   'funding.valuation': OfApplication & Ordered & { cents: bigint; method: string };
+  'funding.amendment': OfApplication & {
+    proposal_id: string;
+    reasons: string;
+    organisation_id: string;
+    beneficiary: string;
+    siret: string | null;
+    country: string | null;
+    registration: string | null;
+    de_minimis_cents: bigint | null;
+  };
+  'funding.amendment_decision': OfApplication & {
+    proposal_id: string;
+    number: number | null;
+    act: string | null;
+    vote: Jsonb<CitedVote> | null;
+    closed_account_id: string | null;
+  };
+  'funding.recovery': OfApplication & {
+    id: string;
+    number: number;
+    cents: bigint;
+    grounds: string;
+    reply_until: string;
+  };
+  'funding.recovery_reply': Dated &
+    Ordered & { id: string; recovery_id: string; said: string; is_copied: boolean };
+  'funding.recovery_claim': Dated & {
+    recovery_id: string;
+    version: number;
+    cents: bigint;
+    reference: string;
+    grounds: string;
+    calculation: string;
+    appeal: string;
+    capacity: string;
+    due_on: string;
+  };
+  'funding.recovery_abandonment': Dated & { recovery_id: string; reasons: string };
+  'funding.insolvency': OfApplication & Ordered & { published_on: string | null; declared_on: string | null };
   'funding.reminder': { application_id: string; about: string; stage: 'soon' | 'late'; on_day: string };
   'funding.entry': Dated &
     Ordered & {

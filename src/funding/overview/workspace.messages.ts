@@ -26,6 +26,17 @@ export const taskWords = {
   },
   late: { fr: 'Suivre un rapport en retard', en: 'Follow up a late report' },
   repay: { fr: 'Rembourser le trop-perçu', en: 'Repay the overpayment' },
+  payClaim: { fr: 'Rembourser la somme demandée', en: 'Repay the amount claimed' },
+  voteAmendment: {
+    fr: 'Faire voter puis approuver l’avenant',
+    en: 'Have the amendment voted on, then approve it',
+  },
+  decideRecovery: { fr: 'Décider du recouvrement', en: 'Decide on the recovery' },
+  collect: { fr: 'Suivre un remboursement attendu', en: 'Follow up an expected repayment' },
+  declareClaim: {
+    fr: 'Déclarer la créance au mandataire judiciaire',
+    en: 'Declare the claim in the insolvency proceedings',
+  },
   unexplained: {
     fr: 'Examiner les lignes de relevé inexpliquées',
     en: 'Look into the unexplained statement lines',

@@ -19,6 +19,7 @@ import { readAids } from '../de-minimis/queries.ts';
 import { inKindWords } from '../in-kind/messages.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import { readCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
+import { needsNewAccount, pendingAmendment } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import {
   awardTotals,
@@ -50,6 +51,7 @@ import {
   paymentsPath,
   statementsPath,
 } from '../model/paths.rules.ts';
+import { insolvencyDeadlines, openRecovery } from '../model/recovery.rules.ts';
 import { fundingPermissions, isInterested, keepsBooks, manages } from '../model/rights.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
 import { certificateStepLabel, isUnexplained } from '../payments/lists.component.tsx';
@@ -119,10 +121,39 @@ function applicantTasks({ today }: ActionContext, application: Application): Tas
   return [
     ...(isRejected ? [stepTask(application, 'sendCopy')] : []),
     ...(due && isOpenTo(application, 'report') ? [stepTask(application, 'report', due.day)] : []),
-    ...(overpaid(application) > 0n
+    ...holderTasks(application),
+    ...(overpaid(application) > 0n && !openRecovery(application)
       ? [task(applicationPath(application.id), taskWords.repay, application)]
       : []),
   ];
+}
+
+function holderTasks(application: Application): Task[] {
+  const recovery = openRecovery(application);
+  const tasks: Task[] = [];
+  if (needsNewAccount(application) && isOpenTo(application, 'changeAccount'))
+    tasks.push(stepTask(application, 'changeAccount'));
+  if (recovery?.state === 'notified')
+    tasks.push(stepTask(application, 'replyToRecovery', recovery.replyUntil));
+  if (recovery?.claim)
+    tasks.push(task(applicationPath(application.id), taskWords.payClaim, application, recovery.claim.dueOn));
+  return tasks;
+}
+
+/** What the manager has to do about amendments, recoveries and insolvency. */
+function followUpTasks({ today }: ActionContext, application: Application): Task[] {
+  const path = applicationPath(application.id);
+  const [recovery, deadlines] = [openRecovery(application), insolvencyDeadlines(application)];
+  const tasks: Task[] = [];
+  if (pendingAmendment(application)) {
+    const needsVote = application.call.rules.demands.includes('committee');
+    tasks.push(task(path, needsVote ? taskWords.voteAmendment : stepTitles.approveAmendment, application));
+  }
+  if (recovery?.claim) tasks.push(task(path, taskWords.collect, application, recovery.claim.dueOn));
+  else if (recovery && (recovery.state === 'replied' || today > recovery.replyUntil))
+    tasks.push(task(path, taskWords.decideRecovery, application));
+  if (deadlines) tasks.push(task(path, taskWords.declareClaim, application, deadlines.declareUntil));
+  return tasks;
 }
 
 /** A call without a last day would stay on the list for ever: only an invited applicant who has filed nothing gets it. */
@@ -146,6 +177,7 @@ function examinationTasks(hand: ActionContext, application: Application): Task[]
   if (!manages(hand, application.call.envelope)) return tasks;
   if (stateOf(application) === 'filed') tasks.push(stepTask(application, 'propose'));
   if (isOpenTo(application, 'reviewCopy')) tasks.push(stepTask(application, 'reviewCopy'));
+  tasks.push(...followUpTasks(hand, application));
   const report = waitingReport(application);
   if (report && isOpenTo(application, 'review'))
     tasks.push(stepTask(application, 'review', trancheDue(application, report.trancheId)));

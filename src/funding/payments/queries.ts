@@ -7,6 +7,7 @@ import { readOrders } from '../applications/orders.queries.ts';
 import { readAwards } from '../applications/queries.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
 import { readEnvelopes } from '../ledger/envelopes.queries.ts';
+import { needsNewAccount } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import type { TrancheNow } from '../model/application-state.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
@@ -47,7 +48,7 @@ export interface PaymentObstacles {
   toPrepare(
     award: Application,
     tranche: TrancheNow,
-  ): Objection<'OVER_CREDITS' | 'WAS_DEBITED' | 'COPY_NOT_ACCEPTED'> | null;
+  ): Objection<'OVER_CREDITS' | 'WAS_DEBITED' | 'COPY_NOT_ACCEPTED' | 'NEW_ACCOUNT_NEEDED'> | null;
   /** A statement shows this order's debit, so it cannot be voided. */
   wasDebited(orderId: string): boolean;
 }
@@ -66,6 +67,7 @@ export async function readPaymentObstacles(
   return {
     wasDebited: (orderId) => debitDays.has(bankId(orderId)),
     toPrepare: (award, { id, balances: { payable } }) => {
+      if (needsNewAccount(award)) return { field: null, code: 'NEW_ACCOUNT_NEEDED' };
       if (blocksPayment(award.signedCopies)) return { field: null, code: 'COPY_NOT_ACCEPTED' };
       for (const { kind, trancheId, resolves } of award.entries) {
         const day = kind === 'void' && trancheId === id && resolves && debitDays.get(bankId(resolves));

@@ -1,0 +1,144 @@
+import { isDeepStrictEqual } from 'node:util';
+import { newId } from '#kit/base/ids.ts';
+import { assert, ok, present, refuse } from '#kit/base/result.ts';
+import type { Tx } from '#kit/db/database.ts';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import { amendmentDocument } from '../agreements/documents.actions.ts';
+import { tell } from '../applications/notify.actions.ts';
+import { awardsTo } from '../applications/queries.ts';
+import { type StepScene, stepAction } from '../applications/step.actions.ts';
+import { reachesThreshold } from '../calls/ceilings.rules.ts';
+import { favourableVote } from '../committee/queries.ts';
+import type { FundingRefusal } from '../core/refusals.messages.ts';
+import {
+  amendmentAct,
+  approvedAmendments,
+  awaitingDecision,
+  isOtherHolder,
+  pendingAmendment,
+} from '../model/amendment.rules.ts';
+import { type Amendment, type Award, isAward } from '../model/application.rules.ts';
+import { awardTotals } from '../model/application-state.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
+import { documentParts } from './document.actions.ts';
+import { amendmentMails } from './messages.ts';
+import { amendmentObstacles, possibleHolders } from './queries.ts';
+import { changePostings, readChange, unchanged } from './rules.ts';
+
+/** Drafts an amendment, in place of any earlier draft. Nothing changes until it is approved. */
+export const draftAmendment = stepAction('amend', async ({ hand, db, form, application: award, row }) => {
+  assert(isAward(award), 'only an award is amended');
+  const read = new FormReader<FundingRefusal>(form);
+  const last = award.amendments.at(-1)?.terms ?? award.proposal;
+  if (form.text('seen') !== last.id) read.object(null, 'CHANGED_MEANWHILE');
+  const holderIds = (await possibleHolders({ db }, award, hand.today)).map((one) => one.id);
+  const typed = read.result({
+    change: readChange(read, award, holderIds),
+    reasons: read.text('reasons', 5000),
+  });
+  if (!typed.ok) return typed;
+  const { change, reasons } = typed.value;
+  if (isDeepStrictEqual(change, unchanged(award))) return refuse({ field: null, code: 'NO_CHANGE' });
+  const obstacles = await amendmentObstacles({ db }, hand, award, change);
+  if (obstacles.length > 0) return refuse(...obstacles);
+  const { terms, holder } = change;
+  const id = newId(row.at);
+  const proposal = {
+    ...row,
+    id,
+    version: last.version + 1,
+    asked_cents: award.askedCents,
+    cents: terms.cents,
+    stake: terms.stake,
+    seat: award.proposal.seat,
+    pari_passu: award.proposal.pariPassu,
+    final_report_on: terms.finalReportOn,
+  };
+  const amendment = {
+    ...row,
+    proposal_id: id,
+    reasons,
+    organisation_id: holder.organisationId,
+    beneficiary: holder.beneficiary,
+    siret: holder.siret,
+    country: holder.country,
+    registration: holder.registration,
+    de_minimis_cents: holder.deMinimisCents,
+  };
+  return ok({
+    event: 'application.examined',
+    rows: {
+      proposal: [proposal],
+      tranche: terms.tranches.map(({ dueOn, ...one }) => ({
+        ...one,
+        id: newId(row.at),
+        proposal_id: id,
+        due_on: dueOn,
+      })),
+      partner: award.proposal.partners.map((one, index) => ({ ...one, proposal_id: id, rank: index + 1 })),
+      amendment: [amendment],
+    },
+  });
+});
+
+/** Numbers the draft that was read, on the committee's vote where the call wants one, and posts the differences. */
+export const approveAmendment = stepAction('approveAmendment', async (scene) => {
+  const { hand, db, form, files, application: award, row } = scene;
+  assert(isAward(award), 'only an award is amended');
+  const draft = present(pendingAmendment(award), 'a draft waits');
+  const read = new FormReader<FundingRefusal>(form);
+  if (form.text('seen') !== draft.terms.id) read.object(null, 'CHANGED_MEANWHILE');
+  const needsVote = award.call.rules.demands.includes('committee');
+  const vote = needsVote ? await favourableVote({ db }, awaitingDecision(award), read) : null;
+  for (const { field: _, code, ...figures } of await amendmentObstacles({ db }, hand, award, draft))
+    read.object(null, code, figures);
+  if (files.length === 0 && (await needsSignedCopy(scene, award, draft)))
+    read.object('files', 'SIGNED_AMENDMENT_REQUIRED', { limit: BigInt(award.call.rules.threshold.cents) });
+  const typed = read.result({ number: approvedAmendments(award).length + 1, act: read.text('act') });
+  if (!typed.ok) return typed;
+  const closedAccount = isOtherHolder(award, draft.holder) ? award.accounts.at(-1) : undefined;
+  const decision = {
+    ...row,
+    ...typed.value,
+    proposal_id: draft.terms.id,
+    vote: vote && JSON.stringify(vote),
+    closed_account_id: closedAccount?.id ?? null,
+  };
+  const parts = documentParts(award, draft, { act: typed.value.act, day: hand.today }, 'fr');
+  const news = { to: ['applicant'], amount: draft.terms.cents, text: `${typed.value.number}` } as const;
+  const { organisationId } = draft.holder;
+  const says = closedAccount ? amendmentMails.received : amendmentMails.amended;
+  const letters = [
+    { ...news, hand, says, application: { ...award, organisationId } },
+    ...(organisationId === award.organisationId
+      ? []
+      : [{ ...news, hand, says: amendmentMails.moved, application: award }]),
+  ];
+  return ok({
+    event: 'award.amended',
+    data: { number: typed.value.number },
+    rows: { amendment_decision: [decision], document: [amendmentDocument(row, ...parts)] },
+    postings: changePostings(award, draft.terms.tranches, amendmentAct(typed.value)),
+    slot: draft.terms.id,
+    elsewhere: (tx: Tx) => tell(tx, letters),
+  });
+});
+
+/** An accepted grant that grows or changes hands needs a signed text above the threshold, as its acceptance would have. */
+async function needsSignedCopy(
+  { db }: StepScene,
+  award: Award,
+  { terms, holder }: Amendment,
+): Promise<boolean> {
+  const added = terms.cents - awardTotals(award).committed;
+  if (award.agreedOn === null || (added <= 0n && !isOtherHolder(award, holder))) return false;
+  const amended = { ...award, ...holder };
+  const others = (await awardsTo({ db }, legalUnitOf(holder))).filter((one) => one.id !== award.id);
+  return reachesThreshold(amended, [...others, amended], added);
+}
+
+export const abandonAmendment = stepAction('abandonAmendment', async ({ form, application, row }) => {
+  const { id } = present(pendingAmendment(application), 'a draft waits').terms;
+  if (form.text('seen') !== id) return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
+  return ok({ event: 'application.examined', rows: { amendment_decision: [{ ...row, proposal_id: id }] } });
+});

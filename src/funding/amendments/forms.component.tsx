@@ -1,0 +1,141 @@
+import { countryName } from '#kit/base/countries.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatShare } from '#kit/base/numbers.ts';
+import type { ActPage } from '#kit/forms/act-screens.tsx';
+import type { FormContent } from '#kit/forms/form-spec.ts';
+import type { Question } from '#kit/forms/questions.tsx';
+import { worded } from '#kit/http/objection.ts';
+import type { Reading } from '../applications/list.component.tsx';
+import { applicationWords, stepWords } from '../applications/messages.ts';
+import { callWords } from '../calls/messages.ts';
+import { fundingWords } from '../core/messages.ts';
+import { typedAmount } from '../core/typed-amount.component.ts';
+import { pendingAmendment } from '../model/amendment.rules.ts';
+import { isAward } from '../model/application.rules.ts';
+import { countriesAbroad, legalUnitOf } from '../model/beneficiary.rules.ts';
+import { amendmentWords } from './messages.ts';
+import type { PossibleHolder } from './queries.ts';
+import { unchanged } from './rules.ts';
+import { AmendmentCard } from './section.component.tsx';
+
+type Page = FormContent & Pick<ActPage, 'before' | 'button'>;
+
+/** Starts from the draft, or else from the award as it stands. */
+export function draftForm(
+  { visit: { lang }, application }: Reading,
+  holders: readonly PossibleHolder[],
+): Page {
+  if (!isAward(application)) return { questions: [] };
+  const [w, names, said] = [
+    inLang(amendmentWords, lang),
+    inLang(fundingWords, lang),
+    inLang(applicationWords, lang),
+  ];
+  const draft = pendingAmendment(application);
+  const { terms, holder } = draft ?? unchanged(application);
+  const deMinimis: Question = {
+    kind: 'amount',
+    name: 'deMinimis',
+    label: callWords.deMinimis[lang],
+    hint: w.deMinimisHint,
+    optional: true,
+  };
+  const stake: Question = { kind: 'number', name: 'stake', label: said.stake, hint: callWords.perCent[lang] };
+  return {
+    hidden: { seen: (application.amendments.at(-1)?.terms ?? application.proposal).id },
+    button: w.saveDraft,
+    values: {
+      reasons: draft?.reasons ?? '',
+      finalReportOn: terms.finalReportOn,
+      stake: terms.stake === null ? '' : formatShare(terms.stake, lang),
+      organisation: holder.organisationId,
+      beneficiary: holder.beneficiary,
+      siret: holder.siret ?? '',
+      country: holder.country ?? '',
+      registration: holder.registration ?? '',
+      deMinimis:
+        legalUnitOf(holder) === legalUnitOf(application) ? '' : typedAmount(holder.deMinimisCents, lang),
+      ...Object.fromEntries(
+        terms.tranches.flatMap(({ rank, cents, dueOn, condition }) => [
+          [`tranche-${rank}-amount`, typedAmount(cents, lang)],
+          [`tranche-${rank}-day`, dueOn],
+          [`tranche-${rank}-condition`, condition],
+        ]),
+      ),
+    },
+    questions: [
+      {
+        kind: 'rows',
+        name: 'tranche',
+        label: names.tranche,
+        more: stepWords.moreTranches[lang],
+        questions: [
+          { kind: 'amount', name: 'amount', label: names.euros, hint: w.amountHint },
+          { kind: 'day', name: 'day', label: said.dueOn },
+          { kind: 'text', name: 'condition', label: said.condition },
+        ],
+      },
+      { kind: 'day', name: 'finalReportOn', label: said.finalReportOn },
+      ...(terms.stake === null ? [] : [stake]),
+      {
+        kind: 'group',
+        name: 'holder',
+        label: w.changeHolder,
+        folded: 'always',
+        questions: [
+          { kind: 'text', name: 'beneficiary', label: names.beneficiary },
+          { kind: 'text', name: 'siret', label: 'SIRET', hint: w.siretHint, optional: true },
+          {
+            kind: 'picker',
+            name: 'country',
+            label: w.country,
+            optional: true,
+            choices: countriesAbroad()
+              .map((value) => ({ value, label: countryName(value, lang) }))
+              .sort((a, b) => a.label.localeCompare(b.label, lang)),
+          },
+          { kind: 'text', name: 'registration', label: w.registration, optional: true },
+          {
+            kind: 'picker',
+            name: 'organisation',
+            label: w.organisation,
+            hint: w.organisationHint,
+            choices: holders.map(({ id, name }) => ({ value: id, label: name })),
+          },
+          ...(application.deMinimisCents === null ? [] : [deMinimis]),
+        ],
+      },
+      { kind: 'long', name: 'reasons', label: said.reasons, hint: w.reasonsHint },
+    ],
+  };
+}
+
+/** Shows the draft, and asks nothing. */
+export function abandonForm(reading: Reading): Page {
+  const draft = pendingAmendment(reading.application);
+  return {
+    before: draft && <AmendmentCard {...reading} amendment={draft} heading="h2" />,
+    hidden: { seen: draft?.terms.id ?? '' },
+    questions: [],
+  };
+}
+
+export function approvalForm(reading: Reading): Page {
+  const { lang } = reading.visit;
+  const { instrument, call } = reading.application;
+  const limit = BigInt(call.rules.threshold.cents);
+  const rule = instrument === 'grant' ? `${worded(amendmentWords.signedCopyHint, { limit }, lang)} ` : '';
+  return {
+    ...abandonForm(reading),
+    questions: [
+      { kind: 'text', name: 'act', label: stepWords.reference[lang] },
+      {
+        kind: 'files',
+        name: 'files',
+        label: amendmentWords.signedCopy[lang],
+        hint: `${rule}${amendmentWords.pdfOnly[lang]}`,
+        optional: true,
+      },
+    ],
+  };
+}

@@ -1,0 +1,148 @@
+import { sumCents } from '#kit/base/money.ts';
+import type { FormReader } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { type CeilingRefusal, ceilingsPassed } from '../calls/ceilings.rules.ts';
+import { totalsOf } from '../model/accounts.rules.ts';
+import { isOtherHolder } from '../model/amendment.rules.ts';
+import type { Application, Award, Holder, Proposal, Tranche } from '../model/application.rules.ts';
+import { awardTotals, tranchesNow } from '../model/application-state.rules.ts';
+import { type IdentityRefusal, legalUnitOf, readIdentity } from '../model/beneficiary.rules.ts';
+import type { Posting } from '../model/entry.rules.ts';
+import { openRecovery } from '../model/recovery.rules.ts';
+
+export type AmendmentRefusal =
+  | CeilingRefusal
+  | 'UNDER_PAYABLE'
+  | 'NO_TRANCHE'
+  | 'OVER_ASKED'
+  | 'PRIVATE_SHARE'
+  | 'HOLDER_BUSY'
+  | 'HOLDER_INTERESTED'
+  | 'OVER_ENVELOPE';
+
+type Reader = Omit<FormReader<IdentityRefusal | 'DAY_BEFORE'>, 'result'>;
+
+/** What an amendment can change. */
+export interface Change {
+  readonly holder: Holder;
+  readonly terms: Pick<Proposal, 'cents' | 'stake' | 'finalReportOn'> & {
+    readonly tranches: readonly Omit<Tranche, 'id'>[];
+  };
+}
+
+/** The award as it stands: a tranche counts for what is still committed of it. */
+export function unchanged(award: Award): Change {
+  const { organisationId, beneficiary, siret, country, registration, deMinimisCents, proposal } = award;
+  const tranches = tranchesNow(award)
+    .map(({ rank, balances, dueOn, condition }) => ({
+      rank,
+      cents: totalsOf(balances).committed,
+      dueOn,
+      condition,
+    }))
+    .filter((one) => one.cents > 0n);
+  const { stake, finalReportOn } = proposal;
+  return {
+    holder: { organisationId, beneficiary, siret, country, registration, deMinimisCents },
+    terms: { tranches, cents: awardTotals(award).committed, stake, finalReportOn },
+  };
+}
+
+/** A tranche's rank is its row in the form. A row left blank, or at zero, is removed. */
+export function readChange(read: Reader, award: Award, organisationIds: readonly string[]): Change {
+  let latest = award.filedOn;
+  const nextDay = (field: string): string => {
+    const day = read.day(field);
+    if (day < latest) read.object(field, 'DAY_BEFORE', { day: latest });
+    if (read.sound(field)) latest = day;
+    return day;
+  };
+  const tranches = read.rows('tranche').flatMap((row) => {
+    const [rank, cents] = [Number(row.split('-')[1]), read.amountOrZero(`${row}amount`)];
+    return cents === 0n
+      ? []
+      : { rank, cents, dueOn: nextDay(`${row}day`), condition: read.text(`${row}condition`) };
+  });
+  const terms = {
+    tranches,
+    cents: sumCents(tranches.map((one) => one.cents)),
+    stake: award.proposal.stake === null ? null : read.share('stake'),
+    finalReportOn: nextDay('finalReportOn'),
+  };
+  const isKept =
+    award.siret !== null && read.optional('text', 'siret') === award.siret && !read.has('country');
+  const identity = isKept ? { siret: award.siret, country: null, registration: null } : readIdentity(read);
+  const isOtherUnit = read.sound('siret') && legalUnitOf(identity) !== legalUnitOf(award);
+  const holder = {
+    organisationId: read.choice('organisation', organisationIds),
+    beneficiary: read.text('beneficiary', 140),
+    ...identity,
+    deMinimisCents:
+      isOtherUnit && award.deMinimisCents !== null ? read.amountOrZero('deMinimis') : award.deMinimisCents,
+  };
+  return { holder, terms };
+}
+
+/**
+ * Why the award cannot be changed so today, the envelope and the committee apart. `others` are the applications of the holder to be.
+ * The ceilings that count other awards do not stop a reduction.
+ */
+export function changeObstacles(
+  award: Award,
+  { holder, terms }: Change,
+  others: readonly Application[],
+  today: string,
+): Objection<AmendmentRefusal>[] {
+  const found: Objection<AmendmentRefusal>[] = [];
+  const tranches = tranchesNow(award);
+  for (const { rank, balances } of tranches) {
+    const amount = terms.tranches.find((one) => one.rank === rank)?.cents ?? 0n;
+    const limit = totalsOf(balances).payable;
+    if (amount < limit)
+      found.push({ field: `tranche-${rank}-amount`, code: 'UNDER_PAYABLE', amount, limit, text: `${rank}` });
+  }
+  if (terms.cents === 0n) found.push({ field: null, code: 'NO_TRANCHE' });
+  if (terms.cents > award.askedCents)
+    found.push({ field: null, code: 'OVER_ASKED', amount: terms.cents, limit: award.askedCents });
+  const share = award.call.rules.privateShareMin;
+  const amount = sumCents(award.proposal.partners.flatMap((one) => one.cents ?? []));
+  if (share !== null && amount * 10_000n < (amount + terms.cents) * BigInt(share))
+    found.push({ field: null, code: 'PRIVATE_SHARE', amount, share, limit: amount + terms.cents });
+  const moves = isOtherHolder(award, holder);
+  if (moves && (openRecovery(award) || tranches.some((one) => one.balances.ordered > 0n)))
+    found.push({ field: null, code: 'HOLDER_BUSY' });
+  const grows =
+    terms.cents > awardTotals(award).committed || (terms.stake ?? 0) > (award.proposal.stake ?? 0);
+  return moves || grows
+    ? [
+        ...found,
+        ...ceilingsPassed(
+          {
+            ...award,
+            ...holder,
+            deMinimisCheck: legalUnitOf(holder) === legalUnitOf(award) ? award.deMinimisCheck : null,
+          },
+          terms,
+          others,
+          today,
+        ),
+      ]
+    : found;
+}
+
+/** The entries that bring each tranche to its new amount. */
+export function changePostings(
+  award: Award,
+  tranches: readonly Tranche[],
+  act: string,
+): Pick<Posting, 'kind' | 'trancheId' | 'cents' | 'act'>[] {
+  const differences = new Map(tranchesNow(award).map((one) => [one.id, -totalsOf(one.balances).committed]));
+  for (const { id, cents } of tranches) differences.set(id, (differences.get(id) ?? 0n) + cents);
+  return [...differences]
+    .filter(([, cents]) => cents !== 0n)
+    .map(([trancheId, cents]) =>
+      cents > 0n
+        ? { kind: 'commitment', trancheId, cents, act }
+        : { kind: 'decommitment', trancheId, cents: -cents, act },
+    );
+}

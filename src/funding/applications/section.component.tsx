@@ -1,0 +1,80 @@
+// What the sections of an award's page share: their own buttons, and the documents that they issue.
+import type { VNode } from 'preact';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { mediaTypes } from '#kit/files/file-types.ts';
+import { download } from '#kit/http/answers.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { renderDocx } from '#kit/pdf/docx.ts';
+import { renderPdf } from '#kit/pdf/pdf.ts';
+import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { letterheadOf } from '#people/public.ts';
+import type { Application } from '../model/application.rules.ts';
+import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
+import { managerOn } from '../model/envelope.rules.ts';
+import { applicationPath } from '../model/paths.rules.ts';
+import { mayTake, withAnyMandate } from '../model/rights.rules.ts';
+import type { Reading } from './list.component.tsx';
+import { stepTitles } from './messages.ts';
+
+/** Those of these steps that this reader can take now. */
+export function openSteps({ visit, application }: Reading, among: readonly Step[]): Step[] {
+  const hand = actionContextOf(visit);
+  return among.filter(
+    (step) => isOpenTo(application, step) && withAnyMandate(hand, (one) => mayTake(one, application, step)),
+  );
+}
+
+export function StepLinks({
+  among,
+  ...reading
+}: Reading & { readonly among: readonly Step[] }): VNode | null {
+  const { visit, application } = reading;
+  const open = openSteps(reading, among);
+  if (open.length === 0) return null;
+  return (
+    <p class="row no-print">
+      {open.map((step) => (
+        <a
+          key={step}
+          class="button"
+          href={visit.href(`${applicationPath(application.id)}/${steps[step].noun}`)}
+        >
+          {stepTitles[step][visit.lang]}
+        </a>
+      ))}
+    </p>
+  );
+}
+
+interface DocumentLinksProps {
+  readonly visit: Visit;
+  /** Without its extension. */
+  readonly path: string;
+  readonly name: string;
+}
+
+export function DocumentLinks({ visit, path, name }: DocumentLinksProps): VNode {
+  return (
+    <p class="row no-print">
+      <a href={visit.href(`${path}.pdf`)}>{name} (PDF)</a>
+      <a href={visit.href(`${path}.docx`)}>{name} (DOCX)</a>
+    </p>
+  );
+}
+
+/** Answers the document that the parameter `file` names, such as `courrier-1.pdf`, under the letterhead of that day's manager. */
+export async function downloadNamed(
+  visit: Visit,
+  { call }: Application,
+  documents: ReadonlyMap<string, () => PdfDocument>,
+): Promise<Response> {
+  const [file = '', name = '', format] = /^([\w-]+)\.(pdf|docx)$/.exec(visit.params['file'] ?? '') ?? [];
+  const document = found(documents.get(name))();
+  const issuer = managerOn(call.envelope, civilDay(document.at))?.organisationId ?? null;
+  const letterhead = await letterheadOf(visit.ctx, issuer, document.at);
+  return format === 'pdf'
+    ? download(await renderPdf(document, letterhead), file, mediaTypes.pdf)
+    : download(await renderDocx(document, letterhead), file, mediaTypes.docx);
+}

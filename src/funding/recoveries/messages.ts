@@ -1,0 +1,131 @@
+export const recoveryWords = {
+  recoveries: { fr: 'Recouvrements', en: 'Recoveries' },
+  none: {
+    fr: 'Aucun recouvrement. Ouvrez-en un pour demander le remboursement de sommes versées.',
+    en: 'No recoveries. Start one to ask for money that was paid to be returned.',
+  },
+  numbered: { fr: 'Recouvrement n° {text}', en: 'Recovery no. {text}' },
+  notice: { fr: 'Courrier préalable', en: 'Notice' },
+  noticeTitle: { fr: 'Courrier préalable à une demande de remboursement', en: 'Notice of intended recovery' },
+  noticeText: {
+    fr: 'Nous envisageons de vous demander le remboursement de {amount} au titre de cette aide, pour les motifs ci-dessous. Aucune décision n’est encore prise.',
+    en: 'We intend to ask you to repay {amount} of this award, for the reasons below. No decision has been made yet.',
+  },
+  noticeRights: {
+    fr: 'Vous pouvez présenter vos observations écrites jusqu’au {day}, sur la page du dossier ou par courrier. Vous pouvez aussi demander à être entendu, et vous faire assister ou représenter (code des relations entre le public et l’administration, art. L121-1 et L122-1).',
+    en: 'You can reply in writing until {day}, on the award’s page or by post. You can also ask to be heard, and be assisted or represented (Code of relations between the public and the administration, art. L121-1 and L122-1).',
+  },
+  amountOn: { fr: '{amount}, le {day}', en: '{amount}, on {day}' },
+  grounds: { fr: 'Motifs', en: 'Grounds' },
+  groundsHint: {
+    fr: 'Indiquez les faits et la clause ou le texte qui n’est pas respecté.',
+    en: 'State the facts and the clause or rule that was not complied with.',
+  },
+  replyUntil: { fr: 'Date limite de réponse', en: 'Deadline for replying' },
+  said: { fr: 'Vos observations', en: 'Your reply' },
+  repliedOn: { fr: 'Observations du {day}', en: 'Reply of {day}' },
+  copiedOn: {
+    fr: 'Observations saisies par le gestionnaire le {day}',
+    en: 'Reply entered by the manager on {day}',
+  },
+  copiedReply: {
+    fr: 'Observations reçues par courrier ou à l’oral',
+    en: 'Reply received by post or in person',
+  },
+  claim: { fr: 'Titre de recette', en: 'Claim' },
+  claimTitle: { fr: 'Décision de recouvrement', en: 'Recovery decision' },
+  claimText: {
+    fr: 'Nous vous demandons de rembourser {amount} d’ici le {day}. Indiquez la référence {text} avec votre paiement.',
+    en: 'We ask you to repay {amount} by {day}. Quote the reference {text} with your payment.',
+  },
+  heard: {
+    fr: 'Nous avons examiné vos observations, à la suite de notre courrier du {day}.',
+    en: 'We have considered your reply to our notice of {day}.',
+  },
+  unheard: {
+    fr: 'Nous n’avons pas reçu de réponse à notre courrier du {day}.',
+    en: 'We received no reply to our notice of {day}.',
+  },
+  replaces: { fr: 'Cette décision remplace celle du {day}.', en: 'This decision replaces that of {day}.' },
+  earlier: { fr: 'Version précédente n° {text}', en: 'Earlier version no. {text}' },
+  reference: { fr: 'Numéro du titre de recette', en: 'Claim number (titre de recette)' },
+  decisionGrounds: { fr: 'Motifs de la décision', en: 'Grounds for the decision' },
+  calculation: { fr: 'Calcul du montant', en: 'How the amount was calculated' },
+  appeal: { fr: 'Voies et délais de recours', en: 'How and when to appeal' },
+  appealHint: {
+    fr: 'Adaptez ce texte au statut du financeur.',
+    en: 'Adapt this text to the funder’s legal status.',
+  },
+  usualAppeal: {
+    fr: 'Vous pouvez contester cette décision dans les deux mois suivant sa notification, par un recours gracieux auprès de son auteur ou devant le tribunal administratif (code de justice administrative, art. R421-1).',
+    en: 'You can challenge this decision within two months of receiving it, by writing to its author or before the administrative court (Code of administrative justice, art. R421-1).',
+  },
+  capacity: { fr: 'Qualité du signataire', en: 'Signatory’s position' },
+  dueOn: { fr: 'À rembourser au plus tard le', en: 'To be repaid by' },
+  issuer: { fr: 'Émetteur', en: 'Issuer' },
+  award: { fr: 'Décision d’attribution', en: 'Award decision' },
+  madeOn: { fr: 'Fait le {day}', en: 'Dated {day}' },
+  forFunder: { fr: 'Pour {text}', en: 'For {text}' },
+  received: { fr: 'Encaissé', en: 'Received' },
+  writtenOff: { fr: 'Passé en perte', en: 'Written off' },
+  left: { fr: 'Reste à recouvrer', en: 'Left to recover' },
+  abandonedOn: { fr: 'Abandonné le {day}', en: 'Abandoned on {day}' },
+  againstClaim: {
+    fr: 'Déduire du titre de recette {text} (reste à recouvrer : {amount})',
+    en: 'Deduct from claim {text} ({amount} left to recover)',
+  },
+  publishedOn: { fr: 'Date de l’annonce au BODACC', en: 'Date of the BODACC notice' },
+  publishedHint: {
+    fr: 'La date de publication, et non celle du jugement. En cas de signalement par erreur, effacez les deux dates.',
+    en: 'The date of publication, not that of the judgment. If this was recorded by mistake, clear both dates.',
+  },
+  declaredOn: { fr: 'Créance déclarée le', en: 'Claim declared on' },
+  declaredHint: {
+    fr: 'Pour une collectivité, c’est le comptable public qui déclare la créance.',
+    en: 'For a local authority, the public accountant declares the claim.',
+  },
+  declare: {
+    fr: 'Procédure collective : déclarez la créance au mandataire judiciaire d’ici le {day} (code de commerce, art. R622-24).',
+    en: 'Insolvency proceedings: declare the claim to the creditors’ representative by {day} (Commercial Code, art. R622-24).',
+  },
+  relief: {
+    fr: 'Procédure collective : le délai de déclaration est passé. La date limite pour demander un relevé de forclusion est le {day} (code de commerce, art. L622-26).',
+    en: 'Insolvency proceedings: the deadline for declaring the claim has passed. The last day to ask the court to accept a late claim is {day} (Commercial Code, art. L622-26).',
+  },
+  declared: {
+    fr: 'Procédure collective : créance déclarée le {day}.',
+    en: 'Insolvency proceedings: claim declared on {day}.',
+  },
+} as const;
+
+export const recoveryStateNames = {
+  notified: { fr: 'Réponse attendue', en: 'Awaiting a reply' },
+  replied: { fr: 'À décider', en: 'Awaiting a decision' },
+  claimed: { fr: 'À rembourser', en: 'To be repaid' },
+  repaid: { fr: 'Remboursé', en: 'Repaid' },
+  written_off: { fr: 'Soldé avec une perte', en: 'Closed with a loss' },
+  abandoned: { fr: 'Abandonné', en: 'Abandoned' },
+} as const;
+
+export const recoveryMails = {
+  notified: {
+    fr: 'Le gestionnaire envisage de vous demander le remboursement de {amount}. Vous pouvez répondre jusqu’au {day} sur la page du dossier. Motifs : {text}',
+    en: 'The manager intends to ask you to repay {amount}. You can reply until {day} on the award’s page. Grounds: {text}',
+  },
+  replied: {
+    fr: 'Le bénéficiaire a envoyé ses observations sur le recouvrement.',
+    en: 'The beneficiary has replied to the recovery notice.',
+  },
+  claimed: {
+    fr: 'Vous devez rembourser {amount} d’ici le {day} (titre de recette {text}). La décision et les voies de recours sont sur la page du dossier.',
+    en: 'You must repay {amount} by {day} (claim {text}). The decision and how to appeal are on the award’s page.',
+  },
+  corrected: {
+    fr: 'Le titre de recette {text} a été corrigé. Son montant est de {amount}, à rembourser d’ici le {day}.',
+    en: 'Claim {text} has been corrected. It is for {amount}, to be repaid by {day}.',
+  },
+  abandoned: {
+    fr: 'Le remboursement ne vous est plus demandé. Motifs : {text}',
+    en: 'You are no longer asked to repay. Reasons: {text}',
+  },
+} as const;

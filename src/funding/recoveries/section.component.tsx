@@ -1,0 +1,155 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { worded } from '#kit/http/objection.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { Pieces, type Reading } from '../applications/list.component.tsx';
+import { DocumentLinks, openSteps, StepLinks } from '../applications/section.component.tsx';
+import type { Claim } from '../model/application.rules.ts';
+import { applicationPath } from '../model/paths.rules.ts';
+import { insolvencyDeadlines, openClaim, type RecoveryNow, recoveriesNow } from '../model/recovery.rules.ts';
+import { claimFileName, noticeFileName } from './documents.component.ts';
+import { recoveryStateNames, recoveryWords } from './messages.ts';
+
+export const recoverySteps = [
+  'notifyRecovery',
+  'replyToRecovery',
+  'claim',
+  'abandonRecovery',
+  'noteInsolvency',
+] as const;
+
+const tones = {
+  notified: 'todo',
+  replied: 'info',
+  claimed: 'warning',
+  repaid: 'success',
+  written_off: 'error',
+  abandoned: 'blank',
+};
+
+/** Never shown to the public, who read only the ledger entries. */
+export function Recoveries(reading: Reading): VNode | null {
+  const { application, reader, visit } = reading;
+  const w = inLang(recoveryWords, visit.lang);
+  const recoveries = recoveriesNow(application);
+  const insolvency = reader === 'overseer' && insolvencyText(reading);
+  const isEmpty = recoveries.length === 0 && !insolvency && openSteps(reading, recoverySteps).length === 0;
+  if (reader === 'public' || isEmpty) return null;
+  return (
+    <section id="recouvrements" class="stack">
+      <h2>{w.recoveries}</h2>
+      {insolvency && (
+        <Notice kind={application.insolvency?.declaredOn ? 'info' : 'warning'} text={insolvency} />
+      )}
+      {recoveries.length === 0 && <p class="muted">{w.none}</p>}
+      <StepLinks
+        {...reading}
+        among={openClaim(application) ? ['recover', ...recoverySteps] : recoverySteps}
+      />
+      {recoveries.toReversed().map((one) => (
+        <RecoveryCard key={one.id} {...reading} recovery={one} heading="h3" />
+      ))}
+    </section>
+  );
+}
+
+function insolvencyText({ application, visit }: Reading): string | null {
+  const day = application.insolvency?.declaredOn;
+  if (day) return worded(recoveryWords.declared, { day }, visit.lang);
+  const deadlines = insolvencyDeadlines(application);
+  if (!deadlines) return null;
+  return actionContextOf(visit).today <= deadlines.declareUntil
+    ? worded(recoveryWords.declare, { day: deadlines.declareUntil }, visit.lang)
+    : worded(recoveryWords.relief, { day: deadlines.reliefUntil }, visit.lang);
+}
+
+interface CardProps extends Reading {
+  readonly recovery: RecoveryNow;
+  readonly heading: 'h2' | 'h3';
+}
+
+export function RecoveryCard({ recovery, heading: Heading, ...reading }: CardProps): VNode {
+  const { visit, application } = reading;
+  const { lang } = visit;
+  const w = inLang(recoveryWords, lang);
+  const { claim, abandonment, state } = recovery;
+  const folder = `${applicationPath(application.id)}/recouvrements`;
+  return (
+    <article class="panel stack" data-gap="small">
+      <div class="row" data-align="apart">
+        <Heading>{worded(recoveryWords.numbered, { text: `${recovery.number}` }, lang)}</Heading>
+        <span class="badge" data-tone={tones[state]}>
+          {recoveryStateNames[state][lang]}
+        </span>
+      </div>
+      <dl class="facts">
+        <Fact term={w.notice}>
+          {worded(recoveryWords.amountOn, { amount: recovery.cents, day: recovery.day }, lang)}
+        </Fact>
+        <TextFact term={w.grounds} text={recovery.grounds} />
+        <Fact term={w.replyUntil}>{formatPartialDate(recovery.replyUntil, lang)}</Fact>
+        {recovery.replies.map(({ id, said, day, isCopied }) => (
+          <Fact key={id} term={worded(recoveryWords[isCopied ? 'copiedOn' : 'repliedOn'], { day }, lang)}>
+            <TypedText text={said} />
+            <Pieces {...reading} slot={id} />
+          </Fact>
+        ))}
+        {claim && <ClaimFacts lang={lang} recovery={recovery} claim={claim} />}
+        {abandonment && (
+          <TextFact
+            term={worded(recoveryWords.abandonedOn, { day: abandonment.day }, lang)}
+            text={abandonment.reasons}
+          />
+        )}
+      </dl>
+      <DocumentLinks visit={visit} path={`${folder}/${noticeFileName(recovery)}`} name={w.notice} />
+      {recovery.claims.toReversed().map((one) => (
+        <DocumentLinks
+          key={one.version}
+          visit={visit}
+          path={`${folder}/${claimFileName(recovery, one)}`}
+          name={
+            one === claim ? w.claimTitle : worded(recoveryWords.earlier, { text: `${one.version}` }, lang)
+          }
+        />
+      ))}
+    </article>
+  );
+}
+
+function TextFact({ term, text }: { readonly term: string; readonly text: string }): VNode {
+  return (
+    <Fact term={term}>
+      <TypedText text={text} />
+    </Fact>
+  );
+}
+
+interface ClaimProps {
+  readonly lang: Lang;
+  readonly recovery: RecoveryNow;
+  readonly claim: Claim;
+}
+
+function ClaimFacts({ lang, recovery, claim }: ClaimProps): VNode {
+  const w = inLang(recoveryWords, lang);
+  return (
+    <>
+      <Fact term={`${w.claim} ${claim.reference}`}>
+        {worded(recoveryWords.amountOn, { amount: claim.cents, day: claim.day }, lang)}
+      </Fact>
+      <TextFact term={w.decisionGrounds} text={claim.grounds} />
+      <TextFact term={w.calculation} text={claim.calculation} />
+      <TextFact term={w.appeal} text={claim.appeal} />
+      <Fact term={w.dueOn}>{formatPartialDate(claim.dueOn, lang)}</Fact>
+      <Fact term={w.received}>{formatAmount(recovery.received, lang)}</Fact>
+      {recovery.writtenOff > 0n && <Fact term={w.writtenOff}>{formatAmount(recovery.writtenOff, lang)}</Fact>}
+      <Fact term={w.left}>{formatAmount(recovery.left, lang)}</Fact>
+    </>
+  );
+}
