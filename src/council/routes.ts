@@ -11,6 +11,7 @@ import { deskRoutes } from './desks/routes.ts';
 import { exportRoutes } from './exports/routes.ts';
 import { memberRoutes } from './members/routes.ts';
 import { minutesRoutes } from './minutes/routes.ts';
+import { nameRoutes } from './names/routes.ts';
 import type { MayOpenSubject } from './overview/deliberations.page.tsx';
 import { overviewRoutes } from './overview/routes.ts';
 import { pastVoteRoutes } from './past-votes/routes.ts';
@@ -37,6 +38,7 @@ export function councilRoutes({ dossiers, mayOpenSubject, recount }: Dependencie
     ...deskRoutes(recount),
     ...exportRoutes,
     ...memberRoutes,
+    ...nameRoutes,
     ...minutesRoutes,
     ...overviewRoutes(mayOpenSubject),
     ...pastVoteRoutes(dossiers),

@@ -35,6 +35,19 @@ export {
   singleValue,
   unitOf,
 } from './core/figure.rules.ts';
+export {
+  corrected,
+  correctedContent,
+  correctionsOn,
+  isWithdrawn,
+  withdrawalsOf,
+} from './corrections/queries.ts';
+export {
+  type CorrectedRecord,
+  type CorrectionRequest,
+  saidFields,
+  withContent,
+} from './corrections/rules.ts';
 export { listEvents, type TimelineEvent } from './events/queries.ts';
 export {
   allFigures,

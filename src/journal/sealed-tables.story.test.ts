@@ -31,7 +31,8 @@ const unsealed: Readonly<Record<string, string>> = {
   'verifying the books recomputes it': 'funding.account funding.move funding.balance funding.turnover',
   'an index that triggers derive from sealed rows': 'register.moved_link register.standing_unit_decision',
   'a lock, or a counter for caches': 'register.match_lease register.actor.changed_in council.sitting.version',
-  'a copy of an imported file, whose hash is sealed': 'register.import_row register.contour',
+  'a copy of an imported file, whose hash is sealed':
+    'label.past_import.file register.import_row register.contour',
 };
 
 interface Column {
@@ -100,7 +101,9 @@ onEmpty('every column of every table is sealed, or says why not', async (world) 
 /** Tables whose `sha256` is that of their own text, or of a file that another row owns or that is not kept. */
 const ownNoFile =
   `council.convened_piece council.convocation council.minutes_version label.advice label.deposit label.letter
-  label.site_visit_report label.summary register.contour_set register.import proof.credential`.split(/\s+/);
+  label.past_import label.site_visit_report label.summary register.contour_set register.import proof.credential`.split(
+    /\s+/,
+  );
 
 test('a sealed table that holds a hash says whether it owns a stored file', async () => {
   const hashing = (await declaredSeals()).filter((seal) =>

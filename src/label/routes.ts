@@ -6,6 +6,7 @@ import { callsRoutes } from './calls/routes.ts';
 import { guarded } from './candidatures/route-guards.page.ts';
 import { committeeRoutes } from './committee/routes.ts';
 import { conflictsRoutes } from './conflicts/routes.ts';
+import { correctionsRoutes } from './corrections/routes.ts';
 import { deadlinesRoutes } from './deadlines/routes.ts';
 import { decisionsRoutes } from './decisions/routes.ts';
 import { dossierRoutes } from './dossier/routes.ts';
@@ -33,6 +34,7 @@ export const labelRoutes: readonly Route[] = guarded([
   ...callsRoutes,
   ...committeeRoutes,
   ...conflictsRoutes,
+  ...correctionsRoutes,
   ...deadlinesRoutes,
   ...decisionsRoutes,
   ...dossierRoutes,

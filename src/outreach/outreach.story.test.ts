@@ -5,6 +5,7 @@ import { findCall, findEnvelope } from '#funding/ledger/envelopes.queries.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { present } from '#kit/base/result.ts';
 import { linkTo } from '../../test/harness/bank-steps.ts';
+import { correct } from '../../test/harness/corrections.ts';
 import { fills, says } from '../../test/harness/funding-steps.ts';
 import { sqlOn } from '../../test/harness/other-file.ts';
 import { ownProgramme } from '../../test/harness/own-programme.ts';
@@ -102,6 +103,12 @@ story('a manager writes what their envelope funds, and the ledger counts its lau
   assert.match((await count('mid_term')).text, /ne peut pas dépasser/);
   assert.match((await count('candidates')).text, /50 % de 2 projets/);
   assert.equal((await manager.post(`${season}2/decompte`, {})).status, 404);
+  await correct(manager, `${path}/correction`, 'withdraw');
+  const successor = await open('Autre', id);
+  assert.equal(successor.status, 200, 'a withdrawn competition frees its call');
+  assert.match((await correct(manager, `${path}/correction`, 'restore')).text, /finance déjà/);
+  await correct(manager, `${successor.path}/correction`, 'withdraw');
+  assert.equal((await correct(manager, `${path}/correction`, 'restore')).path, path);
   assert.equal((await manager.post('/international/hubs/statut', {})).status, 403);
 });
 

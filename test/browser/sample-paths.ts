@@ -1,5 +1,6 @@
 import { exampleId } from '#kit/base/ids.ts';
 import { championsSamples } from './samples/champions.ts';
+import { correctionSamples } from './samples/corrections.ts';
 import { councilSamples } from './samples/council.ts';
 import { credentialSamples } from './samples/credentials.ts';
 import { eventSamples } from './samples/events.ts';
@@ -353,6 +354,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   ...peopleSamples,
   ...registerSamples,
   ...championsSamples,
+  ...correctionSamples,
   ...councilSamples,
   ...credentialSamples,
   ...labelSamples,

@@ -25,6 +25,10 @@ export function isOfLabel(pattern: string): boolean {
 /** Kinds of `hiddenId` by the word that comes before the identifier. */
 const kinds: Readonly<Record<string, string>> = {
   deliberations: 'piece',
+  notes: 'note',
+  constats: 'finding',
+  reunions: 'meeting',
+  hypotheses: 'what-if',
   ...{ demandes: 'request', visites: 'visit', pieces: 'piece', preuves: 'piece', photos: 'piece' },
   ...{
     lettres: 'signed',
@@ -95,6 +99,8 @@ const usual: Readonly<Record<string, string>> = {
 const slugs: Readonly<Record<string, string>> = {
   'en-tete': 'digital-grenoble',
   ...{
+    anterieurs: 'digital-grenoble-2014',
+    concours: 'french-tech-ticket-saison-2',
     exports: 'iati-repetition.xml',
     seances: 'repetition',
     deliberations: 'soutien-digital-grenoble-2014',

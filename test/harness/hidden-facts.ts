@@ -142,6 +142,7 @@ const once: readonly string[] = [
 
 /** What the candidate does not know either. */
 const ofTheOffice: readonly string[] = [
+  `insert into label.past_import select ID(import), 'abandoned', M, ${sha}, null, MJ, null, '[]', AT from FILES`,
   `insert into label.office_note select ID(note), c.id, M, AT, BY from FILES`,
   `insert into label.session_candidature select ID(place), ${session}, c.id, AT, BY from FILES`,
   `insert into label.session_need select ID(place), array['finance'] from FILES`,

@@ -35,7 +35,17 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'example',
   ],
 
-  evidence: ['core', 'sources', 'figures', 'events', 'pieces', 'commitments', 'editing', 'example'],
+  evidence: [
+    'core',
+    'corrections',
+    'sources',
+    'figures',
+    'events',
+    'pieces',
+    'commitments',
+    'editing',
+    'example',
+  ],
 
   sirene: ['core', 'stock', 'units', 'matching', 'online', 'directory'],
 
@@ -83,6 +93,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'model',
     'assemblies',
     'members',
+    'names',
     'sittings',
     'video',
     'attendance',
@@ -146,6 +157,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'network',
     'deadlines',
     'past',
+    'corrections',
     'rehearsal',
     'overview',
     'example',

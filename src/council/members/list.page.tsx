@@ -186,6 +186,9 @@ function Keeping({ visit, members }: Props) {
       <a class="button" data-kind="secondary" href={visit.href('/conseil/vice-presidents')}>
         {precedenceWords.title[visit.lang]}
       </a>
+      <a class="button" data-kind="secondary" href={visit.href('/conseil/noms')}>
+        {w.correctNames}
+      </a>
     </div>
   );
 }

@@ -113,6 +113,10 @@ export const memberWords = {
   depart: { fr: 'Enregistrer un départ', en: 'Record a departure' },
   replace: { fr: 'Remplacer', en: 'Replace' },
   changeGroup: { fr: 'Changer de groupe', en: 'Change group' },
+  correctNames: {
+    fr: 'Corriger le nom de l’assemblée ou d’un groupe',
+    en: 'Correct the name of the assembly or a group',
+  },
   createGroup: { fr: 'Créer un groupe', en: 'Create a group' },
   importMembers: { fr: 'Importer une liste', en: 'Import a list' },
   noAssembly: { fr: 'Aucune assemblée n’est enregistrée', en: 'No assembly yet' },

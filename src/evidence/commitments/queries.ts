@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import {
@@ -8,6 +9,7 @@ import {
 } from '../core/commitment.rules.ts';
 import type { Source } from '../core/figure.rules.ts';
 import type { EvidenceTables } from '../core/tables.ts';
+import { corrected } from '../corrections/queries.ts';
 import { bothOrNull, sourcesById } from '../sources/queries.ts';
 
 type Sources = ReadonlyMap<string, Source>;
@@ -23,13 +25,18 @@ export async function listCommitments(ctx: Pick<Ctx, 'db'>): Promise<Commitment[
 }
 
 /** One commitment, published or not, or null: the caller checks `publishedAt`, or its own right to read the subject. */
-export async function findCommitment(ctx: Pick<Ctx, 'db'>, id: string): Promise<Commitment | null> {
-  return isId(id) ? ((await read(ctx, { by: 'id', value: id }))[0] ?? null) : null;
+export async function findCommitment(
+  ctx: Pick<Ctx, 'db'>,
+  id: string,
+  { withdrawn = false } = {},
+): Promise<Commitment | null> {
+  return isId(id) ? ((await read(ctx, { by: 'id', value: id }, withdrawn))[0] ?? null) : null;
 }
 
 async function read(
   ctx: Pick<Ctx, 'db'>,
   only: { by: 'subject' | 'id'; value: string } | null,
+  withdrawn = false,
 ): Promise<Commitment[]> {
   const db = ctx.db.withTables<EvidenceTables>();
   let query = db
@@ -37,11 +44,17 @@ async function read(
     .leftJoin('evidence.commitment_publication as p', 'p.commitment_id', 'c.id')
     .selectAll('c')
     .select('p.published_at')
+    // A withdrawn subject takes its commitments with it.
+    .where(
+      sql<boolean>`c.subject not in (select kind || '/' || record_id from evidence.latest_correction where action = 'withdrawn')`,
+    )
     .orderBy('c.subject')
     .orderBy('c.rank')
     .orderBy('c.added_at');
   if (only) query = query.where(only.by === 'id' ? 'c.id' : 'c.subject', '=', only.value);
-  const rows = await query.execute();
+  const rows = await corrected(ctx, 'evidence/commitment', await query.execute(), (row) => row.id, {
+    withdrawn,
+  });
   if (rows.length === 0) return [];
   const [events, sources] = await Promise.all([
     db

@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { form, those } from '#kit/http/route-line.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
+import { envelopeCorrection } from './correction.page.ts';
 import {
   closingForm,
   endowmentForm,
@@ -18,5 +19,6 @@ export const envelopeRoutes: readonly Route[] = [
   ...form('/financements/enveloppes/:slug/cloture', operator, closingForm),
   ...form('/financements/enveloppes/:slug/gestion', operator, managementForm),
   ...form('/financements/enveloppes/:slug/paiement', operator, methodForm),
+  ...form('/financements/enveloppes/:slug/correction', operator, envelopeCorrection),
   ...form('/financements/ecritures/:id/contrepassation', operator, reversalForm),
 ];

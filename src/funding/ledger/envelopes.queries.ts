@@ -1,3 +1,4 @@
+import { correctedContent, withContent } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { listOrganisations, type Organisation, roleFits } from '#people/public.ts';
 import type { Call } from '../model/call.rules.ts';
@@ -17,6 +18,7 @@ export async function readEnvelopes(ctx: Pick<Ctx, 'db'>): Promise<Envelope[]> {
         .select(({ fn }) => fn.max('through').as('last'))
         .as('closed'),
     )
+    .select(correctedContent('funding/envelope', 'envelope.id').as('correction'))
     .orderBy('axis')
     .orderBy('year')
     .orderBy('slug')
@@ -29,7 +31,8 @@ export async function readEnvelopes(ctx: Pick<Ctx, 'db'>): Promise<Envelope[]> {
     .execute();
   const methods = await db.selectFrom('funding.payment_method').selectAll().orderBy('seq').execute();
   const names = new Map((await listOrganisations(ctx)).map((one) => [one.id, one.name]));
-  return rows.map(({ id, slug, name, axis, year, standing, ...row }) => ({
+  const envelopes = rows.map((row) => withContent(row, row.correction));
+  return envelopes.map(({ id, slug, name, axis, year, standing, ...row }) => ({
     id,
     slug,
     name,

@@ -79,6 +79,7 @@ export const groupingNames = {
 export const envelopePageWords = {
   dotation: { fr: 'Ajouter ou transférer des fonds', en: 'Add or transfer funds' },
   cloture: { fr: 'Clore une période', en: 'Close a period' },
+  correction: { fr: 'Modifier l’enveloppe', en: 'Edit the budget' },
   gestion: { fr: 'Changer de gestionnaire', en: 'Change the manager' },
   paiement: { fr: 'Changer le mode de paiement', en: 'Change the payment method' },
   appel: { fr: 'Publier un appel', en: 'Publish a call' },

@@ -1,3 +1,5 @@
+import { Corrections } from '#evidence/parts.tsx';
+import { correctionsOn } from '#evidence/public.ts';
 import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { type ActionContext, actionContextOf } from '#kit/context/action-context.ts';
@@ -41,7 +43,9 @@ export const showEnvelope: Screen = async (visit) => {
   const { entries, older } = await pageEntries(ctx, envelope.id, before === null ? null : BigInt(before));
   const calls = (await readCalls(ctx)).filter((one) => one.envelope.id === envelope.id);
   const nouns = [
-    ...(withAnyMandate(hand, keepsBooks) ? (['dotation', 'cloture', 'gestion', 'paiement'] as const) : []),
+    ...(withAnyMandate(hand, keepsBooks)
+      ? (['dotation', 'cloture', 'gestion', 'paiement', 'correction'] as const)
+      : []),
     ...(withAnyMandate(hand, (one) => manages(one, envelope)) ? (['appel'] as const) : []),
     'comite' as const,
   ];
@@ -60,6 +64,7 @@ export const showEnvelope: Screen = async (visit) => {
         <TotalFigures lang={lang} totals={totalsOf(balances)} of="envelopes" />
         <p class="muted">{ledgerSource(look.day, lang)}</p>
         <Particulars visit={visit} envelope={envelope} calls={calls} />
+        <Corrections visit={visit} corrections={await correctionsOn(ctx, path)} mayEdit={false} />
         <h2>{w.balance}</h2>
         <TrialBalance lang={lang} balances={balances} />
         <h2 id="ecritures">{w.ledger}</h2>

@@ -1,10 +1,13 @@
+import { CorrectionLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { mayInstruct } from '../core/office.permissions.ts';
 import type { Audit, Finding } from '../decisions/audit.queries.ts';
+import { isOpenFinding } from '../decisions/audit.queries.ts';
 import { FigureProof, figureText } from '../dossier/figures/figure.component.tsx';
 import { StandingOf } from '../follow-up/commitment.component.tsx';
 import type { Delivery } from '../follow-up/commitment-facts.rules.ts';
@@ -218,6 +221,15 @@ export function Findings({ visit, audit, deliveries }: AuditFindingsProps) {
             <p class="muted">
               <Evidence visit={visit} finding={one} deliveries={deliveries} />
             </p>
+            {mayInstruct(visit.viewer) && isOpenFinding(audit, one) && (
+              <p>
+                <CorrectionLink
+                  visit={visit}
+                  path={`/instruction/${visit.params['slug']}/audit/constats/${one.id}`}
+                  about={about?.wording.fr ?? one.said}
+                />
+              </p>
+            )}
           </li>
         );
       })}

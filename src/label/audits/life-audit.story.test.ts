@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { correct, linkWith } from '../../../test/harness/corrections.ts';
 import { handOn } from '../../../test/harness/decision-steps.ts';
 import { addFiled, addLabelled, addPromise, mailTo, postWithFile } from '../../../test/harness/life-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
@@ -72,11 +73,17 @@ story(
     const unproved = await office.post(`${audit}/constats`, { commitment: promise, said: 'Pas ouvert.' });
     assert.match(unproved.text, /Choisissez une preuve/);
     await office.submit(unproved, 'Ajouter le constat', { Preuve: 'none' });
+    const finding = linkWith(await office.get(audit), '/constats/');
+    assert.match(
+      (await correct(office, finding, 'save', { said: 'Pas ouvert. Vu sur place.' })).text,
+      /Vu sur place/,
+    );
     const given = await office.submit(await office.get(audit), 'Envoyer le rapport', {
       Rapport: 'Premier rapport.',
     });
     assert.match(given.text, /Vous pouvez répondre jusqu’au 16 décembre 2027 compris/);
     assert.equal((await mailTo(world, 'essai-lead@exemple.invalid')).length, 1);
+    assert.match((await correct(office, finding, 'withdraw')).text, /a été envoyé au territoire/);
 
     const state = await world.enter('mandate/deciding-authority');
     const elsewhere = await state.get(acts);

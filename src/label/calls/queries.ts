@@ -5,6 +5,7 @@ import { lastDay } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { type CallContent, wholeContent } from '../model/call-content.rules.ts';
+import { noCallSlug } from '../model/no-call.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
 
 /** An edition as the pages show it. */
@@ -19,7 +20,11 @@ export function callOf(row: Selectable<LabelTables['label.edition']>): Call {
 }
 
 function publishedEditions(ctx: Pick<Ctx, 'db'>): SelectQueryBuilder<LabelTables, 'label.edition', object> {
-  return ctx.db.withTables<LabelTables>().selectFrom('label.edition').where('organisation_id', 'is', null);
+  return ctx.db
+    .withTables<LabelTables>()
+    .selectFrom('label.edition')
+    .where('organisation_id', 'is', null)
+    .where('slug', '<>', noCallSlug);
 }
 
 /** The version of a call that a submitted version answered, published or not. The caller may read that submission. */

@@ -37,7 +37,7 @@ export async function candidatureHistory(
 ): Promise<HistoryItem<RecordedStep>[]> {
   const rows = await ctx.db
     .withTables<LabelTables>()
-    .selectFrom('label.candidature_transition')
+    .selectFrom('label.corrected_transition')
     .selectAll()
     .where('candidature_id', '=', candidatureId)
     .orderBy('number')

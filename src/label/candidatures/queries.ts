@@ -1,5 +1,5 @@
 import { type RawBuilder, sql } from 'kysely';
-import { listSources } from '#evidence/public.ts';
+import { isWithdrawn, listSources } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { findScope } from '#people/public.ts';
@@ -139,11 +139,11 @@ export const publicEyes: Eyes = { organisationId: null, examines: false };
  * An application to an external call is known to its team alone, until the team deletes it.
  */
 export function isKnownTo({ organisationId, examines, teams = [] }: Eyes): RawBuilder<boolean> {
-  return sql<boolean>`(candidature.known_from = 'opening'
+  return sql<boolean>`(not ${isWithdrawn('label/candidature', 'candidature.id')} and (candidature.known_from = 'opening'
     or (candidature.known_from = 'deposit' and exists (select from label.deposit as known where known.candidature_id = candidature.id))
     or ((candidature.organisation_id = ${organisationId}::uuid or candidature.organisation_id = any(${teams}::uuid[]))
       and ${isNotDeleted})
-    or (${examines}::boolean and exists (select from label.summary as sent where sent.candidature_id = candidature.id)))`;
+    or (${examines}::boolean and exists (select from label.summary as sent where sent.candidature_id = candidature.id))))`;
 }
 
 /** Every candidature that these eyes may know of; the content of drafts is never here. */

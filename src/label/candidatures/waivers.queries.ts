@@ -1,3 +1,4 @@
+import { corrected } from '#evidence/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
@@ -17,7 +18,11 @@ export interface Waiver {
   readonly sources: readonly SourceRef[];
 }
 
-export async function listWaivers(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<Waiver[]> {
+export async function listWaivers(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+  options?: { withdrawn: true },
+): Promise<Waiver[]> {
   const rows = await ctx.db
     .withTables<LabelTables>()
     .selectFrom('label.waiver')
@@ -26,7 +31,14 @@ export async function listWaivers(ctx: Pick<Ctx, 'db'>, candidatureId: string): 
     .orderBy('added_at')
     .orderBy('item')
     .execute();
-  return rows.map((row) => ({
+  const standing = await corrected(
+    ctx,
+    'label/waiver',
+    rows,
+    (row) => `${candidatureId}/${row.item}`,
+    options,
+  );
+  return standing.map((row) => ({
     item: row.item,
     grantedBy: { fr: row.granted_by_fr, en: row.granted_by_en },
     knownDate: row.known_date,

@@ -4,13 +4,21 @@ import type { PastFault } from '../model/past-step.rules.ts';
 export const pastWords = {
   title: { fr: 'Enregistrer un label antérieur', en: 'Record an earlier label' },
   lead: {
-    fr: 'Pour une candidature menée hors de Totem. Saisissez les étapes connues de la plus ancienne à la plus récente. Elles sont publiées avec leurs sources et ne peuvent plus être modifiées.',
-    en: 'For an application handled outside Totem. Enter the known steps from oldest to newest. They are published with their sources and cannot be edited.',
+    fr: 'Pour une candidature menée hors de Totem. Saisissez les étapes connues de la plus ancienne à la plus récente. Elles sont publiées avec leurs sources. Vous pourrez les corriger.',
+    en: 'For an application handled outside Totem. Enter the known steps from oldest to newest. They are published with their sources. You can correct them later.',
   },
-  noCall: {
-    fr: 'Publiez d’abord l’appel auquel cette candidature répondait, avec ses dates d’origine.',
-    en: 'First publish the call that this application was for, with its original dates.',
+  callHint: {
+    fr: 'Laissez vide si l’appel n’est pas publié sur ce site. Indiquez alors la date de fin du label.',
+    en: 'Leave blank if the call is not published on this site. Then enter the label’s end date.',
   },
+  correct: { fr: 'Corriger ou retirer', en: 'Correct or withdraw' },
+  correctLead: {
+    fr: 'Un label retiré n’apparaît plus sur le site. Après une correction ou un retrait, son attestation est révoquée ; une nouvelle est émise s’il reste valable.',
+    en: 'A withdrawn label no longer appears on the site. After a correction or a withdrawal, its credential is revoked; a new one is issued if the label still stands.',
+  },
+  steps: { fr: 'Étapes', en: 'Steps' },
+  commitments: { fr: 'Engagements', en: 'Commitments' },
+  actions: { fr: 'Actions', en: 'Actions' },
   ended: {
     fr: 'Cette candidature est terminée : vous ne pouvez plus ajouter d’étape.',
     en: 'This application has ended: you cannot add another step.',
@@ -73,6 +81,18 @@ export const pastRefusals: Readonly<Record<PastFault, Said>> = {
   DATE_ORDER: {
     fr: 'Cette date précède une étape déjà enregistrée.',
     en: 'This date is earlier than a step already recorded.',
+  },
+  DATE_AFTER_NEXT: {
+    fr: 'Cette date est postérieure à celle d’une étape suivante.',
+    en: 'This date is later than that of a following step.',
+  },
+  NOT_LAST_STEP: {
+    fr: 'Retirez d’abord les étapes suivantes.',
+    en: 'Withdraw the later steps first.',
+  },
+  ONLY_STEP: {
+    fr: 'C’est la seule étape. Retirez plutôt le label, puis enregistrez-le de nouveau.',
+    en: 'This is the only step. Withdraw the label instead, then record it again.',
   },
   ENDS_BEFORE: {
     fr: 'Le label ne peut pas finir avant cette étape.',

@@ -1,3 +1,4 @@
+import { corrected } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { AuditCopy } from '../model/audit-copy.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
@@ -56,7 +57,11 @@ export interface Audit {
 }
 
 /** The last audit of a label, open or not; null when there was none. For the office, the State and the team: never public. */
-export async function readAudit(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<Audit | null> {
+export async function readAudit(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+  options?: { withdrawn: true },
+): Promise<Audit | null> {
   const db = ctx.db.withTables<LifeTables>();
   const audit = await db
     .selectFrom('label.audit')
@@ -74,11 +79,20 @@ export async function readAudit(ctx: Pick<Ctx, 'db'>, candidatureId: string): Pr
     .orderBy('id')
     .execute();
   const reports = (await readNotices(ctx, candidatureId)).filter((one) => one.auditId === audit.id);
-  return { ...audit, findings, reports };
+  return {
+    ...audit,
+    findings: await corrected(ctx, 'label/finding', findings, (one) => one.id, options),
+    reports,
+  };
 }
 
 /** The audit as its last report gave it. The territory and whoever decides read this one: no finding weighs that could not be answered. */
 export function asReported(audit: Audit): Audit {
   const last = audit.reports.at(-1);
   return { ...audit, findings: audit.findings.filter((one) => last !== undefined && one.at <= last.at) };
+}
+
+/** A finding can be corrected until a report gives it to the territory. */
+export function isOpenFinding(audit: Audit, finding: { readonly at: Date }): boolean {
+  return audit.endedAt === null && audit.reports.every((report) => report.at < finding.at);
 }

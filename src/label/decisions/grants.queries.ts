@@ -1,5 +1,5 @@
 import { sql } from 'kysely';
-import { piecesOf } from '#evidence/public.ts';
+import { isWithdrawn, piecesOf } from '#evidence/public.ts';
 import { languages, type Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { listDeposits } from '../candidatures/deposits.queries.ts';
@@ -22,6 +22,7 @@ export interface GrantedLabel {
 
 interface Row extends Omit<GrantedLabel, 'grants'>, Pick<CallContent, 'parameters' | 'variants'> {
   readonly variant: string | null;
+  readonly corrections: number;
   readonly steps: readonly (Omit<GrantStep, 'at'> & { readonly at: string | null })[];
 }
 
@@ -29,6 +30,8 @@ interface Row extends Omit<GrantedLabel, 'grants'>, Pick<CallContent, 'parameter
 export async function grantedLabels(ctx: Pick<Ctx, 'db'>, slug?: string): Promise<GrantedLabel[]> {
   const { rows } = await sql<Row>`
     select c.id, c.slug, c.carrier, c.variant, c.state = 'suspended' as suspended, t.steps,
+      (select count(*)::int from evidence.correction where c.standing = 'historical'
+        and kind in ('label/candidature', 'label/step') and split_part(record_id, '/', 1) = c.id::text) as corrections,
       jsonb_build_object('fr', c.title_fr, 'en', c.title_en) as title,
       jsonb_build_object('fr', e.name_fr, 'en', e.name_en) as call,
       e.content -> 'parameters' as parameters, coalesce(e.content -> 'variants', '[]') as variants,
@@ -39,11 +42,16 @@ export async function grantedLabels(ctx: Pick<Ctx, 'db'>, slug?: string): Promis
       select bool_or(event in ('labelled', 'confirmed', 'renewed')) as labelled,
         jsonb_agg(jsonb_build_object('number', number, 'event', event, 'at', at, 'knownDate', known_date,
           'until', details -> 'until') order by number) as steps
-      from label.candidature_transition where candidature_id = c.id) as t on t.labelled
-    where c.standing <> 'rehearsal' and ${slug === undefined ? sql`true` : sql`c.slug = ${slug}`}
+      from label.corrected_transition where candidature_id = c.id) as t on t.labelled
+    where c.standing <> 'rehearsal' and not ${isWithdrawn('label/candidature', 'c.id')} and ${slug === undefined ? sql`true` : sql`c.slug = ${slug}`}
     order by c.slug`.execute(ctx.db);
-  return rows.flatMap(({ steps, parameters, variants, variant, ...label }) => {
-    const dated = steps.map((step) => ({ ...step, at: step.at === null ? null : new Date(step.at) }));
+  return rows.flatMap(({ steps, parameters, variants, variant, corrections, ...label }) => {
+    // Each correction of a past label renumbers its grants: the credentials already issued are revoked, and new ones follow.
+    const dated = steps.map((step) => ({
+      ...step,
+      number: step.number + 1000 * corrections,
+      at: step.at === null ? null : new Date(step.at),
+    }));
     const grants = grantsOf(dated, { ...parameters, validUntil: parameters.validUntil ?? null });
     return givesLabel(variants, variant) && grants.length > 0 ? [{ ...label, grants }] : [];
   });

@@ -1,3 +1,4 @@
+import { corrected } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { personName, type TeamMember, teamOf } from '#people/public.ts';
 import { teamMemberIds } from '../candidatures/membership.queries.ts';
@@ -23,7 +24,11 @@ export interface OfficeNote {
 }
 
 /** The notes of the office on a file, the last one first. Never for a candidate nor an expert: the caller has checked. */
-export async function listNotes(ctx: Pick<Ctx, 'db'>, candidatureId: string): Promise<readonly OfficeNote[]> {
+export async function listNotes(
+  ctx: Pick<Ctx, 'db'>,
+  candidatureId: string,
+  options?: { withdrawn: true },
+): Promise<readonly OfficeNote[]> {
   const rows = await ctx.db
     .withTables<InstructionTables>()
     .selectFrom('label.office_note')
@@ -36,5 +41,6 @@ export async function listNotes(ctx: Pick<Ctx, 'db'>, candidatureId: string): Pr
     ctx,
     rows.map((row) => row.person_id),
   );
-  return rows.map(({ person_id: by, ...note }) => ({ ...note, by: names.get(by) ?? null }));
+  const standing = await corrected(ctx, 'label/note', rows, (row) => row.id, options);
+  return standing.map(({ person_id: by, ...note }) => ({ ...note, by: names.get(by) ?? null }));
 }

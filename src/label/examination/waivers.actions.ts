@@ -21,7 +21,7 @@ import type { WaiverDraft } from './requests.rules.ts';
 
 export type GrantWaiverRefusal = 'NOT_NOW' | 'ITEM_UNKNOWN' | 'ALREADY_WAIVED';
 
-/** T10: an item need not be filled in, by whom, when, why and on which act (LBL-09, F6.12). Once an item; for good. */
+/** T10: an item need not be filled in, by whom, when, why and on which act (LBL-09, F6.12). Once an item. */
 export async function grantWaiver(
   ctx: Ctx,
   viewer: Viewer,

@@ -1,3 +1,5 @@
+import { CorrectionLink, Corrections } from '#evidence/parts.tsx';
+import { correctionsOn } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import { readForm } from '#kit/http/form.ts';
@@ -50,6 +52,10 @@ export async function showWaivers(visit: Visit): Promise<Response> {
   const { file, items } = await deskWithItems(visit);
   const waivers = await listWaivers(ctx, file.id);
   const left = items.filter((one) => !waivers.some((waiver) => waiver.item === one.key));
+  const mayEdit = eventsFor(visit.viewer.acting?.role, file.state).includes('item_waived');
+  const corrections = (await correctionsOn(ctx, `/candidatures/${file.slug}`)).filter(
+    (one) => one.kind === 'label/waiver',
+  );
   return page(visit, {
     ...deskFrame(visit, file, w.waivers),
     body: (
@@ -61,9 +67,19 @@ export async function showWaivers(visit: Visit): Promise<Response> {
           <section key={waiver.item}>
             <h2>{items.find((one) => one.key === waiver.item)?.name[lang] ?? waiver.item}</h2>
             <WaiverNote visit={visit} waiver={waiver} />
+            {mayEdit && (
+              <p>
+                <CorrectionLink
+                  visit={visit}
+                  path={`/instruction/${file.slug}/dispenses/${waiver.item}`}
+                  about={items.find((one) => one.key === waiver.item)?.name[lang] ?? waiver.item}
+                />
+              </p>
+            )}
           </section>
         ))}
-        {eventsFor(visit.viewer.acting?.role, file.state).includes('item_waived') ? (
+        <Corrections visit={visit} corrections={corrections} mayEdit={mayEdit} />
+        {mayEdit ? (
           <section aria-labelledby="new-waiver">
             <h2 id="new-waiver">{w.toWaive}</h2>
             <newWaiver.Form visit={visit} thing={{ file, items: left }} />

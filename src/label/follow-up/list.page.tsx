@@ -1,4 +1,5 @@
-import { MarksKey } from '#evidence/parts.tsx';
+import { CorrectionLink, Corrections, MarksKey } from '#evidence/parts.tsx';
+import { correctionsOn } from '#evidence/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -25,8 +26,10 @@ import { type Followed, listMeetings, readFollowUp } from './queries.ts';
 export function Meetings({
   visit,
   meetings,
+  mayEdit = false,
 }: {
   visit: Visit;
+  mayEdit?: boolean;
   meetings: readonly (Meeting & { readonly id: string })[];
 }) {
   const { lang } = visit;
@@ -44,6 +47,15 @@ export function Meetings({
           <p class="moment-note">
             {w.presentAt} <span lang="fr">{one.present}</span>
           </p>
+          {mayEdit && (
+            <p>
+              <CorrectionLink
+                visit={visit}
+                path={`/candidatures/${visit.params['slug']}/suivi/reunions/${one.id}`}
+                about={formatPartialDate(one.heldOn, lang)}
+              />
+            </p>
+          )}
         </li>
       ))}
     </ol>
@@ -91,7 +103,8 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
     one.kind === 'known' && one.step.event === 'labelled' && one.step.at ? [civilDay(one.step.at)] : [],
   );
   const overdue = meetingOverdue([...labelled, ...meetings.map((one) => one.heldOn)], civilDay(ctx.now()));
-  const writes = isFollowed(candidature) && mayFollowUp(visit.viewer, candidature.organisationId);
+  const mayEdit = mayFollowUp(visit.viewer, candidature.organisationId);
+  const writes = isFollowed(candidature) && mayEdit;
   return page(visit, {
     title: w.title,
     description: w.lead,
@@ -121,7 +134,12 @@ export async function showFollowUp(visit: Visit): Promise<Response> {
           {meetings.length === 0 && (
             <p>{candidature.standing === 'historical' ? w.meetingsPast : w.meetingsNone}</p>
           )}
-          <Meetings visit={visit} meetings={meetings} />
+          <Meetings visit={visit} meetings={meetings} mayEdit={mayEdit} />
+          <Corrections
+            visit={visit}
+            corrections={await correctionsOn(ctx, followUpPath(candidature.slug))}
+            mayEdit={mayEdit}
+          />
           {writes && (
             <section class="stack no-print" aria-labelledby="noter-reunion">
               <h3 id="noter-reunion">{w.addMeeting}</h3>

@@ -1,4 +1,4 @@
-import { type Commitment, commitmentsOf, findPiece } from '#evidence/public.ts';
+import { type Commitment, commitmentsOf, corrected, findPiece } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import {
@@ -83,13 +83,15 @@ async function readDeliveries(ctx: Pick<Ctx, 'db'>, candidatureId: string): Prom
 export async function listMeetings(
   ctx: Pick<Ctx, 'db'>,
   candidatureId: string,
+  options?: { withdrawn: true },
 ): Promise<(Meeting & { readonly id: string })[]> {
-  return ctx.db
+  const rows = await ctx.db
     .withTables<LifeTables>()
     .selectFrom('label.meeting')
     .select(['id', 'held_on as heldOn', 'present', 'said'])
     .where('candidature_id', '=', candidatureId)
-    .orderBy('held_on', 'desc')
     .orderBy('at', 'desc')
     .execute();
+  const standing = await corrected(ctx, 'label/meeting', rows, (row) => row.id, options);
+  return standing.sort((a, b) => b.heldOn.localeCompare(a.heldOn));
 }

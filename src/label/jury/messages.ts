@@ -52,6 +52,7 @@ export const juryWords = {
   },
   toAssignment: { fr: 'Répartir les dossiers', en: 'Assign the applications' },
   toConflicts: { fr: 'Voir les conflits', en: 'View conflicts' },
+  editSession: { fr: 'Modifier la session', en: 'Edit the session' },
   toSitting: { fr: 'Préparer la séance', en: 'Prepare the meeting' },
   toExperts: { fr: 'Tous les experts', en: 'All experts' },
   dossier: { fr: 'Dossier', en: 'Application' },

@@ -250,6 +250,7 @@ export async function showSession(visit: Visit): Promise<Response> {
       { path: `${path}/conflits`, label: w.toConflicts },
       { path: `${path}/resultats`, label: juryResultsWords.title[lang] },
       { path: `${path}/seance`, label: w.toSitting },
+      { path: `${path}/correction`, label: w.editSession },
     ],
     body: (
       <>

@@ -28,6 +28,9 @@ type Move = Pick<PastStep, 'from' | 'event' | 'to' | 'actor'>;
 export type PastFault =
   | 'DATE_INVALID'
   | 'DATE_ORDER'
+  | 'DATE_AFTER_NEXT'
+  | 'NOT_LAST_STEP'
+  | 'ONLY_STEP'
   | 'ENDS_BEFORE'
   | 'URL_INVALID'
   | 'DEPARTMENT_INVALID'
@@ -68,7 +71,7 @@ export function optionalDate(read: Reader, field: string): PartialDate | null {
   return null;
 }
 
-function readSource(read: Reader, row: string): SourceRef {
+export function readSource(read: Reader, row: string): SourceRef {
   const url = read.has(`${row}url`) ? read.text(`${row}url`, 2000) : null;
   if (url !== null && !(/^https?:\/\//.test(url) && URL.canParse(url)))
     read.object(`${row}url`, 'URL_INVALID');
@@ -87,6 +90,14 @@ export function readPastStep(
     'event',
     moves.map((one) => one.event),
   );
+  const facts = readStepFacts(read, today);
+  const waiver = event === 'item_waived' && { waiver: read.choice('item', items) };
+  const move = moves.find((one) => one.event === event);
+  return move ? { ...move, ...facts, details: { ...facts.details, ...waiver } } : null;
+}
+
+/** What the sources say of a step, whichever step it is. */
+export function readStepFacts(read: Reader, today: string): Omit<PastStep, keyof Move> {
   const knownDate = optionalDate(read, 'date');
   const until = optionalDate(read, 'until');
   if (knownDate !== null && knownDate > today) read.object('date', 'DAY_TO_COME');
@@ -98,7 +109,6 @@ export function readPastStep(
     ...(until && { until }),
     ...(read.has('outsideCall') && { outsideCall: true }),
     ...(read.has('thematic') && { thematic: true }),
-    ...(event === 'item_waived' && { waiver: read.choice('item', items) }),
     participants: read.rows('participant').map((row) => read.said(`${row}role`)),
     notes: read.rows('note').map((row) => ({ said: read.said(`${row}text`, 2000), sources })),
     quotes: read.rows('quote').map((row) => ({
@@ -111,13 +121,17 @@ export function readPastStep(
       source: readSource(read, row),
     })),
   };
-  const told = {
+  return {
     knownDate,
     dateWords: optionalSaid(read, 'dateWords'),
     basis: read.said('basis', 2000),
     sources,
     details,
   };
-  const move = moves.find((one) => one.event === event);
-  return move ? { ...move, ...told } : null;
+}
+
+/** The department numbers of a text; null if one is not valid. */
+export function departmentsIn(text: string): string[] | null {
+  const numbers = [...new Set(text.toUpperCase().match(/[^\s,;]+/g))];
+  return numbers.every((one) => /^(\d\d|2[AB]|9[78]\d)$/.test(one)) ? numbers : null;
 }

@@ -70,6 +70,8 @@ interface AnswerText {
 export type LabelTables = {
   'label.edition': EditionRow;
   'label.candidature': CandidatureRow;
+  /** The steps with the corrections of past ones. */
+  'label.corrected_transition': LabelTables['label.candidature_transition'];
   'label.candidature_transition': {
     id: string;
     candidature_id: string;

@@ -1,7 +1,8 @@
+import type { ComponentChildren } from 'preact';
 import { DeliberationCard } from '#council/parts.tsx';
 import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
-import { Mark } from '#evidence/parts.tsx';
-import { commitmentsOf } from '#evidence/public.ts';
+import { Corrections, Mark } from '#evidence/parts.tsx';
+import { commitmentsOf, correctionsOn } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
@@ -12,6 +13,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Unknown } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
+import type { PageAction } from '#kit/ui/page-head.tsx';
 import { auditWords, noticeWords } from '../audits/messages.ts';
 import { labelActWords, renewalWords } from '../audits/renewal.messages.ts';
 import { eyesOf, knownCandidature } from '../candidatures/access.page.ts';
@@ -45,6 +47,7 @@ import { actorNames, eventNames, labelWords } from '../core/messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import { pastWords } from '../core/past.messages.ts';
 import { labelPermissions, lifePermissions } from '../core/permissions.ts';
+import { recordWords } from '../corrections/messages.ts';
 import { CredentialLink, PublicDecisions } from '../decisions/decision.component.tsx';
 import { grantedLabels } from '../decisions/grants.queries.ts';
 import { decisionWords } from '../decisions/messages.ts';
@@ -56,8 +59,10 @@ import type { CallParameters } from '../model/call-content.rules.ts';
 import type { Step } from '../model/candidature-states.rules.ts';
 import type { HistoryItem } from '../model/known-history.rules.ts';
 import { labelYears } from '../model/label-deadlines.rules.ts';
+import { noCallSlug } from '../model/no-call.rules.ts';
 import { pastMoves } from '../model/past-step.rules.ts';
 import { labelsWords } from '../network/messages.ts';
+import { correctionPath } from '../past/paths.rules.ts';
 
 /** On which day the committee hears a candidature; nothing while it is not before it. */
 export function CommitteeDay({ visit, day }: { visit: Visit; day: string | null }) {
@@ -249,13 +254,10 @@ export const showCandidature: Screen = async (visit) => {
     description: candidature.about[lang] || candidature.title[lang],
     crumbs: [{ path: '/candidatures', label: w.candidatures }],
     heading: {
-      kicker: <a href={visit.href(`/appels/${candidature.call.slug}`)}>{candidature.call.name[lang]}</a>,
-      lead:
-        candidature.carrier === '' ? (
-          <Unknown text={labelsWords.carrierUnknown[lang]} />
-        ) : (
-          `${w.carriedBy} ${candidature.carrier}.`
-        ),
+      kicker: candidature.call.slug !== noCallSlug && (
+        <a href={visit.href(`/appels/${candidature.call.slug}`)}>{candidature.call.name[lang]}</a>
+      ),
+      lead: carrierLine(candidature, lang),
       details: (
         <p class="row">
           <StateBadge visit={visit} candidature={candidature} />{' '}
@@ -264,6 +266,7 @@ export const showCandidature: Screen = async (visit) => {
       ),
     },
     actions: [
+      correctionAction(visit, candidature, deposits.length > 0),
       ours && { path: `/candidatures/${candidature.slug}/dossier`, label: w.openDossier, main: true },
       { path: `/candidatures/${candidature.slug}/fil`, label: dossierNavWords.thread[lang] },
     ],
@@ -291,16 +294,41 @@ export const showCandidature: Screen = async (visit) => {
         </p>
         <Criteria visit={visit} candidature={candidature} waivers={waivers} />
         <Deposits visit={visit} deposits={deposits} />
+        <Corrections visit={visit} corrections={await correctionsOn(ctx, visit.path)} mayEdit={false} />
       </>
     ),
   });
 };
+
+function carrierLine({ carrier }: Candidature, lang: Lang): ComponentChildren {
+  return carrier === '' ? (
+    <Unknown text={labelsWords.carrierUnknown[lang]} />
+  ) : (
+    `${labelWords.carriedBy[lang]} ${carrier}.`
+  );
+}
+
+/** The office corrects a past label; a team's lead corrects its title until it is submitted. */
+function correctionAction(
+  { viewer, lang }: Visit,
+  candidature: Candidature,
+  isSubmitted: boolean,
+): PageAction {
+  const { slug, standing, organisationId } = candidature;
+  if (standing === 'historical')
+    return mayInstruct(viewer) && { path: correctionPath(slug), label: pastWords.correct[lang] };
+  const isLead = !candidature.isExternal && may(viewer, labelPermissions, 'candidature.file', organisationId);
+  return (
+    isLead && !isSubmitted && { path: `/candidatures/${slug}/intitule`, label: recordWords.editTitle[lang] }
+  );
+}
 
 type CriteriaProps = { visit: Visit; candidature: Candidature; waivers: readonly Waiver[] };
 
 function Criteria({ visit, candidature, waivers }: CriteriaProps) {
   const { lang } = visit;
   const w = inLang(labelWords, lang);
+  if (candidature.call.slug === noCallSlug) return null;
   return (
     <section aria-labelledby="criteria">
       <h2 id="criteria">{w.criteria}</h2>

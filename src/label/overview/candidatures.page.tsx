@@ -9,6 +9,7 @@ import { listCandidatures } from '../candidatures/queries.ts';
 import { StandingBadge, StateBadge } from '../candidatures/status.component.tsx';
 import { labelWords } from '../core/messages.ts';
 import { labelPermissions } from '../core/permissions.ts';
+import { noCallSlug } from '../model/no-call.rules.ts';
 import { labelsWords } from '../network/messages.ts';
 
 /** GET /candidatures: every candidature and where it stands. */
@@ -62,9 +63,11 @@ export const showCandidatures: Screen = async (visit) => {
               <p class="card-meta">
                 {w.carriedBy} {one.carrier}
               </p>
-              <p>
-                <a href={visit.href(`/appels/${one.call.slug}`)}>{w.kicker(one.call.name[lang])}</a>
-              </p>
+              {one.call.slug !== noCallSlug && (
+                <p>
+                  <a href={visit.href(`/appels/${one.call.slug}`)}>{w.kicker(one.call.name[lang])}</a>
+                </p>
+              )}
             </li>
           ))}
         </ul>

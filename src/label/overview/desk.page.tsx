@@ -1,3 +1,4 @@
+import { CorrectionLink } from '#evidence/parts.tsx';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import { formatDay, formatInstant } from '#kit/dates/instant.ts';
@@ -99,7 +100,12 @@ export function OfficeNotes({ visit, slug, notes }: Props) {
         <article key={note.id} class="panel">
           <p class="muted">
             {note.by ?? w.erased},{' '}
-            <time datetime={note.at.toISOString()}>{formatInstant(note.at, lang)}</time>
+            <time datetime={note.at.toISOString()}>{formatInstant(note.at, lang)}</time>{' '}
+            <CorrectionLink
+              visit={visit}
+              path={`/instruction/${slug}/notes/${note.id}`}
+              about={formatInstant(note.at, lang)}
+            />
           </p>
           <TypedText text={note.said} />
         </article>

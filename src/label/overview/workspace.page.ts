@@ -172,7 +172,6 @@ export const workspace: WorkspaceSource = {
   async tools({ acting }, ctx) {
     if (!acting) return [];
     const files = isTeamRole(acting.role) ? await filesInProgress(ctx, acting.organisationId) : [];
-    const hasCalls = office.includes(acting.role) && (await listCalls(ctx)).length > 0;
     const external = isTeamRole(acting.role) ? externalTools(acting.role) : [];
     // Without a programme here, a team has no published call to answer.
     const isAlone =
@@ -183,7 +182,7 @@ export const workspace: WorkspaceSource = {
         .map((file) => task(workspaceWords.dossier, file, '/candidatures/:slug/dossier'))
         .map(({ path, label }) => shortcut(path, label)),
       ...toolPages.filter(([, roles]) => roles.includes(acting.role)).map(([tool]) => tool),
-      ...(hasCalls ? [tab('labels', '/labels/anterieurs', pastWords.title)] : []),
+      ...(office.includes(acting.role) ? [tab('labels', '/labels/anterieurs', pastWords.title)] : []),
       ...external,
     ];
   },

@@ -16,17 +16,25 @@ import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
-import { listOrganisations } from '#people/public.ts';
-import { lastEdition } from '../calls/queries.ts';
+import type { Organisation } from '#people/public.ts';
+import { type Call, listCalls } from '../calls/queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { candidatureConflicts } from '../candidatures/membership.queries.ts';
-import { type Candidature, findCandidature, pastSources } from '../candidatures/queries.ts';
+import {
+  type Candidature,
+  findCandidature,
+  findKnownCandidature,
+  pastSources,
+  publicEyes,
+} from '../candidatures/queries.ts';
 import { commitmentKinds } from '../commitments/commitment-form.rules.ts';
 import { actorNames } from '../core/messages.ts';
 import { officePermissions, onlyOffice } from '../core/office.permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import type { LifeTables } from '../model/label-life.tables.ts';
+import { noCallContent, noCallName, noCallSlug } from '../model/no-call.rules.ts';
 import {
+  departmentsIn,
   optionalDate,
   optionalSaid,
   type PastFault,
@@ -35,6 +43,8 @@ import {
   sourceMarks,
 } from '../model/past-step.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
+import { freeSlug } from './paths.rules.ts';
+import { listTerritories, readSteps, withdrawnSlugs } from './queries.ts';
 
 export interface PastCandidature
   extends Pick<Candidature, 'id' | 'slug' | 'organisationId' | 'carrier' | 'title' | 'about'> {
@@ -126,7 +136,7 @@ export async function storePastWaiver(
     .execute();
 }
 
-function sourcedColumns({ knownDate, dateWords, sources }: Sourced) {
+export function sourcedColumns({ knownDate, dateWords, sources }: Sourced) {
   return {
     known_date: knownDate,
     date_fr: dateWords?.fr ?? null,
@@ -145,57 +155,111 @@ const constraints: Readonly<Record<string, Refusal>> = {
   waiver_once: { field: 'item', code: 'WAIVED_TWICE' },
 };
 
-/** Records a candidature or a label from before this instance, with its first known step. */
-export async function recordPastCandidature(ctx: Ctx, viewer: Viewer, { form, once }: Sent): Recorded {
-  onlyOffice(viewer);
-  const at = ctx.now();
-  const id = newId(at);
-  const read = new FormReader<PastFault>(form);
+/** The edition that a past label cites, or the one that stands for none. */
+export async function editionFor(tx: Tx, at: Date, callId: string | null): Promise<string> {
+  if (callId !== null) return callId;
+  const db = tx.withTables<LabelTables>();
+  await db
+    .insertInto('label.edition')
+    .values({
+      id: newId(at),
+      slug: noCallSlug,
+      version: 1,
+      name_fr: noCallName.fr,
+      name_en: noCallName.en,
+      kind: 'dated',
+      opens: null,
+      closes: null,
+      numerus_clausus: null,
+      content: JSON.stringify(noCallContent),
+      added_at: at,
+    })
+    .onConflict((conflict) => conflict.doNothing())
+    .execute();
+  const edition = db
+    .selectFrom('label.edition')
+    .select('id')
+    .where('slug', '=', noCallSlug)
+    .where('version', '=', 1);
+  return (await edition.executeTakeFirstOrThrow()).id;
+}
+
+export interface PastIdentity extends Omit<PastCandidature, 'id' | 'slug' | 'editionId'> {
+  readonly callId: string | null;
+}
+
+export interface IdentityChoices {
+  readonly calls: readonly Call[];
+  readonly territories: readonly Organisation[];
+}
+
+export async function identityChoices(ctx: Ctx): Promise<IdentityChoices> {
+  return { calls: await listCalls(ctx), territories: await listTerritories(ctx) };
+}
+
+/** Without a territory it has no team: the office keeps the record. */
+export function readIdentity(
+  read: FormReader<PastFault>,
+  viewer: Viewer,
+  { calls, territories }: IdentityChoices,
+): PastIdentity {
   const title = read.said('title', 150);
-  const slug = slugOf(title.fr);
-  if (slug === '' || slug === 'nouvelle') read.object('titleFr', 'TITLE_TAKEN');
-  const call = await lastEdition(ctx, read.text('call'));
-  if (!call) read.object('call', 'NOT_OFFERED');
-  const territories = (await listOrganisations(ctx)).filter((one) => one.kind === 'territory');
-  // Without a territory it has no team: the office keeps the record.
+  const call = read.has('call')
+    ? read.choice(
+        'call',
+        calls.map((one) => one.slug),
+      )
+    : null;
   const organisationId = read.has('territory')
     ? read.choice(
         'territory',
         territories.map((one) => one.id),
       )
     : present(viewer.acting, 'the office has a mandate').organisationId;
-  const departments = [
-    ...new Set(
-      form
-        .text('departments')
-        .toUpperCase()
-        .match(/[^\s,;]+/g),
-    ),
-  ];
-  if (departments.some((one) => !/^(\d\d|2[AB]|9[78]\d)$/.test(one)))
-    read.object('departments', 'DEPARTMENT_INVALID');
-  const carrier = read.optional('text', 'carrier') ?? '';
-  const about = optionalSaid(read, 'about') ?? { fr: '', en: '' };
+  const departments = departmentsIn(read.has('departments') ? read.text('departments', 2000) : '');
+  if (departments === null) read.object('departments', 'DEPARTMENT_INVALID');
+  return {
+    title,
+    callId: calls.find((one) => one.slug === call)?.id ?? null,
+    organisationId,
+    departments: departments ?? [],
+    carrier: read.optional('text', 'carrier') ?? '',
+    about: optionalSaid(read, 'about') ?? { fr: '', en: '' },
+  };
+}
+
+/** Called after the write, so that it sees the territory that was just given. */
+export async function stopIfInTeam(
+  ctx: Ctx,
+  tx: Tx,
+  viewer: Viewer,
+  slugs: readonly string[],
+): Promise<void> {
+  const conflicts = await candidatureConflicts({ db: readOnly(tx), now: ctx.now }, viewer);
+  const conflict = slugs.map((slug) => conflicts.get(slug)).find(Boolean);
+  if (conflict) throw new Stop('FORBIDDEN', conflictOfInterest(conflict));
+}
+
+/** Records a candidature or a label from before this instance, with its first known step. */
+export async function recordPastCandidature(ctx: Ctx, viewer: Viewer, { form, once }: Sent): Recorded {
+  onlyOffice(viewer);
+  const at = ctx.now();
+  const id = newId(at);
+  const read = new FormReader<PastFault>(form);
+  const identity = readIdentity(read, viewer, await identityChoices(ctx));
+  const slug = freeSlug(slugOf(identity.title.fr), await withdrawnSlugs(ctx));
+  if (slug === '' || slug === 'nouvelle') read.object('titleFr', 'TITLE_TAKEN');
   const step = readPastStep(read, null, civilDay(at), []);
   const checked = read.result(slug);
-  if (!checked.ok || !call || !step) return checked;
+  if (!checked.ok || !step) return checked;
   return runAction<string, Refusal>(ctx, {
     allowed: those(officePermissions, 'instruction.keep'),
     once,
     events: { event: 'past_candidature.recorded', subject: `label/candidature/${id}` },
     work: async (tx) => {
-      await storePastCandidature(tx, at, {
-        id,
-        slug,
-        title,
-        about,
-        carrier,
-        departments,
-        organisationId,
-        editionId: call.id,
-      });
-      const conflict = (await candidatureConflicts({ db: readOnly(tx), now: ctx.now }, viewer)).get(slug);
-      if (conflict) throw new Stop('FORBIDDEN', conflictOfInterest(conflict));
+      const editionId = await editionFor(tx, at, identity.callId);
+      await storePastCandidature(tx, at, { ...identity, id, slug, editionId });
+      await stopIfInTeam(ctx, tx, viewer, [slug]);
       await storePastStep(tx, { id: newId(at), candidatureId: id, number: 1 }, step);
       return checked;
     },
@@ -204,9 +268,16 @@ export async function recordPastCandidature(ctx: Ctx, viewer: Viewer, { form, on
 }
 
 /** The past candidature at this address, for the office. One that is examined here is never edited this way. */
-export async function pastCandidature(ctx: Ctx, viewer: Viewer, slug: string): Promise<Candidature> {
+export async function pastCandidature(
+  ctx: Ctx,
+  viewer: Viewer,
+  slug: string,
+  { withdrawn = false } = {},
+): Promise<Candidature> {
   onlyOffice(viewer);
-  const candidature = await findCandidature(ctx, slug);
+  const candidature = await (withdrawn
+    ? findCandidature(ctx, slug)
+    : findKnownCandidature(ctx, publicEyes, slug));
   return found(candidature?.standing === 'historical' ? candidature : null);
 }
 
@@ -220,12 +291,8 @@ export async function recordPastStep(ctx: Ctx, viewer: Viewer, slug: string, { f
     events: { event: 'past_step.recorded', subject: `label/candidature/${candidatureId}` },
     work: async (tx) => {
       const { state } = await holdCandidature(tx, candidatureId);
-      const before = await tx
-        .withTables<LabelTables>()
-        .selectFrom('label.candidature_transition')
-        .select('known_date')
-        .where('candidature_id', '=', candidatureId)
-        .execute();
+      const before = await readSteps({ db: readOnly(tx) }, candidatureId);
+      const number = (await readSteps({ db: readOnly(tx) }, candidatureId, { withdrawn: true })).length + 1;
       const read = new FormReader<PastFault>(form);
       const step = readPastStep(
         read,
@@ -237,7 +304,7 @@ export async function recordPastStep(ctx: Ctx, viewer: Viewer, slug: string, { f
       if (day && before.some((one) => (one.known_date ?? '') > day)) read.object('date', 'DATE_ORDER');
       const checked = read.result(slug);
       if (!checked.ok || !step) return checked;
-      await storePastStep(tx, { id: newId(at), candidatureId, number: before.length + 1 }, step);
+      await storePastStep(tx, { id: newId(at), candidatureId, number }, step);
       const { waiver: item, by: grantedBy = actorNames.mission } = step.details;
       if (item)
         await storePastWaiver(
@@ -268,23 +335,11 @@ export async function recordPastCommitment(
     at,
     addedBy: `person/${viewer.personId}`,
     rank: (await commitmentsOf(ctx, subject)).length + 1,
-    wording: read.said('wording', 1000),
-    owner: read.text('owner', 200),
-    kind: read.choice('kind', commitmentKinds),
-    amountCents: read.optional('amount', 'amount'),
-    amountReason: optionalSaid(read, 'amountReason'),
-    due: optionalDate(read, 'due'),
-    dueWords: optionalSaid(read, 'dueWords'),
-    asOf: optionalDate(read, 'date'),
-    note: optionalSaid(read, 'note'),
-    sourceId: read.choice(
-      'source',
+    ...readCommitment(
+      read,
       (await pastSources(ctx, candidature)).map((one) => one.id),
     ),
-    mark: read.choice('mark', sourceMarks),
   };
-  if (commitment.amountCents !== null && commitment.kind !== 'cash' && commitment.kind !== 'in_kind')
-    read.object('amount', 'AMOUNT_NOT_FOR_KIND');
   const checked = read.result(slug);
   if (!checked.ok) return checked;
   return runAction<string, Refusal>(ctx, {
@@ -296,13 +351,33 @@ export async function recordPastCommitment(
       data: { commitment: commitment.id, kind: commitment.kind },
     },
     work: async (tx) => {
-      await addCommitment(tx, {
-        ...commitment,
-        amountReason: commitment.amountCents === null ? (commitment.amountReason ?? null) : null,
-      });
+      await addCommitment(tx, commitment);
       await publishCommitments(tx, { subject, at, by: commitment.addedBy });
       return checked;
     },
     constraints,
   });
+}
+
+type CommitmentFacts = Required<
+  Omit<NewCommitment, 'id' | 'subject' | 'at' | 'addedBy' | 'rank' | 'key' | 'dueMark'>
+>;
+
+export function readCommitment(read: FormReader<PastFault>, sourceIds: readonly string[]): CommitmentFacts {
+  const commitment = {
+    wording: read.said('wording', 1000),
+    owner: read.text('owner', 200),
+    kind: read.choice('kind', commitmentKinds),
+    amountCents: read.optional('amount', 'amount'),
+    amountReason: optionalSaid(read, 'amountReason'),
+    due: optionalDate(read, 'due'),
+    dueWords: optionalSaid(read, 'dueWords'),
+    asOf: optionalDate(read, 'date'),
+    note: optionalSaid(read, 'note'),
+    sourceId: read.choice('source', sourceIds),
+    mark: read.choice('mark', sourceMarks),
+  };
+  if (commitment.amountCents !== null && commitment.kind !== 'cash' && commitment.kind !== 'in_kind')
+    read.object('amount', 'AMOUNT_NOT_FOR_KIND');
+  return { ...commitment, amountReason: commitment.amountCents === null ? commitment.amountReason : null };
 }

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import { exampleId } from '#kit/base/ids.ts';
 import { readOnly } from '#kit/db/database.ts';
+import { correct, linkWith } from '../../../test/harness/corrections.ts';
 import {
   addJury,
   dossierSlug,
@@ -226,6 +227,8 @@ story(
       /L’écosystème d’abord, enregistrée par Chargé de mission 1 \(fictif\), le 23 novembre/,
     );
     assert.deepEqual(rows(kept), rows(asked));
+    await correct(mission, linkWith(kept, '/hypotheses/'), 'withdraw');
+    assert.doesNotMatch((await mission.get(address)).text, /L’écosystème d’abord/);
     const wrong = await mission.get(`${address}?poids-C1=x&budget=10`);
     assert.equal(wrong.status, 422);
     assert.match(wrong.text, /Saisissez un poids de 0 à 100/);

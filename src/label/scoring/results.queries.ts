@@ -1,3 +1,4 @@
+import { corrected } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { personName } from '#people/public.ts';
@@ -87,7 +88,11 @@ export interface KeptWhatIf {
 }
 
 /** The hypotheses that the office kept of a session, newest first. */
-export async function keptWhatIfs(ctx: Pick<Ctx, 'db'>, sessionId: string): Promise<KeptWhatIf[]> {
+export async function keptWhatIfs(
+  ctx: Pick<Ctx, 'db'>,
+  sessionId: string,
+  options?: { withdrawn: true },
+): Promise<KeptWhatIf[]> {
   const rows = await ctx.db
     .withTables<ReviewTables>()
     .selectFrom('label.what_if')
@@ -100,7 +105,8 @@ export async function keptWhatIfs(ctx: Pick<Ctx, 'db'>, sessionId: string): Prom
     ctx,
     rows.map((row) => row.person_id),
   );
-  return rows.map(({ person_id, ...row }) => ({ ...row, by: names.get(person_id) ?? null }));
+  const standing = await corrected(ctx, 'label/what_if', rows, (row) => row.id, options);
+  return standing.map(({ person_id, ...row }) => ({ ...row, by: names.get(person_id) ?? null }));
 }
 
 /**

@@ -1,3 +1,4 @@
+import { CorrectionLink } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
@@ -283,7 +284,8 @@ function Past({ visit, jury, past }: PastProps) {
           >
             {name}
           </a>
-          , {w.keptBy(by ?? w.erased, formatInstant(at, visit.lang))}
+          , {w.keptBy(by ?? w.erased, formatInstant(at, visit.lang))}{' '}
+          <CorrectionLink visit={visit} path={`/jury/${jury.slug}/hypotheses/${id}`} about={name} />
         </li>
       ))}
     </ul>

@@ -1,9 +1,13 @@
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
 import { newId } from '#kit/base/ids.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
-import { writeAct } from '../core/actions.ts';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import { those } from '#kit/http/route-line.ts';
+import { outreachPermissions } from '../core/access.rules.ts';
+import { constraints, writeAct } from '../core/actions.ts';
 import { readPartialDate, readSource, readTie, type Tie } from '../core/fields.rules.ts';
 import type { Refusal } from '../core/messages.ts';
 import { type Competition, correctable, stages, units } from '../core/model.rules.ts';
@@ -47,4 +51,33 @@ export function countStage(
       .values({ ...data, competition: slug })
       .execute(),
   );
+}
+
+/** Corrects the name or the funding of a competition, or withdraws it. Its address stays. */
+export function correctCompetition(
+  { ctx }: ActionContext,
+  { competition, ties }: { competition: Competition; ties: readonly Tie[] },
+  request: CorrectionRequest,
+): CorrectionResult<Refusal | FieldRefusal> {
+  return correctRecord(ctx, request, {
+    allowed: those(outreachPermissions, 'outreach.write'),
+    subject: `outreach/competition/${competition.slug}`,
+    read: (read) => {
+      const [name, { id, standing }] = [read.said('name'), readTie(read, ties)];
+      return { name, standing, call_id: id };
+    },
+    constraints,
+  });
+}
+
+export function withdrawCount(
+  { ctx }: ActionContext,
+  { slug }: Competition,
+  request: CorrectionRequest,
+): CorrectionResult<Refusal | FieldRefusal> {
+  return correctRecord(ctx, request, {
+    allowed: those(outreachPermissions, 'outreach.write'),
+    subject: `outreach/competition/${slug}`,
+    constraints,
+  });
 }

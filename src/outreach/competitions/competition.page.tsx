@@ -1,3 +1,5 @@
+import { CorrectionLink, Corrections, correctionScreens } from '#evidence/parts.tsx';
+import { correctionsOn, saidFields } from '#evidence/public.ts';
 import { rehearsalNotice } from '#funding/parts.tsx';
 import { callPath, measuresOf } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
@@ -8,20 +10,22 @@ import { actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
 import { competitionPath, mayWrite, writes } from '../core/access.rules.ts';
 import { AwardTable, CostTable, cited, crumbsOf } from '../core/display.component.tsx';
 import { handForTie, sourceQuestions, tieQuestion } from '../core/forms.page.ts';
 import { refusals, words } from '../core/messages.ts';
-import { type Count, correctable, ratesOf, stages } from '../core/model.rules.ts';
-import { countStage, openCompetition } from './actions.ts';
+import { type Competition, type Count, correctable, ratesOf, stages } from '../core/model.rules.ts';
+import { correctCompetition, countStage, openCompetition, withdrawCount } from './actions.ts';
 import { competitionWords, singleUnitNames, stageMeanings, stageNames, unitNames } from './messages.ts';
 import { competitionTies, findCompetition } from './queries.ts';
 
 interface Props {
   readonly lang: Lang;
   readonly counts: readonly Count[];
+  /** Set for somebody who may withdraw a count. */
+  readonly editor?: Visit | undefined;
 }
 
 export function countSaid({ value, unit }: Count, lang: Lang): string {
@@ -30,7 +34,7 @@ export function countSaid({ value, unit }: Count, lang: Lang): string {
 }
 
 /** Every stage, counted or not. The bars only repeat the words. */
-export function Funnel({ lang, counts }: Props) {
+export function Funnel({ lang, counts, editor }: Props) {
   return (
     <ol class="funnel">
       {stages.map((stage) => {
@@ -48,7 +52,7 @@ export function Funnel({ lang, counts }: Props) {
                 </p>
               )}
               {own.map((one) => (
-                <Bar key={one.id} lang={lang} counts={counts} count={one} />
+                <Bar key={one.id} lang={lang} counts={counts} count={one} editor={editor} />
               ))}
             </div>
           </li>
@@ -58,7 +62,7 @@ export function Funnel({ lang, counts }: Props) {
   );
 }
 
-function Bar({ lang, counts, count }: Props & { readonly count: Count }) {
+function Bar({ lang, counts, count, editor }: Props & { readonly count: Count }) {
   const w = inLang(competitionWords, lang);
   const { stage, unit, value } = count;
   const proof = (
@@ -87,7 +91,17 @@ function Bar({ lang, counts, count }: Props & { readonly count: Count }) {
       <svg aria-hidden="true" data-kind={unit}>
         <rect width={`${width.toFixed(2)}%`} height="100%" />
       </svg>
-      <p class="muted">{proof}</p>
+      <p class="muted">
+        {proof}{' '}
+        {editor && count.source !== 'ledger' && (
+          <CorrectionLink
+            visit={editor}
+            path={`${editor.path}/decomptes/${count.id}`}
+            about={countSaid(count, lang)}
+            label="withdraw"
+          />
+        )}
+      </p>
     </div>
   );
 }
@@ -96,19 +110,30 @@ export const showCompetition: Screen = async (visit) => {
   const { lang } = visit;
   const [hand, w] = [actionContextOf(visit), inLang(competitionWords, lang)];
   const { name, standing, call, awards, counts } = found(await findCompetition(hand, visit.params['slug']));
+  const mayEdit = mayWrite(hand, call);
   return page(visit, {
     title: name[lang],
     heading: { kicker: w.one, lead: w.lead },
     notice: rehearsalNotice(standing, visit.lang),
     crumbs: crumbsOf(lang),
-    actions: mayWrite(hand, call) ? [{ path: `${visit.path}/decompte`, label: w.count, main: true }] : [],
+    actions: mayEdit
+      ? [
+          { path: `${visit.path}/decompte`, label: w.count, main: true },
+          { path: `${visit.path}/correction`, label: w.change },
+        ]
+      : [],
     body: (
       <>
-        <Funnel lang={lang} counts={counts} />
+        <Funnel lang={lang} counts={counts} editor={mayEdit ? visit : undefined} />
         <h2>{words.tie[lang]}</h2>
         <p>{call ? <a href={visit.href(callPath(call))}>{call.title[lang]}</a> : words.noEuros[lang]}</p>
         {call && <AwardTable visit={visit} awards={awards} names={measuresOf.competition} />}
         <CostTable visit={visit} awards={awards} names={measuresOf.competition} />
+        <Corrections
+          visit={visit}
+          corrections={await correctionsOn(visit.ctx, visit.path)}
+          mayEdit={mayEdit}
+        />
       </>
     ),
   });
@@ -162,5 +187,63 @@ export const countForm = actScreens({
     };
   },
   act: (visit, competition, sent) => countStage(actionContextOf(visit), competition, sent),
+  refusals,
+});
+
+async function writable(visit: Visit): Promise<Competition> {
+  const competition = await findCompetition(actionContextOf(visit), visit.params['slug'], {
+    withdrawn: true,
+  });
+  return found(writes(actionContextOf(visit), competition?.call) ? competition : null);
+}
+
+export const competitionCorrection = correctionScreens({
+  load: async (visit) => ({
+    competition: await writable(visit),
+    ties: await competitionTies(actionContextOf(visit)),
+  }),
+  page: ({ lang }, { competition, ties }) => {
+    const { slug, name, call, standing } = competition;
+    const path = competitionPath(competition);
+    return {
+      record: { kind: 'outreach/competition', id: slug, title: name, listedOn: path },
+      crumbs: crumbsOf(lang, { path, label: name[lang] }),
+      ownsPage: true,
+      questions: [{ kind: 'said', name: 'name', label: all.name[lang] }, tieQuestion(ties, lang)],
+      saved: { ...saidFields('name', name), tie: call?.id ?? standing },
+    };
+  },
+  act: (visit, thing, request) =>
+    correctCompetition(
+      request.form.text('tie') ? handForTie(visit, thing.ties, request) : actionContextOf(visit),
+      thing,
+      request,
+    ),
+  refusals,
+});
+
+export const countWithdrawal = correctionScreens({
+  load: async (visit) => {
+    const competition = await writable(visit);
+    return {
+      competition,
+      count: found(correctable(competition).find((one) => one.id === visit.params['id'])),
+    };
+  },
+  page: ({ lang }, { competition, count }) => {
+    const path = competitionPath(competition);
+    const title = (one: Lang): string => `${stageNames[count.stage][one]}, ${countSaid(count, one)}`;
+    return {
+      record: {
+        kind: 'outreach/stage_count',
+        id: count.id,
+        title: { fr: title('fr'), en: title('en') },
+        listedOn: path,
+      },
+      crumbs: crumbsOf(lang, { path, label: competition.name[lang] }),
+      lead: all.withdrawLead[lang],
+    };
+  },
+  act: (visit, { competition }, request) => withdrawCount(actionContextOf(visit), competition, request),
   refusals,
 });

@@ -16,6 +16,11 @@ export const competitionWords = {
     fr: 'Si deux sources se contredisent, les deux décomptes sont affichés. Un décompte corrigé reste visible, barré.',
     en: 'If two sources disagree, both counts are shown. A corrected count stays visible, struck through.',
   },
+  change: { fr: 'Modifier le concours', en: 'Edit the competition' },
+  withdrawLead: {
+    fr: 'Pour changer seulement le nombre, ajoutez un décompte et choisissez celui qu’il corrige.',
+    en: 'To change only the number, add a count and choose the one that it corrects.',
+  },
   soFar: { fr: 'Décomptes enregistrés', en: 'Recorded counts' },
   stage: { fr: 'Étape', en: 'Stage' },
   unit: { fr: 'Unité', en: 'Unit' },

@@ -1,3 +1,4 @@
+import { corrected } from '#evidence/public.ts';
 import { readAwards, readCalls, standings } from '#funding/public.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -6,17 +7,23 @@ import type { Tie } from '../core/fields.rules.ts';
 import { type Competition, ledgerCount } from '../core/model.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
 
-export function listCompetitions({ db }: Ctx) {
-  return db
+export async function listCompetitions(ctx: Ctx, options?: { withdrawn: true }) {
+  const rows = await ctx.db
     .withTables<OutreachTables>()
     .selectFrom('outreach.competition')
     .selectAll()
     .orderBy('slug')
     .execute();
+  return corrected(ctx, 'outreach/competition', rows, (one) => one.slug, options);
 }
 
-export async function findCompetition({ ctx, today }: ActionContext, slug = ''): Promise<Competition | null> {
-  const row = (await listCompetitions(ctx)).find((one) => one.slug === slug);
+/** With `withdrawn`, the competition and its counts are found even if withdrawn. */
+export async function findCompetition(
+  { ctx, today }: ActionContext,
+  slug = '',
+  options?: { withdrawn: true },
+): Promise<Competition | null> {
+  const row = (await listCompetitions(ctx, options)).find((one) => one.slug === slug);
   if (!row) return null;
   const call = (await readCalls(ctx)).find((one) => one.id === row.call_id) ?? null;
   const awards = call ? await readAwards(ctx, (one) => one.id === call.id) : [];
@@ -28,7 +35,11 @@ export async function findCompetition({ ctx, today }: ActionContext, slug = ''):
     .orderBy('unit')
     .orderBy('seq')
     .execute();
-  const typed = rows.map((one) => ({ ...one, isCorrected: rows.some((next) => next.replaces === one.id) }));
+  const standing = await corrected(ctx, 'outreach/stage_count', rows, (one) => one.id, options);
+  const typed = standing.map((one) => ({
+    ...one,
+    isCorrected: rows.some((next) => next.replaces === one.id),
+  }));
   return { ...row, call, awards, counts: call ? [ledgerCount(awards, today), ...typed] : typed };
 }
 

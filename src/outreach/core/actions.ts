@@ -13,12 +13,13 @@ import type { OutreachTables } from './tables.ts';
 
 export type Refused = Objection<Refusal | FieldRefusal>;
 
-const constraints: Readonly<Record<string, Refused>> = {
+export const constraints: Readonly<Record<string, Refused>> = {
   competition_slug: { field: 'nameFr', code: 'NAME_TAKEN' },
   mission_slug: { field: 'nameFr', code: 'NAME_TAKEN' },
   competition_call: { field: 'tie', code: 'CALL_TAKEN' },
   funnel_narrows: { field: 'value', code: 'FUNNEL_WIDENS' },
   count_corrected_once: { field: 'replaces', code: 'CHANGED_MEANWHILE' },
+  company_turn_once: { field: 'actor', code: 'CHANGED_MEANWHILE' },
   delegate_turn_once: { field: 'actor', code: 'CHANGED_MEANWHILE' },
 };
 

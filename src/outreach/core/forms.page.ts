@@ -5,7 +5,7 @@ import type { Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
 import { writes } from './access.rules.ts';
-import { type Tie, tieKey } from './fields.rules.ts';
+import { type Source, type Tie, tieKey } from './fields.rules.ts';
 import { refusals, words } from './messages.ts';
 
 export function sourceQuestions(lang: Lang): Question[] {
@@ -34,7 +34,11 @@ export function partialDateQuestion(name: string, label: Said, lang: Lang): Ques
 }
 
 /** Acts under the mandate that may write for the funding chosen in the form. */
-export function handForTie(visit: Visit, ties: readonly Tie[], { form }: Sent): ActionContext {
+export function handForTie(visit: Visit, ties: readonly Tie[], { form }: Pick<Sent, 'form'>): ActionContext {
   const call = ties.find((one) => tieKey(one) === form.text('tie'))?.call;
   return actionContextOf(withMandate(visit, (viewer) => writes({ ...actionContextOf(visit), viewer }, call)));
+}
+
+export function sourceFields({ name, url }: Source): Record<string, string> {
+  return { source: name, url: url ?? '' };
 }

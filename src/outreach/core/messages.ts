@@ -17,6 +17,7 @@ export const words = {
   place: { fr: 'Ville et pays', en: 'City and country' },
   placeHint: { fr: 'Par exemple : Montréal, Canada.', en: 'For example: Montreal, Canada.' },
   date: { fr: 'Date', en: 'Date' },
+  actions: { fr: 'Actions', en: 'Actions' },
   number: { fr: 'Nombre', en: 'Number' },
   source: { fr: 'Source', en: 'Source' },
   sourceHint: {
@@ -108,8 +109,16 @@ export const refusals = {
     en: 'Someone else has just made this change.',
   },
   ACTOR_UNKNOWN: {
-    fr: 'Aucun acteur de l’annuaire ne s’appelle « {text} ». Saisissez son nom complet, ou collez le lien vers sa fiche.',
-    en: 'No organisation in the directory is called “{text}”. Enter its full name, or paste the link to its profile.',
+    fr: 'Aucun acteur de l’annuaire ne s’appelle « {text} ». Saisissez son nom complet, collez le lien vers sa fiche, ou ajoutez son SIREN.',
+    en: 'No organisation in the directory is called “{text}”. Enter its full name, paste the link to its profile, or add its SIREN.',
+  },
+  SIREN_INVALID: {
+    fr: 'Saisissez un SIREN valide, de 9 chiffres.',
+    en: 'Enter a valid 9-digit SIREN.',
+  },
+  SIREN_DIFFERS: {
+    fr: 'Dans l’annuaire, ce SIREN est celui de « {text} ». Saisissez ce nom, ou vérifiez le SIREN.',
+    en: 'In the directory, this SIREN belongs to “{text}”. Enter that name, or check the SIREN.',
   },
   NAMESAKES: {
     fr: 'Plusieurs acteurs portent ce nom : collez le lien vers la bonne fiche.',
@@ -124,8 +133,8 @@ export const refusals = {
     en: 'Tick at least one company that is not in the delegation yet.',
   },
   COUNT_KNOWN: {
-    fr: 'Ce décompte est déjà enregistré à cette date. S’il vient d’une autre source, précisez-la dans l’intitulé.',
-    en: 'This count is already recorded for that date. If it comes from another source, add that source to the name of the count.',
+    fr: 'Ce décompte est déjà enregistré à cette date. S’il vient d’une autre source, précisez-la dans l’intitulé. S’il a été retiré, rétablissez-le.',
+    en: 'This count is already recorded for that date. If it comes from another source, add that source to the name of the count. If it was withdrawn, restore it.',
   },
   NO_RESULT: { fr: 'Saisissez au moins un résultat.', en: 'Enter at least one result.' },
 } as const;

@@ -114,11 +114,43 @@ export interface Mission extends MissionPlan {
   readonly award: Award | null;
   /** The last turn of each profile ever added, with who goes for it today: null once it left the mission or the register. */
   readonly turns: readonly { actor: string; turn: number; goes: Actor | null }[];
+  /** The last turn of each company that was added without a profile. An odd one is in the delegation. */
+  readonly companies: readonly { siren: string; name: string; turn: number }[];
   /** The latest count of each measure: each counts from the beginning. */
-  readonly results: readonly { measure: MeasureName; value: bigint; asOf: string; source: Source }[];
+  readonly results: readonly MissionResult[];
 }
 
-/** Two profiles merged since are one member. */
+export interface MissionResult {
+  readonly id: string;
+  readonly measure: MeasureName;
+  readonly value: bigint;
+  readonly asOf: string;
+  readonly source: Source;
+}
+
+/** A member of a delegation. `key` is the slug of its profile, or `siren:` and its SIREN when it has none. */
+export interface Delegate {
+  readonly key: string;
+  readonly name: string;
+  readonly siren: string | null;
+  readonly actor: Actor | null;
+}
+
+export function delegatesOf(mission: Mission): Delegate[] {
+  return [
+    ...delegationOf(mission).map((actor) => ({
+      key: actor.slug,
+      name: actor.name,
+      siren: actor.siren,
+      actor,
+    })),
+    ...mission.companies
+      .filter(({ turn }) => turn % 2 === 1)
+      .map(({ siren, name }) => ({ key: `siren:${siren}`, name, siren, actor: null })),
+  ].sort((a, b) => a.name.localeCompare(b.name, 'fr'));
+}
+
+/** The members that have a profile. Two profiles merged since are one member. */
 export function delegationOf({ turns }: Mission): Actor[] {
   const bySlug = new Map(turns.flatMap(({ goes }) => (goes ? [[goes.slug, goes] as const] : [])));
   return [...bySlug.values()].sort((a, b) => a.name.localeCompare(b.name, 'fr'));

@@ -33,5 +33,6 @@ export type OutreachTables = {
       award_id: string | null;
     };
   'outreach.delegate_turn': { mission: string; actor: string; turn: number };
+  'outreach.company_turn': { mission: string; siren: string; turn: number; name: string };
   'outreach.mission_result': Ordered & Sourced & { mission: string; measure: MeasureName; value: bigint };
 };

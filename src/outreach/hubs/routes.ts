@@ -1,7 +1,14 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
-import { hubCountForm, hubStatusForm, reportedLabelForm, showHubs } from './hubs.page.tsx';
+import {
+  hubCountCorrection,
+  hubCountForm,
+  hubStatusCorrection,
+  hubStatusForm,
+  reportedLabelForm,
+} from './forms.page.ts';
+import { showHubs } from './hubs.page.tsx';
 
 const office = those(outreachPermissions, 'outreach.steer');
 
@@ -10,4 +17,6 @@ export const hubsRoutes: readonly Route[] = [
   ...form('/international/hubs/statut', office, hubStatusForm),
   ...form('/international/hubs/label-anterieur', office, reportedLabelForm),
   ...form('/international/hubs/decompte', office, hubCountForm),
+  ...form('/international/hubs/statuts/:id', office, hubStatusCorrection),
+  ...form('/international/hubs/decomptes/:id', office, hubCountCorrection),
 ];

@@ -1,14 +1,20 @@
 import type { CohortWithMembers } from '#champions/public.ts';
-import { measures, measuresOf } from '#funding/public.ts';
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import { type MeasureName, measures, measuresOf } from '#funding/public.ts';
+import { parseSiren } from '#kit/base/siren.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import { those } from '#kit/http/route-line.ts';
+import type { Actor } from '#register/public.ts';
+import { outreachPermissions } from '../core/access.rules.ts';
 import { writeAct } from '../core/actions.ts';
 import { readPlace, readSource, readTie, type Tie } from '../core/fields.rules.ts';
 import type { Refusal } from '../core/messages.ts';
-import type { Mission } from '../core/model.rules.ts';
-import { actorsCalled } from './queries.ts';
+import { type Delegate, delegatesOf, type Mission } from '../core/model.rules.ts';
+import { actorsCalled, actorsWithSiren } from './queries.ts';
 
 /** Announces a mission, or changes its plan: its address stays. */
 export function planMission(
@@ -36,17 +42,53 @@ export function planMission(
 
 // The journal names no actor: it is public for ever, and a profile may be withdrawn from the register.
 
-export async function joinMission(hand: ActionContext, { slug, turns }: Mission, sent: Sent) {
+/** Adds an organisation of any territory's register, or a company that is in none, by its name and SIREN. */
+export async function joinMission(hand: ActionContext, mission: Mission, sent: Sent) {
+  const { slug, turns, companies } = mission;
   const read = new FormReader<Refusal>(sent.form);
-  const text = read.text('actor');
-  const named = read.sound('actor') ? await actorsCalled(hand.ctx, text) : [];
-  if (named.length !== 1) read.object('actor', named.length > 1 ? 'NAMESAKES' : 'ACTOR_UNKNOWN', { text });
-  const actor = named[0]?.slug ?? '';
-  if (turns.some((one) => one.goes?.slug === actor)) read.object('actor', 'GOES_ALREADY');
-  const turn = (turns.find((one) => one.actor === actor)?.turn ?? 0) + 1;
+  const name = read.text('actor');
+  const siren = read.has('siren') ? parseSiren(read.text('siren')) : null;
+  if (read.has('siren') && siren === null) read.object('siren', 'SIREN_INVALID');
+  const actor = read.sound('actor', 'siren') ? await chosenActor(hand, read, name, siren) : null;
+  const number = actor?.siren ?? siren;
+  // Two profiles may share a SIREN, as the sites of one company do.
+  const isSame = (one: Delegate): boolean =>
+    actor && one.actor ? one.key === actor.slug : number !== null && one.siren === number;
+  if (delegatesOf(mission).some(isSame)) read.object('actor', 'GOES_ALREADY');
+  const last = actor
+    ? turns.find((one) => one.actor === actor.slug)
+    : companies.find((one) => one.siren === siren);
+  const row = { mission: slug, turn: (last?.turn ?? 0) + 1 };
   return writeAct(hand, sent, read, { event: 'mission.joined', slug }, (tx) =>
-    tx.insertInto('outreach.delegate_turn').values({ mission: slug, actor, turn }).execute(),
+    actor
+      ? tx
+          .insertInto('outreach.delegate_turn')
+          .values({ ...row, actor: actor.slug })
+          .execute()
+      : tx
+          .insertInto('outreach.company_turn')
+          .values({ ...row, name, siren: siren ?? '' })
+          .execute(),
   );
+}
+
+/** Null after a fault, or for a SIREN that no register has. */
+async function chosenActor(
+  { ctx }: ActionContext,
+  read: FormReader<Refusal>,
+  text: string,
+  siren: string | null,
+): Promise<Actor | null> {
+  const named = await actorsCalled(ctx, text);
+  if (siren === null) {
+    if (named.length !== 1) read.object('actor', named.length > 1 ? 'NAMESAKES' : 'ACTOR_UNKNOWN', { text });
+    return named[0] ?? null;
+  }
+  const same = named.find((one) => one.siren === siren);
+  if (same) return same;
+  const [other] = await actorsWithSiren(ctx, siren);
+  if (other) read.object('siren', 'SIREN_DIFFERS', { text: other.name });
+  return null;
 }
 
 /** Adds the ticked members of a published cohort. */
@@ -72,15 +114,21 @@ export function joinFromCohort(
 }
 
 /** A member leaves with every profile that was merged into it. */
-export function leaveMission(hand: ActionContext, { slug, turns }: Mission, sent: Sent) {
+export function leaveMission(hand: ActionContext, { slug, turns, companies }: Mission, sent: Sent) {
   const read = new FormReader<Refusal>(sent.form);
   const member = read.text('actor');
   const rows = turns
     .filter((one) => one.goes?.slug === member)
     .map(({ actor, turn }) => ({ mission: slug, actor, turn: turn + 1 }));
-  if (rows.length === 0) read.object('actor', 'NOT_OFFERED');
+  const company = companies.find(({ siren, turn }) => `siren:${siren}` === member && turn % 2 === 1);
+  if (rows.length === 0 && !company) read.object('actor', 'NOT_OFFERED');
   return writeAct(hand, sent, read, { event: 'mission.left', slug }, (tx) =>
-    tx.insertInto('outreach.delegate_turn').values(rows).execute(),
+    company
+      ? tx
+          .insertInto('outreach.company_turn')
+          .values({ ...company, mission: slug, turn: company.turn + 1 })
+          .execute()
+      : tx.insertInto('outreach.delegate_turn').values(rows).execute(),
   );
 }
 
@@ -90,7 +138,7 @@ export function recordResults(hand: ActionContext, { slug, startsOn }: Mission, 
     .filter((measure) => read.has(measure))
     .map((measure) => ({
       measure,
-      value: measures[measure].unit ? BigInt(read.count(measure)) : read.amountOrZero(measure),
+      value: readMeasure(read, measure),
     }));
   if (results.length === 0) read.object(null, 'NO_RESULT');
   const told = { as_of: read.day('asOf', hand.today), source: JSON.stringify(readSource(read)) };
@@ -101,4 +149,36 @@ export function recordResults(hand: ActionContext, { slug, startsOn }: Mission, 
   return writeAct(hand, sent, read, { event: 'mission.measured', slug, data }, (tx) =>
     tx.insertInto('outreach.mission_result').values(rows).execute(),
   );
+}
+
+function readMeasure(read: FormReader<Refusal>, measure: MeasureName): bigint {
+  return measures[measure].unit ? BigInt(read.count(measure)) : read.amountOrZero(measure);
+}
+
+export function correctResult(
+  { ctx, today }: ActionContext,
+  { slug, startsOn }: Mission,
+  measure: MeasureName,
+  request: CorrectionRequest,
+): CorrectionResult<Refusal> {
+  return correctRecord<Refusal>(ctx, request, {
+    allowed: those(outreachPermissions, 'outreach.write'),
+    subject: `outreach/mission/${slug}`,
+    read: (read) => {
+      const [value, asOf] = [readMeasure(read, measure), read.day('asOf', today)];
+      if (asOf < startsOn) read.object('asOf', 'TOO_EARLY', { day: startsOn });
+      return { value, asOf, source: readSource(read) };
+    },
+  });
+}
+
+export function withdrawMission(
+  { ctx }: ActionContext,
+  { slug }: Mission,
+  request: CorrectionRequest,
+): CorrectionResult {
+  return correctRecord(ctx, request, {
+    allowed: those(outreachPermissions, 'outreach.write'),
+    subject: `outreach/mission/${slug}`,
+  });
 }

@@ -14,8 +14,18 @@ export const missionWords = {
   nobody: { fr: 'Personne n’est inscrit dans cette délégation.', en: 'Nobody is listed in this delegation.' },
   actor: { fr: 'Acteur', en: 'Organisation' },
   actorHint: {
-    fr: 'Son nom dans l’annuaire, ou le lien vers sa fiche.',
-    en: 'Its name in the directory, or the link to its profile.',
+    fr: 'Son nom, ou le lien vers sa fiche dans l’annuaire de n’importe quel territoire.',
+    en: 'Its name, or the link to its profile in any territory’s directory.',
+  },
+  sirenHint: {
+    fr: 'Nécessaire si l’entreprise n’est dans aucun annuaire. Son nom et son SIREN seront publics.',
+    en: 'Needed if the company is in no directory. Its name and SIREN will be public.',
+  },
+  noProfile: { fr: 'Entreprise hors annuaire', en: 'Company not in the directory' },
+  withdraw: { fr: 'Retirer la mission', en: 'Withdraw the mission' },
+  withdrawLead: {
+    fr: 'Pour une mission annulée ou créée par erreur. Sa page et son dossier de presse ne seront plus en ligne. L’aide qui la finance ne change pas.',
+    en: 'For a mission that was cancelled or created by mistake. Its page and press kit will go offline. The award that funds it does not change.',
   },
   join: { fr: 'Ajouter à la délégation', en: 'Add to the delegation' },
   pick: { fr: 'Choisir dans une promotion', en: 'Pick from a cohort' },

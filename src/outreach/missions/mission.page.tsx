@@ -1,7 +1,11 @@
+import type { VNode } from 'preact';
 import { findCohort, listCohorts } from '#champions/public.ts';
+import { CorrectionLink, Corrections } from '#evidence/parts.tsx';
+import { correctionsOn } from '#evidence/public.ts';
 import { rehearsalNotice } from '#funding/parts.tsx';
 import { measures, measuresOf } from '#funding/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatSiren } from '#kit/base/siren.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
@@ -21,11 +25,12 @@ import {
   cohortLinks,
   crumbsOf,
   defined,
+  noted,
   whereAndWhen,
 } from '../core/display.component.tsx';
 import { handForTie, placeQuestion, sourceQuestions, tieQuestion } from '../core/forms.page.ts';
 import { refusals, words } from '../core/messages.ts';
-import { delegationOf, type Mission } from '../core/model.rules.ts';
+import { delegatesOf, delegationOf, type Mission } from '../core/model.rules.ts';
 import { resultSaid } from '../core/outcome.rules.ts';
 import { joinFromCohort, joinMission, leaveMission, planMission, recordResults } from './actions.ts';
 import { missionWords, pressWords } from './messages.ts';
@@ -41,12 +46,14 @@ export const showMission: Screen = async (visit) => {
   const places = await cohortsByActor(visit.ctx, delegationOf(mission));
   const forms = {
     ajout: w.join,
-    ...(delegationOf(mission).length > 0 && { retrait: w.leave }),
+    ...(delegatesOf(mission).length > 0 && { retrait: w.leave }),
     ...(mission.startsOn <= actionContextOf(visit).today && { resultats: w.record }),
     modification: w.change,
+    annulation: w.withdraw,
   };
+  const mayEdit = mayWrite(actionContextOf(visit), award?.call);
   const links = {
-    ...(mayWrite(actionContextOf(visit), award?.call) && forms),
+    ...(mayEdit && forms),
     presse: pressWords.title[lang],
   };
   return page(visit, {
@@ -64,38 +71,81 @@ export const showMission: Screen = async (visit) => {
         <DataTable
           caption={w.delegation}
           empty={w.nobody}
-          rows={delegationOf(mission)}
+          rows={delegatesOf(mission)}
           columns={[
-            { head: w.actor, cell: (one) => <a href={visit.href(`/acteurs/${one.slug}`)}>{one.name}</a> },
-            { head: pressWords.kind[lang], cell: (one) => kinds[one.kind][lang] },
+            {
+              head: w.actor,
+              cell: ({ actor, name, siren }) =>
+                actor ? (
+                  <a href={visit.href(`/acteurs/${actor.slug}`)}>{name}</a>
+                ) : (
+                  noted(name, `SIREN ${formatSiren(siren ?? '')}`)
+                ),
+            },
+            {
+              head: pressWords.kind[lang],
+              cell: ({ actor }) => (actor ? kinds[actor.kind][lang] : w.noProfile),
+            },
             places.size > 0 && {
               head: w.cohorts,
               text: true,
-              cell: (one) => cohortLinks(visit, places.get(one.slug)),
+              cell: (one) => cohortLinks(visit, places.get(one.key)),
             },
           ]}
         />
-        <DataTable
-          caption={w.results}
-          note={w.resultsNote}
-          rows={measuresOf.event_abroad.map((name) => ({
-            name,
-            ...results.find((one) => one.measure === name),
-          }))}
-          columns={[
-            { head: w.result, cell: ({ name }) => defined(name, lang) },
-            { head: w.obtained, num: true, cell: ({ name, value }) => resultSaid(name, value ?? null, lang) },
-            { head: w.date, cell: ({ asOf }) => (asOf ? formatPartialDate(asOf, lang) : '—') },
-            { head: w.source, cell: ({ source }) => (source ? cited(source, lang) : '—') },
-          ]}
-        />
+        <Results visit={visit} results={results} mayEdit={mayEdit} />
         <h2>{w.tie}</h2>
         <p>{award ? w.wholeAward : w.noEuros}</p>
         {award && <AwardTable visit={visit} awards={[award]} names={measuresOf[award.call.purpose]} />}
+        <Corrections
+          visit={visit}
+          corrections={await correctionsOn(visit.ctx, visit.path)}
+          mayEdit={mayEdit}
+        />
       </>
     ),
   });
 };
+
+interface ResultsProps {
+  readonly visit: Visit;
+  readonly results: Mission['results'];
+  readonly mayEdit: boolean;
+}
+
+function Results({ visit, results, mayEdit }: ResultsProps): VNode {
+  const { lang } = visit;
+  const w = inLang(all, lang);
+  return (
+    <DataTable
+      caption={w.results}
+      note={w.resultsNote}
+      rows={measuresOf.event_abroad.map((name) => ({
+        name,
+        ...results.find((one) => one.measure === name),
+      }))}
+      columns={[
+        { head: w.result, cell: ({ name }) => defined(name, lang) },
+        { head: w.obtained, num: true, cell: ({ name, value }) => resultSaid(name, value ?? null, lang) },
+        { head: w.date, cell: ({ asOf }) => (asOf ? formatPartialDate(asOf, lang) : '—') },
+        { head: w.source, cell: ({ source }) => (source ? cited(source, lang) : '—') },
+        mayEdit && {
+          head: w.actions,
+          cell: ({ id, name }) =>
+            id ? (
+              <CorrectionLink
+                visit={visit}
+                path={`${visit.path}/resultats/${id}`}
+                about={measures[name].name[lang]}
+              />
+            ) : (
+              '—'
+            ),
+        },
+      ]}
+    />
+  );
+}
 
 async function load(visit: Visit): Promise<Mission> {
   const mission = await findMission(visit.ctx, visit.params['slug']);
@@ -166,7 +216,17 @@ export const joinForm = actScreens({
         </ul>
       </section>
     ),
-    questions: [{ kind: 'text', name: 'actor', label: all.actor[lang], hint: all.actorHint[lang] }],
+    questions: [
+      { kind: 'text', name: 'actor', label: all.actor[lang], hint: all.actorHint[lang] },
+      {
+        kind: 'text',
+        name: 'siren',
+        label: 'SIREN',
+        hint: all.sirenHint[lang],
+        optional: true,
+        width: 'medium',
+      },
+    ],
   }),
   act: (visit, { mission }, sent) => joinMission(actionContextOf(visit), mission, sent),
   refusals,
@@ -202,7 +262,7 @@ export const cohortForm = actScreens({
 });
 
 export const leaveForm = formOn(leaveMission, (lang, mission) => {
-  const choices = delegationOf(mission).map((one) => ({ value: one.slug, label: one.name }));
+  const choices = delegatesOf(mission).map((one) => ({ value: one.key, label: one.name }));
   return {
     title: all.leave[lang],
     lead: all.delegationLead[lang],

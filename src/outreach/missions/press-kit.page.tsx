@@ -3,6 +3,7 @@ import { type Cohort, cohortPath, findCohort, listCohorts } from '#champions/pub
 import { DocumentBlocks } from '#council/parts.tsx';
 import { addressIn, inLang, type Lang, languages } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { formatSiren } from '#kit/base/siren.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -19,6 +20,7 @@ import { codesOf, domains, figureSaid, kinds, periodSaid, sumSaid } from '#regis
 import { missionPath } from '../core/access.rules.ts';
 import { crumbsOf, whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
+import { delegatesOf } from '../core/model.rules.ts';
 import { raisedText } from '../core/raised.rules.ts';
 import { missionWords, pressWords } from './messages.ts';
 import {
@@ -46,7 +48,14 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
   const w = inLang(all, lang);
   const at = visit.ctx.now();
   const territory = territoryBlocks(known, civilDay(at), lang, territoryName);
-  const portraits = known.portraits.flatMap((one) => portraitBlocks(visit, one));
+  const withoutProfile = mission ? delegatesOf(mission).filter((one) => !one.actor) : [];
+  const portraits = [
+    ...known.portraits.flatMap((one) => portraitBlocks(visit, one)),
+    ...withoutProfile.flatMap(({ name, siren }) => [
+      heading(2, name),
+      facts([['SIREN', siren && formatSiren(siren)]]),
+    ]),
+  ];
   const warnings = mission?.standing === 'rehearsal' ? [w.rehearsal] : [];
   return {
     standard: 'ua-1',

@@ -1,4 +1,6 @@
+import { sql } from 'kysely';
 import type { CohortWithMembers } from '#champions/public.ts';
+import { corrected, isWithdrawn } from '#evidence/public.ts';
 import { readAwards, standings } from '#funding/public.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
@@ -19,7 +21,7 @@ import {
 import { mayWrite } from '../core/access.rules.ts';
 import { cohortsByActor } from '../core/cohorts.queries.ts';
 import type { Tie } from '../core/fields.rules.ts';
-import { delegationOf, type Mission } from '../core/model.rules.ts';
+import { delegationOf, type Mission, type MissionResult } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
 
@@ -41,19 +43,43 @@ export async function actorNow(ctx: Ctx, slug: string): Promise<Actor | null> {
 export async function actorsCalled(ctx: Ctx, q: string): Promise<Actor[]> {
   const slug = /\/acteurs\/([a-z0-9-]+)/.exec(q)?.[1];
   if (slug) return [await actorNow(ctx, slug)].filter((one) => one !== null);
-  const query = { filters: { ...everyActor, q }, sort: 'relevance', page: 1 } as const;
-  const others = (await listTerritories(ctx)).filter((one) => !one.main);
-  const actors = new Map<string, Actor>();
-  for (const scoped of [ctx, ...others.map((territory) => ({ ...ctx, territory }))])
-    for (const actor of (await listActors(scoped, query)).actors) actors.set(actor.slug, actor);
-  return [...actors.values()].filter((one) =>
+  return (await searchEveryRegister(ctx, q)).filter((one) =>
     [one.name, ...one.otherNames].some((name) => alike.compare(name, q) === 0),
   );
 }
 
+export async function actorsWithSiren(ctx: Ctx, siren: string): Promise<Actor[]> {
+  return (await searchEveryRegister(ctx, siren)).filter((one) => one.siren === siren);
+}
+
+async function searchEveryRegister(ctx: Ctx, q: string): Promise<Actor[]> {
+  const query = { filters: { ...everyActor, q }, sort: 'relevance', page: 1 } as const;
+  const actors = new Map<string, Actor>();
+  const territories = await listTerritories(ctx);
+  for (const scoped of [ctx, ...territories.map((territory) => ({ ...ctx, territory }))])
+    for (const actor of (await listActors(scoped, query)).actors) actors.set(actor.slug, actor);
+  return [...actors.values()];
+}
+
+/** Every result of a mission, in the order of entry. */
+export async function readResults(
+  ctx: Ctx,
+  slug: string,
+  options?: { withdrawn: true },
+): Promise<MissionResult[]> {
+  const rows = await ctx.db
+    .withTables<OutreachTables>()
+    .selectFrom('outreach.mission_result')
+    .select([sql<string>`seq::text`.as('id'), 'measure', 'value', 'as_of as asOf', 'source'])
+    .where('mission', '=', slug)
+    .orderBy('seq')
+    .execute();
+  return corrected(ctx, 'outreach/mission_result', rows, (one) => one.id, options);
+}
+
 /** The latest first. */
-export async function listMissions({ db }: Ctx) {
-  const rows = await db
+export async function listMissions(ctx: Ctx, options?: { withdrawn: true }) {
+  const rows = await ctx.db
     .withTables<OutreachTables>()
     .selectFrom('outreach.mission_plan')
     .innerJoin('outreach.mission', 'slug', 'mission')
@@ -63,21 +89,29 @@ export async function listMissions({ db }: Ctx) {
     .orderBy('slug')
     .orderBy('seq', 'desc')
     .execute();
-  return rows.sort((a, b) => b.startsOn.localeCompare(a.startsOn));
+  const standing = await corrected(ctx, 'outreach/mission', rows, (one) => one.slug, options);
+  return standing.sort((a, b) => b.startsOn.localeCompare(a.startsOn));
 }
 
-export async function findMission(ctx: Ctx, slug = ''): Promise<Mission | null> {
-  const plan = (await listMissions(ctx)).find((one) => one.slug === slug);
+export async function findMission(
+  ctx: Ctx,
+  slug = '',
+  options?: { withdrawn: true },
+): Promise<Mission | null> {
+  const plan = (await listMissions(ctx, options)).find((one) => one.slug === slug);
   if (!plan) return null;
   const db = ctx.db.withTables<OutreachTables>();
-  const results = await db
-    .selectFrom('outreach.mission_result')
-    .distinctOn('measure')
-    .select(['measure', 'value', 'as_of as asOf', 'source'])
+  const latestFirst = (await readResults(ctx, slug)).reverse().sort((a, b) => b.asOf.localeCompare(a.asOf));
+  const results = latestFirst.filter(
+    (one) => latestFirst.find(({ measure }) => measure === one.measure) === one,
+  );
+  const companies = await db
+    .selectFrom('outreach.company_turn')
+    .distinctOn('siren')
+    .select(['siren', 'name', 'turn'])
     .where('mission', '=', slug)
-    .orderBy('measure')
-    .orderBy('as_of', 'desc')
-    .orderBy('seq', 'desc')
+    .orderBy('siren')
+    .orderBy('turn', 'desc')
     .execute();
   const lastTurns = await db
     .selectFrom('outreach.delegate_turn')
@@ -89,7 +123,7 @@ export async function findMission(ctx: Ctx, slug = ''): Promise<Mission | null> 
   for (const one of lastTurns)
     turns.push({ ...one, goes: one.turn % 2 === 1 ? await actorNow(ctx, one.actor) : null });
   const award = (await readAwards(ctx, isAbroad)).find((one) => one.id === plan.award_id) ?? null;
-  return { ...plan, award, turns, results };
+  return { ...plan, award, turns, companies, results };
 }
 
 /** What this person may tie a mission to. One that exists stays in its books. */
@@ -110,6 +144,7 @@ export async function measuredMissions({ db }: Ctx): Promise<Set<string>> {
     .withTables<OutreachTables>()
     .selectFrom('outreach.mission_result')
     .select('mission')
+    .where(({ not }) => not(isWithdrawn('outreach/mission_result', 'seq')))
     .distinct()
     .execute();
   return new Set(rows.map((one) => one.mission));

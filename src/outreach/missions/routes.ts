@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { outreachPermissions } from '../core/access.rules.ts';
+import { missionWithdrawal, resultCorrection } from './corrections.page.ts';
 import { cohortForm, joinForm, leaveForm, missionForm, resultsForm, showMission } from './mission.page.tsx';
 import { showPressKit, showPressKitPdf } from './press-kit.page.tsx';
 
@@ -15,6 +16,8 @@ export const missionsRoutes: readonly Route[] = [
   ...form('/international/missions/:slug/cohortes/:cohort', writers, cohortForm),
   ...form('/international/missions/:slug/retrait', writers, leaveForm),
   ...form('/international/missions/:slug/resultats', writers, resultsForm),
+  ...form('/international/missions/:slug/resultats/:id', writers, resultCorrection),
+  ...form('/international/missions/:slug/annulation', writers, missionWithdrawal),
   at('GET', '/international/missions/:slug/presse', everybody(), showPressKit, steady),
   at('GET', '/international/missions/:slug/presse.pdf', everybody(), showPressKitPdf, steady),
   at('GET', '/international/presse', everybody(), showPressKit, steady),

@@ -1,3 +1,5 @@
+import { Corrections } from '#evidence/parts.tsx';
+import { withdrawalsOf } from '#evidence/public.ts';
 import { fundingTabs, RehearsalNotice } from '#funding/parts.tsx';
 import {
   booksShown,
@@ -30,7 +32,7 @@ import {
 } from '../core/access.rules.ts';
 import { AwardTable, CostTable, whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
-import { delegationOf, type Mission } from '../core/model.rules.ts';
+import { delegatesOf, type Mission } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
 import { hubWords } from '../hubs/messages.ts';
 import { missionWords, pressWords } from '../missions/messages.ts';
@@ -78,6 +80,14 @@ export const showAbroad: Screen = async (visit) => {
           <Listed visit={visit} said={competitionWords} rows={competitions} />
           <Listed visit={visit} said={missionWords} rows={missions} />
         </div>
+        {mayWrite(hand) && (
+          <Corrections
+            visit={visit}
+            corrections={await withdrawalsOf(ctx, 'outreach/competition', 'outreach/mission')}
+            caption="withdrawals"
+            mayEdit
+          />
+        )}
         <h2>{w.money}</h2>
         {books === 'rehearsal' && <RehearsalNotice lang={lang} />}
         {envelopes.some((one) => one.standing !== books) && (
@@ -154,5 +164,5 @@ function missionTasks(mission: Mission, today: string): Task[] {
     due,
   });
   if (mission.endsOn < today) return [task('resultats', missionWords.record, null)];
-  return delegationOf(mission).length === 0 ? [task('ajout', missionWords.join, mission.startsOn)] : [];
+  return delegatesOf(mission).length === 0 ? [task('ajout', missionWords.join, mission.startsOn)] : [];
 }

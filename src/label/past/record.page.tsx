@@ -1,12 +1,12 @@
+import { Corrections } from '#evidence/parts.tsx';
+import { withdrawalsOf } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
 import { formWords } from '#kit/forms/messages.ts';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
-import { listOrganisations } from '#people/public.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
-import { listCalls } from '../calls/queries.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { type Candidature, pastSources } from '../candidatures/queries.ts';
 import { commitmentKinds } from '../commitments/commitment-form.rules.ts';
@@ -17,48 +17,77 @@ import { labelPermissions } from '../core/permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { pastMoves, sourceMarks } from '../model/past-step.rules.ts';
 import { labelsWords } from '../network/messages.ts';
-import { pastCandidature, recordPastCandidature, recordPastCommitment, recordPastStep } from './actions.ts';
+import {
+  type IdentityChoices,
+  identityChoices,
+  pastCandidature,
+  recordPastCandidature,
+  recordPastCommitment,
+  recordPastStep,
+} from './actions.ts';
+import { importWords } from './import.messages.ts';
+import { importsPath } from './paths.rules.ts';
 
 const load = ({ ctx, viewer, params }: Visit): Promise<Candidature> =>
   pastCandidature(ctx, viewer, params['slug'] ?? '');
 
+/** Without the territories whose team this person belongs to. */
+export async function offeredChoices({ ctx, viewer }: Visit): Promise<IdentityChoices> {
+  const { calls, territories } = await identityChoices(ctx);
+  return {
+    calls,
+    territories: territories.filter(
+      ({ id }) => !mayWithAny(viewer, labelPermissions, 'candidature.edit', id),
+    ),
+  };
+}
+
+export function identityQuestions(lang: Lang, { calls, territories }: IdentityChoices): Question[] {
+  const w = inLang(pastWords, lang);
+  return [
+    { kind: 'said', name: 'title', label: w.name },
+    {
+      kind: 'choice',
+      name: 'call',
+      label: w.call,
+      hint: w.callHint,
+      optional: true,
+      choices: calls.map((one) => ({ value: one.slug, label: one.name[lang] })),
+    },
+    {
+      kind: 'picker',
+      name: 'territory',
+      label: w.territory,
+      hint: w.territoryHint,
+      optional: true,
+      choices: territories.map((one) => ({ value: one.id, label: one.name })),
+    },
+    { kind: 'text', name: 'carrier', label: w.carrier, optional: true },
+    { kind: 'text', name: 'departments', label: w.departments, optional: true },
+    { kind: 'said', name: 'about', label: w.about, optional: true },
+  ];
+}
+
 /** /labels/anterieurs */
 export const pastCandidatureForm = actScreens({
-  load: async ({ ctx, viewer }) => ({
-    calls: await listCalls(ctx),
-    territories: (await listOrganisations(ctx)).filter(
-      ({ id, kind }) => kind === 'territory' && !mayWithAny(viewer, labelPermissions, 'candidature.edit', id),
-    ),
+  load: async (visit) => ({
+    choices: await offeredChoices(visit),
+    withdrawals: await withdrawalsOf(visit.ctx, 'label/candidature'),
   }),
-  page: ({ lang }, { calls, territories }) => {
-    const w = inLang(pastWords, lang);
+  page: (visit, { choices, withdrawals }) => {
+    const { lang } = visit;
     return {
-      title: w.title,
-      lead: w.lead,
+      title: pastWords.title[lang],
+      lead: pastWords.lead[lang],
       crumbs: [{ path: '/labels', label: labelsWords.title[lang] }],
-      closed: calls.length === 0 ? w.noCall : null,
-      values: { event: 'labelled' },
-      questions: [
-        { kind: 'said', name: 'title', label: w.name },
-        {
-          kind: 'choice',
-          name: 'call',
-          label: w.call,
-          choices: calls.map((one) => ({ value: one.slug, label: one.name[lang] })),
-        },
-        {
-          kind: 'picker',
-          name: 'territory',
-          label: w.territory,
-          hint: w.territoryHint,
-          optional: true,
-          choices: territories.map((one) => ({ value: one.id, label: one.name })),
-        },
-        { kind: 'text', name: 'carrier', label: w.carrier, optional: true },
-        { kind: 'text', name: 'departments', label: w.departments, optional: true },
-        { kind: 'said', name: 'about', label: w.about, optional: true },
-        ...stepQuestions(lang, null),
-      ],
+      before: (
+        <p>
+          <a href={visit.href(importsPath)}>{importWords.title[lang]}</a>
+        </p>
+      ),
+      values: { event: 'labelled', call: choices.calls.length === 1 ? choices.calls[0]?.slug : '' },
+      questions: [...identityQuestions(lang, choices), ...stepQuestions(lang, null)],
+      after: <Corrections visit={visit} corrections={withdrawals} caption="withdrawals" mayEdit />,
     };
   },
   act: ({ ctx, viewer }, _, sent) => recordPastCandidature(ctx, viewer, sent),
@@ -88,42 +117,50 @@ export const pastCommitmentForm = actScreens({
   },
   page: ({ lang }, { past, sources }) => {
     const w = inLang(pastWords, lang);
-    const c = inLang(commitmentWords, lang);
     return {
       title: w.addCommitment,
       lead: w.commitmentLead,
       crumbs: publicCrumbs(lang, past.slug, past.title),
       closed: sources.length === 0 ? w.noSource : null,
-      questions: [
-        { kind: 'said', name: 'wording', label: w.text },
-        { kind: 'text', name: 'owner', label: c.owner },
-        {
-          kind: 'choice',
-          name: 'kind',
-          label: c.kind,
-          choices: commitmentKinds.map((value) => ({ value, label: c[value] })),
-        },
-        { kind: 'date', name: 'date', label: w.date, hint: w.dateHint, optional: true },
-        { kind: 'amount', name: 'amount', label: c.amount, optional: true },
-        { kind: 'said', name: 'amountReason', label: w.amountReason, optional: true },
-        { kind: 'date', name: 'due', label: c.due, hint: w.dateHint, optional: true },
-        { kind: 'said', name: 'dueWords', label: w.dueWords, optional: true },
-        {
-          kind: 'choice',
-          name: 'source',
-          label: w.source,
-          choices: sources.map((one) => ({ value: one.id, label: `${one.publisher}, ${one.title[lang]}` })),
-        },
-        markQuestion(lang),
-        { kind: 'said', name: 'note', label: w.note, optional: true },
-      ],
+      questions: commitmentQuestions(lang, sources),
     };
   },
   act: ({ ctx, viewer }, { past }, sent) => recordPastCommitment(ctx, viewer, past.slug, sent),
   refusals: pastRefusals,
 });
 
-function markQuestion(lang: Lang): Question {
+export function commitmentQuestions(
+  lang: Lang,
+  sources: Awaited<ReturnType<typeof pastSources>>,
+): Question[] {
+  const w = inLang(pastWords, lang);
+  const c = inLang(commitmentWords, lang);
+  return [
+    { kind: 'said', name: 'wording', label: w.text },
+    { kind: 'text', name: 'owner', label: c.owner },
+    {
+      kind: 'choice',
+      name: 'kind',
+      label: c.kind,
+      choices: commitmentKinds.map((value) => ({ value, label: c[value] })),
+    },
+    { kind: 'date', name: 'date', label: w.date, hint: w.dateHint, optional: true },
+    { kind: 'amount', name: 'amount', label: c.amount, optional: true },
+    { kind: 'said', name: 'amountReason', label: w.amountReason, optional: true },
+    { kind: 'date', name: 'due', label: c.due, hint: w.dateHint, optional: true },
+    { kind: 'said', name: 'dueWords', label: w.dueWords, optional: true },
+    {
+      kind: 'choice',
+      name: 'source',
+      label: w.source,
+      choices: sources.map((one) => ({ value: one.id, label: `${one.publisher}, ${one.title[lang]}` })),
+    },
+    markQuestion(lang),
+    { kind: 'said', name: 'note', label: w.note, optional: true },
+  ];
+}
+
+export function markQuestion(lang: Lang): Question {
   const w = inLang(draftCallWords, lang);
   return {
     kind: 'choice',
@@ -133,7 +170,7 @@ function markQuestion(lang: Lang): Question {
   };
 }
 
-function stepQuestions(lang: Lang, past: Candidature | null): Question[] {
+export function stepQuestions(lang: Lang, past: Candidature | null): Question[] {
   const w = inLang(pastWords, lang);
   // A waiver names an item of the call, which the first form does not know yet.
   const events = pastMoves(past?.state ?? null)

@@ -1,0 +1,150 @@
+import type { CorrectionRequest } from '#evidence/public.ts';
+import { type CorrectionResult, correctRecord } from '#evidence/writes.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { readOnly } from '#kit/db/database.ts';
+import { those } from '#kit/http/route-line.ts';
+import { listDeposits } from '../candidatures/deposits.queries.ts';
+import { holdCandidature } from '../candidatures/locks.queries.ts';
+import { officePermissions } from '../core/office.permissions.ts';
+import { labelPermissions, lifePermissions } from '../core/permissions.ts';
+import { isOpenFinding, readAudit } from '../decisions/audit.queries.ts';
+import { eventsFor } from '../model/candidature-steps.rules.ts';
+import type { JuryTables } from '../model/jury.tables.ts';
+import type { CandidatureRow, LabelTables } from '../model/tables.ts';
+
+const office = those(officePermissions, 'instruction.keep');
+const jury = those(officePermissions, 'jury.keep');
+
+type Titles = Pick<CandidatureRow, 'title_fr' | 'title_en' | 'about_fr' | 'about_en' | 'carrier'>;
+
+/** Until the first submission, which freezes them in its receipt. */
+export function correctTitle(
+  ctx: Ctx,
+  id: string,
+  request: CorrectionRequest,
+): CorrectionResult<'ALREADY_SUBMITTED'> {
+  return correctRecord<'ALREADY_SUBMITTED', Titles>(ctx, request, {
+    allowed: those(labelPermissions, 'candidature.file'),
+    subject: `label/candidature/${id}`,
+    read: (read) => {
+      const title = read.said('title', 150);
+      const about =
+        read.has('aboutFr') || read.has('aboutEn') ? read.said('about', 2000) : { fr: '', en: '' };
+      return {
+        title_fr: title.fr,
+        title_en: title.en,
+        about_fr: about.fr,
+        about_en: about.en,
+        carrier: read.text('carrier', 150),
+      };
+    },
+    apply: async (tx, { content }) => {
+      await holdCandidature(tx, id);
+      if ((await listDeposits({ db: readOnly(tx) }, id)).length > 0)
+        return { field: null, code: 'ALREADY_SUBMITTED' };
+      if (content)
+        await tx
+          .withTables<LabelTables>()
+          .updateTable('label.candidature')
+          .set(content)
+          .where('id', '=', id)
+          .execute();
+      return undefined;
+    },
+  });
+}
+
+/** The journal is public: it does not say which application a note is about. */
+export function correctNote(ctx: Ctx, request: CorrectionRequest): CorrectionResult {
+  return correctRecord(ctx, request, {
+    allowed: office,
+    subject: `label/note/${request.record.id}`,
+    read: (read) => ({ said: read.text('said', 5000) }),
+  });
+}
+
+export function correctWaiver(
+  ctx: Ctx,
+  id: string,
+  request: CorrectionRequest,
+): CorrectionResult<'REVIEW_OVER'> {
+  return correctRecord<'REVIEW_OVER'>(ctx, request, {
+    allowed: office,
+    subject: `label/candidature/${id}`,
+    read: (read) => {
+      const why = read.said('why', 2000);
+      // A waiver taken over from a past application cites sources, and no act.
+      const basis = read.has('basis') || 'basis' in request.former ? read.text('basis', 500) : null;
+      return { reason_fr: why.fr, reason_en: why.en, basis };
+    },
+    apply: async (tx) => {
+      const { state } = await holdCandidature(tx, id);
+      return eventsFor('programme_office', state).includes('item_waived')
+        ? undefined
+        : { field: null, code: 'REVIEW_OVER' };
+    },
+  });
+}
+
+export function correctMeeting(ctx: Ctx, id: string, request: CorrectionRequest): CorrectionResult {
+  return correctRecord(ctx, request, {
+    allowed: those(lifePermissions, 'follow-up.write'),
+    subject: `label/candidature/${id}`,
+    read: (read) => ({
+      heldOn: read.day('held_on', civilDay(ctx.now())),
+      present: read.text('present', 1000),
+      said: read.text('said', 5000),
+    }),
+  });
+}
+
+export function correctFinding(
+  ctx: Ctx,
+  id: string,
+  request: CorrectionRequest,
+): CorrectionResult<'ALREADY_REPORTED'> {
+  return correctRecord<'ALREADY_REPORTED'>(ctx, request, {
+    allowed: office,
+    subject: `label/candidature/${id}`,
+    read: (read) => ({ said: read.text('said', 5000) }),
+    apply: async (tx) => {
+      await holdCandidature(tx, id);
+      const audit = await readAudit({ db: readOnly(tx) }, id, { withdrawn: true });
+      const finding = audit?.findings.find((one) => one.id === request.record.id);
+      return audit && finding && isOpenFinding(audit, finding)
+        ? undefined
+        : { field: null, code: 'ALREADY_REPORTED' };
+    },
+  });
+}
+
+export function correctSession(ctx: Ctx, request: CorrectionRequest): CorrectionResult {
+  const { id } = request.record;
+  return correctRecord<never, { title_fr: string; title_en: string; sits_on: string | null }>(ctx, request, {
+    allowed: jury,
+    subject: `label/session/${id}`,
+    read: (read) => {
+      const title = read.said('title', 150);
+      return { title_fr: title.fr, title_en: title.en, sits_on: read.optional('day', 'sitsOn') };
+    },
+    apply: async (tx, { content }) => {
+      if (content)
+        await tx
+          .withTables<JuryTables>()
+          .updateTable('label.session')
+          .set(content)
+          .where('id', '=', id)
+          .execute();
+      return undefined;
+    },
+  });
+}
+
+export function correctWhatIf(ctx: Ctx, sessionId: string, request: CorrectionRequest): CorrectionResult {
+  return correctRecord(ctx, request, {
+    allowed: jury,
+    subject: `label/session/${sessionId}`,
+    read: (read) => ({ name: read.text('name', 120) }),
+  });
+}

@@ -1,0 +1,34 @@
+export const recordWords = {
+  editTitle: { fr: 'Modifier le titre', en: 'Edit the title' },
+  title: { fr: 'Titre', en: 'Title' },
+  name: { fr: 'Nom', en: 'Name' },
+  text: { fr: 'Texte', en: 'Text' },
+  day: { fr: 'Date de la séance', en: 'Meeting date' },
+  dayHint: {
+    fr: 'Si le comité est déjà convoqué, changez aussi la date de sa séance.',
+    en: 'If the committee has already been convened, also change the date of its meeting.',
+  },
+  note: { fr: 'Note interne', en: 'Internal note' },
+  finding: { fr: 'Constat d’audit', en: 'Audit finding' },
+  meeting: { fr: (day: string) => `Réunion du ${day}`, en: (day: string) => `Meeting of ${day}` },
+  waiver: { fr: (item: string) => `Dispense : ${item}`, en: (item: string) => `Waiver: ${item}` },
+  waiverLead: {
+    fr: 'Si vous retirez la dispense, ce point redevient obligatoire. Envoyez alors une demande à l’équipe.',
+    en: 'If you withdraw the waiver, this item is required again. Then send the team a request.',
+  },
+} as const;
+
+export const recordRefusals = {
+  ALREADY_SUBMITTED: {
+    fr: 'La candidature est déposée : son titre ne peut plus être modifié.',
+    en: 'The application has been submitted, so its title can no longer be changed.',
+  },
+  ALREADY_REPORTED: {
+    fr: 'Ce constat a été envoyé au territoire, ou l’audit est terminé. Si l’audit est en cours, ajoutez un nouveau constat.',
+    en: 'This finding was sent to the territory, or the audit has ended. If the audit is still open, add a new finding.',
+  },
+  REVIEW_OVER: {
+    fr: 'Une dispense ne peut être modifiée que pendant l’instruction.',
+    en: 'A waiver can only be changed while the application is under review.',
+  },
+} as const;

@@ -1,0 +1,64 @@
+import { correctionScreens } from '#evidence/parts.tsx';
+import { measures } from '#funding/public.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { missionPath, writes } from '../core/access.rules.ts';
+import { crumbsOf } from '../core/display.component.tsx';
+import { sourceFields, sourceQuestions } from '../core/forms.page.ts';
+import { refusals, words } from '../core/messages.ts';
+import type { Mission } from '../core/model.rules.ts';
+import { resultSaid } from '../core/outcome.rules.ts';
+import { correctResult, withdrawMission } from './actions.ts';
+import { missionWords } from './messages.ts';
+import { findMission, readResults } from './queries.ts';
+
+async function writable(visit: Visit): Promise<Mission> {
+  const mission = await findMission(visit.ctx, visit.params['slug'], { withdrawn: true });
+  return found(writes(actionContextOf(visit), mission?.award?.call) ? mission : null);
+}
+
+export const missionWithdrawal = correctionScreens({
+  load: writable,
+  page: ({ lang }, mission) => ({
+    record: {
+      kind: 'outreach/mission',
+      id: mission.slug,
+      title: mission.name,
+      listedOn: missionPath(mission),
+    },
+    crumbs: crumbsOf(lang, { path: missionPath(mission), label: mission.name[lang] }),
+    ownsPage: true,
+    lead: missionWords.withdrawLead[lang],
+  }),
+  act: (visit, mission, request) => withdrawMission(actionContextOf(visit), mission, request),
+  refusals,
+});
+
+export const resultCorrection = correctionScreens({
+  load: async (visit) => {
+    const mission = await writable(visit);
+    const results = await readResults(visit.ctx, mission.slug, { withdrawn: true });
+    return { mission, result: found(results.find((one) => one.id === visit.params['id'])) };
+  },
+  page: ({ lang }, { mission, result: { id, measure, value, asOf, source } }) => {
+    const { name, definition } = measures[measure];
+    return {
+      record: { kind: 'outreach/mission_result', id, title: name, listedOn: missionPath(mission) },
+      crumbs: crumbsOf(lang, { path: missionPath(mission), label: mission.name[lang] }),
+      questions: [
+        { kind: 'number', name: measure, label: name[lang], hint: definition[lang] },
+        { kind: 'day', name: 'asOf', label: words.date[lang] },
+        ...sourceQuestions(lang),
+      ],
+      saved: {
+        [measure]: measures[measure].unit ? `${value}` : resultSaid(measure, value, lang),
+        asOf,
+        ...sourceFields(source),
+      },
+    };
+  },
+  act: (visit, { mission, result }, request) =>
+    correctResult(actionContextOf(visit), mission, result.measure, request),
+  refusals,
+});
