@@ -149,13 +149,14 @@ onEmpty('a client over the limit of forms gets 429; its neighbours and its reads
   );
 });
 
-onEmpty('claims have a limit of their own, which leaves sign-in open', async (world) => {
+onEmpty('claims and sign-ups have a limit of their own, which leaves sign-in open', async (world) => {
   const [path, post] = ['/acteurs/any/revendication', { method: 'POST' }];
   const app = await exhausted(world, '127.0.0.1', path, post, rateLimits.mail.points);
   await serving(
     () => app,
     async ({ send }) => {
       assert.equal((await send(path, post)).status, 429);
+      assert.equal((await send('/financements/appels/any/inscription', post)).status, 429);
       const body = new URLSearchParams({ email: 'ana@example.org' });
       assert.equal((await send('/connexion', { ...post, body })).status, 303);
     },

@@ -2,6 +2,7 @@ import { setTimeout as wait } from 'node:timers/promises';
 import { type AppParts, contextOf } from '#app/app.ts';
 import { eraseExpiredRegistrations } from '#events/registrations/actions.ts';
 import { deleteWithdrawnFiles } from '#evidence/pieces/retention.actions.ts';
+import { deleteExpiredSignUps } from '#funding/applicants/sign-up.actions.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
@@ -31,6 +32,7 @@ export async function applyRetention(
   await eraseClaimContacts(ctx);
   await eraseExpiredAnswers(ctx);
   await eraseExpiredSubmissions(ctx);
+  await deleteExpiredSignUps(ctx);
   await expireHistory(ctx);
   const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());
   let files = 0;

@@ -1,4 +1,5 @@
 import type { Route } from '#kit/http/route.ts';
+import { applicantRoutes } from './applicants/routes.ts';
 import { applicationRoutes } from './applications/routes.ts';
 import { auditRoutes } from './audit/routes.ts';
 import { awardRoutes } from './awards/routes.ts';
@@ -8,6 +9,7 @@ import { committeeRoutes } from './committee/routes.ts';
 import { deMinimisRoutes } from './de-minimis/routes.ts';
 import { decisionRoutes } from './decisions/routes.ts';
 import { envelopeRoutes } from './envelopes/routes.ts';
+import { exchangeRoutes } from './exchanges/routes.ts';
 import { exportRoutes } from './exports/routes.ts';
 import { factRoutes } from './facts/routes.ts';
 import { inKindRoutes } from './in-kind/routes.ts';
@@ -17,6 +19,8 @@ import { paymentRoutes } from './payments/routes.ts';
 export const fundingRoutes: readonly Route[] = [
   ...callRoutes,
   ...applicationRoutes,
+  ...applicantRoutes,
+  ...exchangeRoutes,
   ...committeeRoutes,
   ...envelopeRoutes,
   ...paymentRoutes,

@@ -1,6 +1,6 @@
 export { formerNames } from './account/former-names.queries.ts';
 export { hiddenFromDemo, mayInvite } from './core/demo.queries.ts';
-export { isLoopbackUrl } from './core/demo.rules.ts';
+export { isDemoAddress, isLoopbackUrl } from './core/demo.rules.ts';
 export { mayKeepMandate } from './core/permissions.ts';
 export { addressesOf, type PersonCard, personCards, personName } from './core/persons.queries.ts';
 export {

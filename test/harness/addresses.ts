@@ -97,6 +97,7 @@ const usual: Readonly<Record<string, string>> = {
   },
 };
 const slugs: Readonly<Record<string, string>> = {
+  'financements/appels': 'evenements-a-l-etranger-repetition',
   'en-tete': 'digital-grenoble',
   ...{
     anterieurs: 'digital-grenoble-2014',
@@ -125,7 +126,8 @@ export function usualAddress(pattern: string): string | null {
     const file = /^:file\{\[a-z0-9-\]\+(.+)\}$/.exec(segment)?.[1];
     if (file) return `${slugs[before]}${file.replaceAll('\\', '')}`;
     if (segment === ':file') return 'acteurs.csv';
-    return (segment === ':slug' ? slugs[before] : usual[segment.slice(1)]) ?? null;
+    const slug = slugs[`${segments[1]}/${before}`] ?? slugs[before];
+    return (segment === ':slug' ? slug : usual[segment.slice(1)]) ?? null;
   });
   return filled.includes(null) ? null : filled.join('/');
 }

@@ -129,6 +129,8 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'example',
   ],
 
+  intake: ['core', 'requests', 'late-filing', 'versions'],
+
   label: [
     'model',
     'core',
@@ -169,6 +171,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'ledger',
     'calls',
     'applications',
+    'applicants',
     'committee',
     'envelopes',
     'payments',
@@ -179,6 +182,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'awards',
     'certificates',
     'decisions',
+    'exchanges',
     'in-kind',
     'exports',
     'audit',

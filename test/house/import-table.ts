@@ -7,7 +7,7 @@ export const floors: readonly (readonly string[])[] = [
   ['people'],
   ['evidence', 'sirene'],
   ['register', 'council'],
-  ['champions', 'events'],
+  ['champions', 'events', 'intake'],
   ['label', 'funding'],
   ['outreach'],
   ['proof'],

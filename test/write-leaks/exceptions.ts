@@ -29,6 +29,8 @@ export const openRoutes: Readonly<Record<string, string>> = {
   '/agenda/inscription/:token': 'the secret link is the right',
   '/territoire/questionnaire/:token': 'the secret link is the right',
   '/territoire/ajouter-mon-entreprise': 'anybody may ask to be listed',
+  '/financements/appels/:slug/inscription': 'anybody may sign up for an open call',
+  '/financements/inscriptions/:token': 'the secret link is the right',
   '/installation/:token': 'the secret link is the right',
   '/lettres/:token': 'the secret link is the right',
   '/acteurs/:slug/correction/:token': 'the secret link is the right',
@@ -50,6 +52,8 @@ export const instanceWideRoles: Readonly<Partial<Record<Role, RegExp>>> = {
 /** Columns that point to something public, which two organisations may both use in records of their own. */
 export const sharedReferences: ReadonlySet<string> = new Set([
   'funding.application.call_id',
+  'funding.draft.call_id',
+  'funding.sign_up.call_id',
   'label.candidature.edition_id',
   // Any expert may keep themself away from a candidature.
   'label.conflict.candidature_id',

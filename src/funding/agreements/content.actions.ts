@@ -8,12 +8,14 @@ import { type Particulars, worded } from '#kit/http/objection.ts';
 import type { PdfBlock, PdfFact } from '#kit/pdf/pdf-document.ts';
 import { formatSiret } from '#sirene/public.ts';
 import { acceptBy } from '../applications/deadlines.rules.ts';
+import { filingWords } from '../applications/drafts.messages.ts';
 import { applicationWords } from '../applications/messages.ts';
 import { deMinimisOn, legalThreshold } from '../calls/ceilings.rules.ts';
 import { demandNames } from '../calls/messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { type Application, type Award, type Decision, isAward } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
+import { callCitation } from '../model/call.rules.ts';
 import type { DocumentContent } from '../model/document.rules.ts';
 import { measures, measuresOf } from '../model/results.rules.ts';
 import { clauses, deMinimisRegulations, documentNames, documentWords } from './documents.messages.ts';
@@ -71,7 +73,7 @@ function references(application: Decided, lang: Lang, addressee: string): PdfFac
   return [
     { label: w.funder, value: `${funder.name}, SIRET ${formatSiret(funder.siret)}` },
     { label: addressee, value: `${application.beneficiary}, ${formatIdentity(application, lang)}` },
-    { label: fundingWords.call[lang], value: call.title[lang] },
+    { label: filingWords.callVersion[lang], value: callCitation(call, lang) },
     { label: w.decision, value: `${decision.act}, ${formatPartialDate(decision.day, lang)}` },
     ...(vote ? [{ label: w.vote, value: `${vote.committee}, ${formatPartialDate(vote.day, lang)}` }] : []),
   ];

@@ -1,41 +1,90 @@
+import type { Piece } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { ok, present, refuse } from '#kit/base/result.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
-import { may, type Viewer } from '#kit/context/viewer.ts';
+import { may } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
-import { choicesOf, type Question } from '#kit/forms/questions.tsx';
-import { worded } from '#kit/http/objection.ts';
-import { found, Stop } from '#kit/http/stop.ts';
-import { withMandate } from '#kit/http/with-mandate.ts';
-import { mayInvite } from '#people/public.ts';
-import { inviteApplicant } from '../calls/actions.ts';
+import type { Button } from '#kit/forms/form-spec.ts';
+import { choicesOf, fieldsOf, type Question } from '#kit/forms/questions.tsx';
+import { type Objection, worded } from '#kit/http/objection.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { withMandate, withViewer } from '#kit/http/with-mandate.ts';
 import { callCrumbs, Tracks } from '../calls/call.component.tsx';
 import { deMinimisOn } from '../calls/ceilings.rules.ts';
 import { callWords } from '../calls/messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
 import { fundingRefusals as refusals } from '../core/refusals.messages.ts';
 import { findCall } from '../ledger/envelopes.queries.ts';
-import { type Call, callState } from '../model/call.rules.ts';
-import { applicationPath, callPath } from '../model/paths.rules.ts';
-import { applicantMandates, fundingPermissions, isApplicant, manages } from '../model/rights.rules.ts';
+import type { Application } from '../model/application.rules.ts';
+import type { Call } from '../model/call.rules.ts';
+import { applicationPath, applyPath, draftPath, teamPath } from '../model/paths.rules.ts';
+import { applicantMandates, fundingPermissions, isApplicant } from '../model/rights.rules.ts';
 import { identityQuestions } from './abroad.component.tsx';
+import { saveDraft } from './drafts.actions.ts';
+import { DocumentList, DraftSaved } from './drafts.component.tsx';
+import { draftWords } from './drafts.messages.ts';
+import { attachedFiles, type Draft, deadlineFor, findDraft } from './drafts.queries.ts';
 import { applicantKinds } from './forms.rules.ts';
 import { ownApplications } from './queries.ts';
 import { fileApplication } from './request.actions.ts';
 
-/** /financements/appels/:slug/demande. Who has applied before does not type again who they are (F7.12). */
-export const requestForm = actScreens({
+interface Applying {
+  readonly call: Call;
+  /** The request under the mandate of the organisation that applies. */
+  readonly applicant: Visit;
+  readonly organisationId: string;
+  readonly last: Application | undefined;
+  readonly draft: Draft | null;
+  readonly files: readonly Piece[];
+  readonly deadline: string | null | false;
+}
+
+/** When each form arrived. The form is handled again if a colleague saves at the same moment, which must not make it late. */
+const arrivals = new WeakMap<Request, Date>();
+
+function arrivalOf({ request, ctx }: Visit): Date {
+  const at = arrivals.get(request) ?? ctx.now();
+  arrivals.set(request, at);
+  return at;
+}
+
+async function load(visit: Visit): Promise<Applying> {
+  const isPost = visit.request.method === 'POST';
+  const chosen = isPost ? (await visit.form()).text('organisation') : visit.url.searchParams.get('pour');
+  const today = civilDay(arrivalOf(visit));
+  const applicant = chosen
+    ? withMandate(visit, (viewer) => may(viewer, fundingPermissions, 'funding.apply', chosen))
+    : visit;
+  const hand = { ...actionContextOf(applicant), today };
+  const { organisationId } = present(hand.viewer.acting, 'the gate asks for a mandate');
+  const call = found(await findCall(visit.ctx, visit.params['slug']));
+  const draft = await findDraft(visit.ctx, call, organisationId);
+  return {
+    call,
+    applicant,
+    organisationId,
+    last: (await ownApplications(hand)).findLast((one) => isApplicant(hand, one)),
+    draft,
+    files: await attachedFiles(visit.ctx, draft?.id),
+    deadline: await deadlineFor(hand, call, organisationId),
+  };
+}
+
+/** /financements/appels/:slug/demande: submits at once, or saves a draft. Who has applied before does not type again who they are. */
+export const requestForm = actScreens<Applying, string, string>({
   refusals,
-  load: async (visit) => ({
-    call: found(await findCall(visit.ctx, visit.params['slug'])),
-    last: (await ownApplications(actionContextOf(visit))).findLast((one) =>
-      isApplicant(actionContextOf(visit), one),
-    ),
-  }),
-  page: (visit, { call, last }) => {
+  load,
+  reloads: true,
+  page: (visit, { call, applicant, organisationId, last, draft, files, deadline }) => {
     const { lang, viewer } = visit;
-    const { today } = actionContextOf(visit);
-    const { beneficiary = viewer.acting?.organisationName ?? '', siret = '', territory = '' } = last ?? {};
+    const w = inLang(draftWords, lang);
+    const {
+      beneficiary = applicant.viewer.acting?.organisationName ?? '',
+      siret = '',
+      territory = '',
+    } = last ?? {};
     const choices = applicantMandates(viewer).map((one) => ({
       value: one.organisationId,
       label: one.organisationName,
@@ -46,34 +95,86 @@ export const requestForm = actScreens({
       label: callWords.onBehalf[lang],
       choices,
     };
+    const questions = applicationQuestions(lang, call, actionContextOf(visit).today);
+    const documents: Question = {
+      kind: 'note',
+      name: 'documents',
+      label: w.documents,
+      content: <DocumentList visit={visit} call={call} files={files} />,
+    };
+    const save = (label: string, value: string): Button => ({ label, kind: 'secondary', name: 'act', value });
     return {
+      kicker: call.title[lang],
       title: callWords.apply[lang],
       lead: callWords.applyLead[lang],
       crumbs: callCrumbs(lang, call),
-      before: <Tracks lang={lang} call={call} />,
-      closed: callState(call, today) === 'open' ? null : refusals.CALL_NOT_OPEN[lang],
+      before: (
+        <>
+          {draft && visit.url.searchParams.has('fait') && (
+            <DraftSaved visit={visit} call={call} draft={draft} files={files} questions={questions} />
+          )}
+          {deadline && <p>{worded(draftWords.deadline, { day: deadline }, lang)}</p>}
+          <Tracks lang={lang} call={call} />
+        </>
+      ),
+      closed: deadline === false ? refusals.CALL_NOT_OPEN[lang] : null,
+      hidden: { callVersion: String(call.version) },
       values: {
         beneficiary,
         siret,
         country: last?.country,
         registration: last?.registration,
         territory,
-        organisation: viewer.acting?.organisationId ?? '',
+        organisation: organisationId,
       },
-      questions: [...(choices.length > 1 ? [onBehalf] : []), ...questions(lang, call, today)],
+      saved: draft?.fields ?? {},
+      questions: [...(choices.length > 1 ? [onBehalf] : []), ...questions.toSpliced(-1, 0, documents)],
+      button: [
+        { label: callWords.apply[lang] },
+        save(w.save, 'save'),
+        save(w.saveAndAttach, 'attach'),
+        save(w.saveAndInvite, 'invite'),
+      ],
     };
   },
-  act: async (visit, { call }, sent) => {
-    const chosen = sent.form.text('organisation') || visit.viewer.acting?.organisationId;
-    const fits = (viewer: Viewer): boolean => may(viewer, fundingPermissions, 'funding.apply', chosen);
-    const applicant = withMandate(visit, fits);
-    if (!fits(applicant.viewer)) return refuse({ field: 'organisation', code: 'NOT_OFFERED' } as const);
-    return fileApplication(actionContextOf(applicant), call, sent);
+  act: async (visit, { call, applicant, organisationId }, sent) => {
+    const { lang } = visit;
+    if (!['', organisationId].includes(sent.form.text('organisation')))
+      return refuse({ field: 'organisation', code: 'NOT_OFFERED' });
+    const received = arrivalOf(visit);
+    // `visit.ctx` carries the check against a colleague's save.
+    const hand = { ...actionContextOf(withViewer(visit, applicant.viewer)), today: civilDay(received) };
+    const act = sent.form.text('act');
+    if (!['save', 'attach', 'invite'].includes(act)) {
+      const filed = await fileApplication(hand, call, sent, undefined, received);
+      return filed.ok
+        ? ok(applicationPath(filed.value))
+        : refuse(...filed.refusals.map((one) => inReadersLanguage(one, call, lang)));
+    }
+    const names = fieldsOf(applicationQuestions(lang, call, hand.today), lang).map((one) => one.name);
+    const saved = await saveDraft(
+      hand,
+      call,
+      names.filter((name) => name !== 'attests'),
+      sent,
+    );
+    if (!saved.ok) return saved;
+    if (act === 'attach') return ok(draftPath(saved.value));
+    return ok(
+      act === 'invite' ? teamPath(call, organisationId) : `${applyPath(call, organisationId)}&fait=brouillon`,
+    );
   },
-  next: applicationPath,
+  next: (path) => path,
 });
 
-function questions(lang: Lang, { rules, purpose }: Call, today: string): Question[] {
+/** The action names a missing document in French. */
+function inReadersLanguage(fault: Objection, { rules }: Call, lang: Lang): Objection {
+  const named =
+    fault.code === 'DOCUMENT_MISSING' && rules.documents?.find((one) => one.text.fr === fault.text);
+  return named ? { ...fault, text: named.text[lang] } : fault;
+}
+
+export function applicationQuestions(lang: Lang, { rules, purpose }: Call, today: string): Question[] {
   const [w, names] = [inLang(callWords, lang), inLang(fundingWords, lang)];
   const kind: Question = {
     kind: 'choice',
@@ -87,6 +188,17 @@ function questions(lang: Lang, { rules, purpose }: Call, today: string): Questio
     lang,
   );
   const deMinimis: Question = { kind: 'amount', name: 'deMinimis', label: w.deMinimis, hint };
+  const replies: Question = {
+    kind: 'group',
+    name: 'replies',
+    label: w.questions,
+    questions: (rules.questions ?? []).map(({ key, text, optional }) => ({
+      kind: 'long',
+      name: `reply${key}`,
+      label: text[lang],
+      optional,
+    })),
+  };
   return [
     {
       kind: 'group',
@@ -133,34 +245,8 @@ function questions(lang: Lang, { rules, purpose }: Call, today: string): Questio
         label: one[lang],
       })),
     },
+    ...(rules.questions ? [replies] : []),
     ...(rules.demands.includes('de_minimis') ? [deMinimis] : []),
     { kind: 'tick', name: 'attests', label: w.attests },
   ];
 }
-
-/** /financements/appels/:slug/invitation */
-export const invitationForm = actScreens({
-  refusals,
-  load: async (visit) => {
-    const call = found(await findCall(visit.ctx, visit.params['slug']));
-    if (!manages(actionContextOf(visit), call.envelope)) throw new Stop('FORBIDDEN');
-    return call;
-  },
-  page: ({ lang }, call) => ({
-    title: callWords.invite[lang],
-    lead: callWords.inviteLead[lang],
-    crumbs: callCrumbs(lang, call),
-    questions: [
-      { kind: 'text', name: 'organisation', label: callWords.organisation[lang] },
-      { kind: 'text', name: 'name', label: callWords.person[lang] },
-      { kind: 'text', name: 'email', label: callWords.email[lang] },
-    ],
-  }),
-  act: async (visit, call, sent) => {
-    if (!(await mayInvite(visit, sent.form.text('email').toLowerCase())))
-      return refuse({ field: 'email', code: 'DEMO_ADDRESS' } as const);
-    const done = await inviteApplicant(actionContextOf(visit), call, sent);
-    return done.ok ? ok(call) : done;
-  },
-  next: (call) => `${callPath(call)}?invitation=envoyee`,
-});

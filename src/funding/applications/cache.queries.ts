@@ -11,7 +11,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { among, idArray } from '#kit/db/parameters.ts';
 import { readCalls } from '../ledger/envelopes.queries.ts';
 import type { Application } from '../model/application.rules.ts';
-import type { Call } from '../model/call.rules.ts';
+import { type Call, callAt } from '../model/call.rules.ts';
 import type { Approval } from '../model/order.rules.ts';
 import { readApplicants, readApplications, readApprovals } from './rows.queries.ts';
 
@@ -85,7 +85,7 @@ async function withNames(ctx: Db, kept: CachedApplications): Promise<CachedAppli
   const callOf = new Map(calls.map((one) => [one.id, one]));
   const applicantOf = await readApplicants(ctx);
   const current = kept.applications.map((one) => {
-    const call = present(callOf.get(one.call.id), 'a call is never removed');
+    const call = callAt(present(callOf.get(one.call.id), 'a call is never removed'), one.call.version);
     const { organisationName, departingTeam } = applicantOf(one);
     const isSame = organisationName === one.organisationName && `${departingTeam}` === `${one.departingTeam}`;
     return isSame && call === one.call ? one : { ...one, call, organisationName, departingTeam };
@@ -103,7 +103,7 @@ async function allIds({ db }: Db): Promise<string[]> {
 }
 
 /** Events on these subjects change no application. Calls and envelopes are read again anyway. */
-const unrelated = /^funding\/(facts$|template\/|bulk-decision\/|call\/|statement\/|in-kind\/)/;
+const unrelated = /^funding\/(facts$|template\/|bulk-decision\/|applicant\/|call\/|statement\/|in-kind\/)/;
 
 /** The applications that events on these subjects may have changed; all of them if a subject is of an unknown kind. */
 async function changedIds(ctx: Db, subjects: readonly string[]): Promise<string[]> {

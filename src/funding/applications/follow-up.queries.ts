@@ -9,6 +9,12 @@ export const termsColumns = `id, version, cents, stake, seat, pari_passu as "par
   ${all('select id, rank, cents, due_on as "dueOn", condition from funding.tranche where proposal_id = proposal.id order by rank')} as tranches`;
 
 const holderColumns = `organisation_id as "organisationId", beneficiary, siret, country, registration, de_minimis_cents as "deMinimisCents"`;
+/** The applicant as its last correction, if any, states it. */
+const correctedApplicant = `(
+  select organisation_id, siret, country, registration, coalesce(content ->> 'beneficiary', beneficiary) as beneficiary,
+    coalesce((content ->> 'deMinimisCents')::bigint, de_minimis_cents) as de_minimis_cents
+  from funding.application left join funding.application_version on application_id = id
+  where id = asked order by version desc limit 1) as corrected`;
 const ofRecovery = 'where recovery_id = recovery.id';
 
 export const followUpColumns = `
@@ -16,7 +22,7 @@ export const followUpColumns = `
       ${one(`select ${termsColumns} from funding.proposal where id = amendment.proposal_id`)} as terms,
       ${one(`select number, act, vote, closed_account_id as "closedAccountId", on_day as day, at
         from funding.amendment_decision where proposal_id = amendment.proposal_id`)} as decision,
-      ${one(`select ${holderColumns} from funding.application where id = asked`)} as applicant
+      ${one(`select ${holderColumns} from ${correctedApplicant}`)} as applicant
     from funding.amendment where application_id = asked`)} as amendments,
   ${all(`select id, number, cents, grounds, reply_until as "replyUntil", on_day as day, at,
       ${all(`select id, said, is_copied as "isCopied", on_day as day from funding.recovery_reply ${ofRecovery} order by seq`)} as replies,

@@ -1,11 +1,21 @@
 import { type Cents, sumCents } from '#kit/base/money.ts';
+import type { Result } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { type CeilingRefusal, ceilingsPassed, deMinimisOn, shareOf } from '../calls/ceilings.rules.ts';
-import type { Application, Award, Report, Request } from '../model/application.rules.ts';
+import { hundredthsText } from '../calls/form.rules.ts';
+import type {
+  Application,
+  Award,
+  Report,
+  Request,
+  Statements,
+  StoredStatements,
+} from '../model/application.rules.ts';
 import { acceptedReports, awardTotals, nextTranche } from '../model/application-state.rules.ts';
 import { type IdentityRefusal, readIdentity } from '../model/beneficiary.rules.ts';
-import { type Call, callState, type Instrument } from '../model/call.rules.ts';
+import { type Call, callAt, callState, type Instrument } from '../model/call.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
 import { type ReceiptRefusal, readForeignReceipts } from '../model/receipt.rules.ts';
 import { openClaim } from '../model/recovery.rules.ts';
@@ -63,7 +73,6 @@ export function payableOnCosts(application: Application, { spentCents }: Report)
 
 type RequestRefusal =
   | IdentityRefusal
-  | 'CALL_NOT_OPEN'
   | 'OVER_CAP'
   | 'UNDER_FLOOR'
   | 'OVER_COST_SHARE'
@@ -78,7 +87,6 @@ export const applicantKinds = ['company', 'fund', 'startup'] as const;
 export function readRequest(form: Form, call: Call, today: string) {
   const { rules } = call;
   const read = new FormReader<RequestRefusal>(form);
-  if (callState(call, today) !== 'open') read.object(null, 'CALL_NOT_OPEN');
   const request: Request = {
     beneficiary: read.text('beneficiary', 140),
     ...readIdentity(read),
@@ -90,6 +98,7 @@ export function readRequest(form: Form, call: Call, today: string) {
     costCents: read.amount('cost'),
     askedCents: read.amount('asked'),
     answers: rules.checklist.map((_, rank) => read.text(`answer${rank}`, 5000)),
+    replies: readReplies(read, call),
     deMinimisCents: rules.demands.includes('de_minimis') ? read.amountOrZero('deMinimis') : null,
   };
   if (call.purpose === 'accelerator' && read.choice('kind', applicantKinds) === 'startup')
@@ -97,6 +106,53 @@ export function readRequest(form: Form, call: Call, today: string) {
   if (read.sound('asked')) holdToCaps(read, request, call, today);
   if (!read.has('attests')) read.object('attests', 'NOT_ATTESTED');
   return read.result(request);
+}
+
+function readReplies(read: FormReader<RequestRefusal>, { rules }: Call): Record<string, string> {
+  const answered = (rules.questions ?? []).filter(
+    ({ key, optional }) => !optional || read.has(`reply${key}`),
+  );
+  return Object.fromEntries(answered.map(({ key }) => [key, read.text(`reply${key}`, 5000)]));
+}
+
+/** Before the decision: when the manager asks for it, or while the call is open and no terms are proposed. */
+export function mayCorrect({ decision, proposal, openRequests, call }: Application, today: string): boolean {
+  if (decision !== null) return false;
+  if (openRequests.some((one) => one.reason === 'incorrect')) return true;
+  return proposal === null && callState(callAt(call, call.versions.length), today) === 'open';
+}
+
+/** A correction from its form, held to the same caps as the application. */
+export function readCorrection(
+  form: Form,
+  application: Application,
+  today: string,
+): Result<Statements, Objection> {
+  const read = new FormReader<RequestRefusal>(form);
+  const statements: Statements = {
+    beneficiary: read.text('beneficiary', 140),
+    territory: read.text('territory', 100),
+    title: read.text('title'),
+    description: read.text('description', 5000),
+    costCents: read.amount('cost'),
+    answers: application.answers.map((_, rank) => read.text(`answer${rank}`, 5000)),
+    replies: readReplies(read, application.call),
+    deMinimisCents: application.deMinimisCents === null ? null : read.amountOrZero('deMinimis'),
+  };
+  holdToCaps(read, { ...application, ...statements }, application.call, today);
+  return read.result(statements);
+}
+
+/** The form that `readCorrection` reads as these statements. */
+export function statementValues(statements: StoredStatements): Record<string, string> {
+  const { answers, replies, costCents, deMinimisCents, ...texts } = statements;
+  return {
+    ...texts,
+    cost: hundredthsText(costCents),
+    ...(deMinimisCents !== null && { deMinimis: hundredthsText(deMinimisCents) }),
+    ...Object.fromEntries(answers.map((text, rank) => [`answer${rank}`, text])),
+    ...Object.fromEntries(Object.entries(replies).map(([key, text]) => [`reply${key}`, text])),
+  };
 }
 
 function holdToCaps(

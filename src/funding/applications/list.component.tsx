@@ -63,6 +63,7 @@ export interface Expected {
 export function expectedNow(application: Application, today: string, lang: Lang): Expected[] {
   const state = stateOf(application);
   const { payable, paid } = awardTotals(application);
+  const isAsked = application.openRequests.some((one) => one.state === 'asked');
   const dues = duesOf(application, today).map(
     ({ what, stage, day, rank }): Expected => ({
       of: stage === 'late' ? 'late' : 'applicant',
@@ -73,6 +74,7 @@ export function expectedNow(application: Application, today: string, lang: Lang)
     holds ? [{ of, text: worded(expectedWords[what], { amount }, lang) }] : [];
   return [
     ...dues.filter((one) => one.of === 'late'),
+    ...when(isAsked && application.decision === null, 'applicant', 'answer'),
     ...when(state === 'filed', 'manager', 'examine'),
     ...when(state === 'proposed', 'manager', 'decide'),
     ...when(isOpenTo(application, 'reviewCopy'), 'manager', 'reviewCopy'),

@@ -5,6 +5,7 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import type { List, ListColumn } from '#kit/lists/list.ts';
 import { listView } from '#kit/lists/list-view.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { callWords } from '../calls/messages.ts';
 import { fundingTabs } from '../core/layout.component.tsx';
@@ -13,6 +14,8 @@ import { type Application, isAward } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
 import { applicationPath, applicationsPath, awardsPath, bulkPaths, callsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
+import { draftList } from './drafts.component.tsx';
+import { draftWords } from './drafts.messages.ts';
 import { expectedNow, StateBadge, turnOf } from './list.component.tsx';
 import { applicationWords, bulkTitles, countWords, stateNames } from './messages.ts';
 import { ownApplications } from './queries.ts';
@@ -192,7 +195,15 @@ function abroadColumns(lang: Lang): ListColumn<Application>[] {
 /** GET /financements/dossiers */
 export const showApplications: Screen = async (visit) => {
   const w = inLang(applicationWords, visit.lang);
-  const body = await listView(visit, await applicationsList(visit));
+  const body = (
+    <>
+      {visit.url.searchParams.get('fait') === 'suppression' && (
+        <Notice kind="success" text={draftWords.deleted[visit.lang]} />
+      )}
+      {await draftList(visit)}
+      {await listView(visit, await applicationsList(visit))}
+    </>
+  );
   return page(visit, {
     title: w.list,
     heading: { lead: w.listLead },

@@ -25,7 +25,8 @@ export function legalUnitsOf(application: Application): string[] {
 
 /**
  * Takes the beneficiaries of these applications, since ceilings count all that one legal unit receives, and reads them again in as many
- * statements as one takes. Their envelope is held already. Only the sequel is read: what was filed and the call's rules never change.
+ * statements as one takes. Their envelope is held already. Only the sequel is read: the call's version never changes, and
+ * `stepAction` refuses a step on an application that was corrected meanwhile.
  */
 export async function holdApplications(
   tx: Tx,

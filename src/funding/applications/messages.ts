@@ -119,6 +119,10 @@ export const trancheStateNames = {
 } as const;
 
 export const expectedWords = {
+  answer: {
+    fr: 'Le demandeur doit répondre au gestionnaire.',
+    en: 'The applicant has to reply to the manager.',
+  },
   examine: {
     fr: 'Le gestionnaire vérifie l’éligibilité et propose les conditions de l’aide.',
     en: 'The manager checks eligibility and proposes terms.',

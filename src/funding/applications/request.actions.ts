@@ -1,33 +1,61 @@
 import { newId } from '#kit/base/ids.ts';
-import { ok } from '#kit/base/result.ts';
+import { ok, refuse } from '#kit/base/result.ts';
 import type { ActionContext } from '#kit/context/action-context.ts';
 import { may } from '#kit/context/viewer.ts';
+import { readOnly } from '#kit/db/database.ts';
 import type { Sent } from '#kit/forms/act-screens.tsx';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { Stop } from '#kit/http/stop.ts';
+import { holdCall } from '../calls/versions.queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
+import type { FundingRefusal } from '../core/refusals.messages.ts';
 import { recordAct } from '../ledger/record.actions.ts';
-import type { Call } from '../model/call.rules.ts';
+import { type Call, missingDocuments } from '../model/call.rules.ts';
 import { applicationSubject } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
+import { attachedFiles, deadlineFor } from './drafts.queries.ts';
 import { readRequest, readTerms } from './forms.rules.ts';
 import { tell } from './notify.actions.ts';
 import { type StepResult, type StepScene, stepAction } from './step.actions.ts';
 
-/** Files an application for the organisation that the person acts for. Answers its id. */
+/**
+ * Files an application for the organisation that the person acts for, with the documents of its draft. Answers its id.
+ * `hand.today` and `received` tell when the form arrived: waiting for a lock does not make it late.
+ */
 export async function fileApplication(
   hand: ActionContext,
   call: Call,
   sent: Sent,
-  id = newId(hand.ctx.now()),
+  freshId = newId(hand.ctx.now()),
+  received = hand.ctx.now(),
 ) {
   const organisationId = hand.viewer.acting?.organisationId;
   if (!organisationId || !may(hand.viewer, fundingPermissions, 'funding.apply')) throw new Stop('FORBIDDEN');
-  const done = await recordAct(hand, 'funding.apply', sent, async (tx) => {
+  let id = freshId;
+  const done = await recordAct<FundingRefusal>(hand, 'funding.apply', sent, async (tx) => {
+    const isCurrent = await holdCall(tx, call, 'share');
+    const draft = await tx
+      .withTables<FundingTables>()
+      .deleteFrom('funding.draft')
+      .where('call_id', '=', call.id)
+      .where('organisation_id', '=', organisationId)
+      .returning('id')
+      .executeTakeFirst();
+    id = draft?.id ?? freshId;
+    const ctx = { db: readOnly(tx) };
+    const faults: Objection<FundingRefusal>[] = [];
+    if ((await deadlineFor({ ctx, today: hand.today }, call, organisationId)) === false)
+      faults.push({ field: null, code: 'CALL_NOT_OPEN' });
+    if (!isCurrent || !['', String(call.version)].includes(sent.form.text('callVersion')))
+      faults.push({ field: null, code: 'CALL_CHANGED' });
     const typed = readRequest(sent.form, call, hand.today);
-    if (!typed.ok) return typed;
-    const { askedCents, costCents, deMinimisCents, answers, ...said } = typed.value;
+    if (!typed.ok) faults.push(...typed.refusals);
+    for (const { text } of missingDocuments(call, await attachedFiles(ctx, draft?.id)))
+      faults.push({ field: null, code: 'DOCUMENT_MISSING', text: text.fr });
+    if (!typed.ok || faults.length > 0) return refuse(...faults);
+    const { askedCents, costCents, deMinimisCents, answers, replies, ...said } = typed.value;
     await tx
       .withTables<FundingTables>()
       .insertInto('funding.application')
@@ -35,25 +63,22 @@ export async function fileApplication(
         ...said,
         id,
         call_id: call.id,
+        call_version: call.version,
+        replies: JSON.stringify(replies),
         organisation_id: organisationId,
         asked_cents: askedCents,
         cost_cents: costCents,
         de_minimis_cents: deMinimisCents,
         answers: JSON.stringify(answers),
         on_day: hand.today,
-        at: hand.ctx.now(),
+        at: received,
       })
       .execute();
     const application = { id, call, organisationId, title: said.title };
+    const news = { hand, application, amount: askedCents, day: hand.today };
     await tell(tx, [
-      {
-        hand,
-        application,
-        to: ['applicant', 'manager'],
-        says: mailWords.filed,
-        amount: askedCents,
-        day: hand.today,
-      },
+      { ...news, to: ['applicant'], says: mailWords.receipt, text: id },
+      { ...news, to: ['manager'], says: mailWords.filed },
     ]);
     return ok({ event: 'application.filed', subject: applicationSubject(id) });
   });

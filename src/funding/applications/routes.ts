@@ -2,23 +2,25 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { listRoutes } from '#kit/lists/routes.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { invitationForm, requestForm } from './apply.page.tsx';
+import { requestForm } from './apply.page.tsx';
+import { downloadDocument, postDeletion, postDocuments, postRemoval, showDraft } from './draft.page.tsx';
 import { showCall, showCalls } from './list.page.tsx';
 import { applicationsList, awardsList, showApplications, showAwards } from './lists.page.tsx';
 
 const steady = { steady: true } as const;
 const concerned = those(fundingPermissions, 'applications.list');
+const applicant = those(fundingPermissions, 'funding.apply');
 const writers = those(fundingPermissions, 'applicants.write');
 
 export const applicationRoutes: readonly Route[] = [
   at('GET', '/financements/appels', everybody(), showCalls, steady),
   at('GET', '/financements/appels/:slug', everybody(), showCall, steady),
-  ...form('/financements/appels/:slug/demande', those(fundingPermissions, 'funding.apply'), requestForm),
-  ...form(
-    '/financements/appels/:slug/invitation',
-    those(fundingPermissions, 'envelope.manage'),
-    invitationForm,
-  ),
+  ...form('/financements/appels/:slug/demande', applicant, requestForm),
+  at('GET', '/financements/brouillons/:id', applicant, showDraft),
+  at('POST', '/financements/brouillons/:id/pieces', applicant, postDocuments, { upload: true }),
+  at('GET', '/financements/brouillons/:id/pieces/:piece', applicant, downloadDocument),
+  at('POST', '/financements/brouillons/:id/retrait', applicant, postRemoval),
+  at('POST', '/financements/brouillons/:id/suppression', applicant, postDeletion),
   at('GET', '/financements/dossiers', concerned, showApplications),
   ...listRoutes('/financements/dossiers', { readers: concerned, writers, load: applicationsList }),
   at('GET', '/financements/aides', concerned, showAwards),

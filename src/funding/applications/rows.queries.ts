@@ -7,14 +7,21 @@ import { prepared } from '#kit/db/connection.ts';
 import { idArray } from '#kit/db/parameters.ts';
 import { readCalls } from '../ledger/envelopes.queries.ts';
 import { applyAmendments, type StoredAmendment } from '../model/amendment.rules.ts';
-import type { Application, Holder, Proposal } from '../model/application.rules.ts';
-import type { Call } from '../model/call.rules.ts';
+import type {
+  Application,
+  Holder,
+  Proposal,
+  Statements,
+  StoredStatements,
+} from '../model/application.rules.ts';
+import { type Call, callAt } from '../model/call.rules.ts';
 import type { Approval } from '../model/order.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 import { all, followUpColumns, one, termsColumns } from './follow-up.queries.ts';
 
 type Sequel = Pick<
   Application,
+  | 'version'
   | 'proposal'
   | 'decision'
   | 'agreedOn'
@@ -38,6 +45,7 @@ type StoredSequel = Omit<Sequel, 'amendments'> & {
 const its = 'where application_id = asked';
 
 const columns = sql.raw(`
+  (select coalesce(max(version), 1) from funding.application_version ${its}) as version,
   ${one(`select ${termsColumns} from funding.proposal ${its}
     and not exists (select from funding.amendment where proposal_id = proposal.id) order by version desc limit 1`)} as proposal,
   ${one(`select on_day as day, outcome, act, reasons, vote from funding.decision ${its}`)} as decision,
@@ -128,6 +136,25 @@ const organisationName = sql<string>`(select name from people.organisation where
 const departingTeam = sql<string[]>`to_json(array(
   select person_id from people.mandate where organisation_id = (select ${holderId}) and ends_on >= application.on_day))`;
 
+const lastCorrection = sql.raw<{ content: StoredStatements } | null>(
+  one(
+    'select content from funding.application_version where application_id = application.id order by version desc limit 1',
+  ),
+);
+const openRequests = sql.raw<Application['openRequests']>(
+  all(
+    `select reason, state, due from funding.request where application_id = application.id and state <> 'resolved' order by number`,
+  ),
+);
+
+function revivedStatements({ costCents, deMinimisCents, ...texts }: StoredStatements): Statements {
+  return {
+    ...texts,
+    costCents: BigInt(costCents),
+    deMinimisCents: deMinimisCents === null ? null : BigInt(deMinimisCents),
+  };
+}
+
 /** In the order they were filed. */
 export async function readApplications(
   ctx: Pick<Ctx, 'db'>,
@@ -143,6 +170,13 @@ export async function readApplications(
     .select(['instrument', 'answers', 'organisation_id as organisationId', 'on_day as filedOn'])
     .select(['asked_cents as askedCents', 'cost_cents as costCents', 'de_minimis_cents as deMinimisCents'])
     .select([organisationName.as('organisationName'), departingTeam.as('departingTeam')])
+    .select([
+      'call_version',
+      'replies',
+      'at as filedAt',
+      lastCorrection.as('correction'),
+      openRequests.as('openRequests'),
+    ])
     .where(where(calls))
     .orderBy('on_day')
     .orderBy('id')
@@ -152,8 +186,15 @@ export async function readApplications(
     ctx,
     rows.map((row) => row.id),
   );
-  return rows.flatMap(({ call_id, ...row }) =>
-    calls.filter((one) => one.id === call_id).map((call) => ({ ...row, call, ...sequelOf(row.id) })),
+  return rows.flatMap(({ call_id, call_version, correction, ...row }) =>
+    calls
+      .filter((one) => one.id === call_id)
+      .map((call) => ({
+        ...row,
+        ...(correction && revivedStatements(correction.content)),
+        call: callAt(call, call_version),
+        ...sequelOf(row.id),
+      })),
   );
 }
 

@@ -83,6 +83,8 @@ export function stepAction(step: Step, work: (scene: StepScene) => Promise<StepR
       await hand.ctx.files.put(file.sha256, await file.open(), mediaTypes[file.type]);
     return enqueueForApplication<FundingRefusal>(hand, seen, sent, async (held) => {
       if (!isOpenTo(held.application, step)) return refuse(whyClosed(held.application, step));
+      if (held.application.version !== seen.version)
+        return refuse({ field: null, code: 'CHANGED_MEANWHILE' });
       const at = hand.ctx.now();
       const row = { application_id: seen.id, on_day: hand.today, at };
       const done = await work({ ...sent, ...held, hand, row });

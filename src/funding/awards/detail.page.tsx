@@ -21,6 +21,8 @@ import { draftDocuments } from '../amendments/document.page.ts';
 import { Amendments, amendmentSteps } from '../amendments/section.component.tsx';
 import { abroadWords } from '../applications/abroad.messages.ts';
 import { hasLapsed } from '../applications/deadlines.rules.ts';
+import { filingWords } from '../applications/drafts.messages.ts';
+import { exchangeActions, filingDetails, filingNotice } from '../applications/filing.component.tsx';
 import { expectedNow, Pieces, type Reading, StateBadge } from '../applications/list.component.tsx';
 import { applicationWords, stepTitles } from '../applications/messages.ts';
 import { findApplication } from '../applications/queries.ts';
@@ -43,6 +45,7 @@ import {
   steps,
 } from '../model/application-state.rules.ts';
 import { accountNumber, holderOf } from '../model/bank-account.rules.ts';
+import { callCitation } from '../model/call.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
 import type { DocumentFormat } from '../model/document.rules.ts';
 import {
@@ -51,6 +54,7 @@ import {
   envelopePath,
   inBooks,
   paymentsPath,
+  versionPath,
 } from '../model/paths.rules.ts';
 import {
   isApplicant,
@@ -113,6 +117,11 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
       <dl class="facts">
         {decision.act && <Fact term={w.act}>{decision.act}</Fact>}
         <Fact term={fundingWords.day[lang]}>{formatPartialDate(decision.day, lang)}</Fact>
+        <Fact term={filingWords.callVersion[lang]}>
+          <a href={visit.href(versionPath(application.call, application.call.version))}>
+            {callCitation(application.call, lang)}
+          </a>
+        </Fact>
         <Fact term={w.reasons}>
           <TypedText text={decision.reasons} />
         </Fact>
@@ -190,12 +199,19 @@ export const showApplication: Screen = async (visit) => {
   const hasConflict =
     isInterested(hand, application) &&
     withAnyMandate(hand, (one) => keepsBooks(one) || manages(one, application.call.envelope));
+  const [urgent, others] = exchangeActions(reading);
   return page(visit, {
     title: application.title,
     heading: { kicker: `${instrumentNames[application.instrument][lang]}, ${application.beneficiary}` },
     crumbs: callCrumbs(lang, application.call),
     notice: rehearsalNotice(application.call.envelope.standing, visit.lang),
-    actions: actionsOf(reading, obstacle === null).map((one, rank) => ({ ...one, main: rank === 0 })),
+    actions: [
+      ...[...urgent, ...actionsOf(reading, obstacle === null)].map((one, rank) => ({
+        ...one,
+        main: rank === 0 && !one.path.endsWith('/retrait'),
+      })),
+      ...others,
+    ],
     body: (
       <>
         <p class="row">
@@ -207,6 +223,7 @@ export const showApplication: Screen = async (visit) => {
           )}
           <span>{expected.map((one) => one.text).join(' ')}</span>
         </p>
+        {await filingNotice(reading)}
         {hasConflict && <Notice kind="info" text={conflictOfInterest(application.organisationName)[lang]} />}
         {obstacle && <Notice kind="info" text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
         {await deMinimisNotice(reading)}
@@ -241,6 +258,7 @@ export const showApplication: Screen = async (visit) => {
           </div>
         )}
         <RequestFacts {...reading} />
+        {await filingDetails(reading)}
         <p class="no-print">
           <a href={visit.href(`/journal?sujet=${applicationSubject(application.id)}`)}>{w.history}</a>
         </p>

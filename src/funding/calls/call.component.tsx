@@ -1,15 +1,17 @@
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatShare } from '#kit/base/numbers.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { formWords } from '#kit/forms/messages.ts';
+import { worded } from '#kit/http/objection.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { fundingCrumb } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
-import { type Call, callState, shareRules } from '../model/call.rules.ts';
+import { type Call, type CallItem, callState, shareRules } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { callPath, callsPath, envelopePath } from '../model/paths.rules.ts';
 import { callWords, demandNames } from './messages.ts';
@@ -41,9 +43,12 @@ export function lastDaySaid({ closesOn }: Call, lang: Lang): string {
   return closesOn === null ? callWords.untilSpent[lang] : formatPartialDate(closesOn, lang);
 }
 
+export function boundSaid(cents: number | null, lang: Lang): string {
+  return cents === null ? callWords.unset[lang] : formatAmount(BigInt(cents), lang);
+}
+
 export function Tracks({ lang, call }: { readonly lang: Lang; readonly call: Call }) {
   const w = inLang(callWords, lang);
-  const bound = (cents: number | null) => (cents === null ? w.unset : formatAmount(BigInt(cents), lang));
   return (
     <DataTable
       caption={w.tracks}
@@ -51,49 +56,62 @@ export function Tracks({ lang, call }: { readonly lang: Lang; readonly call: Cal
       rows={call.rules.tracks}
       columns={[
         { head: w.track, cell: (one) => one.name },
-        { head: w.min, num: true, cell: (one) => bound(one.minCents) },
-        { head: w.max, num: true, cell: (one) => bound(one.maxCents) },
+        { head: w.min, num: true, cell: (one) => boundSaid(one.minCents, lang) },
+        { head: w.max, num: true, cell: (one) => boundSaid(one.maxCents, lang) },
       ]}
     />
   );
 }
 
-/** The rules of a call, from the very data that are enforced. */
+/** The rules of a call, from the very data that are enforced: for its page and its PDF. */
+export function callFacts({ rules }: Call, lang: Lang): { term: string; lines: string[] }[] {
+  const w = inLang(callWords, lang);
+  const threshold = `${formatAmount(BigInt(rules.threshold.cents), lang)}. ${w.operator} ${w[rules.threshold.operator]}.`;
+  return [
+    { term: w.instruments, lines: rules.instruments.map((one) => instrumentNames[one][lang]) },
+    { term: w.checklist, lines: rules.checklist.map((one) => one[lang]) },
+    { term: w.demands, lines: rules.demands.map((one) => demandNames[one][lang]) },
+    ...shareRules.map((name) => ({
+      term: w[name],
+      lines: rules[name] === null ? [] : [formatShare(rules[name], lang)],
+    })),
+    { term: w.acceptMonths, lines: [String(rules.acceptMonths ?? w.unset)] },
+    { term: w.threshold, lines: rules.instruments.includes('grant') ? [threshold, w.thresholdLaw] : [] },
+  ].filter((one) => one.lines.length > 0);
+}
+
+/** What an applicant needs at hand. */
+export function preparationOf({ rules }: Call, lang: Lang): string[] {
+  const w = inLang(callWords, lang);
+  const lines = (sentence: Said, items: readonly CallItem[] = []): string[] =>
+    items.map(({ text, optional }) =>
+      worded(sentence, { text: optional ? `${text[lang]} ${formWords.optional[lang]}` : text[lang] }, lang),
+    );
+  return [
+    w.prepareBasics,
+    w.prepareChecks,
+    ...(rules.demands.includes('de_minimis') ? [w.prepareDeMinimis] : []),
+    ...lines(callWords.prepareAnswer, rules.questions),
+    ...lines(callWords.prepareDocument, rules.documents),
+  ];
+}
+
 export function CallRules({ visit, call }: Props) {
   const { lang } = visit;
-  const w = inLang(callWords, lang);
-  const { rules, envelope } = call;
-  const lines = (all: readonly string[]) => all.map((one) => <p key={one}>{one}</p>);
+  const { envelope } = call;
   return (
     <dl class="facts">
+      {callFacts(call, lang).map(({ term, lines }) => (
+        <Fact key={term} term={term}>
+          {lines.map((one) => (
+            <p key={one}>{one}</p>
+          ))}
+        </Fact>
+      ))}
       <Fact term={fundingWords.envelope[lang]}>
         <a href={visit.href(envelopePath(envelope))}>{envelope.name[lang]}</a>
       </Fact>
       <Fact term={fundingWords.manager[lang]}>{managerOn(envelope, actionContextOf(visit).today)?.name}</Fact>
-      <Fact term={w.opensOn}>
-        {formatPartialDate(call.opensOn, lang)} <CallBadge visit={visit} call={call} />
-      </Fact>
-      <Fact term={w.closesOn}>{lastDaySaid(call, lang)}</Fact>
-      <Fact term={w.instruments}>{lines(rules.instruments.map((one) => instrumentNames[one][lang]))}</Fact>
-      <Fact term={w.checklist}>{lines(rules.checklist.map((one) => one[lang]))}</Fact>
-      {rules.demands.length > 0 && (
-        <Fact term={w.demands}>{lines(rules.demands.map((one) => demandNames[one][lang]))}</Fact>
-      )}
-      {shareRules.map(
-        (name) =>
-          rules[name] !== null && (
-            <Fact key={name} term={w[name]}>
-              {formatShare(rules[name], lang)}
-            </Fact>
-          ),
-      )}
-      <Fact term={w.acceptMonths}>{rules.acceptMonths ?? w.unset}</Fact>
-      {rules.instruments.includes('grant') && (
-        <Fact term={w.threshold}>
-          {formatAmount(BigInt(rules.threshold.cents), lang)}. {w.operator} {w[rules.threshold.operator]}.
-          <p class="muted">{w.thresholdLaw}</p>
-        </Fact>
-      )}
     </dl>
   );
 }

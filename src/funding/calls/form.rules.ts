@@ -1,6 +1,15 @@
+import type { Said } from '#kit/base/i18n.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
-import { type CallRules, demands, instruments, purposes } from '../model/call.rules.ts';
+import {
+  type CallContent,
+  type CallItem,
+  type CallRules,
+  demands,
+  instruments,
+  purposes,
+  shareRules,
+} from '../model/call.rules.ts';
 
 /** A call from its form, with everything that is wrong or contradictory in it (FND-01). */
 export function readCall(form: Form) {
@@ -11,7 +20,20 @@ export function readCall(form: Form) {
   if (read.sound('opensOn') && closesOn !== null && closesOn < opensOn)
     read.object('closesOn', 'DAY_BEFORE', { day: opensOn });
   const bound = (field: string) => (read.has(field) ? Number(read.amount(field)) : null);
+  const items = (name: string): CallItem[] =>
+    read.rows(name).map((row) => ({
+      key: row.slice(name.length + 1, -1),
+      text: read.said(`${row}text`),
+      optional: read.has(`${row}optional`),
+    }));
+  const [questions, documents] = [items('question'), items('document')];
   const rules: CallRules = {
+    ...((read.has('descriptionFr') || read.has('descriptionEn')) && {
+      description: read.said('description', 10_000),
+    }),
+    ...(read.has('contact') && { contact: read.text('contact') }),
+    ...(questions.length > 0 && { questions }),
+    ...(documents.length > 0 && { documents }),
     instruments: instruments.filter((one) => read.has(one)),
     checklist: read.rows('check', 1).map((row) => read.said(`${row}text`)),
     tracks: read.rows('track', 1).map((row) => {
@@ -32,4 +54,48 @@ export function readCall(form: Form) {
   };
   if (rules.instruments.length === 0) read.object(null, 'NO_INSTRUMENT');
   return read.result({ title, purpose, opensOn, closesOn, rules });
+}
+
+/** Cents as euros, or hundredths of a per cent as a percentage, as a form shows them. */
+export function hundredthsText(hundredths: number | null): string {
+  return hundredths === null ? '' : (hundredths / 100).toFixed(2).replace(/\.00$/, '');
+}
+
+/** The form that `readCall` reads as this call. */
+export function callValues({
+  title,
+  purpose,
+  opensOn,
+  closesOn,
+  rules,
+}: CallContent): Record<string, string> {
+  const values: Record<string, string> = {
+    purpose,
+    opensOn,
+    closesOn: closesOn ?? '',
+    contact: rules.contact ?? '',
+    acceptMonths: String(rules.acceptMonths ?? ''),
+    threshold: hundredthsText(rules.threshold.cents),
+    operator: rules.threshold.operator,
+  };
+  const setText = (name: string, { fr, en }: Said): void => {
+    values[`${name}Fr`] = fr;
+    values[`${name}En`] = en === fr ? '' : en;
+  };
+  setText('title', title);
+  if (rules.description) setText('description', rules.description);
+  for (const name of [...rules.instruments, ...rules.demands]) values[name] = 'yes';
+  for (const name of shareRules) values[name] = hundredthsText(rules[name]);
+  for (const [index, text] of rules.checklist.entries()) setText(`check-${index + 1}-text`, text);
+  for (const [index, track] of rules.tracks.entries()) {
+    values[`track-${index + 1}-name`] = track.name;
+    values[`track-${index + 1}-min`] = hundredthsText(track.minCents);
+    values[`track-${index + 1}-max`] = hundredthsText(track.maxCents);
+  }
+  for (const name of ['question', 'document'] as const)
+    for (const { key, text, optional } of rules[`${name}s`] ?? []) {
+      setText(`${name}-${key}-text`, text);
+      if (optional) values[`${name}-${key}-optional`] = 'yes';
+    }
+  return values;
 }

@@ -13,9 +13,78 @@ export const callWords = {
   closed: { fr: 'Clos', en: 'Closed' },
   publish: { fr: 'Publier un appel', en: 'Publish a call' },
   publishLead: {
-    fr: 'Une fois publiées, ces règles ne changent plus. Elles sont vérifiées au dépôt, à l’attribution et à chaque tranche.',
-    en: 'These rules cannot be changed once published. They are checked on submission, on award and for each instalment.',
+    fr: 'Ces règles sont vérifiées au dépôt, à l’attribution et à chaque tranche. Vous pourrez ensuite joindre un règlement, corriger ou prolonger l’appel.',
+    en: 'These rules are checked on submission, on award and for each instalment. You can then attach a rules document, and correct or extend the call.',
   },
+  presentation: { fr: 'Présentation', en: 'About the call' },
+  contact: { fr: 'Contact', en: 'Contact' },
+  contactHint: {
+    fr: 'L’adresse électronique ou le téléphone du service. Ce texte est public.',
+    en: 'The department’s e-mail address or phone number. This text is public.',
+  },
+  question: { fr: 'Question', en: 'Question' },
+  questions: { fr: 'Questions de l’appel', en: 'Questions for this call' },
+  moreQuestions: { fr: 'Ajouter une question', en: 'Add a question' },
+  document: { fr: 'Document demandé', en: 'Requested document' },
+  documentName: { fr: 'Nom du document', en: 'Name of the document' },
+  moreDocuments: { fr: 'Demander un document', en: 'Ask for a document' },
+  optional: { fr: 'Facultatif', en: 'Optional' },
+  closingRule: {
+    fr: 'Les demandes sont reçues jusqu’à 23 h 59 min 59 s le dernier jour, à l’heure du site. L’heure de réception fait foi.',
+    en: 'Applications are accepted until 23:59:59 on the last day, in this site’s time zone. The time of receipt counts.',
+  },
+  rulesFile: { fr: 'Règlement', en: 'Rules document' },
+  newRulesFile: { fr: 'Nouveau règlement', en: 'New rules document' },
+  rulesFileHint: {
+    fr: 'Un PDF de 20 Mo au plus. Il est public.',
+    en: 'One PDF of 20 MB at most. It is public.',
+  },
+  downloadRules: { fr: 'Télécharger le règlement (PDF)', en: 'Download the rules (PDF)' },
+  addRules: { fr: 'Joindre le règlement', en: 'Attach the rules' },
+  addRulesLead: {
+    fr: 'Sans ce document, les demandeurs téléchargent la page de l’appel en PDF.',
+    en: 'Without this document, applicants download the call’s page as a PDF.',
+  },
+  rulesAdded: { fr: 'Le règlement est publié.', en: 'The rules document is published.' },
+  rulesReplaced: {
+    fr: 'Cette version a un nouveau règlement.',
+    en: 'This version has a new rules document.',
+  },
+  prepare: { fr: 'Ce qu’il faut préparer', en: 'What to prepare' },
+  prepareBasics: {
+    fr: 'Votre SIRET, une description du projet, son coût total et le montant demandé',
+    en: 'Your SIRET, a description of the project, its total cost and the amount requested',
+  },
+  prepareChecks: {
+    fr: 'Une explication pour chaque condition d’éligibilité',
+    en: 'An explanation for each eligibility condition',
+  },
+  prepareDeMinimis: {
+    fr: 'Le total des aides de minimis reçues en trois ans',
+    en: 'The total de minimis aid received over three years',
+  },
+  prepareAnswer: { fr: 'Une réponse à la question : {text}', en: 'An answer to the question: {text}' },
+  prepareDocument: { fr: 'Un document : {text}', en: 'A document: {text}' },
+  howToApply: {
+    fr: 'Créez un compte, remplissez un brouillon seul ou avec des collègues, puis déposez-le. Vous recevez un récépissé.',
+    en: 'Create an account, fill in a draft alone or with colleagues, then submit it. You will get a receipt.',
+  },
+  correct: { fr: 'Corriger ou prolonger', en: 'Correct or extend' },
+  correctLead: {
+    fr: 'Les demandeurs sont prévenus par courriel. Les demandes déjà déposées restent soumises à leur version.',
+    en: 'Applicants are notified by e-mail. Applications already submitted stay under their version.',
+  },
+  reason: { fr: 'Motif de la modification', en: 'Reason for the change' },
+  reasonHint: { fr: 'Ce texte est public.', en: 'This text is public.' },
+  publishVersion: { fr: 'Publier la nouvelle version', en: 'Publish the new version' },
+  versionPublished: { fr: 'La nouvelle version est publiée.', en: 'The new version is published.' },
+  versions: { fr: 'Versions de l’appel', en: 'Versions of the call' },
+  replaced: {
+    fr: 'Vous lisez une ancienne version de l’appel.',
+    en: 'You are reading an earlier version of the call.',
+  },
+  seeLast: { fr: 'Voir la version en vigueur', en: 'See the current version' },
+  signUpRejected: { fr: 'L’inscription est refusée.', en: 'The sign-up is rejected.' },
   title: { fr: 'Titre', en: 'Title' },
   purpose: { fr: 'Objet de l’appel', en: 'Purpose of the call' },
   opensOn: { fr: 'Ouverture', en: 'Opens' },
@@ -57,10 +126,6 @@ export const callWords = {
   from: { fr: 'dès ce seuil', en: 'at or above this threshold' },
   laureates: { fr: 'Lauréats', en: 'Winners' },
   noLaureate: { fr: 'Rien n’a encore été attribué.', en: 'Nothing has been awarded yet.' },
-  access: {
-    fr: 'Pour déposer une demande, connectez-vous. Si vous n’avez pas de compte, demandez un accès au gestionnaire.',
-    en: 'Sign in to apply. If you have no account, ask the manager for access.',
-  },
   invite: { fr: 'Inviter un porteur de projet', en: 'Invite an applicant' },
   inviteLead: {
     fr: 'Cette personne reçoit un compte pour déposer et suivre ses demandes.',
@@ -79,8 +144,8 @@ export const callWords = {
   onBehalf: { fr: 'Au nom de', en: 'On behalf of' },
   legalName: { fr: 'Raison sociale', en: 'Legal name' },
   territoryHint: {
-    fr: 'La métropole ou la ville qui porte le projet.',
-    en: 'The metropolitan area or city behind the project.',
+    fr: 'La ville ou la métropole où se déroule le projet.',
+    en: 'The city or metropolitan area where the project takes place.',
   },
   kind: { fr: 'Vous êtes', en: 'You are' },
   company: { fr: 'une société d’accélération', en: 'an accelerator company' },
@@ -120,4 +185,12 @@ export const demandNames = {
     en: 'Same terms as the private investors',
   },
   de_minimis: { fr: 'Déclaration de minimis', en: 'De minimis declaration' },
+} as const;
+
+export const versionWords = {
+  version: { fr: (number: number) => `version ${number}`, en: (number: number) => `version ${number}` },
+  versionOn: {
+    fr: (number: number, day: string) => `Version ${number} du ${day}`,
+    en: (number: number, day: string) => `Version ${number} of ${day}`,
+  },
 } as const;

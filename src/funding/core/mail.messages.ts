@@ -8,6 +8,10 @@ export const mailWords = {
     fr: 'Une demande de {amount} a été déposée le {day}.',
     en: 'An application for {amount} was submitted on {day}.',
   },
+  receipt: {
+    fr: 'Votre demande de {amount} a été déposée le {day}, sous le numéro {text}. Le récépissé est à télécharger sur sa page.',
+    en: 'Your application for {amount} was submitted on {day}, with the number {text}. You can download the receipt from its page.',
+  },
   awarded: {
     fr: 'Une aide de {amount} vous est attribuée. Acceptez-la et indiquez votre compte bancaire. La lettre d’attribution et la convention sont dans votre dossier.',
     en: 'You have been awarded {amount}. Please accept the award and enter your bank account. The award letter and the agreement are on your application’s page.',

@@ -1,7 +1,11 @@
+import type { Result } from '#kit/base/result.ts';
 import type { FieldRefusal } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { voidVotes } from '../model/committee.rules.ts';
 
 export type FundingRefusal = keyof typeof fundingRefusals | FieldRefusal;
+
+export type FundingAnswer = Promise<Result<unknown, Objection<FundingRefusal>>>;
 
 export const fundingRefusals = {
   OVER_ENVELOPE: {
@@ -143,6 +147,24 @@ export const fundingRefusals = {
   NO_INSTRUMENT: { fr: 'Cochez au moins un instrument.', en: 'Tick at least one instrument.' },
   CAP_UNDER_FLOOR: { fr: 'Le plafond est inférieur au plancher.', en: 'The maximum is below the minimum.' },
   CALL_NOT_OPEN: { fr: 'Cet appel n’est pas ouvert aujourd’hui.', en: 'This call is not open today.' },
+  CALL_CHANGED: {
+    fr: 'Une nouvelle version de l’appel vient d’être publiée. Relisez le formulaire, puis renvoyez-le.',
+    en: 'A new version of the call has just been published. Check the form, then send it again.',
+  },
+  TRACK_REMOVED: {
+    fr: 'Un volet publié peut être modifié, mais pas supprimé.',
+    en: 'A published track can be edited, but not removed.',
+  },
+  NOTHING_CHANGED: { fr: 'Vous n’avez rien modifié.', en: 'You have not changed anything.' },
+  RULES_NEED_VERSION: {
+    fr: 'Cet appel a déjà un règlement ou des demandes. Joignez le nouveau règlement en publiant une nouvelle version.',
+    en: 'This call already has a rules document or applications. Attach the new rules by publishing a new version.',
+  },
+  FILE_REQUIRED: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
+  DOCUMENT_MISSING: {
+    fr: 'Il manque le document « {text} ». Utilisez « Enregistrer et joindre des documents ».',
+    en: 'The document “{text}” is missing. Use “Save and attach documents”.',
+  },
   OVER_CAP: {
     fr: '{amount} pour ce bénéficiaire : le volet « {text} » est plafonné à {limit}.',
     en: '{amount} for this beneficiary: the track “{text}” is capped at {limit}.',

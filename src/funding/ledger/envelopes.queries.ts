@@ -1,7 +1,8 @@
+import { sql } from 'kysely';
 import { correctedContent, withContent } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { listOrganisations, type Organisation, roleFits } from '#people/public.ts';
-import type { Call } from '../model/call.rules.ts';
+import type { Call, CallVersion } from '../model/call.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 
@@ -62,20 +63,29 @@ export async function findEnvelope(ctx: Pick<Ctx, 'db'>, slug = ''): Promise<Env
   return (await readEnvelopes(ctx)).find((one) => one.slug === slug) ?? null;
 }
 
-/** Every call with its envelope, the latest first. */
+const laterVersions = sql<CallVersion[]>`to_json(array(select one from (
+  select version, title, purpose, opens_on as "opensOn", closes_on as "closesOn", rules, reason, at as "publishedAt"
+  from funding.call_version where call_id = call.id order by version) as one))`;
+
+/** Every call in its last version, with its envelope, the latest first. */
 export async function readCalls(ctx: Pick<Ctx, 'db'>): Promise<Call[]> {
   const rows = await ctx.db
     .withTables<FundingTables>()
-    .selectFrom('funding.call')
+    .selectFrom('funding.call as call')
     .select(['id', 'slug', 'title', 'purpose', 'rules', 'envelope_id'])
-    .select(['opens_on as opensOn', 'closes_on as closesOn'])
+    .select(['opens_on as opensOn', 'closes_on as closesOn', 'at as publishedAt', laterVersions.as('later')])
     .orderBy('opens_on', 'desc')
     .orderBy('slug')
     .execute();
   const envelopes = await readEnvelopes(ctx);
-  return rows.flatMap(({ envelope_id, ...call }) =>
-    envelopes.filter((one) => one.id === envelope_id).map((envelope) => ({ ...call, envelope })),
-  );
+  return rows.flatMap(({ id, slug, envelope_id, later, ...published }) => {
+    const first = { ...published, version: 1, reason: null };
+    const versions = [first, ...later.map((one) => ({ ...one, publishedAt: new Date(one.publishedAt) }))];
+    const last = versions.at(-1) ?? first;
+    return envelopes
+      .filter((one) => one.id === envelope_id)
+      .map((envelope) => ({ ...last, id, slug, envelope, versions }));
+  });
 }
 
 export async function findCall(ctx: Pick<Ctx, 'db'>, slug = ''): Promise<Call | null> {

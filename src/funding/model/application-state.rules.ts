@@ -170,3 +170,8 @@ export function unclaimedTranches(application: Application): TrancheNow[] {
 export function nextTranche(application: Application): TrancheNow | null {
   return unclaimedTranches(application)[0] ?? null;
 }
+
+/** The manager and the applicant may write to each other, unless it was refused or withdrawn. */
+export function takesRequests({ decision }: Application): boolean {
+  return decision === null || decision.outcome === 'awarded';
+}

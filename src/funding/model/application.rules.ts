@@ -25,8 +25,44 @@ export interface Request {
   readonly costCents: Cents;
   /** One for each line of the call's checklist. */
   readonly answers: readonly string[];
+  /** Answers to the call's own questions, by key. */
+  readonly replies: Readonly<Record<string, string>>;
   /** De minimis aid received elsewhere; null where the call asks for no declaration. */
   readonly deMinimisCents: Cents | null;
+}
+
+/** What an applicant may correct after submitting. */
+export type Statements = Pick<
+  Request,
+  | 'beneficiary'
+  | 'territory'
+  | 'title'
+  | 'description'
+  | 'costCents'
+  | 'answers'
+  | 'replies'
+  | 'deMinimisCents'
+>;
+
+/** The same as JSON holds it. */
+export interface StoredStatements extends Omit<Statements, 'costCents' | 'deMinimisCents'> {
+  readonly costCents: number;
+  readonly deMinimisCents: number | null;
+}
+
+export function storedStatements(statements: Statements): StoredStatements {
+  const { beneficiary, territory, title, description, answers, replies, costCents, deMinimisCents } =
+    statements;
+  return {
+    beneficiary,
+    territory,
+    title,
+    description,
+    answers,
+    replies,
+    costCents: Number(costCents),
+    deMinimisCents: deMinimisCents === null ? null : Number(deMinimisCents),
+  };
 }
 
 export interface Tranche {
@@ -173,12 +209,22 @@ export interface Recovery {
 /** An application with all that followed it. Lists go from the oldest. */
 export interface Application extends Request {
   readonly id: string;
+  /** In the version in force when it was submitted. */
   readonly call: Call;
   readonly organisationId: string;
   readonly organisationName: string;
   /** The people whose mandate with the applicant ended, or will end, on or after the day of filing. */
   readonly departingTeam: readonly string[];
   readonly filedOn: string;
+  readonly filedAt: Date;
+  /** 1 as submitted, and one more for each correction. */
+  readonly version: number;
+  /** The manager's requests that are not closed. */
+  readonly openRequests: readonly {
+    readonly reason: string;
+    readonly state: string;
+    readonly due: string | null;
+  }[];
   /** The last version, which is the one decided on; then that of the last approved amendment, like the holder. */
   readonly proposal: Proposal | null;
   readonly decision: Decision | null;

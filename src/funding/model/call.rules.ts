@@ -1,4 +1,5 @@
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import type { Envelope } from './envelope.rules.ts';
 
 export const instruments = ['grant', 'equity', 'loan', 'recoverable_advance', 'guarantee'] as const;
@@ -26,7 +27,14 @@ export interface Threshold {
   readonly operator: 'above' | 'from';
 }
 
-/** The rules of one edition, frozen when it is published. Shares are hundredths of a per cent; null: the call sets none (FND-02). */
+/** A question or a document that a call asks for. Its key, the row in the call's form, stays the same from one version to the next. */
+export interface CallItem {
+  readonly key: string;
+  readonly text: Said;
+  readonly optional: boolean;
+}
+
+/** The rules of one version, frozen when it is published. Shares are hundredths of a per cent; null: the call sets none (FND-02). */
 export interface CallRules {
   readonly instruments: readonly Instrument[];
   readonly checklist: readonly Said[];
@@ -39,18 +47,77 @@ export interface CallRules {
   /** Months that a laureate has to accept (FND-07). */
   readonly acceptMonths: number | null;
   readonly threshold: Threshold;
+  /** In Markdown. This field and those below are absent from a call that has none. */
+  readonly description?: Said;
+  readonly contact?: string;
+  readonly questions?: readonly CallItem[];
+  readonly documents?: readonly CallItem[];
 }
 
-export interface Call {
-  readonly id: string;
-  readonly slug: string;
+/** What the manager enters. */
+export interface CallContent {
   readonly title: Said;
   readonly purpose: Purpose;
   readonly opensOn: string;
   /** Its last day, in the instance's time zone; null: until the envelope runs out. */
   readonly closesOn: string | null;
   readonly rules: CallRules;
+}
+
+export interface CallVersion extends CallContent {
+  /** From 1. */
+  readonly version: number;
+  /** Why it replaced the previous one. */
+  readonly reason: string | null;
+  readonly publishedAt: Date;
+}
+
+/** A call in one of its versions: the last one, or for an application the one in force when it was submitted. */
+export interface Call extends CallVersion {
+  readonly id: string;
+  readonly slug: string;
   readonly envelope: Envelope;
+  /** All of them, oldest first. */
+  readonly versions: readonly CallVersion[];
+}
+
+const inEachVersion = memoize((call: Call): Call[] =>
+  call.versions.map((one) => ({ ...call, ...one, title: call.title })),
+);
+
+/** The call with the rules and dates of this version. The title stays the latest, so that lists show one name for a call. */
+export function callAt(call: Call, version: number): Call {
+  return version === call.version ? call : (inEachVersion(call)[version - 1] ?? call);
+}
+
+/** How a decision or a receipt cites a call: give it `application.call`. */
+export function callCitation({ versions, version, title }: Call, lang: Lang): string {
+  const name = (versions[version - 1]?.title ?? title)[lang];
+  return lang === 'fr' ? `appel « ${name} », version ${version}` : `call “${name}”, version ${version}`;
+}
+
+export interface DocumentSlot extends Omit<CallItem, 'key'> {
+  readonly slot: string;
+}
+
+type Attached = readonly { readonly slot: string }[];
+
+/** The call's documents, then a slot for any other. Files attached for a document that a later version dropped keep theirs. */
+export function documentSlots({ rules }: Call, files: Attached = []): DocumentSlot[] {
+  const asked = (rules.documents ?? []).map(({ key, ...one }) => ({ ...one, slot: `document-${key}` }));
+  const others = new Set(['document-other', ...files.map((one) => one.slot)]);
+  return [
+    ...asked,
+    ...[...others]
+      .filter((slot) => slot.startsWith('document-') && !asked.some((one) => one.slot === slot))
+      .map((slot) => ({ slot, text: { fr: 'Autre document', en: 'Other document' }, optional: true })),
+  ];
+}
+
+export function missingDocuments(call: Call, files: Attached): DocumentSlot[] {
+  return documentSlots(call).filter(
+    ({ slot, optional }) => !optional && !files.some((one) => one.slot === slot),
+  );
 }
 
 export function callState({ opensOn, closesOn }: Call, today: string): 'to_come' | 'open' | 'closed' {

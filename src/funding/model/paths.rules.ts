@@ -16,6 +16,20 @@ export const deMinimisPath = `${fundingPath}/de-minimis`;
 export const envelopePath = ({ slug }: { readonly slug: string }) => `${fundingPath}/enveloppes/${slug}`;
 export const callPath = ({ slug }: { readonly slug: string }) => `${callsPath}/${slug}`;
 export const applicationPath = (id: string) => `${applicationsPath}/${id}`;
+export const exchangesPath = (id: string): string => `${applicationPath(id)}/echanges`;
+export const draftPath = (id: string): string => `${fundingPath}/brouillons/${id}`;
+export const signUpLinkPath = (token: string): string => `${fundingPath}/inscriptions/${token}`;
+
+type Slugged = { readonly slug: string };
+export const versionPath = (call: Slugged, version: number): string => `${callPath(call)}?version=${version}`;
+export const applyPath = (call: Slugged, organisationId: string): string =>
+  `${callPath(call)}/demande?pour=${organisationId}`;
+export const teamPath = (call: Slugged, organisationId: string): string =>
+  `${callPath(call)}/equipe?pour=${organisationId}`;
+export const callSubject = (id: string): string => `funding/call/${id}`;
+/** Of a sign-up or of a role in an applicant's team. The journal does not show the author. */
+export const applicantSubject = (id: string): string => `funding/applicant/${id}`;
+
 export const entryPath = (id: string) => `${fundingPath}/ecritures/${id}`;
 
 /** Of its acts in the journal and of its files in evidence. */

@@ -76,9 +76,13 @@ export function stopIfInterested(who: Who, application: Application): void {
     throw new Stop('FORBIDDEN', conflictOfInterest(application.organisationName));
 }
 
+export function mayQuestion(who: Who, application: Application): boolean {
+  return manages(who, application.call.envelope) && !isInterested(who, application);
+}
+
 export function mayTake(who: Who, application: Application, step: Step): boolean {
   if (steps[step].by === 'applicant') return isApplicant(who, application);
-  return manages(who, application.call.envelope) && !isInterested(who, application);
+  return mayQuestion(who, application);
 }
 
 export function stopUnlessMayTake(who: Who, application: Application, step: Step): void {

@@ -2,7 +2,7 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { Defaulted } from '#kit/db/defaulted.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
 import type { Account } from './accounts.rules.ts';
-import type { CitedVote, Decision, Report } from './application.rules.ts';
+import type { CitedVote, Decision, Report, StoredStatements } from './application.rules.ts';
 import type { CallRules, Instrument, Purpose } from './call.rules.ts';
 import type { DocumentContent, DocumentKind } from './document.rules.ts';
 import type { EntryKind } from './entry.rules.ts';
@@ -53,7 +53,34 @@ export type FundingTables = {
     rules: Jsonb<CallRules>;
     at: Date;
   };
+  'funding.call_version': {
+    call_id: string;
+    version: number;
+    title: Jsonb<Said>;
+    purpose: Purpose;
+    opens_on: string;
+    closes_on: string | null;
+    rules: Jsonb<CallRules>;
+    reason: string;
+    at: Date;
+  };
+  'funding.draft': {
+    id: string;
+    call_id: string;
+    organisation_id: string;
+    fields: Jsonb<Record<string, string>>;
+    at: Date;
+  };
+  'funding.application_version': {
+    application_id: string;
+    version: number;
+    previous: Jsonb<StoredStatements>;
+    content: Jsonb<StoredStatements>;
+    at: Date;
+  };
   'funding.application': Dated & {
+    call_version: Defaulted<number>;
+    replies: Jsonb<Record<string, string>>;
     id: string;
     call_id: string;
     organisation_id: string;

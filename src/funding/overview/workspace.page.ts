@@ -30,7 +30,7 @@ import {
   tranchesNow,
   waitingReport,
 } from '../model/application-state.rules.ts';
-import { type Call, callState } from '../model/call.rules.ts';
+import type { Call } from '../model/call.rules.ts';
 import { certificateStepPath, nextCertificateStep } from '../model/certificate.rules.ts';
 import { committeePath, mayConstitute } from '../model/committee.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
@@ -44,7 +44,6 @@ import {
 } from '../model/order.rules.ts';
 import {
   applicationPath,
-  callPath,
   deMinimisPath,
   envelopePath,
   inBooks,
@@ -59,6 +58,7 @@ import { paymentWords } from '../payments/messages.ts';
 import { isSendable } from '../payments/pain-001.rules.ts';
 import { readPaymentObstacles } from '../payments/queries.ts';
 import { reconciledLines, selectStatements } from '../payments/statements.queries.ts';
+import { applyingTasks, intakeTasks } from './applying-tasks.page.ts';
 import { taskWords } from './workspace.messages.ts';
 import { fundingChanges, fundingFigures, fundingTools } from './workspace-tools.page.ts';
 
@@ -74,13 +74,14 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
   if (may(viewer, fundingPermissions, 'funding.apply'))
     return [
       ...applications.flatMap((one) => applicantTasks(hand, one)),
-      ...openCallTasks(hand, calls, applications),
+      ...(await applyingTasks(hand, calls, applications)),
     ];
   const envelopes = await readEnvelopes(ctx);
   const examined = applications.filter((one) => !isInterested(hand, one));
   const tasks = [...examined.flatMap((one) => examinationTasks(hand, one)), ...(await statementTasks(hand))];
   if (!may(viewer, fundingPermissions, 'orders.answer')) return tasks;
   tasks.push(
+    ...(await intakeTasks(hand, calls, examined)),
     ...(await envelopeTasks(hand, envelopes, calls)),
     ...(await paymentTasks(hand, envelopes, examined)),
     ...(await declarationTasks(hand, examined)),
@@ -154,19 +155,6 @@ function followUpTasks({ today }: ActionContext, application: Application): Task
     tasks.push(task(path, taskWords.decideRecovery, application));
   if (deadlines) tasks.push(task(path, taskWords.declareClaim, application, deadlines.declareUntil));
   return tasks;
-}
-
-/** A call without a last day would stay on the list for ever: only an invited applicant who has filed nothing gets it. */
-function openCallTasks(
-  { today, viewer }: ActionContext,
-  calls: readonly Call[],
-  filed: readonly Application[],
-): Task[] {
-  const isNewlyInvited = viewer.acting?.role === 'beneficiary' && filed.length === 0;
-  return calls
-    .filter((call) => callState(call, today) === 'open' && (call.closesOn !== null || isNewlyInvited))
-    .filter((call) => !filed.some((one) => one.call.id === call.id))
-    .map((call) => task(`${callPath(call)}/demande`, callWords.apply, call.title, call.closesOn));
 }
 
 function examinationTasks(hand: ActionContext, application: Application): Task[] {

@@ -1,4 +1,5 @@
 import type { ComponentChildren, VNode } from 'preact';
+import { DifferenceTable } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
@@ -11,7 +12,6 @@ import { callFileOf } from '../calls/call-file.rules.ts';
 import { callDifferences } from '../calls/difference.rules.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
 import { lastEdition } from '../calls/queries.ts';
-import { DifferenceTable } from '../calls/versions.component.tsx';
 import { type JsonObject, listUnder, textIn, textUnder, under } from '../model/draft-field.rules.ts';
 import {
   abandonEditionDraft,
@@ -138,12 +138,12 @@ const draftAct = declareForm({
 
 /** Publishes, abandons, or changes the list of criteria. Answers the page to go to. */
 async function actOnDraft(
-  { ctx, viewer }: Visit,
+  { ctx, viewer, site }: Visit,
   act: string,
   read: DraftRead,
 ): Promise<Result<string, 'STALE' | 'NOT_READY'>> {
   if (act === 'publish') {
-    const done = await publishEditionDraft(ctx, viewer, read);
+    const done = await publishEditionDraft(ctx, viewer, read, site.publicUrl);
     if (done.ok) return ok(`/appels/${read.slug}`);
     return refuse(done.refusals.some((one) => one.code === 'STALE') ? 'STALE' : 'NOT_READY');
   }

@@ -190,6 +190,7 @@ export async function publishEditionDraft(
   ctx: Ctx,
   viewer: Viewer,
   read: DraftRead,
+  publicUrl: string,
 ): Promise<Result<ReadEdition, EndDraftRefusal>> {
   assertPreparesCalls(viewer);
   const draft = await findEditionDraft(ctx, read.slug);
@@ -210,7 +211,9 @@ export async function publishEditionDraft(
     async (tx) => {
       // What was checked is what is published: the version that was read is the one looked at above, and still the last.
       const isLast = draft.version === read.version && (await end(tx, read, { at, why: 'published' }));
-      return isLast ? addEdition(tx, edition, { id, at }) : refuse({ code: 'STALE', at: read.slug });
+      return isLast
+        ? addEdition(tx, edition, { id, at, publicUrl })
+        : refuse({ code: 'STALE', at: read.slug });
     },
     { edition_version: { code: 'VERSION_NOT_NEXT', at: String(edition.version + 1) } },
   );

@@ -1,3 +1,5 @@
+import { DifferenceTable } from '#intake/parts.tsx';
+import type { Difference } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatInstant } from '#kit/dates/instant.ts';
 import { withStandardDates } from '#kit/forms/typed-answers.ts';
@@ -8,9 +10,8 @@ import { page } from '#kit/ui/page.tsx';
 import { personName } from '#people/public.ts';
 import { criterionFields, isDateField } from '../calls/call-fields.rules.ts';
 import { checkCallFile } from '../calls/call-file.queries.ts';
-import { callDifferences, type Difference } from '../calls/difference.rules.ts';
+import { callDifferences } from '../calls/difference.rules.ts';
 import { draftCallWords } from '../calls/editor.messages.ts';
-import { DifferenceTable } from '../calls/versions.component.tsx';
 import { dossierWords } from '../core/dossier.messages.ts';
 import { type DraftField, type JsonObject, listUnder, textIn, under } from '../model/draft-field.rules.ts';
 import { saveEditionDraft } from './draft.actions.ts';

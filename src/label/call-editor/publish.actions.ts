@@ -9,6 +9,7 @@ import { checkCallFile, nextVersion, type PublishFault } from '../calls/call-fil
 import { type ReadEdition, readCallFile } from '../calls/call-file.rules.ts';
 import { callPermissions } from '../core/permissions.ts';
 import type { LabelTables } from '../model/tables.ts';
+import { announceEdition } from './announcement.actions.ts';
 
 /** What a text says of a call, checked as it would be to publish it: every fault at once, `VERSION_NOT_NEXT` with the one wanted. */
 export async function checkCall(
@@ -31,7 +32,7 @@ function readJson(text: string): Result<unknown, PublishFault> {
 export async function publishCall(
   ctx: Ctx,
   viewer: Viewer,
-  { text, once }: { readonly text: string; readonly once: string },
+  { text, once, publicUrl }: { readonly text: string; readonly once: string; readonly publicUrl: string },
 ): Promise<Result<ReadEdition, PublishFault>> {
   if (!may(viewer, callPermissions, 'call.publish')) return refuse({ code: 'NOT_ALLOWED', at: '' });
   const value = readJson(text);
@@ -49,7 +50,7 @@ export async function publishCall(
   const done = await runAction<ReadEdition, PublishFault>(ctx, {
     allowed: those(callPermissions, 'call.publish'),
     once,
-    work: (tx) => addEdition(tx, edition, { id, at }),
+    work: (tx) => addEdition(tx, edition, { id, at, publicUrl }),
     events: event,
     constraints: { edition_version: { code: 'VERSION_NOT_NEXT', at: String(edition.version + 1) } },
   });
@@ -62,7 +63,7 @@ export async function publishCall(
 export async function addEdition(
   tx: Tx,
   edition: ReadEdition,
-  { id, at }: { readonly id: string; readonly at: Date },
+  { id, at, publicUrl }: { readonly id: string; readonly at: Date; readonly publicUrl?: string },
 ): Promise<Result<ReadEdition, PublishFault>> {
   const next = await nextVersion(tx, edition.slug);
   if (edition.version !== next) return refuse({ code: 'VERSION_NOT_NEXT', at: String(next) });
@@ -76,5 +77,6 @@ export async function addEdition(
       ...{ content: JSON.stringify(edition.content), added_at: at },
     })
     .execute();
+  if (publicUrl) await announceEdition(tx, at, edition, publicUrl);
   return ok(edition);
 }

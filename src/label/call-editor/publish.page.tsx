@@ -44,10 +44,12 @@ const publication = declareForm<Shown, never, string | Shown>({
       ],
     };
   },
-  act: async ({ ctx, viewer, lang }, _, { form, once }) => {
+  act: async ({ ctx, viewer, lang, site }, _, { form, once }) => {
     const text = form.values['file'] ?? '';
     const isPublishing = form.text('act') === 'publish';
-    const done = isPublishing ? await publishCall(ctx, viewer, { text, once }) : await checkCall(ctx, text);
+    const done = isPublishing
+      ? await publishCall(ctx, viewer, { text, once, publicUrl: site.publicUrl })
+      : await checkCall(ctx, text);
     if (done.ok) return ok(isPublishing ? `/appels/${done.value.slug}` : { text, fine: done.value });
     const twice = done.refusals.find((one) => one.code === 'ALREADY_DONE');
     if (twice) return ok(`/appels/${twice.at}`);

@@ -1,5 +1,7 @@
+import { lateFilingWords } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
@@ -10,6 +12,7 @@ import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Cited } from '../core/citation.component.tsx';
 import { labelWords } from '../core/messages.ts';
+import { callPermissions } from '../core/permissions.ts';
 import {
   activeValue,
   type CallCase,
@@ -239,7 +242,12 @@ export const showCall: Screen = async (visit) => {
     description: w.callLead(call.content.territory[lang]),
     crumbs: [{ path: '/appels', label: callWords.calls[lang] }],
     heading: { kicker: w.call, lead: w.callLead(call.content.territory[lang]) },
-    actions: [{ path: printed, label: printCallWords.print[lang] }],
+    actions: [
+      { path: printed, label: printCallWords.print[lang] },
+      ...(call.closes !== null && mayWithAny(visit.viewer, callPermissions, 'call.publish')
+        ? [{ path: `/appels/${call.slug}/depot-tardif`, label: lateFilingWords.title[lang] }]
+        : []),
+    ],
     body: (
       <>
         <CallTerms visit={visit} call={call} />

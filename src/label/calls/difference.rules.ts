@@ -1,3 +1,4 @@
+import type { Difference } from '#intake/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { canonicalJson, type Json } from '#kit/formats/canonical-json.ts';
@@ -10,13 +11,6 @@ import {
   textUnder,
   under,
 } from '../model/draft-field.rules.ts';
-
-/** One thing that reads otherwise in two versions. Null: it was not there, or is there no more. */
-export interface Difference {
-  readonly where: Said;
-  readonly was: Said | null;
-  readonly now: Said | null;
-}
 
 /** Two states of a file, or of a part of it; `files` are where keys and sources are named. */
 export interface Compared {

@@ -158,9 +158,6 @@ export const draftCallWords = {
   mine: { fr: 'Votre texte', en: 'Your text' },
   was: { fr: 'Avant', en: 'Before' },
   now: { fr: 'Maintenant', en: 'Now' },
-  where: { fr: 'Champ', en: 'Field' },
-  absent: { fr: 'absent', en: 'not present' },
-  gone: { fr: 'supprimé', en: 'deleted' },
 };
 
 /** What the page says where the programme office checks and publishes an edition. */

@@ -1,6 +1,8 @@
 import type { Route } from '#kit/http/route.ts';
-import { at, everybody } from '#kit/http/route-line.ts';
+import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { callPermissions } from '../core/permissions.ts';
 import { showCall } from './detail.page.tsx';
+import { lateFilingForm } from './late-filing.page.ts';
 import { showCalls } from './list.page.tsx';
 import { downloadCall, printCall } from './print.page.tsx';
 
@@ -9,4 +11,5 @@ export const callsRoutes: readonly Route[] = [
   at('GET', '/appels/:slug', everybody(), showCall, { steady: true } as const),
   at('GET', '/appels/:slug/imprimer', everybody(), printCall, { steady: true }),
   at('GET', '/appels/:slug/edition.pdf', everybody(), downloadCall),
+  ...form('/appels/:slug/depot-tardif', those(callPermissions, 'call.publish'), lateFilingForm),
 ];

@@ -1,47 +1,14 @@
+import { DifferenceTable } from '#intake/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
-import { TypedText } from '#kit/ui/typed-text.tsx';
 import type { JsonObject } from '../model/draft-field.rules.ts';
 import { callFields } from './call-fields.rules.ts';
 import { callFileOf } from './call-file.rules.ts';
-import { callDifferences, type Difference } from './difference.rules.ts';
+import { callDifferences } from './difference.rules.ts';
 import { draftCallWords } from './editor.messages.ts';
 import { callWords } from './messages.ts';
 import type { Call } from './queries.ts';
-
-type DifferenceTableProps = {
-  readonly visit: Visit;
-  readonly title: string;
-  readonly sides: readonly [was: string, now: string];
-  readonly differences: readonly Difference[];
-};
-
-/** What reads otherwise in two versions, one line for each thing. */
-export function DifferenceTable({ visit, title, sides, differences }: DifferenceTableProps) {
-  const { lang } = visit;
-  const w = inLang(draftCallWords, lang);
-  return (
-    <DataTable
-      caption={title}
-      hideCaption
-      scroll
-      rows={differences}
-      columns={[
-        { head: w.where, cell: (one) => one.where[lang] },
-        {
-          head: sides[0],
-          cell: (one) => (one.was === null ? <em>{w.absent}</em> : <TypedText text={one.was[lang]} />),
-        },
-        {
-          head: sides[1],
-          cell: (one) => (one.now === null ? <em>{w.gone}</em> : <TypedText text={one.now[lang]} />),
-        },
-      ]}
-    />
-  );
-}
 
 type CallVersionsProps = {
   readonly visit: Visit;

@@ -1,3 +1,5 @@
+import { RequestSigns, RequestTurns } from '#intake/parts.tsx';
+import { type AskedRequest, listRequests } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { refuse } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -18,11 +20,11 @@ import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { labelPermissions } from '../core/permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
+import { labelRequests } from '../model/request-life.rules.ts';
 import { actionInput } from './access.page.ts';
 import { requestRefusals, requestWords } from './messages.ts';
-import { aboutWhat, RequestSigns, RequestTurns } from './request-thread.component.tsx';
+import { aboutWhat, wording } from './request-thread.component.tsx';
 import { answerRequest } from './requests.actions.ts';
-import { type AskedRequest, listRequests } from './requests.queries.ts';
 import { answerForm } from './requests.rules.ts';
 
 /** The team answers one request: in words, by a version filed since, or by the next one. Its fields end with the request's number. */
@@ -30,7 +32,9 @@ const answer = declareForm({
   load: async (visit) => {
     const { id, slug } = await ownDossier(visit);
     const requestId = (await visit.form()).text('request');
-    const request = found((await listRequests(visit.ctx, id)).find((one) => one.id === requestId));
+    const request = found(
+      (await listRequests(visit.ctx, labelRequests, id)).find((one) => one.id === requestId),
+    );
     return { slug, request, deposits: await listDeposits(visit.ctx, id) };
   },
   form: ({ lang }, { slug, request, deposits }) => {
@@ -99,7 +103,7 @@ export async function showExchanges(visit: Visit): Promise<Response> {
   const candidature = await ownDossier(visit);
   const { slug, id, organisationId } = candidature;
   const file = found(await fileNow(ctx, slug));
-  const requests = await listRequests(ctx, id);
+  const requests = await listRequests(ctx, labelRequests, id);
   const deposits = await listDeposits(ctx, id);
   const contact = file.contactId && (await personName(ctx, [file.contactId])).get(file.contactId);
   const lead = may(viewer, labelPermissions, 'candidature.file', organisationId);
@@ -170,8 +174,13 @@ function Exchange({ visit, candidature, request, deposits, answers }: ExchangePr
         {lang === 'fr' ? '\u00a0: ' : ': '}
         {aboutWhat(request, items, lang)}
       </h3>
-      <RequestSigns visit={visit} request={request} />
-      <RequestTurns visit={visit} request={request} slug={slug} />
+      <RequestSigns wording={wording} visit={visit} request={request} />
+      <RequestTurns
+        wording={wording}
+        visit={visit}
+        request={request}
+        versionPath={(number) => `/candidatures/${slug}/depots/${number}`}
+      />
       {request.clock === 'reset' && request.state !== 'resolved' && <p>{w.clockReset}</p>}
       {item && request.state !== 'resolved' && (
         <p>

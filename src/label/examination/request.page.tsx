@@ -1,6 +1,6 @@
+import { followUpForms, RequestSigns, RequestTurns } from '#intake/parts.tsx';
+import { type AskedRequest, listRequests, resolutionsOf } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import { declareForm } from '#kit/forms/declare-form.tsx';
-import { readForm } from '#kit/http/form.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -10,15 +10,12 @@ import { instructionWords } from '../core/office.messages.ts';
 import { mayInstruct } from '../core/office.permissions.ts';
 import type { CallItem } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
-import { resolutionsOf } from '../model/request-life.rules.ts';
+import { labelRequests } from '../model/request-life.rules.ts';
 import { actionInput, deskWithItems } from './access.page.ts';
 import { deskCrumbs, deskFrame } from './desk.component.tsx';
-import { requestRefusals, requestWords, resolutionNames } from './messages.ts';
-import { aboutWhat, RequestSigns, RequestTurns } from './request-thread.component.tsx';
+import { requestRefusals, requestWords } from './messages.ts';
+import { aboutWhat, wording } from './request-thread.component.tsx';
 import { repeatRequest, resolveRequest } from './requests.actions.ts';
-import type { AskedRequest } from './requests.queries.ts';
-import { listRequests } from './requests.queries.ts';
-import { againForm, resolutionForm } from './requests.rules.ts';
 
 interface RequestOnDesk {
   readonly file: FileNow;
@@ -29,59 +26,20 @@ interface RequestOnDesk {
 
 async function loadRequest(visit: Visit): Promise<RequestOnDesk> {
   const { file, items } = await deskWithItems(visit);
-  const requests = await listRequests(visit.ctx, file.id);
+  const requests = await listRequests(visit.ctx, labelRequests, file.id);
   const request = found(requests.find((one) => one.id === visit.params['id']));
   return { file, items, request, path: `/instruction/${file.slug}/demandes/${request.id}` };
 }
 
-const repetition = declareForm({
+const { repetition, closing } = followUpForms({
   load: loadRequest,
-  form: ({ lang }, { path }) => {
-    const w = inLang(requestWords, lang);
-    return {
-      path,
-      questions: [
-        { kind: 'long', name: 'said', label: w.message, lines: 4, maxlength: 5000 },
-        { kind: 'day', name: 'due', label: w.until, optional: true },
-      ],
-      button: { label: w.sendAgain, kind: 'secondary' },
-    };
-  },
-  act: async (visit, { request }, { form, once }) => {
-    const read = readForm(form, againForm);
-    if (!read.ok) return read;
-    const input = { ...actionInput(visit, once), ...read.value, requestId: request.id };
-    return repeatRequest(visit.ctx, visit.viewer, input);
-  },
+  back: ({ path }) => path,
+  repeat: (visit, { request }, { once }, typed) =>
+    repeatRequest(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...typed, requestId: request.id }),
+  resolve: (visit, { request }, { once }, typed) =>
+    resolveRequest(visit.ctx, visit.viewer, { ...actionInput(visit, once), ...typed, requestId: request.id }),
+  message: requestWords.message,
   refusals: requestRefusals,
-  faultFields: { DUE_PAST: 'due' },
-  back: (_, { path }) => path,
-});
-
-const closing = declareForm({
-  load: loadRequest,
-  form: ({ lang }, { path, request }) => {
-    const w = inLang(requestWords, lang);
-    const choices = resolutionsOf(request).map((one) => ({ value: one, label: resolutionNames[one][lang] }));
-    return {
-      path: `${path}/cloture`,
-      questions: [
-        { kind: 'choice', name: 'resolution', label: w.how, width: 'medium', prompt: false, choices },
-        { kind: 'long', name: 'closing', label: w.lastWord, optional: true, lines: 2, maxlength: 5000 },
-      ],
-      button: w.closeNow,
-    };
-  },
-  act: async (visit, { request }, { form, once }) => {
-    const read = readForm(form, resolutionForm);
-    if (!read.ok) return read;
-    const { resolution, closing: said } = read.value;
-    const input = { ...actionInput(visit, once), resolution, said, requestId: request.id };
-    return resolveRequest(visit.ctx, visit.viewer, input);
-  },
-  refusals: requestRefusals,
-  faultFields: { NOT_ANSWERED: 'resolution' },
-  back: (_, { path }) => path,
 });
 
 export const postAgain: Screen = repetition.postOn(showRequest);
@@ -107,8 +65,13 @@ export async function showRequest(visit: Visit): Promise<Response> {
         <ExpectedLine visit={visit} expected={file.expected} />
         <section aria-labelledby="about">
           <h2 id="about">{aboutWhat(request, items, lang)}</h2>
-          <RequestSigns visit={visit} request={request} />
-          <RequestTurns visit={visit} request={request} slug={file.slug} />
+          <RequestSigns wording={wording} visit={visit} request={request} />
+          <RequestTurns
+            wording={wording}
+            visit={visit}
+            request={request}
+            versionPath={(number) => `/candidatures/${file.slug}/depots/${number}`}
+          />
         </section>
         {ends.length > 0 && (
           <section aria-labelledby="close">

@@ -1,3 +1,11 @@
+import {
+  type AnswerRefusal,
+  answerRefusals,
+  type Resolution,
+  repeatRefusals,
+  resolutionRefusal,
+  waitsForTeam,
+} from '#intake/public.ts';
 import type { Repeated } from '#journal/action.ts';
 import { runAction } from '#journal/action.ts';
 import type { Said } from '#kit/base/i18n.ts';
@@ -26,13 +34,6 @@ import { mayInstruct } from '../core/office.permissions.ts';
 import { labelPermissions, ownCandidature } from '../core/permissions.ts';
 import { callItems } from '../model/call-items.rules.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
-import {
-  type AnswerRefusal,
-  answerRefusals,
-  type Resolution,
-  resolutionsOf,
-  waitsForTeam,
-} from '../model/request-life.rules.ts';
 import { instructionKeep } from './permissions.ts';
 import type { AnswerDraft, RequestDraft } from './requests.rules.ts';
 
@@ -178,8 +179,7 @@ export async function repeatRequest(
       const request = found(await holdRequest(tx, id, requestId));
       const refusals: RepeatRequestRefusal[] = [];
       if (!eventsFor('programme_office', file.state).includes('round_opened')) refusals.push('NOT_NOW');
-      if (request.state === 'resolved') refusals.push('REQUEST_RESOLVED');
-      if (due !== null && due < civilDay(at)) refusals.push('DUE_PAST');
+      refusals.push(...repeatRefusals(request, due, civilDay(at)));
       if (refusals.length > 0) return refuse(...refusals);
       if (file.asked === 0) await openRound(tx, at, viewer, id, instructionWords.askedBasis);
       await addTurn(tx, at, viewer, requestId, { kind: 'asked', said, due });
@@ -218,8 +218,8 @@ export async function resolveRequest(
     work: async (tx) => {
       const file = await holdFile(ctx, tx, { id, slug });
       const request = found(await holdRequest(tx, id, requestId));
-      if (request.state === 'resolved') return refuse('REQUEST_RESOLVED');
-      if (!resolutionsOf(request).includes(resolution)) return refuse('NOT_ANSWERED');
+      const refusal = resolutionRefusal(request, resolution);
+      if (refusal) return refuse(refusal);
       await resolveRequests(tx, at, viewer, id, { requestId, resolution, said });
       await restartClock(tx, id, null);
       const link = input.linkTo(`/candidatures/${slug}/dossier/echanges`);

@@ -1,3 +1,5 @@
+import { RequestSigns, reasonNames } from '#intake/parts.tsx';
+import { correctionReasons, listRequests } from '#intake/public.ts';
 import { inLang } from '#kit/base/i18n.ts';
 import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
@@ -8,13 +10,12 @@ import { page } from '#kit/ui/page.tsx';
 import { ExpectedLine } from '../candidatures/status.component.tsx';
 import { instructionRefusals, instructionWords } from '../core/office.messages.ts';
 import { eventsFor } from '../model/candidature-steps.rules.ts';
-import { correctionReasons } from '../model/request-life.rules.ts';
+import { labelRequests } from '../model/request-life.rules.ts';
 import { actionInput, deskWithItems } from './access.page.ts';
 import { deskFrame } from './desk.component.tsx';
-import { reasonNames, requestRefusals, requestWords } from './messages.ts';
-import { aboutWhat, RequestSigns } from './request-thread.component.tsx';
+import { requestRefusals, requestWords } from './messages.ts';
+import { aboutWhat, wording } from './request-thread.component.tsx';
 import { openRequest } from './requests.actions.ts';
-import { listRequests } from './requests.queries.ts';
 import { requestForm } from './requests.rules.ts';
 
 const newRequest = declareForm({
@@ -58,7 +59,7 @@ export async function showRequests(visit: Visit): Promise<Response> {
   const { ctx, lang } = visit;
   const w = inLang(requestWords, lang);
   const { file, items } = await deskWithItems(visit);
-  const requests = await listRequests(ctx, file.id);
+  const requests = await listRequests(ctx, labelRequests, file.id);
   const title = instructionWords.requests[lang];
   return page(visit, {
     ...deskFrame(visit, file, title),
@@ -75,7 +76,7 @@ export async function showRequests(visit: Visit): Promise<Response> {
               </a>
             </h2>
             <p>{aboutWhat(request, items, lang)}</p>
-            <RequestSigns visit={visit} request={request} />
+            <RequestSigns wording={wording} visit={visit} request={request} />
           </article>
         ))}
         <section aria-labelledby="nouvelle">

@@ -1,37 +1,25 @@
 import { z } from 'zod';
-import { isPartialDate } from '#kit/dates/partial-date.ts';
-import { correctionReasons, resolutions } from '../model/request-life.rules.ts';
+import { correctionReasons, dueField, optionalText, requiredText } from '#intake/public.ts';
 
-/** The longest message of either side, in characters. */
-export const saidMax = 5000;
-
-// An absent field is an empty one, so that every fault is told in one go.
-const text = (required: string, most = saidMax) =>
-  z.string().trim().min(1, required).max(most, 'TOO_LONG').prefault('');
-const maybe = (most = saidMax) => z.string().trim().max(most, 'TOO_LONG').prefault('');
-const day = z
-  .string()
-  .trim()
-  .refine((typed) => typed === '' || (typed.length === 10 && isPartialDate(typed)), 'DUE_INVALID')
-  .prefault('')
-  .transform((typed) => (typed === '' ? null : typed));
 const noneWhenEmpty = (typed: string) => (typed === '' ? null : typed);
 
 /** What the office asks, and why (JRY-05): `item` null is the whole file; `clock` counts only while completeness is checked. */
 export const requestForm = z.object({
-  item: maybe(200).transform(noneWhenEmpty),
+  item: optionalText(200).transform(noneWhenEmpty),
   reason: z.enum(['question', ...correctionReasons], { error: 'REASON_REQUIRED' }),
-  said: text('MESSAGE_REQUIRED'),
-  due: day,
+  said: requiredText('MESSAGE_REQUIRED'),
+  due: dueField,
   clock: z.enum(['continue', 'reset'], { error: 'CLOCK_REQUIRED' }).default('continue'),
 });
 export type RequestDraft = z.output<typeof requestForm>;
 
 /** What is missing besides the items ticked: one thing a line. */
 export const missingForm = z.object({
-  others: maybe().transform((typed) => typed.split('\n').flatMap((line) => noneWhenEmpty(line.trim()) ?? [])),
-  said: maybe(),
-  due: day,
+  others: optionalText().transform((typed) =>
+    typed.split('\n').flatMap((line) => noneWhenEmpty(line.trim()) ?? []),
+  ),
+  said: optionalText(),
+  due: dueField,
 });
 
 /** The team's answer: `how` is « explained », « promised », or « version-3 » for a version already filed. */
@@ -41,7 +29,7 @@ export const answerForm = z
       .string()
       .regex(/^(explained|promised|version-[1-9]\d{0,5})$/, 'HOW_REQUIRED')
       .prefault(''),
-    said: maybe(),
+    said: optionalText(),
   })
   .superRefine(({ how, said }, check) => {
     if (how === 'explained' && said === '')
@@ -55,19 +43,13 @@ export const answerForm = z
   }));
 export type AnswerDraft = z.output<typeof answerForm>;
 
-export const againForm = z.object({ said: text('MESSAGE_REQUIRED'), due: day });
-export const resolutionForm = z.object({
-  resolution: z.enum(resolutions, { error: 'RESOLUTION_REQUIRED' }),
-  closing: maybe(),
-});
-
 /** An item that need not be filled in (LBL-09), why, and on which act that rests. The public reads it beside the item. */
 export const waiverForm = z.object({
-  item: text('ITEM_REQUIRED', 200),
-  reason: text('WHY_REQUIRED', 2000),
-  reason_en: maybe(2000),
-  basis: text('BASIS_REQUIRED', 500),
+  item: requiredText('ITEM_REQUIRED', 200),
+  reason: requiredText('WHY_REQUIRED', 2000),
+  reason_en: optionalText(2000),
+  basis: requiredText('BASIS_REQUIRED', 500),
 });
 export type WaiverDraft = z.output<typeof waiverForm>;
 
-export const noteForm = z.object({ note: text('NOTE_REQUIRED') });
+export const noteForm = z.object({ note: requiredText('NOTE_REQUIRED') });

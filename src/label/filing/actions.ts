@@ -7,8 +7,7 @@ import { may, type Viewer } from '#kit/context/viewer.ts';
 import { readOnly, type Tx } from '#kit/db/database.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
-import { type CallDoor, depositDoor } from '../calls/opening-period.rules.ts';
-import { lastEdition } from '../calls/queries.ts';
+import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { nextDeposit } from '../candidatures/deposits.queries.ts';
 import { holdCandidature } from '../candidatures/locks.queries.ts';
 import { tellPeople } from '../candidatures/notifications.queries.ts';
@@ -30,7 +29,7 @@ import {
 } from '../model/deposit-content.rules.ts';
 import type { LabelTables } from '../model/tables.ts';
 import { filingBasis, filingWords } from './messages.ts';
-import { readFiling } from './queries.ts';
+import { filingDoor, readFiling } from './queries.ts';
 
 /** Keeps a version with its hash and moves the candidature on, inside an act that checked that it may be filed. Answers the hash. */
 export async function freezeDeposit(
@@ -168,7 +167,7 @@ async function decide(
   input: FilingInput,
   received: Date,
 ): Promise<Result<Decided, FilingRefusal>> {
-  const door = depositDoor(candidature, received, await lastEdition(ctx, candidature.call.slug));
+  const door = await filingDoor(ctx, candidature, received);
   const step = transition(candidature.state, 'deposited', 'carrier');
   const { draft, toFreeze } = await readFiling(ctx, candidature);
   const missing = missingFrom(candidature.call.content, draft);

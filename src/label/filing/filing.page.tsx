@@ -5,8 +5,7 @@ import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { WordedRefusal } from '#kit/forms/faults.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
-import { type CallDoor, depositDoor } from '../calls/opening-period.rules.ts';
-import { lastEdition } from '../calls/queries.ts';
+import type { CallDoor } from '../calls/opening-period.rules.ts';
 import { ownDossier } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import { dossierTabs, fileCrumbs } from '../candidatures/navigation.component.tsx';
@@ -23,7 +22,7 @@ import { FrozenAnswers, FrozenSupport } from './deposit-content.component.tsx';
 import { DepositList } from './deposit-list.component.tsx';
 import { filingWords } from './messages.ts';
 import { MissingList } from './missing-items.component.tsx';
-import { readFiling } from './queries.ts';
+import { filingDoor, readFiling } from './queries.ts';
 
 const filing = declareForm({
   // `seen` is the posted one: if the draft changed since, the page shows a new form, whose box must be ticked again.
@@ -91,7 +90,7 @@ export const showFiling: Screen = async (visit) => {
           candidature={candidature}
           seen={draftFingerprint(toFreeze)}
           missing={missing.length}
-          door={depositDoor(candidature, ctx.now(), await lastEdition(ctx, call.slug))}
+          door={await filingDoor(ctx, candidature, ctx.now())}
         />
         <DepositList visit={visit} slug={slug} deposits={deposits} />
       </>

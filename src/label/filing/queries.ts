@@ -8,6 +8,9 @@ import {
 } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { findScope } from '#people/public.ts';
+import { withLateFiling } from '../calls/late-filing.queries.ts';
+import { type CallDoor, depositDoor } from '../calls/opening-period.rules.ts';
+import { lastEdition } from '../calls/queries.ts';
 import type { Candidature } from '../candidatures/queries.ts';
 import { readDraft, type SavedDraft } from '../dossier/draft.queries.ts';
 import { countedFigures } from '../dossier/figures/queries.ts';
@@ -125,4 +128,15 @@ export function frozenFigure({ indicator, figure }: CitedFigure): DepositFigure 
 function frozenCommitment({ id, wording, owner, kind, now }: Commitment): DepositCommitment {
   const amountCents = now.amountCents === null ? null : String(now.amountCents);
   return { id, wording: { fr: wording.fr, en: wording.en ?? null }, owner, kind, amountCents, due: now.due };
+}
+
+/** Whether a submission of this candidature, received at this instant, is in time. */
+export async function filingDoor(
+  ctx: Pick<Ctx, 'db'>,
+  candidature: Candidature,
+  at: Date,
+): Promise<CallDoor> {
+  const { slug } = candidature.call;
+  const door = depositDoor(candidature, at, await lastEdition(ctx, slug));
+  return withLateFiling(ctx, door, { slug, organisationId: candidature.organisationId, at });
 }

@@ -1,5 +1,5 @@
+import type { RequestReason, RequestState, Resolution, TurnKind } from '#intake/public.ts';
 import type { Jsonb } from '#kit/db/parameters.ts';
-import type { RequestReason, RequestState, Resolution, TurnKind } from './request-life.rules.ts';
 import type {
   FinalReport,
   SiteVisitState,

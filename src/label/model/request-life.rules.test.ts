@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { answerRefusals, proposalRefusals, resolutionsOf } from './request-life.rules.ts';
+import { answerRefusals, resolutionsOf } from '#intake/public.ts';
+import { proposalRefusals } from './request-life.rules.ts';
 
 test('an answer is refused for every reason at once', () => {
   const cases = [

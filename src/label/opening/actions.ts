@@ -11,6 +11,7 @@ import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { addressesOf, findScope, personCards, teamOf } from '#people/public.ts';
 import { addMessage } from '#people/writes.ts';
+import { withLateFiling } from '../calls/late-filing.queries.ts';
 import { type CallDoor, callDoor } from '../calls/opening-period.rules.ts';
 import { type Call, lastEdition } from '../calls/queries.ts';
 import { openingWords } from '../candidatures/messages.ts';
@@ -61,7 +62,9 @@ export async function openCandidature(
     throw new Stop('FORBIDDEN');
   const at = ctx.now();
   // The dates are those in force: a form names its version, and an older one must not reopen a call.
-  const door = callDoor((await lastEdition(ctx, input.call.slug)) ?? input.call, at);
+  const inForce = (await lastEdition(ctx, input.call.slug)) ?? input.call;
+  const { organisationId } = organisation;
+  const door = await withLateFiling(ctx, callDoor(inForce, at), { slug: inForce.slug, organisationId, at });
   if (door.kind !== 'open') return refuse({ code: 'CALL_NOT_OPEN', door });
   const summary = await summaryOf(ctx, organisation.organisationId, input);
   if (!summary.ok) return summary;

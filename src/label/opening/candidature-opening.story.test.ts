@@ -193,6 +193,12 @@ story('an erratum moves the closing day: later for every draft, earlier for new 
   const opening = '/candidatures/nouvelle?appel=appel-2026';
   await lead.submit(await lead.get(opening), 'Ouvrir le brouillon', names);
   await publish(world, 'appel-2026', { ...dated, closes: '2026-11-30', version: 2, effect });
+  const mails = await sqlOn(
+    world,
+    "select body from people.outbox_message where body like 'L’appel est prolongé%'",
+  );
+  assert.equal(mails.length, 3, 'the lead and the editors of the one team with a draft');
+  assert.match(JSON.stringify(mails[0]), /30\snovembre\s2026.*La clôture change.*appels\/appel-2026/);
   world.at('2026-11-25T09:00:00Z');
   lead = await world.enter('mandate/territory-lead');
   assert.match(await fileEverything(lead, '/candidatures/digital-grenoble-2026'), /depots\/1$/);
@@ -202,6 +208,22 @@ story('an erratum moves the closing day: later for every draft, earlier for new 
   const late = await lead.submit(old, 'Ouvrir le brouillon', { ...names, 'Titre en français': 'Une autre' });
   assert.equal(late.status, 422);
   assert.match(late.text, /Fermé depuis le 24 novembre 2026/);
+
+  const office = await world.enter('mandate/programme-office');
+  const allowed = await office.submit(await office.get('/appels/appel-2026/depot-tardif'), 'Autoriser', {
+    Organisation: (await findCandidature(world.ctx, 'digital-grenoble-2026'))?.organisationId ?? '',
+    'Dernier jour': '2026-11-25',
+    Motif: 'Panne de réseau',
+  });
+  assert.match(allowed.text, /Le dépôt tardif est autorisé.*Panne de réseau/);
+  const second = await lead.submit(await lead.get(opening), 'Ouvrir le brouillon', {
+    ...names,
+    'Titre en français': 'Une autre',
+  });
+  assert.match(await fileEverything(lead, second.path.replace(/\/dossier$/, '')), /depots\/1$/);
+  world.at('2026-11-25T23:00:00Z');
+  lead = await world.enter('mandate/territory-lead');
+  assert.match((await lead.get(opening)).text, /Fermé depuis le 24 novembre 2026/);
 });
 
 story('a candidature says what it asks to become; abroad, it names a city and a country', async (world) => {

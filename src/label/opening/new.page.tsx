@@ -11,7 +11,8 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { withMandate } from '#kit/http/with-mandate.ts';
 import { page } from '#kit/ui/page.tsx';
 import { perimeterText, territoryPerimeter } from '#register/public.ts';
-import { callDoor } from '../calls/opening-period.rules.ts';
+import { withLateFiling } from '../calls/late-filing.queries.ts';
+import { type CallDates, type CallDoor, callDoor } from '../calls/opening-period.rules.ts';
 import { type Call, findCall, lastEdition, listCalls } from '../calls/queries.ts';
 import { openingWords } from '../candidatures/messages.ts';
 import { doorSaid } from '../candidatures/status.component.tsx';
@@ -181,10 +182,21 @@ function forTerritory(visit: Visit, slug: string | null): Visit {
   );
 }
 
+function doorOf({ ctx, viewer }: Visit, call: CallDates & { readonly slug: string }): Promise<CallDoor> {
+  const at = ctx.now();
+  return withLateFiling(ctx, callDoor(call, at), {
+    slug: call.slug,
+    organisationId: viewer.acting?.organisationId,
+    at,
+  });
+}
+
 async function drawCalls(visit: Visit): Promise<Response> {
   const { lang, ctx } = visit;
   const w = inLang(openingWords, lang);
-  const calls = (await listCalls(ctx)).map((call) => ({ call, door: callDoor(call, ctx.now()) }));
+  const calls = await Promise.all(
+    (await listCalls(ctx)).map(async (call) => ({ call, door: await doorOf(visit, call) })),
+  );
   const open = calls.filter((one) => one.door.kind === 'open');
   const others = calls.filter((one) => one.door.kind !== 'open');
   return page(visit, {
@@ -231,7 +243,7 @@ async function drawForm(_visit: Visit, opening: Opening): Promise<Response> {
   const { acting: visit, call } = opening;
   const { lang, ctx, viewer } = visit;
   const w = inLang(openingWords, lang);
-  const door = callDoor((await lastEdition(ctx, call.slug)) ?? call, ctx.now());
+  const door = await doorOf(visit, (await lastEdition(ctx, call.slug)) ?? call);
   const isOpen = door.kind === 'open';
   const organisationId = viewer.acting?.organisationId;
   return page(visit, {

@@ -141,6 +141,7 @@ const erasedReferences: readonly Reference[] = [
     through: [signedLetters, 'id', 'recipient_email'],
   }),
   erased('outside', 'label.letter_invitation.recipient_email', { clear: 'recipient_email' }, 'rows'),
+  erased('outside', 'funding.sign_up.email', 'delete', 'rows'),
   erased('outside', 'register.claim_contact.email', 'delete', 'rows'),
   // The figures of an answer are the company's, and stay.
   erased('contact', 'register.survey_answer.id', { clear: 'name' }, 'withheld', {
@@ -300,6 +301,7 @@ export const references: readonly Reference[] = [
   ...label,
   ...kept('funding', 'funding', 'rows', 'committee_member.person_id committee_revocation.person_id'),
   ...kept('funding', 'funding', 'count', 'entry.person_id approval.person_id bank_account.given_by'),
+  ...signed('funding', 'funding', 'request request_turn'),
   ...publishing,
   ...kept('unsubscription', 'people', 'rows', 'unsubscription.mailbox_hash'),
   // The export lists the journal's entries apart.

@@ -1,6 +1,22 @@
 import { exampleId } from '#kit/base/ids.ts';
 
+const call = '/financements/appels/evenements-a-l-etranger-repetition';
+
 export const fundingSamples: Readonly<Record<string, string | null>> = {
+  '/financements/appels/:slug/modification': `${call}/modification`,
+  '/financements/appels/:slug/reglement': `${call}/reglement`,
+  '/financements/appels/:slug/reglement.pdf': null,
+  '/financements/appels/:slug/inscription': `${call}/inscription`,
+  '/financements/appels/:slug/inscription/envoi': `${call}/inscription/envoi`,
+  '/financements/appels/:slug/equipe': `${call}/equipe`,
+  '/financements/appels/:slug/depot-tardif': `${call}/depot-tardif`,
+  '/financements/dossiers/:id/recepisse.pdf': null,
+  // The example has no draft, no pending sign-up and no application of a territory's lead.
+  '/financements/dossiers/:id/echanges': null,
+  '/financements/dossiers/:id/correction': null,
+  '/financements/brouillons/:id': null,
+  '/financements/brouillons/:id/pieces/:piece': null,
+  '/financements/inscriptions/:token': null,
   // Open at one moment only, or made with an id of their own: the stories of agreements and decisions open them.
   '/financements/dossiers/:id/exemplaire': null,
   '/financements/dossiers/:id/controle': null,

@@ -1,12 +1,12 @@
 import { findPiece, piecesOf } from '#evidence/public.ts';
-import { addPiece, pieceWithdrawnOnce, withdrawPiece } from '#evidence/writes.ts';
+import { pieceWithdrawnOnce, withdrawPiece } from '#evidence/writes.ts';
+import { attachFiles, storeFiles } from '#intake/writes.ts';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Viewer } from '#kit/context/viewer.ts';
-import { mediaTypes } from '#kit/files/file-types.ts';
 import type { IncomingFile } from '#kit/files/incoming-file.ts';
 import { those } from '#kit/http/route-line.ts';
 import { Stop } from '#kit/http/stop.ts';
@@ -30,34 +30,26 @@ export async function attachPiece(
   const candidature = await candidatureFor(ctx, viewer, 'piece.manage', input.slug);
   const { file, slot } = input;
   const at = ctx.now();
-  const pieceId = newId(at);
-  const mediaType = mediaTypes[file.type];
-  await ctx.files.put(file.sha256, await file.open(), mediaType);
-  const event = {
-    event: 'piece.added',
-    subject: `label/draft/${candidature.id}`,
-    data: { piece: pieceId, slot, sha256: file.sha256 },
-  };
+  await storeFiles(ctx, [file]);
   return runAction<{ pieceId: string }, AttachPieceRefusal>(ctx, {
     allowed: those(supportPermissions, 'piece.manage'),
     once: input.once,
-    events: event,
+    events: ({ pieceId }) => ({
+      event: 'piece.added',
+      subject: `label/draft/${candidature.id}`,
+      data: { piece: pieceId, slot, sha256: file.sha256 },
+    }),
     work: async (tx) => {
       const held = await holdCandidature(tx, candidature.id);
       if (!mayStillChange(held.state)) return refuse('FILE_CLOSED');
       if (!pieceSlots(held.content).includes(slot)) return refuse('SLOT_UNKNOWN');
-      await addPiece(tx, {
-        id: pieceId,
+      const [pieceId] = await attachFiles(tx, [file], {
         subject: `label/candidature/${candidature.id}`,
         slot,
-        filename: file.name,
-        mediaType,
-        bytes: file.size,
-        sha256: file.sha256,
         at,
         addedBy: `person/${signature(viewer, at).person_id}`,
       });
-      return ok({ pieceId });
+      return ok({ pieceId: present(pieceId, 'one file was attached') });
     },
   });
 }

@@ -1,0 +1,23 @@
+import type { Route } from '#kit/http/route.ts';
+import { at, everybody, form, those } from '#kit/http/route-line.ts';
+import { fundingPermissions } from '../model/rights.rules.ts';
+import { invitationForm, lateFilingForm, postApproval } from './invitation.page.tsx';
+import { confirmationForm, showSignUpSent, signUpForm } from './sign-up.page.tsx';
+import { postColleague, postColleagueRemoval, showTeam } from './team.page.tsx';
+
+const manager = those(fundingPermissions, 'envelope.manage');
+const applicant = those(fundingPermissions, 'funding.apply');
+const base = '/financements/appels/:slug';
+
+export const applicantRoutes: readonly Route[] = [
+  at('GET', `${base}/inscription`, everybody(), signUpForm.show),
+  at('POST', `${base}/inscription`, everybody(), signUpForm.post, { mailsStrangers: true }),
+  at('GET', `${base}/inscription/envoi`, everybody(), showSignUpSent),
+  ...form('/financements/inscriptions/:token', everybody(), confirmationForm),
+  at('GET', `${base}/equipe`, applicant, showTeam),
+  at('POST', `${base}/equipe`, applicant, postColleague),
+  at('POST', `${base}/equipe/retrait`, applicant, postColleagueRemoval),
+  ...form(`${base}/invitation`, manager, invitationForm),
+  at('POST', `${base}/inscriptions`, manager, postApproval),
+  ...form(`${base}/depot-tardif`, manager, lateFilingForm),
+];

@@ -1,0 +1,77 @@
+export const draftWords = {
+  draft: { fr: 'Brouillon', en: 'Draft' },
+  drafts: { fr: 'Vos brouillons, pas encore déposés', en: 'Your drafts, not submitted yet' },
+  callClosed: { fr: 'Appel clos', en: 'Call closed' },
+  save: { fr: 'Enregistrer le brouillon', en: 'Save the draft' },
+  saveAndAttach: { fr: 'Enregistrer et joindre des documents', en: 'Save and attach documents' },
+  saveAndInvite: { fr: 'Enregistrer et inviter un collègue', en: 'Save and invite a colleague' },
+  saved: { fr: 'Brouillon enregistré, pas encore déposé', en: 'Draft saved, not submitted yet' },
+  stillMissing: { fr: 'Il reste à compléter :', en: 'Still to complete:' },
+  ready: {
+    fr: 'Tout est rempli. Cochez l’attestation en bas de page, puis déposez la demande.',
+    en: 'Everything is filled in. Tick the statement at the bottom of the page, then apply.',
+  },
+  deadline: {
+    fr: 'Déposez la demande au plus tard le {day}. Un brouillon n’est pas examiné.',
+    en: 'Submit the application by {day}. Drafts are not reviewed.',
+  },
+  documents: { fr: 'Documents de la demande', en: 'Application documents' },
+  documentsLead: {
+    fr: 'Joignez les documents, puis revenez au formulaire pour déposer la demande.',
+    en: 'Attach the documents, then return to the form to submit the application.',
+  },
+  backToForm: { fr: 'Revenir au formulaire', en: 'Return to the form' },
+  addDocument: { fr: 'Ajouter un document', en: 'Add a document' },
+  document: { fr: 'Document', en: 'Document' },
+  files: { fr: 'Fichiers', en: 'Files' },
+  filesHint: {
+    fr: 'PDF, image, traitement de texte ou tableur ; 10 fichiers de 20 Mo au plus.',
+    en: 'PDF, image, text document or spreadsheet; at most 10 files of 20 MB.',
+  },
+  attach: { fr: 'Joindre', en: 'Attach' },
+  toAttach: { fr: 'À joindre', en: 'To attach' },
+  attached: { fr: 'Le document est joint.', en: 'The document is attached.' },
+  remove: { fr: 'Retirer', en: 'Remove' },
+  removed: { fr: 'Le document est retiré.', en: 'The document is removed.' },
+  delete: { fr: 'Supprimer le brouillon', en: 'Delete the draft' },
+  deleteWarning: {
+    fr: 'Les réponses et les documents seront supprimés pour toute votre équipe.',
+    en: 'The answers and documents will be deleted for your whole team.',
+  },
+  deleteNow: { fr: 'Supprimer définitivement', en: 'Delete permanently' },
+  deleted: { fr: 'Le brouillon est supprimé.', en: 'The draft is deleted.' },
+} as const;
+
+export const filingWords = {
+  submitted: { fr: 'Votre demande est déposée', en: 'Your application has been submitted' },
+  submittedText: {
+    fr: 'Vous recevrez un courriel si le gestionnaire a une question, puis pour sa décision.',
+    en: 'You will get an e-mail if the manager has a question, and when a decision is made.',
+  },
+  receipt: { fr: 'Récépissé de dépôt', en: 'Submission receipt' },
+  downloadReceipt: { fr: 'Télécharger le récépissé (PDF)', en: 'Download the receipt (PDF)' },
+  receiptNote: {
+    fr: 'Ce récépissé atteste la réception de la demande. Il ne vaut ni éligibilité, ni attribution.',
+    en: 'This receipt confirms that the application was received. It does not confirm eligibility or an award.',
+  },
+  reference: { fr: 'Numéro de la demande', en: 'Application number' },
+  received: { fr: 'Reçue le', en: 'Received on' },
+  callVersion: { fr: 'Règles en vigueur au dépôt', en: 'Rules in force on submission' },
+  contacts: { fr: 'Contacts du demandeur', en: 'Applicant’s contacts' },
+  team: { fr: 'Gérer l’équipe', en: 'Manage the team' },
+  checksum: { fr: 'Empreinte (SHA-256)', en: 'Checksum (SHA-256)' },
+  exchanges: { fr: 'Échanges', en: 'Messages' },
+  seeExchanges: { fr: 'Voir les questions et les réponses', en: 'See questions and replies' },
+  ask: { fr: 'Demander un complément', en: 'Request information' },
+  answer: { fr: 'Répondre au gestionnaire', en: 'Reply to the manager' },
+  read: { fr: 'Lire la réponse', en: 'Read the reply' },
+  correct: { fr: 'Corriger la demande', en: 'Correct the application' },
+  corrected: {
+    fr: 'Corrigée par le demandeur : voir les changements',
+    en: 'Corrected by the applicant: see the changes',
+  },
+  sameSiren: {
+    fr: 'Un autre compte a déposé une demande avec ce SIREN. Vérifiez qui représente l’entreprise, par exemple en demandant un extrait Kbis.',
+    en: 'Another account has applied with this SIREN. Check who represents the company, for example by requesting its registration certificate.',
+  },
+} as const;

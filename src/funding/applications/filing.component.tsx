@@ -1,0 +1,123 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { civilDay, formatInstant } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
+import type { Crumb } from '#kit/ui/page.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import { hiddenFromDemo, invitedTeam } from '#people/public.ts';
+import type { Application } from '../model/application.rules.ts';
+import { takesRequests } from '../model/application-state.rules.ts';
+import { legalUnitOf } from '../model/beneficiary.rules.ts';
+import { callCitation, documentSlots } from '../model/call.rules.ts';
+import { applicationPath, exchangesPath, teamPath, versionPath } from '../model/paths.rules.ts';
+import { fundingPermissions, isApplicant, mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
+import { filingWords } from './drafts.messages.ts';
+import { mayCorrect } from './forms.rules.ts';
+import { Pieces, type Reading } from './list.component.tsx';
+import { ownApplications } from './queries.ts';
+
+/** With the hour, unless the application was entered for an earlier day. */
+export function receivedSaid({ filedAt, filedOn }: Application, lang: Lang): string {
+  return civilDay(filedAt) === filedOn ? formatInstant(filedAt, lang) : formatPartialDate(filedOn, lang);
+}
+
+/** The page's buttons for messages and corrections. The first list is what this person has to do now. */
+export function exchangeActions({ visit, application, reader }: Reading): [urgent: Crumb[], others: Crumb[]] {
+  if (reader === 'public') return [[], []];
+  const w = inLang(filingWords, visit.lang);
+  const hand = actionContextOf(visit);
+  const path = exchangesPath(application.id);
+  const waits = (state: string): boolean =>
+    takesRequests(application) && application.openRequests.some((one) => one.state === state);
+  if (withAnyMandate(hand, (one) => isApplicant(one, application))) {
+    const correction = mayCorrect(application, hand.today)
+      ? [{ path: `${applicationPath(application.id)}/correction`, label: w.correct }]
+      : [];
+    return [waits('asked') ? [{ path, label: w.answer }] : [], correction];
+  }
+  if (!takesRequests(application) || !withAnyMandate(hand, (one) => mayQuestion(one, application)))
+    return [[], []];
+  return waits('answered') ? [[{ path, label: w.read }], []] : [[], [{ path, label: w.ask }]];
+}
+
+/** For the applicant, the confirmation and its receipt; for the manager, a warning about the SIREN. */
+export async function filingNotice({ visit, application, reader }: Reading): Promise<VNode | null> {
+  const w = inLang(filingWords, visit.lang);
+  if (application.decision !== null) return null;
+  if (reader === 'applicant')
+    return application.openRequests.length > 0 ? null : (
+      <Notice kind="success" title={w.submitted} text={visit.site.mail !== 'none' && w.submittedText}>
+        <p>
+          <a href={visit.href(`${applicationPath(application.id)}/recepisse.pdf`)} data-turbo="false">
+            {w.downloadReceipt}
+          </a>
+        </p>
+      </Notice>
+    );
+  const isShared = (await ownApplications(actionContextOf(visit))).some(
+    (one) =>
+      legalUnitOf(one) === legalUnitOf(application) && one.organisationId !== application.organisationId,
+  );
+  return isShared ? <Notice kind="warning" text={w.sameSiren} /> : null;
+}
+
+/** What the public does not read of a submission: the call's own questions, the documents, the contacts and the receipt. */
+export async function filingDetails(reading: Reading): Promise<VNode | null> {
+  const { visit, application, reader } = reading;
+  if (reader === 'public') return null;
+  const { lang, href } = visit;
+  const w = inLang(filingWords, lang);
+  const { call, id, organisationId } = application;
+  const hidden = await hiddenFromDemo(visit);
+  const roles: readonly string[] = fundingPermissions['funding.apply'];
+  const team = (await invitedTeam(visit.ctx, organisationId)).filter(
+    (one) => roles.includes(one.role) && !hidden.has(one.mandateId),
+  );
+  const pieces = reading.pieces.filter((one) => !one.withdrawal);
+  return (
+    <dl class="facts">
+      {call.rules.questions?.map(
+        ({ key, text }) =>
+          application.replies[key] && (
+            <Fact key={key} term={text[lang]}>
+              <TypedText text={application.replies[key]} />
+            </Fact>
+          ),
+      )}
+      {documentSlots(call, pieces)
+        .filter(({ slot }) => pieces.some((one) => one.slot === slot))
+        .map(({ slot, text }) => (
+          <Fact key={slot} term={text[lang]}>
+            <Pieces {...reading} pieces={pieces} slot={slot} />
+          </Fact>
+        ))}
+      <Fact term={w.contacts}>
+        {team.map(({ mandateId, name, email }) => (
+          <p key={mandateId}>
+            {name} {email && <a href={`mailto:${email}`}>{email}</a>}
+          </p>
+        ))}
+        {withAnyMandate(actionContextOf(visit), (one) => isApplicant(one, application)) && (
+          <a href={href(teamPath(call, organisationId))}>{w.team}</a>
+        )}
+      </Fact>
+      <Fact term={w.callVersion}>
+        <a href={href(versionPath(call, call.version))}>{callCitation(call, lang)}</a>
+      </Fact>
+      <Fact term={w.receipt}>
+        <p>
+          {w.received} {receivedSaid(application, lang)}
+        </p>
+        <a href={href(`${applicationPath(id)}/recepisse.pdf`)} data-turbo="false">
+          {w.downloadReceipt}
+        </a>
+      </Fact>
+      <Fact term={w.exchanges}>
+        <a href={href(exchangesPath(id))}>{application.version > 1 ? w.corrected : w.seeExchanges}</a>
+      </Fact>
+    </dl>
+  );
+}

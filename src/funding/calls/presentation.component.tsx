@@ -1,0 +1,104 @@
+import type { VNode } from 'preact';
+import type { Piece } from '#evidence/public.ts';
+import { DifferenceTable, formDifferences } from '#intake/parts.tsx';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { markdownHtml } from '#kit/formats/markdown.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { TypedText } from '#kit/ui/typed-text.tsx';
+import type { Call } from '../model/call.rules.ts';
+import { callPath, versionPath } from '../model/paths.rules.ts';
+import { CallBadge, lastDaySaid, preparationOf } from './call.component.tsx';
+import { callValues } from './form.rules.ts';
+import { callWords, versionWords } from './messages.ts';
+import { callQuestions } from './questions.component.ts';
+
+interface Props {
+  readonly visit: Visit;
+  readonly call: Call;
+}
+
+/** What somebody who discovers the call reads first. */
+export function CallSummary({ visit, call }: Props): VNode {
+  const { lang } = visit;
+  const w = inLang(callWords, lang);
+  const { description, contact } = call.rules;
+  return (
+    <>
+      {description && (
+        <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(description[lang]) }} />
+      )}
+      <dl class="facts">
+        <Fact term={w.opensOn}>
+          {formatPartialDate(call.opensOn, lang)} <CallBadge visit={visit} call={call} />
+        </Fact>
+        <Fact term={w.closesOn}>
+          {lastDaySaid(call, lang)}
+          {call.closesOn !== null && <p class="muted">{w.closingRule}</p>}
+        </Fact>
+        {contact && <Fact term={w.contact}>{contact}</Fact>}
+        <Fact term={w.rulesFile}>
+          <a href={visit.href(`${callPath(call)}/reglement.pdf?version=${call.version}`)} data-turbo="false">
+            {w.downloadRules}
+          </a>
+        </Fact>
+      </dl>
+    </>
+  );
+}
+
+export function Preparation({ visit: { lang }, call }: Props): VNode {
+  return (
+    <section>
+      <h2>{callWords.prepare[lang]}</h2>
+      <ul>
+        {preparationOf(call, lang).map((one) => (
+          <li key={one}>{one}</li>
+        ))}
+      </ul>
+      <p>{callWords.howToApply[lang]}</p>
+    </section>
+  );
+}
+
+/** Each correction with its reason and what it changed, the latest first. */
+export function CallHistory({
+  visit,
+  call,
+  files,
+}: Props & { readonly files: readonly Piece[] }): VNode | null {
+  if (call.versions.length === 1) return null;
+  const { lang } = visit;
+  const w = inLang(callWords, lang);
+  return (
+    <section class="stack" id="versions">
+      <h2>{w.versions}</h2>
+      {call.versions.toReversed().map((one) => {
+        const previous = call.versions[one.version - 2];
+        const differences = previous
+          ? formDifferences(callQuestions(lang), callValues(previous), callValues(one), lang)
+          : [];
+        return (
+          <div key={one.version} class="stack" data-gap="small">
+            <h3>
+              <a href={visit.href(versionPath(call, one.version))}>
+                {versionWords.versionOn[lang](one.version, formatDay(one.publishedAt, lang))}
+              </a>
+            </h3>
+            {one.reason && <TypedText text={one.reason} />}
+            {previous && files.some((file) => file.slot === String(one.version)) && <p>{w.rulesReplaced}</p>}
+            {differences.length > 0 && (
+              <DifferenceTable
+                visit={visit}
+                title={versionWords.version[lang](one.version)}
+                differences={differences}
+              />
+            )}
+          </div>
+        );
+      })}
+    </section>
+  );
+}

@@ -1,0 +1,64 @@
+import { inLang, type Lang, type Said } from '#kit/base/i18n.ts';
+import { choicesOf, type Question } from '#kit/forms/questions.tsx';
+import { instrumentNames } from '../core/messages.ts';
+import { shareRules } from '../model/call.rules.ts';
+import { callWords, demandNames, purposeNames } from './messages.ts';
+
+/** The fields of a call, to publish it, to correct it and to compare two versions. */
+export function callQuestions(lang: Lang): Question[] {
+  const w = inLang(callWords, lang);
+  const ticks = (names: Readonly<Record<string, Said>>) =>
+    Object.entries(names).map(([name, said]): Question => ({ kind: 'tick', name, label: said[lang] }));
+  const optional: Question = { kind: 'tick', name: 'optional', label: w.optional };
+  return [
+    { kind: 'said', name: 'title', label: w.title },
+    { kind: 'said', name: 'description', label: w.presentation, lines: 5, markdown: true, optional: true },
+    { kind: 'text', name: 'contact', label: w.contact, hint: w.contactHint, optional: true },
+    { kind: 'choice', name: 'purpose', label: w.purpose, choices: choicesOf(inLang(purposeNames, lang)) },
+    { kind: 'day', name: 'opensOn', label: w.opensOn },
+    { kind: 'day', name: 'closesOn', label: w.closesOn, optional: true },
+    { kind: 'group', name: 'instruments', label: w.instruments, questions: ticks(instrumentNames) },
+    {
+      kind: 'rows',
+      name: 'check',
+      label: w.check,
+      more: w.moreChecks,
+      questions: [{ kind: 'said', name: 'text', label: w.wording }],
+    },
+    {
+      kind: 'rows',
+      name: 'track',
+      label: w.track,
+      hint: w.tracksNote,
+      more: w.moreTracks,
+      questions: [
+        { kind: 'text', name: 'name', label: w.trackName },
+        { kind: 'amount', name: 'min', label: w.min, optional: true },
+        { kind: 'amount', name: 'max', label: w.max, optional: true },
+      ],
+    },
+    {
+      kind: 'rows',
+      name: 'question',
+      label: w.question,
+      more: w.moreQuestions,
+      optional: true,
+      questions: [{ kind: 'said', name: 'text', label: w.question }, optional],
+    },
+    {
+      kind: 'rows',
+      name: 'document',
+      label: w.document,
+      more: w.moreDocuments,
+      optional: true,
+      questions: [{ kind: 'said', name: 'text', label: w.documentName }, optional],
+    },
+    { kind: 'group', name: 'demands', label: w.demands, questions: ticks(demandNames) },
+    ...shareRules.map(
+      (name): Question => ({ kind: 'number', name, label: w[name], hint: w.perCent, optional: true }),
+    ),
+    { kind: 'number', name: 'acceptMonths', label: w.acceptMonths, optional: true },
+    { kind: 'amount', name: 'threshold', label: w.threshold, hint: w.thresholdLaw },
+    { kind: 'choice', name: 'operator', label: w.operator, choices: choicesOf(w, ['above', 'from']) },
+  ];
+}

@@ -1,0 +1,93 @@
+import { isDeepStrictEqual } from 'node:util';
+import { versionMail } from '#intake/public.ts';
+import { attachFiles, mailTeams, storeFiles } from '#intake/writes.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import { Stop } from '#kit/http/stop.ts';
+import type { FundingAnswer, FundingRefusal } from '../core/refusals.messages.ts';
+import { recordAct } from '../ledger/record.actions.ts';
+import type { Call } from '../model/call.rules.ts';
+import { callPath, callSubject } from '../model/paths.rules.ts';
+import { fundingPermissions, manages } from '../model/rights.rules.ts';
+import type { FundingTables } from '../model/tables.ts';
+import { callValues, readCall } from './form.rules.ts';
+import { holdCall, mayAddRules, waitingOrganisations } from './versions.queries.ts';
+
+/** Publishes the next version of a call, and tells those who are applying. Submitted applications keep their version. */
+export async function correctCall(hand: ActionContext, call: Call, sent: Sent): FundingAnswer {
+  if (!manages(hand, call.envelope)) throw new Stop('FORBIDDEN');
+  await storeFiles(hand.ctx, sent.files);
+  return recordAct<FundingRefusal>(hand, 'envelope.manage', sent, async (tx) => {
+    const read = new FormReader<FundingRefusal>(sent.form);
+    const reason = read.text('reason', 2000);
+    if (!(await holdCall(tx, call, 'no key update'))) read.object(null, 'CALL_CHANGED');
+    const typed = readCall(sent.form);
+    if (!typed.ok) {
+      const own = read.result(null);
+      return refuse(...(own.ok ? [] : own.refusals), ...typed.refusals);
+    }
+    const { title, purpose, opensOn, closesOn, rules } = typed.value;
+    // Applications name their track by its rank, and its ceiling counts across versions.
+    if (rules.tracks.length < call.rules.tracks.length) read.object(null, 'TRACK_REMOVED');
+    if (closesOn !== call.closesOn && closesOn !== null && closesOn < hand.today)
+      read.object('closesOn', 'DAY_BEFORE', { day: hand.today });
+    if (sent.files.length === 0 && isDeepStrictEqual(callValues(typed.value), callValues(call)))
+      read.object(null, 'NOTHING_CHANGED');
+    const checked = read.result(null);
+    if (!checked.ok) return checked;
+    const version = call.version + 1;
+    const at = hand.ctx.now();
+    await tx
+      .withTables<FundingTables>()
+      .insertInto('funding.call_version')
+      .values({
+        call_id: call.id,
+        version,
+        title: JSON.stringify(title),
+        purpose,
+        opens_on: opensOn,
+        closes_on: closesOn,
+        rules: JSON.stringify(rules),
+        reason,
+        at,
+      })
+      .execute();
+    await attachRules(tx, hand, { ...call, version }, sent);
+    const audience = {
+      organisationIds: await waitingOrganisations({ db: readOnly(tx) }, call),
+      roles: fundingPermissions['funding.apply'],
+      subject: title.fr,
+      path: callPath(call),
+      publicUrl: hand.publicUrl,
+    };
+    const change = { version, closedOn: call.closesOn, closesOn, reason: { fr: reason, en: reason } };
+    await mailTeams(tx, at, audience, versionMail(change));
+    return ok({ event: 'funding_call.corrected', subject: callSubject(call.id), data: { version } });
+  });
+}
+
+/** Attaches the first rules document of a call. Replacing it takes a new version. */
+export async function addRulesFile(hand: ActionContext, call: Call, sent: Sent): FundingAnswer {
+  if (!manages(hand, call.envelope)) throw new Stop('FORBIDDEN');
+  if (sent.files.length === 0) return refuse({ field: 'files', code: 'FILE_REQUIRED' });
+  await storeFiles(hand.ctx, sent.files);
+  return recordAct<FundingRefusal>(hand, 'envelope.manage', sent, async (tx) => {
+    if (!(await holdCall(tx, call, 'no key update'))) return refuse({ field: null, code: 'CALL_CHANGED' });
+    if (!(await mayAddRules({ db: readOnly(tx) }, call)))
+      return refuse({ field: null, code: 'RULES_NEED_VERSION' });
+    await attachRules(tx, hand, call, sent);
+    return ok({ event: 'funding_call.rules_added', subject: callSubject(call.id) });
+  });
+}
+
+async function attachRules(tx: Tx, { ctx, viewer }: ActionContext, call: Call, sent: Sent): Promise<void> {
+  await attachFiles(tx, sent.files, {
+    subject: callSubject(call.id),
+    slot: String(call.version),
+    at: ctx.now(),
+    addedBy: `person/${viewer.personId}`,
+  });
+}

@@ -1,0 +1,149 @@
+import { pieceStream } from '#evidence/public.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { actScreens } from '#kit/forms/act-screens.tsx';
+import { download } from '#kit/http/answers.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { renderPdf } from '#kit/pdf/pdf.ts';
+import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
+import { letterheadOf } from '#people/public.ts';
+import { fundingWords } from '../core/messages.ts';
+import { fundingRefusals as refusals } from '../core/refusals.messages.ts';
+import { findCall } from '../ledger/envelopes.queries.ts';
+import { type Call, callAt } from '../model/call.rules.ts';
+import { managerOn } from '../model/envelope.rules.ts';
+import { callPath } from '../model/paths.rules.ts';
+import { manages } from '../model/rights.rules.ts';
+import { boundSaid, callCrumbs, callFacts, lastDaySaid, preparationOf } from './call.component.tsx';
+import { callValues } from './form.rules.ts';
+import { callWords, versionWords } from './messages.ts';
+import { callQuestions } from './questions.component.ts';
+import { addRulesFile, correctCall } from './versions.actions.ts';
+import { mayAddRules, rulesFile } from './versions.queries.ts';
+
+const files = { maxBytes: 20_000_000, allowed: ['pdf'] } as const;
+
+/** The call at this address, for its manager only. */
+export async function managedCall(visit: Visit): Promise<Call> {
+  const call = found(await findCall(visit.ctx, visit.params['slug']));
+  if (!manages(actionContextOf(visit), call.envelope)) throw new Stop('FORBIDDEN');
+  return call;
+}
+
+/** The call at this address, in the version that `?version=` names, or else the last. */
+export async function askedVersion({ ctx, params, url }: Visit): Promise<Call> {
+  const call = found(await findCall(ctx, params['slug']));
+  const asked = url.searchParams.get('version') ?? String(call.version);
+  return callAt(call, found(call.versions.find((one) => String(one.version) === asked)).version);
+}
+
+/** /financements/appels/:slug/modification */
+export const correctionForm = actScreens({
+  refusals,
+  files,
+  load: managedCall,
+  page: ({ lang }, call) => {
+    const w = inLang(callWords, lang);
+    return {
+      title: w.correct,
+      lead: w.correctLead,
+      crumbs: callCrumbs(lang, call),
+      saved: callValues(call),
+      questions: [
+        { kind: 'long', name: 'reason', label: w.reason, hint: w.reasonHint, lines: 2 },
+        ...callQuestions(lang),
+        {
+          kind: 'files',
+          name: 'files',
+          label: w.newRulesFile,
+          hint: w.rulesFileHint,
+          accept: '.pdf',
+          optional: true,
+        },
+      ],
+      button: w.publishVersion,
+    };
+  },
+  act: (visit, call, sent) => correctCall(actionContextOf(visit), call, sent),
+  next: (_, __, call) => `${callPath(call)}?fait=version`,
+});
+
+/** /financements/appels/:slug/reglement */
+export const rulesForm = actScreens({
+  refusals,
+  files,
+  load: async (visit) => {
+    const call = await managedCall(visit);
+    return { call, isAllowed: await mayAddRules(visit.ctx, call) };
+  },
+  page: ({ lang }, { call, isAllowed }) => {
+    const w = inLang(callWords, lang);
+    return {
+      title: w.addRules,
+      lead: w.addRulesLead,
+      crumbs: callCrumbs(lang, call),
+      closed: isAllowed ? null : refusals.RULES_NEED_VERSION[lang],
+      questions: [
+        { kind: 'files', name: 'files', label: w.rulesFile, hint: w.rulesFileHint, accept: '.pdf' },
+      ],
+    };
+  },
+  act: (visit, { call }, sent) => addRulesFile(actionContextOf(visit), call, sent),
+  next: (_, __, { call }) => `${callPath(call)}?fait=reglement`,
+});
+
+/** GET /financements/appels/:slug/reglement.pdf: the manager's document, or else the call's page as a PDF. */
+export const downloadRules: Screen = async (visit) => {
+  const { ctx, lang } = visit;
+  const call = await askedVersion(visit);
+  const uploaded = await rulesFile(ctx, call);
+  if (uploaded) return found(await pieceStream(ctx, uploaded));
+  const w = inLang(callWords, lang);
+  const manager = managerOn(call.envelope, actionContextOf(visit).today);
+  const pdf = await renderPdf(
+    {
+      standard: 'ua-1',
+      lang,
+      title: call.title[lang],
+      subtitle: `${w.rulesFile}, ${versionWords.version[lang](call.version)}`,
+      at: call.publishedAt,
+      meta: [
+        { label: w.opensOn, value: formatPartialDate(call.opensOn, lang) },
+        { label: w.closesOn, value: lastDaySaid(call, lang) },
+        ...(call.rules.contact ? [{ label: w.contact, value: call.rules.contact }] : []),
+      ],
+      blocks: rulesBlocks(call, lang),
+      footer: call.title[lang],
+    },
+    await letterheadOf(ctx, manager?.organisationId ?? null),
+  );
+  return download(pdf, `reglement-${call.slug}-${call.version}.pdf`, 'application/pdf');
+};
+
+function rulesBlocks(call: Call, lang: Lang): PdfBlock[] {
+  const w = inLang(callWords, lang);
+  const { description, tracks } = call.rules;
+  const blocks: PdfBlock[] = [];
+  if (call.envelope.standing === 'rehearsal')
+    blocks.push({ kind: 'note', text: fundingWords.rehearsal[lang] });
+  if (description) blocks.push({ kind: 'markdown', text: description[lang] });
+  if (call.closesOn !== null) blocks.push({ kind: 'paragraph', text: w.closingRule });
+  return [
+    ...blocks,
+    {
+      kind: 'table',
+      caption: w.tracks,
+      head: [w.track, w.min, w.max],
+      rows: tracks.map((one) => [one.name, boundSaid(one.minCents, lang), boundSaid(one.maxCents, lang)]),
+    },
+    { kind: 'heading', level: 2, text: w.rules },
+    {
+      kind: 'facts',
+      rows: callFacts(call, lang).map(({ term, lines }) => ({ label: term, value: lines.join('\n') })),
+    },
+    { kind: 'heading', level: 2, text: w.prepare },
+    { kind: 'list', items: preparationOf(call, lang) },
+  ];
+}

@@ -1,0 +1,182 @@
+import { isDeepStrictEqual } from 'node:util';
+import {
+  type AskedRequest,
+  type Resolution,
+  repeatRefusals,
+  resolutionRefusal,
+  saidMax,
+} from '#intake/public.ts';
+import { attachFiles, requestWrites, storeFiles } from '#intake/writes.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
+import type { ActionContext } from '#kit/context/action-context.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import type { Sent } from '#kit/forms/act-screens.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Objection } from '#kit/http/objection.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import { mayCorrect, readCorrection } from '../applications/forms.rules.ts';
+import { type News, tell } from '../applications/notify.actions.ts';
+import { applicationsById } from '../applications/queries.ts';
+import { holdEnvelopes } from '../ledger/locking.queries.ts';
+import { recordAct } from '../ledger/record.actions.ts';
+import { type Application, storedStatements } from '../model/application.rules.ts';
+import { takesRequests } from '../model/application-state.rules.ts';
+import { applicationSubject } from '../model/paths.rules.ts';
+import { isApplicant, mayQuestion, stopIfInterested } from '../model/rights.rules.ts';
+import type { FundingTables } from '../model/tables.ts';
+import { exchangeMails } from './messages.ts';
+import { fundingRequests, requestsOf } from './queries.ts';
+
+const { storeRequests, addTurn, turnRequest, resolveRequests } = requestWrites(fundingRequests);
+
+export const askedReasons = ['question', 'missing', 'incorrect'] as const;
+
+type Side = 'manager' | 'applicant';
+type Answer = Promise<Result<unknown, Objection>>;
+
+interface Scene {
+  readonly tx: Tx;
+  readonly at: Date;
+  readonly application: Application;
+  readonly requests: readonly AskedRequest[];
+}
+
+export function stopUnlessSide(hand: ActionContext, application: Application, side: Side): void {
+  if (side === 'manager') stopIfInterested(hand, application);
+  if (!(side === 'manager' ? mayQuestion : isApplicant)(hand, application)) throw new Stop('FORBIDDEN');
+}
+
+/** Runs an action on the application as it is under its envelope's lock, which decisions take too, then mails the other side. */
+function exchange(
+  hand: ActionContext,
+  side: Side,
+  seen: Application,
+  sent: Sent,
+  work: (scene: Scene) => Promise<Result<Omit<News, 'to'> & { readonly event: string }, Objection>>,
+): Answer {
+  stopUnlessSide(hand, seen, side);
+  return recordAct<string>(
+    hand,
+    side === 'manager' ? 'envelope.manage' : 'funding.apply',
+    sent,
+    async (tx) => {
+      await holdEnvelopes(tx, [seen.call.envelope.id]);
+      const db = readOnly(tx);
+      const application = present(
+        (await applicationsById({ db }, [seen.id]))[0],
+        'an application is never removed',
+      );
+      if (!takesRequests(application)) return refuse({ field: null, code: 'NOT_NOW' });
+      const done = await work({
+        tx,
+        at: hand.ctx.now(),
+        application,
+        requests: await requestsOf({ db }, seen.id),
+      });
+      if (!done.ok) return done;
+      const { event, ...news } = done.value;
+      await tell(tx, [{ ...news, hand, application, to: [side === 'manager' ? 'applicant' : 'manager'] }]);
+      return ok({ event, subject: applicationSubject(seen.id) });
+    },
+  );
+}
+
+function askedNews(said: string, due: string | null): Omit<News, 'to'> {
+  return due === null
+    ? { says: exchangeMails.asked, text: said }
+    : { says: exchangeMails.askedBy, text: said, day: due };
+}
+
+/** Asks the applicant a question, a document or a correction. */
+export function askApplicant(hand: ActionContext, seen: Application, sent: Sent): Answer {
+  return exchange(hand, 'manager', seen, sent, async ({ tx, at }) => {
+    const read = new FormReader<'DUE_PAST' | 'ALREADY_DECIDED'>(sent.form);
+    const reason = read.choice('reason', askedReasons);
+    const said = read.text('said', saidMax);
+    const due = read.optional('day', 'due');
+    if (due !== null && due < hand.today) read.object('due', 'DUE_PAST');
+    if (reason === 'incorrect' && seen.decision !== null) read.object('reason', 'ALREADY_DECIDED');
+    const checked = read.result(null);
+    if (!checked.ok) return checked;
+    await storeRequests(tx, at, hand.viewer, seen.id, [
+      { reason, said, due, item: null, about: null, clock: null },
+    ]);
+    return ok({ event: 'request.opened', ...askedNews(said, due) });
+  });
+}
+
+export function repeatRequest(
+  hand: ActionContext,
+  seen: Application,
+  sent: Sent,
+  { id, said, due }: { readonly id: string; readonly said: string; readonly due: string | null },
+): Answer {
+  return exchange(hand, 'manager', seen, sent, async ({ tx, at, requests }) => {
+    const codes = repeatRefusals(found(requests.find((one) => one.id === id)), due, hand.today);
+    if (codes.length > 0) return refuse(...codes.map((code) => ({ field: null, code })));
+    await addTurn(tx, at, hand.viewer, id, { kind: 'asked', said, due });
+    await turnRequest(tx, id, 'asked', due);
+    return ok({ event: 'request.repeated', ...askedNews(said, due) });
+  });
+}
+
+export function closeRequest(
+  hand: ActionContext,
+  seen: Application,
+  sent: Sent,
+  how: { readonly requestId: string; readonly resolution: Resolution; readonly said: string },
+): Answer {
+  return exchange(hand, 'manager', seen, sent, async ({ tx, at, requests }) => {
+    const code = resolutionRefusal(found(requests.find((one) => one.id === how.requestId)), how.resolution);
+    if (code) return refuse({ field: null, code });
+    await resolveRequests(tx, at, hand.viewer, seen.id, how);
+    return ok({ event: 'request.resolved', says: exchangeMails.closed, text: how.said });
+  });
+}
+
+/** Answers with a text, files or both. The files are kept in the request's slot. */
+export async function answerRequest(hand: ActionContext, seen: Application, sent: Sent, id: string): Answer {
+  await storeFiles(hand.ctx, sent.files);
+  return exchange(hand, 'applicant', seen, sent, async ({ tx, at, requests }) => {
+    const read = new FormReader<'REQUEST_RESOLVED' | 'ANSWER_REQUIRED'>(sent.form);
+    const said = read.has('said') ? read.text('said', saidMax) : '';
+    if (said === '' && sent.files.length === 0) read.object('said', 'ANSWER_REQUIRED');
+    if (found(requests.find((one) => one.id === id)).state === 'resolved')
+      read.object(null, 'REQUEST_RESOLVED');
+    const checked = read.result(null);
+    if (!checked.ok) return checked;
+    await addTurn(tx, at, hand.viewer, id, { kind: 'explained', said });
+    await turnRequest(tx, id, 'answered');
+    const addedBy = `person/${hand.viewer.personId}`;
+    await attachFiles(tx, sent.files, { subject: applicationSubject(seen.id), slot: id, at, addedBy });
+    return ok({ event: 'request.answered', says: exchangeMails.answered });
+  });
+}
+
+/** Adds a version of the application, which answers the open requests for a correction. */
+export function correctApplication(hand: ActionContext, seen: Application, sent: Sent): Answer {
+  return exchange(hand, 'applicant', seen, sent, async ({ tx, at, application, requests }) => {
+    if (!mayCorrect(application, hand.today)) return refuse({ field: null, code: 'NO_CORRECTION_ASKED' });
+    const typed = readCorrection(sent.form, application, hand.today);
+    if (!typed.ok) return typed;
+    const [previous, content] = [storedStatements(application), storedStatements(typed.value)];
+    if (isDeepStrictEqual(previous, content)) return refuse({ field: null, code: 'NOTHING_CHANGED' });
+    const version = application.version + 1;
+    await tx
+      .withTables<FundingTables>()
+      .insertInto('funding.application_version')
+      .values({
+        application_id: seen.id,
+        version,
+        previous: JSON.stringify(previous),
+        content: JSON.stringify(content),
+        at,
+      })
+      .execute();
+    for (const { id } of requests.filter((one) => one.reason === 'incorrect' && one.state !== 'resolved')) {
+      await addTurn(tx, at, hand.viewer, id, { kind: 'corrected', said: '', version });
+      await turnRequest(tx, id, 'answered');
+    }
+    return ok({ event: 'application.corrected', says: exchangeMails.corrected });
+  });
+}

@@ -1,0 +1,237 @@
+import type { VNode } from 'preact';
+import {
+  DifferenceTable,
+  followUpForms,
+  formDifferences,
+  RequestSigns,
+  RequestTurns,
+  threadWords,
+} from '#intake/parts.tsx';
+import { type AskedRequest, saidMax } from '#intake/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { declareForm } from '#kit/forms/declare-form.tsx';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { page } from '#kit/ui/page.tsx';
+import { documentFiles } from '../applications/draft.page.tsx';
+import { draftWords, filingWords } from '../applications/drafts.messages.ts';
+import { mayCorrect, statementValues } from '../applications/forms.rules.ts';
+import { Pieces, type Reading } from '../applications/list.component.tsx';
+import { readingOf } from '../awards/detail.page.tsx';
+import { callCrumbs } from '../calls/call.component.tsx';
+import { versionWords } from '../calls/messages.ts';
+import type { Application } from '../model/application.rules.ts';
+import { takesRequests } from '../model/application-state.rules.ts';
+import { applicationPath, exchangesPath } from '../model/paths.rules.ts';
+import { isApplicant, mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
+import {
+  answerRequest,
+  askApplicant,
+  askedReasons,
+  closeRequest,
+  repeatRequest,
+  stopUnlessSide,
+} from './actions.ts';
+import { correctableQuestions } from './correction.page.ts';
+import { exchangeWords, exchangeRefusals as refusals, wording } from './messages.ts';
+import { type Correction, correctionsOf, requestsOf } from './queries.ts';
+
+/** The application at this address, for its applicant and those who oversee it. */
+export async function privateReading(visit: Visit): Promise<Reading> {
+  const reading = await readingOf(visit);
+  if (reading.reader === 'public') throw new Stop('NOT_FOUND');
+  return reading;
+}
+
+interface Thread {
+  readonly application: Application;
+  readonly request: AskedRequest;
+  readonly path: string;
+}
+
+function threadOf(application: Application, request: AskedRequest): Thread {
+  return { application, request, path: `${exchangesPath(application.id)}/${request.id}` };
+}
+
+async function loadThread(visit: Visit, side: 'manager' | 'applicant'): Promise<Thread> {
+  const { application } = await privateReading(visit);
+  stopUnlessSide(actionContextOf(visit), application, side);
+  const requests = await requestsOf(visit.ctx, application.id);
+  return threadOf(application, found(requests.find((one) => one.id === visit.params['request'])));
+}
+
+const newRequest = declareForm<Application, string, unknown>({
+  refusals,
+  load: async (visit) => (await privateReading(visit)).application,
+  form: ({ lang }, { id, decision }) => {
+    const w = inLang(exchangeWords, lang);
+    const reasons = askedReasons.filter((one) => one !== 'incorrect' || decision === null);
+    const names = { question: w.question, missing: w.missing, incorrect: w.incorrect };
+    return {
+      path: exchangesPath(id),
+      values: { reason: 'question' },
+      questions: [
+        { kind: 'radio', name: 'reason', label: w.expected, choices: choicesOf(names, reasons) },
+        { kind: 'long', name: 'said', label: w.message, lines: 4, maxlength: saidMax },
+        { kind: 'day', name: 'due', label: threadWords.until[lang], optional: true },
+      ],
+      button: threadWords.send[lang],
+    };
+  },
+  act: (visit, application, sent) => askApplicant(actionContextOf(visit), application, sent),
+  back: (_, { id }) => `${exchangesPath(id)}?fait=message`,
+});
+
+const answer = declareForm<Thread, string, unknown>({
+  refusals,
+  files: documentFiles,
+  load: (visit) => loadThread(visit, 'applicant'),
+  form: ({ lang }, { path, request }) => {
+    const w = inLang(threadWords, lang);
+    return {
+      path: `${path}/reponse`,
+      questions: [
+        {
+          kind: 'long',
+          name: 'said',
+          label: w.yourAnswer,
+          optional: request.reason === 'missing',
+          maxlength: saidMax,
+        },
+        {
+          kind: 'files',
+          name: 'files',
+          label: draftWords.files[lang],
+          hint: draftWords.filesHint[lang],
+          optional: request.reason !== 'missing',
+        },
+      ],
+      folded: request.state === 'asked' ? undefined : w.addAnswer,
+      about: exchangeWords.request[lang](request.number),
+      button: { label: w.answer, kind: request.reason === 'incorrect' ? 'secondary' : undefined },
+    };
+  },
+  act: (visit, { application, request }, sent) =>
+    answerRequest(actionContextOf(visit), application, sent, request.id),
+  back: (_, { application }) => `${exchangesPath(application.id)}?fait=message`,
+});
+
+const { repetition, closing } = followUpForms({
+  refusals,
+  message: exchangeWords.message,
+  load: (visit) => loadThread(visit, 'manager'),
+  back: ({ application }) => `${exchangesPath(application.id)}?fait=message`,
+  repeat: (visit, { application, request }, sent, typed) =>
+    repeatRequest(actionContextOf(visit), application, sent, { ...typed, id: request.id }),
+  resolve: (visit, { application, request }, sent, typed) =>
+    closeRequest(actionContextOf(visit), application, sent, { ...typed, requestId: request.id }),
+});
+
+/** GET /financements/dossiers/:id/echanges: both sides read the same page, each with its own forms. */
+export const showExchanges: Screen = async (visit) => {
+  const { ctx, lang } = visit;
+  const w = inLang(exchangeWords, lang);
+  const hand = actionContextOf(visit);
+  const reading = await privateReading(visit);
+  const { application } = reading;
+  const path = exchangesPath(application.id);
+  const requests = await requestsOf(ctx, application.id);
+  const asks = takesRequests(application) && withAnyMandate(hand, (one) => mayQuestion(one, application));
+  const answers = takesRequests(application) && withAnyMandate(hand, (one) => isApplicant(one, application));
+  const mustCorrect = requests.some((one) => one.reason === 'incorrect' && one.state === 'asked');
+  const done = visit.url.searchParams.get('fait');
+  return page(visit, {
+    title: filingWords.exchanges[lang],
+    heading: { lead: w.lead },
+    crumbs: [
+      ...callCrumbs(lang, application.call),
+      { path: applicationPath(application.id), label: application.title },
+    ],
+    notice: done ? { kind: 'success', text: done === 'correction' ? w.corrected : w.sent } : null,
+    actions:
+      answers && mayCorrect(application, hand.today)
+        ? [
+            {
+              path: `${applicationPath(application.id)}/correction`,
+              label: filingWords.correct[lang],
+              main: mustCorrect,
+            },
+          ]
+        : [],
+    body: (
+      <>
+        {requests.length === 0 && !asks && <p>{w.none}</p>}
+        {requests.map((request) => {
+          const thread = threadOf(application, request);
+          const isOpen = request.state !== 'resolved';
+          const about = w.request(request.number);
+          return (
+            <article key={request.id} class="panel stack" data-gap="small">
+              <h2 class="panel-title">{about}</h2>
+              <RequestSigns visit={visit} request={request} wording={wording} />
+              <RequestTurns
+                visit={visit}
+                request={request}
+                wording={wording}
+                versionPath={(version) => `${path}#version-${version}`}
+              />
+              <Pieces {...reading} slot={request.id} />
+              {isOpen && answers && <answer.Form visit={visit} thing={thread} />}
+              {isOpen && asks && (
+                <closing.Form visit={visit} thing={thread} about={about} folded={threadWords.close[lang]} />
+              )}
+              {isOpen && asks && (
+                <repetition.Form visit={visit} thing={thread} about={about} folded={w.again} />
+              )}
+            </article>
+          );
+        })}
+        {asks && (
+          <section>
+            <h2>{filingWords.ask[lang]}</h2>
+            <newRequest.Form visit={visit} thing={application} />
+          </section>
+        )}
+        <Corrections {...reading} corrections={await correctionsOf(ctx, application.id)} />
+      </>
+    ),
+  });
+};
+
+export const postRequest: Screen = newRequest.postOn(showExchanges);
+export const postAnswer: Screen = answer.postOn(showExchanges);
+export const postRepetition: Screen = repetition.postOn(showExchanges);
+export const postClosing: Screen = closing.postOn(showExchanges);
+
+function Corrections({
+  visit,
+  application,
+  corrections,
+}: Reading & { readonly corrections: readonly Correction[] }): VNode | null {
+  if (corrections.length === 0) return null;
+  const { lang } = visit;
+  const questions = correctableQuestions(application, lang);
+  return (
+    <section class="stack">
+      <h2>{exchangeWords.corrections[lang]}</h2>
+      {corrections.toReversed().map(({ version, previous, content, at }) => {
+        const title = versionWords.versionOn[lang](version, formatDay(at, lang));
+        const differences = formDifferences(
+          questions,
+          statementValues(previous),
+          statementValues(content),
+          lang,
+        );
+        return (
+          <div key={version} id={`version-${version}`}>
+            <h3>{title}</h3>
+            <DifferenceTable visit={visit} title={title} differences={differences} />
+          </div>
+        );
+      })}
+    </section>
+  );
+}

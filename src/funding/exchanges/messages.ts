@@ -1,0 +1,86 @@
+import { type ThreadWording, threadRefusals } from '#intake/parts.tsx';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { fundingRefusals } from '../core/refusals.messages.ts';
+
+export const exchangeWords = {
+  lead: {
+    fr: 'Les questions du gestionnaire et les réponses du demandeur. Rien de cette page n’est publié.',
+    en: 'The manager’s questions and the applicant’s replies. Nothing on this page is published.',
+  },
+  none: { fr: 'Le gestionnaire n’a posé aucune question.', en: 'The manager has not asked anything.' },
+  request: {
+    fr: (number: number) => `Demande de complément ${number}`,
+    en: (number: number) => `Request ${number}`,
+  },
+  question: { fr: 'Une réponse à une question', en: 'An answer to a question' },
+  missing: { fr: 'Un document', en: 'A document' },
+  incorrect: { fr: 'Une correction du formulaire', en: 'A correction of the form' },
+  expected: { fr: 'Vous attendez', en: 'You need' },
+  message: { fr: 'Message au demandeur', en: 'Message to the applicant' },
+  again: { fr: 'Relancer le demandeur', en: 'Ask again' },
+  sent: { fr: 'Votre message est enregistré.', en: 'Your message is saved.' },
+  corrected: { fr: 'La correction est enregistrée.', en: 'The correction is saved.' },
+  correctionLead: {
+    fr: 'Le gestionnaire verra les changements. Pour changer le SIRET, le volet, l’instrument ou le montant demandé, retirez la demande et déposez-en une autre. Après la clôture, demandez d’abord un dépôt tardif.',
+    en: 'The manager will see the changes. To change the SIRET, track, instrument or amount requested, withdraw the application and submit another. After the closing date, first ask for a late submission.',
+  },
+  sendCorrection: { fr: 'Envoyer la correction', en: 'Send the correction' },
+  corrections: { fr: 'Corrections de la demande', en: 'Corrections to the application' },
+} as const;
+
+export const wording: ThreadWording = {
+  states: {
+    asked: { fr: 'En attente du demandeur', en: 'Waiting for the applicant' },
+    answered: { fr: 'En attente du gestionnaire', en: 'Waiting for the manager' },
+    resolved: { fr: 'Clôturée', en: 'Closed' },
+  },
+  turns: {
+    asked: { fr: 'Message du gestionnaire', en: 'Message from the manager' },
+    explained: { fr: 'Réponse du demandeur', en: 'Reply from the applicant' },
+    corrected: { fr: 'Correction du demandeur', en: 'Correction from the applicant' },
+    resolved: { fr: 'Clôture par le gestionnaire', en: 'Closed by the manager' },
+  },
+  deadline: (due, _days, lang) => `${lang === 'fr' ? 'le' : 'on'} ${formatPartialDate(due, lang)}`,
+};
+
+export const exchangeMails = {
+  asked: {
+    fr: 'Le gestionnaire vous demande un complément :\n{text}',
+    en: 'The manager needs more information:\n{text}',
+  },
+  askedBy: {
+    fr: 'Le gestionnaire vous demande un complément d’ici le {day} :\n{text}',
+    en: 'The manager needs more information by {day}:\n{text}',
+  },
+  closed: {
+    fr: 'Le gestionnaire a clôturé une demande de complément. {text}',
+    en: 'The manager has closed a request. {text}',
+  },
+  answered: {
+    fr: 'Le demandeur a répondu à votre message.',
+    en: 'The applicant has replied to your message.',
+  },
+  corrected: { fr: 'Le demandeur a corrigé sa demande.', en: 'The applicant has corrected the application.' },
+} as const;
+
+export const exchangeRefusals = {
+  ...fundingRefusals,
+  ...threadRefusals,
+  MESSAGE_REQUIRED: { fr: 'Saisissez un message.', en: 'Enter a message.' },
+  ANSWER_REQUIRED: {
+    fr: 'Saisissez une réponse ou joignez un fichier.',
+    en: 'Enter a reply or attach a file.',
+  },
+  NOT_ANSWERED: {
+    fr: 'Le demandeur n’a pas encore répondu : la demande de complément peut seulement être retirée.',
+    en: 'The applicant has not replied yet: the request can only be withdrawn.',
+  },
+  ALREADY_DECIDED: {
+    fr: 'La décision est prise : le formulaire ne peut plus être corrigé.',
+    en: 'The decision has been made: the form can no longer be corrected.',
+  },
+  NO_CORRECTION_ASKED: {
+    fr: 'Cette demande ne peut être corrigée qu’avant la décision, si le gestionnaire vous le demande.',
+    en: 'This application can only be corrected before the decision, if the manager asks you to.',
+  },
+} as const;

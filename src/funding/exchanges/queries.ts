@@ -1,0 +1,30 @@
+import { type AskedRequest, listRequests, type RequestStore } from '#intake/public.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import type { StoredStatements } from '../model/application.rules.ts';
+import type { FundingTables } from '../model/tables.ts';
+
+type Db = Pick<Ctx, 'db'>;
+
+export const fundingRequests: RequestStore = { schema: 'funding', ownerColumn: 'application_id' };
+
+export function requestsOf(ctx: Db, applicationId: string): Promise<readonly AskedRequest[]> {
+  return listRequests(ctx, fundingRequests, applicationId);
+}
+
+export interface Correction {
+  readonly version: number;
+  readonly previous: StoredStatements;
+  readonly content: StoredStatements;
+  readonly at: Date;
+}
+
+/** Oldest first. */
+export function correctionsOf(ctx: Db, applicationId: string): Promise<Correction[]> {
+  return ctx.db
+    .withTables<FundingTables>()
+    .selectFrom('funding.application_version')
+    .select(['version', 'previous', 'content', 'at'])
+    .where('application_id', '=', applicationId)
+    .orderBy('version')
+    .execute();
+}

@@ -1,0 +1,61 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { download } from '#kit/http/answers.ts';
+import type { Screen } from '#kit/http/visit.ts';
+import { renderPdf } from '#kit/pdf/pdf.ts';
+import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
+import { letterheadOf } from '#people/public.ts';
+import { draftWords, filingWords } from '../applications/drafts.messages.ts';
+import { receivedSaid } from '../applications/filing.component.tsx';
+import { callWords } from '../calls/messages.ts';
+import { fundingWords } from '../core/messages.ts';
+import { formatIdentity } from '../model/beneficiary.rules.ts';
+import { callCitation, documentSlots } from '../model/call.rules.ts';
+import { managerOn } from '../model/envelope.rules.ts';
+import { privateReading } from './exchanges.page.tsx';
+import { correctionsOf } from './queries.ts';
+
+/** GET /financements/dossiers/:id/recepisse.pdf: the application as it was submitted, before any correction. */
+export const downloadReceipt: Screen = async (visit) => {
+  const { ctx, lang } = visit;
+  const w = inLang(filingWords, lang);
+  const { application, pieces } = await privateReading(visit);
+  const { id, call, filedAt } = application;
+  const { title, beneficiary } = (await correctionsOf(ctx, id))[0]?.previous ?? application;
+  const rows = documentSlots(call, pieces).flatMap(({ slot, text }) =>
+    pieces
+      .filter((one) => one.slot === slot && !one.withdrawal)
+      .map((one) => [text[lang], one.filename, one.sha256]),
+  );
+  const blocks: PdfBlock[] = [{ kind: 'paragraph', text: w.receiptNote }];
+  if (call.envelope.standing === 'rehearsal')
+    blocks.push({ kind: 'note', text: fundingWords.rehearsal[lang] });
+  if (rows.length > 0)
+    blocks.push({
+      kind: 'table',
+      caption: draftWords.documents[lang],
+      head: [draftWords.document[lang], draftWords.files[lang], w.checksum],
+      rows,
+    });
+  const document: PdfDocument = {
+    standard: 'ua-1',
+    lang,
+    title: w.receipt,
+    subtitle: title,
+    at: filedAt,
+    meta: [
+      { label: w.reference, value: id },
+      { label: w.received, value: receivedSaid(application, lang) },
+      { label: callWords.organisation[lang], value: `${beneficiary}, ${formatIdentity(application, lang)}` },
+      { label: callWords.asked[lang], value: formatAmount(application.askedCents, lang) },
+      { label: w.callVersion, value: callCitation(call, lang) },
+      ...(call.rules.contact ? [{ label: callWords.contact[lang], value: call.rules.contact }] : []),
+    ],
+    blocks,
+    footer: w.receipt,
+  };
+  const issuer = managerOn(call.envelope, civilDay(filedAt))?.organisationId ?? null;
+  const pdf = await renderPdf(document, await letterheadOf(ctx, issuer, filedAt));
+  return download(pdf, `recepisse-${id}.pdf`, 'application/pdf');
+};

@@ -1,0 +1,39 @@
+import { addressIn, languages, type Said } from '#kit/base/i18n.ts';
+import type { Role } from '#kit/context/viewer.ts';
+import { readOnly, type Tx } from '#kit/db/database.ts';
+import { type Particulars, worded } from '#kit/http/objection.ts';
+import { addressesOfHolders } from '#people/public.ts';
+import { addMessages } from '#people/writes.ts';
+
+/** Who gets a mail about a call, and where its link leads. */
+export interface Audience {
+  readonly organisationIds: readonly string[];
+  readonly roles: readonly Role[];
+  readonly subject: string;
+  readonly path: string;
+  /** Null while the example is loaded, which writes to nobody. */
+  readonly publicUrl: string | null;
+}
+
+/** One mail, in both languages, to each person who holds one of these roles in one of these organisations. */
+export async function mailTeams(
+  tx: Tx,
+  at: Date,
+  { organisationIds, roles, subject, path, publicUrl }: Audience,
+  text: Said,
+  particulars?: Particulars,
+): Promise<void> {
+  if (publicUrl === null || organisationIds.length === 0) return;
+  const holders = await addressesOfHolders({ db: readOnly(tx), now: () => at }, organisationIds, roles);
+  const body = languages
+    .map(
+      (lang) =>
+        `${particulars ? worded(text, particulars, lang) : text[lang]}\n${publicUrl}${addressIn(lang, path)}`,
+    )
+    .join('\n\n');
+  const recipients = [...new Set(holders.map((one) => one.email))];
+  await addMessages(
+    tx,
+    recipients.map((recipient) => ({ recipient, subject, body, at })),
+  );
+}

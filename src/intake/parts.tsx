@@ -1,0 +1,11 @@
+export { lateFilingScreens, lateFilingWords } from './late-filing/screens.component.tsx';
+export { followUpForms } from './requests/forms.component.ts';
+export {
+  RequestSigns,
+  RequestTurns,
+  reasonNames,
+  type ThreadWording,
+  threadRefusals,
+  threadWords,
+} from './requests/thread.component.tsx';
+export { DifferenceTable, formDifferences } from './versions/differences.component.tsx';

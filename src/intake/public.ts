@@ -1,0 +1,23 @@
+export { latePermissions, lateUntil } from './late-filing/queries.ts';
+export type { LateFilingCall } from './late-filing/rules.ts';
+export { listRequests } from './requests/queries.ts';
+export {
+  type AnswerRefusal,
+  type AskedRequest,
+  answerRefusals,
+  correctionReasons,
+  dueField,
+  optionalText,
+  type RequestReason,
+  type RequestState,
+  type RequestStore,
+  type Resolution,
+  repeatRefusals,
+  requiredText,
+  resolutionRefusal,
+  resolutionsOf,
+  saidMax,
+  type TurnKind,
+  waitsForTeam,
+} from './requests/rules.ts';
+export { type Difference, versionMail } from './versions/rules.ts';

@@ -1,0 +1,41 @@
+import type { Said } from '#kit/base/i18n.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+
+/** One thing that differs between two versions. Null where a version does not have it. */
+export interface Difference {
+  readonly where: Said;
+  readonly was: Said | null;
+  readonly now: Said | null;
+}
+
+export interface NewVersion {
+  readonly version: number;
+  /** The last days of the previous version and of this one; null without a closing date. */
+  readonly closedOn: string | null;
+  readonly closesOn: string | null;
+  readonly reason: Said | null;
+}
+
+/** The mail that tells applicants of a new version of a call. */
+export function versionMail(change: NewVersion): Said {
+  const { version, reason } = change;
+  const dates = closingChange(change);
+  const lines = {
+    fr: [dates?.fr, `La version ${version} de l’appel est publiée.`, reason?.fr],
+    en: [dates?.en, `Version ${version} of the call has been published.`, reason?.en],
+  };
+  return { fr: lines.fr.filter(Boolean).join('\n'), en: lines.en.filter(Boolean).join('\n') };
+}
+
+function closingChange({ closedOn, closesOn }: NewVersion): Said | null {
+  if (closesOn === closedOn) return null;
+  if (closesOn === null)
+    return { fr: 'L’appel n’a plus de date de clôture.', en: 'The call no longer has a closing date.' };
+  const [fr, en] = [formatPartialDate(closesOn, 'fr'), formatPartialDate(closesOn, 'en')];
+  return closedOn !== null && closesOn > closedOn
+    ? {
+        fr: `L’appel est prolongé jusqu’au ${fr} inclus.`,
+        en: `The call is extended up to and including ${en}.`,
+      }
+    : { fr: `Le dernier jour de l’appel est le ${fr}.`, en: `The last day of the call is ${en}.` };
+}
