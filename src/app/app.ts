@@ -229,7 +229,7 @@ async function answer(
   const viewerOf = demo ? demoViewer : realViewer;
   const token = /(?:^|;\s*)totem_session=([^;]+)/.exec(request.headers.get('cookie') ?? '')?.[1] ?? null;
   const viewer = token === null || route.open ? nobody : ((await viewerOf(token)) ?? nobody);
-  const visit = visitWith(parts, viewer, lang, request, params);
+  const visit = visitWith(parts, viewer, lang, request, params, demo);
   // PostgreSQL refuses the NUL character in any text: no address of ours holds one.
   if (visit.path.includes('%00'))
     return refuseVisit({ ...visit, site: await dispatching.frame(visit) }, 'NOT_FOUND');
@@ -280,8 +280,8 @@ function visitWith(
   lang: Lang,
   request: Request,
   params: Record<string, string>,
+  demo: boolean = inDemo(parts, request),
 ): Visit {
-  const demo = inDemo(parts, request);
   const site: SiteFrame = {
     nav: [],
     identity: defaultIdentity,

@@ -257,7 +257,7 @@ export function SittingFiles({ visit, sitting }: { visit: Visit; sitting: Sittin
 export const showSitting: Screen = async (visit: Visit) => {
   if (visit.params['slug']?.endsWith('.ics')) return showSittingCalendar(visit);
   const sitting = await withPublicNames(visit, publicSitting(await followedSittingOf(visit)));
-  const convocation = await findConvocation(visit.ctx, sitting.id);
+  const convocation = sitting.convocation && (await findConvocation(visit.ctx, sitting.id));
   const w = inLang(councilWords, visit.lang);
   if (closedSessionNow(sitting)) return drawClosed(visit, sitting);
   const own = seatOf(sitting, visit.viewer.personId)?.id ?? null;
