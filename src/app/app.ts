@@ -133,6 +133,12 @@ function createRouter(routes: readonly Route[]): Router {
         await next();
         c.res.headers.set('cross-origin-resource-policy', 'cross-origin');
       });
+  // Other sites load the embed script, and a frame in a sandbox has no origin of its own.
+  for (const path of ['/assets/*', '/logos/acteurs/*'])
+    app.use(path, async (c, next) => {
+      await next();
+      openToAll(c.res).headers.set('cross-origin-resource-policy', 'cross-origin');
+    });
   // Not `no-referrer`: browsers then send `Origin: null` with a form, and on plain HTTP nothing else tells where it came from.
   const referrerPolicy = 'same-origin';
   const kept = secureHeaders({

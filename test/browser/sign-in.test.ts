@@ -64,6 +64,7 @@ test('a passkey is added, signs in and confirms a request', async () => {
 
   await page.locator('.account-menu summary').click();
   await press(page, 'Se déconnecter');
+  await page.locator('.menu-button').click();
   await follow(page, 'Se connecter');
   await press(page, 'Se connecter avec une clé d’accès');
   await page.getByRole('heading', { name: 'Mon espace' }).waitFor();

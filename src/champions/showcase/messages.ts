@@ -78,10 +78,6 @@ export const showcaseWords = {
     fr: 'Télécharger les chiffres et leurs sources (CSV)',
     en: 'Download the figures and their sources (CSV)',
   },
-  embed: {
-    fr: 'Code pour afficher cette liste sur votre site',
-    en: 'Code to show this list on your website',
-  },
   whole: {
     fr: 'Voir la sélection, ses règles et ses sources',
     en: 'See the selection, its rules and its sources',

@@ -8,6 +8,7 @@ import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { Logo } from '#register/parts.tsx';
@@ -189,7 +190,6 @@ function About({ view }: { view: View }): VNode {
   const { visit, asked, showcase, filters } = view;
   const { lang } = visit;
   const w = inLang(showcaseWords, lang);
-  const frame = visit.site.publicUrl + visit.href(addressWith('/integrer/champions', asked, filters));
   return (
     <div class="columns showcase-about">
       <section class="stack" data-gap="small" aria-labelledby="sources">
@@ -204,12 +204,7 @@ function About({ view }: { view: View }): VNode {
             {w.csv}
           </a>
         </p>
-        <div class="field">
-          <label for="embed">{w.embed}</label>
-          <textarea id="embed" class="frame-code" readonly rows={5}>
-            {`<iframe src="${frame.replaceAll('&', '&amp;')}" title="${w.title}" width="100%" height="700" style="border:0" loading="lazy"></iframe>`}
-          </textarea>
-        </div>
+        <EmbedCode visit={visit} path={addressWith('/integrer/champions', asked, filters)} title={w.title} />
       </section>
     </div>
   );

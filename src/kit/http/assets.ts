@@ -5,7 +5,7 @@ import { takesGzip } from './page-memory.ts';
 export type { MapLibrary } from './build-assets.ts';
 
 export interface Assets extends Omit<BuiltAssets, 'files'> {
-  /** By address; every address but the mark's carries its hash, so it can be kept for ever. */
+  /** By address; every address but those of the mark and the embed scripts carries its hash, so it can be kept for ever. */
   readonly files: ReadonlyMap<string, Asset>;
 }
 

@@ -3,6 +3,7 @@ import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { buildSync, transformSync } from 'esbuild';
 import { sha256 } from '../base/ids.ts';
+import { frameScriptPath, hostScriptPath } from './embeds.ts';
 import { readWebFonts } from './typeface.ts';
 
 export interface Asset {
@@ -71,6 +72,8 @@ export function buildAssets(clientEntry: URL): BuiltAssets {
       ),
       [styleHref, { body: style, type: sheet }],
       [scriptHref, { body: code, type: script }],
+      [frameScriptPath, { body: bundle(new URL('../ui/embed-frame.island.ts', import.meta.url), {}), type: script }],
+      [hostScriptPath, { body: bundle(new URL('../ui/embed-host.island.ts', import.meta.url), {}, 'iife'), type: script }],
       [editorHref, { body: editor, type: script }],
       [gridHref, { body: grid, type: script }],
       [workerHref, { body: worker, type: script }],
@@ -83,12 +86,12 @@ export function buildAssets(clientEntry: URL): BuiltAssets {
   };
 }
 
-function bundle(entry: URL, define: Record<string, string>): string {
+function bundle(entry: URL, define: Record<string, string>, format: 'esm' | 'iife' = 'esm'): string {
   const { outputFiles } = buildSync({
     entryPoints: [fileURLToPath(entry)],
     bundle: true,
     minify: true,
-    format: 'esm',
+    format,
     target: 'es2022',
     write: false,
     external: ['/assets/*'],

@@ -18,6 +18,7 @@ export const frameWords = {
     fr: 'Données d’exemple : les personnes dont le nom porte un numéro et les répétitions sont fictives. Chaque fait historique a sa source.',
     en: 'Example data: people with a number in their name and practice runs are fictitious. Each historical fact has a source.',
   },
+  demoShort: { fr: 'Données d’exemple, en partie fictives', en: 'Example data, partly fictitious' },
   enterAs: { fr: 'Entrer comme…', en: 'Enter as…' },
   licence: { fr: 'Totem · Logiciel libre, licence EUPL-1.2', en: 'Totem · Free software, EUPL-1.2 licence' },
   openData: { fr: 'Données ouvertes', en: 'Open data' },

@@ -51,6 +51,15 @@ export function ActingAs({ visit }: { visit: Visit }) {
   );
 }
 
+/** A phone shows the short text; screen readers always get the long one. */
+export function DemoBanner({ visit: { lang } }: { visit: Visit }): VNode {
+  return (
+    <p class="demo-banner" data-short={frameWords.demoShort[lang]}>
+      <span>{frameWords.demo[lang]}</span>
+    </p>
+  );
+}
+
 export function SignOut({ visit }: { visit: Visit }): VNode {
   return (
     <form method="post" action={visit.href('/sortie')}>

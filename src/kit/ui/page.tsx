@@ -3,11 +3,12 @@ import { renderToString } from 'preact-render-to-string';
 import { inLang, type Said } from '../base/i18n.ts';
 import { assert } from '../base/result.ts';
 import { splitScope } from '../context/scope.ts';
+import { frameScriptPath } from '../http/embeds.ts';
 import { frameWords } from '../http/messages.ts';
 import { drawnVersion, isAnnounced } from '../http/stream.ts';
 import { frenchSpaces, wholeArticles } from '../http/typography.ts';
 import type { NavLink, Visit } from '../http/visit.ts';
-import { ActingAs, Brand, LanguageSwitch, SignOut } from './frame-parts.tsx';
+import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { Notice, type NoticeProps } from './notice.tsx';
 import { type Heading, type PageAction, PageHead, type Tab, Tabs } from './page-head.tsx';
 import { SharingTags } from './sharing-tags.tsx';
@@ -111,6 +112,7 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
           />
         )}
         {options.frame === 'lent' && <base target="_blank" />}
+        {options.frame === 'lent' && <script type="module" src={frameScriptPath} />}
         <script type="module" src={site.scriptHref} />
       </head>
       {options.frame === 'hall' ? (
@@ -118,7 +120,7 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
           <Content visit={visit} options={options} />
         </body>
       ) : options.frame === 'lent' ? (
-        <body data-turbo="false" {...brand}>
+        <body class="framed" data-turbo="false" {...brand}>
           <main class="page" id="main" tabindex={-1}>
             <Content visit={visit} options={options} />
           </main>
@@ -175,33 +177,33 @@ function Header({ visit }: { visit: Visit }) {
   const w = inLang(frameWords, visit.lang);
   return (
     <header class="site-header">
-      {visit.site.example && <p class="demo-banner">{w.demo}</p>}
+      {visit.site.example && <DemoBanner visit={visit} />}
       <div class="site-header-bar">
         <Brand visit={visit} path={visit.site.identity.home} />
+        <LanguageSwitch visit={visit} />
         <button class="menu-button" type="button" popovertarget="site-menu">
           Menu
         </button>
-        <div class="site-tools">
-          <LanguageSwitch visit={visit} />
-          <SignInTools visit={visit} />
+        {/* A popover on narrow screens only: the style sheet keeps it in view on the others. */}
+        <div class="site-menu" id="site-menu" popover="auto">
+          <div class="site-tools">
+            <SignInTools visit={visit} />
+          </div>
+          <nav class="site-nav" aria-label={w.mainNav}>
+            <ul>
+              {visit.site.nav.map((link) => (
+                <li key={link.path}>
+                  <a href={visit.href(link.path)} aria-current={isUnder(visit.path, link) ? 'page' : undefined}>
+                    {link.label}
+                  </a>
+                </li>
+              ))}
+            </ul>
+          </nav>
+          <SiteSearch visit={visit} />
+          <ActingAs visit={visit} />
         </div>
       </div>
-      {/* A popover on narrow screens only: the style sheet keeps it in view on the others. */}
-      <div class="site-menu" id="site-menu" popover="auto">
-        <nav class="site-nav" aria-label={w.mainNav}>
-          <ul>
-            {visit.site.nav.map((link) => (
-              <li key={link.path}>
-                <a href={visit.href(link.path)} aria-current={isUnder(visit.path, link) ? 'page' : undefined}>
-                  {link.label}
-                </a>
-              </li>
-            ))}
-          </ul>
-        </nav>
-        <SiteSearch visit={visit} />
-      </div>
-      <ActingAs visit={visit} />
     </header>
   );
 }

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { addressIn, inLang } from '../base/i18n.ts';
 import { formatNumber } from '../base/numbers.ts';
+import { targetInPlace } from '../http/embeds.ts';
 import type { Visit } from '../http/visit.ts';
 
 const words = {
@@ -88,7 +89,7 @@ export function PageLinks({ visit, label, page, pages, address, range }: LinksPr
   const w = inLang(words, visit.lang);
   const step = (rel: 'prev' | 'next', to: number, text: string): VNode => (
     <li>
-      <a rel={rel} href={visit.href(address(to))}>
+      <a rel={rel} href={visit.href(address(to))} target={targetInPlace(visit.path)}>
         {text}
       </a>
     </li>
@@ -98,6 +99,7 @@ export function PageLinks({ visit, label, page, pages, address, range }: LinksPr
     return (
       <a
         href={visit.href(address(to))}
+        target={targetInPlace(visit.path)}
         aria-label={w.page(number)}
         aria-current={to === page ? 'page' : undefined}
       >

@@ -1,6 +1,7 @@
 import type { VNode } from 'preact';
 import { languages } from '../base/i18n.ts';
 import { canonicalUrl } from '../http/canonical.ts';
+import { embedOf } from '../http/embeds.ts';
 import type { Visit } from '../http/visit.ts';
 import { previewSize } from './preview-image.ts';
 
@@ -25,6 +26,9 @@ export function SharingTags({ visit, title, description }: Props): VNode {
         <link key={one} rel="alternate" hreflang={one} href={canonicalUrl(visit, one)} />
       ))}
       <link rel="alternate" hreflang="x-default" href={canonicalUrl(visit, 'fr')} />
+      {embedOf(visit.path) && (
+        <link rel="alternate" type="application/json+oembed" href={`${site.publicUrl}/oembed?${new URLSearchParams({ url, format: 'json' })}`} title={title} />
+      )}
       <meta property="og:type" content="website" />
       <meta property="og:site_name" content={site.identity.name} />
       <meta property="og:title" content={title} />

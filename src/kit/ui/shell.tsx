@@ -3,7 +3,7 @@ import { addressIn, inLang, type Lang } from '../base/i18n.ts';
 import { frameWords } from '../http/messages.ts';
 import type { Visit } from '../http/visit.ts';
 import type { MenuEntry, MenuLink, WorkspaceMenu } from '../http/workspace.ts';
-import { ActingAs, Brand, LanguageSwitch, SignOut } from './frame-parts.tsx';
+import { ActingAs, Brand, DemoBanner, LanguageSwitch, SignOut } from './frame-parts.tsx';
 import { organisationNameIn } from './organisation-name.ts';
 import { SiteSearch } from './site-search.tsx';
 
@@ -41,7 +41,7 @@ export function ShellHeader({ visit, menu }: Props): VNode {
           </div>
         </details>
       </div>
-      {example && <p class="demo-banner">{w.demo}</p>}
+      {example && <DemoBanner visit={visit} />}
     </header>
   );
 }

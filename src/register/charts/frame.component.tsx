@@ -2,12 +2,12 @@ import { inLang } from '#kit/base/i18n.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
 import {
   addressWith,
   type Drawn,
-  type Extra,
   framePath,
   type Picture,
   picturePaths,
@@ -90,37 +90,8 @@ export function PictureFoot({ visit, picture, filters, drawing, maySave }: FootP
           </p>
         )}
       </section>
-      <EmbedCode {...{ visit, picture, filters }} extra={drawing.extra} title={drawing.title} />
+      <EmbedCode visit={visit} path={addressWith(framePath(picture), filters, drawing.extra)} title={drawing.title} />
     </div>
-  );
-}
-
-type EmbedProps = {
-  visit: Visit;
-  picture: Drawn;
-  filters: ActorFilters;
-  extra: Extra;
-  title: string;
-};
-
-/** What another site pastes to show a picture. */
-export function EmbedCode({ visit, picture, filters, extra, title }: EmbedProps) {
-  const w = inLang(lookingWords, visit.lang);
-  const address = visit.site.publicUrl + visit.href(addressWith(framePath(picture), filters, extra));
-  const quoted = (text: string) => text.replaceAll('&', '&amp;').replaceAll('"', '&quot;');
-  return (
-    <details>
-      <summary>{w.embed}</summary>
-      <div class="stack" data-gap="small">
-        <p>{w.embedHint}</p>
-        <div class="field">
-          <label for="embed">{w.embedCode}</label>
-          <textarea id="embed" class="frame-code" readonly rows={5}>
-            {`<iframe src="${quoted(address)}" title="${quoted(title)}" width="100%" height="700" style="border:0" loading="lazy"></iframe>`}
-          </textarea>
-        </div>
-      </div>
-    </details>
   );
 }
 

@@ -52,12 +52,6 @@ export const lookingWords = {
   png: { fr: 'Image (PNG)', en: 'Image (PNG)' },
   csv: { fr: 'Le tableau (CSV)', en: 'Table (CSV)' },
   geojson: { fr: 'Contours et nombres (GeoJSON)', en: 'Boundaries and counts (GeoJSON)' },
-  embed: { fr: 'Intégrer à une autre page', en: 'Embed in another page' },
-  embedHint: {
-    fr: 'Copiez ce code. Le contenu intégré garde les filtres de cette page, indique la licence et la date des données, et reste à jour.',
-    en: 'Copy this code. The embedded view keeps this page’s filters, shows the licence and the date of the data, and stays up to date.',
-  },
-  embedCode: { fr: 'Code à copier', en: 'Code to copy' },
   save: { fr: 'Enregistrer cette vue', en: 'Save this view' },
   savedViews: { fr: 'Vues enregistrées', en: 'Saved views' },
   filtersSaid: { fr: (text: string) => `Filtres : ${text}`, en: (text: string) => `Filters: ${text}` },

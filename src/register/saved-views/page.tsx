@@ -11,7 +11,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { facetNames } from '../actors/subdomains.queries.ts';
-import { EmbedCode } from '../charts/frame.component.tsx';
+import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { lookingWords } from '../charts/messages.ts';
 import { findSavedView, listSavedViews } from '../charts/saved-views.queries.ts';
 import { directoryCrumbs } from '../core/crumbs.page.ts';
@@ -119,7 +119,7 @@ export const showSavedView: Screen = async (visit) => {
           </ul>
         </section>
         {picture !== 'list' && (
-          <EmbedCode visit={visit} picture={picture} filters={filters} extra={extra} title={title} />
+          <EmbedCode visit={visit} path={addressWith(framePath(picture), filters, extra)} title={title} />
         )}
         <p class="muted">{w.savedOn(formatDay(view.savedAt, lang))}</p>
         {may(visit.viewer, registerPermissions, 'view.save') && (
