@@ -2,7 +2,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { shortImportRoutes } from '#kit/imports/short-import.tsx';
 import { listRoutes } from '#kit/lists/routes.ts';
-import { showAgenda, showCalendar } from './agenda/agenda.page.tsx';
+import { showAgenda, showAgendaFrame, showCalendar } from './agenda/agenda.page.tsx';
 import { cancellationForm, publicForm, showEvent, showRegistration } from './agenda/event.page.tsx';
 import { showCheckIn, tickForm, walkInForm } from './attendance/check-in.page.tsx';
 import { attendeesImport } from './attendance/import.page.ts';
@@ -21,6 +21,7 @@ const registrations = `${event}/inscrits`;
 
 export const eventRoutes: readonly Route[] = [
   at('GET', '/agenda', everybody(), showAgenda, { steady: 'for a moment' }),
+  at('GET', '/integrer/agenda', everybody(), showAgendaFrame, { steady: 'for a moment' }),
   at('GET', '/agenda.ics', everybody(), showCalendar),
   at('GET', '/agenda/:id', everybody(), showEvent),
   at('POST', '/agenda/:id', everybody(), publicForm.postOn(showEvent), { mailsStrangers: true }),

@@ -49,7 +49,9 @@ test('at 320 px, the menu, the tabs and the account menu work by keyboard and wi
   await keys.tabTo(lead.page.locator('.account-menu summary'));
   await lead.page.keyboard.press('Enter');
   await keys.enters('button', 'Se déconnecter');
-  await lead.page.getByRole('link', { name: 'Se connecter', includeHidden: true }).waitFor({ state: 'attached' });
+  await lead.page
+    .getByRole('link', { name: 'Se connecter', includeHidden: true })
+    .waitFor({ state: 'attached' });
 });
 
 test('the open menu of a phone is accessible, and printing leaves the menus out', async () => {

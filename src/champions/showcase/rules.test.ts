@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { noFacts } from '#register/figure-data/count-once.rules.ts';
-import { shortAmount } from '#register/profile/company-figures.rules.ts';
+import { shortAmount } from '#register/figure-data/short-amount.rules.ts';
 import { type Actor, type CompanyFact, headlineText, yearText } from '#register/public.ts';
 import { type Champion, championOf, cohortTotal, filtered, readFilters } from './rules.ts';
 

@@ -5,6 +5,7 @@ import { iCalendar } from '#kit/formats/icalendar.ts';
 import { download } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { askedPage, pageLinks } from '#kit/ui/paged.tsx';
 import { isTeam } from '../core/access.page.ts';
@@ -50,15 +51,40 @@ function EventCard({ visit, event }: { visit: Visit; event: TerritoryEvent }): V
   );
 }
 
+async function eventList(visit: Visit, isPast: boolean): Promise<VNode> {
+  const w = inLang(agendaWords, visit.lang);
+  const events = (await publicEvents(visit.ctx)).filter((one) => isOver(one, visit.ctx.now()) === isPast);
+  if (events.length === 0) return <p class="empty">{isPast ? w.noPast : w.noUpcoming}</p>;
+  if (isPast) events.reverse();
+  const last = Math.min(askedPage(visit), Math.ceil(events.length / pageSize)) * pageSize;
+  return (
+    <>
+      <ul class="event-list" id="liste">
+        {events.slice(last - pageSize, last).map((event) => (
+          <EventCard key={event.id} visit={visit} event={event} />
+        ))}
+      </ul>
+      {pageLinks(visit, events.length, {
+        label: w.title,
+        parameter: 'page',
+        anchor: 'liste',
+        size: pageSize,
+      })}
+    </>
+  );
+}
+
+function asksForPast(visit: Visit): boolean {
+  return visit.url.searchParams.get('vue') === 'passes';
+}
+
 /** GET /agenda?vue=passes&page= */
 export const showAgenda: Screen = async (visit) => {
   const w = inLang(agendaWords, visit.lang);
-  const isPast = visit.url.searchParams.get('vue') === 'passes';
-  const events = (await publicEvents(visit.ctx)).filter((one) => isOver(one, visit.ctx.now()) === isPast);
-  if (isPast) events.reverse();
-  const last = Math.min(askedPage(visit), Math.ceil(events.length / pageSize)) * pageSize;
+  const isPast = asksForPast(visit);
   return page(visit, {
     title: w.title,
+    description: w.description(visit.site.identity.name),
     heading: {},
     tabs: [
       { path: '/agenda', label: w.upcoming, current: !isPast },
@@ -66,25 +92,30 @@ export const showAgenda: Screen = async (visit) => {
     ],
     body: (
       <>
-        {events.length === 0 ? (
-          <p class="empty">{isPast ? w.noPast : w.noUpcoming}</p>
-        ) : (
-          <ul class="event-list" id="liste">
-            {events.slice(last - pageSize, last).map((event) => (
-              <EventCard key={event.id} visit={visit} event={event} />
-            ))}
-          </ul>
-        )}
-        {pageLinks(visit, events.length, {
-          label: w.title,
-          parameter: 'page',
-          anchor: 'liste',
-          size: pageSize,
-        })}
+        {await eventList(visit, isPast)}
         <p>
           <a href={visit.href('/agenda.ics')} data-turbo="false">
             {w.subscribe}
           </a>
+        </p>
+        <EmbedCode visit={visit} path={`/integrer/agenda${isPast ? '?vue=passes' : ''}`} title={w.title} />
+      </>
+    ),
+  });
+};
+
+/** GET /integrer/agenda: the events alone, for another site's page. */
+export const showAgendaFrame: Screen = async (visit) => {
+  const w = inLang(agendaWords, visit.lang);
+  return page(visit, {
+    title: w.title,
+    frame: 'lent',
+    body: (
+      <>
+        <h1 class="visually-hidden">{w.title}</h1>
+        {await eventList(visit, asksForPast(visit))}
+        <p>
+          <a href={visit.href('/agenda')}>{w.whole}</a>
         </p>
       </>
     ),

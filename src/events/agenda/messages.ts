@@ -2,6 +2,11 @@ import { counted } from '#kit/base/grammar.ts';
 
 export const agendaWords = {
   title: { fr: 'Agenda', en: 'Events' },
+  description: {
+    fr: (site: string): string => `${site} : prochains événements et inscriptions.`,
+    en: (site: string): string => `${site}: upcoming events and registration.`,
+  },
+  whole: { fr: 'Ouvrir l’agenda complet', en: 'See all events' },
   upcoming: { fr: 'À venir', en: 'Upcoming' },
   past: { fr: 'Passés', en: 'Past' },
   noUpcoming: { fr: 'Aucun événement à venir.', en: 'No upcoming events.' },

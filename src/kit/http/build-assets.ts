@@ -72,8 +72,14 @@ export function buildAssets(clientEntry: URL): BuiltAssets {
       ),
       [styleHref, { body: style, type: sheet }],
       [scriptHref, { body: code, type: script }],
-      [frameScriptPath, { body: bundle(new URL('../ui/embed-frame.island.ts', import.meta.url), {}), type: script }],
-      [hostScriptPath, { body: bundle(new URL('../ui/embed-host.island.ts', import.meta.url), {}, 'iife'), type: script }],
+      [
+        frameScriptPath,
+        { body: bundle(new URL('../ui/embed-frame.island.ts', import.meta.url), {}), type: script },
+      ],
+      [
+        hostScriptPath,
+        { body: bundle(new URL('../ui/embed-host.island.ts', import.meta.url), {}, 'iife'), type: script },
+      ],
       [editorHref, { body: editor, type: script }],
       [gridHref, { body: grid, type: script }],
       [workerHref, { body: worker, type: script }],

@@ -193,7 +193,10 @@ function Header({ visit }: { visit: Visit }) {
             <ul>
               {visit.site.nav.map((link) => (
                 <li key={link.path}>
-                  <a href={visit.href(link.path)} aria-current={isUnder(visit.path, link) ? 'page' : undefined}>
+                  <a
+                    href={visit.href(link.path)}
+                    aria-current={isUnder(visit.path, link) ? 'page' : undefined}
+                  >
                     {link.label}
                   </a>
                 </li>

@@ -72,7 +72,7 @@ export function pageLinks(visit: Visit, total: number, options: Options): VNode 
 }
 
 interface LinksProps {
-  readonly visit: Pick<Visit, 'lang' | 'href'>;
+  readonly visit: Pick<Visit, 'lang' | 'href'> & Partial<Pick<Visit, 'path'>>;
   /** Names the list for screen readers. */
   readonly label: string;
   readonly page: number;
@@ -89,7 +89,7 @@ export function PageLinks({ visit, label, page, pages, address, range }: LinksPr
   const w = inLang(words, visit.lang);
   const step = (rel: 'prev' | 'next', to: number, text: string): VNode => (
     <li>
-      <a rel={rel} href={visit.href(address(to))} target={targetInPlace(visit.path)}>
+      <a rel={rel} href={visit.href(address(to))} target={targetInPlace(visit.path ?? '')}>
         {text}
       </a>
     </li>
@@ -99,7 +99,7 @@ export function PageLinks({ visit, label, page, pages, address, range }: LinksPr
     return (
       <a
         href={visit.href(address(to))}
-        target={targetInPlace(visit.path)}
+        target={targetInPlace(visit.path ?? '')}
         aria-label={w.page(number)}
         aria-current={to === page ? 'page' : undefined}
       >

@@ -27,7 +27,12 @@ export function SharingTags({ visit, title, description }: Props): VNode {
       ))}
       <link rel="alternate" hreflang="x-default" href={canonicalUrl(visit, 'fr')} />
       {embedOf(visit.path) && (
-        <link rel="alternate" type="application/json+oembed" href={`${site.publicUrl}/oembed?${new URLSearchParams({ url, format: 'json' })}`} title={title} />
+        <link
+          rel="alternate"
+          type="application/json+oembed"
+          href={`${site.publicUrl}/oembed?${new URLSearchParams({ url, format: 'json' })}`}
+          title={title}
+        />
       )}
       <meta property="og:type" content="website" />
       <meta property="og:site_name" content={site.identity.name} />

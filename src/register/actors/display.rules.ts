@@ -1,6 +1,6 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import type { Actor, ActorRelation, OwnField } from '../core/actor.rules.ts';
-import { domains, type Kind, kinds } from '../core/vocabulary.rules.ts';
+import { domains, kinds } from '../core/vocabulary.rules.ts';
 import { reconciliationTypes } from '../model/entity-types.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
 import { domainOfOwn } from '../model/subdomain.rules.ts';
@@ -41,11 +41,6 @@ export function summaryIn({ summary }: Pick<Actor, 'summary'>, lang: Lang): Summ
     if (text !== null) return { text, lang: one };
   }
   return null;
-}
-
-/** The sign that the styles draw before a kind (`.tag[data-kind]`). */
-export function tagKind(kind: Kind): string {
-  return kind === 'public_body' ? 'public' : kind.replaceAll('_', '-');
 }
 
 /** Of the fields that an actor was filed under, those that stand, by name: one that was withdrawn is neither shown nor offered. */

@@ -5,13 +5,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { type ActorFilters, addressOf } from '../model/filters.rules.ts';
-import {
-  addressWith,
-  type Drawn,
-  framePath,
-  type Picture,
-  picturePaths,
-} from '../model/pictures.rules.ts';
+import { addressWith, type Drawn, framePath, type Picture, picturePaths } from '../model/pictures.rules.ts';
 import type { Drawing } from './drawing.component.tsx';
 import { lookingWords } from './messages.ts';
 
@@ -90,7 +84,11 @@ export function PictureFoot({ visit, picture, filters, drawing, maySave }: FootP
           </p>
         )}
       </section>
-      <EmbedCode visit={visit} path={addressWith(framePath(picture), filters, drawing.extra)} title={drawing.title} />
+      <EmbedCode
+        visit={visit}
+        path={addressWith(framePath(picture), filters, drawing.extra)}
+        title={drawing.title}
+      />
     </div>
   );
 }
@@ -115,7 +113,7 @@ export function ViewTabs({
   const w = inLang(lookingWords, visit.lang);
   return (
     <nav aria-label={w.tabs}>
-      <ul class="view-tabs">
+      <ul class="view-tabs" data-one-line>
         {codesOf(picturePaths).map((picture) => (
           <li key={picture}>
             <a

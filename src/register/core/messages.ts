@@ -2,8 +2,8 @@
 export const listWords = {
   title: { fr: 'Annuaire', en: 'Directory' },
   lead: {
-    fr: 'Les organisations du territoire, avec leurs sources.',
-    en: 'The territory’s organisations, with their sources.',
+    fr: 'Les entreprises du territoire et ceux qui les accompagnent.',
+    en: 'Our companies, and the organisations that support them.',
   },
   description: {
     fr: 'Organisations du territoire : recherche, filtres, sources, CSV et JSON.',
@@ -27,7 +27,6 @@ export const listWords = {
     en: (count: number) => `${count}\u00a0chosen`,
   },
   unknown: { fr: 'non connu', en: 'not known' },
-  unknownPlace: { fr: 'non connue', en: 'not known' },
   countLabel: {
     fr: (count: number, text: string) => (count < 2 ? `${text} organisation` : `${text} organisations`),
     en: (count: number, text: string) => (count === 1 ? `${text} organisation` : `${text} organisations`),
@@ -75,6 +74,16 @@ export const listWords = {
   linked: { fr: 'nombre de liens', en: 'number of links' },
   headcount: { fr: 'effectif', en: 'headcount' },
   raised: { fr: 'fonds levés', en: 'funds raised' },
+  byDomain: { fr: 'secteur', en: 'sector' },
+  byCommune: { fr: 'commune', en: 'town' },
+  raisedAfter: { fr: 'levés', en: 'raised' },
+  peopleIn: {
+    fr: (count: number, year: string): string => `${count < 2 ? 'salarié' : 'salariés'} en ${year}`,
+    en: (count: number, year: string): string => `${count === 1 ? 'employee' : 'employees'} in ${year}`,
+  },
+  openFilters: { fr: 'Filtres', en: 'Filters' },
+  closeFilters: { fr: 'Fermer', en: 'Close' },
+  whole: { fr: 'Ouvrir l’annuaire complet', en: 'Open the full directory' },
   figures: { fr: 'Effectif et fonds levés', en: 'Headcount and funds raised' },
   figuresHint: {
     fr: 'Dernier effectif connu et total des levées en euros. Les organisations sans chiffre public sont exclues.',
@@ -102,10 +111,6 @@ export const listWords = {
     en: (count: string) => `Go to the results (${count})`,
   },
   someone: { fr: 'une autre personne', en: 'somebody else' },
-  links: {
-    fr: (count: number) => (count === 1 ? '1 lien' : `${count} liens`),
-    en: (count: number) => (count === 1 ? '1 link' : `${count} links`),
-  },
 } as const;
 
 /** What an empty list teaches, and what the register is and is not. */

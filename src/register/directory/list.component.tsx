@@ -1,109 +1,62 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
-import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { targetInPlace } from '#kit/http/embeds.ts';
 import type { Visit } from '#kit/http/visit.ts';
-import { fieldsInOrder, legalFormName, summaryIn, tagKind } from '../actors/display.rules.ts';
-import type { Actor } from '../core/actor.rules.ts';
+import { EmbedCode } from '#kit/ui/embed-code.tsx';
 import { aboutWords, listWords } from '../core/messages.ts';
 import { codesOf, kinds, layers, unknownValue } from '../core/vocabulary.rules.ts';
-import type { FactsByType } from '../figure-data/fact.rules.ts';
-import { latestOf } from '../figure-data/summary.rules.ts';
-import { Logo } from '../logos/logo.component.tsx';
-import type { StoredLogo } from '../logos/rules.ts';
-import { memberWords } from '../memberships/messages.ts';
 import { facetLabel } from '../model/facet-label.rules.ts';
-import { type ActorFilters, type ActorRequest, addressOf, sorts } from '../model/filters.rules.ts';
+import {
+  type ActorFilters,
+  type ActorRequest,
+  type ActorSort,
+  addressOf,
+  isFieldSort,
+  sorts,
+} from '../model/filters.rules.ts';
 import type { ActorCounts } from '../search/filters.queries.ts';
 
-type CardProps = {
-  visit: Visit;
-  actor: Actor;
-  logo: StoredLogo | undefined;
-  /** The code of its legal form, where another one of the page bears the same name; undefined elsewhere. */
-  namesake?: string | null | undefined;
-  /** Given where the list is sorted or filtered on figures. */
-  facts?: FactsByType | undefined;
-  /** The year on its member's badge. */
-  memberIn?: number | undefined;
-};
+export const directoryFrame = '/integrer/annuaire';
 
-/** An actor in the list: the whole card answers to its one link. */
-export function ActorCard({ visit, actor, logo, namesake, facts, memberIn }: CardProps) {
-  const { lang } = visit;
+/** The orders a list can take, as a menu of links. Relevance is offered only to a search. */
+export function SortLinks({
+  visit,
+  request,
+  counts,
+}: {
+  visit: Visit;
+  request: ActorRequest;
+  counts: ActorCounts;
+}): VNode {
+  const { lang, path } = visit;
   const w = inLang(listWords, lang);
-  const summary = summaryIn(actor, lang);
-  const layer = facetLabel('layer', actor.layer ?? unknownValue)[lang];
+  const labels = { ...w, domain: w.byDomain, commune: w.byCommune };
+  const offered = new Map<ActorSort, string>([
+    ...sorts
+      .filter((sort) => sort !== 'relevance' || request.filters.q !== '')
+      .map((sort) => [sort, labels[sort]] as const),
+    ...counts.own.flatMap(({ key, label }) => (isFieldSort(key) ? [[key, label[lang]] as const] : [])),
+  ]);
   return (
-    <li class="card">
-      <div class="logo-row">
-        <Logo name={actor.name} logo={logo} />
-        <h3 class="card-title">
-          <a href={visit.href(`/acteurs/${actor.slug}`)}>{actor.name}</a>
-        </h3>
-      </div>
-      <p class="card-meta">
-        {actor.commune ?? (
-          <>
-            {w.commune.toLowerCase()} <span class="unknown">{w.unknownPlace}</span>
-          </>
-        )}
-        {', '}
-        {actor.layer === null ? `${w.layer.toLowerCase()} ${layer}` : layer.toLowerCase()}
-        {namesake !== undefined && `, ${legalFormName(namesake)[lang]}`}
-        {actor.relationCount > 0 && `, ${w.links(actor.relationCount)}`}
-      </p>
-      {facts && <CardFigures visit={visit} facts={facts} />}
-      {summary !== null && <p lang={summary.lang === lang ? undefined : summary.lang}>{summary.text}</p>}
-      <ul class="tags">
-        <li class="tag" data-kind={tagKind(actor.kind)}>
-          {(actor.ownKind?.name ?? kinds[actor.kind])[lang]}
-        </li>
-        {memberIn && (
-          <li class="tag" data-kind="member">
-            {memberWords.badge[lang](memberIn)}
-          </li>
-        )}
-        {fieldsInOrder(actor).map(({ code, name }) => (
-          <li key={code} class="tag">
-            {name[lang]}
+    <details class="sort-menu">
+      <summary>
+        {w.sortLabel} <strong>{offered.get(request.sort) ?? w.name}</strong>
+      </summary>
+      <ul>
+        {[...offered].map(([sort, label]) => (
+          <li key={sort}>
+            <a
+              href={visit.href(addressOf(path, { filters: request.filters, sort }))}
+              target={targetInPlace(path)}
+              aria-current={sort === request.sort ? 'true' : undefined}
+            >
+              {label}
+            </a>
           </li>
         ))}
       </ul>
-    </li>
-  );
-}
-
-function CardFigures({ visit: { lang }, facts }: { visit: Visit; facts: FactsByType }): VNode | null {
-  const w = inLang(listWords, lang);
-  const { headcount, raised } = latestOf(facts);
-  const colon = lang === 'fr' ? '\u00a0: ' : ': ';
-  const parts = [
-    headcount && `${w.headcount} ${headcount.date}${colon}${formatNumber(headcount.number ?? 0, lang)}`,
-    raised.euroCents !== null &&
-      `${w.raised}${colon}${raised.isComplete ? '' : '≥\u00a0'}${formatAmount(raised.euroCents, lang)}`,
-  ].filter(Boolean);
-  return parts.length === 0 ? null : <p class="card-meta">{parts.join(', ')}</p>;
-}
-
-/** The orders a list can take, as links: the current one is marked, relevance is offered only to a search. */
-export function SortLinks({ visit, request }: { visit: Visit; request: ActorRequest }) {
-  const w = inLang(listWords, visit.lang);
-  const offered = sorts.filter((sort) => sort !== 'relevance' || request.filters.q !== '');
-  return (
-    <p>
-      {w.sortLabel}{' '}
-      {offered.map((sort, rank) => (
-        <>
-          {rank > 0 && ', '}
-          {sort === request.sort ? (
-            <strong aria-current="true">{w[sort]}</strong>
-          ) : (
-            <a href={visit.href(addressOf('/acteurs', { filters: request.filters, sort }))}>{w[sort]}</a>
-          )}
-        </>
-      ))}
-    </p>
+    </details>
   );
 }
 
@@ -238,6 +191,11 @@ export function ReuseNotes({
             <a href={visit.href('/acteurs-lisezmoi.txt')}>{w.dataReadme}</a>
           </li>
         </ul>
+        <EmbedCode
+          visit={visit}
+          path={addressOf(directoryFrame, { filters, sort })}
+          title={listWords.title[visit.lang]}
+        />
       </section>
       <div class="stack">
         <section class="stack" data-gap="small" aria-labelledby="around">

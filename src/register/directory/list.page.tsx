@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -7,44 +8,73 @@ import { page } from '#kit/ui/page.tsx';
 import { PageLinks } from '#kit/ui/paged.tsx';
 import { ViewTabs } from '../charts/frame.component.tsx';
 import { lookingWords } from '../charts/messages.ts';
-import { publicFacts } from '../company-facts/facts.queries.ts';
 import { listWords } from '../core/messages.ts';
 import { importPermissions, registerPermissions } from '../core/permissions.ts';
 import { registerTexts } from '../core/territory.page.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { editWords } from '../editing/messages.ts';
-import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { actorLogos } from '../logos/queries.ts';
 import type { StoredLogo } from '../logos/rules.ts';
 import { memberBadges } from '../memberships/queries.ts';
-import { figureLimits } from '../model/figure-filters.rules.ts';
 import { type ActorRequest, addressOf, countFilters, withoutValues } from '../model/filters.rules.ts';
 import { addressWith } from '../model/pictures.rules.ts';
 import { EmptyList, FacetForm, FiltersOn, ListNotices } from '../search/filters.component.tsx';
 import { type ActorList, listActors, pageSize } from '../search/list.queries.ts';
 import { ignoredNotices, readFilters } from '../search/read-filters.rules.ts';
-import { ActorCard, LandscapeTable, ReuseNotes, SortLinks } from './list.component.tsx';
+import { ActorCard } from './card.component.tsx';
+import { directoryFrame, LandscapeTable, ReuseNotes, SortLinks } from './list.component.tsx';
+
+/** What the address asks for, read the same way for the page and the frame. */
+async function readDirectory(visit: Visit): Promise<Shown & { finder: VNode }> {
+  const asked = readFilters(visit.url.searchParams);
+  const list = await listActors(visit.ctx, asked.request);
+  const { ignored } = list.counts;
+  const filters = withoutValues(asked.request.filters, ignored);
+  const request = { ...asked.request, filters, page: list.page };
+  const slugs = list.actors.map((one) => one.slug);
+  const logos = await actorLogos(visit.ctx, slugs);
+  const badges = await memberBadges(visit.ctx, slugs);
+  const finder = (
+    <>
+      <ListNotices notices={[...asked.notices, ...ignoredNotices(ignored)]} lang={visit.lang} />
+      <FacetForm
+        visit={visit}
+        request={request}
+        counts={list.counts}
+        action={visit.path === directoryFrame ? directoryFrame : undefined}
+      >
+        <Results visit={visit} request={request} list={list} logos={logos} badges={badges} />
+      </FacetForm>
+    </>
+  );
+  return { visit, request, list, finder };
+}
+
+/** GET /integrer/annuaire: the search, the filters and the cards, for another site's page. */
+export const showDirectoryFrame: Screen = async (visit) => {
+  const w = inLang(listWords, visit.lang);
+  const { request, finder } = await readDirectory(visit);
+  return page(visit, {
+    title: w.title,
+    description: w.description,
+    frame: 'lent',
+    body: (
+      <>
+        <h1 class="visually-hidden">{w.title}</h1>
+        {finder}
+        <p>
+          <a href={visit.href(addressOf('/acteurs', request))}>{w.whole}</a>
+        </p>
+      </>
+    ),
+  });
+};
 
 /** GET /acteurs?q=&kind=&layer=&domain=&commune=&inclusion=&sort=&page=: search, facets that count under each other, the landscape. */
 export const showActors: Screen = async (visit) => {
   const w = inLang(listWords, visit.lang);
-  const asked = readFilters(visit.url.searchParams);
-  const list = await listActors(visit.ctx, asked.request);
+  const { request, list, finder } = await readDirectory(visit);
   const { lead, heading, about } = await registerTexts(visit.ctx, visit.lang);
-  const { ignored } = list.counts;
-  const notices = [...asked.notices, ...ignoredNotices(ignored)];
-  const filters = withoutValues(asked.request.filters, ignored);
-  const request = { ...asked.request, filters, page: list.page };
-  const logos = await actorLogos(
-    visit.ctx,
-    list.actors.map((one) => one.slug),
-  );
-  const badges = await memberBadges(
-    visit.ctx,
-    list.actors.map((one) => one.slug),
-  );
-  const byFigures = ['headcount', 'raised'].includes(request.sort) || figureLimits(filters).length > 0;
-  const facts = await publicFacts(visit.ctx, byFigures ? list.actors.map((one) => one.slug) : []);
   return page(visit, {
     title: w.title,
     description: w.description,
@@ -74,10 +104,7 @@ export const showActors: Screen = async (visit) => {
     body: (
       <>
         <ViewTabs visit={visit} filters={request.filters} current="list" />
-        <ListNotices notices={notices} lang={visit.lang} />
-        <FacetForm visit={visit} request={request} counts={list.counts}>
-          <Results visit={visit} request={request} list={list} logos={logos} badges={badges} facts={facts} />
-        </FacetForm>
+        {finder}
         <Landscape visit={visit} heading={heading} request={request} list={list} />
         {may(visit.viewer, registerPermissions, 'view.save') && (
           <p>
@@ -117,10 +144,9 @@ function Landscape({ visit, heading, request, list }: Shown & { heading: string 
 type ResultsProps = Shown & {
   logos: ReadonlyMap<string, StoredLogo>;
   badges: ReadonlyMap<string, number>;
-  facts: ReadonlyMap<string, FactsByType>;
 };
 
-function Results({ visit, request, list, logos, badges, facts }: ResultsProps) {
+function Results({ visit, request, list, logos, badges }: ResultsProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
   const { counts, actors, page: number, pages } = list;
@@ -130,12 +156,20 @@ function Results({ visit, request, list, logos, badges, facts }: ResultsProps) {
       <div class="row" data-align="apart">
         <h2 class="results-count" id="results-count">
           {w.countLabel(counts.total, formatNumber(counts.total, lang))}
-          {pages > 1 &&
-            `, ${w.onPage(formatNumber(first, lang), formatNumber(first + actors.length - 1, lang))}`}
+          {pages > 1 && (
+            <span>
+              , {w.onPage(formatNumber(first, lang), formatNumber(first + actors.length - 1, lang))}
+            </span>
+          )}
         </h2>
-        {counts.total > 1 && <SortLinks visit={visit} request={request} />}
+        {counts.total > 1 && <SortLinks visit={visit} request={request} counts={counts} />}
       </div>
-      <FiltersOn visit={visit} request={request} counts={counts} />
+      <FiltersOn
+        visit={visit}
+        request={request}
+        counts={counts}
+        addressOf={(to) => addressOf(visit.path, to)}
+      />
       {counts.match === 'near' && counts.total > 0 && (
         <Notice kind="info" role="status">
           <p>
@@ -154,7 +188,7 @@ function Results({ visit, request, list, logos, badges, facts }: ResultsProps) {
               actor={actor}
               logo={logos.get(actor.slug)}
               memberIn={badges.get(actor.slug)}
-              facts={facts.get(actor.slug)}
+              facts={list.facts.get(actor.slug)}
               namesake={list.namesakes.get(actor.slug)}
             />
           ))}
@@ -165,7 +199,7 @@ function Results({ visit, request, list, logos, badges, facts }: ResultsProps) {
         label={w.title}
         page={number}
         pages={pages}
-        address={(to) => addressOf('/acteurs', { ...request, page: to })}
+        address={(to) => addressOf(visit.path, { ...request, page: to })}
       />
     </section>
   );

@@ -2,6 +2,7 @@ import assert from 'node:assert/strict';
 import { parse } from 'csv-parse/sync';
 import type { SeenPage } from '../../../test/harness/visitor.ts';
 import { onEmpty, story, type World } from '../../../test/harness/world.ts';
+import { roundKinds } from '../figure-data/fact.rules.ts';
 import { listActors } from '../search/list.queries.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
 
@@ -77,7 +78,8 @@ story('every number of the landscape leads to as many actors', async (world) => 
 story('what is not known can be asked for, and is not a zero', async (world) => {
   const page = await world.visitor().get('/acteurs?commune=unknown&kind=startup');
   assert.ok(countOf(page) > 0);
-  assert.match(page.text, /commune non connue/);
+  assert.match(page.root.querySelector('.filters-on')?.text ?? '', /Commune\s: non connu/);
+  for (const meta of page.root.querySelectorAll('.card-meta')) assert.equal(meta.text, 'Start-up');
 });
 
 story('somebody who mistypes a name is shown what comes close, and told so', async (world) => {
@@ -257,4 +259,35 @@ onEmpty('an empty register says what it will hold, and tells nothing of Grenoble
   assert.match(territory.text, /L’annuaire est vide/);
   assert.doesNotMatch(territory.root.querySelector('main')?.text ?? '', /Grenoble-Alpes/);
   assert.equal((await csvRows(world, '')).length, 0);
+});
+
+story('the directory filters on the funding stage, and sorts by stage, sector and town', async (world) => {
+  const visitor = world.visitor();
+  const texts = async (query: string, selector: string) =>
+    (await visitor.get(`/acteurs?${query}`)).root.querySelectorAll(selector).map((one) => one.text.trim());
+  const stages = await texts('sort=stage', '[data-state=stage]');
+  const order = Object.values(roundKinds).map((one): string => one.fr);
+  assert.ok(new Set(stages).size > 1);
+  assert.deepEqual(
+    stages,
+    stages.toSorted((a, b) => order.indexOf(b) - order.indexOf(a)),
+  );
+  const code = Object.keys(roundKinds)[order.indexOf(stages[0] ?? '')];
+  assert.deepEqual(
+    await texts(`stage=${code}`, '[data-state=stage]'),
+    stages.filter((one) => one === stages[0]),
+  );
+  const towns = (await texts('sort=commune', '.card-meta')).map((one) => one.split(' · ')[1] ?? '~');
+  const sectors = (await visitor.get('/acteurs?sort=domain')).root
+    .querySelectorAll('.card')
+    .map((card) => card.querySelector('.tag:not([data-state])')?.text ?? '');
+  for (const sorted of [towns, sectors]) {
+    assert.ok(new Set(sorted).size > 1);
+    assert.deepEqual(sorted, sorted.toSorted(new Intl.Collator('fr').compare));
+  }
+  assert.deepEqual(
+    await texts('sort=col_1', '.card-title'),
+    await texts('', '.card-title'),
+    'no such public column',
+  );
 });

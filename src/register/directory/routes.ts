@@ -3,7 +3,7 @@ import type { Route } from '#kit/http/route.ts';
 import { at, everybody } from '#kit/http/route-line.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { showActivities } from './activities.page.tsx';
-import { showActors } from './list.page.tsx';
+import { showActors, showDirectoryFrame } from './list.page.tsx';
 import { showFrame, showPicture, showPictureCsv, showPictureSvg } from './pictures.page.tsx';
 
 const steady = { steady: true } as const;
@@ -27,6 +27,7 @@ export const directoryRoutes: readonly Route[] = [
   at('GET', '/acteurs/tableau', everybody(), showPicture('dashboard'), steady),
   at('GET', '/acteurs/tableau.svg', everybody(), showPictureSvg('dashboard'), steady),
   at('GET', '/acteurs/tableau.csv', everybody(), showPictureCsv('dashboard'), steady),
+  at('GET', '/integrer/annuaire', everybody(), showDirectoryFrame, steady),
   at('GET', '/integrer/:picture', everybody(), frame, steady),
   at('GET', '/acteurs', everybody(), showActors, steady),
   at('GET', '/acteurs/activites', everybody(), showActivities, steady),

@@ -25,8 +25,23 @@ export const everyActor: ActorFilters = {
   inclusion: [],
 };
 
-export const sorts = ['relevance', 'name', 'oldest', 'linked', 'headcount', 'raised'] as const;
-export type ActorSort = (typeof sorts)[number];
+export const sorts = [
+  'relevance',
+  'name',
+  'raised',
+  'headcount',
+  'domain',
+  'commune',
+  'oldest',
+  'linked',
+] as const;
+/** The key of an own filter. An order by one that the territory does not show is the order of names. */
+export type FieldSort = 'ownKind' | 'stage' | 'member' | `col_${number}`;
+export type ActorSort = (typeof sorts)[number] | FieldSort;
+
+export function isFieldSort(text: string): text is FieldSort {
+  return /^(?:ownKind|stage|member|col_\d{1,6})$/.test(text);
+}
 
 /** A list as its address describes it. */
 export interface ActorRequest {

@@ -1,8 +1,9 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
-import { type Cents, sumCents } from '#kit/base/money.ts';
+import { sumCents } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { earliestDay } from '#kit/dates/partial-date.ts';
 import type { CompanyFact, FactsByType } from '../figure-data/fact.rules.ts';
+import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import { isStale, latestFact, totalOf } from '../figure-data/summary.rules.ts';
 
 /** What a profile, the showcase and its PDF say first of a company. */
@@ -22,23 +23,6 @@ export const headlineWords = {
     en: (count: number) => (count === 1 ? '1 published round' : `${count} published rounds`),
   },
 } as const;
-
-const scales = [
-  { size: 1e9, fr: 'Md', en: 'bn' },
-  { size: 1e6, fr: 'M', en: 'M' },
-  { size: 1e3, fr: 'k', en: 'k' },
-] as const;
-
-/** An amount to three significant digits: « 12,5 M€ », "€12.5M". */
-export function shortAmount(cents: Cents, lang: Lang, currency = 'EUR'): string {
-  const units = Number((Number(cents) / 100).toPrecision(3));
-  const scale = scales.find((one) => Math.abs(units) >= one.size);
-  const [number, suffix] = [formatNumber(units / (scale?.size ?? 1), lang), scale?.[lang] ?? ''];
-  const sign = currency === 'EUR' ? '€' : ` ${currency} `.replaceAll(' ', '\u00a0');
-  return (lang === 'fr' ? `${number}\u00a0${suffix}${sign}` : `${sign}${number}${suffix}`)
-    .trim()
-    .replace(/\s+/g, '\u00a0');
-}
 
 /** Euro cents, or people. Null for an undisclosed amount, or one in another currency. */
 export function quantityOf(fact: CompanyFact): bigint | null {

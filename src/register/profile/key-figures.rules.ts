@@ -1,9 +1,10 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
+import { shortAmount } from '../figure-data/short-amount.rules.ts';
 import type { ActorFigure } from '../model/figure.rules.ts';
 import { type Indicator, periodSaid } from '../model/indicator.rules.ts';
-import { headlineOf, headlineText, headlineTypes, shortAmount } from './company-figures.rules.ts';
+import { headlineOf, headlineText, headlineTypes } from './company-figures.rules.ts';
 
 export interface KeyFigure {
   readonly label: string;

@@ -19,7 +19,9 @@ import { addCells, perCell, type SearchIndex } from './search-index.rules.ts';
 export type LinkCounts = ReadonlyMap<number, number>;
 
 /** The orders by a number that the caller gives for each actor, the largest first and the unknown last. */
-const valueSorts: readonly ActorSort[] = ['linked', 'headcount', 'raised'];
+function isByValue(sort: ActorSort): boolean {
+  return sort !== 'relevance' && sort !== 'name' && sort !== 'oldest';
+}
 
 /**
  * Every document in an order of the list: by name; the oldest first, unknown last; the most linked first. Ties by name.
@@ -32,7 +34,7 @@ export function documentsBy(index: SearchIndex, sort: ActorSort, links: LinkCoun
       (doc) => index.documents.activeFromOf[doc] ?? '~',
       (a, b) => (a < b ? -1 : 1),
     );
-  if (valueSorts.includes(sort))
+  if (isByValue(sort))
     return bucketed(
       index.byName,
       (doc) => links.get(index.documents.rankOf[doc] ?? -1) ?? (sort === 'linked' ? 0 : -1),
@@ -283,7 +285,7 @@ function wholeRegister(index: SearchIndex): Whole {
     counts: countCells(index.cells, ofAlive, new Uint8Array(index.cells.size).fill(allPass)),
     order: (sort, links) => {
       const before = orders.get(sort);
-      if (before && (!valueSorts.includes(sort) || before.links === links)) return before.order;
+      if (before && (!isByValue(sort) || before.links === links)) return before.order;
       const order = listOrder(documentsBy(index, sort, links), index.documents.size);
       orders.set(sort, { links, order });
       return order;

@@ -1,6 +1,7 @@
 import { memoize } from '#kit/base/memoize.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
+import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { latestOf } from '../figure-data/summary.rules.ts';
 import { type FigureFilters, figureLimits } from '../model/figure-filters.rules.ts';
 
@@ -9,6 +10,12 @@ type SortableFigures = Readonly<Record<'headcount' | 'raised', ReadonlyMap<numbe
 
 export async function sortableFigures(ctx: Reader): Promise<SortableFigures> {
   return sortableOf(await publicFigureRows(ctx));
+}
+
+const byRank = memoize((rows: readonly FiguresRow[]) => new Map(rows.map((row) => [row.rank, row.facts])));
+
+export async function figuresByRank(ctx: Reader): Promise<ReadonlyMap<number, FactsByType>> {
+  return byRank(await publicFigureRows(ctx));
 }
 
 const latestOfRow = memoize((row: FiguresRow) => latestOf(row.facts));

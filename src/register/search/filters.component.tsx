@@ -1,9 +1,11 @@
 import type { ComponentChildren, VNode } from 'preact';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
+import { targetInPlace } from '#kit/http/embeds.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import { aboutWords, listWords } from '../core/messages.ts';
+import { unknownValue } from '../core/vocabulary.rules.ts';
 import { facetLabel, inReadingOrder, namesIn } from '../model/facet-label.rules.ts';
 import { figureFilterLabels, figureFilters, figureLimits, limitText } from '../model/figure-filters.rules.ts';
 import {
@@ -49,6 +51,7 @@ export function SearchBox({ visit, typed, suggests, children }: SearchProps) {
           type="search"
           maxlength={100}
           value={typed}
+          placeholder={children ? w.search : undefined}
           aria-describedby="q-hint"
           {...suggesting}
         />
@@ -62,13 +65,15 @@ export function SearchBox({ visit, typed, suggests, children }: SearchProps) {
 }
 
 const listAction = '/acteurs#resultats';
+/** What a visitor looks for. The others come last. */
+const mainFacets: readonly Facet[] = ['kind', 'domain', 'commune'];
 
 type FormProps = {
   visit: Visit;
   request: ActorRequest;
   counts: ActorCounts;
   /** The address that the form asks, and what must be asked with it; the list when it says nothing. */
-  action?: string;
+  action?: string | undefined;
   extra?: Extra;
   /** The results, shown between the search box and the facets. */
   children?: ComponentChildren;
@@ -78,21 +83,23 @@ type FormProps = {
 export function FacetForm({ visit, request, counts, action = listAction, extra = [], children }: FormProps) {
   const w = inLang(listWords, visit.lang);
   const { filters, sort } = request;
+  const facetList = (facet: Facet): VNode => (
+    <FacetList
+      key={facet}
+      visit={visit}
+      facet={facet}
+      values={counts.facets[facet]}
+      chosen={filters[facet]}
+    />
+  );
   const choices = (
     <>
-      {facets.map((facet) => (
-        <FacetList
-          key={facet}
-          visit={visit}
-          facet={facet}
-          values={counts.facets[facet]}
-          chosen={filters[facet]}
-        />
-      ))}
+      {mainFacets.map(facetList)}
       {counts.own.map((facet) => (
         <OwnFacetFields key={facet.key} facet={facet} lang={visit.lang} />
       ))}
       <FigureLimits visit={visit} filters={filters} />
+      {facets.filter((facet) => !mainFacets.includes(facet)).map(facetList)}
       {extra.map(([name, value]) => (
         <input key={`${name} ${value}`} type="hidden" name={name} value={value} />
       ))}
@@ -107,15 +114,35 @@ export function FacetForm({ visit, request, counts, action = listAction, extra =
       class={children ? 'directory' : 'facets'}
       method="get"
       action={visit.href(action)}
+      target={targetInPlace(visit.path)}
       aria-label={w.filters}
     >
       <SearchBox visit={visit} typed={filters.q} suggests={action === listAction}>
-        {children && <a href="#filtres">{suggestWords.toFilters[visit.lang]}</a>}
+        {children && (
+          <>
+            <a href="#filtres" target={targetInPlace(visit.path)}>
+              {suggestWords.toFilters[visit.lang]}
+            </a>
+            <button class="button" data-kind="secondary" type="button" popovertarget="filtres">
+              {w.openFilters}
+            </button>
+          </>
+        )}
       </SearchBox>
       {children ? (
         <div class="with-aside">
           {children}
-          <div class="facets" id="filtres">
+          {/* A popover on narrow screens only, like the site's menu. */}
+          <div class="facets" id="filtres" popover="auto">
+            <button
+              class="button"
+              data-kind="quiet"
+              type="button"
+              popovertarget="filtres"
+              popovertargetaction="hide"
+            >
+              {w.closeFilters}
+            </button>
             {choices}
           </div>
         </div>
@@ -156,7 +183,7 @@ type ListProps = { visit: Visit; facet: Facet; values: readonly FacetValue[]; ch
 function FacetList({ visit, facet, values, chosen }: ListProps) {
   const { lang } = visit;
   const w = inLang(listWords, lang);
-  if (values.length === 0) return null;
+  if (chosen.length === 0 && values.every((one) => one.value === unknownValue)) return null;
   const chosenHere = values.filter((one) => chosen.includes(one.value)).length;
   return (
     <details class="facet" open={facet === 'kind' || chosenHere > 0}>
@@ -239,7 +266,7 @@ export function FiltersOn({
     <ul class="filters-on" aria-label={w.active}>
       {on.map(({ key, said, left }) => (
         <li key={key}>
-          <a href={hrefOf(left)}>
+          <a href={hrefOf(left)} target={targetInPlace(visit.path)}>
             <span>
               <span class="visually-hidden">{w.remove} </span>
               {said}
@@ -249,7 +276,9 @@ export function FiltersOn({
       ))}
       {on.length > 1 && (
         <li>
-          <a href={visit.href(addressOf({}))}>{w.removeAll}</a>
+          <a href={visit.href(addressOf({}))} target={targetInPlace(visit.path)}>
+            {w.removeAll}
+          </a>
         </li>
       )}
     </ul>

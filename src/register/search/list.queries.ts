@@ -15,12 +15,13 @@ import type { Actor } from '../core/actor.rules.ts';
 import { type Those, thoseActors } from '../core/cache.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
+import type { FactsByType } from '../figure-data/fact.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
-import { type ActorRequest, type ActorSort, everyActor } from '../model/filters.rules.ts';
-import { linkCounts } from '../search-index/queries.ts';
+import { type ActorRequest, everyActor } from '../model/filters.rules.ts';
 import { matchedName, wordsOf } from '../search-index/words.rules.ts';
-import { sortableFigures } from './figure-filters.queries.ts';
+import { figuresByRank } from './figure-filters.queries.ts';
 import { type ActorCounts, countOwnFacets, matchedActors, readCounts } from './filters.queries.ts';
+import { orderOf } from './sort.queries.ts';
 
 interface Named {
   readonly slug: string;
@@ -53,6 +54,8 @@ export interface ActorList {
   readonly actors: readonly Actor[];
   /** For namesakes on the page (`namesakeForms`), by slug; empty for a file. */
   readonly namesakes: ReadonlyMap<string, string | null>;
+  /** The public facts of the page's actors, by slug; empty for a file. */
+  readonly facts: ReadonlyMap<string, FactsByType>;
   readonly page: number;
   readonly pages: number;
 }
@@ -63,10 +66,10 @@ export interface ActorList {
  */
 export async function listActors(
   ctx: Reader,
-  { filters, sort, page: asked }: ActorRequest,
+  { filters, sort: askedSort, page: asked }: ActorRequest,
   extent: 'page' | 'all' = 'page',
 ): Promise<ActorList> {
-  const values = await sortValues(ctx, sort);
+  const { sort, values } = await orderOf(ctx, askedSort);
   const own = await countOwnFacets(ctx, filters);
   const selection = await matchedActors(ctx, filters);
   const counts = readCounts(selection, filters, own);
@@ -82,7 +85,14 @@ export async function listActors(
     sort === 'linked' ? values : null,
   );
   const namesakes = extent === 'all' ? new Map<string, null>() : await namesakeForms(ctx, actors);
-  return { counts, actors, namesakes, page, pages };
+  const figures = extent === 'all' ? null : await figuresByRank(ctx);
+  const facts = new Map(
+    actors.flatMap(({ slug }, at) => {
+      const own = figures?.get(ranks[at] ?? -1);
+      return own ? [[slug, own] as const] : [];
+    }),
+  );
+  return { counts, actors, namesakes, facts, page, pages };
 }
 
 const batchSize = 1000;
@@ -90,9 +100,9 @@ const batchSize = 1000;
 /** The actors of `listActors`, all of them, for a file that is written as they are read. One archived meanwhile is still given. */
 export async function actorsInBatches(
   ctx: Reader,
-  { filters, sort }: ActorRequest,
+  { filters, sort: askedSort }: ActorRequest,
 ): Promise<AsyncIterable<readonly Actor[]>> {
-  const values = await sortValues(ctx, sort);
+  const { sort, values } = await orderOf(ctx, askedSort);
   const selection = await matchedActors(ctx, filters);
   return readBatches(ctx, selection.ranks(sort, values, 0, selection.total), selection.nameOf);
 }
@@ -109,12 +119,6 @@ async function* readBatches(
     }>`select id from register.actor where rank = any(${some}::int[])`.execute(ctx.db);
     yield await actorsOf(ctx, some, thoseActors(rows.map((row) => row.id)), nameOf);
   }
-}
-
-/** What this order sorts on, by actor rank. */
-async function sortValues(ctx: Reader, sort: ActorSort): Promise<ReadonlyMap<number, number>> {
-  if (sort === 'headcount' || sort === 'raised') return (await sortableFigures(ctx))[sort];
-  return sort === 'linked' ? linkCounts(ctx) : new Map();
 }
 
 /** The actors that the database numbers so, in the order given. Counting the links of the most linked is slow: `links` spares it. */

@@ -1,4 +1,5 @@
 import { sql } from 'kysely';
+import { memoize } from '#kit/base/memoize.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
 import { cachedRows } from '../core/cache.queries.ts';
 import { keptUntilAct } from '../core/last-change.queries.ts';
@@ -8,6 +9,9 @@ import { isOrdered, meets } from '../fields/condition.rules.ts';
 import { shippedField } from '../fields/describe.rules.ts';
 import { type CellValue, type Field, valueList } from '../fields/field.rules.ts';
 import { ownFields } from '../fields/queries.ts';
+import { type FiguresRow, publicFigureRows } from '../figure-data/cache.queries.ts';
+import { roundKinds } from '../figure-data/fact.rules.ts';
+import { stageOf, stages } from '../figure-data/stage.rules.ts';
 import type { OwnFacet, OwnFilter } from '../model/own-filters.rules.ts';
 
 interface ValuesRow {
@@ -17,7 +21,7 @@ interface ValuesRow {
 }
 
 /** Private values included: only `publicFields` may read them. */
-const valueRows = cachedRows(
+const storedRows = cachedRows(
   async (ctx, those): Promise<ValuesRow[]> => {
     const { rows } = await sql<ValuesRow>`
     select a.id, a.rank, jsonb_object_agg(case v.field when 'kind' then 'ownKind' else v.field end, v.value) as "values"
@@ -31,8 +35,35 @@ const valueRows = cachedRows(
   { reloadOn: ['membership', 'membership_display'] },
 );
 
+const stagesOf = memoize((rows: readonly FiguresRow[]): readonly ValuesRow[] =>
+  rows.flatMap(({ id, rank, facts }) => {
+    const stage = stageOf(facts);
+    return stage === null ? [] : { id, rank, values: { stage } };
+  }),
+);
+
+const withStages = memoize((stored: readonly ValuesRow[]) =>
+  memoize((staged: readonly ValuesRow[]): readonly ValuesRow[] => {
+    const byId = new Map(stored.map((row) => [row.id, row]));
+    for (const row of staged)
+      byId.set(row.id, { ...row, values: { ...byId.get(row.id)?.values, ...row.values } });
+    return [...byId.values()];
+  }),
+);
+
+export async function valueRows(ctx: Reader): Promise<readonly ValuesRow[]> {
+  return withStages(await storedRows(ctx))(stagesOf(await publicFigureRows(ctx)));
+}
+
+const stageField: Field = {
+  ...shippedField('kind'),
+  key: 'stage',
+  label: { fr: 'Stade de financement', en: 'Funding stage' },
+  choices: stages.map((code) => ({ code, label: roundKinds[code], parent: null })),
+};
+
 /** The directory is the same for everybody, so it filters on public columns only, even for the team. */
-const publicFields: (ctx: Reader) => Promise<Field[]> = keptUntilAct(async (ctx) => {
+export const publicFields: (ctx: Reader) => Promise<Field[]> = keptUntilAct(async (ctx) => {
   const choices = await ownKinds(ctx);
   const kind = {
     ...shippedField('kind'),
@@ -51,6 +82,7 @@ const publicFields: (ctx: Reader) => Promise<Field[]> = keptUntilAct(async (ctx)
   }));
   return [
     ...(choices.length > 0 ? [kind] : []),
+    ...(stagesOf(await publicFigureRows(ctx)).length > 0 ? [stageField] : []),
     ...members,
     ...(await ownFields(ctx)).filter((field) => field.public),
   ];
@@ -107,7 +139,7 @@ export async function withOwnFilters(
   return new Set(rows.map((row) => row.rank));
 }
 
-/** `ranksOf` gives the actors that pass every other filter; it is called only if the territory has something to offer. */
+/** `ranksOf` gives the actors that pass every other filter. It is called only if the territory has something to offer. */
 export async function ownFacets(
   ctx: Reader,
   asked: readonly OwnFilter[],

@@ -9,6 +9,7 @@ import {
   type Facet,
   type FacetAsked,
   facets,
+  isFieldSort,
   sorts,
 } from '../model/filters.rules.ts';
 import { inclusionReasons } from '../model/inclusion.rules.ts';
@@ -85,7 +86,7 @@ function isValueOf(facet: Facet, value: string): boolean {
 
 function sortOf(params: URLSearchParams, filters: ActorFilters, notices: FilterNotice[]): ActorSort {
   const text = params.get('sort') ?? '';
-  const sort = sorts.find((one) => one === text);
+  const sort = isFieldSort(text) ? text : sorts.find((one) => one === text);
   if (text !== '' && sort === undefined) notices.push(notice('SORT_UNKNOWN', null, text));
   // Relevance to nothing is the order of names.
   return sort === undefined || (sort === 'relevance' && filters.q === '') ? defaultSort(filters) : sort;

@@ -108,15 +108,15 @@ story('namesakes stand side by side, each with its town and its legal form', asy
   const cards = cardsOf(page).filter((card) => /cord[ée]e/i.test(card));
   assert.equal(cards.length, 3);
   assert.ok(
-    cards.some((card) => /Meylan, .*Société commerciale/.test(card)),
+    cards.some((card) => /Meylan · Société commerciale/.test(card)),
     cards.join('\n'),
   );
   assert.ok(
-    cards.some((card) => /Grenoble, .*Groupement de droit privé/.test(card)),
+    cards.some((card) => /Grenoble · Groupement de droit privé/.test(card)),
     cards.join('\n'),
   );
   assert.ok(
-    cards.some((card) => /Voiron, .*forme juridique non connue/.test(card)),
+    cards.some((card) => /Voiron · forme juridique non connue/.test(card)),
     cards.join('\n'),
   );
   const english = await world.visitor().get('/en/acteurs?q=cordee');

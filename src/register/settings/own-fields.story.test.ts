@@ -15,7 +15,7 @@ async function addField(lead: Visitor): Promise<SeenPage> {
   return lead.post(form.action, { ...form.fields, ...named });
 }
 
-/** What the card of an actor says of its kind and fields. */
+/** What the card of an actor says of its fields. */
 async function tagsOf(world: World, path: string): Promise<string[]> {
   const page = await world.visitor().get(path);
   return page.root.querySelectorAll('.card .tag').map((tag) => tag.text.trim());
@@ -40,9 +40,9 @@ story('a field of the territory’s own is on the card, the profile and in every
   const taxonomy = await addField(lead);
   await confirmImport(lead, await judgeList(lead, list));
 
-  assert.deepEqual(await tagsOf(world, '/acteurs?q=corolle'), ['PME', 'Commerce', 'Vente à distance']);
-  assert.deepEqual((await tagsOf(world, '/en/acteurs?q=corolle')).slice(1), ['Commerce', 'Online sales']);
-  assert.deepEqual(await tagsOf(world, '/acteurs?q=dahlia'), ['PME', 'Commerce']);
+  assert.deepEqual(await tagsOf(world, '/acteurs?q=corolle'), ['Commerce', 'Vente à distance']);
+  assert.deepEqual(await tagsOf(world, '/en/acteurs?q=corolle'), ['Commerce', 'Online sales']);
+  assert.deepEqual(await tagsOf(world, '/acteurs?q=dahlia'), ['Commerce']);
   assert.match((await world.visitor().get('/acteurs/corolle-fictif')).text, /Commerce, Vente à distance/);
 
   assert.deepEqual(await cellsOf(world, 'q=corolle'), ['commerce', own, 'Vente à distance']);
@@ -59,7 +59,7 @@ story('a field of the territory’s own is on the card, the profile and in every
 
   const action = taxonomy.root.querySelector('form[action$="/retrait"]')?.getAttribute('action') ?? '';
   await lead.post(action, {});
-  assert.deepEqual(await tagsOf(world, '/acteurs?q=corolle'), ['PME', 'Commerce'], 'withdrawn');
+  assert.deepEqual(await tagsOf(world, '/acteurs?q=corolle'), ['Commerce'], 'withdrawn');
   assert.deepEqual(await cellsOf(world, 'q=corolle'), ['commerce', '', '']);
 });
 

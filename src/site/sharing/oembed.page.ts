@@ -18,7 +18,9 @@ export const showOembed: Screen = async ({ ctx, site: { publicUrl }, url: { sear
   if ((searchParams.get('format') ?? 'json') !== 'json')
     return json({ error: 'FORMAT_UNSUPPORTED', message: 'Only format=json is offered.' }, 501);
   const asked = searchParams.get('url') ?? '';
-  const url = found(URL.canParse(asked) && new URL(asked).origin === new URL(publicUrl).origin ? new URL(asked) : null);
+  const url = found(
+    URL.canParse(asked) && new URL(asked).origin === new URL(publicUrl).origin ? new URL(asked) : null,
+  );
   const lang = url.pathname.startsWith('/en/') ? 'en' : 'fr';
   const address = lang === 'en' ? url.pathname.slice('/en'.length) : url.pathname;
   const { slug, path } = splitScope(address);

@@ -1,0 +1,102 @@
+import type { VNode } from 'preact';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { fieldsInOrder, legalFormName, summaryIn } from '../actors/display.rules.ts';
+import type { Actor } from '../core/actor.rules.ts';
+import { listWords } from '../core/messages.ts';
+import { kinds } from '../core/vocabulary.rules.ts';
+import { type FactsByType, roundKinds } from '../figure-data/fact.rules.ts';
+import { shortAmount } from '../figure-data/short-amount.rules.ts';
+import { stageOf } from '../figure-data/stage.rules.ts';
+import { latestOf } from '../figure-data/summary.rules.ts';
+import { Logo } from '../logos/logo.component.tsx';
+import type { StoredLogo } from '../logos/rules.ts';
+import { memberWords } from '../memberships/messages.ts';
+
+interface CardProps {
+  readonly visit: Visit;
+  readonly actor: Actor;
+  readonly logo: StoredLogo | undefined;
+  /** The code of its legal form, where another one of the page bears the same name; undefined elsewhere. */
+  readonly namesake?: string | null | undefined;
+  /** Public ones only. */
+  readonly facts?: FactsByType | undefined;
+  /** The year on its member's badge. */
+  readonly memberIn?: number | undefined;
+}
+
+/** An actor in the list, without what is unknown. The whole card is its link; the profile has the rest, and the sources. */
+export function ActorCard({ visit, actor, logo, namesake, facts, memberIn }: CardProps): VNode {
+  const { lang } = visit;
+  const summary = summaryIn(actor, lang);
+  const stage = facts && stageOf(facts);
+  const about = [
+    (actor.ownKind?.name ?? kinds[actor.kind])[lang],
+    actor.commune,
+    namesake !== undefined && legalFormName(namesake)[lang],
+  ];
+  return (
+    <li class="card actor-card">
+      <div class="logo-row">
+        <Logo name={actor.name} logo={logo} />
+        <div>
+          <h3 class="card-title">
+            <a href={visit.href(`/acteurs/${actor.slug}`)}>{actor.name}</a>
+          </h3>
+          <p class="card-meta" data-namesake={namesake === undefined ? undefined : ''}>
+            {about.filter(Boolean).join(' · ')}
+          </p>
+        </div>
+      </div>
+      {summary !== null && (
+        <p class="actor-pitch" lang={summary.lang === lang ? undefined : summary.lang}>
+          {summary.text}
+        </p>
+      )}
+      {facts && <CardFigures lang={lang} facts={facts} />}
+      <ul class="tags">
+        {memberIn && (
+          <li class="tag" data-kind="member">
+            {memberWords.badge[lang](memberIn)}
+          </li>
+        )}
+        {stage && (
+          <li class="tag" data-state="stage">
+            {roundKinds[stage][lang]}
+          </li>
+        )}
+        {fieldsInOrder(actor).map(({ code, name }) => (
+          <li key={code} class="tag">
+            {name[lang]}
+          </li>
+        ))}
+      </ul>
+    </li>
+  );
+}
+
+function CardFigures({ lang, facts }: { lang: Lang; facts: FactsByType }): VNode | null {
+  const w = inLang(listWords, lang);
+  const { headcount, raised } = latestOf(facts);
+  const people = headcount?.number ?? null;
+  if (raised.euroCents === null && people === null) return null;
+  return (
+    <p class="actor-figures">
+      {raised.euroCents !== null && (
+        <span>
+          <strong>
+            {!raised.isComplete && '≥\u00a0'}
+            {shortAmount(raised.euroCents, lang)}
+          </strong>{' '}
+          {w.raisedAfter}
+        </span>
+      )}{' '}
+      {headcount && people !== null && (
+        <span>
+          <strong>{formatNumber(people, lang)}</strong> {w.peopleIn(people, headcount.date)}
+        </span>
+      )}
+    </p>
+  );
+}

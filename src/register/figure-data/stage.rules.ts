@@ -1,0 +1,10 @@
+import type { FactsByType } from './fact.rules.ts';
+
+/** The kinds of round that say how far a company has come, earliest first. */
+export const stages = ['seed', 'series_a', 'series_b', 'series_c', 'late_stage'] as const;
+export type Stage = (typeof stages)[number];
+
+/** The furthest that its rounds reached; null if none names a stage. */
+export function stageOf({ round }: Pick<FactsByType, 'round'>): Stage | null {
+  return stages.findLast((stage) => round.some((one) => one.kind === stage)) ?? null;
+}

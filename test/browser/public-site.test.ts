@@ -1,0 +1,82 @@
+import assert from 'node:assert/strict';
+import { createServer } from 'node:http';
+import type { AddressInfo } from 'node:net';
+import { after, test } from 'node:test';
+import { axeViolations, launchChromium } from './chromium.ts';
+import { startApp } from './start-app.ts';
+
+// The public site on a visitor's phone, and inside another site.
+const [app, browser] = await Promise.all([startApp(), launchChromium()]);
+after(async () => {
+  await browser.close();
+  await app.stop();
+});
+const phone = { width: 390, height: 844 };
+
+test('on a phone the header is one line, companies come early, and filters open without scripts', async () => {
+  const page = await browser.newPage({ viewport: phone, javaScriptEnabled: false });
+  await page.goto(`${app.url}/en/acteurs`);
+  assert.ok(((await page.locator('.site-header-bar').boundingBox())?.height ?? 99) <= 56);
+  const boxes = await Promise.all((await page.locator('.actor-card').all()).map((one) => one.boundingBox()));
+  assert.ok((boxes[0]?.y ?? 999) <= 500, `the first company starts at ${boxes[0]?.y}`);
+  assert.equal(new Set(boxes.map((box) => Math.round(box?.height ?? 0))).size, 1);
+  await page.getByRole('button', { name: 'Filters' }).click();
+  await page.getByLabel(/^Investor/).check();
+  await page.getByRole('button', { name: 'Filter', exact: true }).click();
+  await page.waitForURL(/kind=investor/);
+  await page.locator('.sort-menu summary').click();
+  await page.getByRole('link', { name: 'town', exact: true }).click();
+  await page.waitForURL(/kind=investor&sort=commune/);
+  await page.close();
+});
+
+/** What WordPress does with an oEmbed answer from a site that it does not know, and with the frame's messages. */
+function asWordPress(html: string): string {
+  const frame = /<iframe.*<\/iframe>/.exec(html)?.[0] ?? '';
+  const sandboxed = frame.replace(/src="([^"]+)"/, 'sandbox="allow-scripts" src="$1#?secret=a1b2"');
+  return `${sandboxed}<script>addEventListener('message', ({ data }) => {
+    if (data.secret !== 'a1b2') return;
+    if (data.message === 'height') document.querySelector('iframe').height = data.value;
+    if (data.message === 'link') location.href = data.value;
+  })</script>`;
+}
+
+for (const host of ['any site', 'WordPress'])
+  test(`in ${host}, the directory is searched in place and takes the height of its content`, async () => {
+    const { html } = await (await fetch(`${app.url}/oembed?url=${app.url}/acteurs`)).json();
+    const server = createServer((_request, response) => {
+      const body = host === 'WordPress' ? asWordPress(html) : html;
+      response.setHeader('content-type', 'text/html; charset=utf-8').end(`<!doctype html>${body}`);
+    });
+    await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
+    const page = await browser.newPage();
+    try {
+      await page.goto(`http://127.0.0.1:${(server.address() as AddressInfo).port}/`);
+      const frame = page.frameLocator('iframe');
+      await page.waitForFunction(() => Number(document.querySelector('iframe')?.height) > 1000);
+      assert.equal(await frame.locator('.cards').evaluate((one) => getComputedStyle(one).display), 'grid');
+      await frame.locator('#q').fill('lumivane');
+      await frame.locator('#q').press('Enter');
+      await page.waitForFunction(() => Number(document.querySelector('iframe')?.height) < 1000);
+      assert.equal(await frame.locator('.actor-card').count(), 1);
+      assert.ok(
+        await frame.locator('img.logo').evaluate((one: HTMLImageElement) => one.decode().then(() => true)),
+      );
+      const opened = host === 'WordPress' ? page : page.waitForEvent('popup');
+      await frame.getByRole('link', { name: /^Lumivane/ }).click();
+      await (await opened).waitForURL(/\/acteurs\/lumivane/);
+    } finally {
+      await page.close();
+      server.close();
+    }
+  });
+
+test('the open menu and the open filters pass axe', async () => {
+  const page = await browser.newPage({ viewport: phone, colorScheme: 'dark' });
+  for (const name of ['Menu', 'Filtres']) {
+    await page.goto(`${app.url}/acteurs`);
+    await page.getByRole('button', { name }).click();
+    assert.deepEqual(await axeViolations(page), []);
+  }
+  await page.close();
+});
