@@ -8,6 +8,7 @@ import { FormReader } from '#kit/forms/form-reader.ts';
 import { Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { Fact } from '#kit/ui/fact.tsx';
+import { JsonLd } from '#kit/ui/json-ld.tsx';
 import { Notice, type NoticeProps } from '#kit/ui/notice.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { contactRetentionYears } from '#people/public.ts';
@@ -128,7 +129,7 @@ export const showEvent: Screen = async (visit) => {
     notice: noticeOf(visit, event),
     body: (
       <div class="columns">
-        <script type="application/ld+json" dangerouslySetInnerHTML={{ __html: data }} />
+        <JsonLd data={data} />
         <div class="stack">
           <EventFacts visit={visit} event={event} showsLink={hasPublicLink(event)} />
           <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(event.description) }} />

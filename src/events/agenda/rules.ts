@@ -28,11 +28,10 @@ export function calendarEntry(event: TerritoryEvent, url: string, lang: Lang): C
   };
 }
 
-/** A schema.org Event, safe inside a script element. */
-export function eventJsonLd(event: TerritoryEvent, url: string, organiser: string): string {
+/** A schema.org Event. */
+export function eventJsonLd(event: TerritoryEvent, url: string, organiser: string): object {
   const isOnline = event.venue === 'online';
-  const data = {
-    '@context': 'https://schema.org',
+  return {
     '@type': 'Event',
     name: event.title,
     url,
@@ -47,5 +46,4 @@ export function eventJsonLd(event: TerritoryEvent, url: string, organiser: strin
     organizer: { '@type': 'Organization', name: organiser },
     maximumAttendeeCapacity: event.capacity ?? undefined,
   };
-  return JSON.stringify(data).replaceAll('<', '\\u003c');
 }
