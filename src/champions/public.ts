@@ -1,4 +1,10 @@
-export { cohortsOfActor, findCohort, listCohorts } from './cohorts/queries.ts';
-export { type Cohort, type CohortMember, type CohortWithMembers, cohortPath } from './core/cohort.rules.ts';
+export { cohortChanges, cohortsOfActor, findCohort, listCohorts } from './cohorts/queries.ts';
+export {
+  type Cohort,
+  type CohortMember,
+  type CohortWithMembers,
+  cohortPath,
+  memberName,
+} from './core/cohort.rules.ts';
 
 export { ruleSetsUsing } from './rule-sets/queries.ts';

@@ -8,9 +8,9 @@ export { franceLayout } from './charts/france.rules.ts';
 export {
   type Confidentiality,
   companiesWithConfidentialFacts,
-  companiesWithPublicFacts,
   portraitFacts,
   publicFacts,
+  publicFactsEvenWithdrawn,
   readConfidentiality,
 } from './company-facts/facts.queries.ts';
 export type { Actor, ActorName, ActorRelation, FactSource, Mark } from './core/actor.rules.ts';

@@ -80,3 +80,17 @@ test('the open menu and the open filters pass axe', async () => {
   }
   await page.close();
 });
+
+test('on a phone the first champion is on the first screen, and the filters take one line until opened', async () => {
+  const page = await browser.newPage({ viewport: phone, javaScriptEnabled: false });
+  await page.goto(`${app.url}/champions`);
+  const name = await page.locator('.champion h3').first().boundingBox();
+  assert.ok(name && name.y + name.height <= phone.height, `the first champion's name is at ${name?.y}`);
+  assert.ok(((await page.locator('.showcase-search').boundingBox())?.height ?? 99) <= 48);
+  await page.locator('.showcase-search summary').click();
+  await page.getByRole('main').getByRole('searchbox').fill('lumivane');
+  await page.keyboard.press('Enter');
+  await page.waitForURL(/q=lumivane/);
+  assert.equal(await page.locator('.champion').count(), 1);
+  await page.close();
+});

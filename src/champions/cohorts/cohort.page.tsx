@@ -20,8 +20,9 @@ import { publicRules } from '../rule-sets/queries.ts';
 import { RulesSection } from '../rule-sets/rules.component.tsx';
 import { verdictCounts } from '../selection/messages.ts';
 import { cohortsCsv, cohortsJson } from './export.rules.ts';
+import { ChangesSection, MemberLink } from './members.component.tsx';
 import { cohortWords } from './messages.ts';
-import { findCohortEvenWithdrawn, listCohorts, membersOf } from './queries.ts';
+import { cohortChanges, findCohortEvenWithdrawn, listCohorts, membersOf } from './queries.ts';
 import { recompute } from './snapshot.queries.ts';
 
 export async function loadCohort({ ctx, params }: Visit): Promise<Cohort> {
@@ -45,6 +46,8 @@ export const showCohort: Screen = async (visit) => {
       body: null,
     });
   const [cited] = await findFigures(ctx, [cohort.figureId]);
+  const members = await membersOf(ctx, cohort);
+  const merged = cohort.selected - members.length;
   const isOwn = mayWithAny(visit.viewer, championsPermissions, 'champions.select', cohort.owner.id);
   return page(visit, {
     ...head,
@@ -82,13 +85,14 @@ export const showCohort: Screen = async (visit) => {
           id="page"
           size={150}
           caption={w.members}
-          note={w.membersNote}
-          rows={await membersOf(ctx, cohort)}
+          note={merged > 0 ? `${w.membersNote} ${w.merged(merged)}` : w.membersNote}
+          rows={members}
           columns={[
-            { head: w.company, cell: (one) => <a href={visit.href(`/acteurs/${one.slug}`)}>{one.name}</a> },
+            { head: w.company, cell: (one) => <MemberLink visit={visit} member={one} /> },
             { head: w.track, cell: (one) => one.track.title[lang] },
           ]}
         />
+        <ChangesSection visit={visit} changes={await cohortChanges(ctx, cohort)} />
         <RulesSection visit={visit} rules={await publicRules(ctx, cohort)} />
       </>
     ),

@@ -1,7 +1,7 @@
 // Published cohorts for programs: the API's answer and the open-data table.
 import { z } from 'zod';
 import { toCsv } from '#kit/formats/csv.ts';
-import { type CohortWithMembers, cohortPath } from '../core/cohort.rules.ts';
+import { type CohortWithMembers, cohortPath, memberStatuses } from '../core/cohort.rules.ts';
 
 const said = z.object({ fr: z.string(), en: z.string() });
 
@@ -21,7 +21,12 @@ export const cohortsShape = z.object({
       undecided: z.int(),
       examined: z.int(),
       members: z.array(
-        z.object({ slug: z.string(), name: z.string(), track: z.object({ id: z.string(), title: said }) }),
+        z.object({
+          slug: z.string(),
+          name: z.string(),
+          status: z.enum(memberStatuses),
+          track: z.object({ id: z.string(), title: said }),
+        }),
       ),
     }),
   ),
@@ -47,7 +52,7 @@ export function cohortsJson(
         selected,
         undecided,
         examined,
-        members: cohort.members.map(({ slug, name, track }) => ({ slug, name, track })),
+        members: cohort.members.map(({ slug, name, status, track }) => ({ slug, name, status, track })),
       };
     }),
   };
@@ -64,6 +69,7 @@ const columns = [
   'nom',
   'siren',
   'voie',
+  'statut',
 ];
 
 /** One row for each member of each cohort. */
@@ -83,6 +89,7 @@ export function cohortsCsv(
       one.name,
       sirens.get(one.slug) ?? null,
       one.track.title.fr,
+      one.status,
     ]),
   );
   return toCsv(columns, rows);

@@ -50,10 +50,19 @@ export const cohortWords = {
     en: 'Undecided companies, which will not be selected: ',
   },
   members: { fr: 'Entreprises retenues', en: 'Selected companies' },
-  membersNote: {
-    fr: 'Par ordre alphabétique. Une entreprise qui a quitté l’annuaire n’est plus nommée.',
-    en: 'In alphabetical order. A company that has left the directory is no longer named.',
+  membersNote: { fr: 'Par ordre alphabétique.', en: 'In alphabetical order.' },
+  archived: { fr: 'N’est plus dans l’annuaire', en: 'No longer in the directory' },
+  merged: {
+    fr: (count: number) =>
+      `Fiches en double fusionnées depuis la publication : ${count}. Chaque entreprise apparaît une fois.`,
+    en: (count: number) =>
+      `Duplicate profiles merged since publication: ${count}. Each company appears once.`,
   },
+  changes: { fr: 'Entrées et sorties', en: 'Who entered and who left' },
+  comparedWith: { fr: 'Par rapport à la promotion précédente : ', en: 'Compared with the previous cohort: ' },
+  entered: { fr: 'Entrées', en: 'Entered' },
+  left: { fr: 'Sorties', en: 'Left' },
+  sameMembers: { fr: 'Les entreprises sont les mêmes.', en: 'The companies are the same.' },
   hash: { fr: 'Empreinte SHA-256', en: 'SHA-256 checksum' },
   figure: { fr: 'Chiffre à citer', en: 'Figure to cite' },
   figureLink: { fr: 'Définition, périmètre et source', en: 'Definition, scope and source' },

@@ -1,7 +1,21 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { Cohort, CohortMember, CohortWithMembers, Owner } from '../core/cohort.rules.ts';
+import {
+  type Actor,
+  cachedForActors,
+  type FactsByType,
+  listedActors,
+  publicFactsEvenWithdrawn,
+} from '#register/public.ts';
+import {
+  type Cohort,
+  type CohortChanges,
+  type CohortMember,
+  type CohortWithMembers,
+  type Owner,
+  unnamedCompany,
+} from '../core/cohort.rules.ts';
 
 type Reader = Pick<Ctx, 'db' | 'territory'>;
 
@@ -52,10 +66,11 @@ export function cohortsOfActor(ctx: Reader, slug: string): Promise<Cohort[]> {
   );
 }
 
-/** A cohort in force with its members, whoever published it; null when there is none at this slug. */
+/** A cohort in force with the members that are still listed, whoever published it. Its size is `selected`. */
 export async function findCohort(ctx: Reader, slug: string): Promise<CohortWithMembers | null> {
   const cohort = await findCohortEvenWithdrawn(ctx, slug);
-  return cohort && cohort.withdrawn === null ? { ...cohort, members: await membersOf(ctx, cohort) } : null;
+  if (!cohort || cohort.withdrawn !== null) return null;
+  return { ...cohort, members: (await membersOf(ctx, cohort)).filter((one) => one.status === 'listed') };
 }
 
 export async function findCohortEvenWithdrawn(ctx: Reader, slug: string): Promise<Cohort | null> {
@@ -63,15 +78,80 @@ export async function findCohortEvenWithdrawn(ctx: Reader, slug: string): Promis
   return (await cohortsWhere(ctx, sql`c.slug = ${slug}`))[0] ?? null;
 }
 
-export async function membersOf({ db }: Reader, cohort: Cohort): Promise<CohortMember[]> {
+/** With the real name and slug of an unnamed member. */
+async function readMembers({ db }: Reader, cohort: Cohort): Promise<CohortMember[]> {
   const { rows } = await sql<Omit<CohortMember, 'track'> & { track: string; title: Said }>`
-    select distinct on (a.sort_name collate "C", a.slug) a.id as "actorId", a.slug, a.name, m.track, t.track -> 'title' as title
+    select distinct on (a.sort_name collate "C", a.slug) a.id as "actorId", a.slug, a.name, m.track, t.track -> 'title' as title,
+      case when a.state = 'listed' then 'listed'
+        when a.id in (select actor_id from register.actor_left)
+          or (select diffusion from sirene.legal_unit where siren = a.siren) = 'partial' then 'unnamed'
+        else 'archived' end as status
     from champions.cohort_company as m
     join register.actor as chosen on chosen.id = m.actor_id
-    join register.actor as a on a.id = coalesce(chosen.survivor_id, chosen.id) and a.state = 'listed'
+    join register.actor as a on a.id = coalesce(chosen.survivor_id, chosen.id)
     join (select jsonb_array_elements(content -> 'tracks') as track from champions.rule_version
       where rule_set_id = ${cohort.ruleSetId} and version = ${cohort.ruleVersion}) as t on t.track ->> 'id' = m.track
     where m.cohort_id = ${cohort.id}
     order by a.sort_name collate "C", a.slug, m.track`.execute(db);
   return rows.map(({ track, title, ...actor }) => ({ ...actor, track: { id: track, title } }));
 }
+
+/** Unnamed members come last, since their place would hint at their name. No profile's slug has an underscore. */
+function anonymised(members: readonly CohortMember[]): CohortMember[] {
+  const unnamed = members.filter((one) => one.status === 'unnamed');
+  return [
+    ...members.filter((one) => one.status !== 'unnamed'),
+    ...unnamed.map((one, index) => ({ ...one, slug: `anonyme_${index + 1}`, name: unnamedCompany.fr })),
+  ];
+}
+
+/** Every member as published, whatever became of its profile. Link only those whose `status` is `listed`. */
+export async function membersOf(ctx: Reader, cohort: Cohort): Promise<CohortMember[]> {
+  return anonymised(await readMembers(ctx, cohort));
+}
+
+/** Null for an owner's first cohort in force. A profile merged since is the same company. */
+export async function cohortChanges(ctx: Reader, cohort: Cohort): Promise<CohortChanges | null> {
+  const own = await cohortsOfOwner(ctx, cohort.owner);
+  const previous = own
+    .slice(own.findIndex((one) => one.id === cohort.id) + 1)
+    .find((one) => one.withdrawn === null);
+  if (!previous) return null;
+  const [now, before] = [await membersOf(ctx, cohort), await membersOf(ctx, previous)];
+  const without = (members: readonly CohortMember[], others: readonly CohortMember[]): CohortMember[] => {
+    const ids = new Set(others.map((one) => one.actorId));
+    return members.filter((one) => !ids.has(one.actorId));
+  };
+  return { previous, entered: without(now, before), left: without(before, now) };
+}
+
+export interface CohortCompany {
+  readonly member: CohortMember;
+  /** For an unnamed member, these two serve totals only. */
+  readonly actor: Actor;
+  readonly facts: FactsByType;
+}
+
+/** What a cached read of a cohort's companies depends on. */
+export const cohortDependencies = {
+  actors: (cohort: Cohort, _day?: string): RawBuilder<unknown> =>
+    sql`select actor_id from champions.cohort_company where cohort_id = ${cohort.id}`,
+  reloadAfter: ['sirene'],
+} as const;
+
+/** Every member with today's public facts. */
+export const cohortCompanies: (ctx: Reader, cohort: Cohort) => Promise<CohortCompany[]> = cachedForActors({
+  ...cohortDependencies,
+  load: async (ctx, cohort: Cohort) => {
+    const members = await readMembers(ctx, cohort);
+    const slugs = new Map(members.map((one) => [one.actorId, one.slug]));
+    const actors = await listedActors(ctx, [...slugs.values()], { withdrawn: true });
+    const bySlug = new Map(actors.map((one) => [one.slug, one]));
+    const allFacts = await publicFactsEvenWithdrawn(ctx, [...slugs.values()]);
+    return anonymised(members).flatMap((member) => {
+      const slug = slugs.get(member.actorId) ?? '';
+      const [actor, facts] = [bySlug.get(slug), allFacts.get(slug)];
+      return actor && facts ? { member, actor, facts } : [];
+    });
+  },
+});

@@ -1,4 +1,4 @@
-import type { Said } from '#kit/base/i18n.ts';
+import type { Lang, Said } from '#kit/base/i18n.ts';
 
 /** A territory selects among its own companies; a programme office among those of every territory. */
 export interface Owner {
@@ -34,17 +34,37 @@ export interface Cohort {
   readonly withdrawn: string | null;
 }
 
+/**
+ * `archived`: it left the directory and has no profile to link to. `unnamed`: it also asked to leave, or its legal unit objects to being
+ * published. It still counts, under a placeholder name and slug.
+ */
+export const memberStatuses = ['listed', 'archived', 'unnamed'] as const;
+
 export interface CohortMember {
   readonly actorId: string;
   readonly slug: string;
   readonly name: string;
+  readonly status: (typeof memberStatuses)[number];
   /** The track that admitted it. */
   readonly track: { readonly id: string; readonly title: Said };
 }
 
 export interface CohortWithMembers extends Cohort {
-  /** By name, never by rank. Merged profiles appear once, and those that left the register not at all. */
+  /** By name, never by rank. Merged profiles appear once. */
   readonly members: readonly CohortMember[];
+}
+
+export const unnamedCompany: Said = { fr: 'Entreprise non nommée', en: 'Unnamed company' };
+
+export function memberName({ name, status }: Pick<CohortMember, 'name' | 'status'>, lang: Lang): string {
+  return status === 'unnamed' ? unnamedCompany[lang] : name;
+}
+
+/** Who entered and who left since the same owner's previous cohort. */
+export interface CohortChanges {
+  readonly previous: Cohort;
+  readonly entered: readonly CohortMember[];
+  readonly left: readonly CohortMember[];
 }
 
 /** The public page with a cohort's rules, members and hash. */

@@ -1,7 +1,6 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { Company } from '#register/public.ts';
 import { evaluate, type Operator, type Truth } from '../evaluator/condition.rules.ts';
-import { measurerOf, type Reference } from '../metrics/measure.rules.ts';
+import { type Company, measurerOf, type Reference } from '../metrics/measure.rules.ts';
 
 export const goalFacts = ['headcount', 'turnover', 'raised', 'valuation'] as const;
 

@@ -1,7 +1,6 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
-import { companiesWithPublicFacts } from '#register/public.ts';
-import { listCohorts, membersOf } from '../cohorts/queries.ts';
+import { cohortCompanies, listCohorts } from '../cohorts/queries.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
 import { type Goal, type GoalContent, type Progress, progressOf } from './goal.rules.ts';
 
@@ -26,11 +25,10 @@ export async function followGoals(ctx: Reader): Promise<FollowedGoal[]> {
   const goals = ctx.territory ? await listGoals(ctx, ctx.territory.id) : [];
   if (goals.length === 0) return [];
   const own = (await listCohorts(ctx)).filter((one) => one.owner.id === ctx.territory?.id);
-  const companies = own.length > 0 ? await companiesWithPublicFacts(ctx) : [];
   const cohorts = await Promise.all(
     own.map(async (cohort) => {
-      const ids = new Set((await membersOf(ctx, cohort)).map((one) => one.actorId));
-      return { cohort, members: companies.filter((one) => ids.has(one.id)) };
+      const companies = await cohortCompanies(ctx, cohort);
+      return { cohort, members: companies.map(({ actor, facts }) => ({ ...actor, facts })) };
     }),
   );
   return goals.map((goal) => ({

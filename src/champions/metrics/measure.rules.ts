@@ -41,7 +41,7 @@ export interface Reference {
   readonly year: number;
 }
 
-type Company = Pick<Listed, 'facts' | 'activeFrom' | 'activeUntil'>;
+export type Company = Pick<Listed, 'facts' | 'activeFrom' | 'activeUntil'>;
 type Measurer = (company: Company) => Measure;
 
 /** The first and last day of a period. */

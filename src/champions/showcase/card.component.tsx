@@ -11,23 +11,26 @@ import {
   type Headline,
   headlineText,
   headlineTypes,
-  headlineWords,
   summaryIn,
 } from '#register/public.ts';
+import { cohortWords } from '../cohorts/messages.ts';
 import { showcaseWords } from './messages.ts';
 import { type Champion, sheetPath, shortened } from './rules.ts';
 
 interface CardProps {
   readonly visit: Visit;
   readonly champion: Champion;
+  /** It was not in the previous cohort. */
+  readonly isNew: boolean;
   /** Links that other modules add. */
   readonly children?: ComponentChildren;
 }
 
-export function ChampionCard({ visit, champion, children }: CardProps): VNode {
+export function ChampionCard({ visit, champion, isNew, children }: CardProps): VNode {
   const { lang } = visit;
   const w = inLang(showcaseWords, lang);
-  const { actor, name, logo, headlines, countries } = champion;
+  const { actor, name, logo, headlines, countries, archived } = champion;
+  const known = headlineTypes.filter((type) => headlineText(headlines[type], lang).value !== null);
   const summary = summaryIn(actor, lang);
   const place = [
     actor.commune,
@@ -37,15 +40,23 @@ export function ChampionCard({ visit, champion, children }: CardProps): VNode {
   return (
     <li class="champion">
       <div class="logo-row">
-        <Logo name={name} logo={logo} size="medium" />
+        <Logo name={name} logo={logo} />
         <div>
-          <h3>
-            <a href={visit.href(`/acteurs/${actor.slug}`)}>{name}</a>
-          </h3>
+          <h3>{archived ? name : <a href={visit.href(`/acteurs/${actor.slug}`)}>{name}</a>}</h3>
           <p class="card-meta">{place.filter(Boolean).join(' · ')}</p>
         </div>
       </div>
       <ul class="tags">
+        {archived && (
+          <li class="tag" data-state="archived">
+            {cohortWords.archived[lang]}
+          </li>
+        )}
+        {isNew && (
+          <li class="tag" data-state="new">
+            {w.isNew}
+          </li>
+        )}
         {champion.fictitious && (
           <li class="tag" data-state="fictitious">
             {w.fictitious}
@@ -58,24 +69,30 @@ export function ChampionCard({ visit, champion, children }: CardProps): VNode {
         ))}
       </ul>
       {summary && (
-        <p lang={summary.lang === lang ? undefined : summary.lang}>{shortened(summary.text, 180)}</p>
+        <p class="champion-pitch" lang={summary.lang === lang ? undefined : summary.lang}>
+          {shortened(summary.text, 180)}
+        </p>
       )}
       {countries.length > 0 && (
         <p class="card-meta">
           <strong>{w.abroad}</strong> · {countries.map((code) => countryName(code, lang)).join(', ')}
         </p>
       )}
-      <dl class="champion-figures">
-        {headlineTypes.map((type) => (
-          <CardFigure key={type} lang={lang} headline={headlines[type]} />
-        ))}
-      </dl>
+      {known.length > 0 && (
+        <dl class="champion-figures">
+          {known.map((type) => (
+            <CardFigure key={type} lang={lang} headline={headlines[type]} />
+          ))}
+        </dl>
+      )}
       <div class="champion-links">
-        <a href={visit.href(sheetPath(actor.slug))} data-turbo="false">
-          {w.sheet}
-          <span class="visually-hidden">, {name}</span>
-        </a>
-        {children}
+        {!archived && (
+          <a href={visit.href(sheetPath(actor.slug))} data-turbo="false">
+            {w.sheet}
+            <span class="visually-hidden">, {name}</span>
+          </a>
+        )}
+        {!archived && children}
         <CardSources lang={lang} champion={champion} />
       </div>
     </li>
@@ -96,11 +113,7 @@ function CardFigure({ lang, headline }: { lang: Lang; headline: Headline }): VNo
             <span class="visually-hidden"> {showcaseWords.yearOnYear[lang]},</span>
           </span>
         )}{' '}
-        {value === null ? (
-          <span class="unknown">{headlineWords.unknown[lang]}</span>
-        ) : (
-          <strong>{value}</strong>
-        )}
+        <strong>{value}</strong>
       </dd>
     </div>
   );

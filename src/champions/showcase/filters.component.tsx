@@ -3,7 +3,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { countryName, domains, headlineWords } from '#register/public.ts';
 import { showcaseWords } from './messages.ts';
-import { type Champion, type Filters, sorts } from './rules.ts';
+import { type Champion, type Filters, isFiltered, sorts } from './rules.ts';
 
 interface FormProps {
   readonly visit: Visit;
@@ -50,39 +50,42 @@ export function FilterForm({ visit, cohort, champions, filters }: FormProps): VN
   ] as const;
   const sortNames = { ...inLang(headlineWords, lang), name: w.name, growth: w.growth };
   return (
-    <form
-      class="showcase-filters"
-      method="get"
-      action={visit.href('/champions#entreprises')}
-      aria-label={w.filters}
-    >
-      {cohort && <input type="hidden" name="cohort" value={cohort} />}
-      <div class="field">
-        <label for="showcase-q">{w.q}</label>
-        <input id="showcase-q" name="q" type="search" maxlength={100} value={filters.q} />
-      </div>
-      {facets.map(
-        ([name, options]) =>
-          (options.length > 0 || filters[name] !== '') && (
-            <Select
-              key={name}
-              name={name}
-              label={w[name]}
-              chosen={filters[name]}
-              options={[['', w.any], ...options]}
-            />
-          ),
-      )}
-      <Select
-        name="sort"
-        label={w.sort}
-        chosen={filters.sort}
-        options={sorts.map((one) => [one, sortNames[one]])}
-      />
-      <button class="button" type="submit">
-        {w.apply}
-      </button>
-    </form>
+    <details class="showcase-search" open={isFiltered(filters) || filters.sort !== 'name'}>
+      <summary>{w.filters}</summary>
+      <form
+        class="showcase-filters"
+        method="get"
+        action={visit.href('/champions#entreprises')}
+        aria-label={w.filters}
+      >
+        {cohort && <input type="hidden" name="cohort" value={cohort} />}
+        <div class="field">
+          <label for="showcase-q">{w.q}</label>
+          <input id="showcase-q" name="q" type="search" maxlength={100} value={filters.q} />
+        </div>
+        {facets.map(
+          ([name, options]) =>
+            (options.length > 0 || filters[name] !== '') && (
+              <Select
+                key={name}
+                name={name}
+                label={w[name]}
+                chosen={filters[name]}
+                options={[['', w.any], ...options]}
+              />
+            ),
+        )}
+        <Select
+          name="sort"
+          label={w.sort}
+          chosen={filters.sort}
+          options={sorts.map((one) => [one, sortNames[one]])}
+        />
+        <button class="button" type="submit">
+          {w.apply}
+        </button>
+      </form>
+    </details>
   );
 }
 

@@ -51,7 +51,11 @@ export const showcaseWords = {
   apply: { fr: 'Filtrer', en: 'Filter' },
   clear: { fr: 'Voir toute la promotion', en: 'See the whole cohort' },
   noMatch: { fr: 'Aucune entreprise ne répond à ces filtres.', en: 'No company matches these filters.' },
-  noMember: { fr: 'Cette promotion ne compte aucune entreprise.', en: 'This cohort has no companies.' },
+  unnamed: {
+    fr: (count: number) => `Entreprises comptées dans les totaux, mais qui ne sont plus nommées : ${count}.`,
+    en: (count: number) => `Companies that count in the totals but are no longer named: ${count}.`,
+  },
+  isNew: { fr: 'Nouvelle entrée', en: 'New entry' },
   founded: { fr: (year: string) => `depuis ${year}`, en: (year: string) => `since ${year}` },
   closed: { fr: (year: string) => `activité terminée en ${year}`, en: (year: string) => `closed in ${year}` },
   abroad: { fr: 'À l’étranger', en: 'Offices abroad' },
@@ -70,8 +74,8 @@ export const showcaseWords = {
   fullRule: { fr: 'Voir le résultat publié', en: 'See the published result' },
   reading: { fr: 'Lire les chiffres', en: 'Reading the figures' },
   definitions: {
-    fr: 'Les fonds levés additionnent les levées publiées, hors subventions et dette. « ≥ » signale un montant non communiqué ou dans une autre devise : rien n’est converti. La croissance d’un total porte sur les entreprises dont le chiffre est connu pour les deux années. Un chiffre « non connu » est absent ou non public, et ne compte dans aucun total.',
-    en: 'Funds raised are the total of published funding rounds, excluding grants and debt. “≥” marks an amount that is undisclosed or in another currency: nothing is converted. Growth in a total covers only companies with figures for both years. A figure that is “not known” is missing or not public, and is left out of totals.',
+    fr: 'Les fonds levés additionnent les levées publiées, hors subventions et dette. « ≥ » signale un montant non communiqué ou dans une autre devise : rien n’est converti. La croissance d’un total porte sur les entreprises dont le chiffre est connu pour les deux années. Un chiffre inconnu ou non public n’est pas affiché et ne compte dans aucun total.',
+    en: 'Funds raised are the total of published funding rounds, excluding grants and debt. “≥” marks an amount that is undisclosed or in another currency: nothing is converted. Growth in a total covers only companies with figures for both years. A figure that is unknown or not public is not shown, and is left out of totals.',
   },
   reuse: { fr: 'Pour la presse et les partenaires', en: 'For press and partners' },
   csv: {

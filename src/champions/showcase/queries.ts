@@ -1,27 +1,30 @@
-import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import {
   actorLogos,
   cachedForActors,
   type FactSource,
+  type FactsByType,
   type HeadlineType,
   listedActors,
   publicFacts,
 } from '#register/public.ts';
-import { membersOf } from '../cohorts/queries.ts';
+import { cohortCompanies, cohortDependencies } from '../cohorts/queries.ts';
 import type { Cohort } from '../core/cohort.rules.ts';
 import { type Champion, type CohortTotal, championOf, cohortTotal, sourcesOf } from './rules.ts';
 
 type Reader = Pick<Ctx, 'db' | 'territory'>;
 
 export interface Showcase {
+  /** The members that may be named. The cohort's size is its `selected`. */
   readonly champions: readonly Champion[];
+  /** The others, which count in the totals. Their facts' sources and investors would name them. */
+  readonly unnamed: readonly { readonly slug: string; readonly facts: FactsByType }[];
   readonly totals: Readonly<Record<HeadlineType, CohortTotal>>;
-  /** Of the totals and the charts. */
+  /** Of the totals and the charts, for the named members. */
   readonly sources: readonly FactSource[];
 }
 
-/** These companies with their public facts on this day, by name. Every page and file of the showcase reads through here. */
+/** These listed companies with their public facts on this day, by name. */
 export async function readChampions(ctx: Reader, slugs: readonly string[], day: string): Promise<Champion[]> {
   const actors = await listedActors(ctx, slugs);
   const facts = await publicFacts(ctx, slugs);
@@ -32,22 +35,43 @@ export async function readChampions(ctx: Reader, slugs: readonly string[], day: 
   });
 }
 
-/** A published cohort does not change, so it depends on the register alone. */
-export const readShowcase: (ctx: Reader, cohort: Cohort, day: string) => Promise<Showcase> = cachedForActors({
-  actors: (cohort, _day) => sql`select actor_id from champions.cohort_company where cohort_id = ${cohort.id}`,
-  load: async (ctx, cohort: Cohort, day: string) => {
-    const members = await membersOf(ctx, cohort);
-    const champions = await readChampions(
+/** The members are those that were published, whatever became of their profiles. */
+export const readShowcase: (ctx: Reader, cohort: Cohort, day: string) => Promise<Showcase> = cachedForActors<
+  [Cohort, string],
+  Showcase
+>({
+  ...cohortDependencies,
+  load: async (ctx, cohort, day) => {
+    const companies = await cohortCompanies(ctx, cohort);
+    const logos = await actorLogos(
       ctx,
-      members.map((one) => one.slug),
-      day,
+      companies.map((one) => one.member.slug),
     );
-    const total = (type: HeadlineType): CohortTotal => cohortTotal(champions, type, day);
+    const all = companies.map(({ member, actor, facts }) => ({
+      member,
+      champion: {
+        ...championOf(actor, facts, logos.get(member.slug), day),
+        archived: member.status !== 'listed',
+      },
+    }));
+    const champions = all.filter((one) => one.member.status !== 'unnamed').map((one) => one.champion);
+    const unnamed = companies
+      .filter((one) => one.member.status === 'unnamed')
+      .map(({ member, facts }) => ({ slug: member.slug, facts }));
+    const total = (type: HeadlineType): CohortTotal =>
+      cohortTotal(
+        all.map((one) => one.champion),
+        type,
+        day,
+      );
     const totals = { round: total('round'), turnover: total('turnover'), headcount: total('headcount') };
+    const hidden = new Set(unnamed.flatMap(({ facts }) => [...facts.turnover, ...facts.headcount]));
     const facts = [
       ...champions.flatMap((one) => [...one.headlines.round.facts, ...one.offices]),
-      ...[...totals.turnover.years, ...totals.headcount.years].flatMap((one) => one.facts),
+      ...[...totals.turnover.years, ...totals.headcount.years].flatMap((one) =>
+        one.facts.filter((fact) => !hidden.has(fact)),
+      ),
     ];
-    return { champions, totals, sources: sourcesOf(facts) };
+    return { champions, unnamed, totals, sources: sourcesOf(facts) };
   },
 });

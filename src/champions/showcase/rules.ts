@@ -22,6 +22,8 @@ export interface Champion {
   /** Without the mark of a fictitious company, which pages show as a badge. */
   readonly name: string;
   readonly fictitious: boolean;
+  /** It left the directory: it has no profile, PDF or credential to link to. */
+  readonly archived?: boolean;
   readonly logo: StoredLogo | undefined;
   readonly facts: FactsByType;
   readonly headlines: Readonly<Record<HeadlineType, Headline>>;

@@ -13,8 +13,10 @@ import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { Logo } from '#register/parts.tsx';
 import { type ActorName, headlineTypes } from '#register/public.ts';
-import { findCohortEvenWithdrawn, listCohorts } from '../cohorts/queries.ts';
-import { type Cohort, cohortPath } from '../core/cohort.rules.ts';
+import { ChangesSection } from '../cohorts/members.component.tsx';
+import { cohortWords } from '../cohorts/messages.ts';
+import { cohortChanges, findCohortEvenWithdrawn, listCohorts } from '../cohorts/queries.ts';
+import { type Cohort, type CohortMember, cohortPath, unnamedCompany } from '../core/cohort.rules.ts';
 import { toolPaths } from '../core/paths.rules.ts';
 import { championsPermissions } from '../core/permissions.ts';
 import { publicRules } from '../rule-sets/queries.ts';
@@ -59,9 +61,10 @@ export async function showShowcase(visit: Visit, cardLinks?: CardLinks): Promise
   const cohorts = await listCohorts(visit.ctx);
   const view = await viewOf(visit, cohorts);
   if (view === null) return emptyPage(visit);
-  const { cohort, asked, showcase, filters, matching } = view;
+  const { cohort, asked, showcase, filters } = view;
   const { champions } = showcase;
-  const cards = cardsOf(view, cardLinks);
+  const changes = await cohortChanges(visit.ctx, cohort);
+  const cards = cardsOf(view, cardLinks, changes?.entered);
   return page(visit, {
     title: asked === null ? w.title : cohort.title[lang],
     description: w.lead,
@@ -69,11 +72,10 @@ export async function showShowcase(visit: Visit, cardLinks?: CardLinks): Promise
       <>
         <Hero view={view} cohorts={cohorts} />
         <FictitiousNotice view={view} />
-        <CohortCharts lang={lang} showcase={showcase} csv={csvOf(view)} />
         <section class="stack showcase-list" aria-labelledby="entreprises">
           <div class="row">
             <h2 id="entreprises">{w.list}</h2>
-            <p class="muted">{w.count(matching.length, champions.length)}</p>
+            <p class="muted">{countOf(view)}</p>
             {isFiltered(filters) && (
               <a href={visit.href(`${addressWith('/champions', asked)}#entreprises`)}>{w.clear}</a>
             )}
@@ -83,6 +85,8 @@ export async function showShowcase(visit: Visit, cardLinks?: CardLinks): Promise
           )}
           {cards}
         </section>
+        <ChangesSection visit={visit} changes={changes} />
+        <CohortCharts lang={lang} cohort={cohort} showcase={showcase} csv={csvOf(view)} />
         <Selection view={view} rules={await publicRules(visit.ctx, cohort)} />
         <About view={view} />
       </>
@@ -94,21 +98,40 @@ function csvOf({ visit, cohort }: View, filters?: Filters): string {
   return visit.href(addressWith('/champions.csv', cohort.slug, filters));
 }
 
-function cardsOf({ visit, cohort, showcase, matching }: View, cardLinks?: CardLinks): VNode {
+function countOf({ visit, cohort, filters, matching }: View): string {
+  return showcaseWords.count[visit.lang](
+    isFiltered(filters) ? matching.length : cohort.selected,
+    cohort.selected,
+  );
+}
+
+function cardsOf(
+  { visit, cohort, showcase, filters, matching }: View,
+  cardLinks?: CardLinks,
+  entered: readonly CohortMember[] = [],
+): VNode {
   const w = inLang(showcaseWords, visit.lang);
-  if (matching.length === 0)
-    return <p class="empty">{showcase.champions.length === 0 ? w.noMember : w.noMatch}</p>;
+  if (matching.length === 0 && isFiltered(filters)) return <p class="empty">{w.noMatch}</p>;
   const { rows, links } = paged(visit, matching, { label: w.list, size: 24, anchor: 'entreprises' });
+  const unnamed = showcase.unnamed.length;
+  const merged = cohort.selected - showcase.champions.length - unnamed;
   return (
     <>
       <ul class="champions">
         {rows.map((one) => (
-          <ChampionCard key={one.actor.slug} visit={visit} champion={one}>
+          <ChampionCard
+            key={one.actor.slug}
+            visit={visit}
+            champion={one}
+            isNew={entered.some(({ slug }) => slug === one.actor.slug)}
+          >
             {cardLinks?.(visit, cohort, one.actor)}
           </ChampionCard>
         ))}
       </ul>
       {links}
+      {unnamed > 0 && <p class="showcase-note">{w.unnamed(unnamed)}</p>}
+      {merged > 0 && <p class="showcase-note">{cohortWords.merged[visit.lang](merged)}</p>}
     </>
   );
 }
@@ -251,7 +274,7 @@ export const showShowcaseFrame: Screen = async (visit) => {
   const w = inLang(showcaseWords, lang);
   const view = await viewOf(visit, await listCohorts(visit.ctx));
   if (view === null) return emptyPage(visit, 'lent');
-  const { cohort, asked, filters, matching, showcase } = view;
+  const { cohort, asked, filters } = view;
   const cards = cardsOf(view);
   return page(visit, {
     title: cohort.title[lang],
@@ -262,8 +285,7 @@ export const showShowcaseFrame: Screen = async (visit) => {
         <header class="frame-head">
           <h1>{cohort.title[lang]}</h1>
           <p>
-            {cohort.owner.name}, {w.assessed(formatPartialDate(cohort.asOf, lang))},{' '}
-            {w.count(matching.length, showcase.champions.length)}.{' '}
+            {cohort.owner.name}, {w.assessed(formatPartialDate(cohort.asOf, lang))}, {countOf(view)}.{' '}
             <a href={visit.href(addressWith('/champions', asked, filters))}>{w.whole}</a>
           </p>
         </header>
@@ -281,7 +303,11 @@ const csvColumns =
     ',',
   );
 
-/** GET /champions.csv: one row for each public figure of the listed companies, and an empty one for a company without any. */
+function padded<Cell>(cells: readonly Cell[]): (Cell | null)[] {
+  return csvColumns.map((_, index) => cells[index] ?? null);
+}
+
+/** GET /champions.csv: one row for each public figure of the cohort's companies, and an empty one for a company without any. */
 export const downloadShowcaseCsv: Screen = async (visit) => {
   const view = await viewOf(visit, await listCohorts(visit.ctx));
   const amount = (cents: bigint | null): string | null => (cents === null ? null : decimalEuros(cents));
@@ -297,7 +323,23 @@ export const downloadShowcaseCsv: Screen = async (visit) => {
         one.readOn,
       ],
     ]);
-    return own.length > 0 ? own : [csvColumns.map((_, index) => [slug, name][index] ?? null)];
+    return own.length > 0 ? own : [padded([slug, name])];
   });
-  return csvDownload(toCsv(csvColumns, rows), 'champions.csv');
+  // An unnamed member keeps what the totals need, without its sources and exact dates.
+  const unnamed = (view && !isFiltered(view.filters) ? view.showcase.unnamed : []).flatMap(
+    ({ slug, facts }) => {
+      const own = headlineTypes
+        .flatMap((type) => facts[type])
+        .map((one) => [
+          one.type,
+          one.date.slice(0, 4),
+          amount(one.cents),
+          one.currency,
+          amount(one.euroCents),
+          one.number,
+        ]);
+      return (own.length > 0 ? own : [[]]).map((cells) => padded([slug, unnamedCompany.fr, ...cells]));
+    },
+  );
+  return csvDownload(toCsv(csvColumns, [...rows, ...unnamed]), 'champions.csv');
 };

@@ -14,43 +14,35 @@ import {
 import type { Cohort } from '../core/cohort.rules.ts';
 import { showcaseWords } from './messages.ts';
 import type { Showcase } from './queries.ts';
-import { sourcesOf } from './rules.ts';
 
-type Props = { lang: Lang; showcase: Showcase };
+type Props = { lang: Lang; cohort: Cohort; showcase: Showcase };
 
-export function CohortTotals({
-  lang,
-  cohort,
-  showcase: { champions, totals },
-}: Props & { cohort: Cohort }): VNode {
+export function CohortTotals({ lang, cohort, showcase: { totals } }: Props): VNode {
   const w = inLang(showcaseWords, lang);
   return (
     <ul class="showcase-totals" aria-label={w.totals}>
       <li>
-        <span>{w.companies}</span> <strong>{formatNumber(champions.length, lang)}</strong>{' '}
+        <span>{w.companies}</span> <strong>{formatNumber(cohort.selected, lang)}</strong>{' '}
         <a href="#entreprises">{w.examined(formatNumber(cohort.examined, lang))}</a>
       </li>
       {headlineTypes.map((type) => {
         const { total, companies, year, growth, isMinimum } = totals[type];
+        if (total === null) return null;
         return (
           <li key={type}>
             <span>
               {type === 'round' ? w.raisedToDate : headlineWords[type][lang]} {year}
             </span>{' '}
-            {total === null ? (
-              <em>{headlineWords.unknown[lang]}</em>
-            ) : (
-              <strong>
-                {isMinimum && '≥\u00a0'}
-                {quantityText(type, total, lang)}
-              </strong>
-            )}{' '}
+            <strong>
+              {isMinimum && '≥\u00a0'}
+              {quantityText(type, total, lang)}
+            </strong>{' '}
             {growth !== null && (
               <b
                 data-state={growth > 0 ? 'up' : undefined}
               >{`${growthText(growth, lang)} ${w.yearOnYear}`}</b>
             )}{' '}
-            {companies > 0 && <a href="#sources">{w.knownFor(companies, champions.length)}</a>}
+            <a href="#sources">{w.knownFor(companies, cohort.selected)}</a>
           </li>
         );
       })}
@@ -59,7 +51,7 @@ export function CohortTotals({
 }
 
 /** `csv` is the address of the file that gives every figure with its source. */
-export function CohortCharts({ lang, showcase, csv }: Props & { csv: string }): VNode | null {
+export function CohortCharts({ lang, cohort, showcase, csv }: Props & { csv: string }): VNode | null {
   const w = inLang(showcaseWords, lang);
   const types = headlineTypes.filter((type) => showcase.totals[type].years.length > 0);
   if (types.length === 0) return null;
@@ -69,11 +61,12 @@ export function CohortCharts({ lang, showcase, csv }: Props & { csv: string }): 
       <div class="year-charts">
         {types.map((type) => {
           const { years } = showcase.totals[type];
+          const cited = new Set(years.flatMap((one) => one.facts.map((fact) => fact.source.slug)));
           const label = headlineWords[type][lang];
           const unknown = <span class="unknown">{headlineWords.unknown[lang]}</span>;
           return (
             <div key={type}>
-              <YearChart lang={lang} type={type} years={years} of={showcase.champions.length} />
+              <YearChart lang={lang} type={type} years={years} of={cohort.selected} />
               <details class="showcase-table">
                 <summary>
                   {w.asTable}
@@ -91,7 +84,11 @@ export function CohortCharts({ lang, showcase, csv }: Props & { csv: string }): 
                     { head: w.companies, num: true, cell: (one) => one.companies },
                   ]}
                 />
-                <SourceList lang={lang} sources={sourcesOf(years.flatMap((one) => one.facts))} csv={csv} />
+                <SourceList
+                  lang={lang}
+                  sources={showcase.sources.filter((one) => cited.has(one.slug))}
+                  csv={csv}
+                />
               </details>
             </div>
           );

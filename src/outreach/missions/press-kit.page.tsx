@@ -79,7 +79,7 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
             ...said(
               w.ofCohort(
                 known.portraits.length,
-                cohort.members.length,
+                cohort.selected,
                 cohort.owner.name,
                 formatPartialDate(cohort.asOf, lang),
               ),

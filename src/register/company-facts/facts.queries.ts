@@ -52,12 +52,13 @@ async function factsBySlug(
   db: ReadDb,
   slugs: readonly string[],
   audience: Audience,
+  options?: { withdrawn: true },
 ): Promise<Map<string, FactsByType>> {
   if (slugs.length === 0) return new Map();
   const { rows } = await sql<{ slug: string; id: string }>`
     select asked.slug, a.id
     from register.actor as asked join register.actor as a on a.id = coalesce(asked.survivor_id, asked.id)
-    where asked.slug = any(${slugs}::text[]) and a.state = 'listed'`.execute(db);
+    where asked.slug = any(${slugs}::text[]) ${options ? sql`` : sql`and a.state = 'listed'`}`.execute(db);
   const ids = rows.map((row) => row.id);
   const facts = await readFacts({ db }, audience, ids);
   return new Map(rows.map((row) => [row.slug, facts.get(row.id) ?? noFacts]));
@@ -69,6 +70,14 @@ export function publicFacts(
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, FactsByType>> {
   return factsBySlug(ctx.db, slugs, 'public');
+}
+
+/** The same with the actors that left the directory, for a list that was published before. */
+export function publicFactsEvenWithdrawn(
+  ctx: Pick<Ctx, 'db'>,
+  slugs: readonly string[],
+): Promise<ReadonlyMap<string, FactsByType>> {
+  return factsBySlug(ctx.db, slugs, 'public', { withdrawn: true });
 }
 
 /** The same for a few actors that a page presents each time. */

@@ -68,6 +68,8 @@ const editTables = [
 interface FewActorsRead<Args extends readonly unknown[], Value> {
   /** A query for their ids, listed or not. */
   actors(...args: NoInfer<Args>): RawBuilder<unknown>;
+  /** The journal subjects outside the register that it depends on. */
+  readonly reloadAfter?: readonly string[];
   load(ctx: Reader, ...args: Args): Promise<Value>;
 }
 
@@ -91,6 +93,7 @@ export function cachedForActors<Args extends readonly unknown[], Value>(
   };
   const kept = cachedByActor<Args, Kept>({
     reloadUnless: editTables,
+    ...(read.reloadAfter && { reloadAfter: read.reloadAfter }),
     limit: 16,
     load,
     update: async (before, changed, ctx, ...args) =>

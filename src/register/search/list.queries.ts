@@ -181,10 +181,15 @@ type Row = Omit<SuggestedActor, 'matched' | 'namesake'> & {
   readonly siren: string | null;
 };
 
-/** The listed actors among these slugs, of any territory, by name. Their `inclusion` is not read. */
-export async function listedActors(ctx: Reader, slugs: readonly string[]): Promise<Actor[]> {
+/** The listed actors among these slugs, of any territory, by name. Their `inclusion` is not read. `withdrawn` adds those that left. */
+export async function listedActors(
+  ctx: Reader,
+  slugs: readonly string[],
+  options?: { withdrawn: true },
+): Promise<Actor[]> {
+  const state = options ? sql`a.state <> 'merged'` : sql`a.state = 'listed'`;
   const { rows } = await sql<ActorDbRow>`select ${cardColumns} from register.actor as a ${actorSources}
-    where a.slug = any(${slugs}::text[]) and a.state = 'listed' order by a.sort_name collate "C", a.slug`.execute(
+    where a.slug = any(${slugs}::text[]) and ${state} order by a.sort_name collate "C", a.slug`.execute(
     ctx.db,
   );
   const nameOf = await facetNames(ctx);

@@ -1,0 +1,52 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { Fact } from '#kit/ui/fact.tsx';
+import { type CohortChanges, type CohortMember, cohortPath, memberName } from '../core/cohort.rules.ts';
+import { cohortWords } from './messages.ts';
+
+/** A link to its profile, or a mark where it has none. */
+export function MemberLink({ visit, member }: { visit: Visit; member: CohortMember }): VNode {
+  if (member.status === 'listed') return <a href={visit.href(`/acteurs/${member.slug}`)}>{member.name}</a>;
+  return (
+    <span>
+      {memberName(member, visit.lang)} <span class="tag">{cohortWords.archived[visit.lang]}</span>
+    </span>
+  );
+}
+
+export function ChangesSection({
+  visit,
+  changes,
+}: {
+  visit: Visit;
+  changes: CohortChanges | null;
+}): VNode | null {
+  if (changes === null) return null;
+  const w = inLang(cohortWords, visit.lang);
+  const groups = (['entered', 'left'] as const).filter((group) => changes[group].length > 0);
+  return (
+    <section class="stack" data-gap="small" aria-labelledby="changes">
+      <h2 id="changes">{w.changes}</h2>
+      <p>
+        {w.comparedWith}
+        <a href={visit.href(cohortPath(changes.previous))}>{changes.previous.title[visit.lang]}</a>.{' '}
+        {groups.length === 0 && w.sameMembers}
+      </p>
+      {groups.length > 0 && (
+        <dl class="facts">
+          {groups.map((group) => (
+            <Fact key={group} term={`${w[group]} (${changes[group].length})`}>
+              {changes[group].map((member, index) => (
+                <span key={member.slug}>
+                  {index > 0 && ', '}
+                  <MemberLink visit={visit} member={member} />
+                </span>
+              ))}
+            </Fact>
+          ))}
+        </dl>
+      )}
+    </section>
+  );
+}
