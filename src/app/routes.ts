@@ -36,6 +36,8 @@ import { credentialLink } from '#proof/credentials/card-link.component.tsx';
 import { proofRoutes } from '#proof/routes.ts';
 import { threadRoutes } from '#proof/thread/routes.ts';
 import { registerRoutes, withActorChecks } from '#register/routes.ts';
+import { reportFiles } from '#reports/editing/overview.page.tsx';
+import { reportRoutes } from '#reports/routes.ts';
 import { sireneRoutes } from '#sirene/directory/routes.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
 import { withGuides } from '#site/guides/guides.page.tsx';
@@ -64,6 +66,7 @@ const fixedRoutes: readonly Route[] = [
   ...fundingRoutes,
   ...eventRoutes,
   ...outreachRoutes,
+  ...reportRoutes,
   ...proofRoutes,
   ...threadRoutes(candidatureThread),
 ];
@@ -79,7 +82,7 @@ export function routesWith(
     ...registerRoutes(
       online,
       [championSection, acceleratorSection],
-      [applicationFiles, eventFiles],
+      [applicationFiles, eventFiles, reportFiles],
       ruleSetsUsing,
     ),
   ];

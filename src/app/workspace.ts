@@ -18,12 +18,14 @@ import { teamChanges } from '#people/workspace/changes.queries.ts';
 import { workspace as people } from '#people/workspace/tools.page.ts';
 import type { MandateHome } from '#people/workspace/workspace.page.tsx';
 import { workspace as register } from '#register/workspace/page.ts';
+import { workspace as reports } from '#reports/editing/overview.page.tsx';
 import { workspace as guides } from '#site/guides/guides.page.tsx';
 import { workspace as site } from '#site/workspace/workspace.page.ts';
 
 export const sources: readonly WorkspaceSource[] = [
   register,
   events,
+  reports,
   label,
   council,
   convocationWorkspace,

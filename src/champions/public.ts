@@ -7,4 +7,5 @@ export {
   memberName,
 } from './core/cohort.rules.ts';
 
+export { followGoals } from './goals/queries.ts';
 export { ruleSetsUsing } from './rule-sets/queries.ts';

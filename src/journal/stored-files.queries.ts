@@ -18,6 +18,8 @@ export const fileOwners: readonly (readonly [table: string, key: string, hash: s
   ['register.logo_proposal', 'claim_id', 'sha256'],
   ['funding.statement', 'id', 'file_sha256'],
   ['people.letterhead', 'seq', `content ->> 'logo'`],
+  ['reports.edition', 'id', 'pdf_fr_sha256'],
+  ['reports.edition', 'id', 'pdf_en_sha256'],
   ['site.post_image', 'id', 'sha256'],
   ['site.identity', 'territory_id', `content #>> '{logo,sha256}'`],
 ];
@@ -89,7 +91,7 @@ export async function namedInRecords(
     select tables.schemaname::text as schema, tables.tablename::text as table, attname::text as column
     from pg_tables as tables
     join pg_attribute on attrelid = format('%I.%I', schemaname, tablename)::regclass and attnum > 0 and not attisdropped
-    where schemaname in ('evidence', 'register', 'council', 'label', 'funding', 'outreach', 'site')
+    where schemaname in ('evidence', 'register', 'council', 'label', 'funding', 'outreach', 'reports', 'site')
       and schemaname || '.' || tablename not in (${sql.join(exceptTables)})
       and (attname ~ 'sha256|piece|file|logo|photo' or atttypid = 'jsonb'::regtype and schemaname <> 'register')`.execute(
     ctx.db,

@@ -15,6 +15,7 @@ export { type GrantedLabel, grantedLabels, grantHashes } from './decisions/grant
 export { type LabelGrant, labelHolder } from './decisions/grants.rules.ts';
 export { evidenceSlug } from './dossier/figures/queries.ts';
 export { type TerritoryCommitment, territoryCommitments } from './external/commitments.queries.ts';
+export { externalApplications } from './external/queries.ts';
 export type { CallContent, CallCriterion, CallIndicator, SourceRef } from './model/call-content.rules.ts';
 export type { Actor, CandidatureEvent, CandidatureState } from './model/candidature-states.rules.ts';
 export type { HistoryItem } from './model/known-history.rules.ts';

@@ -10,6 +10,7 @@ import { labelSamples } from './samples/label.ts';
 import { listSamples } from './samples/lists.ts';
 import { peopleSamples } from './samples/people.ts';
 import { registerSamples } from './samples/register.ts';
+import { reportSamples } from './samples/reports.ts';
 import { siteSamples } from './samples/site.ts';
 
 const voted = '/conseil/deliberations/soutien-digital-grenoble-2014';
@@ -351,6 +352,7 @@ export const samplePaths: Readonly<Record<string, string | null>> = {
   '/international/presse.pdf': null,
   ...evidenceSamples,
   ...eventSamples,
+  ...reportSamples,
   ...siteSamples,
   ...peopleSamples,
   ...registerSamples,

@@ -81,6 +81,7 @@ const usual: Readonly<Record<string, string>> = {
   ...{
     number: '1',
     rank: '2',
+    year: '2026',
     token: 'jeton',
     piece: exampleId('none'),
     id: exampleId('none'),

@@ -195,6 +195,8 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   outreach: ['core', 'hubs', 'competitions', 'missions', 'accelerators', 'overview', 'example'],
 
+  reports: ['core', 'content', 'reading', 'editing'],
+
   proof: ['format', 'verifier', 'credentials', 'thread'],
 
   site: ['core', 'settings', 'posts', 'pages', 'search', 'sharing', 'guides', 'workspace', 'example'],

@@ -9,7 +9,7 @@ export const floors: readonly (readonly string[])[] = [
   ['register', 'council'],
   ['champions', 'events', 'intake'],
   ['label', 'funding'],
-  ['outreach'],
+  ['outreach', 'reports'],
   ['proof'],
   ['site', 'opendata'],
 ];

@@ -7,6 +7,7 @@ import { confirmClaimant, openLink } from '../harness/claim-steps.ts';
 import { importFacts } from '../harness/fact-steps.ts';
 import { marker } from '../harness/hidden-facts.ts';
 import { confirmImport, judgeList } from '../harness/import-steps.ts';
+import { draftReport, publishReport } from '../harness/report-steps.ts';
 import type { Visitor } from '../harness/visitor.ts';
 import { story, type World } from '../harness/world.ts';
 
@@ -14,7 +15,7 @@ const company = 'lumivane-fictive';
 
 /** Public sections that could show a company. */
 const near =
-  /^\/($|acteurs|relations|champions|recherche|integrer|api|donnees|international|territoire|journal|sitemap)/;
+  /^\/($|acteurs|relations|champions|recherche|integrer|api|donnees|international|territoire|rapports-annuels|journal|sitemap)/;
 
 const paths = [
   ...routes
@@ -73,6 +74,7 @@ story('confidential company facts change no public page, file or API answer', as
   // Both readings then give the same date for the register's last change.
   await importFacts(lead, 'Nom;Effectif 2020\nkalray;1\n');
   const link = (await openLink(world.visitor(), company, 'inconnu@lumivane.example')).path;
+  await publishReport(lead, await draftReport(lead, 2026));
   const addresses = [...paths, ...claimPaths(link)];
   const before = await readAll(world.visitor(), addresses);
   await importFacts(lead, secrets, { confidential: 'yes', title: marker, publisher: marker });
@@ -90,6 +92,11 @@ story('confidential company facts change no public page, file or API answer', as
     [],
   );
   assert.ok(before.size > 50, `${before.size} addresses`);
+  for (const year of [2025, 2026]) {
+    const { text } = await draftReport(lead, year);
+    assert.doesNotMatch(text, new RegExp(`${marker}|7.?919|7,9.Md|confidentielles comprises`));
+    assert.doesNotMatch(text, exampleSecret);
+  }
 });
 
 /** Alpha has no website, so anybody gets a link to it. Beta is ranked just after it. */

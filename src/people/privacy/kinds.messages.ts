@@ -97,6 +97,7 @@ export const moduleNames: Readonly<Record<string, Said>> = {
   evidence: { fr: 'Chiffres, engagements et pièces', en: 'Figures, commitments and documents' },
   champions: { fr: 'Sélection des champions', en: 'Selecting champions' },
   events: { fr: 'Événements', en: 'Events' },
+  reports: { fr: 'Rapports annuels', en: 'Annual reports' },
   outreach: { fr: 'International', en: 'International' },
   site: { fr: 'Pages et actualités', en: 'Pages and news' },
   journal: { fr: 'Journal', en: 'Audit log' },

@@ -12,12 +12,23 @@ export interface MenuEntry {
   readonly parent?: string;
 }
 
+const reportsSection: MenuEntry = {
+      path: '/rapports-annuels',
+      label: { fr: 'Rapports annuels', en: 'Annual reports' },
+      about: {
+        fr: 'Le bilan de chaque année, avec ses sources.',
+        en: 'Each year’s results, with their sources.',
+      },
+      parent: '/territoire',
+    };
+
 /** Every section of a site: only those of what is run. */
 export function sectionsOf(
   runs: readonly Activity[],
   listsTerritories: boolean,
   homeLabel?: Said,
   hasAgenda = false,
+  hasReports = false,
 ): MenuEntry[] {
   const territory = runs.includes('territory');
   const programme = runs.includes('programme');
@@ -88,6 +99,7 @@ export function sectionsOf(
       },
       parent: '/territoire',
     },
+    hasReports && reportsSection,
     hasAgenda && {
       path: '/agenda',
       label: { fr: 'Agenda', en: 'Events' },
@@ -110,7 +122,15 @@ export function sectionsOf(
 const menuSize = 6;
 
 /** The sections that leave a full menu, first to last. The site's name always leads home. */
-const leaveFirst = ['/', '/candidatures', '/chiffres', '/financements', '/territoires', '/actualites'];
+const leaveFirst = [
+  '/',
+  '/candidatures',
+  '/chiffres',
+  '/financements',
+  '/rapports-annuels',
+  '/territoires',
+  '/actualites',
+];
 
 /** The main menu: six sections at most. The footer lists them all. */
 export function menuOf(sections: readonly MenuEntry[]): MenuEntry[] {

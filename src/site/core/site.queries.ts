@@ -6,6 +6,7 @@ import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
 import { defaultIdentity, type NavLink, type SiteFrame, type Visit } from '#kit/http/visit.ts';
 import type { Live } from '#kit/live/live.ts';
 import { listOrganisations, mainOrganisation } from '#people/public.ts';
+import { reportsTopic, territoriesWithReports } from '#reports/public.ts';
 import { type Identity, paletteOf } from './identity.rules.ts';
 import { type MenuEntry, menuOf, sectionsOf } from './menu.rules.ts';
 import { activities, type SiteSettings, settingsTopic } from './settings.rules.ts';
@@ -23,19 +24,22 @@ export interface SiteState extends SiteSettings {
   readonly councilId: string | undefined;
   /** The territories that have a public event. */
   readonly agendas: ReadonlySet<string>;
+  /** Those that have a published annual report. */
+  readonly reports: ReadonlySet<string>;
   /** By territory; the instance's own is under null. */
   readonly identities: ReadonlyMap<string | null, ShownIdentity>;
 }
 
 const cache = new WeakMap<Live, { readonly version: number; readonly state: Promise<SiteState> }>();
 
-/** Read once, then again after a change of the settings, an identity, an organisation or an event. */
+/** Read once, then again after a change of the settings, an identity, an organisation, an event or a report. */
 export async function siteState(ctx: Pick<Ctx, 'db' | 'live' | 'territory'>): Promise<SiteState> {
   const { live, territory } = ctx;
   const version = Math.max(
     live.version(settingsTopic),
     live.version('people/organisations'),
     live.version(agendaTopic),
+    live.version(reportsTopic),
   );
   const kept = cache.get(live);
   if (kept?.version === version) {
@@ -62,17 +66,19 @@ export async function storedSettings(ctx: Pick<Ctx, 'db'>): Promise<SiteSettings
 }
 
 async function readState(ctx: Pick<Ctx, 'db'>): Promise<SiteState> {
-  const [settings, organisations, main, council, identities, agendas] = await Promise.all([
+  const [settings, organisations, main, council, identities, agendas, reports] = await Promise.all([
     storedSettings(ctx),
     listOrganisations(ctx),
     mainOrganisation(ctx, 'territory'),
     mainOrganisation(ctx, 'council'),
     ctx.db.withTables<SiteTables>().selectFrom('site.identity').selectAll().execute(),
     territoriesWithAgenda(ctx),
+    territoriesWithReports(ctx),
   ]);
   return {
     ...settings,
     agendas,
+    reports,
     territories: organisations
       .filter((one) => one.kind === 'territory')
       .map((one) => ({ ...one, main: one.id === main?.id })),
@@ -125,6 +131,7 @@ export function siteSections(state: SiteState, territory: Scope | undefined): Me
     state.territories.some((one) => one.id !== state.root?.id),
     identityOf(state, territory).homeLabel,
     state.agendas.has(territory?.id ?? ''),
+    state.reports.has(territory?.id ?? ''),
   );
 }
 

@@ -1,0 +1,92 @@
+import { sql } from 'kysely';
+import { activeIn, createdIn } from '../actors/active-years.rules.ts';
+import { owned, type Reader } from '../core/territory.queries.ts';
+import { readFigures } from '../figure-data/figures.queries.ts';
+import type { ActorFigures, TotalledType } from '../figure-data/figures.rules.ts';
+import { totalledIndicators } from '../figures/indicators.queries.ts';
+import { type FigureTotal, noTotal } from '../figures/totals.rules.ts';
+import { everyActor } from '../model/filters.rules.ts';
+import type { Indicator } from '../model/indicator.rules.ts';
+import { passingRows } from '../search/passing-rows.queries.ts';
+import { dashboardNumbers } from './numbers.queries.ts';
+
+export interface RegisterTotal {
+  readonly type: TotalledType;
+  readonly indicator: Indicator;
+  /** The dashboard's total. */
+  readonly total: FigureTotal;
+  /** What each company's confidential facts add to it, in people or cents. */
+  readonly confidential: readonly { readonly actorId: string; readonly value: bigint }[];
+  /** The organisations that bring a public or a confidential value. */
+  readonly knownInAll: number;
+}
+
+export interface RegisterYear {
+  readonly listed: number;
+  /** Without those known to have started after the year or closed before it. */
+  readonly companies: readonly { readonly kind: string; readonly domains: readonly string[] }[];
+  /** Those of `companies` that have a founding date. */
+  readonly dated: number;
+  readonly created: number;
+  readonly totals: readonly RegisterTotal[];
+}
+
+const companyKinds = ['startup', 'sme', 'large_company'];
+
+/** A year of the register. It holds confidential values: the caller applies the secrecy rules. */
+export async function registerYear(ctx: Reader, year: number): Promise<RegisterYear> {
+  const filters = { ...everyActor, kind: companyKinds };
+  const { total: listed, totals } = await dashboardNumbers(ctx, everyActor);
+  const { spans } = await dashboardNumbers(ctx, filters);
+  const companies = (await passingRows(ctx, filters)).filter(
+    ({ activeFrom, activeUntil }) =>
+      Number(activeFrom?.slice(0, 4) ?? year) <= year && Number(activeUntil?.slice(0, 4) ?? year) >= year,
+  );
+  const figures = [...(await withConfidentialFacts(ctx, year))];
+  return {
+    listed,
+    companies,
+    dated: activeIn(spans, year).active,
+    created: createdIn(spans, year).created,
+    totals: (await totalledIndicators(ctx)).flatMap((indicator) => {
+      const { type, code } = indicator;
+      if (type === null) return [];
+      const total = totals.find((one) => one.code === code && one.year === year) ?? noTotal(code, year);
+      const confidential = figures.flatMap(([actorId, own]) => {
+        const part = confidentialPart(own, type, year);
+        return part ? [{ actorId, ...part }] : [];
+      });
+      const knownInAll = total.known + confidential.filter((one) => !one.hasPublic).length;
+      return [{ type, indicator, total, confidential, knownInAll }];
+    }),
+  };
+}
+
+async function withConfidentialFacts(ctx: Reader, year: number): Promise<Map<string, ActorFigures>> {
+  const { rows } = await sql<{ id: string }>`select distinct s.id from register.standing_company_fact as f
+    join register.actor as a on a.id = f.actor_id join register.actor as s on s.id = coalesce(a.survivor_id, a.id)
+    where f.confidential and left(f.date, 4) = ${String(year)} and s.state = 'listed' and ${owned(ctx, 's')}`.execute(
+    ctx.db,
+  );
+  const ids = rows.map((row) => row.id);
+  return ids.length === 0 ? new Map() : readFigures(ctx, 'team', ids);
+}
+
+/** A fact that a public source also gives a value for is in the dashboard's total already. */
+function confidentialPart(
+  { facts }: ActorFigures,
+  type: TotalledType,
+  year: number,
+): { value: bigint; hasPublic: boolean } | null {
+  const known = facts[type].filter(
+    (fact) => fact.date.startsWith(String(year)) && (fact.number ?? fact.euroCents) !== null,
+  );
+  const secret = known.filter((fact) =>
+    [fact, ...fact.repeats].every((one) => one.confidential || (one.number ?? one.euroCents) === null),
+  );
+  if (secret.length === 0) return null;
+  return {
+    value: secret.reduce((sum, fact) => sum + BigInt(fact.number ?? fact.euroCents ?? 0), 0n),
+    hasPublic: secret.length < known.length,
+  };
+}

@@ -1,0 +1,250 @@
+import { counted } from '#kit/base/grammar.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+
+const outOf = (part: number, whole: number, lang: Lang): string =>
+  `${formatNumber(part, lang)} ${lang === 'fr' ? 'sur' : 'of'} ${formatNumber(whole, lang)}`;
+
+/** Each measure's label and definition. */
+export const measureNames = {
+  companies: {
+    fr: ['Entreprises', 'Entreprises de l’annuaire, sauf celles créées après l’année ou fermées avant.'],
+    en: ['Companies', 'Companies in the directory, except those founded after the year or closed before it.'],
+  },
+  created: {
+    fr: ['Entreprises créées', 'Entreprises de l’annuaire dont la date de création est dans l’année.'],
+    en: ['Companies founded', 'Companies in the directory whose founding date is in the year.'],
+  },
+  kinds: {
+    fr: ['Entreprises par type', 'Entreprises de l’année, selon le type indiqué sur leur fiche.'],
+    en: ['Companies by type', 'The year’s companies, by the type on their profile.'],
+  },
+  sectors: {
+    fr: ['Entreprises par secteur', 'Entreprises de l’année. Chacune compte dans tous ses secteurs.'],
+    en: ['Companies by sector', 'The year’s companies. Each counts in all of its sectors.'],
+  },
+  members: {
+    fr: ['Adhérents', 'Organisations et personnes ayant une adhésion pour l’année, payée ou non.'],
+    en: ['Members', 'Organisations and people with a membership for the year, paid or not.'],
+  },
+  joined: {
+    fr: ['Nouveaux adhérents', 'Adhérents de l’année qui ne figurent dans aucune année antérieure.'],
+    en: ['New members', 'The year’s members who appear in no earlier year.'],
+  },
+  notRenewed: {
+    fr: ['Adhésions non renouvelées', 'Adhérents de l’année précédente sans adhésion pour l’année.'],
+    en: ['Memberships not renewed', 'The previous year’s members with no membership for the year.'],
+  },
+  categories: {
+    fr: ['Adhérents par catégorie', 'Adhérents de l’année, selon la catégorie de leur adhésion.'],
+    en: ['Members by category', 'The year’s members, by membership category.'],
+  },
+  events: {
+    fr: ['Événements', 'Événements publiés qui ont commencé dans l’année, hors annulations.'],
+    en: ['Events', 'Published events that started in the year, without cancelled ones.'],
+  },
+  registered: {
+    fr: ['Inscriptions', 'Places attribuées, hors listes d’attente. Une personne compte à chaque événement.'],
+    en: ['Registrations', 'Seats given, without waiting lists. A person counts at each event.'],
+  },
+  attended: {
+    fr: ['Présences', 'Personnes pointées présentes. Une personne compte à chaque événement.'],
+    en: ['Attendance', 'People checked in. A person counts at each event.'],
+  },
+  respondents: {
+    fr: ['Répondants', 'Organisations dont la réponse à l’enquête a été acceptée par l’équipe.'],
+    en: ['Respondents', 'Organisations whose answer to the survey was accepted by the team.'],
+  },
+  responseRate: {
+    fr: ['Taux de réponse', 'Réponses acceptées, divisées par le nombre d’organisations invitées.'],
+    en: ['Response rate', 'Accepted answers, divided by the number of organisations invited.'],
+  },
+  cohort: {
+    fr: ['Champions', 'Entreprises retenues dans la dernière promotion évaluée dans l’année.'],
+    en: ['Champions', 'Companies selected for the last cohort assessed in the year.'],
+  },
+  entered: {
+    fr: ['Entrées', 'Entreprises de cette promotion qui n’étaient pas dans la précédente.'],
+    en: ['Joined', 'Companies in this cohort that were not in the previous one.'],
+  },
+  left: {
+    fr: ['Sorties', 'Entreprises de la promotion précédente qui ne sont pas dans celle-ci.'],
+    en: ['Left', 'Companies in the previous cohort that are not in this one.'],
+  },
+  cohortNames: {
+    fr: ['Entreprises de la promotion', 'Entreprises par ordre alphabétique, sans classement.'],
+    en: ['Companies of the cohort', 'Companies in alphabetical order, not ranked.'],
+  },
+  kept: {
+    fr: ['Engagements tenus', 'Engagements entièrement tenus, parmi ceux qui ne sont pas caducs.'],
+    en: ['Commitments kept', 'Commitments kept in full, among those that still apply.'],
+  },
+  commitments: {
+    fr: [
+      'État des engagements',
+      'Engagements du territoire, avec leur dernier montant et leur dernière échéance.',
+    ],
+    en: ['Status of commitments', 'The territory’s commitments, with their latest amount and due date.'],
+  },
+} as const;
+
+export const measureWords = {
+  outOf: {
+    fr: (part: number, whole: number) => outOf(part, whole, 'fr'),
+    en: (part: number, whole: number) => outOf(part, whole, 'en'),
+  },
+  notProvided: { fr: 'Non renseigné', en: 'Not provided' },
+  directory: { fr: 'Annuaire tenu par l’équipe', en: 'The team’s directory' },
+  companyKinds: {
+    fr: 'Start-up, PME, ETI et grandes entreprises de l’annuaire.',
+    en: 'Startups and small, medium and large companies in the directory.',
+  },
+  dated: {
+    fr: (share: string) => `Entreprises dont la date de création est connue : ${share}.`,
+    en: (share: string) => `Companies with a known founding date: ${share}.`,
+  },
+  withSector: {
+    fr: (share: string) => `Entreprises dont le secteur est connu : ${share}.`,
+    en: (share: string) => `Companies with a known sector: ${share}.`,
+  },
+  allListed: { fr: 'Toutes les organisations de l’annuaire.', en: 'All organisations in the directory.' },
+  jobs: { fr: 'Emplois', en: 'Jobs' },
+  organisations: {
+    fr: (count: number) => counted(count, 'fr', 'organisation'),
+    en: (count: number) => counted(count, 'en', 'organisation'),
+  },
+  knownFor: {
+    fr: (share: string) => `Organisations ayant une valeur : ${share}. Les autres ne sont pas estimées.`,
+    en: (share: string) => `Organisations with a value: ${share}. The others are not estimated.`,
+  },
+  notAdded: {
+    fr: (count: number) =>
+      `Valeurs non additionnées (non communiquées, en texte ou dans une autre devise) : ${count}.`,
+    en: (count: number) => `Values not added (undisclosed, in words or in another currency): ${count}.`,
+  },
+  exact: {
+    fr: (amount: string) => `Montant exact : ${amount}.`,
+    en: (amount: string) => `Exact amount: ${amount}.`,
+  },
+  otherSources: {
+    fr: (count: number) => counted(count, 'fr', 'autre source', 'autres sources'),
+    en: (count: number) => counted(count, 'en', 'other source'),
+  },
+  inAll: {
+    fr: (label: string) => `${label}, données confidentielles comprises`,
+    en: (label: string) => `${label}, including confidential data`,
+  },
+  confidentialSource: {
+    fr: 'Données confidentielles tenues par l’équipe',
+    en: 'Confidential data held by the team',
+  },
+  included: {
+    fr: 'Les données confidentielles sont comprises : elles respectent le secret statistique.',
+    en: 'Confidential data is included: it meets the statistical confidentiality rule.',
+  },
+  withheld: {
+    fr: {
+      unsafe: 'Données publiques seulement, pour respecter le secret statistique.',
+      changed:
+        'Données publiques seulement : les données confidentielles ont changé depuis une publication précédente.',
+    },
+    en: {
+      unsafe: 'Public data only, to respect statistical confidentiality.',
+      changed: 'Public data only: the confidential data has changed since an earlier publication.',
+    },
+  },
+  memberList: { fr: 'Liste des adhérents tenue par l’équipe', en: 'The team’s list of members' },
+  allMembers: { fr: 'Adhérents du territoire.', en: 'The territory’s members.' },
+  allRecorded: { fr: 'Tout ce que l’équipe a enregistré.', en: 'Everything that the team recorded.' },
+  agenda: { fr: 'Agenda et inscriptions', en: 'Events calendar and registrations' },
+  allEvents: {
+    fr: (count: number) => `Événements de l’agenda, dont ${count} dans les locaux du territoire.`,
+    en: (count: number) => `Events in the calendar, including ${count} in the territory’s own building.`,
+  },
+  checkedIn: {
+    fr: (share: string) => `Événements où les présences ont été pointées : ${share}.`,
+    en: (share: string) => `Events where people were checked in: ${share}.`,
+  },
+  events: {
+    fr: (count: number) => counted(count, 'fr', 'événement'),
+    en: (count: number) => counted(count, 'en', 'event'),
+  },
+  invited: { fr: 'Organisations invitées à l’enquête.', en: 'Organisations invited to the survey.' },
+  answeredBy: {
+    fr: (share: string) =>
+      `Réponses comptées : ${share} organisations invitées. Elles ne sont pas extrapolées.`,
+    en: (share: string) => `Answers counted: ${share} organisations invited. They are not extrapolated.`,
+  },
+  answers: {
+    fr: (count: number) => counted(count, 'fr', 'réponse'),
+    en: (count: number) => counted(count, 'en', 'answer'),
+  },
+  total: { fr: (label: string) => `${label} (total)`, en: (label: string) => `${label} (total)` },
+  mean: { fr: (mean: string) => `${mean} en moyenne`, en: (mean: string) => `${mean} on average` },
+  sumOfAnswers: { fr: 'Somme des réponses à cette question.', en: 'Sum of the answers to this question.' },
+  oneChoice: {
+    fr: 'Nombre et part des répondants par réponse.',
+    en: 'Number and share of respondents for each answer.',
+  },
+  severalChoices: {
+    fr: 'Nombre et part des répondants par réponse. Plusieurs réponses étaient possibles.',
+    en: 'Number and share of respondents for each answer. Several answers were allowed.',
+  },
+  examined: {
+    fr: (count: number, day: string) =>
+      `${counted(count, 'fr', 'entreprise examinée', 'entreprises examinées')} au ${day}.`,
+    en: (count: number, day: string) => `${counted(count, 'en', 'company', 'companies')} assessed on ${day}.`,
+  },
+  undecided: {
+    fr: (count: number) =>
+      `Cas indécis : ${count}. Une entreprise retirée de l’annuaire n’est ni nommée ni comptée dans les entrées et sorties.`,
+    en: (count: number) =>
+      `Undecided cases: ${count}. A company removed from the directory is neither named nor counted as joining or leaving.`,
+  },
+  group: { fr: 'Situation', en: 'Status' },
+  stayed: { fr: 'Déjà présentes', en: 'Stayed' },
+  goal: {
+    fr: (target: number, year: number) => `objectif : ${formatNumber(target, 'fr')} en ${year}`,
+    en: (target: number, year: number) => `target: ${formatNumber(target, 'en')} by ${year}`,
+  },
+  goalDefinition: {
+    fr: (year: number) =>
+      `Champions qui dépassent le seuil de l’objectif, sauf ceux qui le dépassaient déjà en ${year}.`,
+    en: (year: number) => `Champions past the goal’s threshold, except those already past it in ${year}.`,
+  },
+  goalPerimeter: {
+    fr: 'Promotion de l’année, d’après les seules données publiques.',
+    en: 'The year’s cohort, from public data only.',
+  },
+  noCohort: { fr: 'Aucune promotion dans l’année.', en: 'No cohort in the year.' },
+  goalUnknown: {
+    fr: (count: number) => `Champions sans donnée publique : ${count}.`,
+    en: (count: number) => `Champions with no public figure: ${count}.`,
+  },
+  followUp: { fr: 'Suivi des engagements tenu par l’équipe', en: 'The team’s follow-up of commitments' },
+  statusOn: { fr: (day: string) => `État au ${day}.`, en: (day: string) => `Status on ${day}.` },
+  commitmentHead: {
+    fr: ['Engagement', 'Montant', 'Échéance', 'État'],
+    en: ['Commitment', 'Amount', 'Due', 'Status'],
+  },
+  standings: {
+    fr: {
+      announced: 'Prévu',
+      valued: 'Prévu',
+      kept: 'Tenu',
+      partly_kept: 'Tenu en partie',
+      late: 'En retard',
+      not_kept: 'Non tenu',
+      void: 'Caduc',
+    },
+    en: {
+      announced: 'Planned',
+      valued: 'Planned',
+      kept: 'Kept',
+      partly_kept: 'Partly kept',
+      late: 'Late',
+      not_kept: 'Not kept',
+      void: 'No longer applies',
+    },
+  },
+} as const;

@@ -1,0 +1,50 @@
+import { type CohortWithMembers, findCohort, followGoals, listCohorts } from '#champions/public.ts';
+import { eventYear } from '#events/public.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { type TerritoryCommitment, territoryCommitments } from '#label/public.ts';
+import {
+  membershipYear,
+  type RegisterYear,
+  registerYear,
+  type SurveyResults,
+  surveyResults,
+} from '#register/public.ts';
+
+/** Everything that a report of one year draws on, confidential values included. */
+export interface YearData {
+  readonly year: number;
+  readonly today: string;
+  /** The end of the year, or today if it is not over. */
+  readonly until: string;
+  readonly register: RegisterYear;
+  readonly members: Awaited<ReturnType<typeof membershipYear>>;
+  readonly events: Awaited<ReturnType<typeof eventYear>>;
+  readonly survey: SurveyResults | null;
+  /** The territory's last cohort assessed in the year, and its last one of an earlier year. */
+  readonly cohort: CohortWithMembers | null;
+  readonly earlierCohort: CohortWithMembers | null;
+  readonly goals: Awaited<ReturnType<typeof followGoals>>;
+  readonly commitments: readonly TerritoryCommitment[];
+}
+
+export async function readYear(ctx: Ctx, territoryId: string, year: number): Promise<YearData> {
+  const today = civilDay(ctx.now());
+  const until = today < `${year}-12-31` ? today : `${year}-12-31`;
+  const cohorts = (await listCohorts(ctx)).filter((one) => one.owner.id === territoryId);
+  const cohort = cohorts.find((one) => one.asOf.startsWith(`${year}-`));
+  const earlier = cohorts.find((one) => one.asOf < `${year}-01-01`);
+  return {
+    year,
+    today,
+    until,
+    register: await registerYear(ctx, year),
+    members: await membershipYear(ctx, year),
+    events: await eventYear(ctx, year),
+    survey: await surveyResults(ctx, year),
+    cohort: cohort ? await findCohort(ctx, cohort.slug) : null,
+    earlierCohort: earlier ? await findCohort(ctx, earlier.slug) : null,
+    goals: await followGoals(ctx),
+    commitments: await territoryCommitments(ctx, territoryId, until),
+  };
+}

@@ -1,0 +1,96 @@
+import type { Lang, Said } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { domains, kinds, type RegisterTotal, sumShort } from '#register/public.ts';
+import { both, type Measure } from '../core/rules.ts';
+import { countChart, type Fingerprints, figure, measuresFrom, remarkOf } from './measure.component.ts';
+import { measureWords as w } from './messages.ts';
+import type { YearData } from './queries.ts';
+import { releaseSum, sumOf } from './secrecy.rules.ts';
+
+/** For last year's column, a directory that is mostly undated cannot tell which companies existed. */
+export function companyMeasures({ register, today }: YearData, isLastYear: boolean): Measure[] {
+  const { companies, dated, created } = register;
+  if (companies.length === 0 || (isLastYear && dated * 2 < companies.length)) return [];
+  const measure = measuresFrom('companies', {
+    perimeter: w.companyKinds,
+    source: w.directory,
+    coverage: both((lang) => w.dated[lang](w.outOf[lang](dated, companies.length))),
+    day: today,
+  });
+  const count = (keeps: (company: (typeof companies)[number]) => boolean): number =>
+    companies.filter(keeps).length;
+  const byKind = Object.entries(kinds).map(([code, label]) => ({
+    label,
+    value: count((one) => one.kind === code),
+  }));
+  const bySector = Object.entries(domains).map(([code, label]) => ({
+    label,
+    value: count((one) => one.domains.includes(code)),
+  }));
+  const withSector = count((one) => one.domains.length > 0);
+  return [
+    measure('companies', figure(companies.length)),
+    measure('created', figure(dated === 0 ? null : created)),
+    measure('kinds', countChart(byKind)),
+    measure(
+      'sectors',
+      countChart(bySector),
+      both((lang) => w.withSector[lang](w.outOf[lang](withSector, companies.length))),
+    ),
+  ];
+}
+
+const sourcesMax = 5;
+
+function sourcesText(titles: readonly string[], lang: Lang): string {
+  const others = titles.length > sourcesMax ? [w.otherSources[lang](titles.length - sourcesMax)] : [];
+  return [...titles.slice(0, sourcesMax), ...others].join(lang === 'fr' ? ' ; ' : '; ') || w.directory[lang];
+}
+
+/** The dashboard's total, then the total with confidential facts where the secrecy rules allow it. */
+export function totalMeasures(data: YearData, own: RegisterTotal, earlier: Fingerprints): Measure[] {
+  const { type, indicator, total, confidential } = own;
+  const isMoney = indicator.measure === 'money';
+  const label = type === 'headcount' ? w.jobs : indicator.name;
+  const apart = total.inWords + total.toldUnknown + total.foreign + total.undisclosed;
+  const measure = (sum: string | null, known: number, counted: Said, sources: Said[]): Measure => ({
+    key: type,
+    section: type === 'round' ? 'funding' : 'jobs',
+    label,
+    display: {
+      kind: 'figure',
+      text: sum === null ? null : both((lang) => sumShort(sum, indicator.measure, lang)),
+    },
+    basis: sum === null ? undefined : both((lang) => w.organisations[lang](known)),
+    note: {
+      definition: indicator.definition,
+      perimeter: both((lang) => `${w.allListed[lang]} ${counted[lang]}`),
+      source: both((lang) => sourcesText([...sources.map((one) => one[lang]), ...total.sources], lang)),
+      coverage: both((lang) =>
+        [
+          w.knownFor[lang](w.outOf[lang](known, data.register.listed)),
+          apart > 0 && w.notAdded[lang](apart),
+          isMoney && sum !== null && w.exact[lang](formatAmount(BigInt(sum), lang)),
+        ]
+          .filter(Boolean)
+          .join(' '),
+      ),
+      day: data.today,
+    },
+  });
+  const key = `${type}-all`;
+  const release = releaseSum(confidential, earlier.get(key));
+  const open = { ...measure(total.sum, total.known, indicator.counted, []), remark: remarkOf(release) };
+  if (release.verdict !== 'included') return [open];
+  const added = sumOf(confidential);
+  const sum = isMoney ? BigInt(total.sum ?? 0) + added : Number(total.sum ?? 0) + Number(added);
+  return [
+    open,
+    {
+      ...measure(String(sum), own.knownInAll, w.included, [w.confidentialSource]),
+      key,
+      label: both((lang) => w.inAll[lang](label[lang])),
+      fingerprint: release.fingerprint,
+    },
+  ];
+}

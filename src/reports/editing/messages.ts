@@ -1,0 +1,90 @@
+export const editWords = {
+  create: { fr: 'Créer un rapport', en: 'Create a report' },
+  edit: { fr: 'Modifier', en: 'Edit' },
+  editTitle: { fr: 'Modifier le rapport', en: 'Edit the report' },
+  correct: { fr: 'Corriger', en: 'Correct' },
+  formLead: {
+    fr: 'Totem calcule les chiffres et les compare à l’année précédente. Une partie sans donnée ni texte n’apparaît pas. Vous verrez un aperçu avant de publier.',
+    en: 'Totem works out the figures and compares them with the previous year. A section with no data or text is left out. You will see a preview before publishing.',
+  },
+  year: { fr: 'Année', en: 'Year' },
+  sections: { fr: 'Parties à afficher', en: 'Sections to show' },
+  questions: {
+    fr: (year: number) => `Questions de l’enquête ${year} à afficher`,
+    en: (year: number) => `Questions of the ${year} survey to show`,
+  },
+  questionsHint: {
+    fr: 'Les réponses en texte libre ne sont jamais publiées.',
+    en: 'Free-text answers are never published.',
+  },
+  external: {
+    fr: 'Publier aussi les engagements des appels externes',
+    en: 'Also publish the commitments of external calls',
+  },
+  externalHint: {
+    fr: 'Leur texte, leur montant, leur état et le titre du dossier deviennent publics.',
+    en: 'Their wording, amount and status, and the application’s title, become public.',
+  },
+  texts: { fr: 'Vos textes', en: 'Your texts' },
+  save: { fr: 'Enregistrer et voir l’aperçu', en: 'Save and preview' },
+  publish: { fr: 'Publier le rapport', en: 'Publish the report' },
+  publishHint: {
+    fr: 'Seule votre équipe voit ce brouillon. La publication fige ses textes et ses chiffres.',
+    en: 'Only your team can see this draft. Publishing freezes its texts and figures.',
+  },
+  correctionHint: {
+    fr: 'Ce brouillon sera une nouvelle édition, avec les chiffres d’aujourd’hui. Les éditions précédentes ne changent pas.',
+    en: 'This draft will be a new edition, with today’s figures. Earlier editions do not change.',
+  },
+  correctionReason: { fr: 'Ce que corrige cette édition', en: 'What this edition corrects' },
+  isPublic: { fr: 'Ce texte est public.', en: 'This text is public.' },
+  deleteDraft: { fr: 'Supprimer le brouillon', en: 'Delete the draft' },
+  deleteLead: {
+    fr: 'Les textes de ce brouillon seront perdus. Les éditions publiées ne changent pas.',
+    en: 'This draft’s texts will be lost. Published editions do not change.',
+  },
+  withdraw: { fr: 'Retirer', en: 'Withdraw' },
+  withdrawTitle: { fr: 'Retirer le rapport', en: 'Withdraw the report' },
+  withdrawLead: {
+    fr: 'Toutes ses éditions quittent le site public. Vous pourrez en publier une nouvelle.',
+    en: 'All its editions are removed from the public site. You can publish a new one later.',
+  },
+  withdrawalReason: { fr: 'Motif du retrait', en: 'Reason for withdrawal' },
+  report: { fr: 'Rapport', en: 'Report' },
+  state: { fr: 'État', en: 'Status' },
+  actions: { fr: 'Actions', en: 'Actions' },
+  withdrawn: { fr: 'Retiré', en: 'Withdrawn' },
+  openDraft: { fr: 'Ouvrir le brouillon', en: 'Open the draft' },
+  empty: {
+    fr: 'Aucun rapport. Un rapport annuel réunit vos entreprises, emplois, levées de fonds, adhérents, événements et résultats d’enquête, en page web, PDF et DOCX.',
+    en: 'No report yet. An annual report gathers your companies, jobs, funds raised, members, events and survey results, as a web page, a PDF and a DOCX.',
+  },
+  done: {
+    fr: {
+      publication: 'Le rapport est publié.',
+      retrait: 'Le rapport est retiré du site public.',
+      suppression: 'Le brouillon est supprimé.',
+    },
+    en: {
+      publication: 'The report is published.',
+      retrait: 'The report has been removed from the public site.',
+      suppression: 'The draft has been deleted.',
+    },
+  },
+} as const;
+
+export const editRefusals = {
+  YEAR_TAKEN: {
+    fr: 'Un brouillon existe déjà pour cette année. Choisissez une autre année, ou modifiez ce brouillon.',
+    en: 'There is already a draft for this year. Choose another year, or edit that draft.',
+  },
+  REPORT_CHANGED: {
+    fr: 'Le rapport a changé depuis votre aperçu. Relisez-le, puis publiez-le.',
+    en: 'The report has changed since your preview. Read it again, then publish it.',
+  },
+  REPORT_EMPTY: {
+    fr: 'Ce rapport est vide. Choisissez une autre année ou ajoutez un texte.',
+    en: 'This report is empty. Choose another year or add a text.',
+  },
+  NOT_PUBLISHED: { fr: 'Ce rapport est déjà retiré.', en: 'This report has already been withdrawn.' },
+} as const;

@@ -1,0 +1,144 @@
+import type { VNode } from 'preact';
+import { inLang, languages } from '#kit/base/i18n.ts';
+import { may } from '#kit/context/viewer.ts';
+import type { ZipEntry } from '#kit/files/zip-stream.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { FormReader } from '#kit/forms/form-reader.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { DataTable } from '#kit/ui/data-table.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { reportWords } from '../core/messages.ts';
+import { reportPermissions } from '../core/permissions.ts';
+import { readEditions } from '../core/queries.ts';
+import { type Edition, publicPath, teamPath } from '../core/rules.ts';
+import { fileName } from '../reading/document.component.ts';
+import { editionText } from '../reading/wording.component.ts';
+import { teamReports } from './access.page.ts';
+import { deleteDraft, withdrawReport } from './actions.ts';
+import { editRefusals, editWords } from './messages.ts';
+
+export const workspace: WorkspaceSource = {
+  dependsOn: ['reports/report'],
+  tools: (viewer) =>
+    may(viewer, reportPermissions, 'annual_report.manage')
+      ? [tab('community', teamPath, reportWords.reports)]
+      : [],
+  tasks: async () => [],
+};
+
+interface Row {
+  readonly year: number;
+  readonly hasDraft: boolean;
+  readonly edition: Edition | undefined;
+}
+
+function RowLinks({ visit, row }: { readonly visit: Visit; readonly row: Row }): VNode {
+  const w = inLang(editWords, visit.lang);
+  const links = [
+    row.hasDraft ? { path: '', label: w.openDraft } : { path: '/modifier', label: w.correct },
+    ...(row.edition?.withdrawal === null ? [{ path: '/retrait', label: w.withdraw }] : []),
+  ];
+  return (
+    <span class="report-links">
+      {links.map(({ path, label }) => (
+        <a key={path} href={visit.href(`${teamPath}/${row.year}${path}`)}>
+          {label}
+          <span class="visually-hidden"> {row.year}</span>
+        </a>
+      ))}
+    </span>
+  );
+}
+
+/** GET /territoire/rapports */
+export const showTeamReports: Screen = async (visit) => {
+  const { lang } = visit;
+  const [w, r] = [inLang(editWords, lang), inLang(reportWords, lang)];
+  const { drafts, editions } = await teamReports(visit);
+  const years = [...new Set([...drafts, ...editions].map((one) => one.year))].sort((a, b) => b - a);
+  const rows = years.map((year) => ({
+    year,
+    hasDraft: drafts.some((one) => one.year === year),
+    edition: editions.find((one) => one.year === year),
+  }));
+  const stateOf = ({ edition }: Row): string => {
+    if (!edition) return r.draft;
+    return edition.withdrawal ? w.withdrawn : editionText(edition, lang);
+  };
+  const done = Object.entries(w.done).find(([key]) => key === visit.url.searchParams.get('fait'));
+  return page(visit, {
+    title: r.reports,
+    actions: [{ path: `${teamPath}/nouveau`, label: w.create, main: true }],
+    notice: done && { kind: 'success', text: done[1] },
+    body: (
+      <DataTable<Row>
+        caption={r.reports}
+        hideCaption
+        empty={w.empty}
+        rows={rows}
+        columns={[
+          {
+            head: w.report,
+            cell: ({ year, edition }) => (
+              <a href={visit.href(`${edition ? publicPath : teamPath}/${year}`)}>{r.title(year)}</a>
+            ),
+          },
+          { head: w.state, cell: stateOf },
+          { head: w.actions, cell: (row) => <RowLinks visit={visit} row={row} /> },
+        ]}
+      />
+    ),
+  });
+};
+
+/** /territoire/rapports/:year/suppression */
+export const deletionForm: ActScreens = actScreens({
+  load: async (visit) => found((await teamReports(visit)).draft),
+  page: ({ lang }, { year }) => ({
+    title: editWords.deleteDraft[lang],
+    lead: editWords.deleteLead[lang],
+    crumbs: [{ path: `${teamPath}/${year}`, label: reportWords.title[lang](year) }],
+    button: { label: editWords.deleteDraft[lang], kind: 'danger' },
+  }),
+  act: ({ ctx }, { year }, { once }) => deleteDraft(ctx, year, once),
+  refusals: editRefusals,
+  next: () => `${teamPath}?fait=suppression`,
+});
+
+/** /territoire/rapports/:year/retrait */
+export const withdrawalForm: ActScreens = actScreens({
+  load: async (visit) => found((await teamReports(visit)).lastEdition),
+  page: ({ lang }, { year, withdrawal }) => {
+    const [w, r] = [inLang(editWords, lang), inLang(reportWords, lang)];
+    return {
+      kicker: r.title(year),
+      title: w.withdrawTitle,
+      lead: w.withdrawLead,
+      crumbs: [{ path: teamPath, label: r.reports }],
+      closed: withdrawal && editRefusals.NOT_PUBLISHED[lang],
+      questions: [
+        { kind: 'text', name: 'reason', label: w.withdrawalReason, hint: w.isPublic, maxlength: 500 },
+      ],
+      button: { label: w.withdrawTitle, kind: 'danger' },
+    };
+  },
+  act: async ({ ctx }, { year }, { form, once }) => {
+    const read = new FormReader(form);
+    const reason = read.result(read.text('reason', 500));
+    return reason.ok ? withdrawReport(ctx, year, reason.value, once) : reason;
+  },
+  refusals: editRefusals,
+  next: () => `${teamPath}?fait=retrait`,
+});
+
+/** The PDF of every edition, withdrawn ones included, for the team's download of all its data. */
+export async function* reportFiles({ ctx }: Visit): AsyncGenerator<ZipEntry> {
+  for (const edition of await readEditions(ctx))
+    for (const lang of languages)
+      yield {
+        path: ['rapports', fileName(edition, 'pdf', lang)],
+        content: await ctx.files.get(edition.pdf[lang]),
+      };
+}

@@ -1,0 +1,2 @@
+export { territoriesWithReports } from './core/queries.ts';
+export { reportsTopic } from './core/rules.ts';

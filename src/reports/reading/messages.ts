@@ -1,0 +1,57 @@
+export const readingWords = {
+  colon: { fr: '\u00a0: ', en: ': ' },
+  unknown: { fr: 'non connu', en: 'not known' },
+  computed: { fr: 'recalculé', en: 'recalculated' },
+  contents: { fr: 'Sommaire', en: 'Contents' },
+  headlines: { fr: 'L’année en chiffres', en: 'The year in figures' },
+  method: { fr: 'Méthode', en: 'Method' },
+  notes: { fr: 'Définitions et sources', en: 'Definitions and sources' },
+  openNote: { fr: 'Définition et source', en: 'Definition and source' },
+  definition: { fr: 'Définition', en: 'Definition' },
+  perimeter: { fr: 'Périmètre', en: 'Scope' },
+  source: { fr: 'Source', en: 'Source' },
+  day: { fr: 'Relevé le', en: 'Read on' },
+  coverage: { fr: 'Couverture', en: 'Coverage' },
+  valueOf: { fr: (year: number) => `Valeur ${year}`, en: (year: number) => `${year} value` },
+  fromReport: {
+    fr: (year: number) => `Reprise du rapport ${year}.`,
+    en: (year: number) => `Taken from the ${year} report.`,
+  },
+  fromData: {
+    fr: (day: string) => `Recalculée le ${day}.`,
+    en: (day: string) => `Recalculated on ${day}.`,
+  },
+  readOn: {
+    fr: (day: string) => `Chiffres relevés le ${day}.`,
+    en: (day: string) => `Figures read on ${day}.`,
+  },
+  notOver: { fr: 'L’année n’était pas terminée.', en: 'The year was not over.' },
+  methodText: {
+    fr: [
+      'Une valeur non connue n’est pas comptée comme zéro. Un total peut varier parce que le nombre d’organisations comptées a changé : ce nombre est indiqué pour chaque année.',
+      'Les valeurs de l’année précédente sont celles de son rapport publié. À défaut, elles portent la mention « recalculé » et viennent des données actuelles.',
+      'Secret statistique : les données confidentielles ne sont additionnées que si elles viennent d’au moins trois entreprises et qu’aucune n’en représente plus de 85 %. Sinon, seules les données publiques sont comptées.',
+    ],
+    en: [
+      'A value that is not known is not counted as zero. A total may change because the number of organisations counted has changed: that number is given for each year.',
+      'The previous year’s values are those of its published report. Otherwise they are marked "recalculated" and come from the current data.',
+      'Statistical confidentiality: confidential data is added up only if it comes from at least three companies and none makes up more than 85% of it. Otherwise only public data is counted.',
+    ],
+  },
+  noteHint: {
+    fr: 'Les numéros entre crochets renvoient aux définitions et aux sources, à la fin du rapport.',
+    en: 'Numbers in square brackets refer to the definitions and sources at the end of the report.',
+  },
+  publication: { fr: 'Publication', en: 'Publication' },
+  figures: { fr: 'Données', en: 'Data' },
+  correction: { fr: 'Correction', en: 'Correction' },
+  editions: { fr: 'Éditions', en: 'Editions' },
+  replaced: { fr: 'Cette édition a été corrigée.', en: 'This edition has been corrected.' },
+  latest: { fr: 'Lire la dernière édition', en: 'Read the latest edition' },
+  withdrawn: {
+    fr: (day: string) => `Ce rapport a été retiré le ${day}.`,
+    en: (day: string) => `This report was withdrawn on ${day}.`,
+  },
+  wasWithdrawn: { fr: 'retirée', en: 'withdrawn' },
+  none: { fr: 'Aucun rapport annuel n’est publié.', en: 'No annual report has been published.' },
+} as const;

@@ -1,0 +1,132 @@
+import type { VNode } from 'preact';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { mediaTypes } from '#kit/files/file-types.ts';
+import { download } from '#kit/http/answers.ts';
+import { createQueue } from '#kit/http/in-turn.ts';
+import { found, Stop } from '#kit/http/stop.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import { page } from '#kit/ui/page.tsx';
+import { headlines } from '../content/assembly.rules.ts';
+import { reportWords } from '../core/messages.ts';
+import { readEditions } from '../core/queries.ts';
+import { currentEdition, type Edition, type Format, formats, publicPath } from '../core/rules.ts';
+import { Entries, ReportBody } from './body.component.tsx';
+import { fileName, renderReport } from './document.component.ts';
+import { readingWords } from './messages.ts';
+import { editionText, readOnText } from './wording.component.ts';
+
+export const queued = createQueue();
+
+function editionPath({ year, number }: Edition, file = ''): string {
+  return `${publicPath}/${year}${file}?edition=${number}`;
+}
+
+/** The editions of the year in the address, and the one asked for: the latest by default. */
+async function editionAsked({ ctx, params, url }: Visit): Promise<{ edition: Edition; all: Edition[] }> {
+  const all = (await readEditions(ctx)).filter((one) => String(one.year) === params['year']);
+  const asked = url.searchParams.get('edition');
+  return { edition: found(all.find((one) => asked === null || String(one.number) === asked)), all };
+}
+
+/** GET /rapports-annuels */
+export const showReports: Screen = async (visit) => {
+  const { lang } = visit;
+  const r = inLang(reportWords, lang);
+  const editions = await readEditions(visit.ctx);
+  const current = editions.filter((one) => one === currentEdition(editions, one.year));
+  return page(visit, {
+    title: r.reports,
+    heading: { lead: current.length === 0 && readingWords.none[lang] },
+    body: current.map((edition, rank) => (
+      <section key={edition.id}>
+        <h2>
+          <a href={visit.href(`${publicPath}/${edition.year}`)}>{r.title(edition.year)}</a>
+        </h2>
+        <p class="muted">{editionText(edition, lang)}</p>
+        {rank === 0 && <Entries entries={headlines(edition.content)} year={edition.year} lang={lang} />}
+      </section>
+    )),
+  });
+};
+
+function Editions({ visit, all }: { readonly visit: Visit; readonly all: readonly Edition[] }): VNode {
+  const w = inLang(readingWords, visit.lang);
+  return (
+    <section>
+      <h2>{w.editions}</h2>
+      <ul>
+        {all.map((one) => (
+          <li key={one.id}>
+            <a href={visit.href(editionPath(one))}>{editionText(one, visit.lang)}</a>
+            {one.reason && !one.withdrawal && w.colon + one.reason}
+            {one.withdrawal && ` (${w.wasWithdrawn})`}
+          </li>
+        ))}
+      </ul>
+    </section>
+  );
+}
+
+/** GET /rapports-annuels/:year */
+export const showReport: Screen = async (visit) => {
+  const { lang } = visit;
+  const [w, r] = [inLang(readingWords, lang), inLang(reportWords, lang)];
+  const { edition, all } = await editionAsked(visit);
+  const { year, content, withdrawal, reason } = edition;
+  const frame = { title: r.title(year), crumbs: [{ path: publicPath, label: r.reports }] };
+  const current = currentEdition(all, year);
+  const latest = current && current !== edition && (
+    <p>
+      <a href={visit.href(`${publicPath}/${year}`)}>{w.latest}</a>
+    </p>
+  );
+  if (withdrawal)
+    return page(visit, {
+      ...frame,
+      heading: { lead: editionText(edition, lang) },
+      body: (
+        <Notice kind="warning" title={w.withdrawn(formatPartialDate(withdrawal.day, lang))}>
+          <p>{withdrawal.reason}</p>
+          {latest}
+        </Notice>
+      ),
+    });
+  return page(visit, {
+    ...frame,
+    heading: {
+      kicker: content.territory,
+      lead: `${editionText(edition, lang)}. ${readOnText(content, lang)}`,
+    },
+    actions: formats.map((format) => ({
+      path: editionPath(edition, `/rapport.${format}`),
+      label: r[format],
+      main: true,
+    })),
+    notice: latest
+      ? { kind: 'warning', text: w.replaced, children: latest }
+      : reason !== '' && { kind: 'info', text: w.correction + w.colon + reason },
+    body: (
+      <>
+        <ReportBody visit={visit} content={content} />
+        {all.length > 1 && <Editions visit={visit} all={all} />}
+      </>
+    ),
+  });
+};
+
+/** The PDF is the file stored at publication. */
+export function downloadReport(format: Format): Screen {
+  return async (visit) => {
+    const { ctx, lang } = visit;
+    const { edition } = await editionAsked(visit);
+    if (edition.withdrawal) throw new Stop('NOT_FOUND');
+    const name = fileName(edition, format, lang);
+    if (format === 'pdf')
+      return download(found(await ctx.files.get(edition.pdf[lang])), name, mediaTypes.pdf);
+    return queued(async () =>
+      download(await renderReport(ctx, edition, format, lang), name, mediaTypes.docx),
+    )(visit);
+  };
+}

@@ -1,0 +1,66 @@
+// The sentences that the page and the documents share.
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { PdfFact } from '#kit/pdf/pdf-document.ts';
+import { reportWords } from '../core/messages.ts';
+import type { Bar, Content, Entry, Measure, Printed } from '../core/rules.ts';
+import { readingWords } from './messages.ts';
+
+export function editionText({ number, publishedAt }: Printed, lang: Lang): string {
+  return publishedAt
+    ? reportWords.edition[lang](number, formatDay(publishedAt, lang))
+    : reportWords.draft[lang];
+}
+
+export function readOnText({ day, year }: Content, lang: Lang): string {
+  const text = readingWords.readOn[lang](formatPartialDate(day, lang));
+  return day > `${year}-12-31` ? text : `${text} ${readingWords.notOver[lang]}`;
+}
+
+/** Null for an unknown value, a chart or a table. */
+export function valueText({ display }: Measure, lang: Lang): string | null {
+  return display.kind === 'figure' ? (display.text?.[lang] ?? null) : null;
+}
+
+/** Last year's value of a figure. For a chart, what last year's bars rest on. */
+export function previousText({ previous, display }: Entry, year: number, lang: Lang): string {
+  const w = inLang(readingWords, lang);
+  const start = `${year - 1}${w.colon}`;
+  if (!previous) return display.kind === 'table' ? '' : start + w.unknown;
+  const details = [previous.basis?.[lang], previous.isComputed && w.computed].filter(Boolean).join(', ');
+  const value = valueText(previous, lang);
+  if (value === null) return details && start + details;
+  return start + value + (details && ` (${details})`);
+}
+
+/** What a chart rests on, this year and last. */
+export function basisText(entry: Entry, year: number, lang: Lang): string {
+  return [entry.basis?.[lang], previousText(entry, year, lang)].filter(Boolean).join(' · ');
+}
+
+export function previousBarText({ previous }: Entry, bar: Bar, year: number, lang: Lang): string {
+  const bars = previous?.display.kind === 'chart' ? previous.display.bars : [];
+  const before = bars.find((one) => one.label.fr === bar.label.fr);
+  return before ? `${year - 1}${readingWords.colon[lang]}${before.text[lang]}` : '';
+}
+
+export function noteFacts({ note, previous }: Entry, year: number, lang: Lang): PdfFact[] {
+  const w = inLang(readingWords, lang);
+  const facts = [
+    { label: w.definition, value: note.definition[lang] },
+    { label: w.perimeter, value: note.perimeter[lang] },
+    { label: w.source, value: note.source[lang] },
+    { label: w.day, value: formatPartialDate(note.day, lang) },
+    { label: w.coverage, value: note.coverage[lang] },
+  ];
+  if (!previous) return facts;
+  const { coverage, source, day } = previous.note;
+  const sentences = [
+    previous.isComputed ? w.fromData(formatPartialDate(day, lang)) : w.fromReport(year - 1),
+    source[lang] !== note.source[lang] && `${w.source}${w.colon}${source[lang]}.`,
+    coverage[lang] !== note.coverage[lang] && coverage[lang],
+    previous.remark?.[lang],
+  ];
+  return [...facts, { label: w.valueOf(year - 1), value: sentences.filter(Boolean).join(' ') }];
+}

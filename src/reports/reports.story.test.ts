@@ -1,0 +1,145 @@
+import assert from 'node:assert/strict';
+import { sql } from 'kysely';
+import { sha256 } from '#kit/base/ids.ts';
+import { saveForm } from '../../test/harness/actor-steps.ts';
+import { criteriaFields, publishCohort, writeRules } from '../../test/harness/champions-steps.ts';
+import { publishEvent } from '../../test/harness/community-steps.ts';
+import { importFacts } from '../../test/harness/fact-steps.ts';
+import { confirmImport, judgeList } from '../../test/harness/import-steps.ts';
+import { draftReport, publishReport, reportCard } from '../../test/harness/report-steps.ts';
+import { answerSurvey, createSurvey, downloadLinks } from '../../test/harness/survey-steps.ts';
+import { territoryLead } from '../../test/harness/territories.ts';
+import type { Visitor } from '../../test/harness/visitor.ts';
+import { onPeople, type World } from '../../test/harness/world.ts';
+import { measureWords } from './content/messages.ts';
+import { sectionTitles } from './core/messages.ts';
+import { editRefusals, editWords as w } from './editing/messages.ts';
+
+const team = '/territoire/rapports';
+const inAll = measureWords.inAll.fr(measureWords.jobs.fr);
+const secretly = { confidential: 'yes', title: 'zqsecret' };
+
+async function start(world: World): Promise<Visitor> {
+  world.at('2027-01-15T10:00:00Z');
+  const lead = await world.enter('mandate/territory-lead');
+  const rows = ['Alpha', 'Beta', 'Gamma', 'Delta', 'Kappa', 'Sigma'].map((name) => `${name},PME\n`);
+  await confirmImport(lead, await judgeList(lead, `Nom,Type\n${rows.join('')}`));
+  await importFacts(lead, 'Nom;Effectif 2024;Effectif 2025;Effectif 2026\nAlpha;8;10;12\nBeta;;20;30\n');
+  return lead;
+}
+
+async function checksum(visitor: Visitor, path: string): Promise<string> {
+  const answer = await visitor.raw(path);
+  assert.equal(answer.status, 200, path);
+  return sha256(new Uint8Array(await answer.arrayBuffer()));
+}
+
+onPeople('a report is published, frozen, compared with, corrected and withdrawn', async (world) => {
+  const [lead, reader] = [await start(world), world.visitor()];
+  const hasLink = async () => (await reader.get('/acteurs')).body.includes('href="/rapports-annuels"');
+  const stale = await draftReport(lead, 2025, { introductionFr: 'Une **bonne** année <b>' });
+  assert.match(stale.body, /<strong>bonne<\/strong> année &lt;b/);
+  assert.match(reportCard(stale, 'Emplois'), /30 2 organisations 2024 : 8 \(1 organisation, recalculé\).*2 sur 6/);
+  assert.match(reportCard(stale, 'Chiffre d’affaires'), /^Chiffre d’affaires non connu/);
+  assert.equal(stale.root.querySelector('#funding, #members, #survey'), null);
+  assert.equal((await draftReport(lead, 2025)).status, 422);
+  assert.equal((await reader.get('/rapports-annuels/2025')).status, 404);
+  assert.equal(await hasLink(), false);
+  await importFacts(lead, 'Nom;Effectif 2025\nGamma;5\n');
+  const refused = await lead.submit(stale, w.publish.fr);
+  assert.ok(refused.text.includes(editRefusals.REPORT_CHANGED.fr));
+  await publishReport(lead, refused);
+  assert.equal(await hasLink(), true);
+  const pdf = await checksum(reader, '/rapports-annuels/2025/rapport.pdf');
+  await checksum(reader, '/rapports-annuels/2025/rapport.docx');
+
+  await importFacts(lead, 'Nom;Effectif 2025\nDelta;100\n');
+  assert.match(reportCard(await reader.get('/rapports-annuels/2025'), 'Emplois'), /^Emplois 35 /);
+  const next = await draftReport(lead, 2026, { 'show-companies': '' });
+  assert.match(reportCard(next, 'Emplois'), /42 2 organisations 2025 : 35 \(3 organisations\).*rapport 2025/);
+  assert.equal(next.root.querySelector('#companies'), null);
+  await lead.submit(await lead.get(`${team}/2026/suppression`), w.deleteDraft.fr);
+  assert.equal((await lead.get(`${team}/2026`)).status, 404);
+
+  const correction = await lead.submit(await lead.get(`${team}/2025/modifier`), w.save.fr);
+  assert.equal((await lead.submit(correction, w.publish.fr)).status, 422);
+  await publishReport(lead, correction, 'Ajout de Delta');
+  assert.match((await reader.get('/rapports-annuels/2025')).text, /Ajout de Delta.*bonne.*Emplois 135/s);
+  assert.match((await reader.get('/rapports-annuels/2025?edition=1')).text, /corrigée.*Emplois 35/s);
+  assert.equal(await checksum(reader, '/rapports-annuels/2025/rapport.pdf?edition=1'), pdf);
+
+  const neighbour = await territoryLead(world, 'Armor', 'lead@armor.invalid');
+  assert.equal((await neighbour.get(`${team}/2025/retrait`)).status, 404);
+  assert.equal((await reader.get('/territoires/armor/rapports-annuels/2025')).status, 404);
+  const empty = await draftReport(neighbour, 2025);
+  assert.equal((await neighbour.submit(empty, w.publish.fr)).status, 422);
+
+  await lead.submit(await lead.get(`${team}/2025/retrait`), w.withdrawTitle.fr, {
+    [w.withdrawalReason.fr]: 'Chiffres à revoir',
+  });
+  const gone = await reader.get('/rapports-annuels/2025?edition=1');
+  assert.match(gone.text, /retiré le 15 janvier 2027.*Chiffres à revoir/s);
+  assert.doesNotMatch(gone.text, /Emplois/);
+  assert.equal((await reader.get('/rapports-annuels/2025/rapport.pdf?edition=1')).status, 404);
+  assert.equal(await hasLink(), false);
+});
+
+onPeople('confidential facts are added from three companies on, and with one sum a year', async (world) => {
+  const lead = await start(world);
+  await importFacts(lead, 'Nom;Effectif 2025\nGamma;71113\nDelta;72227\n', secretly);
+  const two = await draftReport(lead, 2025);
+  assert.match(reportCard(two, 'Emplois'), /^Emplois 30 .*secret statistique/);
+  assert.ok(!two.text.includes(inAll));
+  await importFacts(lead, 'Nom;Effectif 2025\nKappa;73331\n', secretly);
+  await publishReport(lead, await draftReport(lead, 2026));
+  assert.match(reportCard(await lead.get(`${team}/2025`), inAll), /216 701 5 organisations/);
+  await publishReport(lead, await lead.get(`${team}/2025`));
+  const { rows } = await sql`select content from reports.edition`.execute(world.ctx.db);
+  assert.doesNotMatch(JSON.stringify(rows), /\b(71.?113|72.?227|73.?331)\b|zqsecret/);
+
+  await lead.submit(await lead.get(`${team}/2025/retrait`), w.withdrawTitle.fr, { [w.withdrawalReason.fr]: 'Oubli' });
+  await importFacts(lead, 'Nom;Effectif 2025\nSigma;74449\n', secretly);
+  const four = await lead.submit(await lead.get(`${team}/2025/modifier`), w.save.fr);
+  assert.ok(!four.text.includes(inAll));
+  assert.match(reportCard(four, 'Emplois'), /^Emplois 30 .*ont changé/);
+});
+
+onPeople('a report counts members, events, survey answers and the cohort', async (world) => {
+  const lead = await start(world);
+  const survey = await createSurvey(lead, {
+    year: '2025',
+    closesOn: '2027-02-28',
+    'question-1-label': 'Exportez-vous',
+    'question-1-type': 'boolean',
+    'question-2-label': 'Embauches',
+    'question-2-type': 'number',
+    'question-3-label': 'Remarques',
+    'question-3-type': 'text',
+  });
+  const links = [...(await downloadLinks(lead, '/territoire/acteurs/selection/enquete?selection=tout')).values()];
+  for (const [rank, link] of links.slice(0, 5).entries())
+    await answerSurvey(world.visitor(), link, {
+      question_1: rank === 0 ? 'no' : 'yes',
+      question_2: String(rank + 1),
+      question_3: 'zqtext',
+      confidential: rank < 2 ? [] : ['question_1', 'question_2'],
+    });
+  const decision = await lead.get(`${survey}/reponses/decision?selection=tout`);
+  await lead.submit(decision, decision.root.querySelector('main form[method=post] button')?.text ?? '');
+  await publishEvent(lead, { day: '10/12/2025' });
+  await saveForm(lead, '/territoire/adherents/nouveau', { year: '2025', organisation: 'Club fictif' });
+  await importFacts(lead, 'Nom;CA 2025\nAlpha;10 M€\nBeta;1 M€\n');
+  await publishCohort(lead, await writeRules(lead, 'Promotion 2025', criteriaFields('turnover >= 5 M€')));
+
+  const report = await draftReport(lead, 2025);
+  assert.match(reportCard(report, 'Exportez-vous'), /2 réponses.*Oui 1 \(50 %\).*Non 1 \(50 %\).*secret statistique/);
+  assert.match(reportCard(report, 'Embauches (total)'), /15 5 réponses, 3 en moyenne/);
+  assert.match(reportCard(report, 'Taux de réponse'), /83 %/);
+  for (const label of [sectionTitles.members.fr, sectionTitles.events.fr, 'Champions'])
+    assert.ok(reportCard(report, label).startsWith(`${label} 1 2024 : non connu`), label);
+  assert.match(reportCard(report, 'Présences'), /^Présences non connu/);
+  assert.match(report.text, /Entrées Alpha/);
+  assert.doesNotMatch(report.text, /zqtext|Remarques/);
+  const { action, fields } = (await lead.get(`${team}/2025/modifier`)).form(w.save.fr);
+  assert.doesNotMatch((await lead.post(action, { ...fields, 'show-2025-question_2': '' })).text, /Embauches/);
+});
