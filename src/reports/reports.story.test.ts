@@ -39,7 +39,10 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   const hasLink = async () => (await reader.get('/acteurs')).body.includes('href="/rapports-annuels"');
   const stale = await draftReport(lead, 2025, { introductionFr: 'Une **bonne** année <b>' });
   assert.match(stale.body, /<strong>bonne<\/strong> année &lt;b/);
-  assert.match(reportCard(stale, 'Emplois'), /30 2 organisations 2024 : 8 \(1 organisation, recalculé\).*2 sur 6/);
+  assert.match(
+    reportCard(stale, 'Emplois'),
+    /30 2 organisations 2024 : 8 \(1 organisation, recalculé\).*2 sur 6/,
+  );
   assert.match(reportCard(stale, 'Chiffre d’affaires'), /^Chiffre d’affaires non connu/);
   assert.equal(stale.root.querySelector('#funding, #members, #survey'), null);
   assert.equal((await draftReport(lead, 2025)).status, 422);
@@ -97,7 +100,9 @@ onPeople('confidential facts are added from three companies on, and with one sum
   const { rows } = await sql`select content from reports.edition`.execute(world.ctx.db);
   assert.doesNotMatch(JSON.stringify(rows), /\b(71.?113|72.?227|73.?331)\b|zqsecret/);
 
-  await lead.submit(await lead.get(`${team}/2025/retrait`), w.withdrawTitle.fr, { [w.withdrawalReason.fr]: 'Oubli' });
+  await lead.submit(await lead.get(`${team}/2025/retrait`), w.withdrawTitle.fr, {
+    [w.withdrawalReason.fr]: 'Oubli',
+  });
   await importFacts(lead, 'Nom;Effectif 2025\nSigma;74449\n', secretly);
   const four = await lead.submit(await lead.get(`${team}/2025/modifier`), w.save.fr);
   assert.ok(!four.text.includes(inAll));
@@ -116,7 +121,9 @@ onPeople('a report counts members, events, survey answers and the cohort', async
     'question-3-label': 'Remarques',
     'question-3-type': 'text',
   });
-  const links = [...(await downloadLinks(lead, '/territoire/acteurs/selection/enquete?selection=tout')).values()];
+  const links = [
+    ...(await downloadLinks(lead, '/territoire/acteurs/selection/enquete?selection=tout')).values(),
+  ];
   for (const [rank, link] of links.slice(0, 5).entries())
     await answerSurvey(world.visitor(), link, {
       question_1: rank === 0 ? 'no' : 'yes',
@@ -127,12 +134,15 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   const decision = await lead.get(`${survey}/reponses/decision?selection=tout`);
   await lead.submit(decision, decision.root.querySelector('main form[method=post] button')?.text ?? '');
   await publishEvent(lead, { day: '10/12/2025' });
-  await saveForm(lead, '/territoire/adherents/nouveau', { year: '2025', organisation: 'Club fictif' });
+  await saveForm(lead, '/territoire/adherents/nouvelle', { year: '2025', organisation: 'Club fictif' });
   await importFacts(lead, 'Nom;CA 2025\nAlpha;10 M€\nBeta;1 M€\n');
   await publishCohort(lead, await writeRules(lead, 'Promotion 2025', criteriaFields('turnover >= 5 M€')));
 
   const report = await draftReport(lead, 2025);
-  assert.match(reportCard(report, 'Exportez-vous'), /2 réponses.*Oui 1 \(50 %\).*Non 1 \(50 %\).*secret statistique/);
+  assert.match(
+    reportCard(report, 'Exportez-vous'),
+    /2 réponses.*Oui 1 \(50 %\).*Non 1 \(50 %\).*secret statistique/,
+  );
   assert.match(reportCard(report, 'Embauches (total)'), /15 5 réponses, 3 en moyenne/);
   assert.match(reportCard(report, 'Taux de réponse'), /83 %/);
   for (const label of [sectionTitles.members.fr, sectionTitles.events.fr, 'Champions'])

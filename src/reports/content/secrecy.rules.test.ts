@@ -67,6 +67,7 @@ test('no cell of a breakdown, nor the total less a cell, holds one or two confid
     }),
     { numRuns: 1000 },
   );
-  const verdict = (letters: string) => releaseCounts(secrets([...letters].map((one) => [one])), codes).verdict;
+  const verdict = (letters: string) =>
+    releaseCounts(secrets([...letters].map((one) => [one])), codes).verdict;
   assert.deepEqual(['aaabbb', 'aaabbbc', 'aaaa'].map(verdict), ['included', 'unsafe', 'unsafe']);
 });

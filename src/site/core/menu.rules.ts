@@ -13,14 +13,14 @@ export interface MenuEntry {
 }
 
 const reportsSection: MenuEntry = {
-      path: '/rapports-annuels',
-      label: { fr: 'Rapports annuels', en: 'Annual reports' },
-      about: {
-        fr: 'Le bilan de chaque année, avec ses sources.',
-        en: 'Each year’s results, with their sources.',
-      },
-      parent: '/territoire',
-    };
+  path: '/rapports-annuels',
+  label: { fr: 'Rapports annuels', en: 'Annual reports' },
+  about: {
+    fr: 'Le bilan de chaque année, avec ses sources.',
+    en: 'Each year’s results, with their sources.',
+  },
+  parent: '/territoire',
+};
 
 /** Every section of a site: only those of what is run. */
 export function sectionsOf(
