@@ -1,5 +1,5 @@
 // The team's own activity: members, events, the cohort, goals and commitments.
-import type { CohortMember } from '#champions/public.ts';
+import { type CohortMember, memberName } from '#champions/public.ts';
 import type { Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -70,7 +70,10 @@ export function cohortMeasures({ cohort, earlierCohort: earlier, today }: YearDa
   ];
   const rows = groups
     .filter(([, members]) => members.length > 0)
-    .map(([label, members]) => [label, both(() => members.map((one) => one.name).join(', '))]);
+    .map(([label, members]) => [
+      label,
+      both((lang) => members.map((one) => memberName(one, lang)).join(', ')),
+    ]);
   return [
     measure('cohort', figure(cohort.selected)),
     ...(earlier ? [measure('entered', figure(entered.length)), measure('left', figure(left.length))] : []),

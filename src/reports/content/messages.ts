@@ -196,10 +196,8 @@ export const measureWords = {
     en: (count: number, day: string) => `${counted(count, 'en', 'company', 'companies')} assessed on ${day}.`,
   },
   undecided: {
-    fr: (count: number) =>
-      `Cas indécis : ${count}. Une entreprise retirée de l’annuaire n’est ni nommée ni comptée dans les entrées et sorties.`,
-    en: (count: number) =>
-      `Undecided cases: ${count}. A company removed from the directory is neither named nor counted as joining or leaving.`,
+    fr: (count: number) => `Cas indécis : ${count}.`,
+    en: (count: number) => `Undecided cases: ${count}.`,
   },
   group: { fr: 'Situation', en: 'Status' },
   stayed: { fr: 'Déjà présentes', en: 'Stayed' },
