@@ -153,7 +153,7 @@ interface OpenHall {
 async function openHall(app: RunningApp): Promise<OpenHall> {
   const secretariat = await enter(app.url, 'council-secretariat');
   const president = await enter(app.url, 'council-president');
-  await press(secretariat, `${sitting}/secretariat`, 'Tout le monde arrive');
+  await press(secretariat, `${sitting}/secretariat`, 'Noter l’arrivée de tous les membres');
   for (const act of ['Ouvrir la séance', 'Ouvrir le point 1', 'Mettre aux voix le point 1'])
     await press(president, `${sitting}/bureau`, act);
   const members: HttpLine[] = [];

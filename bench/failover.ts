@@ -102,7 +102,7 @@ async function startSite(servers: Servers, defer: Defer): Promise<Site> {
 async function openHall(url: string, defer: Defer): Promise<Hall> {
   const secretariat = await enter(url, 'council-secretariat');
   const president = await enter(url, 'council-president');
-  await press(secretariat, `${sitting}/secretariat`, 'Tout le monde arrive');
+  await press(secretariat, `${sitting}/secretariat`, 'Noter l’arrivée de tous les membres');
   for (const button of ['Ouvrir la séance', 'Ouvrir le point 1', 'Mettre aux voix le point 1'])
     await press(president, chairDesk, button);
   const members: HttpLine[] = [];

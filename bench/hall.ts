@@ -34,7 +34,7 @@ async function benchOn(
   const app = await startApp({ env });
   const secretariat = await enter(app.url, 'council-secretariat');
   const president = await enter(app.url, 'council-president');
-  await press(secretariat, `${sitting}/secretariat`, 'Tout le monde arrive');
+  await press(secretariat, `${sitting}/secretariat`, 'Noter l’arrivée de tous les membres');
   await press(president, `${sitting}/bureau`, 'Ouvrir la séance');
   await press(president, `${sitting}/bureau`, 'Ouvrir le point 1');
   const members: HttpLine[] = [];

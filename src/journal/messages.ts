@@ -7,7 +7,7 @@ export const journalWords = {
   },
   verify: { fr: 'Vérifier le journal', en: 'Verify the log' },
   intact: {
-    fr: (rows: string) => `Journal intact : ${rows} lignes vérifiées.`,
+    fr: (rows: string) => `Journal intact. Lignes vérifiées : ${rows}.`,
     en: (rows: string) => `Audit log intact. Entries checked: ${rows}.`,
   },
   broken: {
@@ -28,7 +28,7 @@ export const journalWords = {
   hash: { fr: 'Empreinte', en: 'Checksum' },
   older: { fr: 'Actions plus anciennes', en: 'Older actions' },
   newest: { fr: 'Revenir aux plus récentes', en: 'Back to the newest' },
-  system: { fr: 'le programme', en: 'the program' },
+  system: { fr: 'Totem (automatique)', en: 'Totem (automatic)' },
   link: { fr: 'lien personnel', en: 'personal link' },
   person: { fr: 'personne', en: 'person' },
   none: { fr: 'Aucune action.', en: 'No actions.' },

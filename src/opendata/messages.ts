@@ -23,7 +23,7 @@ export const opendataWords = {
   noChange: { fr: 'rien n’a encore été enregistré', en: 'nothing has been recorded yet' },
   versions: { fr: 'Versions datées', en: 'Dated versions' },
   versionsLink: { fr: 'voir et télécharger', en: 'view and download' },
-  others: { fr: 'Le même fichier pour', en: 'The same file for' },
+  others: { fr: 'Même fichier pour', en: 'The same file for' },
   lacks: { fr: 'Ce qu’il ne contient pas', en: 'What it leaves out' },
   leftOut: {
     fr: 'Données absentes à ce jour, et motifs',

@@ -152,13 +152,13 @@ async function checkDesk(clerk: User, button: string): Promise<void> {
 
 async function openSitting(clerk: User): Promise<void> {
   await clerk.follow('Mon espace', bold('Tenir la séance'), bold('Pouvoirs, intérêts et demandes'));
-  await clerk.submit('Noter ce pouvoir', {
+  await clerk.submit('Enregistrer ce pouvoir', {
     'Membre qui donne pouvoir': memberName(30),
     'Membre qui reçoit le pouvoir': memberName(3),
     'Pouvoir daté du': '2027-01-20',
   });
   await clerk.follow('Secrétariat');
-  await clerk.submit(bold('Tous présents sauf les cochés'), { [memberName(29)]: true });
+  await clerk.submit(bold('Noter tous les membres présents, sauf ceux cochés'), { [memberName(29)]: true });
   clerk.sees('38 présents sur 40');
   await clerk.submit(bold('Ouvrir la séance'));
   const desk = clerk.path;
@@ -184,18 +184,18 @@ async function holdVotes(clerk: User, president: User, deputy: User): Promise<vo
 
   await clerk.submit(`${bold('Départ')}, ${memberName(1)}`);
   clerk.sees(`Proposition : ${memberName(2)}`);
-  await clerk.submit(bold('Noter qui préside'));
+  await clerk.submit(bold('Enregistrer le président de séance'));
   await clerk.submit(check, {
     [bold('Appel nominal (scrutin public)')]: true,
     [memberName(3)]: 'Contre',
     [newcomer]: 'Abstention',
   });
-  await deputy.follow('Mon espace', 'Siéger', bold('Bureau du président'));
+  await deputy.follow('Mon espace', 'Participer à la séance', bold('Bureau du président'));
   await deputy.submit(bold('Proclamer le résultat du point 2'));
 
   await clerk.follow(bold('Nominations et candidatures'));
   await clerk.submit('Définir comme nomination', { Point: /^3/, Poste: 'Délégué' });
-  for (const seat of [7, 8]) await clerk.submit('Noter cette candidature', { Membre: memberName(seat) });
+  for (const seat of [7, 8]) await clerk.submit('Ajouter ce candidat', { Membre: memberName(seat) });
   await clerk.follow('Secrétariat');
   await clerk.submit(check, {
     [bold('Enveloppes')]: '38',

@@ -72,7 +72,7 @@ test('a debate on five screens: code, floor, point of order, amendment, closed s
   await press(seven, 'Je suis arrivé');
   await seven.getByText('Présent depuis').waitFor();
   await secretariat.getByLabel('au siège').fill('64');
-  await press(secretariat, 'Ces sièges arrivent');
+  await press(secretariat, 'Noter l’arrivée de ces membres');
   await hall.getByText('64 présents sur 124.').first().waitFor();
 
   await president.goto(`${base}/bureau`);

@@ -43,7 +43,7 @@ test('a field saves itself after a pause, and a colleague sees the text', async 
   await first.getByRole('heading', { name: 'Deux versions de cette réponse' }).waitFor();
   assert.deepEqual(await axeViolations(first), []);
   assert.match((await first.textContent('main')) ?? '', /Texte de la seconde\.[\s\S]*/);
-  await first.getByRole('button', { name: 'Enregistrer le texte réuni' }).click();
+  await first.getByRole('button', { name: 'Enregistrer le texte fusionné' }).click();
   await first.getByLabel('Votre réponse').waitFor();
   assert.equal(
     await first.getByLabel('Votre réponse').inputValue(),

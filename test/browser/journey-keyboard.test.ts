@@ -88,7 +88,7 @@ test('a candidature is answered, left blank with reasons, checked and filed by k
     await leaveBlank(walker, keys, name);
   }
   await keys.enters('link', 'Vérification');
-  await keys.enters('link', 'Aller au dépôt');
+  await keys.enters('link', 'Passer au dépôt');
   await walker.heading('Déposer le dossier');
   await keys.ticks('checkbox', /^J’atteste/);
   await keys.enters('button', 'Déposer');
@@ -98,8 +98,8 @@ test('a candidature is answered, left blank with reasons, checked and filed by k
 test('a sitting is opened, an item put to the vote, a ballot cast and the result proclaimed by keyboard alone', async () => {
   const secretariat = await comesIn('Entrer comme Secrétariat 1 (fictif)');
   await toTheSitting(secretariat, 'Secrétariat');
-  await secretariat.keys.enters('button', 'Tout le monde arrive');
-  await secretariat.walker.reads('124 présents sur 124. Quorum atteint : 63.');
+  await secretariat.keys.enters('button', 'Noter l’arrivée de tous les membres');
+  await secretariat.walker.reads('124 présents sur 124. Quorum atteint (63 requis).');
 
   const president = await comesIn('Entrer comme Siège 1 (fictif)');
   await toTheSitting(president, 'Bureau du président');
@@ -107,7 +107,7 @@ test('a sitting is opened, an item put to the vote, a ballot cast and the result
     await president.keys.enters('button', act);
   await president.walker.reads('0 bulletin reçu sur 124 attendus.');
 
-  const member = await comesIn('Entrer à ce siège', '30');
+  const member = await comesIn('Entrer comme ce membre', '30');
   await toTheSitting(member, 'Ma place');
   await member.keys.ticks('radio', 'Pour');
   await member.walker.page.keyboard.press('ArrowDown');

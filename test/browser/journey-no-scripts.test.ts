@@ -36,8 +36,8 @@ test('without scripts, the lead signs in by a link and saves an answer', async (
 test('without scripts, a member votes and reads the receipt, then the result', async () => {
   const secretariat = await street.as('Secrétariat 1 (fictif)', noScripts);
   await secretariat.opens(`${sitting}/secretariat`);
-  await secretariat.presses('Tout le monde arrive');
-  await secretariat.reads('124 présents sur 124. Quorum atteint : 63.');
+  await secretariat.presses('Noter l’arrivée de tous les membres');
+  await secretariat.reads('124 présents sur 124. Quorum atteint (63 requis).');
   const president = await street.as('Siège 1 (fictif)', noScripts);
   await president.opens(`${sitting}/bureau`);
   for (const act of ['Ouvrir la séance', 'Ouvrir le point 3', 'Mettre aux voix le point 3'])

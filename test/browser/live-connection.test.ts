@@ -37,7 +37,7 @@ async function desk(mandate: string, path: string): Promise<(button: string) => 
 
 const secretariat = await desk('council-secretariat', 'secretariat');
 const president = await desk('council-president', 'bureau');
-await secretariat('Tout le monde arrive');
+await secretariat('Noter l’arrivée de tous les membres');
 await president('Ouvrir la séance');
 let present = 124;
 

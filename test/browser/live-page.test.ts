@@ -20,8 +20,8 @@ let president: Walker;
 before(async () => {
   const secretariat = await street.silently('council-secretariat');
   await secretariat.opens(`${sitting}/secretariat`);
-  await secretariat.presses('Tout le monde arrive');
-  await secretariat.reads('124 présents sur 124. Quorum atteint : 63.');
+  await secretariat.presses('Noter l’arrivée de tous les membres');
+  await secretariat.reads('124 présents sur 124. Quorum atteint (63 requis).');
   president = await street.silently('council-president');
   await president.opens(`${sitting}/bureau`);
   for (const act of ['Ouvrir la séance', 'Ouvrir le point 1', 'Mettre aux voix le point 1'])
@@ -121,8 +121,8 @@ test('what is typed or unfolded stays while others act, until it is sent', async
   await president.writes('Nom de l’orateur', '40');
   await secretariat.page.getByRole('button', { name: 'Reporter le point 1' }).waitFor();
   assert.equal(await bulk.getByLabel('Du siège').inputValue(), '64');
-  await secretariat.presses('Ces sièges partent');
-  await president.reads('63 présents sur 124. Quorum atteint : 63.');
+  await secretariat.presses('Noter le départ de ces membres');
+  await president.reads('63 présents sur 124. Quorum atteint (63 requis).');
   await president.presses('Inscrire');
   await president.reads('Siège 40');
   await president.presses('Reporter le point 1');

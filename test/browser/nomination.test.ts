@@ -21,7 +21,7 @@ after(async () => {
 
 const names = ['Mme Exemple 1 (fictive)', 'M. Exemple 2 (fictif)', 'M. Exemple 3 (fictif)'] as const;
 const inTheBox = 'Votre bulletin est dans l’urne';
-const secret = { legend: 'Votre bulletin, secret', button: 'Voter', confirm: 'Je confirme' } as const;
+const secret = { legend: 'Votre bulletin secret', button: 'Voter', confirm: 'Je confirme' } as const;
 
 test('by keyboard alone: declared, opened, voted at 320 pixels, nobody at round 1, elected at round 2', async () => {
   const secretariat = await handAt(street, 'council-secretariat', '/secretariat');
@@ -34,7 +34,7 @@ test('by keyboard alone: declared, opened, voted at 320 pixels, nobody at round 
   const [seven, nine, ten] = members as [Hand, Hand, Hand];
 
   await secretariat.keys.types('au siège', '66');
-  await secretariat.keys.enters('button', 'Ces sièges arrivent');
+  await secretariat.keys.enters('button', 'Noter l’arrivée de ces membres');
   await secretariat.walker.reads('66 présents sur 124.');
   await backTo(secretariat, 'Nominations et candidatures');
   await secretariat.walker.heading('Nominations et candidatures');
@@ -43,7 +43,7 @@ test('by keyboard alone: declared, opened, voted at 320 pixels, nobody at round 
   await secretariat.walker.reads('Poste : Délégué au syndicat (fictif)');
   for (const name of names) {
     await secretariat.keys.types('Nom du candidat', name);
-    await secretariat.keys.enters('button', 'Noter cette candidature (point 1)');
+    await secretariat.keys.enters('button', 'Ajouter ce candidat (point 1)');
     await secretariat.walker.reads(name);
   }
   await inOrder('20-declared', { secretariat: secretariat.walker });
@@ -69,7 +69,7 @@ test('by keyboard alone: declared, opened, voted at 320 pixels, nobody at round 
   await president.keys.enters('button', 'Clore le scrutin du point 1');
   await seven.walker.reads('Le président va proclamer le résultat.');
   await inOrder('23-counted', { president: president.walker, screen, seven: seven.walker });
-  await president.keys.enters('button', 'Proclamer le tour du point 1');
+  await president.keys.enters('button', 'Proclamer le résultat du tour (point 1)');
   await screen.reads('Personne n’est élu au 1er tour.');
   await seven.walker.reads(/personne n'est élu au premier tour, la majorité absolue étant de deux voix/);
   await inOrder('24-nobody', { president: president.walker, screen, seven: seven.walker });
@@ -111,7 +111,7 @@ test('without scripts, the same play by plain reloads: round 1 elects nobody, ro
   await secretariat.reads('Poste : Vice-président (fictif)');
   for (const name of names.slice(0, 2)) {
     await secretariat.writes('Nom du candidat', name, secretariat.part(/^Point 2/));
-    await secretariat.presses('Noter cette candidature (point 2)');
+    await secretariat.presses('Ajouter ce candidat (point 2)');
     await secretariat.reads(name);
   }
   await president.opens(`${sitting}/bureau`);
@@ -132,7 +132,7 @@ test('without scripts, the same play by plain reloads: round 1 elects nobody, ro
     await president.reads('2 bulletins reçus sur 66 attendus.');
     await president.presses('Clore le scrutin du point 2');
     await president.presses(
-      round === '1er' ? 'Proclamer le tour du point 2' : 'Proclamer le résultat du point 2',
+      round === '1er' ? 'Proclamer le résultat du tour (point 2)' : 'Proclamer le résultat du point 2',
     );
     await seven.follows('Actualiser');
     await seven.reads(

@@ -143,7 +143,7 @@ test('two secretaries at the same item: the second sees both texts, on a page th
   ] as const) {
     await page.getByLabel('Teneur des discussions').fill(text);
     await page.getByRole('button', { name: 'Enregistrer' }).click();
-    const next = page === first ? 'Point par point' : 'Un collègue a écrit entre-temps';
+    const next = page === first ? 'Point par point' : 'Un collègue a modifié ce texte entre-temps';
     await page.getByRole('heading', { name: next }).waitFor();
   }
   assert.deepEqual(await axeViolations(second), []);
@@ -156,20 +156,20 @@ test('two secretaries at the same item: the second sees both texts, on a page th
 test('adopted and signed in the page, the minutes open to everybody', async () => {
   const page = await windowOf('mandate/council-secretariat');
   await page.goto(`${app.url}${base}/proces-verbal/approbation`);
-  await page.getByLabel('Séance qui l’adopte').selectOption('repetition-2');
-  await page.getByRole('button', { name: 'Noter l’adoption' }).click();
+  await page.getByLabel('Séance d’adoption').selectOption('repetition-2');
+  await page.getByRole('button', { name: 'Enregistrer l’adoption' }).click();
   await page.getByText('Sans vote.').waitFor();
   const today = new Intl.DateTimeFormat('sv-SE', { dateStyle: 'short', timeZone: 'Europe/Paris' });
   for (const left of [2, 1]) {
-    assert.equal(await page.getByRole('button', { name: 'Noter cette signature' }).count(), left);
+    assert.equal(await page.getByRole('button', { name: 'Enregistrer cette signature' }).count(), left);
     await page
-      .getByLabel(/^Jour de la signature/)
+      .getByLabel(/^Date de signature/)
       .first()
       .fill(today.format(new Date()));
-    await page.getByRole('button', { name: 'Noter cette signature' }).first().click();
+    await page.getByRole('button', { name: 'Enregistrer cette signature' }).first().click();
     // The form of whoever signed goes away.
     await page
-      .getByRole('button', { name: 'Noter cette signature' })
+      .getByRole('button', { name: 'Enregistrer cette signature' })
       .nth(left - 1)
       .waitFor({ state: 'detached' });
   }

@@ -28,7 +28,7 @@ test('a sitting is held, then closed', async () => {
   const clerk = await open('council-secretariat');
   await clerk.goto(`${base}/secretariat`);
   await clerk.getByLabel('au siège').fill('70');
-  await send(clerk, 'Ces sièges arrivent');
+  await send(clerk, 'Noter l’arrivée de ces membres');
   const president = await open('council-president');
   await president.goto(`${base}/bureau`);
   for (const name of ['Ouvrir la séance', 'Ouvrir le point 1', 'Mettre aux voix le point 1'])

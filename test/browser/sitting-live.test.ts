@@ -37,7 +37,7 @@ test('a sitting followed on five screens at once', async () => {
   await hall.goto(`${base}/ecran`);
 
   await secretariat.getByLabel('au siège').fill('64');
-  await press(secretariat, 'Ces sièges arrivent');
+  await press(secretariat, 'Noter l’arrivée de ces membres');
   await hall.getByText('64 présents sur 124.').first().waitFor();
   await press(president, 'Ouvrir la séance');
   await press(president, 'Ouvrir le point 2');

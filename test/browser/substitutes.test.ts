@@ -47,7 +47,7 @@ test('a substitute is named, sits and gives the seat back, on a small phone', as
     'Nombre de sièges': '3',
     'Droit applicable': 'community',
     'Acte qui fixe': 'Arrêté d’essai',
-    'Adresse de cet acte': 'https://exemple.invalid/arrete',
+    'Lien vers cet acte': 'https://exemple.invalid/arrete',
   });
   const rows = ['un', 'deux', 'trois'].map(
     (name, index) => `${index + 1};Membre ${name};Groupe d’essai;2026-04-10;${name}@exemple.invalid`,

@@ -14,8 +14,8 @@ export async function quorumIsMissing(street: Street): Promise<void> {
   await secretariat.opens(`${sitting}/secretariat`);
   await secretariat.writes('Du siège', '1');
   await secretariat.writes('au siège', '62');
-  await secretariat.presses('Ces sièges arrivent');
-  await secretariat.reads('62 présents sur 124. Quorum non atteint : 63.');
+  await secretariat.presses('Noter l’arrivée de ces membres');
+  await secretariat.reads('62 présents sur 124. Quorum non atteint (63 requis).');
 
   const president = await street.as('Siège 1 (fictif)');
   await president.follows(/^Séances( \d|$)/);
@@ -29,7 +29,7 @@ export async function quorumIsMissing(street: Street): Promise<void> {
 
   await secretariat.presses('Arrivée du siège 63');
   // The desk follows by itself: nobody pressed anything there.
-  await president.reads('63 présents sur 124. Quorum atteint : 63.');
+  await president.reads('63 présents sur 124. Quorum atteint (63 requis).');
   await president.presses('Ouvrir la séance');
   await president.presses('Suspendre la séance');
   await president.presses('Reprendre la séance');
@@ -40,7 +40,7 @@ export async function quorumIsMissing(street: Street): Promise<void> {
     'Quorum de 63 non atteint (62 présents). L2121-17 CGCT',
   );
   await secretariat.presses('Arrivée du siège 63');
-  await secretariat.reads('63 présents sur 124. Quorum atteint : 63.');
+  await secretariat.reads('63 présents sur 124. Quorum atteint (63 requis).');
 }
 
 /** The president opens item 2; the rapporteur presents it, and the hall follows on its screen. */

@@ -30,8 +30,8 @@ export async function twoWriteOneFile(street: Street): Promise<void> {
   const version = (whose: string) => lead.page.getByRole('article').filter({ hasText: whose });
   assert.match(await wordsOf(version('Votre version, non enregistrée')), /Les startups mènent la démarche\./);
   assert.match(await wordsOf(version('La version enregistrée')), /Les entrepreneurs président le comité\./);
-  await lead.writes('Réunir les deux', 'Les entrepreneurs président ; les startups mènent.');
-  await lead.presses('Enregistrer le texte réuni');
+  await lead.writes('Fusionner les deux', 'Les entrepreneurs président ; les startups mènent.');
+  await lead.presses('Enregistrer le texte fusionné');
   await lead.ticks('Cette réponse est prête');
   await lead.reads('Enregistré à');
   await editor.opens(new URL(lead.page.url()).pathname);
@@ -84,9 +84,9 @@ export async function documentIsAttached(street: Street): Promise<void> {
 export async function outsiderSignsALetter(street: Street): Promise<void> {
   const lead = await street.as('Responsable 1 (fictif)');
   await lead.opens(`${file}/dossier/engagements`);
-  await lead.writes('Ce qui est promis', 'Ouvrir un accélérateur dans le quartier de la gare');
+  await lead.writes('Texte de l’engagement', 'Ouvrir un accélérateur dans le quartier de la gare');
   await lead.writes('Qui s’engage', 'Structure 2 (fictive)');
-  await lead.page.getByLabel('Nature').selectOption('de l’argent');
+  await lead.page.getByLabel('Nature').selectOption('un apport financier');
   await lead.presses('Ajouter l’engagement');
   const promise = lead.page.getByRole('article').filter({ hasText: 'Ouvrir un accélérateur' });
   await promise.getByText('montant non connu').waitFor();
@@ -102,7 +102,7 @@ export async function outsiderSignsALetter(street: Street): Promise<void> {
   await outsider.opens('/boite-locale');
   const message = outsider.page.getByRole('article').filter({ hasText: 'signataire-1@exemple.invalid' });
   await message.getByRole('link').first().click();
-  await outsider.heading('Qui vous écrit');
+  await outsider.heading('Expéditeur de la demande');
   await outsider.writes('Votre fonction', 'Directrice générale');
   await outsider.writes('Votre nom', 'Signataire 1 (fictive)');
   await outsider.writes('Texte de la lettre', 'Nous soutenons cette candidature.');
@@ -129,7 +129,7 @@ export async function leadFiles(street: Street): Promise<void> {
   await lead.reads('Avant de déposer, remplissez chaque élément ou indiquez pourquoi il reste vide.');
   assert.equal(await leaveTheRestBlank(lead), 9);
   await lead.reads('Rien ne manque : tout est rempli, ou laissé vide avec une raison.');
-  await lead.follows('Aller au dépôt');
+  await lead.follows('Passer au dépôt');
   await lead.heading('Déposer le dossier');
   await lead.reads('environ 30 000 emplois', 'Structure 1 (fictive)', 'dossier.pdf');
   await lead.presses('Déposer');

@@ -67,7 +67,7 @@ export async function callsVote({ president }: Hall, mode: string, button: strin
 export async function counts({ secretariat }: Hall, against: number, abstain: number): Promise<void> {
   await secretariat.writes('Voix contre', String(against));
   await secretariat.writes('Abstentions', String(abstain));
-  await secretariat.presses('Noter le compte');
+  await secretariat.presses('Enregistrer le décompte');
 }
 
 /** Picks a choice in the ballot of one voice, confirms it when it is secret, and casts it. */

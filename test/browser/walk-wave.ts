@@ -39,7 +39,7 @@ export async function directorIsWaived({ street }: Stage): Promise<void> {
   await office.page.getByLabel('Point du dossier').selectOption('directeur');
   await office.writes(/^Motif\s*$/, 'Le directeur sera choisi avec les entrepreneurs (répétition).');
   await office.writes('Acte de référence', 'Courrier de la Mission du 10 juillet 2014 (répétition)');
-  await office.presses('Dispenser de ce point');
+  await office.presses('Accorder la dispense');
   await office.reads('Le directeur sera choisi avec les entrepreneurs (répétition).');
 }
 
@@ -54,7 +54,7 @@ export async function totemIsAskedAbout({ street }: Stage): Promise<void> {
 
   const lead = await street.as(chiefOf('grenoble'));
   await lead.opens(`${fileOf('grenoble')}/dossier/engagements`);
-  await lead.writes('Ce qui est promis', 'Mettre à disposition un totem');
+  await lead.writes('Texte de l’engagement', 'Mettre à disposition un totem');
   await lead.writes('Qui s’engage', 'Grenoble-Alpes Métropole');
   await lead.page.getByLabel('Nature').selectOption({ index: 2 });
   await lead.writes('Échéance', '01/2015');
@@ -85,7 +85,7 @@ export async function missionGoesThere({ world, street }: Stage, look: Look): Pr
   await planner.ticks(/^C5\./);
   await planner.writes('Pour la Mission', 'le directeur de la Mission | the director of the Mission');
   await planner.writes('Pour la candidature', 'le président du projet | the president of the project');
-  await planner.presses('Prévoir la visite');
+  await planner.presses('Planifier la visite');
   await planner.heading(/^Visite du 23 septembre 2014/);
   const visit = new URL(planner.page.url()).pathname;
 

@@ -57,7 +57,7 @@ export function streetOf(browser: Browser, url: string, complaints: string[]) {
       const member = await open(options);
       await member.opens('/entrer-comme');
       await member.writes('Numéro du siège', String(seat));
-      await member.presses('Entrer à ce siège');
+      await member.presses('Entrer comme ce membre');
       await member.heading('Mon espace');
       return member;
     },

@@ -23,7 +23,7 @@ test('proxy, interest, modes, two voices and a secret ballot, by keyboard alone'
   const secretariat = await at('council-secretariat', '/secretariat');
   const president = await at('council-president', '/bureau');
   await secretariat.keys.types('au siège', '66');
-  await secretariat.keys.enters('button', 'Ces sièges arrivent');
+  await secretariat.keys.enters('button', 'Noter l’arrivée de ces membres');
   await secretariat.walker.reads('66 présents sur 124.');
   const member = await at('council-member-7', '/ma-place');
   await member.walker.reads('Présent depuis');
@@ -39,13 +39,13 @@ test('proxy, interest, modes, two voices and a secret ballot, by keyboard alone'
   assert.equal(await focused(secretariat), 'f-holder');
   assert.equal(await secretariat.walker.page.locator('#f-holder').inputValue(), '7');
   await typesDay(secretariat, civilDay(new Date()));
-  await secretariat.keys.enters('button', 'Noter ce pouvoir');
+  await secretariat.keys.enters('button', 'Enregistrer ce pouvoir');
   await secretariat.walker.reads('En vigueur');
   await member.walker.reads(/Vous portez le pouvoir du siège 100/);
 
   await secretariat.keys.picks('Membre', '12', secretariat.walker.part('Intérêts déclarés'));
   await secretariat.keys.ticks('radio', 'Intérêt personnel à l’affaire');
-  await secretariat.keys.enters('button', 'Noter cette déclaration');
+  await secretariat.keys.enters('button', 'Enregistrer cette déclaration');
   await secretariat.walker.reads(/Point 1, siège 12\s: intérêt personnel à l’affaire/);
 
   // The arrows choose; a colleague who arrives meanwhile changes neither the choice nor where one is.
@@ -80,7 +80,7 @@ test('a secret ballot, asked for by a third and confirmed, by keyboard alone', a
   for (let seat = 20; seat <= 41; seat += 1) await secretariat.keys.ticks('checkbox', `Siège ${seat}`);
   await secretariat.keys.ticks('radio', 'Le scrutin public');
   await secretariat.walker.page.keyboard.press('ArrowDown');
-  await secretariat.keys.enters('button', 'Noter ces demandes');
+  await secretariat.keys.enters('button', 'Enregistrer ces demandes');
   await unfolds(member, 'Demander un scrutin');
   await member.keys.enters('button', 'Je demande le scrutin secret');
   // Granted, it is the only mode left, and it is chosen already.
@@ -89,10 +89,10 @@ test('a secret ballot, asked for by a third and confirmed, by keyboard alone', a
     await president.walker.page.getByRole('radio', { name: 'Scrutin secret', exact: true }).isChecked(),
   );
   await president.keys.enters('button', 'Mettre aux voix le point 2');
-  await member.walker.reads('Votre bulletin, secret');
+  await member.walker.reads('Votre bulletin secret');
   await votes(
     member,
-    'Votre bulletin, secret',
+    'Votre bulletin secret',
     ['ArrowDown', 'ArrowDown', 'ArrowDown'],
     'Voter',
     'Je confirme',
@@ -109,7 +109,7 @@ async function arrives({ walker, keys }: Hand, seat: string): Promise<void> {
   await walker.heading('Secrétariat de séance');
   await keys.types('Du siège', seat);
   await keys.types('au siège', seat);
-  await keys.enters('button', 'Ces sièges arrivent');
+  await keys.enters('button', 'Noter l’arrivée de ces membres');
 }
 
 /** Types the day of a proxy part by part, in whichever order this browser's own language shows them. */

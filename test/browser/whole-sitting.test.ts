@@ -42,7 +42,7 @@ moment('arrivals: the desk is warned until the code of the hall brings the quoru
   ] as const) {
     await secretariat.writes('Du siège', first);
     await secretariat.writes('au siège', last);
-    await secretariat.presses('Ces sièges arrivent');
+    await secretariat.presses('Noter l’arrivée de ces membres');
     await secretariat.reads(first === '1' ? '8 présents sur 124.' : '62 présents sur 124.');
   }
   await president.reads('Il manque 1 membre pour le quorum : aucun point ne peut s’ouvrir (L2121-17 CGCT).');
@@ -68,7 +68,7 @@ moment('voices: one gives a proxy from home, another’s is noted, a third decla
   await secretariat.writes('Membre qui donne pouvoir', '90');
   await secretariat.writes('Membre qui reçoit le pouvoir', '9');
   await secretariat.writes('Pouvoir daté du', civilDay(new Date()));
-  await secretariat.presses('Noter ce pouvoir');
+  await secretariat.presses('Enregistrer ce pouvoir');
   await seats[9].reads('Vous portez le pouvoir du siège 90 : vous voterez aussi en son nom.');
   await seats[12].unfolds('Déclarer un intérêt');
   await seats[12].presses('Je déclare un intérêt au point 3');
@@ -92,12 +92,12 @@ moment(
     for (const one of [screen, hall.public, president])
       await one.reads(
         /67 voix dans la salle\s: 65 présents et 2 représentés\./,
-        'Donc 64 pour, 2 contre, 1 abstention.',
-        one === president ? /corrigez avant la clôture/ : /Ce compte peut être contesté jusqu’à la clôture/,
+        'Total : 64 pour, 2 contre, 1 abstention.',
+        one === president ? /corrigez avant la clôture/ : /Ce décompte peut être contesté jusqu’à la clôture/,
       );
     await inOrder('3-ordinary', { secretariat, screen, seven: seats[7] });
     await counts(hall, 3, 1);
-    await screen.reads('Donc 63 pour, 3 contre, 1 abstention.');
+    await screen.reads('Total : 63 pour, 3 contre, 1 abstention.');
     await president.presses('Clore le scrutin du point 1');
     await seats[10].reads('Le président va proclamer le résultat.');
     await president.presses('Proclamer le résultat du point 1');
@@ -149,7 +149,7 @@ moment('an amendment is voted before its text', async () => {
   await seats[7].reads('Amendement 1 au point 2, scrutin ouvert', 'Après l’article 2, ajouter un article.');
   await secretariat.opens(`${sitting}/secretariat`);
   await counts(hall, 60, 0);
-  await screen.reads(/Donc 7 pour, 60 contre/);
+  await screen.reads(/Total\s:\s7 pour, 60 contre/);
   await president.presses('Clore le scrutin de l’amendement 1');
   await president.presses('Proclamer le résultat de l’amendement 1');
   await hall.public.reads('Rejeté');
@@ -261,7 +261,7 @@ moment(
     for (let seat = 20; seat <= 40; seat += 1)
       await secretariat.page.getByRole('checkbox', { name: `Siège ${seat}`, exact: true }).check();
     await secretariat.page.getByRole('radio', { name: 'Le scrutin secret', exact: true }).check();
-    await secretariat.presses('Noter ces demandes');
+    await secretariat.presses('Enregistrer ces demandes');
     await secretariat.reads(/Scrutin secret\s: 21 demandes, il en faut 22\./);
     await seats[10].unfolds('Demander un scrutin');
     await seats[10].presses('Je demande le scrutin secret');
@@ -270,7 +270,7 @@ moment(
     await callsVote(hall, 'Scrutin secret', 'Mettre aux voix le point 3');
     await screen.reads('Scrutin secret ouvert');
     await seats[12].reads(/Vous avez déclaré un intérêt\s: vous ne prenez pas part à ce point/);
-    const own = { legend: 'Votre bulletin, secret', button: 'Voter', secret: 'secret' } as const;
+    const own = { legend: 'Votre bulletin secret', button: 'Voter', secret: 'secret' } as const;
     await inOrder('12-secret', { seven: seats[7], screen });
     await casts(seats[7], { ...own, choice: 'Contre' });
     await seats[7].reads('Votre bulletin est dans l’urne');
@@ -299,7 +299,7 @@ moment(
       { ...hall, everybody: [screen, hall.public, ...Object.values(seats)] },
       /Adopté|Non adopté/,
     );
-    await hall.public.reads(/Scrutin secret\s: aucun nom n’est gardé/);
+    await hall.public.reads(/Scrutin secret\s: aucun nom n’est enregistré/);
     await namesNothing(hall);
     await inOrder('14-secret-result', { screen, public: hall.public, seven: seats[7] });
   },
@@ -310,7 +310,7 @@ async function namesNothing({ everybody, public: reader }: Hall): Promise<void> 
   for (const { page } of everybody) {
     const shown = page === reader.page ? page.locator('#point-3') : page.locator('main');
     const said = await wordsOf(shown);
-    assert.doesNotMatch(said, /Vous avez voté\s:|Le vote de chacun|[Vv]otre vote est enregistré/, page.url());
+    assert.doesNotMatch(said, /Vous avez voté\s:|Votes par membre|[Vv]otre vote est enregistré/, page.url());
     assert.equal(await shown.locator('.seat-map').count(), 0, page.url());
   }
 }

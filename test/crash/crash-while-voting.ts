@@ -71,7 +71,10 @@ async function seatEverybody(start: () => Promise<RunningApp>): Promise<readonly
   const app = await start();
   const secretariat = visitorAt(app.url);
   await secretariat.post('/entrer-comme', { mandate: exampleId('mandate/council-secretariat') });
-  await secretariat.submit(await secretariat.get(`${base}/secretariat`), 'Tout le monde arrive');
+  await secretariat.submit(
+    await secretariat.get(`${base}/secretariat`),
+    'Noter l’arrivée de tous les membres',
+  );
   await press(app.url, ['Ouvrir la séance', 'Ouvrir le point 2', 'Donner la parole : Rapporteur 1 (fictif)']);
   const cookies: string[] = [];
   for (let seat = 1; seat <= voters; seat += 1) {

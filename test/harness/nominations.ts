@@ -17,7 +17,7 @@ export async function clerk(
 }
 
 export const note = (play: Rehearsal, name: string, more: Record<string, string> = {}) =>
-  clerk(play, 'Noter cette candidature (point 1)', { 'Nom du candidat': name, ...more });
+  clerk(play, 'Ajouter ce candidat (point 1)', { 'Nom du candidat': name, ...more });
 
 /** Item 1 said to be a nomination, its candidates noted, then under discussion with these seats there. */
 export async function nominating(

@@ -43,7 +43,7 @@ export async function newAssembly(world: World, seats: number): Promise<Visitor>
     'Nombre de sièges': String(seats),
     'Droit applicable': 'common',
     'Acte qui fixe': 'Arrêté d’essai',
-    'Adresse de cet acte': 'https://exemple.invalid/arrete',
+    'Lien vers cet acte': 'https://exemple.invalid/arrete',
   });
   return secretariat;
 }

@@ -58,8 +58,8 @@ export async function rehearsal(
       const hall = await world.visitor().get(`${base}/ecran`);
       return hall.root.querySelector('.presence-code')?.text ?? '';
     },
-    arrive: (first, last) => bulk(first, last, 'Ces sièges arrivent'),
-    leave: (first, last) => bulk(first, last, 'Ces sièges partent'),
+    arrive: (first, last) => bulk(first, last, 'Noter l’arrivée de ces membres'),
+    leave: (first, last) => bulk(first, last, 'Noter le départ de ces membres'),
     press: async (button) => {
       const page = await president.submit(await president.get(`${base}/bureau`), button);
       assert.equal(page.status, 200, `« ${button} »: ${page.text.slice(0, 1500)}`);

@@ -18,7 +18,9 @@ export async function planVisit(
   page: SeenPage,
   change: Readonly<Record<string, string>> = {},
 ) {
-  const button = page.text.includes('Prévoir la visite') ? 'Prévoir la visite' : 'Enregistrer le programme';
+  const button = page.text.includes('Planifier la visite')
+    ? 'Planifier la visite'
+    : 'Enregistrer le programme';
   const form = page.form(button);
   const fields = Object.entries({ ...planned, ...change }).map(([label, value]) => [
     form.named(label),

@@ -31,7 +31,7 @@ export async function councilVotes(
   await anna.open(await journey.signInLink(email));
   await anna.submit('Me connecter');
   await anna.follow('Mon espace', 'Tenir la séance');
-  await anna.submit('Tout le monde arrive');
+  await anna.submit('Noter l’arrivée de tous les membres');
   await anna.submit('Ouvrir la séance');
   await anna.submit('Enregistrer et proclamer');
   await anna.submit('Lever la séance');

@@ -32,7 +32,7 @@ export async function prepareCandidature(
     await anna.submit('Enregistrer', { 'Votre réponse': answer, 'Cette réponse est prête': true });
   }
   await anna.follow('Liste des tâches', 'Acteurs recensés');
-  await anna.submit('Ajouter ce chiffre');
+  await anna.submit('Ajouter aux chiffres disponibles');
   await anna.submit('Enregistrer');
   await anna.follow('Emplois de l’écosystème', 'Saisir un chiffre');
   await anna.submit('Enregistrer le chiffre', {
@@ -55,8 +55,8 @@ export async function examine(bruno: User): Promise<void> {
   await bruno.submit('Déclarer le dossier complet', { Interlocuteur: /Bruno/ });
   await bruno.follow('Présenter au jury');
   await bruno.submit('Présenter ce dossier au jury');
-  await bruno.follow('Consigner l’avis du comité');
-  await bruno.submit('Consigner l’avis du comité', {
+  await bruno.follow('Enregistrer l’avis du comité');
+  await bruno.submit('Enregistrer l’avis du comité', {
     'Sens de l’avis': 'Favorable',
     'Motifs de l’avis': 'Un projet solide et chiffré.',
     'Référence du compte rendu': 'Compte rendu n° 1',

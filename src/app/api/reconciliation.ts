@@ -138,7 +138,7 @@ function details(service: ServiceName): ApiOperation[] {
       under: '/properties',
       title: { fr: 'les colonnes disponibles', en: 'the columns that can be fetched' },
       parameters: [
-        parameter('type', { fr: 'Type des entités', en: 'Type of the entities' }, type),
+        parameter('type', { fr: 'Type des entités', en: 'Entity type' }, type),
         parameter('limit', { fr: 'Nombre de colonnes', en: 'Number of columns' }, '5'),
       ],
       shape: proposeShape,

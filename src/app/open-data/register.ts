@@ -110,7 +110,12 @@ export const registerDataFiles: readonly OpenDataset[] = [
       fr: 'Le contenu et le format de chaque colonne d’acteurs.csv.',
       en: 'The content and format of each column in acteurs.csv.',
     },
-    lacks: [{ fr: 'les données elles-mêmes', en: 'the data themselves' }],
+    lacks: [
+      {
+        fr: 'les données (ce fichier décrit seulement leur structure)',
+        en: 'the data (this file only describes its structure)',
+      },
+    ],
     subjects: ['register'],
   },
   {
@@ -170,7 +175,12 @@ export const registerDataFiles: readonly OpenDataset[] = [
       fr: 'Le contenu et le format de chaque colonne de relations.csv.',
       en: 'The content and format of each column in relations.csv.',
     },
-    lacks: [{ fr: 'les données elles-mêmes', en: 'the data themselves' }],
+    lacks: [
+      {
+        fr: 'les données (ce fichier décrit seulement leur structure)',
+        en: 'the data (this file only describes its structure)',
+      },
+    ],
     subjects: ['register'],
   },
   {
@@ -225,7 +235,12 @@ export const registerDataFiles: readonly OpenDataset[] = [
       fr: 'Le contenu et le format de chaque colonne d’acteurs-chiffres.csv.',
       en: 'The content and format of each column in acteurs-chiffres.csv.',
     },
-    lacks: [{ fr: 'les données elles-mêmes', en: 'the data themselves' }],
+    lacks: [
+      {
+        fr: 'les données (ce fichier décrit seulement leur structure)',
+        en: 'the data (this file only describes its structure)',
+      },
+    ],
     subjects: ['register'],
   },
   {
@@ -254,15 +269,20 @@ export const registerDataFiles: readonly OpenDataset[] = [
     licence: openLicence,
     holds: {
       fr: 'Ce que contient chaque colonne de faits-entreprises.csv.',
-      en: 'What each column of faits-entreprises.csv holds.',
+      en: 'The content of each column in faits-entreprises.csv.',
     },
-    lacks: [{ fr: 'les données elles-mêmes', en: 'the data themselves' }],
+    lacks: [
+      {
+        fr: 'les données (ce fichier décrit seulement leur structure)',
+        en: 'the data (this file only describes its structure)',
+      },
+    ],
     subjects: ['register'],
   },
   {
     address: '/acteurs-lisezmoi.txt',
     file: 'acteurs-lisezmoi.txt',
-    title: { fr: 'Lisez-moi des acteurs', en: 'Guide to the directory files' },
+    title: { fr: 'Guide des fichiers de l’annuaire', en: 'Guide to the directory files' },
     format: 'TXT',
     standard: null,
     versions: '/donnees/registre',
@@ -271,7 +291,12 @@ export const registerDataFiles: readonly OpenDataset[] = [
       fr: 'La description de chaque colonne des fichiers d’acteurs, leurs sources et les mentions à citer.',
       en: 'A description of each column in the directory files, with their sources and the credits to include.',
     },
-    lacks: [{ fr: 'les données elles-mêmes', en: 'the data themselves' }],
+    lacks: [
+      {
+        fr: 'les données (ce fichier décrit seulement leur structure)',
+        en: 'the data (this file only describes its structure)',
+      },
+    ],
     subjects: ['register'],
   },
 ];

@@ -113,7 +113,7 @@ export const preparationWords = {
   },
   natureNone: { fr: 'Aucun', en: 'None' },
   initial_budget: { fr: 'Budget primitif', en: 'Initial budget' },
-  classified_installation: { fr: 'Installation classée (ICPE)', en: 'Classified installation (ICPE)' },
+  classified_installation: { fr: 'Installation classée (ICPE)', en: 'Environmentally regulated site (ICPE)' },
   budgetSentOn: { fr: 'Projet de budget déjà communiqué le', en: 'Draft budget already sent on' },
   budgetSentOnHint: {
     fr: 'Laissez vide s’il est envoyé avec la convocation.',
@@ -235,8 +235,8 @@ export const preparationWords = {
     en: 'No item from this meeting needs to be carried over for lack of a quorum (L2121-17 CGCT).',
   },
   ADDRESS_TAKEN: {
-    fr: 'Une autre séance vient d’être créée à la même seconde : enregistrez de nouveau.',
-    en: 'Another meeting was created at the same second: save again.',
+    fr: 'Une autre séance a été créée au même moment. Enregistrez de nouveau.',
+    en: 'Another meeting was created at the same time. Save again.',
   },
   ALREADY_DONE: { fr: 'C’est déjà fait.', en: 'This is already done.' },
   FILE_MISSING: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
@@ -251,7 +251,7 @@ export const preparationWords = {
   },
   FILE_EMPTY: { fr: 'Le fichier est vide.', en: 'The file is empty.' },
   FILE_NAME_INVALID: { fr: 'Le nom du fichier n’est pas lisible.', en: 'The file name is not readable.' },
-  TOO_MANY_FILES: { fr: 'Un fichier à la fois.', en: 'One file at a time.' },
+  TOO_MANY_FILES: { fr: 'Envoyez un seul fichier à la fois.', en: 'Upload one file at a time.' },
   FORM_UNREADABLE: {
     fr: 'L’envoi s’est interrompu : recommencez.',
     en: 'The upload was interrupted: try again.',

@@ -27,7 +27,7 @@ async function adopt(clerk: Visitor, base: string): Promise<void> {
     'Ouvrir la séance',
     'Ouvrir le point 1',
     'Mettre aux voix le point 1',
-    'Noter le compte',
+    'Enregistrer le décompte',
     'Clore le scrutin du point 1',
     'Proclamer le résultat du point 1',
     'Lever la séance',

@@ -39,15 +39,15 @@ export const assemblyWords = {
     en: 'No source about the groups has been recorded.',
   },
   asOf: { fr: (day: string) => `Au ${day}`, en: (day: string) => `As of ${day}` },
-  noDate: { fr: 'Jour non connu', en: 'Date not known' },
+  noDate: { fr: 'Date non connue', en: 'Date not known' },
   groupCount: {
     fr: (count: number) => counted(count, 'fr', 'groupe'),
     en: (count: number) => counted(count, 'en', 'group'),
   },
   discrepancy: { fr: 'Attention :', en: 'Warning:' },
   discrepancyTitle: {
-    fr: 'les deux sources ne comptent pas les mêmes groupes',
-    en: 'the two sources do not count the same groups',
+    fr: 'les deux sources n’indiquent pas les mêmes groupes',
+    en: 'the two sources list different groups',
   },
   discrepancyText: {
     fr: (fewer: number, more: number, omitted: string) =>
@@ -86,7 +86,7 @@ export const workspaceWords = {
   hold: { fr: 'Tenir la séance', en: 'Hold the meeting' },
   chair: { fr: 'Présider la séance', en: 'Chair the meeting' },
   reply: { fr: 'Répondre à la convocation', en: 'Reply to the meeting notice' },
-  attend: { fr: 'Siéger', en: 'Attend' },
+  attend: { fr: 'Participer à la séance', en: 'Attend' },
   draft: { fr: 'Rédiger le procès-verbal', en: 'Write the minutes' },
   settled: { fr: 'Faire approuver le procès-verbal', en: 'Have the minutes approved' },
   adopted: { fr: 'Faire signer le procès-verbal', en: 'Have the minutes signed' },

@@ -9,7 +9,7 @@ import { verifyVotes } from '../recount/verify.command.ts';
 
 story('the page of the rules: each with its value, its article, and what is inference', async (world) => {
   const page = await world.visitor().get('/conseil/regles');
-  assert.match(page.text, /Régime : droit commun Les règles appliquées/);
+  assert.match(page.text, /Régime : droit commun Règles appliquées/);
   assert.match(
     page.text,
     /Première convocation 5 jours francs Cinq jours francs au moins.*L2121-12 et L5211-1 CGCT vérifié dans le texte de loi/,
@@ -153,7 +153,7 @@ story('an association declares its statutes with their article, and nobody else 
   const typed = {
     'Nombre de sièges': '7',
     'Acte qui fixe': 'Statuts d’essai',
-    'Adresse de cet acte': 'https://exemple.invalid/statuts',
+    'Lien vers cet acte': 'https://exemple.invalid/statuts',
     Majorité: 'each_college',
   };
   const wrong = await secretariat.submit(form, 'Créer', { ...typed, 'Droit applicable': 'commune' });

@@ -69,7 +69,7 @@ export function QuorumMeter({ lang, sitting }: { lang: Lang; sitting: SittingNow
   );
 }
 
-/** « Quorum atteint : 63. », or that the assembly asks for none. */
+/** « Quorum atteint (63 requis). », or that the assembly asks for none. */
 export function quorumSaid(
   w: {
     readonly quorumReached: (required: number) => string;

@@ -68,7 +68,7 @@ story('the forms offer the declarations of the sitting’s day', async (world) =
   const play = await rehearsal(world);
   const page = () => play.secretariat.get(`${play.base}/pouvoirs`);
   const declare = async (kind: string) => {
-    const form = (await page()).form('Noter cette déclaration');
+    const form = (await page()).form('Enregistrer cette déclaration');
     return play.secretariat.post(form.action, { ...form.fields, seat: '2', kind });
   };
   assert.match((await declare('representative')).text, /Point 1, siège 2 : représentant non rémunéré/);
@@ -103,7 +103,7 @@ story('maternity leave lets a proxy serve a fourth sitting in a row', async (wor
     world.at(`2026-11-29T1${rank}:00:00Z`);
     const play = await rehearsal(world, slug);
     const give = async (more: Record<string, string>) =>
-      play.secretariat.submit(await play.secretariat.get(`${play.base}/pouvoirs`), 'Noter ce pouvoir', {
+      play.secretariat.submit(await play.secretariat.get(`${play.base}/pouvoirs`), 'Enregistrer ce pouvoir', {
         'Membre qui donne': '7',
         'Membre qui reçoit le pouvoir': '2',
         'Pouvoir daté du': '2026-11-20',

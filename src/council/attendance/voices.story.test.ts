@@ -48,7 +48,7 @@ story('H1, sixty-two present and a proxy: the proxy does not make the quorum', a
   await play.arrive(1, 63);
   await play.press('Ouvrir la séance');
   await play.leave(63, 63);
-  const noted = await voices(play, 'Noter ce pouvoir', proxy(63, 1));
+  const noted = await voices(play, 'Enregistrer ce pouvoir', proxy(63, 1));
   assert.equal(noted.status, 200, noted.text.slice(0, 900));
   assert.match(noted.text, /Siège 63 Siège 1 20 novembre 2026 1re de suite En vigueur/);
   const short = await play.president.submit(await play.desk(), 'Constater le défaut de quorum au point 1');
@@ -60,18 +60,18 @@ story(
   'H11, one proxy per holder and per grantor, and only for who is away: all at once, nothing lost',
   async (world) => {
     const play = await discussing(world, 64);
-    assert.equal((await voices(play, 'Noter ce pouvoir', proxy(100, 5))).status, 200);
-    const second = await voices(play, 'Noter ce pouvoir', proxy(101, 5));
+    assert.equal((await voices(play, 'Enregistrer ce pouvoir', proxy(100, 5))).status, 200);
+    const second = await voices(play, 'Enregistrer ce pouvoir', proxy(101, 5));
     assert.equal(second.status, 422);
     assert.match(second.text, /Ce membre détient déjà un pouvoir\. L2121-20 CGCT/);
-    assert.equal(second.form('Noter ce pouvoir').fields['grantor'], '101', 'what was typed stays');
-    const wrong = await voices(play, 'Noter ce pouvoir', proxy(100, 5, '2026-13-45'));
+    assert.equal(second.form('Enregistrer ce pouvoir').fields['grantor'], '101', 'what was typed stays');
+    const wrong = await voices(play, 'Enregistrer ce pouvoir', proxy(100, 5, '2026-13-45'));
     assert.match(wrong.text, /Saisissez une date valide pour le pouvoir/);
-    const here = await voices(play, 'Noter ce pouvoir', proxy(7, 5));
+    const here = await voices(play, 'Enregistrer ce pouvoir', proxy(7, 5));
     assert.match(here.text, /Le mandant est présent et vote lui-même/);
     assert.match(here.text, /Ce membre détient déjà un pouvoir/);
     assert.match(
-      (await voices(play, 'Noter ce pouvoir', proxy(9, 9))).text,
+      (await voices(play, 'Enregistrer ce pouvoir', proxy(9, 9))).text,
       /pas se donner pouvoir à lui-même/,
     );
   },
@@ -79,14 +79,17 @@ story(
 
 story('H11, the holder votes twice and differently; the grantor who arrives votes alone', async (world) => {
   const play = await discussing(world, 64);
-  await voices(play, 'Noter ce pouvoir', proxy(100, 5));
+  await voices(play, 'Enregistrer ce pouvoir', proxy(100, 5));
   await callIn(play, 'public');
   const holder = await play.member(5);
   await cast(holder, play, 'Voter', 'against');
   const both = await cast(holder, play, 'Voter pour le siège 100', 'for');
   assert.match(both.text, /Par pouvoir, pour le siège 100, votre vote est enregistré/);
   await play.secretariat.submit(await play.secretary(), 'Arrivée du siège 100');
-  assert.match((await voices(play, 'Noter ce pouvoir', proxy(101, 6))).text, /Caduc : le mandant est arrivé/);
+  assert.match(
+    (await voices(play, 'Enregistrer ce pouvoir', proxy(101, 6))).text,
+    /Caduc : le mandant est arrivé/,
+  );
   const late = await holder.post(`${play.base}/ma-place/bulletin`, {
     ...both.form('Modifier ce vote').fields,
     vote: await voteId(play),
@@ -118,7 +121,7 @@ story(
   'a ballot through a revoked proxy, or for a colleague who gave none, is refused with its article',
   async (world) => {
     const play = await discussing(world, 64);
-    await voices(play, 'Noter ce pouvoir', proxy(100, 5));
+    await voices(play, 'Enregistrer ce pouvoir', proxy(100, 5));
     const page = await play.secretariat.get(`${play.base}/pouvoirs`);
     const revoked = await play.secretariat.submit(page, 'Révoquer, siège 100');
     assert.match(revoked.text, /Révoqué/);
@@ -143,10 +146,13 @@ story(
   'H8, an interest keeps out of the vote and of the quorum; the colleague’s proxy with it',
   async (world) => {
     const play = await discussing(world, 70);
-    await voices(play, 'Noter ce pouvoir', proxy(100, 8));
-    const declared = await voices(play, 'Noter cette déclaration', { Membre: '8', 'Intérêt personnel': '' });
+    await voices(play, 'Enregistrer ce pouvoir', proxy(100, 8));
+    const declared = await voices(play, 'Enregistrer cette déclaration', {
+      Membre: '8',
+      'Intérêt personnel': '',
+    });
     assert.match(declared.text, /Choisissez le type d’intérêt/);
-    const form = declared.form('Noter cette déclaration');
+    const form = declared.form('Enregistrer cette déclaration');
     const noted = await play.secretariat.post(form.action, { ...form.fields, kind: 'personal_interest' });
     assert.match(noted.text, /Point 1, siège 8 : intérêt personnel à l’affaire/);
     const byLaw = await play.secretariat.post(form.action, {
@@ -187,7 +193,7 @@ story(
     assert.equal(early.status, 422);
     assert.match(early.text, /Le scrutin secret n’est pas demandé par un tiers[^.]*\. L2121-21 CGCT/);
     const asks = async (seats: string, wanted: string) => {
-      const form = (await play.secretariat.get(`${play.base}/pouvoirs`)).form('Noter ces demandes');
+      const form = (await play.secretariat.get(`${play.base}/pouvoirs`)).form('Enregistrer ces demandes');
       return play.secretariat.post(form.action, { ...form.fields, seats, wanted });
     };
     await asks('30-50', 'public');
@@ -213,7 +219,10 @@ story(
       choice: 'for',
       once: 'second-secret-ballot',
     });
-    assert.match(again.text, /Ce siège a déjà voté : un bulletin secret ne se remplace pas/);
+    assert.match(
+      again.text,
+      /Un vote est déjà enregistré pour ce siège\. Un bulletin secret ne peut pas être modifié/,
+    );
     for (const seat of [1, 2, 3])
       await cast(await play.member(seat), play, 'Voter', seat === 3 ? 'blank' : 'for');
     await cast(await play.member(4), play, 'Voter', 'against');
@@ -222,8 +231,8 @@ story(
       text,
       /Non adopté, par deux voix pour, deux voix contre et un vote blanc, le partage des voix au scrutin secret valant rejet/,
     );
-    assert.match(text, /Scrutin secret : aucun nom n’est gardé/);
-    assert.doesNotMatch(text, /Le vote de chacun/);
+    assert.match(text, /Scrutin secret : aucun nom n’est enregistré/);
+    assert.doesNotMatch(text, /Votes par membre/);
     const entries = await world.visitor().get('/journal');
     assert.doesNotMatch(entries.body, /"choice"/);
   },
@@ -233,29 +242,29 @@ story(
   'an ordinary vote: the clerk enters against and abstentions, the rest is shown for contest',
   async (world) => {
     const play = await discussing(world, 64);
-    await voices(play, 'Noter ce pouvoir', proxy(100, 5));
+    await voices(play, 'Enregistrer ce pouvoir', proxy(100, 5));
     await callIn(play, 'ordinary');
     assert.doesNotMatch((await play.desk()).body, /action="[^"]*cloture"/);
     const early = await play.president.post(`${play.base}/points/1/cloture`, {});
     assert.match(early.text, /Notez d’abord les voix contre et les abstentions/);
-    const over = await play.secretariat.submit(await play.secretary(), 'Noter le compte', {
+    const over = await play.secretariat.submit(await play.secretary(), 'Enregistrer le décompte', {
       'Voix contre': '66',
     });
     assert.equal(over.status, 422);
     assert.match(over.text, /Le total dépasse le nombre de voix dans la salle\. Recomptez/);
-    const odd = await play.secretariat.submit(await play.secretary(), 'Noter le compte', {
+    const odd = await play.secretariat.submit(await play.secretary(), 'Enregistrer le décompte', {
       Abstentions: 'deux',
     });
     assert.match(odd.text, /Saisissez des nombres entiers, de 0 à 999/);
-    const noted = await play.secretariat.submit(await play.secretary(), 'Noter le compte', {
+    const noted = await play.secretariat.submit(await play.secretary(), 'Enregistrer le décompte', {
       Abstentions: '2',
     });
     assert.match(
       noted.text,
-      /65 voix dans la salle : 64 présents et 1 représenté\. Donc 63 pour, 0 contre, 2 abst/,
+      /65 voix dans la salle : 64 présents et 1 représenté\. Total\s:\s63 pour, 0 contre, 2 abst/,
     );
     const followed = await world.visitor().get(play.base);
-    assert.match(followed.text, /Ce compte peut être contesté jusqu’à la clôture/);
+    assert.match(followed.text, /Ce décompte peut être contesté jusqu’à la clôture/);
     const member = await (await play.member(5)).get(`${play.base}/ma-place`);
     assert.match(member.text, /Vote à main levée : levez la main/);
     assert.match(await proclaimed(play), /Adopté à l'unanimité moins deux abstentions\./);
@@ -268,16 +277,16 @@ story(
     const play = await rehearsal(world);
     world.at('2026-11-23T17:00:00Z');
     await play.arrive(1, 64);
-    await voices(play, 'Noter la nature du point', { Nature: 'accounts' });
+    await voices(play, 'Enregistrer la nature du point', { Nature: 'accounts' });
     await play.press('Ouvrir la séance');
     const early = (await play.desk()).text;
     assert.match(early, /Le conseil doit d’abord élire le président de séance[^.]*\. \(L2121-14 CGCT\)/);
-    const own = await voices(play, 'Noter qui préside', { 'Président de séance': '1' });
+    const own = await voices(play, 'Enregistrer le président de séance', { 'Président de séance': '1' });
     assert.match(own.text, /Le président de séance doit être présent et pouvoir prendre part à ce point/);
-    await voices(play, 'Noter qui préside', { 'Président de séance': '2' });
+    await voices(play, 'Enregistrer le président de séance', { 'Président de séance': '2' });
     const opened = await play.press('Ouvrir le point 1');
     assert.match(opened.text, /quorum de 63 atteint \(63 présents\)/, 'the president is not counted');
-    const late = await voices(play, 'Noter la nature du point', {
+    const late = await voices(play, 'Enregistrer la nature du point', {
       Point: '1',
       Nature: 'deliberation',
     });

@@ -33,7 +33,7 @@ story('cancelling takes a reason, tells every member, and is said wherever the s
   assert.match(page.text, /7 membres convoqués pour le 29 novembre 2026/);
   assert.match(
     page.text,
-    /Aucun texte identifié ne règle l’annulation.*\(L2121-10 CGCT\).*déduit, à confirmer/,
+    /À notre connaissance, aucun texte n’encadre l’annulation.*\(L2121-10 CGCT\).*déduit, à confirmer/,
   );
   const blank = await cancel(secretary, base, ' ');
   assert.equal(blank.status, 422);
@@ -111,7 +111,7 @@ story('the telling has the same proofs as the convocation, whose own stay', asyn
     once: 'remise-trop-tot',
   });
   assert.match(early.text, /Saisissez une date comprise entre l’envoi et aujourd’hui/);
-  const handed = await secretary.submit(follow, 'Noter la remise, annulation, siège 4');
+  const handed = await secretary.submit(follow, 'Enregistrer la remise, annulation, siège 4');
   assert.match(row(handed, 4)[4] ?? '', /Remise par écrit le 23 novembre 2026/);
   const president = await world.enter('mandate/council-president');
   assert.equal((await president.get(`${base}/convocation`)).root.querySelector('#siege-4'), null);

@@ -191,7 +191,7 @@ story('each member gets a sending; reading is said by a button, never by a mere 
   });
   assert.equal(tomorrow.status, 422);
   assert.match(tomorrow.text, /Saisissez une date comprise entre l’envoi et aujourd’hui/);
-  const handed = await secretary.submit(follow, 'Noter la remise, siège 3');
+  const handed = await secretary.submit(follow, 'Enregistrer la remise, siège 3');
   assert.match(row(handed, 3), /Remise par écrit le 23 novembre 2026/);
 
   const links = await personalLinks(world.visitor());
@@ -239,9 +239,9 @@ story('members reply until the opening; what is expected is no quorum', async (w
     ['', '1', '3', '4', '5', '6', '7'],
   );
   assert.match(holders[2]?.text ?? '', /^.+ \(siège 3\)$/);
-  const self = await member.submit(missing, 'Répondre', { 'Par qui': '2' });
+  const self = await member.submit(missing, 'Répondre', { 'Représenté par': '2' });
   assert.match(self.text, /Choisissez un autre membre que vous/);
-  const given = await member.submit(self, 'Répondre', { 'Par qui': '5' });
+  const given = await member.submit(self, 'Répondre', { 'Représenté par': '5' });
   assert.match(given.text, /Représenté, par le siège 5, répondu le 23 novembre 2026/);
   assert.match(given.text, /Lecture confirmée/, 'who replies has read');
   const changed = await member.submit(given, 'Changer ma réponse', { 'Votre réponse': 'late' });

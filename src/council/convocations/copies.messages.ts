@@ -14,7 +14,7 @@ export const copyWords = {
     en: 'Paste a spreadsheet column or a list. Each address gets its own message, with the agenda and the link to the notes.',
   },
   sentOn: { fr: 'Ou copie déjà envoyée le', en: 'Or date sent, if the copy has already gone out' },
-  button: { fr: 'Envoyer ou noter la copie', en: 'Send the copy or save the date' },
+  button: { fr: 'Envoyer la copie ou enregistrer la date', en: 'Send the copy or save the date' },
   notYet: { fr: 'Aucun envoi enregistré.', en: 'Not recorded as sent.' },
   sent: { fr: (day: string) => `Envoyée le ${day}.`, en: (day: string) => `Sent on ${day}.` },
 } as const;

@@ -25,7 +25,7 @@ story('a member who joins late is convened, and the one who left is not expected
   assert.ok(!(await followUp()).text.includes(warning));
 
   const proxies = await secretary.get(`${base}/pouvoirs`);
-  await secretary.submit(proxies, 'Noter ce pouvoir', {
+  await secretary.submit(proxies, 'Enregistrer ce pouvoir', {
     'Membre qui donne': '7',
     'Membre qui reçoit le pouvoir': '2',
     'Pouvoir daté du': '2026-11-20',

@@ -20,14 +20,14 @@ export const convocationWords = {
     en: (days: number, required: number) => `${days} (${required} required)`,
   },
   lastSending: { fr: 'Dernier jour d’envoi', en: 'Last day to send' },
-  article: { fr: 'Texte', en: 'Legal basis' },
+  article: { fr: 'Base légale', en: 'Legal basis' },
   inferred: { fr: 'déduit, à confirmer', en: 'inferred, to be confirmed' },
   profile: { fr: 'Règles applicables', en: 'Applicable rules' },
   howCounted: {
     fr: 'Ni le jour de l’envoi ni celui de la séance ne comptent ; samedis, dimanches et jours fériés comptent.',
     en: 'The day the notice is sent and the day of the meeting do not count. Weekends and public holidays do.',
   },
-  lacksTitle: { fr: 'Ce qui manque', en: 'What is missing' },
+  lacksTitle: { fr: 'Éléments manquants', en: 'Missing information' },
   lacksNone: {
     fr: 'Rien ne manque : la convocation peut partir aujourd’hui.',
     en: 'Nothing is missing. You can send the meeting notice today.',
@@ -140,7 +140,7 @@ export const convocationWords = {
   notRead: { fr: 'Non confirmée', en: 'Not confirmed' },
   noReply: { fr: 'Sans réponse', en: 'No reply' },
   handDay: { fr: 'Remise le', en: 'Delivered on' },
-  hand: { fr: 'Noter la remise', en: 'Record the delivery' },
+  hand: { fr: 'Enregistrer la remise', en: 'Record the delivery' },
   ofSeat: { fr: (number: number) => `siège ${number}`, en: (number: number) => `seat ${number}` },
   expectedTitle: { fr: 'Présence attendue', en: 'Expected attendance' },
   expected: {
@@ -185,12 +185,12 @@ export const convocationWords = {
     fr: (at: string) => `Lecture confirmée le ${at}.`,
     en: (at: string) => `Confirmed as read on ${at}.`,
   },
-  replyTitle: { fr: 'Serez-vous là ?', en: 'Will you be there?' },
+  replyTitle: { fr: 'Serez-vous présent ?', en: 'Will you attend?' },
   replyHint: {
     fr: 'Vous pouvez modifier votre réponse jusqu’à l’ouverture. « Représenté » ne vaut pas pouvoir : vous devez aussi donner un pouvoir écrit (L2121-20 CGCT).',
     en: 'You can change your reply until the meeting opens. "Represented" is not a proxy: you must also give a written proxy (L2121-20 CGCT).',
   },
-  holder: { fr: 'Par qui', en: 'Represented by' },
+  holder: { fr: 'Représenté par', en: 'Represented by' },
   answer: { fr: 'Votre réponse', en: 'Your reply' },
   replyButton: { fr: 'Répondre', en: 'Reply' },
   changeButton: { fr: 'Changer ma réponse', en: 'Change my reply' },
@@ -282,7 +282,7 @@ export const cancellationWords = {
       `${members} member${members === 1 ? '' : 's'} convened for ${when}.`,
   },
   law: {
-    fr: 'Aucun texte identifié ne règle l’annulation : l’auteur de la convocation peut y renoncer avant l’ouverture, en prévenant les membres de la même façon (L2121-10 CGCT). Pour une autre date, il faut une nouvelle convocation et un nouveau délai.',
+    fr: 'À notre connaissance, aucun texte n’encadre l’annulation. L’auteur de la convocation peut annuler la séance avant son ouverture, en prévenant les membres de la même façon (L2121-10 CGCT). Une autre date demande une nouvelle convocation et un nouveau délai.',
     en: 'We found no law on cancellation: whoever called the meeting can cancel it before it opens, informing members the same way (L2121-10 CGCT). A new date needs a new notice and a new notice period.',
   },
   inferred: { fr: 'déduit, à confirmer', en: 'inferred, to be confirmed' },
@@ -293,7 +293,7 @@ export const cancellationWords = {
   },
   submit: { fr: 'Annuler la séance', en: 'Cancel the meeting' },
   noUndo: { fr: 'L’annulation est définitive.', en: 'You cannot undo this.' },
-  keep: { fr: 'Garder la séance', en: 'Keep the meeting' },
+  keep: { fr: 'Maintenir la séance', en: 'Keep the meeting' },
   link: { fr: 'Annuler la séance…', en: 'Cancel the meeting…' },
   anewTitle: { fr: 'Convoquer à une autre date', en: 'Reschedule the meeting' },
   anewLead: {
@@ -368,7 +368,7 @@ export const convocationRefusals: Readonly<Record<ConvocationCode, Said>> = {
     en: 'The notice for this meeting has already been sent.',
   },
   ALREADY_DONE: { fr: 'C’est déjà fait.', en: 'This is already done.' },
-  ALREADY_HANDED_OVER: { fr: 'Cette remise est déjà notée.', en: 'This delivery is already recorded.' },
+  ALREADY_HANDED_OVER: { fr: 'Cette remise est déjà enregistrée.', en: 'This delivery is already recorded.' },
   HANDED_ON_INVALID: {
     fr: 'Saisissez une date comprise entre l’envoi et aujourd’hui.',
     en: 'Enter a date between the day it was sent and today.',

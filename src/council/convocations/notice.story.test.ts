@@ -69,7 +69,11 @@ story(
       /L5211-40-2 CGCT\) Aucun envoi enregistré/,
     );
     const copy = async (fields: Record<string, string>) =>
-      secretary.submit(await secretary.get(`${base}/convocation/copie`), 'Envoyer ou noter la copie', fields);
+      secretary.submit(
+        await secretary.get(`${base}/convocation/copie`),
+        'Envoyer la copie ou enregistrer la date',
+        fields,
+      );
     assert.match((await copy({})).text, /soit des adresses, soit la date/);
     assert.match(
       (await copy({ Adresses: 'a@example.org\nmairie.example.org' })).text,

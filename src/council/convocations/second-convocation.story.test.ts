@@ -171,7 +171,10 @@ story(
     await deliverOutbox(world.ctx, mailer);
     const nextDay = await world.enter('mandate/council-secretariat');
     assert.match(await row(5, nextDay), /Accepté par le serveur.*envoyé après le délai légal/);
-    const handed = await nextDay.submit(await nextDay.get(`${base}/convocation`), 'Noter la remise, siège 4');
+    const handed = await nextDay.submit(
+      await nextDay.get(`${base}/convocation`),
+      'Enregistrer la remise, siège 4',
+    );
     assert.match(handed.text, /Remise par écrit le 24 novembre 2026/);
   },
 );

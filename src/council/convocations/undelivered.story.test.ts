@@ -24,7 +24,7 @@ story('the secretariat is told of each convocation that failed, until it is hand
   );
   const president = await world.enter('mandate/council-president');
   assert.doesNotMatch((await president.get(`${base}/convocation`)).text, /non remis/);
-  assert.match((await secretary.submit(page, 'Noter la remise, siège 2')).text, /1 courriel non remis/);
+  assert.match((await secretary.submit(page, 'Enregistrer la remise, siège 2')).text, /1 courriel non remis/);
   world.at('2026-11-23T09:02:00Z');
   await deliverOutbox(world.ctx, { send: async () => {} });
   assert.doesNotMatch((await secretary.get('/mon-espace')).text, /non remis/);

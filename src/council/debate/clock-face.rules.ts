@@ -98,7 +98,10 @@ const words = {
   noLimit: { fr: 'sans durée fixée', en: 'no time limit' },
   timeUp: { fr: 'temps écoulé', en: 'time is up' },
   overBy: { fr: (time: string) => `dépassé de ${time}`, en: (time: string) => `over by ${time}` },
-  late: { fr: (time: string) => `${time}, moins du quart`, en: (time: string) => `${time}, under 25% left` },
+  late: {
+    fr: (time: string) => `${time}, moins de 25 % du temps restant`,
+    en: (time: string) => `${time}, under 25% left`,
+  },
 } as const;
 
 function clock(ms: number): string {

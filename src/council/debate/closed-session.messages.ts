@@ -35,7 +35,7 @@ export const closedSessionWords = {
     fr: (members: number) => `Des membres du conseil, ${numberWords(members, 'masculine')} au moins`,
     en: (members: number) => `At least ${members} council members`,
   },
-  seats: { fr: 'Membres qui demandent', en: 'Requesting members' },
+  seats: { fr: 'Membres demandeurs', en: 'Requesting members' },
   counted: { fr: 'Voix comptées à main levée', en: 'Votes counted by show of hands' },
   base: {
     fr: (present: number, represented: number, required: number) =>

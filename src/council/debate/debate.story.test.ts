@@ -134,7 +134,7 @@ story(
     assert.equal(foreign.status, 422);
     assert.match(foreign.text, /Cette inscription n’est pas la vôtre.*L2121-16 CGCT/);
     const end = await play.president.post(`${play.base}/interventions/${id}/ordre`, { direction: 'down' });
-    assert.match(end.text, /L’orateur est déjà au bout de la liste/);
+    assert.match(end.text, /L’orateur est déjà en début ou en fin de liste/);
     assert.equal(
       (await forty.post(`${play.base}/interventions/${id}/ordre`, { direction: 'up' })).status,
       403,
@@ -148,7 +148,7 @@ story(
   async (world) => {
     const play = await debating(world);
     const given = await play.president.get(`${play.base}/points/2/temps`);
-    const wrong = await play.president.submit(given, 'Fixer ces temps', { 'Groupe 1': '4:75' });
+    const wrong = await play.president.submit(given, 'Enregistrer ces durées', { 'Groupe 1': '4:75' });
     assert.equal(wrong.status, 422);
     assert.match(wrong.text, /Saisissez une durée de 0 à 240 minutes, par exemple 4 ou 4:30/);
     assert.match(wrong.body, /value="4:75"/, 'what was typed stays');
@@ -177,7 +177,7 @@ story(
     world.at('2026-11-23T17:12:30Z');
     const after = await play.desk();
     assert.match(after.text, /Orateur 1 \(fictif\) Groupe 1 \(fictif\) 3:30/, 'the speaker goes on alone');
-    assert.match(after.text, /Groupe 1 \(fictif\) 3:30 1:00, moins du quart/);
+    assert.match(after.text, /Groupe 1 \(fictif\) 3:30 1:00, moins de 25 % du temps restant/);
     world.at('2026-11-23T17:14:00Z');
     const hall = await play.hall();
     assert.match(hall.text, /Groupe 1 \(fictif\) 5:00 dépassé de 0:30/);

@@ -75,7 +75,11 @@ test('what the chair gave each group holds for all its speakers, in words from 7
     ['running', 'running', { spent: '2:29', left: '0:51' }],
     ['quiet', 'stopped', { spent: '0:00', left: 'sans durée fixée' }],
   ]);
-  assert.deepEqual(drawn(150)[0], ['late', 'running', { spent: '2:30', left: '0:50, moins du quart' }]);
+  assert.deepEqual(drawn(150)[0], [
+    'late',
+    'running',
+    { spent: '2:30', left: '0:50, moins de 25 % du temps restant' },
+  ]);
   assert.deepEqual(drawn(200)[0], ['over', 'running', { spent: '3:20', left: 'temps écoulé' }]);
   assert.deepEqual(drawn(215)[0]?.[2], { spent: '3:35', left: 'dépassé de 0:15' });
   const none = groupTimes({ groups }, item, after(0)).at(-1);

@@ -63,7 +63,7 @@ story(
         'UMP: pour S',
         'Parti Socialiste: pour S',
         'Parti Communiste: pour S',
-        'FN: réserves S motif cité : l’argent public. Voir le détail des engagements financiers',
+        'FN: réserves S motif invoqué : l’emploi de l’argent public. Voir le détail des engagements financiers',
         'Non inscrits: non mentionné par la source ?',
         'ADIS: non mentionné par la source ?',
       ],

@@ -82,7 +82,7 @@ story('every fault at once, with what was typed: no number, no matter, half a so
   assert.equal(long.form('Enregistrer').fields['number'], '2026.00012-SOUTIEN-CANDIDATURE');
   const half = await secretariat.submit(long, 'Enregistrer', {
     [numberLabel]: '2026_00012',
-    'Adresse de ce document': 'https://exemple.invalid/registre',
+    'Lien vers ce document': 'https://exemple.invalid/registre',
   });
   assert.match(half.text, /Saisissez le titre du document source/);
 });
@@ -148,7 +148,7 @@ story(
     const done = await secretariat.submit(refused, 'Enregistrer', {
       ...fields,
       'Document source': 'Registre (essai)',
-      'Adresse de ce document': 'https://example.org/registre',
+      'Lien vers ce document': 'https://example.org/registre',
     });
     assert.equal(done.status, 200);
     assert.match(done.text, /2014_1 \(Registre \(essai\)\)/);
@@ -183,7 +183,7 @@ story(
       secretariat.submit(await secretariat.get('/conseil/siret'), 'Enregistrer', {
         SIRET: siret,
         'Document source': title,
-        'Adresse de ce document': url,
+        'Lien vers ce document': url,
       });
     assert.match((await enter('9999012420001')).text, /quatorze chiffres/);
     assert.match((await enter('99990124200091')).text, /La clé de contrôle de ce SIRET est incorrecte/);
@@ -210,7 +210,7 @@ story(
     const source = {
       'Motif de la modification': 'Procès-verbal retrouvé (essai)',
       'Document source': 'Procès-verbal (essai)',
-      'Adresse de ce document': 'https://example.org/pv',
+      'Lien vers ce document': 'https://example.org/pv',
     };
     const bare = await secretariat.submit(form, 'Enregistrer', { Présents: '200' });
     assert.equal(bare.status, 422);
@@ -245,7 +245,7 @@ story(
     const source = {
       'Motif de la modification': 'Registre (essai)',
       'Document source': 'Registre (essai)',
-      'Adresse de ce document': 'https://example.org/registre',
+      'Lien vers ce document': 'https://example.org/registre',
     };
     await secretariat.submit(await secretariat.get(address), 'Enregistrer', { ...source, Présents: '101' });
     const refused = await secretariat.submit(stale, 'Enregistrer', { ...source, Présents: '99' });

@@ -177,9 +177,9 @@ story('it is numbered, published and transmitted like any other act', async (wor
     'Prénom et nom de l’auteur': 'Siège 1 (fictif)',
     Qualité: 'président',
   });
-  const sent = await secretariat.submit(published, 'Noter la transmission', {
-    'Jour de l’envoi': '2026-11-24',
-    'Jour de la réception': '2026-11-24',
+  const sent = await secretariat.submit(published, 'Enregistrer la transmission', {
+    'Date d’envoi': '2026-11-24',
+    'Date de réception': '2026-11-24',
     'Identifiant de l’accusé de réception': '038-999901242-20261123-2026_00031-DE',
   });
   assert.match(sent.text, /Exécutoire depuis le 25 novembre 2026 \(L2131-1 CGCT\)/);
@@ -191,7 +191,7 @@ story(
     const play = await rehearsal(world);
     await play.arrive(1, 70);
     const voices = await play.secretariat.get(`${play.base}/pouvoirs`);
-    await play.secretariat.submit(voices, 'Noter la nature du point', {
+    await play.secretariat.submit(voices, 'Enregistrer la nature du point', {
       Nature: 'initial_budget',
     });
     await play.press('Ouvrir la séance');

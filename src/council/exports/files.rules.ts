@@ -26,7 +26,7 @@ export const exportNames: Readonly<Record<ExportFormat, Said>> = {
   popolo: { fr: 'Popolo (JSON)', en: 'Popolo (JSON)' },
   ocd: { fr: 'Open Civic Data, vote_event (JSON)', en: 'Open Civic Data, vote_event (JSON)' },
   akn: { fr: 'Akoma Ntoso 1.0 (XML)', en: 'Akoma Ntoso 1.0 (XML)' },
-  votes: { fr: 'Votes à recompter (JSON)', en: 'Votes for a recount (JSON)' },
+  votes: { fr: 'Données pour recompter les votes (JSON)', en: 'Data for recounting the votes (JSON)' },
 };
 
 export interface ExportLine {

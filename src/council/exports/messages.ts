@@ -26,7 +26,7 @@ export const exportWords = {
     fr: 'Trois caractères, par exemple 001 ou 02A. Ils figurent dans le nom des fichiers.',
     en: 'Three characters, such as 001 or 02A. They are used in file names.',
   },
-  classification: { fr: 'Date de la classification', en: 'Date of the classification' },
+  classification: { fr: 'Date de la classification', en: 'Classification date' },
   classificationHint: {
     fr: 'La date de la dernière nomenclature envoyée par la préfecture à la plateforme.',
     en: 'The date of the latest classification the préfecture sent to the platform.',

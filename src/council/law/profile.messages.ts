@@ -216,7 +216,7 @@ export const markWords: Readonly<Record<LawMark, Said>> = {
 
 /** What the page of the rules and the form that chooses them say. */
 export const profileWords = {
-  title: { fr: 'Les règles appliquées', en: 'The rules applied' },
+  title: { fr: 'Règles appliquées', en: 'Rules applied' },
   lead: {
     fr: (assembly: string) =>
       `Les règles que Totem applique aux séances ${de(assembly)}, avec leur valeur, leur article et leur source.`,
@@ -260,7 +260,7 @@ export const profileWords = {
     en: 'The command "totem council check" always applies the general law for an EPCI. Anyone can use it to check the calculations.',
   },
   statutes: {
-    fr: 'Association : ce que disent les statuts',
+    fr: 'Association : règles fixées par les statuts',
     en: 'Association: rules from the articles of association',
   },
   statutesHint: {

@@ -24,10 +24,10 @@ export const communitySubstitutes: SubstituteRules = {
     mark: 'I',
     says: {
       fr: 'le suppléant qui siège est compté présent ; tant qu’il siège, le pouvoir donné ou reçu par le titulaire est sans effet ; un intérêt déclaré s’applique au titulaire comme au suppléant',
-      en: 'a substitute who sits counts as present; the proxy that the member gave, or holds, has no effect meanwhile; a declared interest holds for the seat',
+      en: 'a substitute who stands in counts as present; any proxy given or held by the member is suspended meanwhile; a declared interest applies to both the member and the substitute',
     },
     why: {
-      fr: 'le texte donne au suppléant la voix du titulaire sans parler du quorum ni des pouvoirs ; il vote en personne, et deux voix ne vont pas au même siège',
+      fr: 'le texte donne au suppléant la voix du titulaire, sans mentionner le quorum ni les pouvoirs ; le suppléant vote en personne, et chaque siège n’a qu’une voix',
       en: 'the law gives the substitute the member’s vote but does not mention the quorum or proxies; substitutes vote in person, and each seat has one vote',
     },
   },

@@ -122,7 +122,7 @@ export const membersImportWords = {
   line: { fr: 'Ligne', en: 'Line' },
   reason: { fr: 'Motif', en: 'Reason' },
   notGiven: { fr: 'vide', en: 'blank' },
-  goodCaption: { fr: 'Membres à installer', en: 'Members to import' },
+  goodCaption: { fr: 'Membres à importer', en: 'Members to import' },
   rowsGood: {
     fr: (n: number) => (n === 1 ? '1 membre' : `${n} membres`),
     en: (n: number) => (n === 1 ? '1 member' : `${n} members`),
@@ -156,7 +156,7 @@ export const membersImportWords = {
   },
   FILE_EMPTY: { fr: 'Ce fichier est vide.', en: 'This file is empty.' },
   FILE_NAME_INVALID: { fr: 'Ce nom de fichier n’est pas valide.', en: 'This file name is not valid.' },
-  TOO_MANY_FILES: { fr: 'Un seul fichier à la fois.', en: 'One file at a time.' },
+  TOO_MANY_FILES: { fr: 'Envoyez un seul fichier à la fois.', en: 'Upload one file at a time.' },
   FORM_UNREADABLE: {
     fr: 'L’envoi s’est interrompu. Recommencez.',
     en: 'The upload was interrupted. Try again.',
@@ -202,9 +202,9 @@ export const membersImportWords = {
   },
   NUMBER_INVALID: { fr: 'numéro de siège absent ou illisible', en: 'seat number missing or unreadable' },
   SEAT_UNKNOWN: { fr: 'l’assemblée n’a pas ce siège', en: 'the assembly has no such seat' },
-  SEAT_TWICE: { fr: 'siège déjà donné', en: 'seat listed twice' },
+  SEAT_TWICE: { fr: 'siège indiqué deux fois', en: 'seat listed twice' },
   SEAT_HELD: { fr: 'siège déjà occupé à cette date', en: 'seat already taken on that date' },
-  ROLE_TWICE: { fr: 'fonction déjà donnée', en: 'role listed twice' },
+  ROLE_TWICE: { fr: 'fonction indiquée deux fois', en: 'role listed twice' },
   NAME_REQUIRED: { fr: 'nom absent', en: 'name missing' },
   NAME_TOO_LONG: { fr: 'nom de plus de 200 caractères', en: 'name over 200 characters' },
   PERSON_TWICE: {

@@ -30,7 +30,7 @@ story(
     assert.match(page.text, /4 lignes lues, 4 à corriger\. Rien n’a été enregistré/);
     assert.match(
       page.text,
-      /Ligne 3 1 Membre 2 \(fictif\) Groupe A 12\/04\/2026 siège déjà donné \(ligne 2\)/,
+      /Ligne 3 1 Membre 2 \(fictif\) Groupe A 12\/04\/2026 siège indiqué deux fois \(ligne 2\)/,
     );
     assert.match(page.text, /groupe absent date de début absente ou illisible/);
     assert.doesNotMatch(page.body, /import\/confirmation/, 'no confirmation while a fault remains');

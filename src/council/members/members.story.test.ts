@@ -31,7 +31,7 @@ story('everybody reads who sits, in which group, and what the quorum is today', 
   const found = await world.visitor().get(`${members}?q=siege+117`);
   assert.match(found.text, /\b1 membre .*Siège 117 \(fictif\)/);
   const english = await world.visitor().get(`/en${members}/12`);
-  assert.match(english.text, /Seat 12 .*Reason for joining Installation \(L5211-8 CGCT\)/);
+  assert.match(english.text, /Seat 12 .*Reason for joining Took office \(L5211-8 CGCT\)/);
   assert.doesNotMatch(english.text, /Enregistrer|Record a departure/);
 });
 
@@ -91,7 +91,7 @@ story(
     const refused = await act(secretariat, '7/remplacement', 'Remplacer', {
       'Ne siège plus à partir du': '2027-03-01',
       Motif: 'resigned',
-      'Siège à partir du': '2027-02-30',
+      'Membre à partir du': '2027-02-30',
     });
     assert.equal(refused.status, 422);
     const faults = refused.root.querySelectorAll('.error-summary a').map((one) => one.getAttribute('href'));
@@ -101,7 +101,7 @@ story(
 
     const done = await secretariat.submit(refused, 'Remplacer', {
       'Ne siège plus à partir du': '2026-11-20',
-      'Siège à partir du': '2026-11-22',
+      'Membre à partir du': '2026-11-22',
       Groupe: choice(refused, 'Groupe 2 (fictif)'),
     });
     assert.equal(done.status, 200, done.text.slice(0, 900));
@@ -159,13 +159,13 @@ story(
     const secretariat = await newAssembly(world, 5);
     const empty = await secretariat.get(members);
     assert.match(empty.text, /Métropole d’essai Les membres .*Membres en exercice 0 sur 5 sièges/);
-    assert.match(empty.text, /Quorum personne ne siège/);
+    assert.match(empty.text, /Quorum aucun membre/);
     await secretariat.submit(await secretariat.get('/conseil/groupes/nouveau'), 'Créer', {
       'Nom du groupe': 'Groupe A',
     });
     const refused = await act(secretariat, '3/installation', 'Installer un membre', {
       'Adresse électronique': 'sans arobase',
-      'Siège à partir du': 'demain',
+      'Membre à partir du': 'demain',
     });
     const faults = refused.root.querySelectorAll('.error-summary a').map((one) => one.getAttribute('href'));
     assert.deepEqual(faults, ['#f-name', '#f-email', '#f-group', '#f-starts']);
@@ -173,7 +173,7 @@ story(
       Nom: 'Membre 3 (fictif)',
       'Adresse électronique': 'membre-3@exemple.invalid',
       Groupe: choice(refused, 'Groupe A'),
-      'Siège à partir du': '2026-11-23',
+      'Membre à partir du': '2026-11-23',
     });
     assert.match(seat.text, /Membre Membre 3 \(fictif\).*membre-3@exemple\.invalid/);
     const member = await signIn(world, 'membre-3@exemple.invalid');

@@ -4,7 +4,7 @@ import type { Beginning, Departure, Ending } from '../model/holding.rules.ts';
 
 /** Why a holding begins, in a word. */
 export const begunWords: Readonly<Record<Beginning, Said>> = {
-  installed: { fr: 'Installation', en: 'Installation' },
+  installed: { fr: 'Installation', en: 'Took office' },
   replaces: { fr: 'Remplacement', en: 'Replacement' },
   changes_group: { fr: 'Changement de groupe', en: 'Change of group' },
 };
@@ -55,7 +55,7 @@ export const memberWords = {
   vacantNone: { fr: 'Aucun siège n’est vacant.', en: 'No seat is vacant.' },
   quorum: { fr: 'Quorum', en: 'Quorum' },
   quorumUnit: { fr: 'présents au moins', en: 'members must be present' },
-  quorumNone: { fr: 'personne ne siège', en: 'no members' },
+  quorumNone: { fr: 'aucun membre', en: 'no members' },
   sitting: { fr: 'Membres actuels', en: 'Current members' },
   endsSoon: {
     fr: (day: string) => `jusqu’au ${day} (exclu)`,
@@ -79,7 +79,7 @@ export const memberWords = {
   toCome: { fr: (day: string) => `à partir du ${day}`, en: (day: string) => `from ${day}` },
   nameKept: { fr: 'nom non publié ici', en: 'name not published here' },
   nameErased: { fr: 'nom effacé', en: 'name erased' },
-  nobodySits: { fr: 'Personne ne siège encore', en: 'No members yet' },
+  nobodySits: { fr: 'Aucun membre pour l’instant', en: 'No members yet' },
   nobodySitsHint: {
     fr: 'Le secrétariat peut ajouter les membres un par un ou importer un fichier.',
     en: 'The secretariat can add members one by one or import a file.',
@@ -175,7 +175,7 @@ export const memberFormWords = {
     fr: 'Cette assemblée n’a pas encore de groupe : créez-en un d’abord.',
     en: 'This assembly has no group yet: create one first.',
   },
-  starts: { fr: 'Siège à partir du', en: 'Member from' },
+  starts: { fr: 'Membre à partir du', en: 'Member from' },
   startsHint: { fr: 'Jour de l’installation.', en: 'The date they take office.' },
   replaceStartsHint: {
     fr: 'Le jour du départ du membre sortant, ou plus tard. Le siège reste vacant entre ces deux dates.',
@@ -214,7 +214,7 @@ export const memberFormWords = {
     fr: 'Par exemple : arrêté préfectoral du 14 octobre 2025.',
     en: 'For example: prefectural order of 14 October 2025.',
   },
-  sourceUrl: { fr: 'Adresse de cet acte', en: 'Link to this document' },
+  sourceUrl: { fr: 'Lien vers cet acte', en: 'Link to this document' },
   create: { fr: 'Créer', en: 'Create' },
   STATUTES_ARTICLE_REQUIRED: {
     fr: 'Saisissez les articles des statuts concernés, en 200 caractères au plus.',

@@ -1,5 +1,5 @@
 export const renewalWords = {
-  title: { fr: 'Renouveler l’assemblée', en: 'Renew the assembly' },
+  title: { fr: 'Renouveler l’assemblée', en: 'Update the assembly after an election' },
   lead: {
     fr: 'Après une élection, importez la liste complète des nouveaux membres. Un aperçu s’affiche d’abord. Les séances passées ne changent pas.',
     en: 'After an election, upload the full list of new members. You will see a preview first. Past meetings do not change.',
@@ -49,9 +49,9 @@ export const renewalWords = {
   group: { fr: 'Groupe', en: 'Group' },
   role: { fr: 'Fonction', en: 'Role' },
   email: { fr: 'E-mail', en: 'E-mail' },
-  staying: { fr: (n: number) => `Restent : ${n}`, en: (n: number) => `Staying: ${n}` },
-  arriving: { fr: (n: number) => `Arrivent : ${n}`, en: (n: number) => `Joining: ${n}` },
-  leaving: { fr: (n: number) => `Partent : ${n}`, en: (n: number) => `Leaving: ${n}` },
+  staying: { fr: (n: number) => `Membres reconduits : ${n}`, en: (n: number) => `Continuing members: ${n}` },
+  arriving: { fr: (n: number) => `Nouveaux membres : ${n}`, en: (n: number) => `New members: ${n}` },
+  leaving: { fr: (n: number) => `Membres sortants : ${n}`, en: (n: number) => `Outgoing members: ${n}` },
   effects: {
     fr: 'Ceux qui restent gardent leur compte. Ceux qui arrivent reçoivent un message. À la date d’effet, ceux qui partent perdent leur accès, et les suppléances prennent fin.',
     en: 'Those who stay keep their account. Those who join receive a message. On the effective date, those who leave lose their access, and substitutions end.',

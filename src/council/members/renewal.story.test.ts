@@ -70,7 +70,7 @@ async function conduct(clerk: Visitor, base: string, present: number[]) {
     'Ouvrir la séance',
     'Ouvrir le point 1',
     'Mettre aux voix le point 1',
-    'Noter le compte',
+    'Enregistrer le décompte',
     'Clore le scrutin du point 1',
     'Proclamer le résultat du point 1',
     'Lever la séance',
@@ -98,7 +98,9 @@ onPeople(
     await accepted(clerk, settling.action, settling.fields);
     const next = await hold(world, clerk, '2026-12-20', [1, 2, 3]);
     const adoption = await clerk.get(`${minutes}/approbation`);
-    await clerk.submit(adoption, 'Noter l’adoption', { 'Séance qui l’adopte': next.split('/').at(-1) ?? '' });
+    await clerk.submit(adoption, 'Enregistrer l’adoption', {
+      'Séance d’adoption': next.split('/').at(-1) ?? '',
+    });
     for (const who of ['president-1', 'secretary-2'])
       await accepted(clerk, `${minutes}/signatures`, { who, [`signedOn-${who}`]: '2026-12-20' });
     const act = `/conseil/deliberations/${base.split('/').at(-1)}-point-1`;
@@ -140,7 +142,10 @@ onPeople(
     const early = await preview(clerk, { day: '2026-12-20', seats: '7' }, larger);
     assert.match(early.text, /Choisissez le 21 décembre 2026 ou plus tard/);
     const shown = await renew(clerk, { day: '21/12/2026', seats: '7' }, larger);
-    assert.match(shown.text, /7 \(au lieu de 4\).*Arrivent\s:\s4.*Restent\s:\s2.*Partent\s:\s2/);
+    assert.match(
+      shown.text,
+      /7 \(au lieu de 4\).*Nouveaux membres\s:\s4.*Membres reconduits\s:\s2.*Membres sortants\s:\s2/,
+    );
     assert.deepEqual(await hashes([...files, ...exports]), before);
     assert.equal(await holders(world, 'council_president', '2026-12-20'), 'ana');
     assert.equal(await holders(world, 'council_member', '2026-12-21'), 'Membre 4,bob,dan,eva,fay,gil');

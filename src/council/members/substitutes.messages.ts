@@ -22,7 +22,7 @@ export const substituteRefusalWords: Readonly<Record<SubstituteRefusal, Said>> =
     en: 'The substitute is not standing in at the moment. The secretariat records this when the member is absent.',
   },
   TITULAR_PRESENT: {
-    fr: 'Le titulaire est là : notez d’abord son départ.',
+    fr: 'Le titulaire est présent : enregistrez d’abord son départ.',
     en: 'The member is present. Record their departure first.',
   },
   PROXY_OF_TITULAR: {
@@ -41,7 +41,7 @@ export const substituteEndWords: Readonly<Record<SubstituteEnding, Said>> = {
   lost_mandate: { fr: 'Perte du mandat municipal', en: 'No longer a municipal councillor' },
   died: { fr: 'Décès', en: 'Death' },
   term_ended: { fr: 'Fin du mandat', en: 'End of term of office' },
-  takes_seat: { fr: 'Prend le siège', en: 'Becomes the full member' },
+  takes_seat: { fr: 'Devient titulaire', en: 'Becomes the full member' },
 };
 
 /** What the pages say of a substitute. */

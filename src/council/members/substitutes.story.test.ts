@@ -119,7 +119,7 @@ story('the substitute makes the quorum and votes; the member who arrives ends it
     once: 'not-now-12',
   });
   assert.equal(refused.status, 422);
-  assert.match(refused.text, /Le titulaire est là : notez d’abord son départ\. L5211-6 CGCT/);
+  assert.match(refused.text, /Le titulaire est présent : enregistrez d’abord son départ\. L5211-6 CGCT/);
   const unknown = await play.secretariat.post(`${play.base}/presences`, {
     substitute: '40',
     once: 'nobody-40',
@@ -135,7 +135,7 @@ story(
     const play = await rehearsal(world);
     await play.arrive(20, 90);
     const note = async (grantor: number, holder: number) =>
-      play.secretariat.submit(await play.secretariat.get(`${play.base}/pouvoirs`), 'Noter ce pouvoir', {
+      play.secretariat.submit(await play.secretariat.get(`${play.base}/pouvoirs`), 'Enregistrer ce pouvoir', {
         'Membre qui donne pouvoir': String(grantor),
         'Membre qui reçoit le pouvoir': String(holder),
         'Pouvoir daté du': '2026-11-21',
@@ -231,11 +231,15 @@ story('a nomination that a substitute votes counts again, in secret as with name
   };
   const play = await nominating(world, names);
   await play.leave(12, 12);
-  await play.secretariat.submit(await play.secretariat.get(`${play.base}/pouvoirs`), 'Noter ce pouvoir', {
-    'Membre qui donne pouvoir': '100',
-    'Membre qui reçoit le pouvoir': '12',
-    'Pouvoir daté du': '2026-11-21',
-  });
+  await play.secretariat.submit(
+    await play.secretariat.get(`${play.base}/pouvoirs`),
+    'Enregistrer ce pouvoir',
+    {
+      'Membre qui donne pouvoir': '100',
+      'Membre qui reçoit le pouvoir': '12',
+      'Pouvoir daté du': '2026-11-21',
+    },
+  );
   await sits(play);
   await play.secretariat.post(`${play.base}/interets`, {
     rank: '1',
@@ -244,7 +248,7 @@ story('a nomination that a substitute votes counts again, in secret as with name
     once: 'interest-of-the-grantor',
   });
   await round(play, votes(40, 39, 20));
-  await play.press('Proclamer le tour du point 1');
+  await play.press('Proclamer le résultat du tour (point 1)');
   assert.deepEqual(await counted(play.base), [[12]]);
   const aside = { against: '0', abstain: '0', noText: 'checked', once: 'secrecy-set-aside' };
   await play.secretariat.post(`${play.base}/points/1/secret`, aside);
@@ -301,7 +305,7 @@ story('a real substitute is no member, and stops being one on taking the seat', 
     'Nombre de sièges': '3',
     'Droit applicable': 'community',
     'Acte qui fixe': 'Arrêté d’essai',
-    'Adresse de cet acte': 'https://exemple.invalid/arrete',
+    'Lien vers cet acte': 'https://exemple.invalid/arrete',
   });
   const rows = [
     card('1', 'Membre Un', 'un@exemple.invalid'),
@@ -368,11 +372,11 @@ story('a real substitute is no member, and stops being one on taking the seat', 
     Nom: 'Personne Trois',
     'Adresse électronique': 'trois@exemple.invalid',
     Groupe: group,
-    'Siège à partir du': '2026-11-20',
+    'Membre à partir du': '2026-11-20',
   });
   assert.equal(replaced.status, 200, replaced.text.slice(0, 1200));
   assert.match(replaced.text, /Aucun suppléant n’est nommé/);
-  assert.match(replaced.text, /Les suppléants de ce siège .*20 novembre 2026 Prend le siège/);
+  assert.match(replaced.text, /Les suppléants de ce siège .*20 novembre 2026 Devient titulaire/);
 });
 
 story('the database refuses a rewritten designation and the substitute of another seat', async (world) => {

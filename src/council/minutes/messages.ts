@@ -92,7 +92,7 @@ export const recordWords = {
   },
   print: { fr: 'Empreinte SHA-256 du texte', en: 'SHA-256 print of the text' },
   noVersion: { fr: 'Aucune version n’est arrêtée.', en: 'No version has been finalised.' },
-  adopt: { fr: 'Noter l’adoption', en: 'Record the adoption' },
+  adopt: { fr: 'Enregistrer l’adoption', en: 'Record the adoption' },
   adoptTitle: { fr: 'Adoption du procès-verbal', en: 'Adoption of the minutes' },
   adoptLead: {
     fr: (version: number) =>
@@ -100,7 +100,7 @@ export const recordWords = {
     en: (version: number) =>
       `Version ${version} is submitted at the start of a later meeting, which adopts it and may request corrections (L2121-15 CGCT). After that it cannot be edited.`,
   },
-  adopting: { fr: 'Séance qui l’adopte', en: 'Meeting that adopted the minutes' },
+  adopting: { fr: 'Séance d’adoption', en: 'Meeting that adopted the minutes' },
   choose: { fr: 'Choisir une séance', en: 'Choose a meeting' },
   noLater: {
     fr: 'Aucune séance n’a été ouverte depuis. Vous pourrez enregistrer l’adoption lors d’une prochaine séance.',
@@ -142,10 +142,10 @@ export const recordWords = {
     en: (who: string, capacity: string, day: string) => `${who}, ${capacity}, signed on ${day}`,
   },
   signedOn: {
-    fr: (who: string, capacity: string) => `Jour de la signature : ${who}, ${capacity}`,
+    fr: (who: string, capacity: string) => `Date de signature : ${who}, ${capacity}`,
     en: (who: string, capacity: string) => `Date signed: ${who}, ${capacity}`,
   },
-  recordSignature: { fr: 'Noter cette signature', en: 'Record this signature' },
+  recordSignature: { fr: 'Enregistrer cette signature', en: 'Record this signature' },
   save: { fr: 'Enregistrer', en: 'Save' },
   itemTitle: {
     fr: (rank: number) => `Procès-verbal, point ${rank}`,
@@ -166,7 +166,7 @@ export const recordWords = {
     fr: (version: number, at: string) => `Version ${version}, enregistrée le ${at}.`,
     en: (version: number, at: string) => `Version ${version}, saved on ${at}.`,
   },
-  conflict: { fr: 'Un collègue a écrit entre-temps', en: 'A colleague has edited this text' },
+  conflict: { fr: 'Un collègue a modifié ce texte entre-temps', en: 'A colleague has edited this text' },
   conflictLead: {
     fr: 'Votre texte n’est pas encore enregistré. Choisissez l’un des deux textes, ou fusionnez-les.',
     en: 'Your text is not saved yet. Choose one of the two texts, or merge them.',
@@ -317,7 +317,7 @@ const sentences: Readonly<Record<RecordRefusalCode, Said>> = {
     en: 'If the council voted, enter all three numbers: for, against and abstentions.',
   },
   NOT_ADOPTED_BY_VOTE: {
-    fr: 'Avec ces voix, le procès-verbal n’est pas adopté : il faut plus de pour que de contre.',
+    fr: 'Ce résultat ne permet pas d’adopter le procès-verbal : il faut plus de voix pour que de voix contre.',
     en: 'The minutes cannot be adopted with this result. There must be more votes for than against.',
   },
   MINUTES_NOT_ADOPTED: { fr: 'Le procès-verbal n’est pas adopté.', en: 'The minutes are not adopted.' },

@@ -169,7 +169,7 @@ story('two secretaries write the same item: the second sees both texts and loses
   await write(play, 2, 'Texte du premier.', 'Rapport n° 2');
   const conflict = await other.submit(stale, 'Enregistrer', { [summaryLabel]: 'Texte du second.' });
   assert.equal(conflict.status, 422);
-  assert.match(conflict.text, /Un collègue a écrit entre-temps/);
+  assert.match(conflict.text, /Un collègue a modifié ce texte entre-temps/);
   assert.match(conflict.text, /Texte du premier\./);
   assert.match(conflict.text, /Texte du second\./);
   const merged = conflict.form('Enregistrer le texte fusionné').fields;
@@ -234,9 +234,9 @@ story(
     await secretariat.submit(rename, 'Nommer les secrétaires', { 'Secrétaire de séance': '12, 57' });
     const moved = await secretariat.submit(
       await secretariat.get(`${address}/approbation`),
-      'Noter l’adoption',
+      'Enregistrer l’adoption',
       {
-        'Séance qui l’adopte': 'repetition-2',
+        'Séance d’adoption': 'repetition-2',
       },
     );
     assert.match(moved.text, /Les secrétaires ont changé depuis cette version .*\(L2121-15 CGCT\)/);
@@ -244,19 +244,22 @@ story(
     await secretariat.submit(await secretariat.get(address), 'Arrêter le projet');
 
     const form = await secretariat.get(`${address}/approbation`);
-    const half = await secretariat.submit(form, 'Noter l’adoption', { Pour: '60', Contre: 'x' });
+    const half = await secretariat.submit(form, 'Enregistrer l’adoption', { Pour: '60', Contre: 'x' });
     assert.equal(half.status, 422);
     assert.match(half.text, /entier de 0 à 999/);
     assert.match(half.text, /saisissez les trois nombres .*\(L2121-20 CGCT\)/);
-    const lost = await secretariat.submit(half, 'Noter l’adoption', {
-      'Séance qui l’adopte': 'repetition-2',
+    const lost = await secretariat.submit(half, 'Enregistrer l’adoption', {
+      'Séance d’adoption': 'repetition-2',
       Pour: '20',
       Contre: '40',
       Abstentions: '0',
       'Corrections demandées': 'Page 2 : lire « vingt minutes ».',
     });
-    assert.match(lost.text, /n’est pas adopté : il faut plus de pour que de contre/);
-    const adopted = await secretariat.submit(lost, 'Noter l’adoption', {
+    assert.match(
+      lost.text,
+      /ne permet pas d’adopter le procès-verbal : il faut plus de voix pour que de voix contre/,
+    );
+    const adopted = await secretariat.submit(lost, 'Enregistrer l’adoption', {
       Pour: '62',
       Contre: '0',
       Abstentions: '1',

@@ -61,12 +61,12 @@ export const councilWords = {
   },
   outOf: { fr: (seats: number) => `sur ${seats}.`, en: (seats: number) => `of ${seats}.` },
   quorumReached: {
-    fr: (required: number) => `Quorum atteint : ${required}.`,
+    fr: (required: number) => `Quorum atteint (${required} requis).`,
     en: (required: number) => `Quorum reached (${required} required).`,
   },
   quorumNone: { fr: 'Aucun quorum exigé.', en: 'No quorum required.' },
   quorumMissing: {
-    fr: (required: number) => `Quorum non atteint : ${required}.`,
+    fr: (required: number) => `Quorum non atteint (${required} requis).`,
     en: (required: number) => `Quorum not reached (${required} required).`,
   },
   quorumFound: {

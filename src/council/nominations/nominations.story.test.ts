@@ -38,7 +38,7 @@ story(
     });
     assert.equal(forced.status, 422);
     assert.match(forced.text, /Personne n’est élu à ce tour : proclamez le résultat[^.]*\. L2121-21 CGCT/);
-    await play.press('Proclamer le tour du point 1');
+    await play.press('Proclamer le résultat du tour (point 1)');
     const followed = (await world.visitor().get(play.base)).text;
     assert.match(
       followed,
@@ -47,7 +47,7 @@ story(
     assert.match(followed, /Suffrages exprimés 99 Majorité absolue 50/);
 
     await round(play, votes(41, 40, 18));
-    await play.press('Proclamer le tour du point 1');
+    await play.press('Proclamer le résultat du tour (point 1)');
     const tied = await round(play, votes(39, 39, 15));
     assert.match(tied.text, /Date de naissance à noter : Siège 12 \(fictif\), Siège 34 \(fictif\)\./);
     const early = await play.president.post(`${play.base}/points/1/proclamation`, {
@@ -60,12 +60,12 @@ story(
     const round3 = await play.president.post(`${play.base}/points/1/tour`, { once: 'early-round' });
     assert.equal(round3.status, 422, 'a tie is not a round without an elected');
     assert.match(
-      (await clerk(play, `Noter la date : ${first}`, { 'Jour de naissance': '2030-01-01' })).text,
+      (await clerk(play, `Enregistrer la date : ${first}`, { 'Date de naissance': '2030-01-01' })).text,
       /La date de naissance ne peut pas être dans le futur/,
     );
-    await clerk(play, `Noter la date : ${first}`, { 'Jour de naissance': '1961-02-03' });
+    await clerk(play, `Enregistrer la date : ${first}`, { 'Date de naissance': '1961-02-03' });
     assert.match((await play.desk()).text, /Date de naissance à noter : Siège 34 \(fictif\)\./);
-    await clerk(play, `Noter la date : ${second}`, { 'Jour de naissance': '1960-05-05' });
+    await clerk(play, `Enregistrer la date : ${second}`, { 'Date de naissance': '1960-05-05' });
     await play.press('Proclamer le résultat du point 1');
 
     const result = await world.visitor().get(play.base);
@@ -98,7 +98,7 @@ story(
   async (world) => {
     const play = await nominating(world, [first, second], 64);
     const proxies = await play.secretariat.get(`${play.base}/pouvoirs`);
-    await play.secretariat.submit(proxies, 'Noter ce pouvoir', {
+    await play.secretariat.submit(proxies, 'Enregistrer ce pouvoir', {
       'Membre qui donne pouvoir': '100',
       'Membre qui reçoit le pouvoir': '5',
       'Pouvoir daté du': '2026-11-20',
@@ -106,7 +106,7 @@ story(
     await call(play, 'secret');
     const member = await play.member(5);
     const page = await member.get(`${play.base}/ma-place`);
-    assert.match(page.text, /Votre bulletin, secret/);
+    assert.match(page.text, /Votre bulletin secret/);
     const form = page.form('Voter');
     const field = (name: string) =>
       page.root
@@ -129,7 +129,10 @@ story(
     const proxied = put.form('Voter pour le siège 100');
     await member.post(proxied.action, { ...proxied.fields, confirm: 'yes', choice: 'blank' });
     const twice = await member.post(form.action, { ...own, once: 'a-second-time', choice: idOf(second) });
-    assert.match(twice.text, /Ce siège a déjà voté : un bulletin secret ne se remplace pas/);
+    assert.match(
+      twice.text,
+      /Un vote est déjà enregistré pour ce siège\. Un bulletin secret ne peut pas être modifié/,
+    );
     assert.match((await play.hall()).text, /2 bulletins reçus sur 65 attendus\. Poste.*Siège 34 \(fictif\)/);
     assert.doesNotMatch((await world.visitor().get(play.base)).text, /Voix/, 'no partial result');
     const over = await play.president.submit(
@@ -137,7 +140,7 @@ story(
       'Simuler les bulletins restants',
       votes(60, 60),
     );
-    assert.match(over.text, /Le total dépasse le nombre de sièges qui n’ont pas voté/);
+    assert.match(over.text, /Le total dépasse le nombre de membres qui n’ont pas voté/);
     await play.press('Clore le scrutin du point 1');
     await play.press('Proclamer le résultat du point 1');
     assert.match(
@@ -213,7 +216,7 @@ story(
     assert.match((await clerk(play, 'Définir comme nomination')).text, /Saisissez le poste à pourvoir/);
     await clerk(play, 'Définir comme nomination', { 'Poste à pourvoir': post });
     assert.match(
-      (await clerk(play, 'Ce n’est pas une nomination (point 1)')).text,
+      (await clerk(play, 'Ne plus définir comme nomination (point 1)')).text,
       /Aucun point de cette séance/,
     );
     await clerk(play, 'Définir comme nomination', { 'Poste à pourvoir': post });
@@ -221,11 +224,7 @@ story(
     const twin = await note(play, ` ${first.toUpperCase()}`, { 'Date de naissance': '1970-01-02' });
     assert.equal(twin.status, 422);
     assert.match(twin.text, /Ce candidat est déjà enregistré pour ce poste/);
-    assert.equal(
-      twin.form('Noter cette candidature (point 1)').fields['born'],
-      '1970-01-02',
-      'nothing is lost',
-    );
+    assert.equal(twin.form('Ajouter ce candidat (point 1)').fields['born'], '1970-01-02', 'nothing is lost');
     const wrong = await note(play, '', {
       'Membre de l’assemblée': '999',
       'Date de naissance': '1970-13-02',
@@ -255,7 +254,7 @@ story(
     );
     await play.president.submit(await play.desk(), 'Simuler les bulletins restants', votes(30, 30, 30));
     await play.press('Clore le scrutin du point 1');
-    await play.press('Proclamer le tour du point 1');
+    await play.press('Proclamer le résultat du tour (point 1)');
     await clerk(play, `Retirer : ${third}`);
     await clerk(play, `Retirer : ${first}`);
     assert.match((await play.desk()).text, /Il ne reste qu’un candidat, mais un vote est nécessaire/);

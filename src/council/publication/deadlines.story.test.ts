@@ -6,8 +6,8 @@ import { proclaimedDeliberation } from '../../../test/harness/rehearsal-delibera
 import { story, type World } from '../../../test/harness/world.ts';
 import { findDeliberation } from '../deliberations/queries.ts';
 
-const sentLabel = 'Jour de l’envoi';
-const receivedLabel = 'Jour de la réception';
+const sentLabel = 'Date d’envoi';
+const receivedLabel = 'Date de réception';
 const receiptLabel = 'Identifiant de l’accusé de réception';
 
 /** Item 1 rejected, item 2 withdrawn, item 3 postponed; closed on 23 November 2026. */
@@ -85,19 +85,19 @@ story(
     const secretariat = await world.enter('mandate/council-secretariat');
     const late = await secretariat.get('/conseil/echeances');
     assert.match(late.text, /1 échéance dépassée/);
-    const early = await secretariat.submit(late, 'Noter cet envoi', { [sentLabel]: '2026-11-22' });
+    const early = await secretariat.submit(late, 'Enregistrer cet envoi', { [sentLabel]: '2026-11-22' });
     assert.equal(early.status, 422);
     assert.match(early.text, /La date d’envoi ne peut pas précéder la séance.*\(L5211-40-2 CGCT\)/);
-    assert.equal(early.form('Noter cet envoi').fields['sentOn'], '2026-11-22');
-    const wrong = await secretariat.submit(late, 'Noter cet envoi', {
+    assert.equal(early.form('Enregistrer cet envoi').fields['sentOn'], '2026-11-22');
+    const wrong = await secretariat.submit(late, 'Enregistrer cet envoi', {
       'Document envoyé': 'minutes',
       [sentLabel]: '2026-13-01',
     });
     assert.match(wrong.text, /Le procès-verbal n’est pas adopté/);
     assert.match(wrong.text, /Saisissez une date, par exemple/);
-    const done = await secretariat.submit(early, 'Noter cet envoi', { [sentLabel]: '2026-12-27' });
+    const done = await secretariat.submit(early, 'Enregistrer cet envoi', { [sentLabel]: '2026-12-27' });
     assert.match(done.text, /fait en retard 23 décembre 2026 27 décembre 2026/);
-    const corrected = await secretariat.submit(done, 'Noter cet envoi', { [sentLabel]: '2026-12-20' });
+    const corrected = await secretariat.submit(done, 'Enregistrer cet envoi', { [sentLabel]: '2026-12-20' });
     assert.match(corrected.text, /fait 23 décembre 2026 20 décembre 2026/);
     const english = await secretariat.get('/en/conseil/echeances');
     assert.match(english.text, /done 23 December 2026 20 December 2026/);
@@ -131,7 +131,7 @@ story(
     const again = await secretariat.submit(form, 'Publier', author);
     assert.match(again.text, /déjà publiée/);
 
-    const refused = await secretariat.submit(published, 'Noter la transmission', {
+    const refused = await secretariat.submit(published, 'Enregistrer la transmission', {
       [sentLabel]: '2026-11-22',
       [receivedLabel]: '2026-11-21',
       [receiptLabel]: '42-1',
@@ -140,19 +140,23 @@ story(
     assert.match(refused.text, /ne peut pas précéder la délibération/);
     assert.match(refused.text, /La date de réception ne peut pas précéder l’envoi/);
     assert.match(refused.text, /L’identifiant a la forme/);
-    assert.equal(refused.form('Noter la transmission').fields['receipt'], '42-1');
-    const sent = await secretariat.submit(refused, 'Noter la transmission', {
+    assert.equal(refused.form('Enregistrer la transmission').fields['receipt'], '42-1');
+    const sent = await secretariat.submit(refused, 'Enregistrer la transmission', {
       [sentLabel]: '2026-11-24',
       [receivedLabel]: '',
       [receiptLabel]: '',
     });
     assert.match(sent.text, /Envoyé en préfecture le 24 novembre 2026 Réception en préfecture : non connue/);
     assert.match(sent.text, /Exécutoire depuis le 26 novembre 2026 \(L2131-1 CGCT\)/);
-    const half = await secretariat.submit(sent, 'Noter la transmission', { [receivedLabel]: '2026-11-25' });
+    const half = await secretariat.submit(sent, 'Enregistrer la transmission', {
+      [receivedLabel]: '2026-11-25',
+    });
     assert.match(half.text, /Saisissez aussi l’identifiant de l’accusé/);
     const receipt = '038-999901242-20261123-2026_00012-DE';
-    await secretariat.submit(half, 'Noter la transmission', { [receiptLabel]: receipt });
-    const stale = await secretariat.submit(sent, 'Noter la transmission', { [sentLabel]: '2026-11-25' });
+    await secretariat.submit(half, 'Enregistrer la transmission', { [receiptLabel]: receipt });
+    const stale = await secretariat.submit(sent, 'Enregistrer la transmission', {
+      [sentLabel]: '2026-11-25',
+    });
     assert.match(stale.text, /noté la transmission entre-temps/);
 
     const stamp = await world.visitor().get(address);

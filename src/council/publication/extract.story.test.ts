@@ -8,8 +8,8 @@ import { findDeliberation } from '../deliberations/queries.ts';
 
 const author = { 'Prénom et nom de l’auteur': 'Siège 1 (fictif)', Qualité: 'président' };
 const transmission = {
-  'Jour de l’envoi': '2026-11-24',
-  'Jour de la réception': '2026-11-25',
+  'Date d’envoi': '2026-11-24',
+  'Date de réception': '2026-11-25',
   'Identifiant de l’accusé de réception': '038-999901242-20261123-2026_00012-DE',
 };
 
@@ -38,7 +38,7 @@ story(
     world.at('2026-11-26T09:00:00Z');
     const secretariat = await world.enter('mandate/council-secretariat');
     const form = await secretariat.get(`${address}/publicite`);
-    const sent = await secretariat.submit(form, 'Noter la transmission', transmission);
+    const sent = await secretariat.submit(form, 'Enregistrer la transmission', transmission);
     const stamped = await world.visitor().get(`${address}/extrait`);
     assert.match(stamped.text, /Reçu en préfecture le 25 novembre 2026/);
     assert.doesNotMatch(stamped.text, /Mis en ligne/);
@@ -79,7 +79,7 @@ story('what was published is what is served for ever, whatever is noted afterwar
   assert.match(again.text, /déjà publiée/);
   await secretariat.submit(
     await secretariat.get(`${address}/publicite`),
-    'Noter la transmission',
+    'Enregistrer la transmission',
     transmission,
   );
   assert.deepEqual(await fileAt(world, `${address}/extrait.pdf`), kept);

@@ -21,11 +21,11 @@ export const deadlineWords = {
   },
   ofSitting: {
     fr: (title: string) => `Échéances de la séance « ${title} »`,
-    en: (title: string) => `Deadlines of the meeting “${title}”`,
+    en: (title: string) => `Deadlines for the meeting “${title}”`,
   },
   ofAct: {
     fr: (title: string) => `Échéances de la délibération « ${title} »`,
-    en: (title: string) => `Deadlines of the resolution “${title}”`,
+    en: (title: string) => `Deadlines for the resolution “${title}”`,
   },
   what: { fr: 'Échéance', en: 'Deadline' },
   from: { fr: 'À partir du', en: 'Runs from' },
@@ -39,8 +39,8 @@ export const deadlineWords = {
   sendWhat: { fr: 'Document envoyé', en: 'Document sent' },
   examined_list: { fr: 'liste des délibérations examinées', en: 'list of resolutions examined' },
   minutes: { fr: 'procès-verbal', en: 'minutes' },
-  sentOn: { fr: 'Jour de l’envoi', en: 'Date sent' },
-  recordSending: { fr: 'Noter cet envoi', en: 'Record as sent' },
+  sentOn: { fr: 'Date d’envoi', en: 'Date sent' },
+  recordSending: { fr: 'Enregistrer cet envoi', en: 'Record as sent' },
   publicity: { fr: 'Publication et transmission', en: 'Publication and transmission' },
   publicityLead: {
     fr: 'Une délibération est exécutoire une fois publiée et transmise à la préfecture (L2131-1 CGCT).',
@@ -83,20 +83,20 @@ export const deadlineWords = {
   and: { fr: ' et ', en: ' and ' },
   rehearsal: {
     fr: 'Répétition : rien n’est envoyé à la préfecture, ces dates sont fictives.',
-    en: 'Rehearsal: nothing is sent to the préfecture, these dates are fictitious.',
+    en: 'Practice run: nothing is sent to the préfecture and these dates are fictitious.',
   },
   transmitTitle: { fr: 'Transmission à la préfecture', en: 'Transmission to the préfecture' },
   transmitHint: {
     fr: 'Pour corriger, enregistrez de nouveau. Les saisies précédentes restent au journal.',
     en: 'To correct an entry, save it again. Earlier entries stay in the audit log.',
   },
-  receivedOn: { fr: 'Jour de la réception', en: 'Date received' },
+  receivedOn: { fr: 'Date de réception', en: 'Date received' },
   receipt: { fr: 'Identifiant de l’accusé de réception', en: 'Receipt ID' },
   receiptHint: {
     fr: 'Par exemple 042-244200770-20220324-2022_00112-DE.',
     en: 'For example 042-244200770-20220324-2022_00112-DE.',
   },
-  recordTransmission: { fr: 'Noter la transmission', en: 'Record the transmission' },
+  recordTransmission: { fr: 'Enregistrer la transmission', en: 'Record as sent' },
   publishTitle: { fr: 'Publication', en: 'Publication' },
   publishHint: {
     fr: 'La délibération sera mise en ligne à la date d’aujourd’hui, avec le nom et la qualité de son auteur (R2131-1 CGCT). L’extrait publié est définitif : notez d’abord la transmission pour qu’elle y figure.',

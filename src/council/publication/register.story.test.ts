@@ -47,7 +47,7 @@ onPeople(
     const steps = [
       'Ouvrir le point #',
       'Mettre aux voix le point #',
-      'Noter le compte',
+      'Enregistrer le décompte',
       'Clore le scrutin du point #',
       'Proclamer le résultat du point #',
     ];

@@ -37,12 +37,12 @@ function foundOut(text: string, change: (file: PublishedVotes) => void): string 
 async function threeRounds(world: World): Promise<Rehearsal> {
   const play = await nominating(world, names);
   await round(play, votes(40, 39, 20));
-  await play.press('Proclamer le tour du point 1');
+  await play.press('Proclamer le résultat du tour (point 1)');
   await round(play, votes(41, 40, 18));
-  await play.press('Proclamer le tour du point 1');
+  await play.press('Proclamer le résultat du tour (point 1)');
   await round(play, votes(39, 39, 15));
-  await clerk(play, `Noter la date : ${first}`, { 'Jour de naissance': '1961-02-03' });
-  await clerk(play, `Noter la date : ${second}`, { 'Jour de naissance': '1960-05-05' });
+  await clerk(play, `Enregistrer la date : ${first}`, { 'Date de naissance': '1961-02-03' });
+  await clerk(play, `Enregistrer la date : ${second}`, { 'Date de naissance': '1960-05-05' });
   await play.press('Proclamer le résultat du point 1');
   return play;
 }

@@ -64,7 +64,7 @@ export const debateWords = {
     en: 'Enter a time in minutes, for example 4 or 4:30. Leave blank for no limit.',
   },
   seatsOf: { fr: (seats: number) => `${seats} sièges`, en: (seats: number) => `${seats} seats` },
-  setTimes: { fr: 'Fixer ces temps', en: 'Save these times' },
+  setTimes: { fr: 'Enregistrer ces durées', en: 'Save these times' },
 
   amendments: { fr: 'Amendements', en: 'Amendments' },
   amendmentsLink: { fr: 'Déposer un amendement', en: 'Add an amendment' },

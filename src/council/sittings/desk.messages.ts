@@ -56,7 +56,7 @@ export const deskWords = {
     en: (rank: number) => `Announce the result of item ${rank}`,
   },
   proclaim_round: {
-    fr: (rank: number) => `Proclamer le tour du point ${rank}`,
+    fr: (rank: number) => `Proclamer le résultat du tour (point ${rank})`,
     en: (rank: number) => `Announce the round result for item ${rank}`,
   },
   appoint: {
@@ -117,16 +117,19 @@ export const deskWords = {
   bulkTitle: { fr: 'Répétition : simuler les arrivées', en: 'Practice run: simulate arrivals' },
   bulkHint: { fr: 'Pour vous entraîner sans les autres membres.', en: 'Use this to practise on your own.' },
   tickedArrive: { fr: 'Noter l’arrivée des membres cochés', en: 'Mark ticked members present' },
-  othersArrive: { fr: 'Tous présents sauf les cochés', en: 'Mark all present except those ticked' },
+  othersArrive: {
+    fr: 'Noter tous les membres présents, sauf ceux cochés',
+    en: 'Mark all present except those ticked',
+  },
   tickedLeave: { fr: 'Noter le départ des membres cochés', en: 'Mark ticked members as having left' },
   byGroup: { fr: 'Noter un groupe entier', en: 'Mark a whole group' },
   proxyTo: { fr: (name: string) => `Pouvoir : ${name}`, en: (name: string) => `Proxy: ${name}` },
-  everybodyArrives: { fr: 'Tout le monde arrive', en: 'Mark everyone present' },
-  everybodyLeaves: { fr: 'Tout le monde part', en: 'Mark everyone as having left' },
+  everybodyArrives: { fr: 'Noter l’arrivée de tous les membres', en: 'Mark everyone present' },
+  everybodyLeaves: { fr: 'Noter le départ de tous les membres', en: 'Mark everyone as having left' },
   firstSeat: { fr: 'Du siège', en: 'From seat' },
   lastSeat: { fr: 'au siège', en: 'to seat' },
-  rangeArrives: { fr: 'Ces sièges arrivent', en: 'Mark these seats present' },
-  rangeLeaves: { fr: 'Ces sièges partent', en: 'Mark these seats as having left' },
+  rangeArrives: { fr: 'Noter l’arrivée de ces membres', en: 'Mark these members present' },
+  rangeLeaves: { fr: 'Noter le départ de ces membres', en: 'Mark these members as having left' },
   groupArrives: {
     fr: (name: string) => `Noter l’arrivée du ${groupCalled(name)}`,
     en: (name: string) => `Mark ${name} present`,

@@ -41,8 +41,8 @@ export const debateRefusalWords: Readonly<Record<DebateRefusal | AmendmentGuard 
     en: 'This request is not yours. You can only withdraw your own.',
   },
   LIST_END: {
-    fr: 'L’orateur est déjà au bout de la liste, ou n’attend plus.',
-    en: 'The speaker is already at the end of the list, or is no longer waiting.',
+    fr: 'L’orateur est déjà en début ou en fin de liste, ou n’y figure plus.',
+    en: 'The speaker is already at the top or bottom of the list, or is no longer on it.',
   },
   TIME_INVALID: {
     fr: 'Saisissez une durée de 0 à 240 minutes, par exemple 4 ou 4:30. Laissez vide pour ne pas fixer de limite.',
@@ -226,7 +226,7 @@ export const nominationRefusalWords: Readonly<
     en: 'First check that no law requires a secret ballot for this post.',
   },
   VOTES_OVER_BALLOTS: {
-    fr: 'Le total dépasse le nombre de sièges qui n’ont pas voté.',
+    fr: 'Le total dépasse le nombre de membres qui n’ont pas voté.',
     en: 'The total is higher than the number of members who have not voted.',
   },
 };
@@ -365,7 +365,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     fr: 'Les présences ne peuvent pas être enregistrées : la séance n’est pas convoquée, ou elle est levée.',
     en: 'Attendance cannot be recorded because the meeting has not been convened or is closed.',
   },
-  PRESENCE_ALREADY_NOTED: { fr: 'C’est déjà noté.', en: 'This is already recorded.' },
+  PRESENCE_ALREADY_NOTED: { fr: 'C’est déjà enregistré.', en: 'This is already recorded.' },
   REHEARSAL_ONLY: {
     fr: 'Cette fonction est réservée aux répétitions avec des sièges fictifs.',
     en: 'This is only available in a practice run with fictitious seats.',
@@ -413,7 +413,7 @@ export const refusalWords: Readonly<Record<RefusalCode, Said>> = {
     en: 'This vote is by show of hands: the secretariat counts the votes.',
   },
   ALREADY_IN_THE_BOX: {
-    fr: 'Ce siège a déjà voté : un bulletin secret ne se remplace pas.',
+    fr: 'Un vote est déjà enregistré pour ce siège. Un bulletin secret ne peut pas être modifié.',
     en: 'A vote is already recorded for this seat. A secret vote cannot be changed.',
   },
   COUNTS_INVALID: {

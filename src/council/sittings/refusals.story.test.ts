@@ -190,7 +190,7 @@ story('acts out of place are refused with the reason, all at once', async (world
   assert.equal((await play.president.post(`${play.base}/interventions/x/depart`, {})).status, 404);
   assert.equal((await play.president.post('/conseil/seances/inconnue/ouverture', {})).status, 404);
   const twice = await play.secretariat.post(`${play.base}/presences`, { arrived: '5' });
-  assert.match(twice.text, /C’est déjà noté/);
+  assert.match(twice.text, /C’est déjà enregistré/);
   const unknown = await play.secretariat.post(`${play.base}/presences`, { arrived: '125' });
   assert.match(unknown.text, /Choisissez un membre de cette assemblée/);
   assert.equal((await play.secretariat.post(`${play.base}/presences`, {})).status, 400);

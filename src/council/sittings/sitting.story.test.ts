@@ -9,7 +9,7 @@ story(
     world.at('2026-11-23T17:00:00Z');
     const empty = await play.desk();
     assert.match(empty.text, /Répétition, sièges fictifs/);
-    assert.match(empty.text, /0 présent sur 124\. Quorum non atteint : 63\./);
+    assert.match(empty.text, /0 présent sur 124\. Quorum non atteint \(63 requis\)\./);
 
     await play.arrive(1, 63);
     await play.press('Ouvrir la séance');
@@ -29,7 +29,7 @@ story(
     const secretary = await play.secretary();
     const back = await play.secretariat.submit(secretary, 'Arrivée du siège 63');
     assert.equal(back.status, 200);
-    assert.match(back.text, /63 présents sur 124\. Quorum atteint : 63\./);
+    assert.match(back.text, /63 présents sur 124\. Quorum atteint \(63 requis\)\./);
     assert.match(back.text, /Attention : le quorum est tout juste atteint/);
     const opened = await play.press('Ouvrir le point 2');
     assert.match(opened.text, /quorum de 63 atteint \(63 présents\)/);

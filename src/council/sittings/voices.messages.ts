@@ -48,7 +48,7 @@ export const voiceWords = {
   stateAsleep: { fr: 'Inactif : le mandataire est absent', en: 'Inactive: the holder is absent' },
   stateRevoked: { fr: 'Révoqué', en: 'Revoked' },
   stateLapsed: { fr: 'Caduc : le mandant est arrivé', en: 'Ended: the member has arrived' },
-  giveProxy: { fr: 'Noter ce pouvoir', en: 'Record this proxy' },
+  giveProxy: { fr: 'Enregistrer ce pouvoir', en: 'Record this proxy' },
   revoke: { fr: 'Révoquer', en: 'Revoke' },
   interests: { fr: 'Intérêts déclarés', en: 'Declared interests' },
   interestsLead: {
@@ -98,7 +98,7 @@ export const voiceWords = {
   item: { fr: 'Point', en: 'Item' },
   member: { fr: 'Membre', en: 'Member' },
   kind: { fr: 'Intérêt', en: 'Interest' },
-  declare: { fr: 'Noter cette déclaration', en: 'Record this declaration' },
+  declare: { fr: 'Enregistrer cette déclaration', en: 'Record this declaration' },
   takeBack: { fr: 'Retirer', en: 'Withdraw' },
   requests: { fr: 'Demandes de scrutin', en: 'Ballot requests' },
   requestsLead: {
@@ -119,12 +119,12 @@ export const voiceWords = {
       `Secret ballot: ${asking} request${asking === 1 ? '' : 's'}, ${required} needed.`,
   },
   granted: { fr: 'Accordé.', en: 'Granted.' },
-  askingSeats: { fr: 'Membres qui demandent', en: 'Requesting members' },
+  askingSeats: { fr: 'Membres demandeurs', en: 'Requesting members' },
   wanted: { fr: 'Objet de la demande', en: 'Request' },
   wantPublic: { fr: 'Le scrutin public', en: 'A public ballot' },
   wantSecret: { fr: 'Le scrutin secret', en: 'A secret ballot' },
   wantNone: { fr: 'Retrait de la demande', en: 'Withdraw the request' },
-  noteRequest: { fr: 'Noter ces demandes', en: 'Record these requests' },
+  noteRequest: { fr: 'Enregistrer ces demandes', en: 'Record these requests' },
   chairs: { fr: 'Présidence de séance', en: 'Chair' },
   chairsLead: {
     fr: 'Le président préside la séance. Pour le vote des comptes, le conseil élit un président de séance et le président se retire (L2121-14 CGCT). En cas d’égalité, la voix du président de séance est prépondérante.',
@@ -185,14 +185,14 @@ export const voiceWords = {
     fr: 'Indiquez un motif si vous choisissez un autre membre : écarter un vice-président disponible peut rendre les délibérations irrégulières.',
     en: 'Give a reason if you choose another member: passing over an available vice-president can make the resolutions unlawful.',
   },
-  setChair: { fr: 'Noter qui préside', en: 'Save the chair' },
+  setChair: { fr: 'Enregistrer le président de séance', en: 'Save the chair' },
   kinds: { fr: 'Nature des points', en: 'Item types' },
   kindsLead: {
     fr: 'Les comptes sont votés en l’absence du président (L2121-14 CGCT). Une élection ou un budget primitif ne peut pas être voté en visioconférence (L5211-11-1). Indiquez la nature du point avant de l’ouvrir.',
     en: 'The president leaves during the vote on the accounts (L2121-14 CGCT). Elections and the initial budget cannot be voted on by video (L5211-11-1). Set the type before opening the item.',
   },
   kindOfItem: { fr: 'Nature', en: 'Type' },
-  classify: { fr: 'Noter la nature du point', en: 'Save the item type' },
+  classify: { fr: 'Enregistrer la nature du point', en: 'Save the item type' },
   mode: { fr: 'Mode de scrutin', en: 'Voting method' },
   modePublic: { fr: 'Scrutin public', en: 'Public ballot' },
   modePublicHint: {
@@ -221,11 +221,11 @@ export const voiceWords = {
   countNone: { fr: 'Ne prennent pas part', en: 'Not taking part' },
   countChair: { fr: 'Vote du président de séance', en: 'Chair’s vote' },
   countChairNone: { fr: 'N’a pas pris part, ou non noté', en: 'Took no part, or not recorded' },
-  enterAndClose: { fr: 'Clore sur ce compte', en: 'Save the count and close' },
-  enter: { fr: 'Noter le compte', en: 'Enter the count' },
+  enterAndClose: { fr: 'Enregistrer le décompte et clore', en: 'Save the count and close' },
+  enter: { fr: 'Enregistrer le décompte', en: 'Save the count' },
   derived: {
     fr: (pour: number, against: number, abstain: number) =>
-      `Donc ${pour} pour, ${against} contre, ${abstain} abstention${abstain > 1 ? 's' : ''}.`,
+      `Total : ${pour} pour, ${against} contre, ${abstain} abstention${abstain > 1 ? 's' : ''}.`,
     en: (pour: number, against: number, abstain: number) =>
       `Total: ${pour} for, ${against} against, ${abstain} abstention${abstain === 1 ? '' : 's'}.`,
   },
@@ -234,7 +234,7 @@ export const voiceWords = {
     en: 'If anyone disputes the count, correct it before closing the vote.',
   },
   contest: {
-    fr: 'Ce compte peut être contesté jusqu’à la clôture.',
+    fr: 'Ce décompte peut être contesté jusqu’à la clôture.',
     en: 'This count can be disputed until the vote is closed.',
   },
   notEntered: { fr: 'Aucun décompte n’est encore saisi.', en: 'No count entered yet.' },
@@ -255,7 +255,7 @@ export const voiceWords = {
       `Vote exprimé par le siège ${holder}, qui détenait votre pouvoir ; vous pouvez le remplacer.`,
     en: (holder: number) => `Cast by seat ${holder}, who held your proxy; you can replace it.`,
   },
-  secretLegend: { fr: 'Votre bulletin, secret', en: 'Your secret ballot' },
+  secretLegend: { fr: 'Votre bulletin secret', en: 'Your secret ballot' },
   blank: { fr: 'Blanc', en: 'Blank' },
   letterBlank: { fr: 'B', en: 'B' },
   confirmSecret: {
@@ -312,7 +312,7 @@ export const voiceWords = {
   blanks: { fr: 'Blancs', en: 'Blank' },
   nulls: { fr: 'Nuls', en: 'Spoilt' },
   secretNote: {
-    fr: 'Scrutin secret : aucun nom n’est gardé.',
+    fr: 'Scrutin secret : aucun nom n’est enregistré.',
     en: 'Secret ballot: no names are recorded.',
   },
   ordinaryNote: {

@@ -87,7 +87,7 @@ export const videoWords = {
       `The half-year from ${said(from, 'en')} to ${said(to, 'en')} ended without a meeting held in one place, according to the meetings on record.`,
   },
   inferred: { fr: 'déduit, à confirmer', en: 'inferred, to be confirmed' },
-  reading: { fr: 'Interprétation retenue', en: 'Chosen interpretation' },
+  reading: { fr: 'Interprétation retenue', en: 'Interpretation used' },
   semesterRules: {
     fr: 'Voir la règle et l’autre interprétation',
     en: 'See the rule and the other interpretation',

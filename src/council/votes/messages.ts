@@ -58,7 +58,7 @@ export const resultWords = {
       `Seating chart: ${pour} for, ${against} against, ${abstain} abstention${abstain === 1 ? '' : 's'}, ${others} not voting or absent. The table gives the figures by group.`,
   },
   byGroup: { fr: 'Votes par groupe', en: 'Votes by group' },
-  names: { fr: 'Le vote de chacun (scrutin public)', en: 'Votes by member (public ballot)' },
+  names: { fr: 'Votes par membre (scrutin public)', en: 'Votes by member (public ballot)' },
   seats: {
     fr: (numbers: readonly number[]) => `Siège${numbers.length > 1 ? 's' : ''} ${numbers.join(', ')}`,
     en: (numbers: readonly number[]) => `Seat${numbers.length === 1 ? '' : 's'} ${numbers.join(', ')}`,

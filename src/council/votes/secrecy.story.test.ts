@@ -29,7 +29,7 @@ story(
     );
     assert.match(
       aside.text,
-      /Attention : des membres se sont abstenus[^.]*\. Aucun texte ne dit si cela rompt/,
+      /Attention : des membres se sont abstenus[^.]*\. Aucun texte ne précise si la décision reste unanime/,
     );
     assert.match(
       (await call(play, 'ordinary')).text,
@@ -52,7 +52,7 @@ story(
       result,
       /Siège 34 \(fictif\) est élu .* par trente-quatre voix ; Siège 12 \(fictif\), vingt voix ; dix abstentions/,
     );
-    assert.match(result, /Le vote de chacun \(scrutin public\).*Siège 34 \(fictif\) Sièges 7, 2/s);
+    assert.match(result, /Votes par membre \(scrutin public\).*Siège 34 \(fictif\) Sièges 7, 2/s);
   },
 );
 

@@ -112,7 +112,7 @@ export const entryWords = {
   mark: { fr: 'Fiabilité', en: 'Reliability' },
   markHint: {
     fr: 'Par défaut : lu dans la source citée. La source est obligatoire, sauf si vous choisissez « non établi ».',
-    en: 'Default: read in the cited source. A source is required unless you choose “not established”.',
+    en: 'Default: stated in the cited source. A source is required unless you choose “not established”.',
   },
   standing: { fr: 'Si les sources divergent, cette valeur est', en: 'If sources disagree, this value is' },
   note: { fr: 'Remarque sur le chiffre', en: 'Note on the figure' },

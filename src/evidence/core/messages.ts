@@ -1,8 +1,8 @@
 /** What the parts of evidence say. */
 export const evidenceWords = {
-  S: { fr: 'lu dans la source citée', en: 'read in the cited source' },
+  S: { fr: 'lu dans la source citée', en: 'stated in the cited source' },
   P: { fr: 'lu dans la presse ou chez un tiers', en: 'reported by the press or a third party' },
-  I: { fr: 'déduit, le raisonnement est donné', en: 'inferred, the reasoning is given' },
+  I: { fr: 'déduit, avec explication', en: 'inferred, with an explanation' },
   '?': { fr: 'non établi', en: 'not established' },
   marksKey: { fr: 'Légende des niveaux de fiabilité', en: 'Key to reliability marks' },
   proof: { fr: 'D’où vient ce chiffre ?', en: 'Where does this figure come from?' },
@@ -62,7 +62,7 @@ export const evidenceWords = {
   cash: { fr: 'en argent', en: 'in cash' },
   in_kind: { fr: 'en nature', en: 'in kind' },
   result: { fr: 'résultat à atteindre', en: 'target result' },
-  trajectory: { fr: 'trajectoire', en: 'trajectory' },
+  trajectory: { fr: 'trajectoire', en: 'long-term goal' },
   saidIn: { fr: 'Annoncé dans', en: 'Announced in' },
   pieceMeta: {
     fr: (size: string, date: string) => `${size}, déposée le ${date}`,

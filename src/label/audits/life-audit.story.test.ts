@@ -164,7 +164,7 @@ story(
       act: 'put_back_in_play',
       until: '2031-06-10',
     });
-    assert.match(running.text, /remis en jeu à partir du 10 novembre 2030/);
+    assert.match(running.text, /Le renouvellement du label peut être ouvert à partir du 10 novembre 2030/);
     await take('2030-12-10', 'programme-office', { act: 'put_back_in_play', until: '2031-06-10' });
     const notAsked = await take('2030-12-11', state, { act: 'renewed' });
     assert.match(notAsked.text, /Le renouvellement n’est pas automatique/);

@@ -126,7 +126,7 @@ story('a label of the past is neither audited nor put back in play', async (worl
       [state],
     );
     const path = `/instruction/${(row as { slug: string }).slug}/${page}`;
-    assert.doesNotMatch((await office.get(path)).text, /Ouvrir le bilan|Remettre le label en jeu/);
+    assert.doesNotMatch((await office.get(path)).text, /Ouvrir le bilan|Ouvrir le renouvellement du label/);
     assert.equal((await office.post(path, { act: 'put_back_in_play', until: '2040-01-01' })).status, 422);
   }
 });

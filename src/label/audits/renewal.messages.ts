@@ -16,14 +16,14 @@ export const actBases: Readonly<Record<LabelAct, Said>> = {
 
 /** The button of each act. */
 export const actNames: Readonly<Record<LabelAct, Said>> = {
-  put_back_in_play: { fr: 'Remettre le label en jeu', en: 'Put the label up for renewal' },
+  put_back_in_play: { fr: 'Ouvrir le renouvellement du label', en: 'Open the label renewal' },
   renewed: { fr: 'Renouveler le label', en: 'Renew the label' },
   not_renewed: { fr: 'Ne pas renouveler le label', en: 'Do not renew the label' },
 };
 
 /** The page on which a label is put back in play, renewed or not. */
 export const labelActWords = {
-  title: { fr: 'Décider de la suite du label', en: 'Decide on the label’s renewal' },
+  title: { fr: 'Décider du renouvellement du label', en: 'Decide on the label’s renewal' },
   lead: {
     fr: 'Voici les décisions que votre rôle permet aujourd’hui. Chacune est datée, motivée et inscrite au registre des labels.',
     en: 'These are the decisions your role allows today. Each is recorded in the label register with its date and reasons.',
@@ -92,7 +92,7 @@ export const labelActRefusals: Readonly<Record<string, Said>> = {
     en: 'The call does not set the label’s duration. Enter its end date.',
   },
   TOO_EARLY: {
-    fr: 'Le label peut être remis en jeu à partir du {day}.',
+    fr: 'Le renouvellement du label peut être ouvert à partir du {day}.',
     en: 'The label can be put up for renewal from {day}.',
   },
   UNTIL_IN_PERIOD: {
@@ -108,7 +108,10 @@ export const labelActRefusals: Readonly<Record<string, Said>> = {
     fr: 'Le territoire n’a pas été entendu : envoyez-lui d’abord le rapport ou vos motifs.',
     en: 'The territory has not had a chance to reply. Send it the report or your reasons first.',
   },
-  NOT_IN_PLAY: { fr: 'Ce label n’est pas remis en jeu.', en: 'This label is not up for renewal.' },
+  NOT_IN_PLAY: {
+    fr: 'Le renouvellement de ce label n’est pas ouvert.',
+    en: 'This label is not up for renewal.',
+  },
   PERIOD_RUNNING: {
     fr: 'La période court jusqu’au {day} : aucune décision n’est possible avant.',
     en: 'The period runs until {day}. No decision can be taken before then.',

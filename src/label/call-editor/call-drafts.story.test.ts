@@ -182,13 +182,13 @@ story('a draft goes out and comes back as JSON; what is no call is refused whole
   const file = JSON.parse(page.form('Remplacer le brouillon').fields['file'] ?? '') as { slug: string };
   const misshapen = { ...file, slug: 'autre', criteria: 'cinq', name: 'Capitales' };
   const refused = await office.submit(page, 'Remplacer le brouillon', {
-    'Fichier de l’appel': JSON.stringify(misshapen),
+    'Définition de l’appel (JSON)': JSON.stringify(misshapen),
   });
   assert.equal(refused.status, 422);
   assert.match(refused.text, /« criteria » est absent.*« name » est absent/s);
   const whole = { ...file, slug: 'autre', name: { fr: 'Capitales de 2027', en: 'Capitals of 2027' } };
   const done = await office.submit(page, 'Remplacer le brouillon', {
-    'Fichier de l’appel': JSON.stringify(whole),
+    'Définition de l’appel (JSON)': JSON.stringify(whole),
   });
   assert.equal(done.path, draft, 'the address stays that of the draft');
   assert.match(done.text, /Capitales de 2027/);

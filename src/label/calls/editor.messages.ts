@@ -108,7 +108,7 @@ export const draftCallWords = {
     fr: 'Copiez ce texte pour le sauvegarder, ou collez-en un autre pour remplacer tout le brouillon. L’ancien texte est conservé.',
     en: 'Copy this text to keep a backup, or paste another to replace the whole draft. The previous text is kept.',
   },
-  fileField: { fr: 'Fichier de l’appel', en: 'Call file' },
+  fileField: { fr: 'Définition de l’appel (JSON)', en: 'Call definition (JSON)' },
   replace: { fr: 'Remplacer le brouillon', en: 'Replace the draft' },
   abandon: { fr: 'Abandonner ce brouillon', en: 'Discard this draft' },
   save: { fr: 'Enregistrer', en: 'Save' },

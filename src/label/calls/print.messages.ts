@@ -31,7 +31,7 @@ export const printCallWords = {
   },
   frame: { fr: 'Objet et calendrier', en: 'Purpose and schedule' },
   whom: { fr: 'S’adresse à', en: 'Open to' },
-  kind: { fr: 'Forme', en: 'Type' },
+  kind: { fr: 'Type d’appel', en: 'Type' },
   permanent: { fr: 'appel permanent, sans date butoir', en: 'permanent call, without a deadline' },
   dated: { fr: 'appel avec date limite', en: 'call with a deadline' },
   unknown: { fr: 'non connu', en: 'not known' },

@@ -121,7 +121,7 @@ export const openingWords = {
       `Hello,\n\nThe programme office has read the summary of “${title}”. You can now start a full application here:\n\n${href}`,
   },
   readSummary: { fr: 'Lire la synthèse', en: 'Read the summary' },
-  REQUIRED: { fr: 'À remplir.', en: 'Fill in this field.' },
+  REQUIRED: { fr: 'Remplissez ce champ.', en: 'Fill in this field.' },
   TOO_LONG: { fr: '150 caractères au plus.', en: '150 characters at most.' },
   TERRITORY_REQUIRED: {
     fr: 'Saisissez le territoire de la candidature.',

@@ -17,7 +17,7 @@ export const commitmentWords = {
     fr: 'Les apports financiers et en nature sont totalisés séparément. Si un montant n’est pas connu, le total ne l’est pas non plus.',
     en: 'Cash and in-kind contributions are totalled separately. If one amount is not known, the total is not known either.',
   },
-  totalCash: { fr: 'En argent', en: 'Cash' },
+  totalCash: { fr: 'Apports financiers', en: 'Cash' },
   totalInKind: { fr: 'En nature', en: 'In kind' },
   knownPart: {
     fr: (known: string, count: number, unknown: number) =>
@@ -36,7 +36,7 @@ export const commitmentWords = {
     en: 'These promises come from the signed letters. They are not included in the totals above.',
   },
   addTitle: { fr: 'Ajouter un engagement', en: 'Add a commitment' },
-  wording: { fr: 'Ce qui est promis', en: 'What is promised' },
+  wording: { fr: 'Texte de l’engagement', en: 'Commitment text' },
   wordingHint: {
     fr: 'Saisissez le texte exact de l’engagement. Il sera conservé tel quel.',
     en: 'Enter the exact text of the commitment. It will be kept unchanged.',
@@ -45,7 +45,7 @@ export const commitmentWords = {
   owner: { fr: 'Qui s’engage', en: 'Committed by' },
   ownerHint: { fr: 'Le nom de l’organisation.', en: 'The name of the organisation.' },
   kind: { fr: 'Nature', en: 'Type' },
-  cash: { fr: 'de l’argent', en: 'money' },
+  cash: { fr: 'un apport financier', en: 'money' },
   in_kind: { fr: 'un apport en nature', en: 'an in-kind contribution' },
   result: { fr: 'un résultat à atteindre', en: 'a target to reach' },
   trajectory: { fr: 'une trajectoire', en: 'a long-term goal' },
@@ -65,7 +65,7 @@ export const commitmentWords = {
     en: 'Choose a source from the territory’s “Sources” page.',
   },
   add: { fr: 'Ajouter l’engagement', en: 'Add the commitment' },
-  open: { fr: 'Suivre', en: 'Track' },
+  open: { fr: 'Voir le suivi', en: 'View progress' },
   named: { fr: (words: string) => `, ${words}`, en: (words: string) => `, ${words}` },
   followTitle: { fr: 'Suivre un engagement', en: 'Track a commitment' },
   history: { fr: 'Mises à jour', en: 'Updates' },

@@ -40,7 +40,7 @@ export const adviceWords = {
   },
   byVote: { fr: 'Par un vote', en: 'By a vote' },
   byConsensus: { fr: 'Par consensus, sans vote', en: 'By consensus, without a vote' },
-  manner: { fr: 'Comment', en: 'How' },
+  manner: { fr: 'Mode de décision', en: 'Decision method' },
   on: { fr: 'Séance du', en: 'Meeting date' },
   result: { fr: 'Résultat', en: 'Result' },
   counts: {
@@ -128,8 +128,8 @@ export const adviceRefusals = {
     en: 'The committee has not discussed this application yet.',
   },
   LEFT_COMMITTEE: {
-    fr: 'Ce dossier n’est plus devant le comité.',
-    en: 'This application is no longer before the committee.',
+    fr: 'Ce dossier n’est plus soumis au comité.',
+    en: 'This application is no longer with the committee.',
   },
   PUT_OFF: {
     fr: 'Le comité n’a pas statué sur ce dossier. Inscrivez-le à une autre séance.',

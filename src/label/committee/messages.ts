@@ -51,7 +51,7 @@ export const committeeWords = {
   seats: { fr: 'Nombre de sièges', en: 'Number of seats' },
   quorum: { fr: 'Quorum', en: 'Quorum' },
   castingVote: { fr: 'En cas d’égalité des voix', en: 'If a vote is tied' },
-  article: { fr: 'Articles du règlement', en: 'Articles of the rules' },
+  article: { fr: 'Articles du règlement', en: 'Relevant articles of the rules' },
   articleHint: {
     fr: 'Citez les articles qui fixent le quorum et la majorité, par exemple « articles 4 et 6 ». Ils sont cités avec les résultats.',
     en: 'Enter the articles that set the quorum and the majority, for example “articles 4 and 6”. They are cited with the results.',

@@ -25,7 +25,7 @@ export const dossierWords = {
   teamRole: { fr: 'Rôle', en: 'Role' },
   since: { fr: (day: string) => `depuis le ${day}`, en: (day: string) => `since ${day}` },
   erased: { fr: 'personne effacée', en: 'deleted person' },
-  missing: { fr: 'Ce qui manque', en: 'What is missing' },
+  missing: { fr: 'Éléments manquants', en: 'Missing information' },
   missingCount: {
     fr: (count: number) =>
       count === 0
@@ -121,12 +121,12 @@ export const dossierWords = {
   theirs: { fr: 'La version enregistrée', en: 'The saved version' },
   keepMine: { fr: 'Garder la mienne', en: 'Keep mine' },
   keepTheirs: { fr: 'Garder celle-ci', en: 'Keep this one' },
-  merged: { fr: 'Réunir les deux', en: 'Merge both' },
+  merged: { fr: 'Fusionner les deux', en: 'Merge both' },
   mergedHint: {
     fr: 'Ce champ contient les deux textes. Modifiez-le, puis enregistrez.',
     en: 'This field contains both texts. Edit it, then save.',
   },
-  keepMerged: { fr: 'Enregistrer le texte réuni', en: 'Save the merged text' },
+  keepMerged: { fr: 'Enregistrer le texte fusionné', en: 'Save the merged text' },
   emptyText: { fr: '(texte vide)', en: '(empty text)' },
   leftBlank: {
     fr: (reason: string) => `Laissée vide : ${reason}`,
@@ -170,7 +170,7 @@ export const dossierWords = {
   checkBlanks: { fr: 'Laissés vides, avec leur raison', en: 'Left blank, with a reason' },
   checkWaived: { fr: 'Points dispensés', en: 'Waived items' },
   checkReady: { fr: 'le dossier peut être déposé', en: 'the application can be submitted' },
-  goFile: { fr: 'Aller au dépôt', en: 'Go to submission' },
+  goFile: { fr: 'Passer au dépôt', en: 'Go to submission' },
   TEXT_TOO_LONG: { fr: 'La réponse dépasse 50 000 caractères.', en: 'The answer is over 50,000 characters.' },
   REASON_TOO_LONG: { fr: 'La raison dépasse 2 000 caractères.', en: 'The reason is over 2,000 characters.' },
   REASON_REQUIRED: {
@@ -214,7 +214,7 @@ export const dossierNavWords = {
   check: { fr: 'Vérification', en: 'Check' },
   file: { fr: 'Dépôt', en: 'Submission' },
   decision: { fr: 'Décision', en: 'Decision' },
-  thread: { fr: 'De la source à l’euro', en: 'From source to euro' },
+  thread: { fr: 'Des sources aux paiements', en: 'From sources to payments' },
   exchanges: { fr: 'Échanges', en: 'Messages' },
   governance: { fr: 'Gouvernance', en: 'Governance' },
   team: { fr: 'Équipe', en: 'Team' },

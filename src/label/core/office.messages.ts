@@ -41,12 +41,12 @@ export const instructionWords = {
   proposal: { fr: 'Présentation au jury', en: 'Send to the jury' },
   decision: { fr: 'Décision', en: 'Decision' },
   audit: { fr: 'Bilan du label', en: 'Label audit' },
-  label: { fr: 'Suite du label', en: 'Label renewal' },
+  label: { fr: 'Renouvellement du label', en: 'Label renewal' },
   publicPage: { fr: 'Page publique', en: 'Public page' },
   youMay: { fr: 'Ce que vous pouvez faire maintenant', en: 'What you can do now' },
   toCheck: { fr: 'Vérifier la complétude', en: 'Check that the application is complete' },
   toAsk: { fr: 'Adresser une demande', en: 'Send a request' },
-  toWaive: { fr: 'Dispenser d’un point', en: 'Waive an item' },
+  toWaive: { fr: 'Accorder une dispense', en: 'Waive an item' },
   toVisit: { fr: 'Préparer une visite', en: 'Plan a visit' },
   toPropose: { fr: 'Présenter au jury', en: 'Send to the jury' },
   facts: { fr: 'En bref', en: 'At a glance' },
@@ -100,7 +100,7 @@ export const instructionWords = {
     fr: 'Par exemple : courrier de la Mission du 12 juin 2026.',
     en: 'For example: programme office letter of 12 June 2026.',
   },
-  waive: { fr: 'Dispenser de ce point', en: 'Waive this item' },
+  waive: { fr: 'Accorder la dispense', en: 'Waive this item' },
   // Before the jury.
   proposeLead: {
     fr: 'Le jury lira la dernière version déposée. L’équipe ne pourra pas en déposer d’autre avant l’avis du jury.',

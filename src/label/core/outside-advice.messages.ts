@@ -1,11 +1,11 @@
 export const outsideAdviceWords = {
-  title: { fr: 'Consigner l’avis du comité', en: 'Record the committee’s opinion' },
+  title: { fr: 'Enregistrer l’avis du comité', en: 'Record the committee’s opinion' },
   lead: {
     fr: 'Pour un comité réuni hors de Totem. L’avis ne sera plus modifiable. L’équipe le lira avec la décision : n’y nommez aucun expert.',
     en: 'For a committee that met outside Totem. The opinion cannot be edited afterwards. The team will read it with the decision, so do not name any expert.',
   },
   toSession: { fr: 'Inscrire à une séance du comité', en: 'Add to a committee meeting' },
-  heldOn: { fr: 'Jour de la réunion', en: 'Meeting date' },
+  heldOn: { fr: 'Date de la réunion', en: 'Meeting date' },
   outcome: { fr: 'Sens de l’avis', en: 'Outcome' },
   synthesis: { fr: 'Motifs de l’avis', en: 'Reasons for the opinion' },
   minutes: { fr: 'Référence du compte rendu', en: 'Reference of the minutes' },

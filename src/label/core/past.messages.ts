@@ -51,7 +51,7 @@ export const pastWords = {
   },
   dateWords: { fr: 'Date telle qu’écrite dans la source', en: 'Date as written in the source' },
   basis: { fr: 'Ce qui s’est passé', en: 'What happened' },
-  by: { fr: 'Par qui', en: 'By whom' },
+  by: { fr: 'Auteur', en: 'Author' },
   until: {
     fr: 'Date de fin du label, si elle diffère de celle prévue par l’appel',
     en: 'Label end date, if different from the one set by the call',

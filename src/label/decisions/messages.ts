@@ -21,7 +21,7 @@ export const decisionWords = {
     fr: 'Chaque étape demande une personne différente : si vous transmettez ce projet, quelqu’un d’autre devra le signer. Si l’autorité décide seule dans votre programme, modifiez le circuit, puis rédigez le projet (s’il est déjà transmis, demandez-en d’abord la modification).',
     en: 'Each step needs a different person: if you send this draft for approval, someone else must sign it. If the authority decides alone in your programme, edit the approval steps, then write the draft. If the draft was already sent, request changes first.',
   },
-  chainLink: { fr: 'Circuit d’approbation', en: 'Approval chain' },
+  chainLink: { fr: 'Circuit d’approbation', en: 'Approval steps' },
   candidature: { fr: 'Candidature', en: 'Application' },
   waits: { fr: 'Action attendue', en: 'Waiting for' },
   waitsWriter: {
@@ -321,7 +321,7 @@ export const writeDecisionRefusals = {
 
 /** The page where the office says who approves a decision, and in which order. */
 export const chainWords = {
-  title: { fr: 'Circuit d’approbation', en: 'Approval chain' },
+  title: { fr: 'Circuit d’approbation', en: 'Approval steps' },
   lead: {
     fr: 'Indiquez qui approuve un projet de décision, et dans quel ordre. La première personne le rédige. La dernière le signe ou demande une modification.',
     en: 'Choose who approves a draft decision, and in what order. The first person writes it. The last one signs it or requests changes.',

@@ -14,7 +14,7 @@ story(
     const page = await team.get(commitments);
     assert.match(page.text, /Soutenir financièrement la mission d’animation, avec son CEO/);
     assert.match(page.text, /Mettre à disposition un totem/);
-    assert.match(page.text, /En argent non connu 1 montant non connu/);
+    assert.match(page.text, /Apports financiers non connu 1 montant non connu/);
     assert.match(page.text, /En nature non connu 1 montant non connu/);
     assert.doesNotMatch(page.text, /\b0 €/);
   },
@@ -25,7 +25,7 @@ story(
   async ({ enter }) => {
     const team = await enter('mandate/territory-editor');
     const page = await team.submit(await team.get(commitments), 'Ajouter l’engagement', {
-      'Ce qui est promis': 'Financer deux postes',
+      'Texte de l’engagement': 'Financer deux postes',
       'Qui s’engage': 'Organisation 1 (fictive)',
       Nature: 'cash',
       'Montant, en euros': '80 000',
@@ -34,7 +34,10 @@ story(
     assert.match(page.text, /décembre 2027/);
     assert.equal(page.status, 200);
     assert.match(page.text, /Financer deux postes/);
-    assert.match(page.text, /En argent non connu 80 000 € connus \(1 engagement\), 1 montant non connu/);
+    assert.match(
+      page.text,
+      /Apports financiers non connu 80 000 € connus \(1 engagement\), 1 montant non connu/,
+    );
   },
 );
 
@@ -67,14 +70,14 @@ story(
     assert.match(page.text, /mars 2027, le montant est connu \(150 000 €\) : Voté en conseil/);
     const again = await team.post(form.action, fields);
     assert.equal(again.text.match(/Voté en conseil/g)?.length, 1, 'the same form twice is one event');
-    assert.match((await team.get(commitments)).text, /En argent 150 000 €/);
+    assert.match((await team.get(commitments)).text, /Apports financiers 150 000 €/);
   },
 );
 
 story('every fault at once, everything typed kept', async ({ enter }) => {
   const team = await enter('mandate/territory-editor');
   const page = await team.submit(await team.get(commitments), 'Ajouter l’engagement', {
-    'Ce qui est promis': 'Quelque chose',
+    'Texte de l’engagement': 'Quelque chose',
     'Montant, en euros': 'beaucoup',
     Échéance: '3',
   });

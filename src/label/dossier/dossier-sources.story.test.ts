@@ -40,7 +40,7 @@ story('a register count states the perimeter that was counted', async (world) =>
   for (const name of ['Kerlann', 'Sonar', 'Goémon']) await add(name);
   const page = await lead.get(path);
   assert.match(page.text, /registre 5 entreprises.*Périmètre : tout le registre/);
-  const taken = await lead.submit(page, 'Ajouter ce chiffre aux chiffres connus');
+  const taken = await lead.submit(page, 'Ajouter aux chiffres disponibles');
   const figure =
     taken.root.querySelectorAll('.choice').find((one) => one.text.includes('Registre des acteurs'))?.text ??
     '';

@@ -49,9 +49,9 @@ story(
     assert.match(refused.text, /Contributeur 1 \(fictif\) a enregistré/);
     assert.equal((await first.get(question)).form('Enregistrer').fields['text'], 'Texte du premier');
 
-    const merged = refused.form('Enregistrer le texte réuni').fields['text'] ?? '';
+    const merged = refused.form('Enregistrer le texte fusionné').fields['text'] ?? '';
     assert.equal(merged, 'Texte du second\n\nTexte du premier');
-    const kept = await second.submit(refused, 'Enregistrer le texte réuni');
+    const kept = await second.submit(refused, 'Enregistrer le texte fusionné');
     assert.equal(kept.status, 200);
     assert.equal(kept.form('Enregistrer').fields['text'], merged);
   },

@@ -48,12 +48,12 @@ story('a new file begins with what was deposited last time, taken by a button', 
   const next = await openDraft(lead, 'Digital Grenoble 2027', '200040715');
   const question = `${next}/dossier/questions/projet`;
   const page = await lead.get(question);
-  assert.match(page.text, /Ce que vous aviez écrit Digital Grenoble, répétition, version 1 .* Trois axes/);
+  assert.match(page.text, /Votre réponse précédente Digital Grenoble, répétition, version 1 .* Trois axes/);
   assert.match(page.text, /Lire les \d autres réponses/);
   assert.equal(page.form('Enregistrer').fields['text'], '', 'nothing is taken silently');
-  const taken = await lead.submit(page, 'Partir de ce texte');
+  const taken = await lead.submit(page, 'Reprendre ce texte');
   assert.match(taken.form('Enregistrer').fields['text'] ?? '', /^Trois axes/);
-  assert.throws(() => taken.form('Partir de ce texte'), /no form/, 'a text that is there is never replaced');
+  assert.throws(() => taken.form('Reprendre ce texte'), /no form/, 'a text that is there is never replaced');
 });
 
 story('what the register counts becomes a figure with its source once the team takes it', async (world) => {
@@ -66,7 +66,7 @@ story('what the register counts becomes a figure with its source once the team t
     ) ?? [];
   assert.ok(Number(count) > 0, page.text);
   assert.match(page.text, /Périmètre : Grenoble-Alpes-Métropole \(200040715\)/);
-  const { fields, action } = page.form('Ajouter ce chiffre aux chiffres connus');
+  const { fields, action } = page.form('Ajouter aux chiffres disponibles');
   const stale = await lead.post(action, { ...fields, seen: '1' });
   assert.equal(stale.status, 422);
   assert.match(stale.text, /L’annuaire a changé entre-temps/);
@@ -87,7 +87,7 @@ story('a count tells nobody else where a file is prepared, and is filed like any
   const lead = await world.enter('mandate/territory-lead');
   const secret = await openDraft(lead, 'Secret', '38185');
   const room = '/dossier/chiffres/entreprises';
-  const taken = await lead.submit(await lead.get(secret + room), 'Ajouter ce chiffre aux chiffres connus');
+  const taken = await lead.submit(await lead.get(secret + room), 'Ajouter aux chiffres disponibles');
   assert.match(taken.text, /Grenoble \(38185\)/);
   for (const path of ['/', '/chiffres/entreprises-numeriques', '/sources'])
     assert.doesNotMatch((await world.visitor().get(path)).text, /38185|Compté dans le registre/, path);

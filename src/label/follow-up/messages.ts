@@ -4,7 +4,7 @@ import type { CommitmentStanding } from '../model/commitment-standing.rules.ts';
 /** Where a commitment stands, as people read it (J12.3). */
 export const standingNames: Readonly<Record<CommitmentStanding, Said>> = {
   announced: { fr: 'annoncé', en: 'announced' },
-  valued: { fr: 'chiffré', en: 'costed' },
+  valued: { fr: 'chiffré', en: 'amount set' },
   kept: { fr: 'tenu', en: 'kept' },
   partly_kept: { fr: 'tenu en partie', en: 'partly kept' },
   late: { fr: 'en retard', en: 'late' },

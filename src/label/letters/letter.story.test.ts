@@ -21,8 +21,8 @@ story('an outsider reads who asks and what becomes of the data, writes, previews
   assert.equal(page.headers.get('referrer-policy'), 'same-origin');
   const preview = await outsider.submit(page, 'Relire avant de signer', {
     ...writtenLetter,
-    'Ce que la structure promet': 'in_kind',
-    'Description de la promesse': 'Un bureau dans nos locaux',
+    'Engagement de la structure': 'in_kind',
+    'Description de l’engagement': 'Un bureau dans nos locaux',
     Échéance: '2027',
   });
   assert.match(preview.text, /Rien n’est encore signé/);
@@ -82,7 +82,7 @@ story('a refused form loses nothing, and tells every fault at its field', async 
   for (const sentence of [
     'Saisissez votre nom.',
     'Saisissez un montant en euros',
-    'Choisissez la nature de la promesse',
+    'Choisissez la nature de l’engagement',
   ]) {
     assert.ok(refused.text.includes(sentence), sentence);
   }

@@ -5,7 +5,7 @@ export const letterSigningWords = {
     fr: (candidature: string) => `Lettre de soutien : ${candidature}`,
     en: (candidature: string) => `Letter of support: ${candidature}`,
   },
-  whoAsks: { fr: 'Qui vous écrit', en: 'Who is asking' },
+  whoAsks: { fr: 'Expéditeur de la demande', en: 'Request from' },
   whoAsksText: {
     fr: (candidature: string, structure: string) =>
       `L’équipe de la candidature « ${candidature} » invite ${structure} à la soutenir.`,
@@ -60,19 +60,19 @@ export const letterSigningWords = {
     fr: 'Expliquez ce que vous soutenez et pourquoi. Laissez une ligne vide entre les paragraphes.',
     en: 'Explain what you support and why. Leave an empty line between paragraphs.',
   },
-  promise: { fr: 'Ce que la structure promet', en: 'What the organisation promises' },
+  promise: { fr: 'Engagement de la structure', en: 'Your organisation’s commitment' },
   promiseHint: {
-    fr: 'De l’argent, un apport en nature (locaux, personnel, matériel, temps) ou un résultat. Vous pouvez aussi soutenir sans rien promettre.',
-    en: 'Money, an in-kind contribution (premises, staff, equipment, time) or a result. You can also give support without a promise.',
+    fr: 'Un apport financier, un apport en nature (locaux, personnel, matériel, temps) ou un résultat. Vous pouvez aussi apporter votre soutien sans engagement.',
+    en: 'Money, an in-kind contribution (premises, staff, equipment, time) or a result. You can also give support without a commitment.',
   },
-  promiseNone: { fr: 'Un soutien, sans promesse', en: 'Support only, no promise' },
+  promiseNone: { fr: 'Un soutien, sans engagement', en: 'Support only, no commitment' },
   cash: { fr: 'Un apport financier', en: 'Money' },
   in_kind: { fr: 'Un apport en nature', en: 'An in-kind contribution' },
   result: { fr: 'Un résultat', en: 'A result' },
-  promiseWording: { fr: 'Description de la promesse', en: 'Description of the promise' },
+  promiseWording: { fr: 'Description de l’engagement', en: 'Description of the commitment' },
   amount: { fr: 'Montant', en: 'Amount' },
   dueShort: { fr: 'Échéance', en: 'Due date' },
-  promised: { fr: 'Promesse', en: 'Promise' },
+  promised: { fr: 'Engagement', en: 'Commitment' },
   promiseAmount: { fr: 'Montant, en euros', en: 'Amount, in euros' },
   promiseAmountHint: {
     fr: 'Laissez vide si le montant n’est pas connu.',
@@ -155,12 +155,12 @@ export const signingRefusals: Readonly<Record<string, Said>> = {
   ONE_LINE: { fr: 'Saisissez ce texte sur une seule ligne.', en: 'Enter this on one line.' },
   PROMISE_UNKNOWN: { fr: 'Choisissez une des réponses proposées.', en: 'Choose one of the answers offered.' },
   PROMISE_KIND_REQUIRED: {
-    fr: 'Choisissez la nature de la promesse : argent, apport en nature ou résultat.',
-    en: 'Choose the type of promise: money, an in-kind contribution or a result.',
+    fr: 'Choisissez la nature de l’engagement : apport financier, apport en nature ou résultat.',
+    en: 'Choose the type of commitment: money, an in-kind contribution or a result.',
   },
   PROMISE_WORDING_REQUIRED: {
-    fr: 'Décrivez ce qui est promis.',
-    en: 'Describe what is promised.',
+    fr: 'Décrivez l’engagement.',
+    en: 'Describe the commitment.',
   },
   AMOUNT_INVALID: {
     fr: 'Saisissez un montant en euros, par exemple 12 000, ou laissez vide s’il n’est pas connu.',

@@ -7,7 +7,7 @@ export const holders = {
   company: { fr: 'Autre entreprise', en: 'Other company' },
   public: { fr: 'Collectivité ou partenaire public', en: 'Public body or partner' },
   academic: { fr: 'Recherche ou enseignement', en: 'Research or education' },
-  qualified: { fr: 'Personne qualifiée', en: 'Qualified person' },
+  qualified: { fr: 'Personne qualifiée', en: 'Independent expert' },
 } as const satisfies Record<string, Said>;
 export type Holder = keyof typeof holders;
 export const holderKeys = Object.keys(holders) as Holder[];

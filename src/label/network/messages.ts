@@ -35,7 +35,7 @@ export const labelsWords = {
   thematic: { fr: 'label thématique pilote', en: 'pilot thematic label' },
   others: { fr: 'Sans label ce jour-là', en: 'No label on that date' },
   dayInvalid: {
-    fr: 'Donnez un jour qui existe, comme au=2026-06-30.',
+    fr: 'Saisissez une date valide, par exemple au=2026-06-30.',
     en: 'Enter a valid date, for example au=2026-06-30.',
   },
   asJson: { fr: 'Cette liste en JSON', en: 'This list as JSON' },
@@ -44,7 +44,7 @@ export const labelsWords = {
 
 /** What the national network says of itself (F0.5), and the comparison of its territories (LBL-21). */
 export const networkWords = {
-  title: { fr: 'L’équipe de France', en: 'The national network' },
+  title: { fr: 'Le réseau national', en: 'The national network' },
   lead: {
     fr: 'Les territoires labellisés, sur une carte et en liste, un jour donné.',
     en: 'The territories that hold the label on a given date, on a map and in a list.',

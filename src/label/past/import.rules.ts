@@ -75,7 +75,7 @@ export function labelsTarget({
 }: Pick<ImportContext, 'calls' | 'territories'>): ImportTarget {
   return {
     name: 'past-labels',
-    label: { fr: 'Des labels antérieurs', en: 'Earlier labels' },
+    label: { fr: 'Labels antérieurs', en: 'Earlier labels' },
     rowsMax: 1000,
     fields: [
       {

@@ -46,7 +46,7 @@ export const visitWords = {
     fr: 'Pour préparer l’accueil. Visibles par la Mission et l’équipe, ils sont effacés à la fin de la visite.',
     en: 'Used to prepare the visit. Only the programme office and the team see them. They are deleted after the visit.',
   },
-  planNow: { fr: 'Prévoir la visite', en: 'Plan the visit' },
+  planNow: { fr: 'Planifier la visite', en: 'Plan the visit' },
   change: { fr: 'Modifier le programme', en: 'Edit the plan' },
   changeNow: { fr: 'Enregistrer le programme', en: 'Save the plan' },
   changeUntil: {
@@ -210,7 +210,7 @@ export function visitStepBasis(startsAt: Date): Said {
 export const visitRefusals = {
   NOT_NOW: {
     fr: 'Le règlement ne prévoit de visite que pendant la co-construction.',
-    en: 'Visits can only take place during the co-design phase.',
+    en: 'Visits can only take place during the joint development phase.',
   },
   DAY_REQUIRED: {
     fr: 'Saisissez la date de la visite, par exemple 31/12/2026.',

@@ -83,7 +83,7 @@ story(
   async (world) => {
     const { office, page, id } = await withVisit(world);
     const form = await office.get(siteVisits);
-    const empty = await office.submit(form, 'Prévoir la visite');
+    const empty = await office.submit(form, 'Planifier la visite');
     assert.equal(empty.status, 422);
     for (const sentence of [
       /Saisissez la date de la visite/,

@@ -6,7 +6,7 @@ export const peopleWords = {
     en: 'This site is a demo. Choose a fictitious person to try their role. The historical data does not change.',
   },
   enterAs: { fr: (name: string) => `Entrer comme ${name}`, en: (name: string) => `Enter as ${name}` },
-  enterSeat: { fr: 'Entrer à ce siège', en: 'Enter as this member' },
+  enterSeat: { fr: 'Entrer comme ce membre', en: 'Enter as this member' },
   seat: { fr: 'Numéro du siège', en: 'Seat number' },
   seatHint: {
     fr: (seats: string) => `De 1 à ${seats} : un siège par membre de l’assemblée.`,
@@ -146,7 +146,7 @@ export const signInWords = {
   },
   writtenLead: {
     fr: (minutes: number) =>
-      `Si cette adresse a un compte, un lien vient de lui être envoyé dans la boîte locale, sauf si ce compte est réel. Il est à usage unique et valable ${minutes} minutes.`,
+      `Si cette adresse a un compte de démonstration, un lien vient de lui être envoyé dans la boîte locale. Il est à usage unique et valable ${minutes} minutes.`,
     en: (minutes: number) =>
       `If this address has a demo account, a link is now in the local outbox. It can be used once and is valid for ${minutes} minutes.`,
   },
@@ -167,7 +167,7 @@ export const signInWords = {
     en: 'This link is valid. It works only once.',
   },
   use: { fr: 'Me connecter', en: 'Sign me in' },
-  LINK_USED: { fr: 'Ce lien a déjà servi', en: 'This link was already used' },
+  LINK_USED: { fr: 'Ce lien a déjà été utilisé', en: 'This link was already used' },
   LINK_EXPIRED: { fr: 'Ce lien a expiré', en: 'This link has expired' },
   LINK_UNKNOWN: { fr: 'Ce lien n’est pas reconnu', en: 'This link is not recognised' },
   refusedWhy: {

@@ -56,7 +56,7 @@ story('a grant tells everything that is wrong at once, and keeps what was typed'
   const administrator = await world.enter('mandate/administrator');
   const page = await grant(administrator, {
     'Adresse électronique': 'sans arobase',
-    'Premier jour': 'demain',
+    'Date de début': 'demain',
     'Accès retiré': '2026-02-30',
   });
   assert.equal(page.status, 422);

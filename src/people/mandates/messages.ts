@@ -97,7 +97,7 @@ export const mandateWords = {
     fr: 'Si cette adresse a déjà un compte, son nom ne change pas.',
     en: 'If this address already has an account, its name does not change.',
   },
-  starts: { fr: 'Premier jour', en: 'First day' },
+  starts: { fr: 'Date de début', en: 'Start date' },
   ends: { fr: 'Accès retiré à partir du', en: 'Access ends on' },
   endsHint: { fr: 'Laissez vide s’il n’y a pas de date de fin.', en: 'Leave blank if there is no end date.' },
   optional: { fr: '(facultatif)', en: '(optional)' },
@@ -145,8 +145,8 @@ export const mandateRefusals = {
     en: 'Enter an end date, for example 31/12/2026',
   },
   END_BEFORE_START: {
-    fr: 'La date de fin précède le premier jour',
-    en: 'The end date is before the first day',
+    fr: 'La date de fin précède la date de début',
+    en: 'The end date is before the start date',
   },
   END_IN_PAST: {
     fr: 'La date de fin ne peut pas être dans le passé',

@@ -27,7 +27,7 @@ export const passkeyWords = {
     en: 'To recognise it, for example "Phone".',
   },
   added: { fr: 'Ajoutée le', en: 'Added' },
-  lastUsed: { fr: 'Dernier usage', en: 'Last used' },
+  lastUsed: { fr: 'Dernière utilisation', en: 'Last used' },
   never: { fr: 'Jamais', en: 'Never' },
   use: { fr: 'Paiements et décisions', en: 'Payments and decisions' },
   approved: { fr: 'Validée', en: 'Approved' },

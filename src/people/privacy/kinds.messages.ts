@@ -26,12 +26,12 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   mandates: { fr: 'Rôles', en: 'Roles' },
   council: {
     fr: 'Convocations, présences, pouvoirs et votes',
-    en: 'Convocations, attendance, proxies and votes',
+    en: 'Meeting notices, attendance, proxies and votes',
   },
   jury: { fr: 'Intérêts déclarés et évaluations du jury', en: 'Declared interests and jury reviews' },
   label: { fr: 'Candidatures, pièces et décisions', en: 'Applications, documents and decisions' },
   funding: { fr: 'Écritures comptables et paiements', en: 'Accounting entries and payments' },
-  unsubscription: { fr: 'Désabonnement', en: 'Unsubscription' },
+  unsubscription: { fr: 'Désabonnement', en: 'Unsubscribe requests' },
   publishing: {
     fr: 'Contributions au registre et au site',
     en: 'Contributions to the directory and the site',

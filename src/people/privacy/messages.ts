@@ -152,7 +152,7 @@ export const retentionWords = {
     en: (years: number) =>
       `Names and addresses are erased ${years} years after the last membership or after the event.`,
   },
-  history: { fr: 'Historique de l’annuaire', en: 'History of the register' },
+  history: { fr: 'Historique de l’annuaire', en: 'Directory history' },
   historyKept: {
     fr: (days: number) =>
       `Les anciennes valeurs des colonnes personnalisées, et celles d’une colonne supprimée, sont effacées après ${days} jours.`,

@@ -21,10 +21,10 @@ story(
   async (world) => {
     const visitor = world.visitor();
     const choice = await visitor.get('/entrer-comme');
-    const wrong = await visitor.submit(choice, 'Entrer à ce siège', { 'Numéro du siège': '125' });
+    const wrong = await visitor.submit(choice, 'Entrer comme ce membre', { 'Numéro du siège': '125' });
     assert.equal(wrong.status, 422);
     assert.match(wrong.text, /Ce siège n’existe pas/);
-    const space = await visitor.submit(wrong, 'Entrer à ce siège', { 'Numéro du siège': '57' });
+    const space = await visitor.submit(wrong, 'Entrer comme ce membre', { 'Numéro du siège': '57' });
     assert.match(space.text, /Siège 57 \(fictif\)/);
   },
 );

@@ -31,7 +31,7 @@ async function count(world: World, table: 'people.outbox_message' | 'people.sess
 story('somebody with an account receives a link, opens it, and acts under their mandate', async (world) => {
   const visitor = world.visitor();
   const sent = await askLink(visitor);
-  assert.match(sent.text, /Si cette adresse a un compte, un lien vient de lui être envoyé/);
+  assert.match(sent.text, /Si cette adresse a un compte de démonstration, un lien vient de lui être envoyé/);
   const opened = await visitor.get(await newestLink(visitor));
   const space = await visitor.submit(opened, 'Me connecter');
   assert.equal(space.path, '/mon-espace');
@@ -57,10 +57,10 @@ story('a link opens one session: the second time it says so and offers a new one
   await first.submit(page, 'Me connecter');
   const late = await second.submit(sameTime, 'Me connecter');
   assert.equal(late.status, 410);
-  assert.match(late.text, /Ce lien a déjà servi/);
+  assert.match(late.text, /Ce lien a déjà été utilisé/);
   assert.match(late.text, /Demander un nouveau lien/);
   assert.equal(await count(world, 'people.session'), 1);
-  assert.match((await second.get(link)).text, /Ce lien a déjà servi/);
+  assert.match((await second.get(link)).text, /Ce lien a déjà été utilisé/);
 });
 
 story('after a quarter of an hour the link opens nothing', async (world) => {

@@ -2,54 +2,63 @@ import type { Said } from '#kit/base/i18n.ts';
 import type { StepName } from './rules.ts';
 
 export const stepWords: Readonly<Record<StepName, { readonly name: Said; readonly question: Said }>> = {
-  source: { name: { fr: 'Sources', en: 'Sources' }, question: { fr: 'Qui le dit ?', en: 'Who says so?' } },
-  figure: { name: { fr: 'Chiffres', en: 'Figures' }, question: { fr: 'Combien ?', en: 'How many?' } },
+  source: {
+    name: { fr: 'Sources', en: 'Sources' },
+    question: { fr: 'Quelles sources ?', en: 'Which sources?' },
+  },
+  figure: {
+    name: { fr: 'Chiffres', en: 'Figures' },
+    question: { fr: 'Quels chiffres ?', en: 'Which figures?' },
+  },
   criterion: {
     name: { fr: 'Critères', en: 'Criteria' },
-    question: { fr: 'Que demande l’appel ?', en: 'What is asked?' },
+    question: { fr: 'Quels critères ?', en: 'Which criteria?' },
   },
   vote: {
     name: { fr: 'Vote du conseil', en: 'Council vote' },
-    question: { fr: 'Qu’ont dit les élus ?', en: 'What was voted?' },
+    question: { fr: 'Quel vote ?', en: 'What was the vote?' },
   },
   decision: {
     name: { fr: 'Décision', en: 'Decision' },
-    question: { fr: 'Qu’a-t-on décidé ?', en: 'What was decided?' },
+    question: { fr: 'Quelle décision ?', en: 'What was decided?' },
   },
   commitment: {
     name: { fr: 'Engagements', en: 'Commitments' },
-    question: { fr: 'Qu’a-t-on promis ?', en: 'What was promised?' },
+    question: { fr: 'Quels engagements ?', en: 'What was promised?' },
   },
-  euros: { name: { fr: 'Euros', en: 'Euros' }, question: { fr: 'Qu’a-t-on payé ?', en: 'What was paid?' } },
+  euros: {
+    name: { fr: 'Paiements', en: 'Payments' },
+    question: { fr: 'Quels paiements ?', en: 'What was paid?' },
+  },
 };
 
 export const threadWords = {
-  title: { fr: 'De la source à l’euro', en: 'From source to euro' },
+  title: { fr: 'Des sources aux paiements', en: 'From sources to payments' },
   lead: {
     fr: 'Les sources de cette candidature, son vote, la décision, les engagements et les paiements. Chaque case ouvre sa fiche.',
     en: 'This application’s sources, vote, decision, commitments and payments. Each box opens its record.',
   },
   candidatures: { fr: 'Candidatures', en: 'Applications' },
   legend: {
-    fr: 'Trait plein : le lien est enregistré. Pointillé : il ne l’est pas, ou l’étape n’est pas atteinte ou pas visible pour vous.',
-    en: 'Solid line: the link is recorded. Dotted: it is not, or the step is not reached or not visible to you.',
+    fr: 'Un trait plein indique un lien enregistré. Un pointillé indique un lien non enregistré, une étape non atteinte ou une étape à laquelle vous n’avez pas accès.',
+    en: 'A solid line shows a recorded link. A dotted line shows a link that is not recorded, a step not yet reached or a step that you cannot see.',
   },
   more: {
     fr: (count: number) => `et ${count} de plus dans le tableau`,
     en: (count: number) => `${count} more, in the table`,
   },
-  table: { fr: 'Le détail, étape par étape', en: 'The detail, step by step' },
+  table: { fr: 'Détail par étape', en: 'Details by step' },
   step: { fr: 'Étape', en: 'Step' },
   record: { fr: 'Fiche', en: 'Record' },
   says: { fr: 'Détail', en: 'Details' },
   ledger: { fr: 'Les comptes du programme', en: 'The programme’s accounts' },
   journal: { fr: 'L’historique de cette candidature', en: 'This application’s history' },
-  checkpoint: { fr: 'Garder un point de contrôle signé', en: 'Keep a signed checkpoint' },
-  noSource: { fr: 'Aucune source à montrer.', en: 'No source to show.' },
-  noPage: { fr: 'sans adresse publique', en: 'no public address' },
+  checkpoint: { fr: 'Télécharger un point de contrôle signé', en: 'Download a signed checkpoint' },
+  noSource: { fr: 'Aucune source à afficher.', en: 'No sources to show.' },
+  noPage: { fr: 'sans lien public', en: 'no public link' },
   sourceUnknown: { fr: 'source non connue', en: 'source not known' },
   dateUnknown: { fr: 'date non connue', en: 'date not known' },
-  noFigure: { fr: 'Aucun chiffre à montrer.', en: 'No figure to show.' },
+  noFigure: { fr: 'Aucun chiffre à afficher.', en: 'No figures to show.' },
   values: {
     fr: (count: number, texts: string) => `${count} valeurs publiées : ${texts}`,
     en: (count: number, texts: string) => `${count} published values: ${texts}`,
@@ -86,7 +95,7 @@ export const threadWords = {
   not_adopted: { fr: 'Délibération non adoptée', en: 'Not adopted' },
   noted: { fr: 'Prise d’acte', en: 'Noted' },
   appointed: { fr: 'Nomination', en: 'Appointment' },
-  rehearsal: { fr: ' (répétition)', en: ' (rehearsal)' },
+  rehearsal: { fr: ' (répétition)', en: ' (practice run)' },
   noVote: { fr: 'Aucune délibération publique.', en: 'No public resolution.' },
   noDecision: { fr: 'Aucune décision publiée.', en: 'No published decision.' },
   noCommitment: { fr: 'Aucun engagement publié.', en: 'No published commitment.' },

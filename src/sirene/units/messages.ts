@@ -26,7 +26,7 @@ export const unitWords = {
   facts: { fr: 'Informations du répertoire', en: 'Register details' },
   legalName: { fr: 'Dénomination', en: 'Legal name' },
   acronym: { fr: 'Sigle', en: 'Acronym' },
-  usualNames: { fr: 'Noms usuels', en: 'Usual names' },
+  usualNames: { fr: 'Noms usuels', en: 'Trading names' },
   state: { fr: 'État', en: 'Status' },
   legalForm: { fr: 'Catégorie juridique', en: 'Legal form' },
   naf: { fr: 'Activité principale', en: 'Main activity' },

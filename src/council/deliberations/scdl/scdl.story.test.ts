@@ -108,7 +108,7 @@ story(
     await secretariat.submit(siret, 'Enregistrer', {
       SIRET: '999 901 242 00019',
       'Document source': 'Numéro fictif, pour la répétition',
-      'Adresse de ce document': 'https://example.org/siret',
+      'Lien vers ce document': 'https://example.org/siret',
     });
     const visitor = world.visitor();
     const file = rowsOf((await visitor.get('/conseil/deliberations-repetition.csv')).body);

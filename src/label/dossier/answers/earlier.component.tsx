@@ -8,7 +8,7 @@ import type { EarlierAnswers } from './earlier.queries.ts';
 
 /** Passages of the last file that the organisation deposited, proposed beside a question. */
 export const earlierWords = {
-  title: { fr: 'Ce que vous aviez écrit', en: 'What you wrote before' },
+  title: { fr: 'Votre réponse précédente', en: 'Your previous answer' },
   from: {
     fr: (title: string, number: number, day: string) => `${title}, version ${number} déposée le ${day}`,
     en: (title: string, number: number, day: string) => `${title}, version ${number} submitted on ${day}`,
@@ -17,7 +17,7 @@ export const earlierWords = {
     fr: 'Cette question n’avait pas de réponse écrite. Les autres réponses peuvent servir.',
     en: 'This question had no written answer. The other answers may help.',
   },
-  take: { fr: 'Partir de ce texte', en: 'Start from this text' },
+  take: { fr: 'Reprendre ce texte', en: 'Use this text' },
   others: {
     fr: (count: number) => (count === 1 ? 'Lire l’autre réponse' : `Lire les ${count} autres réponses`),
     en: (count: number) => (count === 1 ? 'Read the other answer' : `Read the ${count} other answers`),

@@ -28,7 +28,7 @@ export const registerCountWords = {
   wholeRegister: { fr: 'tout le registre', en: 'the whole register' },
   perimeter: { fr: 'Périmètre :', en: 'Scope:' },
   see: { fr: 'Voir les organisations prises en compte', en: 'See the organisations included' },
-  accept: { fr: 'Ajouter ce chiffre aux chiffres connus', en: 'Add this to your available figures' },
+  accept: { fr: 'Ajouter aux chiffres disponibles', en: 'Add this to your available figures' },
   acceptMeans: {
     fr: 'Ce chiffre sera ajouté à votre dossier avec son périmètre et sa date, sans être publié. Vous pourrez ensuite le choisir.',
     en: 'This figure will be added to your application with its scope and date, and will not be published. You can then choose it.',

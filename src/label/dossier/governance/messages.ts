@@ -28,7 +28,7 @@ export const governanceWords = {
   laureates: { fr: 'Dont lauréats du programme', en: 'Seats held by programme winners' },
   presides: { fr: 'Préside', en: 'Chair' },
   byRight: { fr: 'Membre de droit', en: 'Ex officio member' },
-  means: { fr: 'Les moyens', en: 'Resources' },
+  means: { fr: 'Moyens', en: 'Resources' },
   meansLead: { fr: 'Laissez vide ce qui n’est pas connu.', en: 'Leave blank anything you do not know.' },
   notKnown: { fr: 'Non connu', en: 'Not known' },
   yes: { fr: 'Oui', en: 'Yes' },
