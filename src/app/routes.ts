@@ -20,7 +20,7 @@ import { streamLive } from '#kit/http/stream.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { eyesOf } from '#label/candidatures/access.page.ts';
 import { listCandidatures } from '#label/candidatures/queries.ts';
-import { applicationFiles } from '#label/dossier/download.page.ts';
+import { applicationFiles } from '#label/overview/download.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
 import { agendaCandidatures } from '#label/public.ts';
 import { labelRoutes } from '#label/routes.ts';

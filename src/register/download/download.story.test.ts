@@ -32,6 +32,9 @@ story('a lead downloads all the data of their territory, and no other’s', asyn
       Object.keys(files).some((name) => name.startsWith(folder)),
       folder,
     );
+  assert.ok(
+    JSON.parse(files['candidatures/digital-grenoble-repetition/brouillon.json'] ?? '').answers.length > 0,
+  );
   assert.deepEqual(await tablesWith(world, 'territory.downloaded'), ['journal.entry']);
   const other = await archive(await territoryLead(world, 'Armor', 'lead@armor.invalid'));
   assert.doesNotMatch(JSON.stringify(other), /soitec|grenobl|fictive|Rappeler/i);

@@ -17,7 +17,7 @@ faits-publics.csv : les seuls faits de faits.csv qui ne sont pas confidentiels
 sources.csv : les sources des fiches et des chiffres
 logos/, imports/ : les logos affichés et les listes importées
 rapports/ : le PDF de chaque édition de vos rapports annuels
-candidatures/ : les pièces et les versions déposées de vos candidatures au label
+candidatures/ : les pièces, le brouillon, les versions déposées et les décisions de vos candidatures au label
 
 Les fichiers CSV sont en UTF-8, séparés par des virgules. Une cellule vide est une valeur non connue.`,
     en: `organisations.xlsx: the directory, with your own columns, private ones too
@@ -31,7 +31,7 @@ faits-publics.csv: only those facts of faits.csv that are not confidential
 sources.csv: the sources of profiles and figures
 logos/, imports/: the logos shown and the lists imported
 rapports/: the PDF of each edition of your annual reports
-candidatures/: the documents and submitted versions of your label applications
+candidatures/: the documents, draft, submitted versions and decisions of your label applications
 
 CSV files are UTF-8, separated by commas. An empty cell is a value that is not known.`,
   },

@@ -1,12 +1,16 @@
 import { piecesOf } from '#evidence/public.ts';
 import type { ZipEntry } from '#kit/files/zip-stream.ts';
+import { jsonText } from '#kit/http/answers.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { eyesOf } from '../candidatures/access.page.ts';
 import { findDeposit, listDeposits } from '../candidatures/deposits.queries.ts';
 import { decisionSubject, externalCall } from '../candidatures/external.queries.ts';
 import { listCandidatures } from '../candidatures/queries.ts';
+import { actSubject } from '../decisions/decision.rules.ts';
+import { readDecisions } from '../decisions/queries.ts';
+import { readDraft } from '../dossier/draft.queries.ts';
 
-/** The documents and the submitted versions of the territory's own applications. */
+/** The documents, the draft, the submitted versions and the signed decisions of the territory's own applications. */
 export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<ZipEntry> {
   for (const { id, slug, organisationId, isExternal, call } of await listCandidatures(ctx, eyesOf(viewer))) {
     if (organisationId !== ctx.territory?.id) continue;
@@ -15,8 +19,12 @@ export async function* applicationFiles({ ctx, viewer }: Visit): AsyncGenerator<
       ...(await piecesOf(ctx, `label/follow-up/${id}`)),
       ...(await piecesOf(ctx, decisionSubject(id))),
     ];
+    for (const decision of await readDecisions(ctx, [id]))
+      if (decision.act !== null) pieces.push(...(await piecesOf(ctx, actSubject(decision.id))));
     for (const [rank, { filename, sha256 }] of pieces.filter((one) => one.withdrawal === null).entries())
       yield { path: ['candidatures', slug, `${rank + 1}-${filename}`], content: await ctx.files.get(sha256) };
+    const draft = jsonText(await readDraft(ctx, id));
+    yield { path: ['candidatures', slug, 'brouillon.json'], content: draft };
     if (isExternal) {
       const content = JSON.stringify({ call, ...(await externalCall(ctx, id)) }, null, 2);
       yield { path: ['candidatures', slug, 'appel-externe.json'], content };
