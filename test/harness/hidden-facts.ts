@@ -228,6 +228,7 @@ export const publicTables: ReadonlySet<string> = new Set([
   ...[
     'label.edition',
     'label.candidature_transition',
+    'label.corrected_transition',
     'label.waiver',
     'label.candidature_territory',
     'label.place',

@@ -75,6 +75,13 @@ async function saidIn(response: Response): Promise<string> {
 /** Workbooks and Word files are compressed: a secret would not show in their bytes. */
 async function textIn(bytes: Buffer, type: string | null): Promise<string> {
   if (type === mediaTypes.xlsx) return (await rowsIn(bytes)).join('\n');
+  if (type === mediaTypes.zip) {
+    const entries = Object.entries(unzipSync(bytes)).map(async ([name, content]) => {
+      const inner = Object.entries(mediaTypes).find(([ending]) => name.endsWith(`.${ending}`))?.[1] ?? null;
+      return `${name}\n${await textIn(Buffer.from(content), inner)}`;
+    });
+    return (await Promise.all(entries)).join('\n');
+  }
   if (type !== mediaTypes.docx) return bytes.toString('utf8');
   return Object.values(unzipSync(bytes))
     .map((part) => strFromU8(part).replace(/(<dcterms:(?:created|modified)[^>]*>)[^<]*/g, '$1'))
