@@ -18,6 +18,7 @@ import { benchLedgerBalances, benchLedgerCrash, benchLedgerHistories } from './l
 import { benchLinkage } from './linkage.ts';
 import { benchMatching } from './matching.ts';
 import { benchPages } from './pages.ts';
+import { benchSite } from './site.ts';
 import { benchStarts } from './starts.ts';
 import { benchStockFilter } from './stock-filter.ts';
 import { benchStockImport } from './stock-import.ts';
@@ -27,6 +28,7 @@ import { benchVerify } from './verify.ts';
 const benches = {
   page: benchActorPage,
   pages: benchPages,
+  site: benchSite,
   hall: benchHall,
   crash: benchCrash,
   'database-restarts': benchDatabaseRestarts,

@@ -9,3 +9,4 @@ export {
 
 export { followGoals } from './goals/queries.ts';
 export { ruleSetsUsing } from './rule-sets/queries.ts';
+export { readShowcase } from './showcase/queries.ts';

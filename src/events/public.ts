@@ -1,2 +1,2 @@
 export { eventYear, nextEvents, territoriesWithAgenda } from './core/queries.ts';
-export { agendaTopic } from './core/rules.ts';
+export { agendaTopic, publicPlace, whenText } from './core/rules.ts';

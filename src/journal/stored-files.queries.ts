@@ -20,6 +20,7 @@ export const fileOwners: readonly (readonly [table: string, key: string, hash: s
   ['people.letterhead', 'seq', `content ->> 'logo'`],
   ['reports.edition', 'id', 'pdf_fr_sha256'],
   ['reports.edition', 'id', 'pdf_en_sha256'],
+  ['site.page_image', 'id', 'sha256'],
   ['site.post_image', 'id', 'sha256'],
   ['site.identity', 'territory_id', `content #>> '{logo,sha256}'`],
 ];

@@ -8,6 +8,7 @@ export { franceLayout } from './charts/france.rules.ts';
 export {
   type Confidentiality,
   companiesWithConfidentialFacts,
+  companiesWithPublicFacts,
   portraitFacts,
   publicFacts,
   publicFactsEvenWithdrawn,

@@ -9,13 +9,14 @@ story(
     for (const said of ['Pourquoi Digital Grenoble ?', '#DigiGre', '200 M€', '15 M€', 'équipe de France']) {
       assert.ok(page.text.includes(said), said);
     }
-    assert.match(page.text, /500 entreprises/);
-    assert.match(page.text, /550 entreprises/);
-    assert.match(page.text, /30 000 emplois/);
-    assert.match(page.text, /40 000 emplois/);
-    assert.match(page.text, /montant non connu/);
-    assert.match(page.text, /unanimité moins deux abstentions/);
-    assert.doesNotMatch(page.text, /\b(122|86) (pour|voix|votes)/);
+    const history = (await world.visitor().get('/territoire')).text;
+    assert.match(history, /500 entreprises/);
+    assert.match(history, /550 entreprises/);
+    assert.match(history, /30 000 emplois/);
+    assert.match(history, /40 000 emplois/);
+    assert.match(history, /montant non connu/);
+    assert.match(history, /unanimité moins deux abstentions/);
+    assert.doesNotMatch(history, /\b(122|86) (pour|voix|votes)/);
   },
 );
 
@@ -23,7 +24,7 @@ story('the same page in English, at the same address below /en', async (world) =
   const page = await world.visitor().get('/en');
   assert.equal(page.root.querySelector('html')?.getAttribute('lang'), 'en');
   assert.match(page.text, /Why Digital Grenoble\?/);
-  assert.match(page.text, /unanimity/i);
+  assert.match((await world.visitor().get('/en/territoire')).text, /unanimity/i);
 });
 
 story('the programme says who does what, and that most dates are not known', async (world) => {

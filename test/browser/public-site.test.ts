@@ -30,6 +30,22 @@ test('on a phone the header is one line, companies come early, and filters open 
   await page.close();
 });
 
+test('the first champion is on a phone’s first screen, and the home page passes axe', async () => {
+  const page = await browser.newPage({ viewport: phone });
+  for (const [path, colorScheme] of [
+    ['/', 'light'],
+    ['/en', 'dark'],
+  ] as const) {
+    await page.emulateMedia({ colorScheme });
+    await page.goto(app.url + path);
+    const box = await page.locator('[data-kind=champions] .logo-row').first().boundingBox();
+    assert.ok(box && box.y + box.height <= phone.height, `the first champion is at ${box?.y}`);
+    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth));
+    assert.deepEqual(await axeViolations(page), []);
+  }
+  await page.close();
+});
+
 /** What WordPress does with an oEmbed answer from a site that it does not know, and with the frame's messages. */
 function asWordPress(html: string): string {
   const frame = /<iframe.*<\/iframe>/.exec(html)?.[0] ?? '';

@@ -11,6 +11,8 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
   const citizen = await street.passerBy();
   await citizen.opens('/');
   await citizen.heading('Pourquoi Digital Grenoble ?');
+  await citizen.follows('Le territoire', menuOf(citizen));
+  await citizen.heading('Une ville complète');
   const rivals = citizen.part('Emplois du numérique : 7 valeurs différentes');
   assert.match(await wordsOf(rivals), /30 000 emplois.*40 000 emplois.*15 000 emplois/);
   await citizen.unfolds('D’où vient ce chiffre', rivals);
@@ -22,7 +24,6 @@ export async function citizenReadsWhy(street: Street): Promise<void> {
   await citizen.heading('Le programme et qui y fait quoi');
   await citizen.reads('Mission French Tech', 'début non connu');
   await citizen.follows('Le territoire', menuOf(citizen));
-  await citizen.heading('Une ville complète');
   await citizen.follows('La candidature');
   await citizen.follows('Digital Grenoble, 2014');
   await citizen.heading('Le soutien du conseil');

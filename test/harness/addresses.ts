@@ -95,6 +95,7 @@ const usual: Readonly<Record<string, string>> = {
     page: 'programme',
     kind: 'text',
     section: 'axes',
+    image: exampleId('none'),
   },
 };
 const slugs: Readonly<Record<string, string>> = {

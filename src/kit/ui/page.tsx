@@ -229,7 +229,10 @@ function Breadcrumb({ visit, crumbs, title }: { visit: Visit; crumbs: readonly C
 function Footer({ visit }: { visit: Visit }) {
   const w = inLang(frameWords, visit.lang);
   return (
-    <footer class="site-footer">
+    <footer
+      class="site-footer"
+      data-example={visit.site.example && !visit.site.identity.palette ? '' : undefined}
+    >
       <div class="site-footer-inner">
         {visit.site.sections && (
           <nav class="site-sections" aria-label={allSections[visit.lang]}>

@@ -15,13 +15,26 @@ export type PageName = keyof typeof pages;
 /** Sections that lay out items typed by the editor. */
 export const itemKinds = ['cards', 'highlights', 'layers', 'steps'] as const;
 
+/** Sections that present a territory. Each has a title of its own until the team gives one. */
+const highlightKinds = [
+  'totals',
+  'champions',
+  'map',
+  'rounds',
+  'events',
+  'posts',
+  'partners',
+  'join',
+] as const;
+export type HighlightKind = (typeof highlightKinds)[number];
+
 export const sectionKinds = [
   'text',
   'column',
   ...itemKinds,
   // The rest show what the instance already holds.
+  ...highlightKinds,
   'figures',
-  'posts',
   'timeline',
   'actors',
   'perimeter',
@@ -40,6 +53,21 @@ export interface PageLink {
   readonly address: string;
 }
 
+export interface ImageFile {
+  readonly sha256: string;
+  readonly width: number;
+  readonly height: number;
+}
+
+export interface PageImage {
+  readonly id: string;
+  /** The largest first. */
+  readonly files: readonly [ImageFile, ...ImageFile[]];
+  readonly alt: Said;
+  readonly credit?: string | undefined;
+  readonly address?: string | undefined;
+}
+
 export interface PageHeading {
   readonly kicker?: Said | undefined;
   /** The site's name when absent. */
@@ -47,6 +75,8 @@ export interface PageHeading {
   readonly lead?: Said | undefined;
   readonly links?: readonly PageLink[] | undefined;
   readonly illustration?: (typeof illustrations)[number] | undefined;
+  /** One photograph at most. */
+  readonly images?: readonly PageImage[] | undefined;
 }
 
 export interface SectionItem {
@@ -80,6 +110,7 @@ export interface Section {
   readonly actors?: readonly string[] | undefined;
   readonly links?: readonly PageLink[] | undefined;
   readonly sources?: readonly SectionSource[] | undefined;
+  readonly images?: readonly PageImage[] | undefined;
 }
 
 export interface PageContent {
@@ -97,6 +128,31 @@ export function withSection(content: PageContent, section: Section, position: nu
 
 export function withoutSection(content: PageContent, id: string): PageContent {
   return { ...content, sections: content.sections.filter((section) => section.id !== id) };
+}
+
+export function isHighlight(kind: SectionKind): kind is HighlightKind {
+  return highlightKinds.some((one) => one === kind);
+}
+
+export function takesImages({ kind }: Section): boolean {
+  return kind === 'text' || kind === 'column' || kind === 'partners';
+}
+
+/** Stands for the heading where a section's id is expected. */
+export const headingId = 'en-tete';
+
+export function imagesOf({ heading, sections }: PageContent, id: string): readonly PageImage[] {
+  return (id === headingId ? heading : sections.find((one) => one.id === id))?.images ?? [];
+}
+
+export function withImages(content: PageContent, id: string, images: readonly PageImage[]): PageContent {
+  if (id === headingId) return { ...content, heading: { ...content.heading, images } };
+  return { ...content, sections: content.sections.map((one) => (one.id === id ? { ...one, images } : one)) };
+}
+
+/** Where a page's editors see its draft. */
+export function previewPath(name: PageName): string {
+  return `${pages[name].path}?apercu=1`;
 }
 
 /** The slugs of every actor that a section names. */

@@ -21,7 +21,9 @@ export type SiteTables = {
     number: number;
     at: Date;
     content: Jsonb<PageContent>;
+    draft: boolean;
   };
+  'site.page_image': { id: string; territory_id: string | null; page: PageName; sha256: string };
   'site.post': {
     territory_id: string | null;
     id: string;

@@ -1,5 +1,5 @@
 import type { Said } from '#kit/base/i18n.ts';
-import type { PageContent, PageName, Section } from '../core/page.rules.ts';
+import type { HighlightKind, PageContent, PageName, Section } from '../core/page.rules.ts';
 import { type Activity, activities } from '../core/settings.rules.ts';
 
 export interface SiteFacts {
@@ -14,6 +14,11 @@ const calls: Section = {
   id: 'calls',
   kind: 'calls',
   title: { fr: 'Les appels à candidatures', en: 'Calls for applications' },
+};
+const contents: Section = {
+  id: 'contents',
+  kind: 'contents',
+  title: { fr: 'Sur ce site', en: 'On this site' },
 };
 const figures: Section = {
   id: 'figures',
@@ -56,6 +61,19 @@ const openings = {
 
 const text = (id: string, title: Said, body: Said): Section => ({ id, kind: 'text', title, text: body });
 
+/** A site that only presents a territory needs no list of its sections: the page shows them. */
+function homeSections(runs: readonly Activity[]): Section[] {
+  const automatic = (...kinds: HighlightKind[]): Section[] => kinds.map((kind) => ({ id: kind, kind }));
+  const programme = runs.includes('programme') ? [calls] : [];
+  if (!runs.includes('territory')) return [contents, ...programme, ...automatic('posts')];
+  return [
+    ...automatic('totals', 'champions', 'map', 'rounds', 'events', 'posts'),
+    ...programme,
+    ...(runs.length > 1 ? [contents] : []),
+    ...automatic('partners', 'join'),
+  ];
+}
+
 /** What each page says until somebody edits it. */
 export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageContent>> = {
   home: ({ name, runs }) => ({
@@ -70,22 +88,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
           : undefined,
       illustration: 'waves',
     },
-    sections: [
-      { id: 'contents', kind: 'contents', title: { fr: 'Sur ce site', en: 'On this site' } },
-      ...(runs.includes('programme') ? [calls] : []),
-      ...(runs.includes('territory')
-        ? [
-            figures,
-            { id: 'timeline', kind: 'timeline', title: { fr: 'Les étapes', en: 'The steps' } } as const,
-          ]
-        : []),
-      {
-        id: 'posts',
-        kind: 'posts',
-        title: { fr: 'Actualités', en: 'News' },
-        links: [{ label: { fr: 'Toutes les actualités', en: 'All the news' }, address: '/actualites' }],
-      },
-    ],
+    sections: homeSections(runs),
   }),
   territory: () => ({
     heading: {
@@ -110,6 +113,7 @@ export const defaultPages: Readonly<Record<PageName, (site: SiteFacts) => PageCo
       },
       actors,
       figures,
+      { id: 'timeline', kind: 'timeline', title: { fr: 'Les étapes', en: 'The steps' } },
     ],
   }),
   programme: ({ name }) => ({

@@ -1,24 +1,20 @@
-import type { VNode } from 'preact';
 import { listIndicators } from '#evidence/public.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
-import { type ActPage, actScreens, type Sent } from '#kit/forms/act-screens.tsx';
+import { ok } from '#kit/base/result.ts';
+import { actScreens } from '#kit/forms/act-screens.tsx';
 import type { Choice } from '#kit/forms/fields.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
-import { frameWords } from '#kit/http/messages.ts';
 import { found } from '#kit/http/stop.ts';
-import type { Screen, Visit } from '#kit/http/visit.ts';
-import { DataTable } from '#kit/ui/data-table.tsx';
-import { page } from '#kit/ui/page.tsx';
+import type { Visit } from '#kit/http/visit.ts';
 import { actorNames, domains, kinds, layers } from '#register/public.ts';
-import { requireEditor } from '../core/editor.actions.ts';
-import { editorWords, pageNames, sectionNames } from '../core/editor.messages.ts';
-import { SiteReader, type SiteRefusal, siteRefusals, versionSeen } from '../core/form-reader.rules.ts';
+import { editorWords, sectionNames } from '../core/editor.messages.ts';
+import { SiteReader, type SiteRefusal, siteRefusals } from '../core/form-reader.rules.ts';
 import {
   actorsNamed,
   illustrations,
+  isHighlight,
   itemKinds,
-  type PageName,
   pages,
   type Section,
   type SectionKind,
@@ -27,21 +23,21 @@ import {
   withoutSection,
   withSection,
 } from '../core/page.rules.ts';
-import { pageVerbs } from '../core/permissions.ts';
-import { savePage } from './actions.ts';
+import { draftQuestions, formPage, loadPage, saveEdit } from './editing.page.ts';
 import { actorSlugs, formValues, readHeading, readSection } from './form.rules.ts';
-import { findPage, type Page } from './queries.ts';
+import type { Page } from './queries.ts';
 
 const optional = true;
 
-export function headingQuestions(lang: Lang, page: PageName): Question[] {
+export function headingQuestions(lang: Lang, { content }: Page): Question[] {
   const w = inLang(editorWords, lang);
   const choices = illustrations.map((value) => ({ value, label: w[value] }));
   return [
     { kind: 'said', name: 'title', label: w.title, hint: w.titleHint, optional },
     { kind: 'said', name: 'lead', label: w.introduction, lines: 4, optional },
     { kind: 'said', name: 'kicker', label: w.kicker, optional },
-    ...when(page === 'home', {
+    // The mountains are the example's: only a page that has them is asked.
+    ...when(content.heading.illustration === 'mountains', {
       kind: 'choice',
       name: 'illustration',
       label: w.illustration,
@@ -64,7 +60,7 @@ export function sectionQuestions(lang: Lang, kind: SectionKind, indicators: read
     { kind: 'tick', name: 'unknown', label: w.unknown },
   ];
   return [
-    { kind: 'said', name: 'title', label: w.title, optional: kind === 'text' },
+    { kind: 'said', name: 'title', label: w.title, optional: kind === 'text' || isHighlight(kind) },
     {
       kind: 'said',
       name: 'text',
@@ -159,77 +155,18 @@ interface PageSection extends Page {
   readonly indicators: readonly Choice[];
 }
 
-/** The outline of a page, with a link to edit each part. */
-export const showEditor: Screen = async (visit) => {
-  const { name, content } = await loadPage(visit);
-  const { lang } = visit;
-  const w = inLang(editorWords, lang);
-  const href = (path: string): string => visit.href(`${pages[name].editor}/${path}`);
-  const titleOf = (section: Section): string => section.title?.[lang] ?? w.untitled;
-  const actions = (section: Section): VNode => (
-    <div class="row">
-      <a href={href(`sections/${section.id}`)} aria-label={`${w.edit} — ${titleOf(section)}`}>
-        {w.edit}
-      </a>
-      <a href={href(`sections/${section.id}/retrait`)} aria-label={`${w.remove} — ${titleOf(section)}`}>
-        {w.remove}
-      </a>
-    </div>
-  );
-  return page(visit, {
-    title: pageNames[name][lang],
-    crumbs: [{ path: '/mon-espace', label: frameWords.workspace[lang] }],
-    body: (
-      <>
-        <header class="page-head">
-          <h1>{pageNames[name][lang]}</h1>
-          <p class="lead">{w.lead}</p>
-          <div class="page-actions">
-            <a class="button" href={href('en-tete')}>
-              {w.editHeading}
-            </a>
-            <a class="button" data-kind="secondary" href={visit.href(pages[name].path)}>
-              {w.view}
-            </a>
-          </div>
-        </header>
-        <DataTable
-          caption={w.sections}
-          note={w.sectionsNote}
-          rows={content.sections}
-          columns={[
-            { head: w.section, cell: titleOf },
-            { head: w.kind, cell: (section) => sectionNames[section.kind][lang] },
-            { head: w.actions, cell: actions },
-          ]}
-        />
-        <section aria-labelledby="add">
-          <h2 id="add">{w.addSection}</h2>
-          <div class="row">
-            {sectionKinds.map((kind) => (
-              <a key={kind} class="button" data-kind="secondary" href={href(`ajouter/${kind}`)}>
-                {sectionNames[kind][lang]}
-              </a>
-            ))}
-          </div>
-        </section>
-      </>
-    ),
-  });
-};
-
 export const headingScreens = actScreens<Page, SiteRefusal, string>({
   load: loadPage,
   page: (visit, edited) => ({
     ...formPage(visit, edited),
     title: editorWords.editHeading[visit.lang],
-    questions: headingQuestions(visit.lang, edited.name),
+    questions: [...headingQuestions(visit.lang, edited), ...draftQuestions(visit, edited)],
     values: formValues(edited.content.heading),
   }),
-  act: async ({ ctx, viewer }, edited, sent) => {
+  act: (visit, edited, sent) => {
     const read = new SiteReader(sent.form);
-    const content = read.result({ ...edited.content, heading: readHeading(read) });
-    return content.ok ? savePage(ctx, viewer, asSeen(edited, sent), content.value, sent.once) : content;
+    const content = read.result({ ...edited.content, heading: readHeading(read, edited.content.heading) });
+    return saveEdit(visit, edited, content, sent);
   },
   refusals: siteRefusals,
   next: (path) => path,
@@ -240,13 +177,17 @@ export const sectionScreens = actScreens<PageSection, SiteRefusal, string>({
   page: (visit, edited) => ({
     ...formPage(visit, edited),
     title: editorWords[edited.position ? 'editSection' : 'addSection'][visit.lang],
-    questions: sectionQuestions(visit.lang, edited.section.kind, edited.indicators),
+    questions: [
+      ...sectionQuestions(visit.lang, edited.section.kind, edited.indicators),
+      ...draftQuestions(visit, edited),
+    ],
     values: {
       ...formValues(edited.section),
       position: String(edited.position || edited.content.sections.length + 1),
     },
   }),
-  act: async ({ ctx, viewer, lang }, edited, sent) => {
+  act: async (visit, edited, sent) => {
+    const { ctx, lang } = visit;
     const read = new SiteReader(sent.form);
     const typedActors = Object.entries(sent.form.values).flatMap(([field, text]) =>
       field.endsWith('actors') ? actorSlugs(text) : [],
@@ -257,10 +198,11 @@ export const sectionScreens = actScreens<PageSection, SiteRefusal, string>({
       actors: [...actorsNamed(edited.section), ...(await actorNames(ctx, typedActors)).keys()],
     });
     const content = read.result(withSection(edited.content, section, read.count('position', 1, 999)));
-    return content.ok ? savePage(ctx, viewer, asSeen(edited, sent), content.value, sent.once) : content;
+    return saveEdit(visit, edited, content, sent);
   },
   refusals: siteRefusals,
-  next: (path) => path,
+  next: (path, _, { name, section, position }) =>
+    section.kind === 'partners' && position === 0 ? `${pages[name].editor}/images/${section.id}` : path,
 });
 
 export const removalScreens = actScreens<PageSection, SiteRefusal, string>({
@@ -268,21 +210,13 @@ export const removalScreens = actScreens<PageSection, SiteRefusal, string>({
   page: (visit, edited) => ({
     crumbs: formPage(visit, edited).crumbs,
     title: editorWords.removeSection[visit.lang],
-    lead: (edited.section.title ?? editorWords.untitled)[visit.lang],
-    questions: [],
+    lead: (edited.section.title ?? sectionNames[edited.section.kind])[visit.lang],
+    questions: draftQuestions(visit, edited),
   }),
-  act: ({ ctx, viewer }, edited, { once }) =>
-    savePage(ctx, viewer, edited, withoutSection(edited.content, edited.section.id), once),
+  act: (visit, edited, sent) =>
+    saveEdit<never>(visit, edited, ok(withoutSection(edited.content, edited.section.id)), sent),
   refusals: siteRefusals,
 });
-
-async function loadPage({ ctx, viewer, path }: Visit): Promise<Page> {
-  const name = found(
-    (Object.keys(pages) as PageName[]).find((one) => `${path}/`.startsWith(`${pages[one].editor}/`)),
-  );
-  await requireEditor(ctx, viewer, pageVerbs[name]);
-  return findPage(ctx, name);
-}
 
 async function loadSection(visit: Visit): Promise<PageSection> {
   const edited = await loadPage(visit);
@@ -296,18 +230,4 @@ async function loadSection(visit: Visit): Promise<PageSection> {
     label: name,
   }));
   return { ...edited, section, position, indicators };
-}
-
-function formPage({ lang }: Visit, { name, number }: Page): Omit<ActPage, 'title' | 'questions'> {
-  return {
-    lead: editorWords.formLead[lang],
-    button: editorWords.save[lang],
-    crumbs: [{ path: pages[name].editor, label: pageNames[name][lang] }],
-    hidden: { version: String(number) },
-  };
-}
-
-/** The page at the version that the form was drawn from. */
-function asSeen(edited: Page, { form }: Sent): Page {
-  return { ...edited, number: versionSeen(form, edited.number) };
 }

@@ -3,6 +3,7 @@ import { slugOf } from '#kit/base/slug-of.ts';
 import { type SiteReader, saidValues } from '../core/form-reader.rules.ts';
 import {
   illustrations,
+  isHighlight,
   type PageHeading,
   type PageLink,
   type Section,
@@ -18,22 +19,24 @@ export interface Offered {
   readonly actors: readonly string[];
 }
 
-export function readHeading(read: SiteReader): PageHeading {
+export function readHeading(read: SiteReader, { images }: PageHeading): PageHeading {
   return {
     title: read.translated('title'),
     kicker: read.translated('kicker'),
     lead: readText(read, 'lead', 1000),
     links: readLinks(read),
     illustration: read.optionalChoice('illustration', illustrations),
+    images,
   };
 }
 
-export function readSection(read: SiteReader, { id, kind }: Section, offered: Offered): Section {
-  if (kind !== 'text') read.require('titleFr');
-  else if (!read.has('titleFr') && read.rows('links').length === 0) read.require('textFr');
+export function readSection(read: SiteReader, { id, kind, images }: Section, offered: Offered): Section {
+  if (kind !== 'text' && !isHighlight(kind)) read.require('titleFr');
+  if (kind === 'text' && !read.has('titleFr') && read.rows('links').length === 0) read.require('textFr');
   return {
     id,
     kind,
+    images,
     title: read.translated('title'),
     text: readText(read, 'text', 20_000),
     items: readRows(read, 'items', (row) => readItem(read, row, offered)),
@@ -66,6 +69,7 @@ export function actorSlugs(text: string): string[] {
 export function formValues(stored: object, prefix = ''): Record<string, string> {
   const fields = Object.entries(stored).map(([key, value]: [string, unknown]): Record<string, string>[] => {
     const field = prefix + key;
+    if (key === 'images') return [];
     if (!Array.isArray(value))
       return [
         typeof value === 'object' ? saidValues(field, value as Said) : { [field]: String(value ?? '') },

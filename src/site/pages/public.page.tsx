@@ -1,5 +1,5 @@
 import type { VNode } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Said } from '#kit/base/i18n.ts';
 import { scopedPath } from '#kit/context/scope.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
@@ -10,7 +10,9 @@ import { pageVerbs } from '../core/permissions.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { identityOf, sitePath, siteSections, siteState } from '../core/site.queries.ts';
 import { hrefOf, langOf } from '../core/text.component.tsx';
+import { PageFigure, PageImg } from './image.component.tsx';
 import { accessibilityWords, pageWords } from './messages.ts';
+import { DraftNotice } from './outline.page.tsx';
 import { findPage } from './queries.ts';
 import { drawSections, LinkCards } from './sections.component.tsx';
 
@@ -21,18 +23,20 @@ interface Props {
   readonly editor: string | null;
 }
 
-/** The opening of a home page. */
-export function Hero(props: Props): VNode {
-  const { title, illustration = 'waves' } = props.heading;
-  const { name, signature } = props.visit.site.identity;
+/** The opening of a home page. `signature` is the site's. */
+export function Hero(props: Props & { readonly signature: Said | undefined }): VNode {
+  const { visit, heading, signature } = props;
+  const photo = heading.images?.[0];
+  const illustration = photo ? 'photo' : (heading.illustration ?? 'waves');
   return (
     <section class="hero" data-illustration={illustration}>
+      {photo && <PageImg visit={visit} image={photo} eager />}
       {illustration === 'mountains' && <Mountains />}
       <div class="hero-inner">
-        <Titles {...props} within="hero" />
-        {signature && <p class="hero-signature">{title ? `${name} · ${signature}` : signature}</p>}
+        <Titles {...props} heading={{ ...heading, kicker: heading.kicker ?? signature }} within="hero" />
         <Buttons {...props} />
       </div>
+      {photo?.credit && <p class="hero-credit">{photo.credit}</p>}
     </section>
   );
 }
@@ -110,23 +114,30 @@ function Mountains(): VNode {
 /** The screen that shows one of the editable pages. */
 export function showPage(name: PageName): Screen {
   return async (visit) => {
-    const { heading, sections } = (await findPage(visit.ctx, name)).content;
+    const edits = await canEdit(visit, pageVerbs[name]);
+    const previews = edits && visit.url.searchParams.has('apercu');
+    const shown = await findPage(visit.ctx, name, previews ? 'latest' : 'published');
+    const { heading, sections } = shown.content;
+    const notice = shown.draft && <DraftNotice visit={visit} edited={shown} />;
+    const { signature } = identityOf(await siteState(visit.ctx), visit.ctx.territory);
     const top = {
       visit,
       heading,
-      editor: (await canEdit(visit, pageVerbs[name])) ? editorPath(visit, name) : null,
+      editor: edits ? editorPath(visit, name) : null,
     };
     const drawn = await drawSections(visit, sections);
     const about = {
       title: heading.title?.[visit.lang] ?? visit.site.identity.name,
-      description: heading.lead?.[visit.lang] ?? '',
+      description: (heading.lead ?? signature)?.[visit.lang] ?? visit.site.identity.name,
     };
     if (name !== 'home')
       return page(visit, {
         ...about,
         body: (
           <>
+            {notice}
             <PageHead {...top} />
+            {heading.images?.[0] && <PageFigure visit={visit} image={heading.images[0]} />}
             {await subsections(visit, pages[name].path)}
             {drawn}
             {name === 'privacy' && (
@@ -141,7 +152,8 @@ export function showPage(name: PageName): Screen {
       feed: '/actualites.atom',
       body: (
         <>
-          <Hero {...top} />
+          {notice}
+          <Hero {...top} signature={signature} />
           <div class="page">
             {!(await hasAdministrator(visit.ctx)) && (
               <p class="notice" data-kind="info">

@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { listOrganisations } from '#people/public.ts';
 import type { PageContent, PageName } from '../core/page.rules.ts';
@@ -10,21 +11,48 @@ export interface Page {
   /** 0 while the page has its default content. */
   readonly number: number;
   readonly content: PageContent;
+  readonly draft?: true;
 }
 
-/** The latest version of a page of the site being read. */
-export async function findPage(ctx: Ctx, name: PageName): Promise<Page> {
+/** A page of the site being read. Its `latest` version may be a draft. */
+export async function findPage(
+  ctx: Ctx,
+  name: PageName,
+  which: 'published' | 'latest' = 'published',
+): Promise<Page> {
   const stored = await ctx.db
     .withTables<SiteTables>()
     .selectFrom('site.page_version')
-    .select(['number', 'content'])
+    .select(['number', 'content', 'draft'])
+    .where('draft', 'in', [false, which === 'latest'])
     .where('page', '=', name)
     .where(await ownedBySite(ctx))
     .orderBy('territory_id', (order) => order.asc().nullsLast())
     .orderBy('number', 'desc')
     .limit(1)
     .executeTakeFirst();
-  return { name, ...(stored ?? { number: 0, content: defaultPages[name](await factsFor(ctx, name)) }) };
+  if (!stored) return { name, number: 0, content: defaultPages[name](await factsFor(ctx, name)) };
+  const { draft, ...version } = stored;
+  return draft ? { name, ...version, draft } : { name, ...version };
+}
+
+interface ImageUse {
+  readonly territoryId: string | null;
+  readonly page: PageName;
+  /** Whether the page that visitors see shows it. */
+  readonly published: boolean | null;
+}
+
+/** The pages of any site to which this file was ever added. */
+export async function imageUses(ctx: Ctx, sha256: string): Promise<ImageUse[]> {
+  const { rows } = await sql<ImageUse>`
+    select i.territory_id as "territoryId", i.page, (
+      select jsonb_path_exists(v.content, '$.**.sha256 ? (@ == $hash)', jsonb_build_object('hash', i.sha256))
+      from site.page_version as v
+      where v.territory_id is not distinct from i.territory_id and v.page = i.page and not v.draft
+      order by v.number desc limit 1) as published
+    from site.page_image as i where i.sha256 = ${sha256}`.execute(ctx.db);
+  return rows;
 }
 
 async function factsFor(ctx: Ctx, page: PageName): Promise<SiteFacts> {

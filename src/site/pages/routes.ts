@@ -1,7 +1,9 @@
 import type { Gate, Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
 import { sitePermissions } from '../core/permissions.ts';
-import { headingScreens, removalScreens, sectionScreens, showEditor } from './editor.page.tsx';
+import { headingScreens, removalScreens, sectionScreens } from './editor.page.tsx';
+import { addImageScreens, editImageScreens, showPageImage } from './images.page.tsx';
+import { draftForm, moveForm, showEditor } from './outline.page.tsx';
 import { showAccessibility, showPage, showTerritories } from './public.page.tsx';
 
 const steady = { steady: true } as const;
@@ -13,6 +15,10 @@ function editorRoutes(base: string, gate: Gate): Route[] {
     ...form(`${base}/ajouter/:kind`, gate, sectionScreens),
     ...form(`${base}/sections/:section`, gate, sectionScreens),
     ...form(`${base}/sections/:section/retrait`, gate, removalScreens),
+    at('POST', `${base}/sections/:section/ordre`, gate, moveForm.postOn(showEditor)),
+    at('POST', `${base}/brouillon`, gate, draftForm.postOn(showEditor)),
+    ...form(`${base}/images/:section`, gate, addImageScreens),
+    ...form(`${base}/images/:section/:image`, gate, editImageScreens),
   ];
 }
 
@@ -24,6 +30,7 @@ export const pagesRoutes: readonly Route[] = [
   at('GET', '/confidentialite', everybody(), showPage('privacy'), steady),
   at('GET', '/accessibilite', everybody(), showAccessibility, steady),
   at('GET', '/territoires', everybody(), showTerritories, steady),
+  at('GET', '/images/:hash', everybody(), showPageImage),
   ...editorRoutes('/territoire/pages/:page', those(sitePermissions, 'page.edit')),
   ...editorRoutes('/site/pages/:page', those(sitePermissions, 'instance_page.edit')),
 ];

@@ -23,12 +23,18 @@ import {
   inReadingOrder,
   territoryPerimeter,
 } from '#register/public.ts';
-import type { Section, SectionItem, SectionKind } from '../core/page.rules.ts';
+import {
+  type HighlightKind,
+  isHighlight,
+  type Section,
+  type SectionItem,
+  type SectionKind,
+} from '../core/page.rules.ts';
 import { neededOrganisations } from '../core/settings.rules.ts';
 import { siteSections, siteState } from '../core/site.queries.ts';
 import { langOf, PageText, TextLink } from '../core/text.component.tsx';
-import { PostList } from '../posts/list.component.tsx';
-import { listPosts } from '../posts/queries.ts';
+import { drawHighlight } from './highlights.component.tsx';
+import { PageFigure } from './image.component.tsx';
 import { pageWords } from './messages.ts';
 
 interface Card {
@@ -283,11 +289,6 @@ const figures: Body = async (visit, { indicators }) => {
   );
 };
 
-const posts: Body = async (visit) => {
-  const latest = await listPosts(visit.ctx, { limit: 3 });
-  return latest.length > 0 && <PostList visit={visit} posts={latest} level="h3" />;
-};
-
 const timeline: Body = async (visit) => {
   const events = visit.ctx.territory ? await listEvents(visit.ctx, visit.ctx.territory.slug) : [];
   return events.length > 0 && <Timeline visit={visit} events={events} />;
@@ -405,7 +406,7 @@ const contents: Body = async (visit) => {
 };
 
 /** What each kind of section shows under its text. `false` means that it has nothing yet, and hides the section. */
-export const sectionBodies: Readonly<Record<SectionKind, Body | null>> = {
+export const sectionBodies: Readonly<Record<Exclude<SectionKind, HighlightKind>, Body | null>> = {
   text: null,
   column: null,
   cards: itemList,
@@ -413,7 +414,6 @@ export const sectionBodies: Readonly<Record<SectionKind, Body | null>> = {
   layers: itemList,
   steps: itemList,
   figures,
-  posts,
   timeline,
   actors,
   perimeter,
@@ -423,13 +423,18 @@ export const sectionBodies: Readonly<Record<SectionKind, Body | null>> = {
   contents,
 };
 
-/** The sections of a page. Columns that follow each other stand side by side. */
+const columnGroups: Partial<Record<SectionKind, string>> = { column: 'text', rounds: 'rows', events: 'rows' };
+
+/** The sections of a page. Columns that follow each other stand side by side, as do rounds and events. */
 export async function drawSections(visit: Visit, sections: readonly Section[]): Promise<ComponentChildren> {
   const drawn = await Promise.all(sections.map((section) => drawSection(visit, section)));
   const rows: ComponentChildren[][] = [];
+  let group: string | undefined;
   for (const [at, section] of sections.entries()) {
-    if (section.kind !== 'column' || sections[at - 1]?.kind !== 'column') rows.push([]);
+    if (!drawn[at]) continue;
+    if (!columnGroups[section.kind] || columnGroups[section.kind] !== group) rows.push([]);
     rows.at(-1)?.push(drawn[at]);
+    group = columnGroups[section.kind];
   }
   return (
     <>
@@ -452,9 +457,11 @@ function showsMarks({ kind, sources = [], items = [] }: Section): boolean {
 }
 
 async function drawSection(visit: Visit, section: Section): Promise<VNode | null> {
-  const { id, title, text } = section;
+  const { id, kind, title, text } = section;
   const { lang } = visit;
-  const body = await sectionBodies[section.kind]?.(visit, section);
+  const sources = <Sources visit={visit} section={section} />;
+  if (isHighlight(kind)) return drawHighlight(visit, kind, section, sources);
+  const body = await sectionBodies[kind]?.(visit, section);
   if (body === false) return null;
   return (
     <section class="stack page-section" aria-labelledby={title && id}>
@@ -465,6 +472,9 @@ async function drawSection(visit: Visit, section: Section): Promise<VNode | null
       )}
       {text && <PageText visit={visit} text={text} topHeading={title ? 3 : 2} />}
       {body}
+      {section.images?.map((image) => (
+        <PageFigure key={image.id} visit={visit} image={image} />
+      ))}
       {await actorLinks(visit, section.actors)}
       {section.links?.map(({ label, address }) => (
         <p key={address} lang={langOf(label, visit)}>
@@ -473,6 +483,15 @@ async function drawSection(visit: Visit, section: Section): Promise<VNode | null
           </TextLink>
         </p>
       ))}
+      {sources}
+    </section>
+  );
+}
+
+function Sources({ visit, section }: { readonly visit: Visit; readonly section: Section }): VNode {
+  const { lang } = visit;
+  return (
+    <>
       {section.sources?.map(({ publisher, url, published, mark }) => (
         <p key={publisher} class="muted">
           <small>
@@ -484,6 +503,6 @@ async function drawSection(visit: Visit, section: Section): Promise<VNode | null
           </small>
         </p>
       ))}
-    </section>
+    </>
   );
 }

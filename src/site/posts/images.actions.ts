@@ -8,6 +8,7 @@ import type { Viewer } from '#kit/context/viewer.ts';
 import { type ImageRefusal, resizeImage } from '#kit/files/images.ts';
 import type { Fault } from '#kit/http/form.ts';
 import { those } from '#kit/http/route-line.ts';
+import type { ImageFile } from '../core/page.rules.ts';
 import { sitePermissions } from '../core/permissions.ts';
 import type { SiteTables } from '../core/tables.ts';
 import { ownSlug } from './actions.ts';
@@ -22,7 +23,22 @@ export interface ImageUpload {
 type Refusal = Fault<ImageRefusal | 'IMAGE_ALREADY_THERE' | 'ALREADY_DONE'>;
 const alreadyDone: Refusal = { field: null, code: 'ALREADY_DONE' };
 
-/** Adds an image to a post. Only a resized copy is stored, without the original's metadata. */
+export type ImageFault = Fault<ImageRefusal>;
+
+/** Stores a WebP copy that fits in this box, without the original's metadata. */
+export async function storeImage(
+  ctx: Ctx,
+  bytes: Buffer,
+  box: { readonly width: number; readonly height: number; readonly trim?: boolean },
+): Promise<Result<ImageFile, ImageFault>> {
+  const resized = await resizeImage(bytes, { ...box, format: 'webp' });
+  if (!resized.ok) return refuse({ field: 'files', code: resized.refusals[0] ?? 'IMAGE_BROKEN' });
+  const { width, height } = resized.value;
+  const hash = sha256(resized.value.bytes);
+  await ctx.files.put(hash, resized.value.bytes, 'image/webp');
+  return ok({ sha256: hash, width, height });
+}
+
 export async function addPostImage(
   ctx: Ctx,
   viewer: Viewer,
@@ -30,12 +46,11 @@ export async function addPostImage(
   { bytes, alt, credit, once }: ImageUpload,
 ): Promise<Result<null, Refusal>> {
   await ownSlug(ctx, viewer, postId);
-  const resized = await resizeImage(bytes, { width: 1600, height: 1600, format: 'webp' });
-  if (!resized.ok) return refuse({ field: 'files', code: resized.refusals[0] ?? 'IMAGE_BROKEN' });
-  const { width, height } = resized.value;
-  const [hash, at] = [sha256(resized.value.bytes), ctx.now()];
+  const stored = await storeImage(ctx, bytes, { width: 1600, height: 1600 });
+  if (!stored.ok) return stored;
+  const { sha256: hash, width, height } = stored.value;
+  const at = ctx.now();
   const id = newId(at);
-  await ctx.files.put(hash, resized.value.bytes, 'image/webp');
   return runAction<null, Refusal>(ctx, {
     allowed: those(sitePermissions, 'post.write'),
     once,

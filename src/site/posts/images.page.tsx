@@ -1,10 +1,11 @@
 import { readFile } from 'node:fs/promises';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { present } from '#kit/base/result.ts';
 import { imageRefusals } from '#kit/files/images.ts';
-import { actScreens } from '#kit/forms/act-screens.tsx';
+import { actScreens, type Sent } from '#kit/forms/act-screens.tsx';
+import type { Question } from '#kit/forms/questions.tsx';
 import { found } from '#kit/http/stop.ts';
-import type { Screen } from '#kit/http/visit.ts';
+import type { Screen, Visit } from '#kit/http/visit.ts';
 import { SiteReader, siteRefusals } from '../core/form-reader.rules.ts';
 import { canEdit } from '../core/scope.page.ts';
 import { PostFigure } from './content.component.tsx';
@@ -18,21 +19,43 @@ type Refusal = keyof typeof refusals;
 
 /** GET /actualites/:slug/images/:id: for those who may read the post. */
 export const showPostImage: Screen = async (visit) => {
-  const { ctx, params, request } = visit;
+  const { ctx, params } = visit;
   const writes = await canEdit(visit, 'post.write');
   const [post] = await listPosts(ctx, { slug: params['slug'] ?? '', ...(writes && { state: 'any' }) });
   const image = found(post?.images.find((one) => one.id === params['id']));
   // Caches ask again each time, so that unpublishing takes effect at once.
-  const headers = {
-    etag: `"${image.sha256}"`,
-    'cache-control': post?.withdrawn ? 'private, no-store' : 'public, no-cache',
-  };
+  return imageResponse(visit, image.sha256, post?.withdrawn ? 'private, no-store' : 'public, no-cache');
+};
+
+export async function imageResponse(
+  { ctx, request }: Visit,
+  sha256: string,
+  caching: string,
+): Promise<Response> {
+  const headers = { etag: `"${sha256}"`, 'cache-control': caching };
   if (request.headers.get('if-none-match') === headers.etag)
     return new Response(null, { status: 304, headers });
-  return new Response(found(await ctx.files.get(image.sha256)), {
+  return new Response(found(await ctx.files.get(sha256)), {
     headers: { ...headers, 'content-type': 'image/webp' },
   });
-};
+}
+
+export function descriptionQuestions(lang: Lang): (Question & { readonly name: string })[] {
+  const w = inLang(siteWords, lang);
+  return [
+    { kind: 'text', name: 'altFr', label: w.altFr, hint: w.altHint },
+    { kind: 'text', name: 'altEn', label: w.altEn, optional: true },
+    { kind: 'text', name: 'credit', label: w.credit, optional: true },
+  ];
+}
+
+export function readDescription(read: SiteReader): Pick<PostImage, 'alt' | 'credit'> {
+  return { alt: read.said('alt', 300), credit: read.has('credit') ? read.text('credit', 200) : null };
+}
+
+export function uploadedBytes({ files: [file] }: Sent): Promise<Buffer> {
+  return readFile(present(file, 'a missing file was refused').path);
+}
 
 export const addImageScreens = actScreens<Post, Refusal, null>({
   load: async (visit) => found(await loadPost(visit)),
@@ -44,22 +67,17 @@ export const addImageScreens = actScreens<Post, Refusal, null>({
       crumbs: crumbsTo(visit, post),
       questions: [
         { kind: 'files', name: 'files', label: w.image, hint: w.imageHint, accept: '.jpg,.jpeg,.png' },
-        { kind: 'text', name: 'altFr', label: w.altFr, hint: w.altHint },
-        { kind: 'text', name: 'altEn', label: w.altEn, optional: true },
-        { kind: 'text', name: 'credit', label: w.credit, optional: true },
+        ...descriptionQuestions(visit.lang),
       ],
     };
   },
-  act: async ({ ctx, viewer }, post, { form, files: [file], once }) => {
-    const read = new SiteReader(form);
-    if (!file) read.object('files', 'REQUIRED');
-    const typed = read.result({
-      alt: read.said('alt', 300),
-      credit: read.has('credit') ? read.text('credit', 200) : null,
-    });
+  act: async ({ ctx, viewer }, post, sent) => {
+    const read = new SiteReader(sent.form);
+    if (sent.files.length === 0) read.object('files', 'REQUIRED');
+    const typed = read.result(readDescription(read));
     if (!typed.ok) return typed;
-    const bytes = await readFile(present(file, 'a missing file was refused').path);
-    return addPostImage(ctx, viewer, post.id, { ...typed.value, bytes, once });
+    const bytes = await uploadedBytes(sent);
+    return addPostImage(ctx, viewer, post.id, { ...typed.value, bytes, once: sent.once });
   },
   refusals,
   files: { maxBytes: 15_000_000, allowed: ['png', 'jpeg'] },

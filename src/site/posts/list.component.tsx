@@ -29,7 +29,9 @@ export function PostList({
             <Title lang={langOf(post.title, visit)}>
               <a href={visit.href(`/actualites/${post.slug}`)}>{post.title[visit.lang]}</a>
             </Title>
-            <p lang={langOf(post.body, visit)}>{firstParagraph(post.body[visit.lang])}</p>
+            <p class="post-summary" lang={langOf(post.body, visit)}>
+              {firstParagraph(post.body[visit.lang])}
+            </p>
             {post.images[0] && <PostFigure visit={visit} post={post} image={post.images[0]} />}
           </li>
         );

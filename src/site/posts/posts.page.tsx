@@ -7,6 +7,7 @@ import { type ActPage, actScreens } from '#kit/forms/act-screens.tsx';
 import { redirect } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
+import { JsonLd } from '#kit/ui/json-ld.tsx';
 import { type Crumb, page } from '#kit/ui/page.tsx';
 import { requireEditor } from '../core/editor.actions.ts';
 import { editorWords } from '../core/editor.messages.ts';
@@ -21,7 +22,7 @@ import { canEdit } from '../core/scope.page.ts';
 import { sitePath, siteState } from '../core/site.queries.ts';
 import { langOf, PageText, TextLink } from '../core/text.component.tsx';
 import { correctPost, type PostDraft, publishPost, republishPost, unpublishPost } from './actions.ts';
-import { PostFigure } from './content.component.tsx';
+import { imagePath, PostFigure } from './content.component.tsx';
 import { PostList } from './list.component.tsx';
 import { siteWords } from './messages.ts';
 import { listPosts, type Post, territoryOfPost } from './queries.ts';
@@ -134,10 +135,32 @@ export const showPost: Screen = async (visit) => {
             </div>
           )}
         </dl>
+        {!post.withdrawn && <JsonLd data={articleData(visit, post)} />}
       </article>
     ),
   });
 };
+
+function articleData({ site, lang, href }: Visit, post: Post): object {
+  const absolute = (path: string): string => site.publicUrl + href(path);
+  const team = { '@type': 'Organization', name: site.identity.name, url: absolute('/') };
+  return {
+    '@type': 'NewsArticle',
+    url: absolute(`/actualites/${post.slug}`),
+    headline: post.title[lang],
+    description: summaryOf(post.body[lang]),
+    inLanguage: post.body.en === post.body.fr ? 'fr' : lang,
+    datePublished: post.publishedAt,
+    dateModified: updatedAt(post),
+    image: post.images.length > 0 ? post.images.map((one) => absolute(imagePath(post, one))) : undefined,
+    author: team,
+    publisher: team,
+  };
+}
+
+function updatedAt({ versionAt, publishedAt }: Post): Date {
+  return versionAt.getTime() > publishedAt.getTime() ? versionAt : publishedAt;
+}
 
 function PostActions({ visit, post }: { readonly visit: Visit; readonly post: Post }): VNode {
   const w = inLang(siteWords, visit.lang);
@@ -182,7 +205,7 @@ export const showFeed: Screen = async (visit) => {
       title: post.title[visit.lang],
       text: post.body[visit.lang],
       published: post.publishedAt,
-      updated: new Date(Math.max(post.versionAt.getTime(), post.publishedAt.getTime())),
+      updated: updatedAt(post),
     })),
   });
   return new Response(body, { headers: { 'content-type': 'application/atom+xml; charset=utf-8' } });

@@ -18,9 +18,15 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   '/territoire/pages/:page/ajouter/:kind': '/territoire/pages/accueil/ajouter/text',
   '/territoire/pages/:page/sections/:section': '/territoire/pages/accueil/sections/axes',
   '/territoire/pages/:page/sections/:section/retrait': '/territoire/pages/accueil/sections/axes/retrait',
+  '/territoire/pages/:page/images/:section': '/territoire/pages/accueil/images/partners',
+  // The example's pages have no image.
+  '/territoire/pages/:page/images/:section/:image': null,
+  '/images/:hash': null,
   '/site/pages/:page': '/site/pages/programme',
   // The same screens as a territory's.
   '/site/pages/:page/en-tete': null,
+  '/site/pages/:page/images/:section': null,
+  '/site/pages/:page/images/:section/:image': null,
   '/site/pages/:page/ajouter/:kind': null,
   '/site/pages/:page/sections/:section': null,
   '/site/pages/:page/sections/:section/retrait': null,

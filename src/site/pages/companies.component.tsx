@@ -1,0 +1,155 @@
+import type { VNode } from 'preact';
+import { listCohorts, readShowcase } from '#champions/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { Logo } from '#register/parts.tsx';
+import {
+  type Actor,
+  actorLogos,
+  companiesWithPublicFacts,
+  type FactsByType,
+  factKinds,
+  factText,
+  type HeadlineType,
+  headlineOf,
+  headlineText,
+  listedActors,
+  type StoredLogo,
+  summaryIn,
+} from '#register/public.ts';
+import { highlightWords } from './highlights.messages.ts';
+import { companiesShown, latestRounds, leadingCompanies } from './highlights.rules.ts';
+
+/** What an automatic section shows, with the title that it has until the team gives one. */
+export interface Highlight {
+  readonly title: string;
+  readonly body: VNode;
+  readonly more?: { readonly path: string; readonly label: string };
+}
+
+interface Shown {
+  readonly actor: Actor;
+  readonly logo: StoredLogo | undefined;
+  readonly facts: FactsByType;
+}
+
+/** The latest cohort, those with a logo first. Without one, the companies that raised most or employ most. */
+export async function champions(visit: Visit): Promise<Highlight | null> {
+  const { ctx } = visit;
+  const w = inLang(highlightWords, visit.lang);
+  const day = civilDay(ctx.now());
+  const [cohort] = await listCohorts(ctx);
+  const members = cohort ? (await readShowcase(ctx, cohort, day)).champions.filter((one) => !one.archived) : [];
+  if (members.length > 0) {
+    const shown = members.toSorted((a, b) => Number(!a.logo) - Number(!b.logo)).slice(0, companiesShown);
+    return {
+      title: w.champions,
+      body: <CompanyCards visit={visit} companies={shown} first="round" />,
+      more: { path: '/champions', label: w.allChampions },
+    };
+  }
+  const { by, companies } = leadingCompanies(await companiesWithPublicFacts(ctx), day);
+  if (companies.length === 0) return null;
+  const slugs = companies.map((one) => one.slug);
+  const [actors, logos] = await Promise.all([listedActors(ctx, slugs), actorLogos(ctx, slugs)]);
+  const shown = companies.flatMap(({ slug, facts }) =>
+    actors.filter((one) => one.slug === slug).map((actor) => ({ actor, facts, logo: logos.get(slug) })),
+  );
+  return {
+    title: w[by],
+    body: <CompanyCards visit={visit} companies={shown} first={by === 'headcount' ? by : 'round'} />,
+    more: { path: '/acteurs', label: w.directory },
+  };
+}
+
+interface CardsProps {
+  readonly visit: Visit;
+  readonly companies: readonly Shown[];
+  /** The figure that comes first on each card. */
+  readonly first: HeadlineType;
+}
+
+function CompanyCards({ visit, companies, first }: CardsProps): VNode {
+  const { lang } = visit;
+  const day = civilDay(visit.ctx.now());
+  return (
+    <ul class="home-companies" data-count={companies.length}>
+      {companies.map(({ actor, logo, facts }) => {
+        const summary = summaryIn(actor, lang);
+        const figures = [...new Set([first, 'round', 'headcount', 'turnover'] as const)]
+          .map((type) => headlineOf(facts, type, day))
+          .filter((one) => one.quantity !== null)
+          .slice(0, 2);
+        return (
+          <li key={actor.slug} class="card">
+            <div class="logo-row">
+              <Logo name={actor.name} logo={logo} size="medium" />
+              <div>
+                <h3 class="card-title">
+                  <a href={visit.href(`/acteurs/${actor.slug}`)}>{actor.name}</a>
+                </h3>
+                {actor.commune && <p class="card-meta">{actor.commune}</p>}
+              </div>
+            </div>
+            {summary && (
+              <p class="home-summary" lang={summary.lang === lang ? undefined : summary.lang}>
+                {summary.text}
+              </p>
+            )}
+            {figures.length > 0 && (
+              <dl>
+                {figures.map((one) => (
+                  <div key={one.type}>
+                    <dt>
+                      {headlineText(one, lang).label} {one.type !== 'round' && one.facts[0]?.date}
+                    </dt>
+                    <dd>{headlineText(one, lang).value}</dd>
+                  </div>
+                ))}
+              </dl>
+            )}
+          </li>
+        );
+      })}
+    </ul>
+  );
+}
+
+/** The latest public rounds. Each leads to its source. */
+export async function rounds(visit: Visit): Promise<Highlight | null> {
+  const { ctx, lang } = visit;
+  const latest = latestRounds(await companiesWithPublicFacts(ctx), civilDay(ctx.now()));
+  if (latest.length === 0) return null;
+  const logos = await actorLogos(
+    ctx,
+    latest.map((one) => one.company.slug),
+  );
+  const body = (
+    <ol class="home-rows">
+      {latest.map(({ company: { slug, name }, fact }) => {
+        const details = [
+          formatPartialDate(fact.date, lang),
+          fact.kind && factKinds[fact.kind][lang],
+          fact.parties.map((one) => one.name).join(', '),
+        ];
+        return (
+          <li key={fact.id}>
+            <Logo name={name} logo={logos.get(slug)} />
+            <div>
+              <a href={visit.href(`/acteurs/${slug}`)}>{name}</a>
+              <p>{details.filter(Boolean).join(' · ')}</p>
+            </div>
+            {fact.cents !== null && (
+              <a class="home-amount" href={visit.href(`/acteurs/${slug}/faits#fait-${fact.id}`)}>
+                {factText(fact, lang)}
+              </a>
+            )}
+          </li>
+        );
+      })}
+    </ol>
+  );
+  return { title: highlightWords.rounds[lang], body };
+}

@@ -1,0 +1,141 @@
+import type { VNode } from 'preact';
+import { nextEvents, publicPlace, whenText } from '#events/public.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { civilDay, timeZone } from '#kit/dates/instant.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { mapOverview } from '#register/parts.tsx';
+import type { HighlightKind, Section } from '../core/page.rules.ts';
+import { hrefOf, langOf, PageText, TextLink } from '../core/text.component.tsx';
+import { PostList } from '../posts/list.component.tsx';
+import { listPosts } from '../posts/queries.ts';
+import { champions, type Highlight, rounds } from './companies.component.tsx';
+import { highlightWords } from './highlights.messages.ts';
+import { PageImg } from './image.component.tsx';
+import { keyFigures } from './totals.component.tsx';
+
+/** Null while there is nothing to show. */
+type Draw = (visit: Visit, section: Section) => Promise<Highlight | null>;
+
+const totals: Draw = async (visit) => {
+  const body = await keyFigures(visit);
+  return body && { title: highlightWords.totals[visit.lang], body };
+};
+
+const map: Draw = async (visit) => {
+  const w = inLang(highlightWords, visit.lang);
+  const body = await mapOverview(visit);
+  return body && { title: w.map, body, more: { path: '/acteurs/carte', label: w.openMap } };
+};
+
+const events: Draw = async (visit) => {
+  const { lang } = visit;
+  const w = inLang(highlightWords, lang);
+  const next = await nextEvents(visit.ctx, 4);
+  if (next.length === 0) return null;
+  const month = new Intl.DateTimeFormat(lang, { month: 'short', timeZone: timeZone() });
+  const body = (
+    <ol class="home-rows">
+      {next.map((event) => (
+        <li key={event.id}>
+          <p class="home-day" aria-hidden="true">
+            <strong>{Number(civilDay(event.startsAt).slice(8))}</strong> {month.format(event.startsAt)}
+          </p>
+          <div>
+            <a href={visit.href(`/agenda/${event.id}`)} lang={lang === 'fr' ? undefined : 'fr'}>
+              {event.title}
+            </a>
+            <p>{[whenText(event, lang), publicPlace(event, lang)].filter(Boolean).join(' · ')}</p>
+          </div>
+        </li>
+      ))}
+    </ol>
+  );
+  return { title: w.events, body, more: { path: '/agenda', label: w.agenda } };
+};
+
+const posts: Draw = async (visit) => {
+  const w = inLang(highlightWords, visit.lang);
+  const latest = await listPosts(visit.ctx, { limit: 3 });
+  if (latest.length === 0) return null;
+  const body = <PostList visit={visit} posts={latest} level="h3" />;
+  return { title: w.news, body, more: { path: '/actualites', label: w.allNews } };
+};
+
+const partners: Draw = async (visit, { images = [] }) => {
+  if (images.length === 0) return null;
+  const body = (
+    <ul class="home-partners">
+      {images.map((image) => (
+        <li key={image.id}>
+          <TextLink visit={visit} address={image.address}>
+            <PageImg visit={visit} image={image} />
+          </TextLink>
+        </li>
+      ))}
+    </ul>
+  );
+  return { title: highlightWords.partners[visit.lang], body };
+};
+
+const join: Draw = async (visit, { text }) => {
+  const w = inLang(highlightWords, visit.lang);
+  if (!visit.ctx.territory) return null;
+  const body = (
+    <>
+      {!text && <p>{w.joinText}</p>}
+      <a class="button" href={visit.href('/territoire/ajouter-mon-entreprise')}>
+        {w.addMine}
+      </a>
+    </>
+  );
+  return { title: w.join, body };
+};
+
+const highlights: Readonly<Record<HighlightKind, Draw>> = {
+  totals,
+  champions,
+  map,
+  rounds,
+  events,
+  posts,
+  partners,
+  join,
+};
+
+/** One of the sections that present a territory; null while it has nothing to show. `footer` has its sources. */
+export async function drawHighlight(
+  visit: Visit,
+  kind: HighlightKind,
+  section: Section,
+  footer: VNode,
+): Promise<VNode | null> {
+  const { id, title, text } = section;
+  const shown = await highlights[kind](visit, section);
+  if (!shown) return null;
+  const links = section.links?.filter((one) => one.address !== shown.more?.path);
+  const isPlain = kind === 'totals' && !title && !text;
+  return (
+    <section class="page-section home-section" data-kind={kind} aria-labelledby={id}>
+      <header class={isPlain ? 'visually-hidden' : undefined}>
+        <h2 id={id} lang={langOf(title, visit)}>
+          {title?.[visit.lang] ?? shown.title}
+        </h2>
+        {shown.more && <a href={visit.href(shown.more.path)}>{shown.more.label}</a>}
+      </header>
+      {text && <PageText visit={visit} text={text} topHeading={3} />}
+      {shown.body}
+      {links?.map(({ label, address }) => (
+        <a
+          key={address}
+          class="button"
+          data-kind="secondary"
+          href={hrefOf(visit, address)}
+          lang={langOf(label, visit)}
+        >
+          {label[visit.lang]}
+        </a>
+      ))}
+      {footer}
+    </section>
+  );
+}

@@ -1,0 +1,74 @@
+import type { VNode } from 'preact';
+import { counted } from '#kit/base/grammar.ts';
+import { inLang } from '#kit/base/i18n.ts';
+import { formatNumber } from '#kit/base/numbers.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import {
+  countActors,
+  everyActor,
+  figureTotals,
+  headlineWords,
+  latestTotal,
+  quantityText,
+  totalledIndicators,
+} from '#register/public.ts';
+import { highlightWords } from './highlights.messages.ts';
+
+interface KeyFigure {
+  readonly value: string;
+  readonly label: string;
+  readonly note: string;
+  /** The page that lists what it counts. */
+  readonly path: string;
+}
+
+/** Up to four large figures of the register. Null while the directory is empty. */
+export async function keyFigures(visit: Visit): Promise<VNode | null> {
+  const w = inLang(highlightWords, visit.lang);
+  const { total, facets } = await countActors(visit.ctx, everyActor);
+  if (total === 0) return null;
+  const count = (value: number, label: string, note: string, path: string): KeyFigure => ({
+    value: formatNumber(value, visit.lang),
+    label,
+    note,
+    path,
+  });
+  const startups = facets.kind.find((one) => one.value === 'startup')?.count ?? 0;
+  const towns = facets.commune.filter((one) => /^\d/.test(one.value)).length;
+  const figures = [
+    count(total, w.organisations, w.inDirectory, '/acteurs'),
+    ...(await sums(visit)),
+    startups > 1 && startups < total && count(startups, w.startups, w.inDirectory, '/acteurs?kind=startup'),
+    towns > 1 && count(towns, w.towns, w.onMap, '/acteurs/carte'),
+  ].filter((one) => one !== false);
+  return (
+    <ul class="territory-figures">
+      {figures.slice(0, 4).map(({ value, label, note, path }) => (
+        <li key={path}>
+          <a href={visit.href(path)}>
+            <strong>{value}</strong> <span>{label}</span> <small>{note}</small>
+          </a>
+        </li>
+      ))}
+    </ul>
+  );
+}
+
+/** The dashboard's totals, each for the year that the press kit quotes. */
+async function sums({ ctx, lang }: Visit): Promise<KeyFigure[]> {
+  const w = inLang(highlightWords, lang);
+  const thisYear = Number(civilDay(ctx.now()).slice(0, 4));
+  const [all, indicators] = await Promise.all([figureTotals(ctx, everyActor), totalledIndicators(ctx)]);
+  const past = all.filter((one) => one.year <= thisYear);
+  return (['headcount', 'round', 'turnover'] as const).flatMap((type) => {
+    const total = latestTotal(past, indicators.find((one) => one.type === type)?.code ?? '');
+    if (!total || total.sum === null) return [];
+    return {
+      value: quantityText(type, BigInt(Math.round(Number(total.sum))), lang),
+      label: headlineWords[type][lang],
+      note: `${w.inYear(total.year)}, ${counted(total.known, lang, w.company, w.companies)}`,
+      path: `/acteurs/tableau/${total.code}?annee=${total.year}`,
+    };
+  });
+}
