@@ -136,7 +136,7 @@ async function sendFile(
 }
 
 async function publishCohort(team: User): Promise<void> {
-  await team.goTo('Champions', 'Sélection des champions');
+  await team.goTo('Champions');
   await team.follow('Créer des règles');
   await team.submit('Enregistrer', {
     'Titre, en français': 'Champions fictifs',

@@ -41,7 +41,9 @@ export async function champions(visit: Visit): Promise<Highlight | null> {
   const w = inLang(highlightWords, visit.lang);
   const day = civilDay(ctx.now());
   const [cohort] = await listCohorts(ctx);
-  const members = cohort ? (await readShowcase(ctx, cohort, day)).champions.filter((one) => !one.archived) : [];
+  const members = cohort
+    ? (await readShowcase(ctx, cohort, day)).champions.filter((one) => !one.archived)
+    : [];
   if (members.length > 0) {
     const shown = members.toSorted((a, b) => Number(!a.logo) - Number(!b.logo)).slice(0, companiesShown);
     return {
