@@ -25,6 +25,16 @@ import type { LetterKind } from './template.rules.ts';
 type DocumentRow = Insertable<FundingTables['funding.document']>;
 type Row = StepScene['row'];
 
+/** A document before it is stored. `content` is its `DocumentContent` as JSON. */
+export interface DocumentText {
+  readonly kind: DocumentKind;
+  readonly content: string;
+}
+
+function textOf(kind: DocumentKind, content: DocumentContent): DocumentText {
+  return { kind, content: JSON.stringify(content) };
+}
+
 /** Every field is optional. */
 export async function readDocumentOptions(
   { db, hand, form }: Pick<StepScene, 'db' | 'hand' | 'form'>,
@@ -44,29 +54,27 @@ export async function readDocumentOptions(
 }
 
 /** The envelope's manager issues it. */
-function documentRow(
-  row: Row,
-  { call }: Application,
-  kind: DocumentKind,
-  content: DocumentContent,
-): DocumentRow {
+export function documentRow(row: Row, { call }: Application, text: DocumentText): DocumentRow {
   return {
     ...row,
     id: newId(row.at),
-    kind,
+    ...text,
     number: null,
     organisation_id: managerOn(call.envelope, row.on_day)?.organisationId ?? null,
-    content: JSON.stringify(content),
   };
 }
 
 /** The letter, then the agreement of an award that the beneficiary has not accepted yet. */
-export function decisionDocuments(row: Row, application: Decided, options: DocumentOptions): DocumentRow[] {
+export function decisionTexts(application: Decided, options: DocumentOptions): DocumentText[] {
   const letter = letterContent(application, options);
-  if (!isAward(application)) return [documentRow(row, application, 'refusal_letter', letter)];
-  const documents = [documentRow(row, application, 'award_letter', letter)];
+  if (!isAward(application)) return [textOf('refusal_letter', letter)];
+  const documents = [textOf('award_letter', letter)];
   if (application.agreedOn !== null) return documents;
-  return [...documents, documentRow(row, application, 'agreement', agreementContent(application, options))];
+  return [...documents, textOf('agreement', agreementContent(application, options))];
+}
+
+export function decisionDocuments(row: Row, application: Decided, options: DocumentOptions): DocumentRow[] {
+  return decisionTexts(application, options).map((text) => documentRow(row, application, text));
 }
 
 /** For the `document` rows of an amendment's action. `award` has the terms as amended. */
@@ -77,7 +85,7 @@ export function amendmentDocument(
   lang: Lang = 'fr',
 ): DocumentRow {
   const content = amendmentContent(award, amendment, lang);
-  return { ...documentRow(row, award, 'amendment', content), number: amendment.number };
+  return { ...documentRow(row, award, textOf('amendment', content)), number: amendment.number };
 }
 
 /** Corrects the documents of a decision, or gives some to a decision that has none. The earlier ones are kept. */

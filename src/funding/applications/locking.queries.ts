@@ -2,11 +2,11 @@ import { sql } from 'kysely';
 import { prepared } from '#kit/db/connection.ts';
 import { type ReadDb, readOnly, type Tx } from '#kit/db/database.ts';
 import { awaitingDecision } from '../model/amendment.rules.ts';
-import type { Application, Award } from '../model/application.rules.ts';
+import { type Application, type Award, isAward } from '../model/application.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import type { Order } from '../model/order.rules.ts';
 import { readOrders } from './orders.queries.ts';
-import { awardsTo } from './queries.ts';
+import { countedTogether } from './queries.ts';
 import { readSequels } from './rows.queries.ts';
 
 /** An application as it is once nobody else can act on it, and the means to read more. Nothing here can write. */
@@ -15,6 +15,8 @@ export interface Held {
   readonly application: Application;
   /** All that its legal unit was awarded. */
   readonly awards: () => Promise<Award[]>;
+  /** The applications of its legal unit that `ceilingsPassed` counts. */
+  readonly counted: () => Promise<Application[]>;
   readonly orders: () => Promise<Order[]>;
 }
 
@@ -42,15 +44,13 @@ export async function holdApplications(
     seen.map((one) => one.id),
   );
   const now = (one: Application) => ({ ...one, ...sequelOf(one.id) });
-  let awards: Award[] | undefined;
+  const counted = countedTogether(db, seen);
   let orders: Order[] | undefined;
   return (one) => ({
     db,
     application: now(one),
-    awards: async () => {
-      awards ??= await awardsTo({ db }, ...seen.map(legalUnitOf));
-      return awards.filter((award) => legalUnitOf(award) === legalUnitOf(one));
-    },
+    awards: async () => (await counted(one)).filter(isAward),
+    counted: () => counted(one),
     orders: async () => {
       orders ??= await readOrders({ db }, seen.map(now));
       return orders.filter((order) => order.awardId === one.id);

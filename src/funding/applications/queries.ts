@@ -78,6 +78,24 @@ export function countedWith(ctx: Db, application: Application): Promise<Applicat
   return application.deMinimisCents === null ? awardsTo(ctx, unit) : applicationsOfUnits(ctx, [unit]);
 }
 
+/** `countedWith` for each of these applications. The first call reads for all of them. */
+export function countedTogether(
+  db: Ctx['db'],
+  applications: readonly Application[],
+): (one: Application) => Promise<Application[]> {
+  let byUnit: Map<string, Application[]> | undefined;
+  const read = (): Promise<Application[]> => {
+    const units = applications.map(legalUnitOf);
+    return applications.some((one) => one.deMinimisCents !== null)
+      ? applicationsOfUnits({ db }, units)
+      : awardsTo({ db }, ...units);
+  };
+  return async (one) => {
+    byUnit ??= Map.groupBy(await read(), legalUnitOf);
+    return byUnit.get(legalUnitOf(one)) ?? [];
+  };
+}
+
 /** Checks no right. */
 export async function applicationsOfUnits(
   ctx: Db,

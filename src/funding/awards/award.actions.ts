@@ -2,25 +2,61 @@ import { newId } from '#kit/base/ids.ts';
 import { sumCents } from '#kit/base/money.ts';
 import { assert, ok, present } from '#kit/base/result.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
+import type { Form } from '#kit/http/form.ts';
 import type { DocumentOptions } from '../agreements/content.actions.ts';
-import { decisionDocuments, readDocumentOptions } from '../agreements/documents.actions.ts';
+import {
+  type DocumentText,
+  decisionDocuments,
+  decisionTexts,
+  documentRow,
+  readDocumentOptions,
+} from '../agreements/documents.actions.ts';
 import { stepWithCopy } from '../agreements/signed-copy.actions.ts';
 import { acceptBy } from '../applications/deadlines.rules.ts';
-import { countedWith } from '../applications/queries.ts';
 import { planEnd } from '../applications/request.actions.ts';
-import { type StepResult, type StepScene, stepAction } from '../applications/step.actions.ts';
+import {
+  type StepAction,
+  type StepResult,
+  type StepScene,
+  stepAction,
+} from '../applications/step.actions.ts';
 import { ceilingsPassed, reachesThreshold } from '../calls/ceilings.rules.ts';
 import { favourableVote } from '../committee/queries.ts';
 import { mailWords } from '../core/mail.messages.ts';
 import type { FundingRefusal } from '../core/refusals.messages.ts';
-import { isAward } from '../model/application.rules.ts';
+import { type Application, isAward } from '../model/application.rules.ts';
 import { unclaimedTranches } from '../model/application-state.rules.ts';
 import { accountEnding, readAccount } from '../model/bank-account.rules.ts';
 
-export const awardApplication = stepAction('award', async (scene) => {
-  const options = await readDocumentOptions(scene, 'award');
-  return options.ok ? planAward(scene, options.value) : options;
-});
+/** Reads the template and writes the documents' text before the envelope is locked. */
+export const awardApplication: StepAction = async (hand, seen, sent) => {
+  const options = await readDocumentOptions({ db: hand.ctx.db, hand, form: sent.form }, 'award');
+  const texts = options.ok ? textsBeforeLock(seen, sent.form, hand.today, options.value) : null;
+  const award = stepAction('award', async (scene) =>
+    options.ok ? planAward(scene, options.value, texts) : options,
+  );
+  return award(hand, seen, sent);
+};
+
+/**
+ * The award is refused if the application or its terms change meanwhile, so these texts stay true.
+ * Null where they cite a committee's vote, which is read under the lock.
+ */
+function textsBeforeLock(
+  seen: Application,
+  form: Form,
+  day: string,
+  options: DocumentOptions,
+): DocumentText[] | null {
+  if (seen.proposal?.id !== form.text('seen') || seen.call.rules.demands.includes('committee')) return null;
+  const read = new FormReader<FundingRefusal>(form);
+  const typed = read.result(readAward(read));
+  return typed.ok ? decisionTexts({ ...seen, decision: { ...typed.value, vote: null, day } }, options) : null;
+}
+
+function readAward(read: FormReader<FundingRefusal>): { outcome: 'awarded'; act: string; reasons: string } {
+  return { outcome: 'awarded', act: read.text('act'), reasons: read.text('reasons', 5000) };
+}
 
 export const refuseApplication = stepAction('refuse', async (scene) => {
   const options = await readDocumentOptions(scene, 'refusal');
@@ -44,23 +80,21 @@ export async function planRefusal(scene: StepScene, options: DocumentOptions): P
 }
 
 /** Awards the terms that were read, on the committee's vote where the call wants one, and commits every tranche or none. */
-export async function planAward(scene: StepScene, options: DocumentOptions): Promise<StepResult> {
-  const { hand, db, form, application, awards, row } = scene;
+export async function planAward(
+  scene: StepScene,
+  options: DocumentOptions,
+  texts: readonly DocumentText[] | null = null,
+): Promise<StepResult> {
+  const { hand, db, form, application, counted, row } = scene;
   const { call } = application;
   const proposal = present(application.proposal, 'a proposed application has terms');
   const read = new FormReader<FundingRefusal>(form);
   if (form.text('seen') !== proposal.id) read.object(null, 'CHANGED_MEANWHILE');
   const needsVote = call.rules.demands.includes('committee');
   const vote = needsVote ? await favourableVote({ db }, application, read) : null;
-  const others =
-    application.deMinimisCents === null ? await awards() : await countedWith({ db }, application);
-  for (const one of ceilingsPassed(application, proposal, others, hand.today))
+  for (const one of ceilingsPassed(application, proposal, await counted(), hand.today))
     read.object(null, one.code, one);
-  const typed = read.result({
-    outcome: 'awarded' as const,
-    act: read.text('act'),
-    reasons: read.text('reasons', 5000),
-  });
+  const typed = read.result(readAward(read));
   if (!typed.ok) return typed;
   const terms = {
     envelope_id: call.envelope.id,
@@ -73,7 +107,7 @@ export async function planAward(scene: StepScene, options: DocumentOptions): Pro
     event: 'application.awarded',
     rows: {
       decision: [{ ...row, ...typed.value, ...terms }],
-      document: decisionDocuments(row, award, options),
+      document: (texts ?? decisionTexts(award, options)).map((text) => documentRow(row, award, text)),
     },
     postings: proposal.tranches.map(({ id, cents }) => ({
       kind: 'commitment',

@@ -10,14 +10,13 @@ import { type Form, formOf } from '#kit/http/form.ts';
 import { type Objection, worded } from '#kit/http/objection.ts';
 import { those } from '#kit/http/route-line.ts';
 import type { DocumentOptions } from '../agreements/content.actions.ts';
-import { awardsTo } from '../applications/queries.ts';
+import { countedTogether } from '../applications/queries.ts';
 import { planTerms } from '../applications/request.actions.ts';
 import { type StepResult, type StepScene, stepAction } from '../applications/step.actions.ts';
 import { planAward, planRefusal } from '../awards/award.actions.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { balancesOn } from '../ledger/entries.queries.ts';
-import type { Proposal } from '../model/application.rules.ts';
-import { legalUnitOf } from '../model/beneficiary.rules.ts';
+import { isAward, type Proposal } from '../model/application.rules.ts';
 import type { DocumentContent } from '../model/document.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { type Line, type RowResult, rowField, takesSimpleTerms, termsFields } from './rules.ts';
@@ -121,13 +120,18 @@ export async function previewBulk(hand: ActionContext, bulk: Bulk): Promise<Prev
   const envelopes = [...new Set(applications.map((one) => one.call.envelope.id))];
   const balancesOf = await balancesOn(ctx, envelopes, today);
   const left = new Map(envelopes.map((id) => [id, balancesOf(id).available]));
-  const earlier = await awardsTo(ctx, ...applications.map(legalUnitOf));
-  const held = { db: ctx.db, awards: async () => earlier, orders: async () => [] };
+  const counted = countedTogether(ctx.db, applications);
   const lines: PreviewLine[] = [];
   let letter: DocumentContent | null = null;
   for (const line of bulk.lines) {
     const { application, cents } = line;
     const row = { application_id: application.id, on_day: today, at: ctx.now() };
+    const held = {
+      db: ctx.db,
+      counted: () => counted(application),
+      awards: async () => (await counted(application)).filter(isAward),
+      orders: async () => [],
+    };
     const scene = { ...held, hand, application, row, form: bulk.form, files: [], once: '' };
     const planned = await planLine(scene, bulk, line);
     const limit = left.get(application.call.envelope.id) ?? 0n;
