@@ -248,7 +248,11 @@ export function amendmentContent(award: Award, amendment: AmendmentText, lang: L
   const title = worded(documentNames.amendment, { text: `${number}` }, lang);
   const rows = changes.map(({ label, before, after }) => [label, before, after]);
   const articles: (Section | Absent)[] = [
-    [w.purpose, say('amends', { text: award.decision.act, day: award.decision.day }), paragraph(reasons)],
+    [
+      w.purpose,
+      say('amends', { text: award.decision.act, day: award.decision.day }),
+      say('amendmentReasons', { text: reasons }),
+    ],
     rows.length > 0 && [
       w.changes,
       { kind: 'table', caption: title, head: [w.changed, w.before, w.after], rows },

@@ -141,6 +141,7 @@ export const clauses = {
     fr: 'Cet avenant modifie les conditions de l’aide attribuée par la décision « {text} » du {day}.',
     en: 'This amendment changes the terms of the award made by the decision “{text}” of {day}.',
   },
+  amendmentReasons: { fr: 'Motifs : {text}', en: 'Reasons: {text}' },
   unchanged: {
     fr: 'L’objet de l’aide et les autres clauses restent inchangés.',
     en: 'The purpose of the award and the other clauses are unchanged.',

@@ -31,7 +31,7 @@ story('a mistyped award is amended, keeps its first terms, and pays a new tranch
   const draft = (fields = {}) => fills(manager, `${file}/avenant`, { reasons, ...fields });
   says(await draft(), 422, 'Modifiez au moins');
   says(await draft({ 'tranche-1-amount': '5 999' }), 422, '5 999 €, mais 6 000 € sont déjà payés');
-  says(await draft({ 'tranche-2-amount': '14 001' }), 422, '20 001 € ; la demande est de 20 000 €');
+  says(await draft({ 'tranche-2-amount': '54 001' }), 422, '60 001 €. L’appel finance au plus');
   says(await draft({ 'tranche-2-amount': '13 579' }), 200, 'Projet d’avenant', 'Engagé 7 200 €');
   says(await manager.get('/mon-espace'), 200, 'Approuver l’avenant');
   for (const other of [holder, world.visitor()]) assert.doesNotMatch((await other.get(file)).text, /13 579/);

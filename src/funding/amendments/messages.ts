@@ -37,6 +37,14 @@ export const amendmentWords = {
     fr: 'Le comité d’engagement doit voter ce projet avant son approbation.',
     en: 'The investment committee must vote on this draft before it is approved.',
   },
+  aboveRequest: {
+    fr: 'Le nouveau total, {amount}, dépasse le montant demandé ({limit}).',
+    en: 'The new total, {amount}, is more than the amount requested ({limit}).',
+  },
+  signBoth: {
+    fr: 'Un avenant modifie la convention. Le bénéficiaire doit signer et joindre les deux documents.',
+    en: 'An amendment changes the agreement. The beneficiary must sign and attach both documents.',
+  },
   signedCopy: { fr: 'Avenant signé', en: 'Signed amendment' },
   signedCopyHint: {
     fr: 'Obligatoire si une subvention déjà acceptée augmente ou change de bénéficiaire, au-delà de {limit} par an.',

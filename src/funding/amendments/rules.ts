@@ -1,7 +1,7 @@
 import { sumCents } from '#kit/base/money.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Objection } from '#kit/http/objection.ts';
-import { type CeilingRefusal, ceilingsPassed } from '../calls/ceilings.rules.ts';
+import { type CeilingRefusal, ceilingsPassed, shareOf } from '../calls/ceilings.rules.ts';
 import { totalsOf } from '../model/accounts.rules.ts';
 import { isOtherHolder } from '../model/amendment.rules.ts';
 import type { Application, Award, Holder, Proposal, Tranche } from '../model/application.rules.ts';
@@ -14,7 +14,7 @@ export type AmendmentRefusal =
   | CeilingRefusal
   | 'UNDER_PAYABLE'
   | 'NO_TRANCHE'
-  | 'OVER_ASKED'
+  | 'OVER_PROJECT_COST'
   | 'PRIVATE_SHARE'
   | 'HOLDER_BUSY'
   | 'HOLDER_INTERESTED'
@@ -102,8 +102,11 @@ export function changeObstacles(
       found.push({ field: `tranche-${rank}-amount`, code: 'UNDER_PAYABLE', amount, limit, text: `${rank}` });
   }
   if (terms.cents === 0n) found.push({ field: null, code: 'NO_TRANCHE' });
-  if (terms.cents > award.askedCents)
-    found.push({ field: null, code: 'OVER_ASKED', amount: terms.cents, limit: award.askedCents });
+  // The applicant cannot correct the amount requested, so the project's cost is the limit.
+  const costShare = award.call.rules.costShareMax ?? 10_000;
+  const limit = shareOf(award.costCents, costShare);
+  if (terms.cents > award.askedCents && terms.cents > limit)
+    found.push({ field: null, code: 'OVER_PROJECT_COST', amount: terms.cents, limit, share: costShare });
   const share = award.call.rules.privateShareMin;
   const amount = sumCents(award.proposal.partners.flatMap((one) => one.cents ?? []));
   if (share !== null && amount * 10_000n < (amount + terms.cents) * BigInt(share))

@@ -1,8 +1,10 @@
 import type { VNode } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { worded } from '#kit/http/objection.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { applicationWords } from '../applications/messages.ts';
@@ -49,10 +51,14 @@ export function AmendmentCard({ amendment, heading: Heading, ...reading }: CardP
   const [w, said] = [inLang(amendmentWords, lang), inLang(applicationWords, lang)];
   const { decision } = amendment;
   const title = amendmentTitle(amendment, lang);
+  const [amount, limit] = [amendment.terms.cents, application.askedCents];
   return (
     <article class="panel stack" data-gap="small">
       <Heading>{title}</Heading>
       {!decision && application.call.rules.demands.includes('committee') && <p>{w.needsVote}</p>}
+      {!decision && amount > limit && (
+        <Notice kind="warning" text={worded(amendmentWords.aboveRequest, { amount, limit }, lang)} />
+      )}
       <dl class="facts">
         {decision && <Fact term={said.act}>{decision.act}</Fact>}
         <Fact term={fundingWords.day[lang]}>{formatPartialDate((decision ?? amendment).day, lang)}</Fact>

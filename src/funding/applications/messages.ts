@@ -34,6 +34,7 @@ export const applicationWords = {
   applicant: { fr: 'En attente du bénéficiaire', en: 'Waiting for the beneficiary' },
   nobody: { fr: 'Terminés', en: 'Finished' },
   request: { fr: 'La demande', en: 'Application' },
+  sections: { fr: 'Sur cette page', en: 'On this page' },
   filedOn: { fr: 'Déposée le', en: 'Submitted on' },
   decision: { fr: 'La décision', en: 'Decision' },
   reasons: { fr: 'Motifs', en: 'Reasons' },
@@ -172,6 +173,27 @@ export const stepTitles = {
   claim: { fr: 'Enregistrer le titre de recette', en: 'Record the claim' },
   abandonRecovery: { fr: 'Abandonner le recouvrement', en: 'Abandon the recovery' },
   noteInsolvency: { fr: 'Signaler une procédure collective', en: 'Record insolvency proceedings' },
+} as const;
+
+/** What the application's page says after these steps. */
+export const stepDone = {
+  reviewCopy: { fr: 'Votre décision est enregistrée.', en: 'Your decision is saved.' },
+  amend: {
+    fr: 'Le projet d’avenant est enregistré. L’aide ne changera qu’après son approbation.',
+    en: 'The draft amendment is saved. The award will change only once it is approved.',
+  },
+  approveAmendment: { fr: 'L’avenant est approuvé.', en: 'The amendment is approved.' },
+  abandonAmendment: { fr: 'Le projet d’avenant est abandonné.', en: 'The draft amendment is abandoned.' },
+  notifyRecovery: { fr: 'Le recouvrement est ouvert.', en: 'The recovery has started.' },
+  replyToRecovery: { fr: 'Vos observations sont envoyées.', en: 'Your reply has been sent.' },
+  claim: { fr: 'Le titre de recette est enregistré.', en: 'The claim is saved.' },
+  abandonRecovery: { fr: 'Le recouvrement est abandonné.', en: 'The recovery is abandoned.' },
+} as const;
+
+/** The links to these steps once there is something to edit. */
+export const editTitles = {
+  amend: { fr: 'Modifier le projet d’avenant', en: 'Edit the draft amendment' },
+  claim: { fr: 'Modifier le titre de recette', en: 'Edit the claim' },
 } as const;
 
 export const bulkTitles = {

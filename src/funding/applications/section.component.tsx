@@ -1,5 +1,6 @@
 // What the sections of an award's page share: their own buttons, and the documents that they issue.
 import type { VNode } from 'preact';
+import type { Said } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { mediaTypes } from '#kit/files/file-types.ts';
@@ -10,13 +11,20 @@ import { renderDocx } from '#kit/pdf/docx.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { letterheadOf } from '#people/public.ts';
+import { pendingAmendment } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { isOpenTo, type Step, steps } from '../model/application-state.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
+import { openClaim } from '../model/recovery.rules.ts';
 import { mayTake, withAnyMandate } from '../model/rights.rules.ts';
 import type { Reading } from './list.component.tsx';
-import { stepTitles } from './messages.ts';
+import { editTitles, stepTitles } from './messages.ts';
+
+export function stepTitle(application: Application, step: Step): Said {
+  if (step === 'amend' && pendingAmendment(application)) return editTitles.amend;
+  return step === 'claim' && openClaim(application) ? editTitles.claim : stepTitles[step];
+}
 
 /** Those of these steps that this reader can take now. */
 export function openSteps({ visit, application }: Reading, among: readonly Step[]): Step[] {
@@ -34,17 +42,18 @@ export function StepLinks({
   const open = openSteps(reading, among);
   if (open.length === 0) return null;
   return (
-    <p class="row no-print">
+    <div class="row no-print">
       {open.map((step) => (
         <a
           key={step}
           class="button"
+          data-kind="secondary"
           href={visit.href(`${applicationPath(application.id)}/${steps[step].noun}`)}
         >
-          {stepTitles[step][visit.lang]}
+          {stepTitle(application, step)[visit.lang]}
         </a>
       ))}
-    </p>
+    </div>
   );
 }
 

@@ -13,18 +13,19 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { Fact } from '#kit/ui/fact.tsx';
 import { Notice } from '#kit/ui/notice.tsx';
-import { type Crumb, page } from '#kit/ui/page.tsx';
+import { page } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Documents, SignedCopies, StepLink } from '../agreements/documents.component.tsx';
+import { agreementWords } from '../agreements/messages.ts';
 import { documentFile, documentsOf } from '../agreements/queries.ts';
 import { draftDocuments } from '../amendments/document.page.ts';
-import { Amendments, amendmentSteps } from '../amendments/section.component.tsx';
+import { amendmentWords } from '../amendments/messages.ts';
+import { Amendments } from '../amendments/section.component.tsx';
 import { abroadWords } from '../applications/abroad.messages.ts';
-import { hasLapsed } from '../applications/deadlines.rules.ts';
 import { filingWords } from '../applications/drafts.messages.ts';
-import { exchangeActions, filingDetails, filingNotice } from '../applications/filing.component.tsx';
+import { filingDetails, filingNotice } from '../applications/filing.component.tsx';
 import { expectedNow, Pieces, type Reading, StateBadge } from '../applications/list.component.tsx';
-import { applicationWords, stepTitles } from '../applications/messages.ts';
+import { applicationWords, stepDone } from '../applications/messages.ts';
 import { findApplication } from '../applications/queries.ts';
 import { downloadNamed } from '../applications/section.component.tsx';
 import { callCrumbs } from '../calls/call.component.tsx';
@@ -32,42 +33,30 @@ import { committeeOf, isKeptOut } from '../committee/queries.ts';
 import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, totalNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
+import { DoneNotice } from '../core/selection.page.tsx';
 import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
 import { EntryTable } from '../ledger/entries.component.tsx';
 import { ledgerSource, TotalFigures } from '../ledger/position.component.tsx';
 import { type Application, type Award, isAward } from '../model/application.rules.ts';
-import {
-  acceptedReports,
-  awardTotals,
-  isOpenTo,
-  type Step,
-  stateOf,
-  steps,
-} from '../model/application-state.rules.ts';
+import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
 import { accountNumber, holderOf } from '../model/bank-account.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
 import { minutesPath } from '../model/committee.rules.ts';
 import type { DocumentFormat } from '../model/document.rules.ts';
-import {
-  applicationPath,
-  applicationSubject,
-  envelopePath,
-  inBooks,
-  paymentsPath,
-  versionPath,
-} from '../model/paths.rules.ts';
+import { applicationSubject, envelopePath, versionPath } from '../model/paths.rules.ts';
 import {
   isApplicant,
   isInterested,
   keepsBooks,
   manages,
-  mayTake,
   oversees,
   withAnyMandate,
 } from '../model/rights.rules.ts';
-import { copySlot, copyState } from '../model/signed-copy.rules.ts';
+import { copySlot } from '../model/signed-copy.rules.ts';
 import { recoveryDocuments } from '../recoveries/documents.component.ts';
-import { Recoveries, recoverySteps } from '../recoveries/section.component.tsx';
+import { recoveryWords } from '../recoveries/messages.ts';
+import { Recoveries, RecoveryNotice } from '../recoveries/section.component.tsx';
+import { applicationActions } from './buttons.component.ts';
 import { awardObstacle } from './obstacles.queries.ts';
 import { Reports, RequestFacts, Terms } from './summary.component.tsx';
 
@@ -186,6 +175,27 @@ function readerOf(hand: ActionContext, application: Application): Reading['reade
   return withAnyMandate(hand, (one) => isApplicant(one, application)) ? 'applicant' : 'public';
 }
 
+interface SectionLinksProps {
+  readonly label: string;
+  /** Titles by id; null for a section that the page does not have. */
+  readonly sections: Readonly<Record<string, string | null>>;
+}
+
+function SectionLinks({ label, sections }: SectionLinksProps): VNode {
+  return (
+    <nav class="row no-print" aria-label={label}>
+      {Object.entries(sections).map(
+        ([id, title]) =>
+          title && (
+            <a key={id} href={`#${id}`}>
+              {title}
+            </a>
+          ),
+      )}
+    </nav>
+  );
+}
+
 /** GET /financements/dossiers/:id */
 export const showApplication: Screen = async (visit) => {
   const { lang } = visit;
@@ -199,21 +209,16 @@ export const showApplication: Screen = async (visit) => {
   const hasConflict =
     isInterested(hand, application) &&
     withAnyMandate(hand, (one) => keepsBooks(one) || manages(one, application.call.envelope));
-  const [urgent, others] = exchangeActions(reading);
+  const [amendments, recoveries] = [Amendments(reading), Recoveries(reading)];
   return page(visit, {
     title: application.title,
     heading: { kicker: `${instrumentNames[application.instrument][lang]}, ${application.beneficiary}` },
     crumbs: callCrumbs(lang, application.call),
     notice: rehearsalNotice(application.call.envelope.standing, visit.lang),
-    actions: [
-      ...[...urgent, ...actionsOf(reading, obstacle === null)].map((one, rank) => ({
-        ...one,
-        main: rank === 0 && !one.path.endsWith('/retrait'),
-      })),
-      ...others,
-    ],
+    actions: applicationActions(reading, obstacle === null),
     body: (
       <>
+        {reader !== 'public' && <DoneNotice visit={visit} messages={stepDone} />}
         <p class="row">
           <StateBadge lang={lang} application={application} />
           {expected[0]?.of === 'late' && (
@@ -224,17 +229,30 @@ export const showApplication: Screen = async (visit) => {
           <span>{expected.map((one) => one.text).join(' ')}</span>
         </p>
         {await filingNotice(reading)}
+        <RecoveryNotice {...reading} />
         {hasConflict && <Notice kind="info" text={conflictOfInterest(application.organisationName)[lang]} />}
         {obstacle && <Notice kind="info" text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
         {await deMinimisNotice(reading)}
+        {award && reader !== 'public' && (
+          <SectionLinks
+            label={w.sections}
+            sections={{
+              documents: agreementWords.documents[lang],
+              avenants: amendments && amendmentWords.amendments[lang],
+              recouvrements: recoveries && recoveryWords.recoveries[lang],
+              rapports: award.agreedOn && w.reports,
+              demande: w.request,
+            }}
+          />
+        )}
         {award && <TotalFigures lang={lang} totals={awardTotals(award)} of="award" />}
         {award && <p class="muted">{ledgerSource(actionContextOf(visit).today, lang)}</p>}
         {award && <AwardThread visit={visit} award={award} />}
         {(award || reader === 'overseer') && <Terms {...reading} />}
         <DecisionFacts {...reading} linksMinutes={await mayReadMinutes(reading)} />
         {await decisionFiles(reading)}
-        <Amendments {...reading} />
-        <Recoveries {...reading} />
+        {amendments}
+        {recoveries}
         {application.agreedOn && (
           <Reports
             {...reading}
@@ -275,42 +293,6 @@ async function mayReadMinutes({ visit, reader, application: { call, decision } }
     actionContextOf(visit),
     agendas.filter((one) => minutesPath(call.envelope, one.sitting.id) === cited),
   );
-}
-
-/** Their buttons are in their own sections. The beneficiary's reply is also at the top. */
-const sectionSteps: readonly Step[] = [...amendmentSteps, ...recoverySteps].filter(
-  (one) => one !== 'replyToRecovery',
-);
-
-function actionsOf({ visit, application, reader }: Reading, isAwardable: boolean): Crumb[] {
-  const hand = actionContextOf(visit);
-  const blocked: Partial<Record<Step, boolean>> = {
-    award: !isAwardable,
-    agree: hasLapsed(application, hand.today),
-    // Corrections are linked beside what they correct.
-    sendCopy: copyState(application.signedCopies) !== 'rejected',
-    reopenCopy: true,
-    reissue: true,
-  };
-  const w = inLang(applicationWords, visit.lang);
-  const { call, id } = application;
-  const { payable, paid } = awardTotals(application);
-  const awaitsVote = stateOf(application) === 'proposed' && call.rules.demands.includes('committee');
-  return [
-    ...(reader === 'overseer' && awaitsVote
-      ? [{ path: `${envelopePath(call.envelope)}/comite`, label: w.committee }]
-      : []),
-    ...(reader === 'overseer' && payable > paid
-      ? [{ path: inBooks(paymentsPath, call.envelope.standing), label: w.payments }]
-      : []),
-    ...(Object.keys(steps) as Step[])
-      .filter((step) => isOpenTo(application, step) && !blocked[step] && !sectionSteps.includes(step))
-      .filter((step) => withAnyMandate(hand, (one) => mayTake(one, application, step)))
-      .map((step) => ({
-        path: `${applicationPath(id)}/${steps[step].noun}`,
-        label: stepTitles[step][visit.lang],
-      })),
-  ];
 }
 
 const fileNames = {

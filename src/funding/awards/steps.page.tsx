@@ -6,6 +6,7 @@ import { actionContextOf } from '#kit/context/action-context.ts';
 import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
+import { Notice } from '#kit/ui/notice.tsx';
 import { reissueDocuments } from '../agreements/documents.actions.ts';
 import { Documents, documentQuestions, SignedCopies } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
@@ -14,12 +15,14 @@ import { reopenCopy, reviewCopy, sendCopy } from '../agreements/signed-copy.acti
 import type { LetterTemplate } from '../agreements/template.rules.ts';
 import { abandonAmendment, approveAmendment, draftAmendment } from '../amendments/actions.ts';
 import { abandonForm, approvalForm, draftForm } from '../amendments/forms.component.tsx';
+import { amendmentWords } from '../amendments/messages.ts';
 import { type PossibleHolder, possibleHolders } from '../amendments/queries.ts';
 import { accountQuestions, receiptQuestion } from '../applications/abroad.component.tsx';
 import { payableOnCosts, reportKinds, returnKindsOf } from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
-import { applicationWords, reportNames, stepLeads, stepTitles, stepWords } from '../applications/messages.ts';
+import { applicationWords, reportNames, stepDone, stepLeads, stepWords } from '../applications/messages.ts';
 import { proposeTerms, withdrawApplication } from '../applications/request.actions.ts';
+import { stepTitle } from '../applications/section.component.tsx';
 import type { StepAction } from '../applications/step.actions.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords, demandNames } from '../calls/messages.ts';
@@ -252,8 +255,12 @@ const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
 const signingSteps: readonly Step[] = ['agree', 'sendCopy', 'reviewCopy'];
 
 function copyContext(reading: StepReading): VNode {
+  const last = reading.documents.findLast(({ kind }) => kind === 'agreement' || kind === 'amendment');
   return (
     <>
+      {last?.kind === 'amendment' && (
+        <Notice kind="info" text={amendmentWords.signBoth[reading.visit.lang]} />
+      )}
       <SignedCopies {...reading} />
       {reading.documents.length > 0 && <Documents {...reading} />}
     </>
@@ -308,7 +315,7 @@ function stepForm(
         isAward(application) || reader === 'overseer' ? application : { ...application, proposal: null };
       const content = own({ ...reading, application: shown }, wordsIn(lang));
       return {
-        title: stepTitles[step][lang],
+        title: stepTitle(application, step)[lang],
         lead: stepLeads[step][lang],
         crumbs: [
           ...callCrumbs(lang, application.call),
@@ -326,6 +333,8 @@ function stepForm(
       };
     },
     act: (visit, { application }, sent) => action(actionContextOf(visit), application, sent),
+    next: (_done, _visit, { application }) =>
+      `${applicationPath(application.id)}${step in stepDone ? `?fait=${step}` : ''}`,
   });
 }
 

@@ -83,7 +83,7 @@ export function RequestFacts({ visit: { lang }, application: one, reader }: Read
   const w = inLang(callWords, lang);
   const { tracks, checklist } = one.call.rules;
   return (
-    <section>
+    <section id="demande">
       <h2>{applicationWords.request[lang]}</h2>
       <TypedText text={one.description} />
       <dl class="facts">

@@ -1,6 +1,7 @@
 import { type Cents, sumCents } from '#kit/base/money.ts';
 import { addMonths } from '#kit/dates/calendar.ts';
 import type { Objection } from '#kit/http/objection.ts';
+import { approvedAmendments } from '../model/amendment.rules.ts';
 import {
   type Application,
   type Award,
@@ -56,6 +57,24 @@ export function deMinimisOn(day: string) {
     : { limit: 30_000_000n, since: addMonths(day, -36), text: '2023/2831' };
 }
 
+/** What an award's holder was granted from that day on. An increase and a transfer count from their amendment's date. */
+function grantedSince(award: Award, since: string): Cents {
+  const whole = awardTotals(award).committed;
+  const isTransferred = approvedAmendments(award).some(
+    ({ decision, holder, before }) =>
+      decision.day >= since && legalUnitOf(holder) !== legalUnitOf(before.holder),
+  );
+  if (award.decision.day >= since || isTransferred) return whole;
+  const days = Map.groupBy(
+    award.entries.filter((one) => one.day >= since),
+    (one) => one.day,
+  );
+  const changes = [...days.values()].map((entries) => awardTotals({ entries }).committed);
+  const increases = sumCents(changes.filter((cents) => cents > 0n));
+  if (increases > whole) return whole;
+  return increases;
+}
+
 export interface DeMinimisCount {
   /** The awards in these books over three years, plus what this application declares or the manager established. */
   readonly total: Cents;
@@ -87,7 +106,7 @@ export function deMinimisCount(
   const highest = higher?.deMinimisCents ?? 0n;
   const isExplained = highest <= counted || (check !== null && highest <= check.highestCents);
   return {
-    total: counted + committed(others.filter(isAward).filter((one) => one.decision.day >= since)),
+    total: counted + sumCents(others.filter(isAward).map((one) => grantedSince(one, since))),
     higher,
     unexplained: isExplained ? 0n : highest - counted,
   };

@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
 import { unzipSync } from 'fflate';
+import { smallPdf } from '../../../test/browser/walk.ts';
 import { linkTo, payableLoans, press } from '../../../test/harness/bank-steps.ts';
-import { abroad, anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
+import { amends } from '../../../test/harness/follow-up-steps.ts';
+import { abroad, acceptsCopy, anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { verifyBooks } from '../audit/verification.queries.ts';
@@ -71,6 +73,40 @@ onPeople(
     assert.equal((await verifyBooks(world.ctx)).intact, true);
   },
 );
+
+onPeople('a certificate’s zip holds the amendments, the signed copies and the receipts', async (world) => {
+  const { stage, manager, operator } = await payableLoans(world, [1]);
+  const file = await anotherFile(world, { until: 'awarded', by: 2, title: 'Salon' });
+  const holder = await world.enter('mandate/beneficiary-2');
+  const { call } = await stage.application(file.split('/').at(-1) ?? '');
+  await fills(operator, `${envelopePath(call.envelope)}/paiement`, { method: 'certificate' });
+  await fills(holder, `${file}/convention`, { iban: rehearsalIbans[2], attests: 'yes' }, 'convention.pdf');
+  await acceptsCopy(manager, file);
+  says(await amends(manager, file, { 'tranche-1-amount': '5 000' }, 'avenant.pdf'), 200);
+  await fills(holder, `${file}/rapport`, { said: 'Fait.', spent: '20 000' }, 'factures.pdf');
+  await fills(manager, `${file}/examen`, { outcome: 'accepted', reasons: 'Vu.' });
+  const own = async (who: typeof manager, label: string) =>
+    linkTo(await who.get(`${paymentsPath}?q=salon`), label);
+  await fills(manager, await own(manager, w.prepare.fr), {});
+  await fills(operator, await own(operator, w.approve.fr), {});
+  await fills(manager, await own(manager, w.certify.fr), {
+    signatory: 'Signataire (fictif)',
+    capacity: 'Direction',
+  });
+  const zip = await manager.raw(await own(manager, w.certificateZip.fr));
+  const files = Object.entries(unzipSync(new Uint8Array(await zip.arrayBuffer())));
+  assert.deepEqual(
+    files.slice(1).map(([name]) => name),
+    [
+      'Lettre d’attribution.pdf',
+      'Avenant 1.pdf',
+      '1 - Convention signée - convention.pdf',
+      '2 - Avenant signé - avenant.pdf',
+      '3 - Justificatif - factures.pdf',
+    ],
+  );
+  for (const [, bytes] of files.slice(3)) assert.deepEqual(bytes, new Uint8Array(smallPdf()));
+});
 
 onPeople('a transfer carries the account holder’s name, transliterated', async (world) => {
   const { stage, award, manager, operator } = await payableLoans(world, [1]);

@@ -9,6 +9,8 @@ import type { IssuedDocument } from '../agreements/queries.ts';
 import { receiptColumns } from '../applications/abroad.component.tsx';
 import { abroadWords } from '../applications/abroad.messages.ts';
 import { fundingWords, instrumentNames } from '../core/messages.ts';
+import { approvedAmendments, holderAt } from '../model/amendment.rules.ts';
+import type { ApprovedAmendment } from '../model/application.rules.ts';
 import { accountNumber } from '../model/bank-account.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { certificateReference } from '../model/order.rules.ts';
@@ -27,7 +29,8 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
     ...(envelope.standing === 'rehearsal' ? [names.rehearsal] : []),
     ...(version > 1 ? [worded(documentWords.version, { text: `${version}` }, lang)] : []),
   ];
-  const decision = worded(documentWords.attachDecision, { text: award.decision?.act ?? '' }, lang);
+  const acts = [award.decision, ...amendmentDecisions(certificate)].map((one) => one?.act);
+  const decision = worded(documentWords.attachDecision, { text: acts.join(', ') }, lang);
   return {
     standard: 'a-2a',
     lang,
@@ -36,7 +39,10 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
     meta: [
       { label: w.funder, value: `${envelope.funder.name}, SIRET ${formatSiret(envelope.funder.siret)}` },
       { label: names.envelope, value: envelope.name[lang] },
-      { label: names.beneficiary, value: `${content.beneficiary}, ${formatIdentity(award, lang)}` },
+      {
+        label: names.beneficiary,
+        value: `${content.beneficiary}, ${formatIdentity(holderAt(award, at), lang)}`,
+      },
       { label: names.holder, value: account.holder ?? content.beneficiary },
       { label: paymentWords.account[lang], value: accountNumber(account) },
     ],
@@ -52,7 +58,7 @@ export function certificateDocument(certificate: IssuedCertificate, lang: Lang):
         items: [
           decision,
           ...documents.map((one) => documentName(one, lang)),
-          ...pieces.map((one, index) => pieceName(one, index, lang)),
+          ...pieces.map((one, index) => pieceName(certificate, one, index, lang)),
         ],
       },
       { kind: 'paragraph', text: w.law },
@@ -72,11 +78,28 @@ export function documentName({ number }: IssuedDocument, lang: Lang): string {
 }
 
 /** The same in the certificate's list and in the zip. The number keeps two files of one name apart. */
-export function pieceName({ slot, filename }: Piece, index: number, lang: Lang): string {
-  return `${index + 1} - ${documentWords[slot.startsWith('agree') ? 'agreement' : 'receipt'][lang]} - ${filename}`;
+export function pieceName(
+  { content }: IssuedCertificate,
+  { slot, filename }: Piece,
+  index: number,
+  lang: Lang,
+): string {
+  const signed = slot.startsWith('agree') ? 'agreement' : 'signedAmendment';
+  return `${index + 1} - ${documentWords[content.reportIds.includes(slot) ? 'receipt' : signed][lang]} - ${filename}`;
 }
 
-function awardFacts({ order: { award }, content }: IssuedCertificate, lang: Lang): PdfFact[] {
+/** The decisions that approved the amendments issued before this certificate. */
+function amendmentDecisions({ order, documents }: IssuedCertificate): ApprovedAmendment['decision'][] {
+  return approvedAmendments(order.award)
+    .map((one) => one.decision)
+    .filter(({ number }) => documents.some((one) => one.number === number));
+}
+
+function awardFacts(certificate: IssuedCertificate, lang: Lang): PdfFact[] {
+  const {
+    order: { award },
+    content,
+  } = certificate;
   const w = inLang(documentWords, lang);
   const { decision } = award;
   const report = award.reports.find((one) => one.id === content.reportIds.at(-1));
@@ -86,6 +109,10 @@ function awardFacts({ order: { award }, content }: IssuedCertificate, lang: Lang
       label: w.decision,
       value: worded(documentWords.dated, { text: decision?.act ?? '', day: decision?.day ?? '' }, lang),
     },
+    ...amendmentDecisions(certificate).map(({ number, act, day }) => ({
+      label: `${w.amendment} ${number}`,
+      value: worded(documentWords.dated, { text: act, day }, lang),
+    })),
     { label: w.purpose, value: `${award.title} (${instrumentNames[award.instrument][lang]})` },
     { label: w.acceptedOn, value: formatPartialDate(award.agreedOn, lang) },
     { label: w.condition, value: content.condition },

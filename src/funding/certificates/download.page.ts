@@ -43,7 +43,7 @@ async function* zipEntries(
     yield { path: [`${documentName(one, lang)}.pdf`], content: await documentFile(ctx, one.id, 'pdf') };
   for (const [index, piece] of certificate.pieces.entries())
     yield {
-      path: [pieceName(piece, index, lang)],
+      path: [pieceName(certificate, piece, index, lang)],
       content: piece.withdrawal ? null : await ctx.files.get(piece.sha256),
     };
 }

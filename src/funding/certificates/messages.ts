@@ -73,6 +73,7 @@ export const documentWords = {
   letter: { fr: 'Lettre d’attribution', en: 'Award letter' },
   amendment: { fr: 'Avenant', en: 'Amendment' },
   agreement: { fr: 'Convention signée', en: 'Signed agreement' },
+  signedAmendment: { fr: 'Avenant signé', en: 'Signed amendment' },
   receipt: { fr: 'Justificatif', en: 'Receipt' },
   law: {
     fr: 'Ce certificat ne remplace pas les pièces exigées par le comptable public (pour une collectivité : code général des collectivités territoriales, art. D1617-19 et annexe I, rubrique 72).',

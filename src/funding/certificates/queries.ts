@@ -5,6 +5,7 @@ import { documentsOf, type IssuedDocument } from '../agreements/queries.ts';
 import { readOrders } from '../applications/orders.queries.ts';
 import { findApplication } from '../applications/queries.ts';
 import { findEntry } from '../ledger/entries.queries.ts';
+import { approvedAmendments } from '../model/amendment.rules.ts';
 import type { Application } from '../model/application.rules.ts';
 import { hasCertificate } from '../model/certificate.rules.ts';
 import type { Order } from '../model/order.rules.ts';
@@ -42,7 +43,12 @@ export async function findCertificate(hand: ActionContext, orderId = ''): Promis
   const documents = (await documentsOf(ctx, award.id)).filter((one) =>
     row.content.documentIds.includes(one.id),
   );
-  return { ...row, order, documents, pieces: pieces.filter((one) => row.content.pieceIds.includes(one.id)) };
+  return {
+    ...row,
+    order,
+    documents,
+    pieces: row.content.pieceIds.flatMap((id) => pieces.filter((one) => one.id === id)),
+  };
 }
 
 /** The latest award letter, and the amendments. */
@@ -55,14 +61,14 @@ export async function supportingDocuments(
   return all.filter((one) => one === letter || one.kind === 'amendment');
 }
 
-/** The signed agreement, then the receipts of these reports. */
+/** The signed agreement and amendments, then the receipts of these reports. */
 export async function supportingPieces(
   ctx: Pick<Ctx, 'db'>,
   award: Application,
   reportIds: readonly string[],
 ): Promise<Piece[]> {
-  const slots = [copySlot(award.signedCopies.length || 1), ...reportIds];
-  return (await piecesOf(ctx, applicationSubject(award.id))).filter(
-    (one) => !one.withdrawal && slots.includes(one.slot),
-  );
+  const amendments = approvedAmendments(award).map((one) => one.terms.id);
+  const slots = [copySlot(award.signedCopies.length || 1), ...amendments, ...reportIds];
+  const pieces = await piecesOf(ctx, applicationSubject(award.id));
+  return slots.flatMap((slot) => pieces.filter((one) => !one.withdrawal && one.slot === slot));
 }

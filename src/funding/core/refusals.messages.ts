@@ -189,6 +189,10 @@ export const fundingRefusals = {
     fr: 'Ce bénéficiaire a déclaré plus d’aides de minimis dans une autre demande, et le plafond de {limit} serait dépassé. Expliquez d’abord l’écart depuis la page du dossier.',
     en: 'This beneficiary declared more de minimis aid in another application, and the ceiling of {limit} would be exceeded. First explain the difference from the application’s page.',
   },
+  OVER_PROJECT_COST: {
+    fr: 'Le total des tranches est de {amount}. L’appel finance au plus {share} du coût du projet, soit {limit}.',
+    en: 'The instalments add up to {amount}. The call funds at most {share} of the project’s cost, which is {limit}.',
+  },
   OVER_ASKED: {
     fr: 'Le total des tranches est de {amount} ; la demande est de {limit}.',
     en: 'The instalments add up to {amount}; the application is for {limit}.',

@@ -3,9 +3,10 @@ import { type Cents, decimalEuros } from '#kit/base/money.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { disarmed } from '#kit/formats/csv.ts';
 import { type Account, accounts } from '../model/accounts.rules.ts';
-import type { Award } from '../model/application.rules.ts';
+import { amendmentAct, approvedAmendments, holderAt } from '../model/amendment.rules.ts';
+import type { Award, Holder } from '../model/application.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
-import { type Entry, type EntryKind, type Line, linesOf } from '../model/entry.rules.ts';
+import { balancesAfter, type Entry, type EntryKind, type Line, linesOf } from '../model/entry.rules.ts';
 import { type ExportBooks, isIn, marked } from './files.rules.ts';
 
 /** Budgetary accounts have no number in the plan comptable général: these are ours, in its class 8 (special accounts). */
@@ -38,7 +39,7 @@ interface Voucher {
   readonly day: string;
   readonly writtenOn: string;
   readonly label: string;
-  readonly lines: readonly (Line & { readonly award: Award | undefined })[];
+  readonly lines: readonly (Line & { readonly holder: Holder | undefined })[];
 }
 
 /**
@@ -47,16 +48,13 @@ interface Voucher {
  */
 export function generalLedger(books: ExportBooks, entries: readonly Entry[], names: Names): string {
   const awards = new Map(books.awards.map((one) => [one.id, one]));
-  const vouchers = entries.map((entry) => ({
-    piece: entry.id,
-    day: entry.day,
-    writtenOn: civilDay(entry.at),
-    label: `${names.kinds[entry.kind].fr}${entry.reverses ? ' (contre-passation)' : ''} : ${entry.act}`,
-    lines: linesOf(entry).map((line) => ({
-      ...line,
-      award: accounts[line.account] === 'award' ? awards.get(entry.awardId ?? '') : undefined,
-    })),
-  }));
+  const transfers = books.awards.flatMap(holderTransfers).sort((a, b) => a.at.getTime() - b.at.getTime());
+  const vouchers: Voucher[] = [];
+  for (const entry of entries) {
+    while (transfers[0] && transfers[0].at <= entry.at) vouchers.push(...transfers.splice(0, 1));
+    vouchers.push(entryVoucher(entry, awards.get(entry.awardId ?? ''), names));
+  }
+  vouchers.push(...transfers);
   const opening = books.year ? [broughtForward(vouchers, `${books.year}-01-01`)] : [];
   const rows = [head];
   let number = 0;
@@ -67,29 +65,66 @@ export function generalLedger(books: ExportBooks, entries: readonly Entry[], nam
     for (const { id, slug, name } of books.envelopes) {
       const own = lines.filter((one) => one.envelopeId === id);
       if (own.length > 0) number += 1;
-      for (const { account, award, cents } of own)
+      for (const { account, holder, cents } of own)
         rows.push([
           ...[slug, name.fr, `${number}`, date(day), accountNumbers[account], names.accounts[account].fr],
-          ...[auxiliaryAccount(award), award?.beneficiary ?? '', piece, date(day), marked(books, label)],
+          ...[auxiliaryAccount(holder), holder?.beneficiary ?? '', piece, date(day), marked(books, label)],
           ...[side(cents), side(-cents), '', '', date(writtenOn), '', ''],
         ]);
     }
   return rows.map((row) => `${row.map(cell).join('\t')}\r\n`).join('');
 }
 
+/** An entry names whoever held the award when it was written. */
+function entryVoucher(entry: Entry, award: Award | undefined, names: Names): Voucher {
+  const holder = award && holderAt(award, entry.at);
+  return {
+    piece: entry.id,
+    day: entry.day,
+    writtenOn: civilDay(entry.at),
+    label: `${names.kinds[entry.kind].fr}${entry.reverses ? ' (contre-passation)' : ''} : ${entry.act}`,
+    lines: linesOf(entry).map((line) => ({
+      ...line,
+      holder: accounts[line.account] === 'award' ? holder : undefined,
+    })),
+  };
+}
+
+/** The balances that later entries can still reduce. */
+const openAccounts = ['committed', 'payable', 'ordered', 'outstanding'] as const;
+
+/** For each change of holder, moves the award's open balances from one auxiliary account to the other. */
+function holderTransfers(award: Award): (Voucher & { readonly at: Date })[] {
+  const envelopeId = award.call.envelope.id;
+  return approvedAmendments(award)
+    .filter(({ holder, before }) => auxiliaryAccount(holder) !== auxiliaryAccount(before.holder))
+    .map(({ terms, holder, before, decision }) => {
+      const at = new Date(decision.at);
+      const balances = balancesAfter(award.entries.filter((one) => one.at < at));
+      const lines = openAccounts
+        .filter((account) => balances[account] !== 0n)
+        .flatMap((account) => [
+          { envelopeId, account, holder, cents: balances[account] },
+          { envelopeId, account, holder: before.holder, cents: -balances[account] },
+        ]);
+      const label = `Changement de bénéficiaire : ${amendmentAct(decision)}`;
+      return { piece: terms.id, day: decision.day, writtenOn: civilDay(at), label, lines, at };
+    });
+}
+
 /** A year opens on the balances of those before, so that its file alone gives the balances at its end. */
 function broughtForward(vouchers: readonly Voucher[], day: string): Voucher {
   const balances = new Map<string, Voucher['lines'][number]>();
   for (const line of vouchers.filter((one) => one.day < day).flatMap((one) => one.lines)) {
-    const key = [line.envelopeId, line.account, auxiliaryAccount(line.award)].join();
+    const key = [line.envelopeId, line.account, auxiliaryAccount(line.holder)].join();
     balances.set(key, { ...line, cents: line.cents + (balances.get(key)?.cents ?? 0n) });
   }
   const lines = [...balances.values()].filter((one) => one.cents !== 0n);
   return { piece: `AN-${date(day)}`, day, writtenOn: day, label: 'À-nouveaux', lines };
 }
 
-function auxiliaryAccount(award: Award | undefined): string {
-  return award ? (award.siret ?? legalUnitOf(award)) : '';
+function auxiliaryAccount(holder: Holder | undefined): string {
+  return holder ? (holder.siret ?? legalUnitOf(holder)) : '';
 }
 
 const date = (day: string) => day.replaceAll('-', '');

@@ -67,6 +67,11 @@ export function termsAsOf<T extends Application>(award: T, day: string): T {
   return { ...award, ...later.before.holder, proposal: later.before.terms, amendments };
 }
 
+/** Who held the award at that instant. */
+export function holderAt(award: Application, at: Date): Holder {
+  return approvedAmendments(award).find((one) => new Date(one.decision.at) > at)?.before.holder ?? award;
+}
+
 /** What a committee votes on and ceilings judge: for an award with a draft amendment, the undecided application that it describes. */
 export function awaitingDecision(application: Application): Application {
   const draft = pendingAmendment(application);

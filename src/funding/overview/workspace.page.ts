@@ -148,7 +148,11 @@ function followUpTasks({ today }: ActionContext, application: Application): Task
   const tasks: Task[] = [];
   if (pendingAmendment(application)) {
     const needsVote = application.call.rules.demands.includes('committee');
-    tasks.push(task(path, needsVote ? taskWords.voteAmendment : stepTitles.approveAmendment, application));
+    tasks.push(
+      needsVote
+        ? task(path, taskWords.voteAmendment, application)
+        : stepTask(application, 'approveAmendment'),
+    );
   }
   if (recovery?.claim) tasks.push(task(path, taskWords.collect, application, recovery.claim.dueOn));
   else if (recovery && (recovery.state === 'replied' || today > recovery.replyUntil))

@@ -9,6 +9,7 @@ import { fundingWords } from '../core/messages.ts';
 import { termsAsOf } from '../model/amendment.rules.ts';
 import { type Award, type Claim, isAward, type Recovery } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
+import { formatIban } from '../model/identifiers.rules.ts';
 import { recoveryWords } from './messages.ts';
 
 export function noticeFileName({ number }: Recovery): string {
@@ -93,9 +94,13 @@ function claimDocument(award: Award, recovery: Recovery, claim: Claim, lang: Lan
   const w = inLang(recoveryWords, lang);
   const letter = letterOf(award, claim.at, lang);
   const replaced = recovery.claims[claim.version - 2];
+  const { paymentMethod, funder } = award.call.envelope;
   const opening = [
     worded(recoveryWords[recovery.replies.length > 0 ? 'heard' : 'unheard'], { day: recovery.day }, lang),
     worded(recoveryWords.claimText, { amount: claim.cents, day: claim.dueOn, text: claim.reference }, lang),
+    paymentMethod === 'transfer' && funder.iban
+      ? worded(recoveryWords.payByTransfer, { text: formatIban(funder.iban) }, lang)
+      : w.payAccountant,
     ...(replaced ? [worded(recoveryWords.replaces, { day: replaced.day }, lang)] : []),
   ];
   return {

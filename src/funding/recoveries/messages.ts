@@ -4,6 +4,15 @@ export const recoveryWords = {
     fr: 'Aucun recouvrement. Ouvrez-en un pour demander le remboursement de sommes versées.',
     en: 'No recoveries. Start one to ask for money that was paid to be returned.',
   },
+  considered: {
+    fr: 'Un remboursement de {amount} est envisagé. Date limite de réponse : {day}.',
+    en: 'A repayment of {amount} is being considered. Deadline for a reply: {day}.',
+  },
+  owed: {
+    fr: 'Il reste {amount} à rembourser, au plus tard le {day}.',
+    en: '{amount} is still to be repaid, by {day}.',
+  },
+  see: { fr: 'Voir le recouvrement', en: 'View the recovery' },
   numbered: { fr: 'Recouvrement n° {text}', en: 'Recovery no. {text}' },
   notice: { fr: 'Courrier préalable', en: 'Notice' },
   noticeTitle: { fr: 'Courrier préalable à une demande de remboursement', en: 'Notice of intended recovery' },
@@ -37,6 +46,14 @@ export const recoveryWords = {
   claimText: {
     fr: 'Nous vous demandons de rembourser {amount} d’ici le {day}. Indiquez la référence {text} avec votre paiement.',
     en: 'We ask you to repay {amount} by {day}. Quote the reference {text} with your payment.',
+  },
+  payByTransfer: {
+    fr: 'Payez par virement sur le compte {text}.',
+    en: 'Pay by bank transfer to the account {text}.',
+  },
+  payAccountant: {
+    fr: 'Le comptable public vous indiquera comment payer.',
+    en: 'The public accountant will tell you how to pay.',
   },
   heard: {
     fr: 'Nous avons examiné vos observations, à la suite de notre courrier du {day}.',

@@ -11,7 +11,13 @@ import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { DocumentLinks, openSteps, StepLinks } from '../applications/section.component.tsx';
 import type { Claim } from '../model/application.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
-import { insolvencyDeadlines, openClaim, type RecoveryNow, recoveriesNow } from '../model/recovery.rules.ts';
+import {
+  insolvencyDeadlines,
+  openClaim,
+  openRecovery,
+  type RecoveryNow,
+  recoveriesNow,
+} from '../model/recovery.rules.ts';
 import { claimFileName, noticeFileName } from './documents.component.ts';
 import { recoveryStateNames, recoveryWords } from './messages.ts';
 
@@ -55,6 +61,22 @@ export function Recoveries(reading: Reading): VNode | null {
         <RecoveryCard key={one.id} {...reading} recovery={one} heading="h3" />
       ))}
     </section>
+  );
+}
+
+/** Says at the top of the page that a recovery is open, since its section is far below. */
+export function RecoveryNotice({ application, reader, visit: { lang } }: Reading): VNode | null {
+  const recovery = openRecovery(application);
+  if (reader === 'public' || !recovery) return null;
+  const text = recovery.claim
+    ? worded(recoveryWords.owed, { amount: recovery.left, day: recovery.claim.dueOn }, lang)
+    : worded(recoveryWords.considered, { amount: recovery.cents, day: recovery.replyUntil }, lang);
+  return (
+    <Notice kind="warning" text={text}>
+      <p>
+        <a href="#recouvrements">{recoveryWords.see[lang]}</a>
+      </p>
+    </Notice>
   );
 }
 

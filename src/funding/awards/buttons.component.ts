@@ -1,0 +1,83 @@
+// The buttons at the top of an application's page.
+import { inLang } from '#kit/base/i18n.ts';
+import { actionContextOf } from '#kit/context/action-context.ts';
+import type { Crumb } from '#kit/ui/page.tsx';
+import { amendmentSteps } from '../amendments/section.component.tsx';
+import { hasLapsed } from '../applications/deadlines.rules.ts';
+import { exchangeActions } from '../applications/filing.component.tsx';
+import type { Reading } from '../applications/list.component.tsx';
+import { applicationWords, stepTitles } from '../applications/messages.ts';
+import { openSteps } from '../applications/section.component.tsx';
+import { needsNewAccount } from '../model/amendment.rules.ts';
+import type { Application } from '../model/application.rules.ts';
+import { awardTotals, type Step, stateOf, steps } from '../model/application-state.rules.ts';
+import { applicationPath, envelopePath, inBooks, paymentsPath } from '../model/paths.rules.ts';
+import { openRecovery } from '../model/recovery.rules.ts';
+import { copyState } from '../model/signed-copy.rules.ts';
+import { recoverySteps } from '../recoveries/section.component.tsx';
+
+/** Their links are beside what they change, and at the top only when they are the next step. */
+const sectionSteps: readonly Step[] = [
+  ...amendmentSteps,
+  ...recoverySteps,
+  'sendCopy',
+  'reopenCopy',
+  'reissue',
+];
+
+/** The steps that the application waits for, the most pressing first. */
+function awaitedSteps(application: Application, today: string): Step[] {
+  const recovery = openRecovery(application);
+  const isAwaited: Partial<Record<Step, boolean>> = {
+    award: true,
+    propose: true,
+    agree: true,
+    approveAmendment: true,
+    reviewCopy: true,
+    sendCopy: copyState(application.signedCopies) === 'rejected',
+    review: true,
+    replyToRecovery: recovery?.state === 'notified',
+    claim: recovery?.claim === null && (recovery.state === 'replied' || today > recovery.replyUntil),
+    recover: recovery?.state === 'claimed',
+    changeAccount: needsNewAccount(application),
+    report: stateOf(application) === 'running',
+  };
+  return (Object.keys(isAwaited) as Step[]).filter((step) => isAwaited[step]);
+}
+
+/** The main button is what this reader has to do next. There is none when it is somebody else's turn. */
+export function applicationActions(reading: Reading, isAwardable: boolean): (Crumb & { main?: boolean })[] {
+  const { visit, application, reader } = reading;
+  const { today } = actionContextOf(visit);
+  const w = inLang(applicationWords, visit.lang);
+  const { call, id } = application;
+  const blocked: Partial<Record<Step, boolean>> = {
+    award: !isAwardable,
+    agree: hasLapsed(application, today),
+  };
+  const links = (among: readonly Step[]): Crumb[] =>
+    openSteps(reading, among)
+      .filter((step) => !blocked[step])
+      .map((step) => ({
+        path: `${applicationPath(id)}/${steps[step].noun}`,
+        label: stepTitles[step][visit.lang],
+      }));
+  const awaited = awaitedSteps(application, today);
+  const { payable, paid } = awardTotals(application);
+  const awaitsVote = stateOf(application) === 'proposed' && call.rules.demands.includes('committee');
+  const [urgent, others] = exchangeActions(reading);
+  const next = [
+    ...urgent,
+    ...(reader === 'overseer' && awaitsVote
+      ? [{ path: `${envelopePath(call.envelope)}/comite`, label: w.committee }]
+      : []),
+    ...(reader === 'overseer' && payable > paid
+      ? [{ path: inBooks(paymentsPath, call.envelope.standing), label: w.payments }]
+      : []),
+    ...links(awaited),
+  ];
+  const rest = (Object.keys(steps) as Step[]).filter(
+    (step) => !awaited.includes(step) && !sectionSteps.includes(step),
+  );
+  return [...next.map((one, rank) => ({ ...one, main: rank === 0 })), ...links(rest), ...others];
+}
