@@ -1,6 +1,7 @@
 import type { MailOAuth } from '#kit/context/mail-oauth.ts';
 import type { OnlineMaps } from '#kit/http/online-maps.ts';
 import type { OidcSettings } from '#people/oidc/provider.rules.ts';
+import type { DatasetAddresses } from '#sirene/online/datasets.rules.ts';
 
 export const logLevels = ['error', 'warn', 'info'] as const;
 export type LogLevel = (typeof logLevels)[number];
@@ -43,6 +44,7 @@ export interface Settings {
   } | null;
   /** Where legal units may be asked online (API recherche-entreprises); null, the rule: nothing goes out. */
   readonly onlineRegister: string | null;
+  readonly onlineDatasets?: DatasetAddresses;
   /** The OpenID Connect provider; with null, none is offered or contacted. */
   readonly oidc: OidcSettings | null;
   /** « Enter as » and the visible outbox: with the example and no mail server, on a local start or with `--demo`. */

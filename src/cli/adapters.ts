@@ -14,12 +14,13 @@ export function fileStoreOf(settings: Settings): FileStore {
 
 /** The online register that the settings allow to be asked; null, the rule: nothing goes out. One a process, which keeps its pace. */
 export function onlineRegisterOf(
-  settings: Pick<Settings, 'onlineRegister'>,
+  settings: Pick<Settings, 'onlineRegister' | 'onlineDatasets'>,
   patience?: number,
 ): OnlineRegister | null {
   if (settings.onlineRegister === null) return null;
   return rechercheEntreprises({
     base: settings.onlineRegister,
+    datasets: settings.onlineDatasets,
     now: () => performance.timeOrigin + performance.now(),
     wait: (milliseconds) => wait(milliseconds),
     fetch: (url, options) => fetch(url, options),

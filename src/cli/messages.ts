@@ -216,6 +216,7 @@ Variables : DATABASE_URL (PostgreSQL 15 ou plus récent au lieu de la base embar
   DATABASE_LISTEN_URL, TRUSTED_PROXIES, METRICS_PORT, METRICS_HOST, TOTEM_LOG (error, warn ou info),
   TOTEM_BASEMAP (archive PMTiles posée sous les cartes),
   TOTEM_GEO_API_URL, TOTEM_GEOPLATEFORME_URL (autres adresses des services de la carte),
+  TOTEM_BODACC_URL, TOTEM_RATIOS_URL (autres adresses du BODACC et des ratios financiers, ou off),
   TOTEM_RECHERCHE_ENTREPRISES (on, ou une adresse ; rien : aucun appel au dehors)
 Codes de sortie : 0 fait · 1 faux ou échoué · 2 commande mal écrite · 3 refusé`,
     en: `Totem — from the first spreadsheet to the last euro
@@ -274,6 +275,7 @@ Variables: DATABASE_URL (PostgreSQL 15 or newer instead of the embedded database
   DATABASE_LISTEN_URL, TRUSTED_PROXIES, METRICS_PORT, METRICS_HOST, TOTEM_LOG (error, warn or info),
   TOTEM_BASEMAP (a PMTiles archive laid under the maps),
   TOTEM_GEO_API_URL, TOTEM_GEOPLATEFORME_URL (other addresses for the map services),
+  TOTEM_BODACC_URL, TOTEM_RATIOS_URL (other addresses for BODACC and the financial ratios, or off),
   TOTEM_RECHERCHE_ENTREPRISES (on, or an address; nothing: no call outside)
 Exit codes: 0 done · 1 false or failed · 2 badly written call · 3 refused`,
   },

@@ -8,6 +8,7 @@ import { isProxyRange } from '#kit/http/client-address.ts';
 import { readOnlineMaps } from '#kit/http/online-maps.ts';
 import { isLoopback, isLoopbackUrl } from '#people/core/demo.rules.ts';
 import { readOidcSettings } from '#people/oidc/provider.rules.ts';
+import { readDatasetAddresses } from '#sirene/online/datasets.rules.ts';
 import { rechercheEntreprisesBase } from '#sirene/online/recherche-entreprises.gateway.ts';
 import type { FundingCall } from './commands/funding-export.ts';
 import type { DiffCall } from './commands/register-diff.ts';
@@ -224,7 +225,10 @@ function exposureOf(
 function operationOf(
   env: Environment,
   faults: string[],
-): Pick<Settings, 'trustedProxies' | 'metrics' | 'logLevel' | 'timestampUrl' | 'onlineMaps'> {
+): Pick<
+  Settings,
+  'trustedProxies' | 'metrics' | 'logLevel' | 'timestampUrl' | 'onlineMaps' | 'onlineDatasets'
+> {
   const trustedProxies = (env['TRUSTED_PROXIES'] ?? '').split(/[\s,]+/).filter(Boolean);
   for (const range of trustedProxies) if (!isProxyRange(range)) faults.push(`TRUSTED_PROXIES ${range}`);
   const port = env['METRICS_PORT'] || null;
@@ -241,6 +245,7 @@ function operationOf(
     metrics: port === null ? null : { port: Number(port), host: env['METRICS_HOST'] || 'localhost' },
     logLevel: logLevel ?? 'warn',
     onlineMaps: readOnlineMaps(env, faults),
+    onlineDatasets: readDatasetAddresses(env, faults),
   };
 }
 

@@ -22,6 +22,7 @@ import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { fileStoreOf, onlineRegisterOf } from './adapters.ts';
 import { startDeadlines, startDelivery } from './background-jobs.ts';
 import { siteUrlOn, startControl } from './control.ts';
+import { startDiscovery } from './discovery-job.ts';
 import { fileStoreWarning } from './file-store-checks.ts';
 import { type HttpServer, startHttpServer } from './http-server.ts';
 import { declareInstance, instanceContent } from './instance.ts';
@@ -96,7 +97,7 @@ export async function serve(
         )
       : null;
   const jobs = [startDelivery(settings, parts), startDeadlines(parts), startRetention(parts)];
-  jobs.push(startTimestamps(settings.timestampUrl, parts));
+  jobs.push(startTimestamps(settings.timestampUrl, parts), startDiscovery(parts));
   // Heard from before the address is told: whoever reads it may ask to stop at once.
   const stopped = options.untilStopped();
   io.out(w.serving(url));

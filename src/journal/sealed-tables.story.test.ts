@@ -31,6 +31,8 @@ const unsealed: Readonly<Record<string, string>> = {
   'verifying the books recomputes it': 'funding.account funding.move funding.balance funding.turnover',
   'an index that triggers derive from sealed rows': 'register.moved_link register.standing_unit_decision',
   'a lock, or a counter for caches': 'register.match_lease register.actor.changed_in council.sitting.version',
+  'a job’s progress, and its copy of public registers; what the team accepts is sealed':
+    'register.discovery_step register.finding',
   'a copy of an imported file, whose hash is sealed':
     'label.past_import.file register.import_row register.contour',
 };

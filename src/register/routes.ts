@@ -9,6 +9,7 @@ import { contactRoutes } from './contacts/routes.ts';
 import { contactsSection } from './contacts/section.page.tsx';
 import { dashboardsRoutes } from './dashboards/routes.ts';
 import { directoryRoutes } from './directory/routes.ts';
+import { discoveryRoutes } from './discovery/routes.ts';
 import type { TerritoryFiles } from './download/page.ts';
 import { downloadRoutes } from './download/routes.ts';
 import { leadingOn, registerMergeRoutes } from './duplicates/routes.ts';
@@ -56,6 +57,7 @@ export function registerRoutes(
     ...membershipRoutes,
     ...surveyRoutes,
     ...submissionRoutes,
+    ...discoveryRoutes(online),
     ...profileRoutes([contactsSection, ...profileSections]),
     ...searchRoutes,
     ...directoryRoutes.map(allowingTiles),

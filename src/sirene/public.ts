@@ -31,7 +31,7 @@ export {
   type UnitIndex,
 } from './matching/unit-index.rules.ts';
 export { deepPage, hostLabel, ownHost } from './matching/website-host.rules.ts';
-export type { OnlineRefusal, OnlineRegister, OnlineUnit } from './online/api.rules.ts';
+export type { OnlineRefusal, OnlineRegister, OnlineUnit, RecordService } from './online/api.rules.ts';
 export { type LookedUp, type LookUpQuery, lookUp } from './online/queries.ts';
 export type { OnlineCandidate } from './online/score.rules.ts';
 export {

@@ -81,6 +81,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'columns',
     'survey',
     'submissions',
+    'discovery',
     'profile',
     'download',
     'workspace',

@@ -16,6 +16,8 @@ import { contactList } from '../contacts/list.page.tsx';
 import { readNotes } from '../contacts/queries.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { territoryUrl } from '../core/territory.page.ts';
+import { listOfFindings } from '../discovery/list.page.tsx';
+import { readProposals } from '../discovery/queries.ts';
 import { archivedList } from '../editing/archive.page.tsx';
 import { figureFileColumns } from '../figures/export.rules.ts';
 import { listFigures } from '../figures/figures.queries.ts';
@@ -55,6 +57,8 @@ async function* entries(visit: Visit, others: readonly TerritoryFiles[]): AsyncG
   const memberships = await readMemberships(ctx);
   if (memberships.length > 0) yield workbook(memberList(visit, memberships));
   yield workbook(await submissionList(visit));
+  const findings = await readProposals(ctx);
+  if (findings.length > 0) yield workbook(listOfFindings(visit, findings));
   for (const campaign of await readCampaigns(ctx)) yield workbook(await answerList(visit, campaign));
   const notes = (await readNotes(ctx, 'all')).map((one) => [one.slug, one.actorName, one.notedOn, one.body]);
   yield csv('notes.csv', toCsv(['actor', 'actor_name', 'date', 'note'], notes));

@@ -16,6 +16,9 @@ import { columnWords } from '../columns/messages.ts';
 import { overviewWords } from '../company-facts/messages.ts';
 import { registerPermissions } from '../core/permissions.ts';
 import { settingsWords } from '../core/settings.messages.ts';
+import { findingsPath } from '../discovery/finding.rules.ts';
+import { discoveryWords } from '../discovery/messages.ts';
+import { countWaitingFindings } from '../discovery/queries.ts';
 import { downloadWords } from '../download/messages.ts';
 import { editWords } from '../editing/messages.ts';
 import { logoWords } from '../logos/messages.ts';
@@ -48,6 +51,7 @@ const tools: readonly Tool[] = [
   tab('directory', '/acteurs/doublons', { fr: 'Doublons', en: 'Duplicates' }),
   tab('directory', '/acteurs/rapprochements', { fr: 'SIREN à retrouver', en: 'Find SIRENs' }),
   tab('directory', '/acteurs/propositions', { fr: 'Mises à jour Sirene', en: 'Sirene updates' }),
+  tab('directory', findingsPath, discoveryWords.title),
   tab('directory', '/territoire/logos', { fr: 'Logos', en: 'Logos' }),
   tab('directory', '/acteurs/imports', { fr: 'Imports', en: 'Imports' }),
   tab('directory', '/territoire/archives', { fr: 'Archives', en: 'Archive' }),
@@ -193,6 +197,7 @@ export const workspace: WorkspaceSource = {
         fr: 'Examiner les changements du répertoire Sirene',
         en: 'Review changes in the Sirene register',
       }),
+      ...queue(findingsPath, await countWaitingFindings(ctx), discoveryWords.task),
       ...queue('/acteurs/a-revoir', stale, { fr: 'Revoir les fiches anciennes', en: 'Review old profiles' }),
     ];
   },

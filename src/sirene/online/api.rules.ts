@@ -213,10 +213,39 @@ function told(value: string | null | undefined): string | null {
  */
 export type OnlineRefusal = 'OFFLINE' | 'BUSY' | 'UNREACHABLE' | 'NOT_UNDERSTOOD' | QuestionFault;
 
+/** One page of a service's records, as they came. The caller keeps only what it may store. */
+export interface RecordPage {
+  readonly records: readonly unknown[];
+  /** On all the pages. */
+  readonly total: number;
+}
+
+const recordPage = z.object({
+  results: z.array(z.unknown()),
+  total_results: z.number().int().nonnegative().optional(),
+  total_count: z.number().int().nonnegative().optional(),
+});
+
+/** A reply of API recherche-entreprises or of an Opendatasoft dataset; null for anything else. */
+export function readRecordPage(body: unknown): RecordPage | null {
+  const page = recordPage.safeParse(body).data;
+  const total = page?.total_results ?? page?.total_count;
+  return page && total !== undefined ? { records: page.results, total } : null;
+}
+
+export interface RecordService {
+  readonly host: string;
+  records(parameters: Readonly<Record<string, string>>): Promise<Result<RecordPage, OnlineRefusal>>;
+  /** In milliseconds. */
+  pauseLeft(): number;
+}
+
 /** The online register of legal units, as little of it as is needed. */
 export interface OnlineRegister {
   /** Whom it asks: the name of a machine, to be told to people before anything goes there. */
   readonly host: string;
+  /** Its own search, and the datasets that the operator allows with it. */
+  readonly services: Readonly<Record<'companies' | 'ratios' | 'bodacc', RecordService | null>>;
   ask(question: OnlineQuestion): Promise<Result<OnlineAnswer, OnlineRefusal>>;
   /** For how many milliseconds more it wants not to be asked; 0 when it may be. */
   pauseLeft(): number;

@@ -1,5 +1,13 @@
-import { ok, refuse } from '#kit/base/result.ts';
-import { type OnlineAnswer, type OnlineRegister, questionAddress, readOnlineAnswer } from './api.rules.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import {
+  type OnlineRefusal,
+  type OnlineRegister,
+  questionAddress,
+  type RecordService,
+  readOnlineAnswer,
+  readRecordPage,
+} from './api.rules.ts';
+import type { DatasetAddresses } from './datasets.rules.ts';
 
 /** Lets through so many a second, in the order in which they come, whoever they are. */
 export class Turnstile {
@@ -42,6 +50,7 @@ export class Turnstile {
 /** What it stands on: the clock, a way to wait and a way to fetch are arguments. */
 export interface OnlineTools {
   readonly base: string;
+  readonly datasets?: DatasetAddresses | undefined;
   readonly now: () => number;
   readonly wait: (milliseconds: number) => Promise<void>;
   readonly fetch: (url: URL, options: RequestInit) => Promise<Response>;
@@ -59,27 +68,28 @@ const retryAfterMax = 10_000;
 const pauseMax = 3_600_000;
 const userAgent = 'Totem (open-source programme of territorial labels; register of a territory)';
 
-/** API recherche-entreprises (https://recherche-entreprises.api.gouv.fr/docs): no key, public data, Licence Ouverte 2.0. */
-export function rechercheEntreprises(tools: OnlineTools): OnlineRegister {
-  const turnstile = new Turnstile(callsPerSecond, tools);
+interface PacedClient {
+  /** The reply's JSON; null when it is not JSON. */
+  get(url: URL): Promise<Result<unknown, OnlineRefusal>>;
+  pauseLeft(): number;
+}
+
+/** Keeps to a service's rate, tries again after a failure, and sends nothing during the pause that a 429 asks for. */
+function pacedClient(tools: OnlineTools, perSecond: number, longestPause: number): PacedClient {
+  const turnstile = new Turnstile(perSecond, tools);
   let quietUntil = 0;
-  const pauseLeft = () => Math.max(0, quietUntil - tools.now());
+  const pauseLeft = (): number => Math.max(0, quietUntil - tools.now());
   return {
-    host: new URL(tools.base).host,
     pauseLeft,
-    ask: async (question) => {
-      // It said how long to leave it alone: whoever asks meanwhile is told so, and nothing goes out.
+    get: async (url) => {
       if (pauseLeft() > 0) return refuse('BUSY');
-      const address = questionAddress(tools.base, question);
-      if (!address.ok) return refuse(address.fault);
       for (let attempt = 1; ; attempt += 1) {
         await turnstile.pass();
-        const heard = await hear(tools, address.url);
-        if (heard.kind === 'answer')
-          return heard.answer === null ? refuse('NOT_UNDERSTOOD') : ok(heard.answer);
+        const heard = await hear(tools, url);
+        if (heard.kind === 'answer') return ok(heard.body);
         const pause = heard.kind === 'busy' ? heard.retryAfter : 250 * 2 ** attempt;
         if (heard.kind === 'busy' && (pause > retryAfterMax || attempt === attemptsMax)) {
-          quietUntil = tools.now() + Math.min(pause, pauseMax);
+          quietUntil = tools.now() + Math.min(pause, longestPause);
           return refuse('BUSY');
         }
         if (attempt === attemptsMax) return refuse('UNREACHABLE');
@@ -90,8 +100,52 @@ export function rechercheEntreprises(tools: OnlineTools): OnlineRegister {
   };
 }
 
+function recordService(client: PacedClient, base: string, path: string): RecordService {
+  return {
+    host: new URL(base).host,
+    pauseLeft: client.pauseLeft,
+    records: async (parameters) => {
+      const url = new URL(path, base.endsWith('/') ? base : `${base}/`);
+      url.search = new URLSearchParams(parameters).toString();
+      const body = await client.get(url);
+      if (!body.ok) return body;
+      const page = readRecordPage(body.value);
+      return page === null ? refuse('NOT_UNDERSTOOD') : ok(page);
+    },
+  };
+}
+
+/** An Opendatasoft dataset (Explore API 2.1). Its quota is daily, so it may ask for a day's pause. */
+function dataset(tools: OnlineTools, base: string | null | undefined): RecordService | null {
+  return base
+    ? recordService(pacedClient({ ...tools, patience: 20_000 }, 2, 86_400_000), base, 'records')
+    : null;
+}
+
+/** API recherche-entreprises (https://recherche-entreprises.api.gouv.fr/docs): no key, public data, Licence Ouverte 2.0. */
+export function rechercheEntreprises(tools: OnlineTools): OnlineRegister {
+  const client = pacedClient(tools, callsPerSecond, pauseMax);
+  return {
+    host: new URL(tools.base).host,
+    pauseLeft: client.pauseLeft,
+    services: {
+      companies: recordService(client, tools.base, 'search'),
+      ratios: dataset(tools, tools.datasets?.ratios),
+      bodacc: dataset(tools, tools.datasets?.bodacc),
+    },
+    ask: async (question) => {
+      const address = questionAddress(tools.base, question);
+      if (!address.ok) return refuse(address.fault);
+      const body = await client.get(address.url);
+      if (!body.ok) return body;
+      const answer = readOnlineAnswer(body.value);
+      return answer === null ? refuse('NOT_UNDERSTOOD') : ok(answer);
+    },
+  };
+}
+
 type Heard =
-  | { readonly kind: 'answer'; readonly answer: OnlineAnswer | null }
+  | { readonly kind: 'answer'; readonly body: unknown }
   | { readonly kind: 'busy'; readonly retryAfter: number }
   | { readonly kind: 'failed' };
 
@@ -111,7 +165,7 @@ async function hear({ fetch, now, patience = 8_000 }: OnlineTools, url: URL): Pr
       return { kind: 'failed' };
     }
     const body = await response.text();
-    return { kind: 'answer', answer: response.ok ? readOnlineAnswer(parsed(body)) : null };
+    return { kind: 'answer', body: response.ok ? parsed(body) : null };
   } catch {
     // Refused, unknown host, cut in the middle, or past our patience: whichever it is, it may be tried again.
     return { kind: 'failed' };

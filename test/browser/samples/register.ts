@@ -35,6 +35,8 @@ export const registerSamples: Readonly<Record<string, string | null>> = {
   '/territoire/demandes/:id': null,
   '/territoire/demandes.xlsx': null,
   '/territoire/demandes.csv': null,
+  '/territoire/propositions.xlsx': null,
+  '/territoire/propositions.csv': null,
   '/territoire/taxonomie/:id': null,
   '/territoire/logos/import/:id': null,
   '/territoire/logos/:id': null,

@@ -1,0 +1,223 @@
+import assert from 'node:assert/strict';
+import { sql } from 'kysely';
+import { isSiren } from '#kit/base/siren.ts';
+import { rechercheEntreprises } from '#sirene/online/recherche-entreprises.gateway.ts';
+import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
+import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { onlineResult, type Played, playRegister } from '../../../test/harness/online-register.ts';
+import type { Visitor } from '../../../test/harness/visitor.ts';
+import { onPeople, type World, worldOn } from '../../../test/harness/world.ts';
+import { findingsPath as path } from './finding.rules.ts';
+import { advanceDiscovery } from './job.actions.ts';
+import { failureWords, fileWords, refusals, searchWords, discoveryWords as w } from './messages.ts';
+import { readProposals } from './queries.ts';
+
+const listed = '123456782';
+const sirens = Array.from({ length: 300 }, (_, rank) => String(900_000_000 + rank)).filter(isSiren);
+
+function notice(number: number, cells: object) {
+  return {
+    id: `A2026001${number}`,
+    registre: ['123 456 782', listed],
+    dateparution: '2026-06-02',
+    typeavis: 'annonce',
+    familleavis: 'radiation',
+    ...cells,
+  };
+}
+
+function cancelling(number: number) {
+  return {
+    parutionavisprecedent: JSON.stringify({
+      nomPublication: 'BODACC A',
+      numeroParution: '2026001',
+      numeroAnnonce: String(number),
+    }),
+  };
+}
+
+async function waiting({ ctx }: World, kind: string) {
+  return (await readProposals(ctx)).filter((one) => one.state === 'waiting' && one.finding.kind === kind);
+}
+
+async function decide(lead: Visitor, query: string, button: string) {
+  return lead.submit(await lead.get(`${path}/selection/decision?${query}`), button);
+}
+
+async function withAlgolab(world: World) {
+  const lead = await world.enter('mandate/territory-lead');
+  await confirmImport(lead, await judgeList(lead, `Nom,Type,SIREN\nAlgolab,PME,${listed}\n`));
+  return lead;
+}
+
+onPeople(
+  'one switch fills the proposals, through paging, a 429, an outage, nonsense and restarts',
+  async (offline) => {
+    const units = sirens.map((siren, rank) =>
+      onlineResult({
+        siren,
+        nom_raison_sociale: `ESSAI ${rank}`,
+        tranche_effectif_salarie: '02',
+        date_creation: '2020-01-15',
+        ...[
+          { statut_diffusion: 'P' },
+          { nature_juridique: '1000' },
+          { siege: { commune: '69123' } },
+          { nom_raison_sociale: 'ALGOLAB' },
+        ][rank],
+      }),
+    );
+    const accounts = {
+      siren: listed,
+      date_cloture_exercice: '2025-12-31',
+      chiffre_d_affaires: 123_456,
+      confidentiality: 'Public',
+    };
+    const ratios = [...Array(100).fill({ ...accounts, type_bilan: 'K' }), accounts];
+    const judgment = JSON.stringify({
+      nature: 'Jugement de clÃ´ture',
+      date: '4 mai 2026',
+      complementJugement: 'Me NE PAS GARDER',
+    });
+    const notices = [notice(1, {}), notice(2, { familleavis: 'collective', jugement: judgment })];
+    let faults = true;
+    const server = await playRegister(({ pathname, searchParams: query }): Played => {
+      const reply = (body: object) => ({ status: 200, body: JSON.stringify(body) });
+      if (pathname === '/search') {
+        const page = Number(query.get('page') ?? 1);
+        if (faults && page === 2) return { status: 429, body: '', headers: { 'retry-after': '1800' } };
+        const all = query.has('q') ? [onlineResult({ siren: query.get('q') })] : units;
+        return reply({ results: all.slice(page * 25 - 25, page * 25), total_results: all.length });
+      }
+      const isRatios = pathname === '/ratios/records';
+      if (faults) return isRatios ? { status: 503, body: '' } : { status: 200, body: '<html>' };
+      const all = query.get('where')?.includes(listed) ? (isRatios ? ratios : notices) : [];
+      const offset = Number(query.get('offset'));
+      return reply({ results: all.slice(offset, offset + 100), total_count: all.length });
+    });
+    const connect = () => {
+      let now = 0;
+      const datasets = { ratios: `${server.base}/ratios`, bodacc: `${server.base}/bodacc` };
+      return rechercheEntreprises({
+        base: server.base,
+        datasets,
+        now: () => now,
+        wait: async (ms) => {
+          now += ms;
+        },
+        fetch,
+      });
+    };
+    const world = worldOn(offline.source, { example: false, onlineRegister: connect() });
+    /** As a process that has just started. */
+    const run = async (moment: string) => {
+      world.at(moment);
+      const online = connect();
+      while (await advanceDiscovery(world.ctx, online, new AbortController().signal));
+    };
+    let lead = await withAlgolab(world);
+    await saveForm(lead, '/territoire/perimetre/modifier', { perimeter: '200040715' });
+    await run('2026-11-23T09:00:00Z');
+    assert.equal(server.calls.length, 0);
+    const settings = { enabled: 'yes', activities: '62.01Z', sizes: 'micro' };
+    assert.equal((await saveForm(lead, `${path}/reglages`, { ...settings, others: '62' })).status, 422);
+    assert.ok((await saveForm(lead, `${path}/reglages`, settings)).text.includes(searchWords.running.fr));
+
+    await run('2026-11-23T09:00:00Z');
+    assert.match(server.calls[0]?.path ?? '', /epci=200040715.*minimal=true/);
+    const { text } = await lead.get(path);
+    for (const said of [
+      failureWords.BUSY.fr,
+      failureWords.UNREACHABLE.fr,
+      failureWords.NOT_UNDERSTOOD.fr,
+      searchWords.progress.fr(25, 30),
+    ])
+      assert.ok(text.includes(said), said);
+    assert.equal((await waiting(world, 'company')).length, 22);
+    faults = false;
+    const pages = () => server.calls.flatMap((one) => /&page=(\d)/.exec(one.path)?.[1] ?? []).join();
+    await run('2026-11-23T09:20:00Z');
+    assert.equal(pages(), '1,2');
+    await run('2026-11-23T09:31:00Z');
+    assert.equal(pages(), '1,2,2');
+    assert.equal((await waiting(world, 'company')).length, 27);
+    assert.deepEqual(
+      (await waiting(world, 'turnover')).map((one) => one.finding.service),
+      ['ratios'],
+    );
+    assert.doesNotMatch(
+      JSON.stringify((await sql`table register.finding`.execute(world.ctx.db)).rows),
+      /NE PAS GARDER|ESSAI [012]"/,
+    );
+    assert.ok((await lead.get('/mon-espace')).text.includes(`${w.task.fr} (30)`));
+
+    await decide(lead, 'selection=tout&q=ESSAI+29', w.dismiss.fr);
+    const accepted = await decide(lead, 'selection=tout', w.accept.fr);
+    assert.ok(accepted.text.includes(w.skipped.fr));
+    assert.equal((await listedNames(lead)).length, 26);
+    assert.match((await lead.get('/acteurs/essai-4')).text, /API Recherche d’entreprises/);
+    const written = [/123\s456\s€/, /Jugement de clôture/, /2 juin 2026/];
+    const profile = async () => {
+      const page = await lead.get('/acteurs/algolab');
+      return written.map((one) => one.test(page.text));
+    };
+    assert.deepEqual(await profile(), [true, true, true]);
+    await lead.submit(accepted, w.undo.fr);
+    assert.deepEqual([await listedNames(lead), await profile()], [['Algolab'], [false, false, false]]);
+
+    await decide(lead, 'selection=tout&type=closure', w.accept.fr);
+    notices.push(notice(3, { typeavis: 'annulation', ...cancelling(1) }));
+    notices.push(notice(4, { typeavis: 'rectificatif', familleavis: 'collective', ...cancelling(2) }));
+    units[4] = { ...onlineResult({}), ...units[4], statut_diffusion: 'P' };
+    await run('2026-12-01T09:00:00Z');
+    lead = await world.enter('mandate/territory-lead');
+    assert.equal((await waiting(world, 'company')).length, 25);
+    assert.match(JSON.stringify(await waiting(world, 'insolvency')), /^(?!.*A20260012).*A20260014/);
+    await decide(lead, 'selection=tout&type=cancellation', w.accept.fr);
+    assert.equal((await readProposals(world.ctx)).find((one) => one.company)?.company?.activeUntil, null);
+    assert.deepEqual(await waiting(world, 'closure'), []);
+
+    await saveForm(lead, `${path}/reglages`, { ...settings, enabled: '' });
+    const calls = server.calls.length;
+    await run('2027-01-01T09:00:00Z');
+    assert.equal(server.calls.length, calls);
+    await server.close();
+  },
+);
+
+onPeople(
+  'an offline server takes a file; a dismissed proposal stays dismissed, and can still be accepted',
+  async (world) => {
+    const lead = await withAlgolab(world);
+    assert.equal((await saveForm(lead, `${path}/reglages`, { enabled: 'yes' })).status, 422);
+    const send = async (content: string) => {
+      const body = new FormData();
+      for (const [name, value] of Object.entries(
+        (await lead.get(`${path}/import`)).form(fileWords.send.fr).fields,
+      ))
+        if (name !== 'files') body.set(name, value);
+      body.set('files', new File([content], 'ratios.csv'));
+      const response = await lead.raw(`${path}/import`, { method: 'POST', body });
+      return response.status === 303
+        ? (await lead.get(response.headers.get('location') ?? '')).text
+        : response.status;
+    };
+    const file = `siren;date_cloture_exercice;Chiffre_d_affaires\n${listed};2025-12-31;5000\nx;y;z\n`;
+    assert.equal(await send(`${file}"`), 422);
+    assert.ok(String(await send(file)).includes(fileWords.done.fr(2, 1, 1)));
+    const page = await lead.get(path);
+    const stale = await lead.get(`${path}/selection/decision?selection=tout`);
+    const buttonOf = (seen: typeof page, label: string) =>
+      seen.root
+        .querySelectorAll('table button')
+        .find((one) => one.text.startsWith(label))
+        ?.text.replace(/\s+/g, ' ')
+        .trim() ?? label;
+    await lead.submit(page, buttonOf(page, w.dismiss.fr));
+    assert.ok((await lead.submit(stale, w.accept.fr)).text.includes(refusals.SELECTION_CHANGED.fr));
+    assert.ok(String(await send(file)).includes(fileWords.done.fr(2, 0, 1)));
+    const dismissed = await lead.get(`${path}?ecartees=oui`);
+    await lead.submit(dismissed, buttonOf(dismissed, w.accept.fr));
+    assert.match((await world.visitor().get('/acteurs/algolab')).text, /5\s000\s€/);
+  },
+);

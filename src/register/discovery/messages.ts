@@ -1,0 +1,262 @@
+import { counted } from '#kit/base/grammar.ts';
+import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { formatAmount } from '#kit/base/money.ts';
+import { formatPartialDate } from '#kit/dates/partial-date.ts';
+import { techActivities } from './criteria.rules.ts';
+import type { Proposal, Turnover } from './finding.rules.ts';
+
+export const discoveryWords = {
+  title: { fr: 'Propositions', en: 'Proposals' },
+  lead: {
+    fr: 'Les entreprises, chiffres d’affaires et annonces légales trouvés dans les données publiques. L’annuaire ne change que si vous acceptez.',
+    en: 'Companies, turnover and legal notices found in open data. The directory changes only when you accept.',
+  },
+  task: { fr: 'Examiner les propositions', en: 'Review proposals' },
+  count: {
+    fr: (n: number): string => counted(n, 'fr', 'proposition'),
+    en: (n: number): string => counted(n, 'en', 'proposal'),
+  },
+  waiting: { fr: 'À examiner', en: 'To review' },
+  dismissedList: { fr: 'Écartées', en: 'Dismissed' },
+  empty: { fr: 'Aucune proposition', en: 'No proposals' },
+  emptyHint: {
+    fr: 'Les résultats de la recherche automatique et des fichiers importés s’affichent ici.',
+    en: 'Results of the automatic search and of imported files appear here.',
+  },
+  emptyDismissed: {
+    fr: 'Les propositions que vous écartez restent ici. Vous pouvez encore les accepter.',
+    en: 'Proposals that you dismiss stay here. You can still accept them.',
+  },
+  company: { fr: 'Entreprise', en: 'Company' },
+  kind: { fr: 'Type', en: 'Type' },
+  detail: { fr: 'Détail', en: 'Details' },
+  date: { fr: 'Date', en: 'Date' },
+  size: { fr: 'Effectif', en: 'Headcount' },
+  source: { fr: 'Source', en: 'Source' },
+  readOn: { fr: 'Date de consultation', en: 'Date retrieved' },
+  state: { fr: 'État', en: 'Status' },
+  decision: { fr: 'Décision', en: 'Decision' },
+  decide: { fr: 'Accepter ou écarter', en: 'Accept or dismiss' },
+  decideLead: {
+    fr: 'Une nouvelle entreprise reçoit une fiche publique. Un chiffre d’affaires ou une fermeture s’ajoute à la fiche. Une procédure collective devient une note privée.',
+    en: 'A new company gets a public profile. Turnover or a closure is added to the profile. Insolvency proceedings become a private note.',
+  },
+  newKind: { fr: 'Type des nouvelles fiches', en: 'Type of the new profiles' },
+  newKindHint: {
+    fr: 'Pour les entreprises de moins de 250 salariés.',
+    en: 'For companies with fewer than 250 employees.',
+  },
+  accept: { fr: 'Accepter', en: 'Accept' },
+  dismiss: { fr: 'Écarter', en: 'Dismiss' },
+  undo: { fr: 'Annuler', en: 'Undo' },
+  accepted: {
+    fr: (n: number): string => `${counted(n, 'fr', 'proposition acceptée', 'propositions acceptées')}.`,
+    en: (n: number): string => `${counted(n, 'en', 'proposal')} accepted.`,
+  },
+  dismissed: {
+    fr: (n: number): string => `${counted(n, 'fr', 'proposition écartée', 'propositions écartées')}.`,
+    en: (n: number): string => `${counted(n, 'en', 'proposal')} dismissed.`,
+  },
+  undone: {
+    fr: 'La décision est annulée. Les modifications faites depuis sont conservées.',
+    en: 'The decision is undone. Later edits are kept.',
+  },
+  skipped: {
+    fr: 'Certaines entreprises n’ont pas été ajoutées : une fiche porte déjà leur nom. Ajoutez le SIREN à cette fiche, ou écartez la proposition.',
+    en: 'Some companies were not added because a profile already has their name. Add the SIREN to that profile, or dismiss the proposal.',
+  },
+} as const;
+
+export const kindWords = {
+  cancellation: { fr: 'Annonce annulée ou rectifiée', en: 'Notice cancelled or corrected' },
+  insolvency: { fr: 'Procédure collective', en: 'Insolvency proceedings' },
+  closure: { fr: 'Fermeture', en: 'Closure' },
+  company: { fr: 'Nouvelle entreprise', en: 'New company' },
+  turnover: { fr: 'Chiffre d’affaires', en: 'Turnover' },
+} as const;
+
+export const sizeWords = {
+  none: { fr: 'Sans salarié ou effectif non connu', en: 'No employees, or headcount not known' },
+  micro: { fr: '1 à 9 salariés', en: '1 to 9 employees' },
+  small: { fr: '10 à 49 salariés', en: '10 to 49 employees' },
+  medium: { fr: '50 à 249 salariés', en: '50 to 249 employees' },
+  large: { fr: '250 salariés et plus', en: '250 employees or more' },
+} as const;
+
+export const findingWords = {
+  turnover: {
+    fr: ({ year, cents }: Turnover): string =>
+      `Chiffre d’affaires ${year} : ${formatAmount(BigInt(cents), 'fr')}`,
+    en: ({ year, cents }: Turnover): string => `${year} turnover: ${formatAmount(BigInt(cents), 'en')}`,
+  },
+  accounts: {
+    fr: (end: string | null): string =>
+      end
+        ? `Exercice clos le ${formatPartialDate(end, 'fr')}`
+        : 'Date de clôture non connue, comptes consolidés s’ils existent',
+    en: (end: string | null): string =>
+      end
+        ? `Financial year ended ${formatPartialDate(end, 'en')}`
+        : 'Closing date not known, consolidated accounts if any',
+  },
+  struckOff: { fr: 'Radiation du registre du commerce', en: 'Struck off the trade register' },
+  ceased: { fr: 'Cessation d’activité', en: 'Ceased trading' },
+} as const;
+
+/** What a proposal says, on one line. */
+export function describeProposal(
+  { finding, cancelled }: Pick<Proposal, 'finding' | 'cancelled'>,
+  lang: Lang,
+): string {
+  const w = inLang(findingWords, lang);
+  const line = (...parts: (string | null)[]): string => parts.filter(Boolean).join(' · ');
+  switch (finding.kind) {
+    case 'company':
+      return line(
+        finding.commune.name,
+        techActivities[finding.activity]?.[lang] ?? `NAF ${finding.activity}`,
+        sizeWords[finding.size][lang],
+        finding.turnover && w.turnover(finding.turnover),
+      );
+    case 'turnover':
+      return line(w.turnover(finding.turnover), w.accounts(finding.date));
+    case 'closure':
+      return finding.notice ? w.struckOff : w.ceased;
+    case 'insolvency':
+      return finding.judgment || kindWords.insolvency[lang];
+    case 'cancellation':
+      return line(
+        kindWords.cancellation[lang],
+        finding.cancels,
+        cancelled && describeProposal({ finding: cancelled, cancelled: null }, lang),
+      );
+  }
+}
+
+export const searchWords = {
+  title: { fr: 'Recherche automatique', en: 'Automatic search' },
+  lead: {
+    fr: 'Chaque semaine, Totem cherche les entreprises de votre périmètre, puis les comptes et les annonces légales des entreprises de l’annuaire qui ont un SIREN.',
+    en: 'Each week, Totem looks for companies in your area, then for the accounts and legal notices of the directory’s companies that have a SIREN.',
+  },
+  enabled: { fr: 'Activer la recherche automatique', en: 'Turn on the automatic search' },
+  enabledHint: {
+    fr: (hosts: string): string =>
+      `Le serveur enverra vos critères et les SIREN de l’annuaire à : ${hosts}. Enregistrer relance la recherche.`,
+    en: (hosts: string): string =>
+      `The server will send your criteria and the directory’s SIRENs to: ${hosts}. Saving starts the search again.`,
+  },
+  offline: {
+    fr: 'Ce serveur ne contacte aucun service extérieur. Un administrateur peut l’autoriser avec TOTEM_RECHERCHE_ENTREPRISES=on. Vous pouvez aussi importer un fichier.',
+    en: 'This server contacts no outside service. An administrator can allow it with TOTEM_RECHERCHE_ENTREPRISES=on. You can also import a file.',
+  },
+  noPerimeter: {
+    fr: 'Pour trouver de nouvelles entreprises, définissez d’abord votre périmètre.',
+    en: 'To find new companies, first define your area.',
+  },
+  criteria: { fr: 'Entreprises recherchées', en: 'Companies to look for' },
+  activities: { fr: 'Activités', en: 'Activities' },
+  otherActivities: { fr: 'Autres codes NAF', en: 'Other NAF activity codes' },
+  otherActivitiesHint: { fr: 'Par exemple : 62.02A, 71.12B', en: 'For example: 62.02A, 71.12B' },
+  sizesHint: {
+    fr: 'L’effectif d’une entreprise récente est souvent non connu.',
+    en: 'A new company’s headcount is often not known.',
+  },
+  since: { fr: 'Créées depuis l’année', en: 'Founded in or after the year' },
+  save: { fr: 'Enregistrer', en: 'Save' },
+  saved: { fr: 'Les réglages sont enregistrés.', en: 'The settings are saved.' },
+  off: { fr: 'La recherche automatique est désactivée.', en: 'The automatic search is off.' },
+  running: { fr: 'Recherche en cours', en: 'Search in progress' },
+  upToDate: { fr: 'Recherche terminée', en: 'Search finished' },
+  incomplete: { fr: 'Recherche incomplète', en: 'Search incomplete' },
+  refresh: { fr: 'Actualiser', en: 'Refresh' },
+  queued: { fr: 'En attente.', en: 'Waiting.' },
+  notAllowed: { fr: 'Service non autorisé sur ce serveur.', en: 'Service not allowed on this server.' },
+  progress: {
+    fr: (done: number, total: number): string => `${counted(done, 'fr', 'entreprise')} sur ${total}.`,
+    en: (done: number, total: number): string =>
+      `${done} of ${counted(total, 'en', 'company', 'companies')}.`,
+  },
+  finished: {
+    fr: (at: string, next: string): string => `Terminé le ${at}. Prochaine recherche le ${next}.`,
+    en: (at: string, next: string): string => `Finished on ${at}. Next search on ${next}.`,
+  },
+  retry: {
+    fr: (at: string): string => `Les résultats déjà reçus sont conservés. Nouvel essai le ${at}.`,
+    en: (at: string): string => `The results received so far are kept. Next attempt on ${at}.`,
+  },
+} as const;
+
+export const stepWords = {
+  companies: { fr: 'Nouvelles entreprises', en: 'New companies' },
+  ratios: { fr: 'Comptes annuels (BCE/INPI)', en: 'Annual accounts (BCE/INPI)' },
+  bodacc: { fr: 'Annonces légales (BODACC)', en: 'Legal notices (BODACC)' },
+  units: { fr: 'Derniers comptes et cessations', en: 'Latest accounts and closures' },
+} as const;
+
+export const failureWords = {
+  BUSY: { fr: 'Le service a reçu trop de demandes.', en: 'The service has received too many requests.' },
+  UNREACHABLE: { fr: 'Le service ne répond pas.', en: 'The service is not responding.' },
+  NOT_UNDERSTOOD: {
+    fr: 'Le service a refusé la demande ou envoyé une réponse illisible.',
+    en: 'The service rejected the request or sent an unreadable reply.',
+  },
+  checkCodes: { fr: 'Vérifiez les codes NAF ajoutés.', en: 'Check the NAF codes that you added.' },
+  CAPPED: {
+    fr: 'Le service ne donne que les 10 000 premiers résultats. Réduisez les critères.',
+    en: 'The service gives only the first 10,000 results. Narrow the criteria.',
+  },
+} as const;
+
+export const fileWords = {
+  title: { fr: 'Importer un fichier de données publiques', en: 'Import an open data file' },
+  open: { fr: 'Importer un fichier', en: 'Import a file' },
+  lead: {
+    fr: 'Totem lit les ratios financiers BCE/INPI, les annonces du BODACC et les résultats de l’API Recherche d’entreprises. Il ne garde que ce qui concerne votre annuaire ou vos critères.',
+    en: 'Totem reads the BCE/INPI financial ratios, BODACC notices and results of API Recherche d’entreprises. It keeps only what concerns your directory or your criteria.',
+  },
+  file: { fr: 'Fichier', en: 'File' },
+  hint: {
+    fr: 'CSV ou JSON, 2 Go au plus. Un gros fichier demande plusieurs minutes.',
+    en: 'CSV or JSON, up to 2 GB. A large file takes several minutes.',
+  },
+  send: { fr: 'Importer', en: 'Import' },
+  done: {
+    fr: (records: number, added: number, unreadable: number): string =>
+      `${counted(records, 'fr', 'ligne lue', 'lignes lues')}, dont ${counted(unreadable, 'fr', 'illisible')}. ${counted(added, 'fr', 'nouvelle proposition', 'nouvelles propositions')}.`,
+    en: (records: number, added: number, unreadable: number): string =>
+      `${counted(records, 'en', 'row')} read, of which ${unreadable} unreadable. ${counted(added, 'en', 'new proposal')}.`,
+  },
+} as const;
+
+export const refusals = {
+  SELECTION_CHANGED: {
+    fr: 'Ces propositions ont changé depuis l’affichage de la page. Vérifiez-les, puis recommencez.',
+    en: 'These proposals have changed since the page was shown. Check them, then try again.',
+  },
+  NOTHING_TO_DECIDE: {
+    fr: 'Choisissez au moins une proposition à examiner.',
+    en: 'Choose at least one proposal to review.',
+  },
+  ALL_KNOWN: {
+    fr: 'Une fiche porte déjà ce nom. Ajoutez-lui le SIREN, ou écartez la proposition.',
+    en: 'A profile already has this name. Add the SIREN to it, or dismiss the proposal.',
+  },
+  OFFLINE: searchWords.offline,
+  NO_ACTIVITY: { fr: 'Choisissez au moins une activité.', en: 'Choose at least one activity.' },
+  BAD_ACTIVITY: {
+    fr: 'Saisissez au plus 100 codes NAF, de quatre chiffres et une lettre : 62.02A.',
+    en: 'Enter up to 100 NAF codes, each with four digits and a letter: 62.02A.',
+  },
+  NO_SIZE: { fr: 'Choisissez au moins un effectif.', en: 'Choose at least one headcount.' },
+  BAD_YEAR: { fr: 'Saisissez une année, par exemple 2015.', en: 'Enter a year, for example 2015.' },
+  NO_FILE: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
+  FILE_UNKNOWN: {
+    fr: 'Ce fichier n’est pas reconnu. Choisissez un export CSV ou JSON de l’un de ces trois services, décompressé, en UTF-8, avec ses colonnes d’origine.',
+    en: 'This file is not recognised. Choose a CSV or JSON export from one of these three services, uncompressed, in UTF-8, with its original columns.',
+  },
+  FILE_DAMAGED: {
+    fr: 'Ce fichier est incomplet ou endommagé. Rien n’a été importé. Téléchargez-le de nouveau.',
+    en: 'This file is incomplete or damaged. Nothing was imported. Download it again.',
+  },
+} as const;

@@ -1,0 +1,137 @@
+import { inLang } from '#kit/base/i18n.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
+import { choicesOf } from '#kit/forms/questions.tsx';
+import type { Fault, Form } from '#kit/http/form.ts';
+import { found } from '#kit/http/stop.ts';
+import type { Visit } from '#kit/http/visit.ts';
+import { Notice } from '#kit/ui/notice.tsx';
+import type { OnlineRegister } from '#sirene/public.ts';
+import { territoryPerimeter } from '../places/perimeter.queries.ts';
+import { actingOf } from '../table/change.actions.ts';
+import { type Criteria, readActivity, sizes, techActivities } from './criteria.rules.ts';
+import { findingsPath } from './finding.rules.ts';
+import { importFindings, saveSettings } from './job.actions.ts';
+import { discoveryWords, fileWords, refusals, searchWords, sizeWords } from './messages.ts';
+import { readSettings } from './queries.ts';
+
+type CriteriaFault = Fault<keyof typeof refusals>;
+
+function readCriteria(form: Form): Result<Criteria, CriteriaFault> {
+  const typed = [...form.all('activities'), ...form.text('others').split(/[\s,;]+/)]
+    .filter(Boolean)
+    .map(readActivity);
+  const activities = [...new Set(typed.filter((code) => code !== null))];
+  const ticked = sizes.filter((size) => form.all('sizes').includes(size));
+  const since = form.text('since');
+  const faults: CriteriaFault[] = [];
+  if (typed.includes(null) || activities.length > 100) faults.push({ field: 'others', code: 'BAD_ACTIVITY' });
+  if (typed.length === 0) faults.push({ field: 'activities', code: 'NO_ACTIVITY' });
+  if (ticked.length === 0) faults.push({ field: 'sizes', code: 'NO_SIZE' });
+  if (!/^((19|20)\d\d)?$/.test(since)) faults.push({ field: 'since', code: 'BAD_YEAR' });
+  return faults.length > 0
+    ? refuse(...faults)
+    : ok({ activities, sizes: ticked, since: since ? Number(since) : null });
+}
+
+/** /territoire/propositions/reglages. The criteria also apply to files, so they can be saved on a server that is offline. */
+export function settingsForm(online: OnlineRegister | null): ActScreens {
+  const hosts = new Set(Object.values(online?.services ?? {}).flatMap((service) => service?.host ?? []));
+  return actScreens({
+    load: async (visit: Visit) => {
+      actingOf(visit);
+      const perimeter = await territoryPerimeter(visit.ctx, found(visit.ctx.territory).id);
+      return { settings: await readSettings(visit.ctx), hasPerimeter: perimeter.length > 0 };
+    },
+    page: ({ lang, href }, { settings: { enabled, criteria }, hasPerimeter }) => {
+      const w = inLang(searchWords, lang);
+      const activities = Object.entries(techActivities).map(([value, name]) => ({
+        value,
+        label: `${name[lang]} (${value})`,
+      }));
+      return {
+        title: w.title,
+        lead: w.lead,
+        crumbs: [{ path: findingsPath, label: discoveryWords.title[lang] }],
+        before: !hasPerimeter && (
+          <Notice
+            kind="warning"
+            text={<a href={href('/territoire/perimetre/modifier')}>{w.noPerimeter}</a>}
+          />
+        ),
+        questions: [
+          {
+            kind: 'tick',
+            name: 'enabled',
+            label: w.enabled,
+            hint: online ? w.enabledHint([...hosts].join(', ')) : w.offline,
+            optional: true,
+          },
+          {
+            kind: 'group',
+            name: 'criteria',
+            label: w.criteria,
+            folded: 'always',
+            questions: [
+              { kind: 'ticks', name: 'activities', label: w.activities, choices: activities, optional: true },
+              {
+                kind: 'text',
+                name: 'others',
+                label: w.otherActivities,
+                hint: w.otherActivitiesHint,
+                optional: true,
+              },
+              {
+                kind: 'ticks',
+                name: 'sizes',
+                label: discoveryWords.size[lang],
+                hint: w.sizesHint,
+                choices: choicesOf(inLang(sizeWords, lang)),
+              },
+              { kind: 'text', name: 'since', label: w.since, width: 'short', optional: true },
+            ],
+          },
+        ],
+        saved: {
+          enabled: enabled ? 'yes' : '',
+          activities: criteria.activities.filter((code) => code in techActivities),
+          others: criteria.activities.filter((code) => !(code in techActivities)).join(', '),
+          sizes: criteria.sizes,
+          since: String(criteria.since ?? ''),
+        },
+        button: w.save,
+      };
+    },
+    act: async ({ ctx }, _state, { form, once }) => {
+      const enabled = form.text('enabled') !== '';
+      if (enabled && online === null) return refuse({ field: 'enabled', code: 'OFFLINE' as const });
+      const criteria = readCriteria(form);
+      return criteria.ok ? saveSettings(ctx, { enabled, criteria: criteria.value }, once) : criteria;
+    },
+    refusals,
+    next: () => `${findingsPath}?enregistre`,
+  });
+}
+
+/** /territoire/propositions/import */
+export const fileForm: ActScreens = actScreens({
+  load: (visit: Visit) => actingOf(visit),
+  page: ({ lang }) => {
+    const w = inLang(fileWords, lang);
+    return {
+      title: w.title,
+      lead: w.lead,
+      crumbs: [{ path: findingsPath, label: discoveryWords.title[lang] }],
+      questions: [{ kind: 'files', name: 'files', label: w.file, hint: w.hint, accept: '.csv,.json,.jsonl' }],
+      button: w.send,
+    };
+  },
+  files: { maxBytes: 2_000_000_000, maxCount: 1, allowed: [], anyType: true },
+  act: async ({ ctx }, _acting, { files: [file], once }) =>
+    file
+      ? importFindings(ctx, (await file.open()) as AsyncIterable<Uint8Array>, once)
+      : refuse('NO_FILE' as const),
+  refusals,
+  faultFields: { NO_FILE: 'files', FILE_UNKNOWN: 'files', FILE_DAMAGED: 'files' },
+  next: ({ records, added, unreadable }) => `${findingsPath}?import=${records}-${added}-${unreadable}`,
+});
