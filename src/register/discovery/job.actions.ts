@@ -3,7 +3,7 @@ import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
-import { ok, present, type Result } from '#kit/base/result.ts';
+import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Tx } from '#kit/db/database.ts';
@@ -89,20 +89,24 @@ export async function importFindings(
   const perimeter = await territoryPerimeter(ctx, found(ctx.territory).id);
   const read = await readFindings(bytes, await readInterest(ctx, perimeter, civilDay(ctx.now())));
   if (!read.ok) return read;
-  return runAction<FileReading & { readonly added: number }>(ctx, {
+  const done = await runAction<FileReading & { readonly added: number }, null>(ctx, {
     allowed: editors,
     once,
     events: ({ added }) => ({ event: 'findings.imported', subject, data: { added } }),
     work: async (tx) => {
       const reader = { db: tx, territory: ctx.territory };
       const before = new Set((await readProposals(reader)).map((one) => one.id));
-      await storeFindings(tx, ctx, read.value.findings);
+      if ((await storeFindings(tx, ctx, read.value.findings)) === 0) return refuse(null);
       const added = (await readProposals(reader)).filter(
         ({ id, state }) => state === 'waiting' && !before.has(id),
       );
       return ok({ ...read.value, added: added.length });
     },
   });
+  if (done.ok) return done;
+  // A file that brings nothing new is no error, and leaves no journal entry.
+  const [repeated] = done.refusals;
+  return repeated ? refuse(repeated) : ok({ ...read.value, added: 0 });
 }
 
 interface Claim {
