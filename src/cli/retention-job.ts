@@ -11,6 +11,7 @@ import { findRetention } from '#people/privacy/retention.queries.ts';
 import { expiredBefore } from '#people/privacy/retention.rules.ts';
 import { eraseExpiredContacts } from '#register/contacts/actions.ts';
 import { expireHistory } from '#register/fields/history.actions.ts';
+import { eraseExpiredIntroductions } from '#register/introductions/actions.ts';
 import { eraseExpiredMembers } from '#register/memberships/actions.ts';
 import { eraseExpiredSubmissions } from '#register/submissions/actions.ts';
 import { eraseExpiredAnswers } from '#register/survey/campaign.actions.ts';
@@ -32,6 +33,7 @@ export async function applyRetention(
   await eraseClaimContacts(ctx);
   await eraseExpiredAnswers(ctx);
   await eraseExpiredSubmissions(ctx);
+  await eraseExpiredIntroductions(ctx);
   await deleteExpiredSignUps(ctx);
   await expireHistory(ctx);
   const before = expiredBefore(await findRetention(ctx), 'withdrawnFileDays', ctx.now());

@@ -98,4 +98,5 @@ export { searchWords, wordsOf } from './search-index/words.rules.ts';
 export { type SurveyResults, surveyResults } from './survey/results.queries.ts';
 export { columnValues } from './table/rows.queries.ts';
 export { isClaimConfirmed } from './updates/claimants.queries.ts';
+export { addressFaults } from './updates/claims.rules.ts';
 export { findClaim } from './updates/corrections.queries.ts';

@@ -16,6 +16,7 @@ import { leadingOn, registerMergeRoutes } from './duplicates/routes.ts';
 import { editingRoutes } from './editing/routes.ts';
 import { figuresRoutes } from './figures/routes.ts';
 import { importsRoutes } from './imports/routes.ts';
+import { introductionRoutes } from './introductions/routes.ts';
 import { linksRoutes } from './links/routes.ts';
 import { logoRoutes } from './logos/routes.ts';
 import { registerMatchRoutes } from './matching/routes.ts';
@@ -58,6 +59,7 @@ export function registerRoutes(
     ...surveyRoutes,
     ...submissionRoutes,
     ...discoveryRoutes(online),
+    ...introductionRoutes,
     ...profileRoutes([contactsSection, ...profileSections]),
     ...searchRoutes,
     ...directoryRoutes.map(allowingTiles),

@@ -82,6 +82,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'survey',
     'submissions',
     'discovery',
+    'introductions',
     'profile',
     'download',
     'workspace',
@@ -194,7 +195,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
 
   events: ['core', 'registrations', 'editing', 'attendance', 'agenda'],
 
-  outreach: ['core', 'hubs', 'competitions', 'missions', 'accelerators', 'overview', 'example'],
+  outreach: ['core', 'hubs', 'competitions', 'press', 'missions', 'accelerators', 'overview', 'example'],
 
   reports: ['core', 'content', 'reading', 'editing'],
 

@@ -71,7 +71,7 @@ export function sheetDocument(sheet: Sheet): PdfDocument {
     standard: 'ua-1',
     lang,
     title: champion.fictitious ? `${champion.name} (${w.fictitious.toLowerCase()})` : champion.name,
-    ...(summary && { subtitle: shortened(summary.text, 400) }),
+    ...(summary && { subtitle: shortened(summary.text, 400), subtitleLang: summary.lang }),
     logo: logoOf(sheet),
     onePage: true,
     meta: factsOf(sheet),

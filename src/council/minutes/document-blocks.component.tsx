@@ -55,6 +55,7 @@ function Block({ block, top }: { block: PdfBlock; top: number }) {
       return (
         <div
           class="prose"
+          lang={block.lang}
           dangerouslySetInnerHTML={{ __html: markdownHtml(block.text, { topHeading: top + 1 }) }}
         />
       );
@@ -67,7 +68,7 @@ function Block({ block, top }: { block: PdfBlock; top: number }) {
     case 'note':
       return <Notice kind="info" text={block.text} />;
     case 'paragraph':
-      return <TypedText text={block.text} />;
+      return <TypedText text={block.text} lang={block.lang} />;
   }
 }
 

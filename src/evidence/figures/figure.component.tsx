@@ -1,4 +1,4 @@
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
@@ -83,7 +83,11 @@ export function FigureBody({
         <Mark visit={visit} mark={figure.mark} />
       </p>
       {figure.unknownReason && <p class="unknown-reason">{figure.unknownReason[visit.lang]}</p>}
-      {!open && <p class="figure-perimeter">{figure.perimeter[visit.lang]}</p>}
+      {!open && (
+        <p class="figure-perimeter" lang={untranslated(figure.perimeter, visit.lang)}>
+          {figure.perimeter[visit.lang]}
+        </p>
+      )}
       {figure.standing === 'minority' && <p class="figure-perimeter">{w.minority}</p>}
       {figure.standing === 'most_sources' && <p class="figure-perimeter">{w.mostSources}</p>}
       {figure.replacedBy && <p class="figure-perimeter">{w.corrected}</p>}
@@ -115,12 +119,12 @@ function Proof({
       {indicator && (
         <div>
           <dt>{w.definition}</dt>
-          <dd>{indicator.definition[visit.lang]}</dd>
+          <dd lang={untranslated(indicator.definition, visit.lang)}>{indicator.definition[visit.lang]}</dd>
         </div>
       )}
       <div>
         <dt>{w.perimeter}</dt>
-        <dd>{figure.perimeter[visit.lang]}</dd>
+        <dd lang={untranslated(figure.perimeter, visit.lang)}>{figure.perimeter[visit.lang]}</dd>
       </div>
       <div>
         <dt>{w.source}</dt>
@@ -198,7 +202,11 @@ function Value({
       )}{' '}
       <Mark visit={visit} mark={figure.mark} />
       {figure.unknownReason && <p class="unknown-reason">{figure.unknownReason[visit.lang]}</p>}
-      {figure.note && <p class="unknown-reason">{figure.note[visit.lang]}</p>}
+      {figure.note && (
+        <p class="unknown-reason" lang={untranslated(figure.note, visit.lang)}>
+          {figure.note[visit.lang]}
+        </p>
+      )}
     </>
   );
 }
@@ -230,7 +238,11 @@ export function RivalFigures({ visit, indicator, figures, level = 2, anchored = 
       <Heading id={id}>
         {anchored ? title : <a href={visit.href(figureAddress(indicator))}>{title}</a>}
       </Heading>
-      {indicator.note && <p class="muted">{indicator.note[visit.lang]}</p>}
+      {indicator.note && (
+        <p class="muted" lang={untranslated(indicator.note, visit.lang)}>
+          {indicator.note[visit.lang]}
+        </p>
+      )}
       {figures.length > 1 && !isRival ? (
         <FigureTable visit={visit} indicator={indicator} figures={figures} anchored={anchored} />
       ) : (

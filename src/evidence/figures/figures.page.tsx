@@ -1,4 +1,4 @@
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { toCsv } from '#kit/formats/csv.ts';
 import { csvDownload, json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
@@ -123,7 +123,9 @@ export const showFigure: Screen = async (visit) => {
     crumbs: [{ path: '/chiffres', label: w.title }],
     heading: {
       kicker: w.kicker,
-      lead: indicator.definition[visit.lang],
+      lead: (
+        <span lang={untranslated(indicator.definition, visit.lang)}>{indicator.definition[visit.lang]}</span>
+      ),
       details: <ManageLinks visit={visit} />,
     },
     body: (

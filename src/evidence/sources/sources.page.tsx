@@ -1,4 +1,4 @@
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -65,7 +65,11 @@ function SourceName({ visit, use }: { visit: Visit; use: SourceUse }) {
           </>
         )}
       </p>
-      {source.note && <p class="muted">{source.note[visit.lang]}</p>}
+      {source.note && (
+        <p class="muted" lang={untranslated(source.note, visit.lang)}>
+          {source.note[visit.lang]}
+        </p>
+      )}
     </>
   );
 }

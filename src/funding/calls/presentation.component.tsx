@@ -1,7 +1,7 @@
 import type { VNode } from 'preact';
 import type { Piece } from '#evidence/public.ts';
 import { DifferenceTable, formDifferences } from '#intake/parts.tsx';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { markdownHtml } from '#kit/formats/markdown.ts';
@@ -28,7 +28,11 @@ export function CallSummary({ visit, call }: Props): VNode {
   return (
     <>
       {description && (
-        <div class="prose" dangerouslySetInnerHTML={{ __html: markdownHtml(description[lang]) }} />
+        <div
+          class="prose"
+          lang={untranslated(description, lang)}
+          dangerouslySetInnerHTML={{ __html: markdownHtml(description[lang]) }}
+        />
       )}
       <dl class="facts">
         <Fact term={w.opensOn}>

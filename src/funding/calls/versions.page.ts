@@ -1,5 +1,5 @@
 import { pieceStream } from '#evidence/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { actScreens } from '#kit/forms/act-screens.tsx';
@@ -128,7 +128,8 @@ function rulesBlocks(call: Call, lang: Lang): PdfBlock[] {
   const blocks: PdfBlock[] = [];
   if (call.envelope.standing === 'rehearsal')
     blocks.push({ kind: 'note', text: fundingWords.rehearsal[lang] });
-  if (description) blocks.push({ kind: 'markdown', text: description[lang] });
+  if (description)
+    blocks.push({ kind: 'markdown', text: description[lang], lang: untranslated(description, lang) });
   if (call.closesOn !== null) blocks.push({ kind: 'paragraph', text: w.closingRule });
   return [
     ...blocks,

@@ -27,3 +27,8 @@ export function addressIn(lang: Lang, path: string): string {
   if (lang === 'fr') return path;
   return path === '/' ? '/en' : `/en${path}`;
 }
+
+/** For a `lang` attribute: French, when an English reader gets the French text. Forms store it for an English text left blank. */
+export function untranslated(text: Said, lang: Lang): Lang | undefined {
+  return lang === 'en' && text.en === text.fr ? 'fr' : undefined;
+}

@@ -22,6 +22,7 @@ import {
   TableRow,
   TextRun,
 } from 'docx';
+import type { Lang } from '../base/i18n.ts';
 import { type MarkdownNode, type MarkdownRun, markdownTree } from '../formats/markdown-tree.ts';
 import {
   barLengths,
@@ -84,11 +85,19 @@ export async function packDocx(document: PdfDocument, letterhead: Letterhead | n
   return Packer.toBuffer(file);
 }
 
-function titleParts({ title, subtitle, centered, meta }: PdfDocument): Part[] {
+function titleParts({ title, subtitle, subtitleLang, centered, meta }: PdfDocument): Part[] {
   const alignment = centered ? 'center' : 'left';
   return [
     paragraph(title, { heading: 'Title', alignment }),
-    ...(subtitle ? [paragraph(subtitle, { alignment, spacing: { after: 280 } }, { size: 24 })] : []),
+    ...(subtitle
+      ? [
+          paragraph(
+            subtitle,
+            { alignment, spacing: { after: 280 } },
+            { size: 24, ...inLanguage(subtitleLang) },
+          ),
+        ]
+      : []),
     ...facts(meta),
   ];
 }
@@ -170,6 +179,10 @@ function runs(text: string, look: IRunOptions = {}): TextRun[] {
   return clean(text)
     .split('\n')
     .map((line, rank) => new TextRun({ ...look, text: line, break: Math.min(rank, 1) }));
+}
+
+function inLanguage(lang: Lang | undefined): IRunOptions {
+  return lang ? { language: { value: lang === 'fr' ? 'fr-FR' : 'en-GB' } } : {};
 }
 
 function paragraph(text: string, options: IParagraphOptions = {}, look: IRunOptions = {}): Paragraph {
@@ -310,7 +323,9 @@ function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
     case 'paragraph':
       return block.text
         .split(/\n{2,}/)
-        .map((text) => paragraph(text, {}, block.muted && { ...small, size: 19 }));
+        .map((text) =>
+          paragraph(text, {}, { ...(block.muted && { ...small, size: 19 }), ...inLanguage(block.lang) }),
+        );
     case 'figures':
       return figureCards(block);
     case 'chart':
@@ -325,7 +340,12 @@ function partsOf(block: PdfBlock, numberings: Numberings): Part[] {
       ];
     case 'markdown':
       return markdownTree(block.text).flatMap((node) =>
-        markdownParts(block.under && node.kind === 'heading' ? { ...node, level: 2 } : node, numberings, -1),
+        markdownParts(
+          block.under && node.kind === 'heading' ? { ...node, level: 2 } : node,
+          numberings,
+          -1,
+          block.lang,
+        ),
       );
     case 'list':
       return block.items.map((item) => paragraph(item, { bullet: { level: 0 } }));
@@ -390,11 +410,12 @@ function markdownParts(
   node: MarkdownNode,
   numberings: Numberings,
   level: number,
+  lang: Lang | undefined,
   marker: IParagraphOptions = { indent: { left: 720 * (level + 1) } },
 ): Paragraph[] {
   if (node.kind !== 'list') {
     const options = node.kind === 'heading' ? { heading: headings[node.level] ?? 'Heading3' } : marker;
-    return [new Paragraph({ ...options, children: node.runs.flatMap(markdownRuns) })];
+    return [new Paragraph({ ...options, children: node.runs.flatMap((run) => markdownRuns(run, lang)) })];
   }
   const inner = Math.min(level + 1, 8);
   const reference = `list-${numberings.length}`;
@@ -407,12 +428,17 @@ function markdownParts(
   }
   const first = node.start === null ? { bullet: { level: inner } } : { numbering: { reference, level: 0 } };
   return node.items.flatMap((item) =>
-    item.flatMap((child, rank) => markdownParts(child, numberings, inner, rank === 0 ? first : undefined)),
+    item.flatMap((child, rank) =>
+      markdownParts(child, numberings, inner, lang, rank === 0 ? first : undefined),
+    ),
   );
 }
 
-function markdownRuns({ text, bold, italic, link }: MarkdownRun): (TextRun | ExternalHyperlink)[] {
-  const look = { ...(bold && { bold }), ...(italic && { italics: true }) };
+function markdownRuns(
+  { text, bold, italic, link }: MarkdownRun,
+  lang: Lang | undefined,
+): (TextRun | ExternalHyperlink)[] {
+  const look = { ...(bold && { bold }), ...(italic && { italics: true }), ...inLanguage(lang) };
   if (link === null) return runs(text, look);
   return [new ExternalHyperlink({ link, children: runs(text, { ...look, style: 'Hyperlink' }) })];
 }

@@ -14,10 +14,15 @@ export interface PdfBar {
 
 export type PdfBlock =
   | { readonly kind: 'heading'; readonly level: 1 | 2 | 3; readonly text: string }
-  /** `muted`: small and grey, for a source or a missing answer. */
-  | { readonly kind: 'paragraph'; readonly text: string; readonly muted?: true }
+  /** `muted`: small and grey, for a source or a missing answer. `lang`: the text's, where it is not the document's. */
+  | {
+      readonly kind: 'paragraph';
+      readonly text: string;
+      readonly muted?: true;
+      readonly lang?: Lang | undefined;
+    }
   /** A text that somebody wrote in Totem's Markdown. Its headings come below the first level, or below `under`. */
-  | { readonly kind: 'markdown'; readonly text: string; readonly under?: 2 }
+  | { readonly kind: 'markdown'; readonly text: string; readonly under?: 2; readonly lang?: Lang | undefined }
   /** Key figures as cards, three to a row. `note` is for the date and the source. */
   | { readonly kind: 'figures'; readonly items: readonly (PdfFact & { readonly note: string })[] }
   /** Horizontal bars that start at zero. */
@@ -53,6 +58,8 @@ export interface PdfDocument {
   readonly lang: Lang;
   readonly title: string;
   readonly subtitle?: string;
+  /** Where it is not the document's language. */
+  readonly subtitleLang?: Lang | undefined;
   /** Gives the letterhead, the title and `meta` a page of their own, and colours the headings. */
   readonly cover?: boolean;
   /** A few words such as "Draft", on the cover and at the top of the other pages. */

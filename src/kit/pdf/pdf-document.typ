@@ -222,7 +222,7 @@
 }
 #let head = {
   title(data.title)
-  if data.subtitle != none { block(below: 1.4em, text(size: 12pt, fill: soft, data.subtitle)) }
+  if data.subtitle != none { block(below: 1.4em, text(size: 12pt, fill: soft, lang: data.at("subtitleLang", default: data.lang), data.subtitle)) }
 }
 #if letterhead != none and letterhead.name != "" {
   let logo = letterhead.logo
@@ -256,7 +256,7 @@
     pdf.artifact(rect(width: 2cm, height: 4pt, fill: signal))
     v(8pt)
     title(data.title)
-    if data.subtitle != none { block(above: 1.8em, text(size: 15pt, fill: wash, data.subtitle)) }
+    if data.subtitle != none { block(above: 1.8em, text(size: 15pt, fill: wash, lang: data.at("subtitleLang", default: data.lang), data.subtitle)) }
   })
   v(1cm)
   if status != none {
@@ -283,4 +283,4 @@
   show heading: set text(size: 12pt)
   outline(title: data.contents, depth: 1)
 }
-#for it in data.blocks { draw(it) }
+#for it in data.blocks { if "lang" in it { set text(lang: it.lang); draw(it) } else { draw(it) } }

@@ -27,6 +27,7 @@ export function pageData(document: PdfDocument, head: PageHead, settle: (text: s
     title,
     running: title.replaceAll('\n', ' ').slice(0, 300).toWellFormed(),
     subtitle: document.subtitle === undefined ? null : set(document.subtitle),
+    subtitleLang: document.subtitleLang,
     letterhead: head === 'legacy' ? undefined : letterheadData(head, set),
     cover: document.cover,
     status: document.status && set(document.status),
@@ -87,9 +88,11 @@ function blocksData(blocks: readonly PdfBlock[], set: SetText): object[] {
       case 'heading':
         return heading(block.text, block.level);
       case 'markdown':
-        return markdownTree(block.text).flatMap((node) => markdown(node, block.under ?? 1));
+        return markdownTree(block.text)
+          .flatMap((node) => markdown(node, block.under ?? 1))
+          .map((part) => ({ ...part, lang: block.lang }));
       case 'paragraph':
-        return { kind: block.muted ? 'muted' : block.kind, text: set(block.text) };
+        return { kind: block.muted ? 'muted' : block.kind, text: set(block.text), lang: block.lang };
       case 'figures':
       case 'chart':
         return numbersData(block, set);

@@ -1,5 +1,5 @@
 import { lateFilingWords } from '#intake/parts.tsx';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { mayWithAny } from '#kit/context/viewer.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -328,7 +328,10 @@ function Indicators({ visit, call }: CallRulesProps) {
         rows={call.content.indicators}
         columns={[
           { head: w.indicator, cell: (one) => one.name[lang] },
-          { head: w.definition, cell: (one) => one.definition[lang] },
+          {
+            head: w.definition,
+            cell: (one) => <span lang={untranslated(one.definition, lang)}>{one.definition[lang]}</span>,
+          },
           { head: w.unit, cell: (one) => one.unit[lang] },
         ]}
       />

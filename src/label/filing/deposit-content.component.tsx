@@ -224,7 +224,9 @@ export function FrozenSupport({ visit, slug, content, reader, letterAt }: Frozen
         <dl class="facts">
           {content.commitments.map((one) => (
             <div key={one.id}>
-              <dt>{lang === 'en' && one.wording.en !== null ? one.wording.en : one.wording.fr}</dt>
+              <dt lang={one.wording.en === null ? 'fr' : undefined}>
+                {lang === 'en' && one.wording.en !== null ? one.wording.en : one.wording.fr}
+              </dt>
               <dd>
                 {one.owner}. {w.amount}{' '}
                 {formatAmount(one.amountCents === null ? null : BigInt(one.amountCents), lang)}. {w.due}{' '}

@@ -3,7 +3,7 @@ import { DeliberationCard } from '#council/parts.tsx';
 import { type CitedDeliberation, citedDeliberations } from '#council/public.ts';
 import { Corrections, Mark } from '#evidence/parts.tsx';
 import { commitmentsOf, correctionsOn } from '#evidence/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -274,7 +274,9 @@ export const showCandidature: Screen = async (visit) => {
       <>
         <StandingNotice visit={visit} candidature={candidature} />
         {!isPublic && <Notice kind="info" text={openingWords.onlyYou[lang]} />}
-        {candidature.about[lang] !== '' && <p>{candidature.about[lang]}</p>}
+        {candidature.about[lang] !== '' && (
+          <p lang={untranslated(candidature.about, lang)}>{candidature.about[lang]}</p>
+        )}
         <WhereItApplies visit={visit} map={map} />
         {file && candidature.standing !== 'historical' && (
           <ExpectedLine visit={visit} expected={file.expected} />

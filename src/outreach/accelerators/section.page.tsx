@@ -25,6 +25,7 @@ export async function acceleratorSection(visit: Visit, actor: Actor): Promise<Co
   if (actor.kind !== 'accelerator') return null;
   const w = inLang(all, visit.lang);
   const { awards, companies } = await readAccelerator(visit.ctx, actor);
+  if (!awards?.length && companies.length === 0 && visit.viewer.personId === null) return null;
   const of = (standing: Standing): Award[] =>
     (awards ?? []).filter((one) => one.call.envelope.standing === standing);
   return (

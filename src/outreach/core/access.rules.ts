@@ -5,6 +5,7 @@ import { may, type PermissionTable } from '#kit/context/viewer.ts';
 export const outreachPermissions = {
   'outreach.steer': ['programme_office'],
   'outreach.write': ['programme_office', 'fund_manager'],
+  'press.edit': ['territory_lead', 'territory_editor'],
 } as const satisfies PermissionTable;
 
 /** The programme office writes everything (F0.6); a manager, what a call of their attractiveness envelope funds (F3.4). */
@@ -19,6 +20,7 @@ export function mayWrite(hand: ActionContext, call: Call | null = null): boolean
 }
 
 export const abroadPath = '/international';
+export const pressPath = '/territoire/presse';
 export const hubsPath = `${abroadPath}/hubs`;
 export const competitionPath = ({ slug }: { readonly slug: string }) => `${abroadPath}/concours/${slug}`;
 export const missionPath = ({ slug }: { readonly slug: string }) => `${abroadPath}/missions/${slug}`;

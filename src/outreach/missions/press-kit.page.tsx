@@ -1,10 +1,12 @@
 import type { JSX } from 'preact';
 import { type Cohort, cohortPath, findCohort, listCohorts } from '#champions/public.ts';
 import { DocumentBlocks } from '#council/parts.tsx';
-import { addressIn, inLang, type Lang, languages } from '#kit/base/i18n.ts';
+import { addressIn, inLang, type Lang, languages, type Said, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { formatSiren } from '#kit/base/siren.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
+import { scopedPath } from '#kit/context/scope.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { download } from '#kit/http/answers.ts';
@@ -16,12 +18,14 @@ import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
 import { letterheadOf, programmeLetterhead } from '#people/public.ts';
-import { codesOf, domains, figureSaid, kinds, periodSaid, sumSaid } from '#register/public.ts';
-import { missionPath } from '../core/access.rules.ts';
+import { codesOf, domains, figureSaid, kinds, periodSaid, summaryIn, sumSaid } from '#register/public.ts';
+import { missionPath, outreachPermissions, pressPath } from '../core/access.rules.ts';
 import { crumbsOf, whereAndWhen } from '../core/display.component.tsx';
 import { words } from '../core/messages.ts';
 import { delegatesOf } from '../core/model.rules.ts';
 import { raisedText } from '../core/raised.rules.ts';
+import { pressSettingsWords } from '../press/messages.ts';
+import type { PressSettings } from '../press/queries.ts';
 import { missionWords, pressWords } from './messages.ts';
 import {
   cohortPortraitsMax,
@@ -33,13 +37,33 @@ import {
 
 const all = { ...words, ...missionWords, ...pressWords };
 const heading = (level: 1 | 2, text: string): PdfBlock => ({ kind: 'heading', level, text });
-const said = (text: string | null): PdfBlock[] => (text ? [{ kind: 'paragraph', text }] : []);
+const said = (text: string | null, lang?: Lang): PdfBlock[] =>
+  text ? [{ kind: 'paragraph', text, lang }] : [];
 const readIn = (text: string, day: string | null, lang: Lang) =>
   day ? worded(all.read, { text, day }, lang) : text;
 const facts = (rows: readonly (readonly [string, string | null])[]): PdfBlock => ({
   kind: 'facts',
   rows: rows.flatMap(([label, value]) => (value ? [{ label, value }] : [])),
 });
+
+/** In the reader's language, else in the other one, marked as such. */
+function withFallback(summary: Said<string | null>, lang: Lang): PdfBlock[] {
+  const shown = summaryIn({ summary }, lang);
+  return said(shown?.text ?? null, shown?.lang === lang ? undefined : shown?.lang);
+}
+
+function introductionBlocks({ introFr, introEn, name, email, phone }: PressSettings, lang: Lang): PdfBlock[] {
+  const w = inLang(pressSettingsWords, lang);
+  const contact = [
+    heading(1, w.contact),
+    facts([
+      [w.name, name],
+      [w.email, email],
+      [w.phone, phone],
+    ]),
+  ];
+  return [...withFallback({ fr: introFr || null, en: introEn || null }, lang), ...(email ? contact : [])];
+}
 
 /** The one document behind the page and the PDF. */
 export function pressDocument(visit: Visit, known: PressFacts, territoryName?: string): PdfDocument {
@@ -56,6 +80,7 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
       facts([['SIREN', siren && formatSiren(siren)]]),
     ]),
   ];
+  const introduction = introductionBlocks(known.settings, lang);
   const warnings = mission?.standing === 'rehearsal' ? [w.rehearsal] : [];
   return {
     standard: 'ua-1',
@@ -71,10 +96,12 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
           ...said(whereAndWhen(mission, lang)),
           heading(1, w.delegation),
           ...(portraits.length > 0 ? portraits : said(w.nobody)),
+          ...introduction,
           ...territory,
         ]
       : cohort
         ? [
+            ...introduction,
             heading(1, w.companies),
             ...said(
               w.ofCohort(
@@ -89,6 +116,7 @@ export function pressDocument(visit: Visit, known: PressFacts, territoryName?: s
             ...territory,
           ]
         : [
+            ...introduction,
             ...territory,
             ...(portraits.length > 0 ? [heading(1, w.portraits), ...said(w.chosen)] : []),
             ...portraits,
@@ -102,19 +130,21 @@ function territoryBlocks({ counts, totals }: PressFacts, day: string, lang: Lang
   const communes = counts.facets.commune
     .toSorted((a, b) => b.count - a.count)
     .flatMap(({ label, count }) => (label ? [`${label[lang]} (${formatNumber(count, lang)})`] : []));
-  const rows = codesOf(kinds).map((kind) => [
-    kinds[kind][lang],
-    formatNumber(counts.facets.kind.find((one) => one.value === kind)?.count ?? 0, lang),
-  ]);
+  const rows = codesOf(kinds).flatMap((kind) => {
+    const count = counts.facets.kind.find((one) => one.value === kind)?.count;
+    return count ? [[kinds[kind][lang], formatNumber(count, lang)]] : [];
+  });
   return [
     heading(1, w.figures),
     ...(name ? [facts([[w.perimeter, name]])] : []),
     ...said(worded(all.counted, { day, text: listed }, lang)),
     ...said(communes.length > 0 ? worded(all.where, { text: communes.slice(0, 4).join(', ') }, lang) : null),
-    { kind: 'table', caption: w.byKind, head: [w.kind, w.number], rows },
+    ...(rows.length > 0
+      ? [{ kind: 'table', caption: w.byKind, head: [w.kind, w.number], rows } as const]
+      : []),
     ...totals.flatMap(({ indicator, total }) => [
       heading(2, indicator.name[lang]),
-      ...said(indicator.definition[lang]),
+      ...said(indicator.definition[lang], untranslated(indicator.definition, lang)),
       facts([
         [periodSaid(indicator.kind, String(total.year), lang), sumSaid(total.sum, indicator, lang)],
         [w.perimeter, w.over(total.known, listed)],
@@ -144,7 +174,7 @@ function portraitBlocks(
   const roundSources = [...new Set(rounds.map((one) => one.source.publisher))];
   return [
     heading(2, actor.name),
-    ...said(actor.summary[lang]),
+    ...withFallback(actor.summary, lang),
     facts([
       [w.kind, [kinds[actor.kind][lang], actor.commune].filter(Boolean).join(', ')],
       [w.domains, actor.domains.map((one) => domains[one][lang]).join(', ')],
@@ -168,9 +198,11 @@ async function load(visit: Visit) {
   const cohort = named ? found(await findCohort(visit.ctx, named)) : null;
   const picked = cohort ? searchParams.getAll('entreprise') : [];
   const asked = searchParams.get('territoire');
+  const own = visit.path.startsWith(pressPath) ? visit.ctx.territory : null;
   const territory = asked
     ? found(territories.find((one) => one.slug === asked))
-    : (territories.find((one) => one.id === cohort?.owner.id) ?? territories.find((one) => one.main));
+    : (territories.find((one) => one.id === (own?.id ?? cohort?.owner.id)) ??
+      territories.find((one) => one.main));
   const scoped = { ...visit.ctx, ...(territory && { territory }) };
   const facts = await readPressFacts(scoped, mission, cohort && { cohort, picked });
   const query = new URLSearchParams([
@@ -180,10 +212,11 @@ async function load(visit: Visit) {
   return {
     mission,
     facts,
+    territory,
     issuerId: mission ? undefined : (cohort?.owner.id ?? territory?.id),
     kit: pressDocument(visit, facts, territory?.name),
     query: query.size > 0 ? `?${query}` : '',
-    others: territories.filter((one) => one !== territory),
+    others: own ? [] : territories.filter((one) => one !== territory),
     cohorts: mission ? [] : await listCohorts(scoped),
   };
 }
@@ -254,11 +287,20 @@ function CohortPicker({ visit, cohorts, facts: { cohort, portraits } }: PickerPr
 
 export const showPressKit: Screen = async (visit) => {
   const { lang } = visit;
-  const { mission, kit, query, others, cohorts, facts } = await load(visit);
+  const { mission, kit, query, others, cohorts, facts, territory } = await load(visit);
+  const mayEdit = territory && mayWithAny(visit.viewer, outreachPermissions, 'press.edit', territory.id);
   return page(visit, {
     title: kit.title,
     heading: { lead: kit.footer },
-    crumbs: crumbsOf(lang, ...(mission ? [{ path: missionPath(mission), label: mission.name[lang] }] : [])),
+    ...(mission && { crumbs: crumbsOf(lang, { path: missionPath(mission), label: mission.name[lang] }) }),
+    actions: [
+      mayEdit && {
+        path: scopedPath('territory', territory, `${pressPath}/modifier`),
+        label: pressSettingsWords.edit[lang],
+      },
+    ],
+    notice: mayEdit &&
+      visit.url.searchParams.has('enregistre') && { kind: 'success', text: pressSettingsWords.saved[lang] },
     body: (
       <>
         <p class="row no-print">
@@ -268,7 +310,7 @@ export const showPressKit: Screen = async (visit) => {
               class="button"
               data-kind="secondary"
               lang={one}
-              href={addressIn(one, `${visit.path}.pdf${query}`)}
+              href={addressIn(one, scopedPath('territory', visit.ctx.territory, `${visit.path}.pdf${query}`))}
             >
               {pressWords.download[one]}
             </a>

@@ -24,6 +24,7 @@ import type { Tie } from '../core/fields.rules.ts';
 import { delegationOf, type Mission, type MissionResult } from '../core/model.rules.ts';
 import { isAbroad } from '../core/outcome.rules.ts';
 import type { OutreachTables } from '../core/tables.ts';
+import { readPressSettings } from '../press/queries.ts';
 
 export async function listTerritories(ctx: Ctx): Promise<(Scope & { readonly name: string })[]> {
   const main = await mainOrganisation(ctx, 'territory');
@@ -194,5 +195,12 @@ export async function readPressFacts(ctx: Ctx, mission: Mission | null, choice: 
     const [cohorts, rounds] = [places.get(slug) ?? [], facts.get(slug)?.round ?? []];
     portraits.push({ actor, cohorts, rounds, figures: bySlug.get(slug) ?? [] });
   }
-  return { mission, cohort: choice?.cohort ?? null, counts, totals, portraits };
+  return {
+    mission,
+    cohort: choice?.cohort ?? null,
+    counts,
+    totals,
+    portraits,
+    settings: await readPressSettings(ctx),
+  };
 }

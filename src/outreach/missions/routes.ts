@@ -1,6 +1,7 @@
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, form, those } from '#kit/http/route-line.ts';
-import { outreachPermissions } from '../core/access.rules.ts';
+import { outreachPermissions, pressPath } from '../core/access.rules.ts';
+import { pressSettingsForm } from '../press/form.page.ts';
 import { missionWithdrawal, resultCorrection } from './corrections.page.ts';
 import { cohortForm, joinForm, leaveForm, missionForm, resultsForm, showMission } from './mission.page.tsx';
 import { showPressKit, showPressKitPdf } from './press-kit.page.tsx';
@@ -22,4 +23,7 @@ export const missionsRoutes: readonly Route[] = [
   at('GET', '/international/missions/:slug/presse.pdf', everybody(), showPressKitPdf, steady),
   at('GET', '/international/presse', everybody(), showPressKit, steady),
   at('GET', '/international/presse.pdf', everybody(), showPressKitPdf, steady),
+  at('GET', pressPath, everybody(), showPressKit, steady),
+  at('GET', `${pressPath}.pdf`, everybody(), showPressKitPdf, steady),
+  ...form(`${pressPath}/modifier`, those(outreachPermissions, 'press.edit'), pressSettingsForm),
 ];

@@ -16,7 +16,7 @@ import { type ActionContext, actionContextOf } from '#kit/context/action-context
 import { may, mayWithAny } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { type Link, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
+import { type Link, setting, type Task, tab, type WorkspaceSource } from '#kit/http/workspace.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { competitionWords } from '../competitions/messages.ts';
@@ -28,6 +28,7 @@ import {
   mayWrite,
   missionPath,
   outreachPermissions,
+  pressPath,
   writes,
 } from '../core/access.rules.ts';
 import { AwardTable, CostTable, whereAndWhen } from '../core/display.component.tsx';
@@ -37,6 +38,7 @@ import { isAbroad } from '../core/outcome.rules.ts';
 import { hubWords } from '../hubs/messages.ts';
 import { missionWords, pressWords } from '../missions/messages.ts';
 import { findMission, listMissions, measuredMissions, missionTies } from '../missions/queries.ts';
+import { pressSettingsWords } from '../press/messages.ts';
 
 /** The forms for a new mission and a new competition, where this person has something to tie one to. */
 export async function creationForms(hand: ActionContext): Promise<Link[]> {
@@ -142,6 +144,9 @@ export const workspace: WorkspaceSource = {
       ? [tab('abroad', abroadPath, words.tool, [abroadPath])]
       : []),
     ...(may(viewer, outreachPermissions, 'outreach.steer') ? [tab('abroad', hubsPath, hubWords.title)] : []),
+    ...(may(viewer, outreachPermissions, 'press.edit')
+      ? [setting(`${pressPath}/modifier`, pressSettingsWords.title, pressSettingsWords.lead)]
+      : []),
   ],
   tasks: async (ctx, viewer) => {
     if (!may(viewer, outreachPermissions, 'outreach.write')) return [];

@@ -154,6 +154,8 @@ const erasedReferences: readonly Reference[] = [
     through: ['register.contact', 'id', 'email'],
   }),
   erased('contact', 'register.submission.email', 'delete', 'rows', { omit: ['undo'] }),
+  erased('contact', 'register.introduction.email', 'delete', 'rows'),
+  erased('contact', 'outreach.press_contact.email', 'delete', 'rows'),
   erased('contact', 'register.note.contact_id', 'delete', 'rows', {
     through: ['register.contact', 'id', 'email'],
     omit: ['mandate_id'],

@@ -20,8 +20,8 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
     en: 'The name and address given for a letter of support, to review a draft application or to correct a profile, and the links received',
   },
   contact: {
-    fr: 'Les coordonnées enregistrées par l’équipe d’un territoire, les notes liées à ce contact, ses demandes d’ajout à l’annuaire et son nom sur les réponses aux enquêtes, ainsi que le nom et l’adresse sur les adhésions et les inscriptions aux événements',
-    en: 'Contact details kept by a territory’s team, the notes linked to that contact, their requests to join the directory and their name on survey answers, and the name and address on memberships and event registrations',
+    fr: 'Les coordonnées enregistrées par l’équipe d’un territoire, les notes liées à ce contact, ses coordonnées de contact presse, ses demandes d’ajout à l’annuaire ou de mise en relation et son nom sur les réponses aux enquêtes, ainsi que le nom et l’adresse sur les adhésions et les inscriptions aux événements',
+    en: 'Contact details kept by a territory’s team, the notes linked to that contact, their details as a press contact, their requests to join the directory or for an introduction and their name on survey answers, and the name and address on memberships and event registrations',
   },
   mandates: { fr: 'Rôles', en: 'Roles' },
   council: {

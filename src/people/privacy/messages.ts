@@ -134,10 +134,13 @@ export const retentionWords = {
   },
   filesUnlimited: { fr: 'Conservés sans limite de durée.', en: 'Kept without time limit.' },
   contacts: { fr: 'Contacts et notes des équipes', en: 'Teams’ contacts and notes' },
-  surveys: { fr: 'Enquêtes et demandes d’ajout', en: 'Surveys and requests to be listed' },
+  surveys: {
+    fr: 'Enquêtes, demandes d’ajout et de mise en relation',
+    en: 'Surveys, requests to be listed and introduction requests',
+  },
   surveysKept: {
     fr: (years: number, days: number) =>
-      `Le nom de la personne qui répond est effacé ${years} ans après la clôture. Une demande d’ajout est supprimée ${days} jours après la décision, ou après ${years} ans sans décision.`,
+      `Le nom de la personne qui répond est effacé ${years} ans après la clôture. Une demande est supprimée ${days} jours après la décision, ou après ${years} ans sans décision.`,
     en: (years: number, days: number) =>
       `A respondent’s name is erased ${years} years after the survey closes. A request is deleted ${days} days after the decision, or after ${years} years without one.`,
   },

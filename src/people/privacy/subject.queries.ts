@@ -28,6 +28,8 @@ const addressRows = sql`(
   union all select id, email from events.registration
   union all select id, email from register.survey_answer
   union all select id, email from register.submission
+  union all select id, email from register.introduction
+  union all select id, email from outreach.press_contact
   union all select claim_id, email from register.claim_contact
   union all select id, lower(recipient) from people.outbox_message) as known`;
 

@@ -61,13 +61,12 @@ export function attributionsOf(sources: readonly FactSource[]): readonly string[
 
 const types = { public_body: 'GovernmentOrganization', place: 'Place' } as const;
 
-/**
- * A profile for machines (schema.org), with the facts that the page shows and no other: unknown is left out, an unchecked
- * website too. The answer is safe inside a script element, which a source's « </script> » could otherwise close.
- */
-export function jsonLd(actor: Actor, publicUrl: string, lang: Lang): string {
-  const facts = {
-    '@context': 'https://schema.org',
+/** A profile for search engines (schema.org), with the facts that the page shows: nothing unknown, and no unchecked website. */
+export function jsonLd(actor: Actor, publicUrl: string, lang: Lang): Record<string, unknown> {
+  const website =
+    actor.website !== null && websiteStanding(actor.website) === 'linked' ? actor.website : undefined;
+  const isPlace = actor.kind === 'place';
+  return {
     '@type': Object.hasOwn(types, actor.kind) ? types[actor.kind as keyof typeof types] : 'Organization',
     '@id': `${publicUrl}/acteurs/${actor.slug}`,
     name: actor.name,
@@ -81,8 +80,10 @@ export function jsonLd(actor: Actor, publicUrl: string, lang: Lang): string {
       actor.commune === null
         ? undefined
         : { '@type': 'PostalAddress', addressLocality: actor.commune, addressCountry: 'FR' },
-    sameAs: actor.website !== null && websiteStanding(actor.website) === 'linked' ? actor.website : undefined,
+    url: website,
+    sameAs: website,
+    foundingDate: (!isPlace && actor.activeFrom) || undefined,
+    dissolutionDate: (!isPlace && actor.activeUntil) || undefined,
     subjectOf: { '@type': 'CreativeWork', name: actor.source.title, url: actor.source.url ?? undefined },
   };
-  return JSON.stringify(facts).replaceAll('<', '\\u003c');
 }

@@ -38,7 +38,6 @@ export const profileWords = {
     en: 'A link marked I is inferred from the cited source, which does not state it explicitly.',
   },
   sourceOf: { fr: 'source', en: 'source' },
-  reuse: { fr: 'Réutiliser', en: 'Reuse' },
   data: { fr: 'Cette fiche en JSON', en: 'This profile as JSON' },
   marks: { fr: 'Niveaux de fiabilité', en: 'Reliability levels' },
 } as const;

@@ -1,5 +1,5 @@
 import type { ComponentChildren } from 'preact';
-import { inLang } from '#kit/base/i18n.ts';
+import { inLang, untranslated } from '#kit/base/i18n.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -118,7 +118,8 @@ function IndicatorCard({ visit, board, indicator }: Props & { indicator: Indicat
       <p class="figure-perimeter">{coverageSaid(total, board, visit)}</p>
       <CardProof visit={visit} name={indicator.name[lang]}>
         <Fact term={w.definition}>
-          {indicator.definition[lang]} ({figureKinds[indicator.kind][lang]})
+          <span lang={untranslated(indicator.definition, lang)}>{indicator.definition[lang]}</span> (
+          {figureKinds[indicator.kind][lang]})
         </Fact>
         <Fact term={w.counted}>{indicator.counted[lang]}</Fact>
         <Fact term={w.within}>{board.perimeter.name[lang]}</Fact>

@@ -10,6 +10,7 @@ export const downloadWords = {
 archives.xlsx : les organisations archivées
 contacts.xlsx, notes.csv : vos contacts et vos notes
 adherents.xlsx, evenements.xlsx, evenements/ : vos adhésions, vos événements et leurs inscrits, si vous en avez
+mises-en-relation.xlsx : les demandes de mise en relation
 demandes-ajout.xlsx, enquete-AAAA.xlsx : les demandes d’ajout et les réponses à chaque enquête
 relations.csv : les liens entre organisations
 faits.csv, chiffres.csv : levées de fonds, comptes et indicateurs
@@ -24,6 +25,7 @@ Les fichiers CSV sont en UTF-8, séparés par des virgules. Une cellule vide est
 archives.xlsx: archived organisations
 contacts.xlsx, notes.csv: your contacts and notes
 adherents.xlsx, evenements.xlsx, evenements/: your memberships, events and registrations, if you have any
+mises-en-relation.xlsx: introduction requests
 demandes-ajout.xlsx, enquete-YYYY.xlsx: requests to be listed, and the answers to each survey
 relations.csv: links between organisations
 faits.csv, chiffres.csv: funding rounds, accounts and indicators

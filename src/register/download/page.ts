@@ -21,6 +21,7 @@ import { readProposals } from '../discovery/queries.ts';
 import { archivedList } from '../editing/archive.page.tsx';
 import { figureFileColumns } from '../figures/export.rules.ts';
 import { listFigures } from '../figures/figures.queries.ts';
+import { introductionList } from '../introductions/queue.page.tsx';
 import { namedActors } from '../logos/batch.queries.ts';
 import { actorLogos } from '../logos/queries.ts';
 import { listOf as memberList } from '../memberships/list.page.tsx';
@@ -59,6 +60,7 @@ async function* entries(visit: Visit, others: readonly TerritoryFiles[]): AsyncG
   yield workbook(await submissionList(visit));
   const findings = await readProposals(ctx);
   if (findings.length > 0) yield workbook(listOfFindings(visit, findings));
+  yield workbook(await introductionList(visit));
   for (const campaign of await readCampaigns(ctx)) yield workbook(await answerList(visit, campaign));
   const notes = (await readNotes(ctx, 'all')).map((one) => [one.slug, one.actorName, one.notedOn, one.body]);
   yield csv('notes.csv', toCsv(['actor', 'actor_name', 'date', 'note'], notes));

@@ -2,10 +2,13 @@ import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { readSource, type SourceJson } from '../actors/actor.queries.ts';
+import { listedActor } from '../actors/lookup.queries.ts';
 import type { ActorName, Mark } from '../core/actor.rules.ts';
 import { cachedForActors, idsOfSlugs } from '../core/cache.queries.ts';
 import { actorOwner, type Reader } from '../core/territory.queries.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
+import { noFacts } from '../figure-data/count-once.rules.ts';
+import type { FactsByType } from '../figure-data/fact.rules.ts';
 import { type Audience, readFigures, repeatsConfidentialFact } from '../figure-data/figures.queries.ts';
 import type { Figure, YearFigures } from '../figure-data/figures.rules.ts';
 import { type FigureBecause, whyShown } from '../figure-data/shown.rules.ts';
@@ -98,6 +101,14 @@ export async function actorFigures(
   const history = await readHistory(ctx, id, audience);
   if (years.length + history.length === 0) return [];
   const indicators = withBuiltIn(await readIndicators(ctx.db, (await actorOwner(ctx, slug)) ?? undefined));
+  return byIndicator(indicators, years, history);
+}
+
+function byIndicator(
+  indicators: ReturnType<typeof withBuiltIn>,
+  years: readonly YearFigures[],
+  history: readonly HistoryRow[],
+): FiguresOfIndicator[] {
   const standing = new Set(years.flatMap((one) => [...one.shown, ...one.competing]).map((one) => one.id));
   const entries = new Map(history.map((row) => [row.id, row]));
   return indicators.flatMap((indicator) => {
@@ -106,6 +117,18 @@ export async function actorFigures(
     if (own.length + gone.length === 0) return [];
     return [{ indicator, years: own.flatMap((one) => toldYear(one, entries)), gone: gone.map(goneOf) }];
   });
+}
+
+/** The public facts and figures of one of the territory's actors in one read, without the figures' history. */
+export async function profileFigures(
+  ctx: Reader,
+  slug: string,
+): Promise<{ facts: FactsByType; figures: FiguresOfIndicator[] }> {
+  const id = (await listedActor(ctx.db, slug))?.id;
+  const read = id === undefined ? undefined : (await readFigures(ctx, 'public', [id])).get(id);
+  const years = (read?.years ?? []).filter((one) => one.type !== 'round').sort((a, b) => b.year - a.year);
+  const indicators = years.length === 0 ? [] : withBuiltIn(await readIndicators(ctx.db, ctx.territory));
+  return { facts: read?.facts ?? noFacts, figures: byIndicator(indicators, years, []) };
 }
 
 /** The public figures of a few actors that a page presents, by slug. */

@@ -1,5 +1,5 @@
 import { listIndicators } from '#evidence/public.ts';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -83,7 +83,7 @@ function IndicatorFacts({ visit, indicator }: { visit: Visit; indicator: Indicat
     <dl class="facts">
       <div>
         <dt>{w.definition}</dt>
-        <dd>{indicator.definition[lang]}</dd>
+        <dd lang={untranslated(indicator.definition, lang)}>{indicator.definition[lang]}</dd>
       </div>
       <div>
         <dt>{w.counted}</dt>

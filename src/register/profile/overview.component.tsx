@@ -5,6 +5,7 @@ import { fieldsInOrder, kindText, summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { websiteStanding } from '../core/website.rules.ts';
 import type { FactsByType } from '../figure-data/fact.rules.ts';
+import { introductionWords } from '../introductions/messages.ts';
 import { Logo } from '../logos/logo.component.tsx';
 import type { StoredLogo } from '../logos/rules.ts';
 import { memberWords } from '../memberships/messages.ts';
@@ -21,10 +22,12 @@ interface OverviewProps {
   readonly figures: readonly KeyFigure[];
   /** The year on its member's badge. */
   readonly memberIn?: number | undefined;
+  /** The team's main button is « Modifier ». */
+  readonly isTeam: boolean;
 }
 
 /** The top of a profile. It shows what is known; the provenance below also lists what is not. */
-export function ProfileOverview({ visit, actor, logo, figures, memberIn }: OverviewProps): VNode {
+export function ProfileOverview({ visit, actor, logo, figures, memberIn, isTeam }: OverviewProps): VNode {
   const { lang } = visit;
   const summary = summaryIn(actor, lang);
   return (
@@ -46,6 +49,7 @@ export function ProfileOverview({ visit, actor, logo, figures, memberIn }: Overv
           )}
           <Details visit={visit} actor={actor} />
         </div>
+        <ContactLinks visit={visit} actor={actor} isTeam={isTeam} />
       </div>
       {figures.length > 0 && (
         <ul class="key-figures" aria-label={overviewWords.keyFigures[lang]}>
@@ -69,9 +73,32 @@ export function ProfileOverview({ visit, actor, logo, figures, memberIn }: Overv
   );
 }
 
+function ContactLinks({ visit, actor, isTeam }: Pick<OverviewProps, 'visit' | 'actor' | 'isTeam'>): VNode {
+  const { website, slug, activeUntil } = actor;
+  return (
+    <p class="profile-contact no-print">
+      {activeUntil === null && (
+        <a
+          class="button"
+          data-kind={isTeam ? 'secondary' : undefined}
+          href={visit.href(`/acteurs/${slug}/mise-en-relation`)}
+          rel="nofollow"
+        >
+          {introductionWords.ask[visit.lang]}
+        </a>
+      )}
+      {website !== null && websiteStanding(website) === 'linked' && (
+        <a class="button" data-kind="secondary" href={website} rel="external">
+          {new URL(website).hostname.replace(/^www\./, '')}
+        </a>
+      )}
+    </p>
+  );
+}
+
 function Details({ visit, actor }: Pick<OverviewProps, 'visit' | 'actor'>): VNode {
   const w = inLang(overviewWords, visit.lang);
-  const { commune, activeFrom, activeUntil, website } = actor;
+  const { commune, activeFrom, activeUntil } = actor;
   const fields = fieldsInOrder(actor);
   return (
     <>
@@ -79,13 +106,6 @@ function Details({ visit, actor }: Pick<OverviewProps, 'visit' | 'actor'>): VNod
         {commune !== null && <li>{commune}</li>}
         {activeFrom !== null && <li>{w.since(activeFrom.slice(0, 4))}</li>}
         {activeUntil !== null && <li>{w.until(activeUntil.slice(0, 4))}</li>}
-        {website !== null && websiteStanding(website) === 'linked' && (
-          <li>
-            <a href={website} rel="external">
-              {website.replace(/^https:\/\/(www\.)?|\/$/g, '')}
-            </a>
-          </li>
-        )}
         <li>
           {/* The browser, unlike Turbo, opens the folded section that holds the target. */}
           <a href="#facts" data-turbo="false">

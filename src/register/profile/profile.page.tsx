@@ -1,4 +1,4 @@
-import type { ComponentChildren } from 'preact';
+import type { ComponentChildren, VNode } from 'preact';
 import { MarksKey } from '#evidence/parts.tsx';
 import { inLang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
@@ -6,6 +6,7 @@ import { civilDay, formatDay } from '#kit/dates/instant.ts';
 import { json } from '#kit/http/answers.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
+import { JsonLd } from '#kit/ui/json-ld.tsx';
 import { page } from '#kit/ui/page.tsx';
 import { findUnit } from '#sirene/public.ts';
 import { type ActorProfile, findActor } from '../actors/actor.queries.ts';
@@ -22,7 +23,6 @@ import { sameSiren, type WithdrawalCause, whyWithdrawn, withdrawnAt } from '../a
 import { valueWords } from '../actors/values.messages.ts';
 import { actorValues } from '../actors/values.queries.ts';
 import { CompanyFacts } from '../company-facts/facts.component.tsx';
-import { publicFacts } from '../company-facts/facts.queries.ts';
 import { factWords } from '../company-facts/messages.ts';
 import type { Actor, ActorName } from '../core/actor.rules.ts';
 import { listWords } from '../core/messages.ts';
@@ -38,13 +38,13 @@ import { MergeHistory, MergeNotice } from '../duplicates/history.component.tsx';
 import { mergeActWords } from '../duplicates/merge.messages.ts';
 import { mergeHistory } from '../duplicates/merges.queries.ts';
 import { editWords } from '../editing/messages.ts';
-import { noFacts } from '../figure-data/count-once.rules.ts';
 import { companyKinds } from '../figure-data/fact.rules.ts';
 import { type FileFigure, figuresDocument } from '../figures/export.rules.ts';
-import { actorFigures, type FiguresOfIndicator } from '../figures/figures.queries.ts';
+import { actorFigures, type FiguresOfIndicator, profileFigures } from '../figures/figures.queries.ts';
 import { actorSites } from '../links/sites.queries.ts';
 import { logoWords } from '../logos/messages.ts';
 import { actorLogos } from '../logos/queries.ts';
+import { logoPath } from '../logos/rules.ts';
 import { ActorUnitsSection, unitsJson } from '../matching/units.component.tsx';
 import { actorUnits } from '../matching/units.queries.ts';
 import { memberBadges } from '../memberships/queries.ts';
@@ -52,10 +52,12 @@ import { actorInclusion } from '../settings/inclusion.queries.ts';
 import { changeNotice } from '../table/history.page.tsx';
 import { correctionWords } from '../updates/corrections.messages.ts';
 import { activitiesOf, lastConfirmed } from '../updates/review.queries.ts';
+import { NetworkSection, OfficesSection, RoundsSection } from './highlights.component.tsx';
 import { keyFigures } from './key-figures.rules.ts';
 import { overviewWords } from './messages.ts';
 import { CompanyCharts, ProfileOverview } from './overview.component.tsx';
 import { ownValuesSection } from './own-values.component.tsx';
+import { PortfolioSection, readPortfolio } from './portfolio.component.tsx';
 import {
   ActorFacts,
   ProfileActivities,
@@ -67,7 +69,7 @@ import {
 } from './sections.component.tsx';
 
 /** What the page of an actor tells besides its facts and links, and what this visitor may do there. */
-export async function wholeProfile(visit: Visit, { actor }: ActorProfile) {
+async function wholeProfile(visit: Visit, { actor }: ActorProfile) {
   const { ctx, viewer } = visit;
   const { slug, siren } = actor;
   const unit = siren === null ? null : await findUnit(ctx, siren);
@@ -76,12 +78,15 @@ export async function wholeProfile(visit: Visit, { actor }: ActorProfile) {
     headSiret: unit?.establishments.find((one) => one.role === 'head')?.siret ?? null,
     units: found(await actorUnits(ctx, slug)),
     sites: await actorSites(ctx, slug),
-    figures: await actorFigures(ctx, slug),
+    ...(await profileFigures(ctx, slug)),
     told: await actorValues(ctx, slug),
     reasons: await actorInclusion(ctx, slug),
     sharing: await sameSiren(ctx, siren, slug),
     merges: await mergeHistory(ctx, slug),
-    life: { confirmedOn: await lastConfirmed(ctx, slug), activities: await activitiesOf(ctx, slug) },
+    life: {
+      confirmedOn: await lastConfirmed(ctx, slug),
+      activities: siren === null ? [] : await activitiesOf(ctx, slug),
+    },
     may: {
       keepLinks: may(viewer, linkPermissions, 'link.keep'),
       enterFigures: may(viewer, figurePermissions, 'figure.enter'),
@@ -144,63 +149,73 @@ async function drawProfile(
   const { actor, relations } = profile;
   const { slug } = actor;
   const whole = await wholeProfile(visit, profile);
-  const logo = (await actorLogos(visit.ctx, [slug])).get(slug);
+  const { facts } = whole;
+  const portfolio = await readPortfolio(visit, profile);
+  const linked = relations.flatMap(({ from, to }) => [from.slug, to.slug]);
+  const logos = await actorLogos(visit.ctx, [
+    ...new Set([slug, ...linked, ...portfolio.actors.map((one) => one.slug)]),
+  ]);
+  const logo = logos.get(slug);
   const memberIn = (await memberBadges(visit.ctx, [slug])).get(slug);
   const ownValues = await ownValuesSection(visit, slug);
   const added = await Promise.all(sections.map((section) => section(visit, actor)));
-  const facts = (await publicFacts(visit.ctx, [slug])).get(slug) ?? noFacts;
   const mayEdit = may(visit.viewer, registerPermissions, 'actor.edit', visit.ctx.territory?.id);
   const notice = mayEdit && (await changeNotice(visit, { slug }));
   const today = civilDay(visit.ctx.now());
   const figures = keyFigures(facts, whole.figures, today, lang);
+  const logoUrl = logo && visit.site.publicUrl + logoPath(logo.sha256);
   return page(visit, {
     title: actor.name,
     description: summaryIn(actor, lang)?.text ?? kindText(actor, lang),
     crumbs: [{ path: '/acteurs', label: listWords.title[lang] }],
     body: (
       <>
-        <script
-          type="application/ld+json"
-          dangerouslySetInnerHTML={{ __html: jsonLd(actor, territoryUrl(visit), lang) }}
-        />
+        <JsonLd data={{ ...jsonLd(actor, territoryUrl(visit), lang), logo: logoUrl }} />
         {notice}
-        <ProfileOverview visit={visit} actor={actor} logo={logo} figures={figures} memberIn={memberIn} />
+        <ProfileOverview
+          visit={visit}
+          actor={actor}
+          logo={logo}
+          figures={figures}
+          memberIn={memberIn}
+          isTeam={mayEdit}
+        />
         {whole.may.merge && <TeamActions visit={visit} actor={actor} />}
         <MergeNotice visit={visit} merges={whole.merges} />
         <CompanyCharts lang={lang} facts={facts} today={today} />
-        <div class="with-aside">
+        <div class="with-aside profile-body">
           <div class="profile-sections">
+            <RoundsSection visit={visit} slug={slug} facts={facts} today={today} />
+            <PortfolioSection visit={visit} actor={actor} portfolio={portfolio} logos={logos} />
+            <OfficesSection visit={visit} facts={facts} sites={whole.sites} today={today} />
             {ownValues}
             {added}
-            <CompanyFacts visit={visit} facts={facts} slug={slug} />
             <ProfileFigures visit={visit} slug={slug} told={whole.figures} enters={whole.may.enterFigures} />
-            <ProfileLinks visit={visit} slug={slug} relations={relations} mayKeep={whole.may.keepLinks} />
-            <ProfileSites
-              visit={visit}
-              slug={slug}
-              sites={whole.sites}
-              headSiret={whole.headSiret}
-              mayKeep={whole.may.keepLinks}
-            />
+            <NetworkSection visit={visit} slug={slug} relations={relations} logos={logos} />
             <Provenance visit={visit} profile={profile} whole={whole} />
             <MergeHistory visit={visit} merges={whole.merges} undoes={whole.may.merge ? 'yes' : 'no'} />
           </div>
-          <aside class="aside">
-            <h2>{overviewWords.about[lang]}</h2>
-            <ProfileLife visit={visit} actor={actor} confirmedOn={whole.life.confirmedOn} />
-            <h2>{profileWords.reuse[lang]}</h2>
-            <p>
-              <a href={visit.href(`/acteurs/${slug}.json`)}>{profileWords.data[lang]}</a>
-            </p>
-            <details>
-              <summary>{profileWords.marks[lang]}</summary>
-              <MarksKey visit={visit} />
-            </details>
-          </aside>
+          <ProfileAside visit={visit} profile={profile} whole={whole} />
         </div>
       </>
     ),
   });
+}
+
+function ProfileAside({ visit, profile: { actor }, whole }: ProvenanceProps): VNode {
+  const { lang } = visit;
+  return (
+    <aside class="profile-aside">
+      <CompanyFacts visit={visit} facts={{ ...whole.facts, office: [] }} slug={actor.slug} />
+      <div class="profile-about">
+        <h2>{overviewWords.about[lang]}</h2>
+        <ProfileLife visit={visit} actor={actor} confirmedOn={whole.life.confirmedOn} />
+        <p>
+          <a href={visit.href(`/acteurs/${actor.slug}.json`)}>{profileWords.data[lang]}</a>
+        </p>
+      </div>
+    </aside>
+  );
 }
 
 type ProvenanceProps = {
@@ -235,7 +250,19 @@ function Provenance({ visit, profile: { actor, relations }, whole }: ProvenanceP
           <ProfileActivities visit={visit} activities={whole.life.activities} />
         </section>
         <ActorUnitsSection visit={visit} actor={actor} units={whole.units} />
+        <ProfileLinks visit={visit} slug={actor.slug} relations={relations} mayKeep={whole.may.keepLinks} />
+        <ProfileSites
+          visit={visit}
+          slug={actor.slug}
+          sites={whole.sites}
+          headSiret={whole.headSiret}
+          mayKeep={whole.may.keepLinks}
+        />
         <WhyHere visit={visit} reasons={whole.reasons} />
+        <details>
+          <summary>{profileWords.marks[lang]}</summary>
+          <MarksKey visit={visit} />
+        </details>
       </div>
     </details>
   );

@@ -1,5 +1,6 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { JsonLd } from '#kit/ui/json-ld.tsx';
 import { jsonLd } from '../actors/json.rules.ts';
 import type { Actor, ActorRelation, FactSource } from '../core/actor.rules.ts';
 import { datePhrase } from '../core/date-phrase.rules.ts';
@@ -91,7 +92,9 @@ test('only an address in https is linked', () => {
 });
 
 test('data for machines cannot close their script, and leave out what is unknown or unchecked', () => {
-  const text = jsonLd(actor, 'https://totem.exemple.invalid', 'fr');
+  const { props } = JsonLd({ data: jsonLd(actor, 'https://totem.exemple.invalid', 'fr') });
+  const text = (props as unknown as { dangerouslySetInnerHTML: { __html: string } }).dangerouslySetInnerHTML
+    .__html;
   assert.ok(!text.includes('<'));
   const facts = JSON.parse(text) as Record<string, unknown>;
   assert.equal(facts['@type'], 'Place');

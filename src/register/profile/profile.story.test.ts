@@ -140,3 +140,29 @@ story('other modules ask by the door', async (world) => {
   assert.deepEqual([...names], [['minalogic', 'Minalogic']]);
   assert.equal(await findActor(world.ctx, 'personne'), null);
 });
+
+story(
+  'a visitor reads rounds, investors, offices and portfolios, and nothing that is unknown',
+  async (world) => {
+    const visitor = world.visitor();
+    const company = await visitor.get('/en/acteurs/lumivane-fictive');
+    const rounds = company.root.querySelectorAll('.profile-rounds > li');
+    assert.deepEqual(
+      rounds.map((one) => one.querySelector('strong')?.text),
+      ['€140M', '€65M', '€22M', '€3M'],
+    );
+    assert.ok(rounds.every((one) => one.querySelector('a[href*="/faits#fait-"]')));
+    assert.match(company.root.querySelector('[aria-labelledby=offices]')?.text ?? '', /Taiwan/);
+    const investor =
+      company.root.querySelector('.profile-rounds .profile-chips a')?.getAttribute('href') ?? '';
+    assert.match(
+      (await visitor.get(investor)).root.querySelector('[aria-labelledby=portfolio] .cards')?.text ?? '',
+      /Lumivane.*€230M/s,
+    );
+    for (const slug of ['minalogic', 'la-turbine-coop']) {
+      const { root } = await visitor.get(`/acteurs/${slug}`);
+      root.querySelector('.provenance:not([open])')?.remove();
+      assert.doesNotMatch(root.querySelector('main')?.text ?? '', /non connue?s?\b|Aucune? /, slug);
+    }
+  },
+);

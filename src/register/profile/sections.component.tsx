@@ -1,6 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { Mark } from '#evidence/parts.tsx';
-import { inLang, type Lang } from '#kit/base/i18n.ts';
+import { inLang, type Lang, untranslated } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
@@ -12,8 +12,6 @@ import { fieldsInOrder, kindText } from '../actors/display.rules.ts';
 import { FieldValues } from '../actors/values.component.tsx';
 import { valueWords } from '../actors/values.messages.ts';
 import type { FieldTold } from '../actors/values.queries.ts';
-import { allDates } from '../charts/graph.rules.ts';
-import { graphWords } from '../charts/messages.ts';
 import type { Actor, ActorName, ActorRelation } from '../core/actor.rules.ts';
 import { livingPermissions } from '../core/permissions.ts';
 import { type PlainField, plainFields } from '../core/plain-fields.rules.ts';
@@ -27,11 +25,9 @@ import { RelationGroups, SiteList } from '../links/lists.component.tsx';
 import { linkWords, siteWords } from '../links/messages.ts';
 import type { ToldSite } from '../links/sites.queries.ts';
 import type { ActorField } from '../model/actor-fields.rules.ts';
-import { everyActor } from '../model/filters.rules.ts';
 import { inclusionText, isIncluded } from '../model/inclusion.rules.ts';
 import { periodSaid } from '../model/indicator.rules.ts';
 import { type MatchState, matchStates } from '../model/match-state.rules.ts';
-import { addressWith, picturePaths } from '../model/pictures.rules.ts';
 import type { ToldInclusion } from '../settings/inclusion.queries.ts';
 import { SourceLine, SourceLink } from '../sources/citation.component.tsx';
 import { reviewWords } from '../updates/review.messages.ts';
@@ -222,6 +218,7 @@ type SitesProps = {
 
 /** Where the actor is established; its team may add to it. */
 export function ProfileSites({ visit, slug, sites, headSiret, mayKeep }: SitesProps) {
+  if (sites.length === 0 && !mayKeep) return null;
   return (
     <section class="stack" aria-labelledby="places">
       <h2 id="places">{siteWords.title[visit.lang]}</h2>
@@ -237,20 +234,12 @@ export function ProfileSites({ visit, slug, sites, headSiret, mayKeep }: SitesPr
 
 type LinksProps = { visit: Visit; slug: string; relations: readonly ActorRelation[]; mayKeep: boolean };
 
-/** The links of the actor, the way to its graph, and to adding one. */
+/** The links of the actor with their sources; its team may add one. */
 export function ProfileLinks({ visit, slug, relations, mayKeep }: LinksProps) {
-  const around = addressWith(picturePaths.graph, everyActor, [
-    ['annee', allDates],
-    ['autour', slug],
-  ]);
+  if (relations.length === 0 && !mayKeep) return null;
   return (
     <section class="stack" aria-labelledby="relations">
       <h2 id="relations">{profileWords.relations[visit.lang]}</h2>
-      {relations.length > 0 && (
-        <p>
-          <a href={visit.href(around)}>{graphWords.seeAround[visit.lang]}</a>
-        </p>
-      )}
       <RelationGroups visit={visit} slug={slug} relations={relations} />
       {mayKeep && (
         <p>
@@ -293,7 +282,9 @@ export function ProfileFigures({ visit, slug, told, enters }: Props) {
                     </li>
                   ))}
                 </ul>
-                <small class="muted">{definitionText(indicator, visit)}</small>
+                <small class="muted" lang={untranslated(indicator.definition, lang)}>
+                  {definitionText(indicator, visit)}
+                </small>
               </dd>
             </div>
           ))}

@@ -1,3 +1,4 @@
+import type { VNode } from 'preact';
 import { Fragment } from 'preact';
 import { inLang } from '#kit/base/i18n.ts';
 import { found } from '#kit/http/stop.ts';
@@ -5,6 +6,7 @@ import type { Screen, Visit } from '#kit/http/visit.ts';
 import { cardPage } from '#kit/ui/card-page.tsx';
 import { formatSiren } from '#sirene/public.ts';
 import { findActors } from '../actors/actor.queries.ts';
+import { summaryIn } from '../actors/display.rules.ts';
 import type { Actor } from '../core/actor.rules.ts';
 import { kinds } from '../core/vocabulary.rules.ts';
 import type { ServiceName } from '../model/entity-types.rules.ts';
@@ -15,7 +17,7 @@ import { tellUnits } from './queries.ts';
 
 interface Props {
   readonly name: string;
-  readonly lead: string | null;
+  readonly lead: VNode | string | null;
   readonly facts: readonly (readonly [string, string])[];
   readonly link: { readonly url: string; readonly label: string };
 }
@@ -61,12 +63,13 @@ function actorPreview(visit: Visit, actor: Actor): Response {
     ['SIREN', actor.siren === null ? w.unknown : formatSiren(actor.siren)],
     [w.source, `${actor.source.publisher}, ${actor.source.title}`],
   ] as const;
+  const summary = summaryIn(actor, lang);
   return cardPage(
     lang,
     actor.name,
     <EntityCard
       name={actor.name}
-      lead={actor.summary[lang]}
+      lead={summary && <span lang={summary.lang}>{summary.text}</span>}
       facts={facts}
       link={{ url: site.publicUrl + visit.href(`/acteurs/${actor.slug}`), label: w.profile }}
     />,

@@ -6,6 +6,7 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import type { Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
 import { page } from '#kit/ui/page.tsx';
+import { summaryIn } from '../actors/display.rules.ts';
 import { ownKinds } from '../actors/own-kinds.queries.ts';
 import { type Subdomain, subdomains } from '../actors/subdomains.queries.ts';
 import { territoryWords } from '../core/messages.ts';
@@ -101,11 +102,16 @@ function OwnFields({ visit, counts, own, keeps }: Props & { own: readonly Subdom
     <ul>
       {own.map(({ id, code, nameFr, nameEn, definitionFr, definitionEn }) => {
         const name = lang === 'fr' ? nameFr : nameEn;
-        const definition = lang === 'fr' ? definitionFr : definitionEn;
+        const definition = summaryIn({ summary: { fr: definitionFr, en: definitionEn } }, lang);
         return (
           <li key={id}>
             <bdi>{keeps ? <a href={visit.href(`${path}/${id}`)}>{name}</a> : name}</bdi>
-            {definition !== null && <small class="muted"> {definition}</small>}{' '}
+            {definition !== null && (
+              <small class="muted" lang={definition.lang}>
+                {' '}
+                {definition.text}
+              </small>
+            )}{' '}
             <Count visit={visit} counts={counts} facet="domain" value={code} said={w.filed} />
             {keeps && <subdomainWithdrawal.Form visit={visit} thing={{ id }} about={name} />}
           </li>

@@ -15,7 +15,7 @@ import type { Typed } from '../survey/answer.rules.ts';
 import { editors } from '../table/change.actions.ts';
 
 /** In 24 hours. The route also limits each client. */
-const dailyMax = { territory: 200, address: 5 } as const;
+export const dailyMax = { territory: 200, address: 5 } as const;
 
 export function submitCompany(
   ctx: Ctx,

@@ -21,6 +21,8 @@ import { discoveryWords } from '../discovery/messages.ts';
 import { countWaitingFindings } from '../discovery/queries.ts';
 import { downloadWords } from '../download/messages.ts';
 import { editWords } from '../editing/messages.ts';
+import { introductionWords } from '../introductions/messages.ts';
+import { countWaitingIntroductions } from '../introductions/queries.ts';
 import { logoWords } from '../logos/messages.ts';
 import { countMatchStates } from '../matching/queue.queries.ts';
 import { memberWords } from '../memberships/messages.ts';
@@ -58,6 +60,7 @@ const tools: readonly Tool[] = [
   tab('community', '/territoire/adherents', memberWords.title),
   tab('community', '/territoire/enquetes', campaignWords.title),
   tab('community', '/territoire/demandes', submissionWords.title),
+  tab('community', '/territoire/mises-en-relation', introductionWords.title),
   tab('figures', '/acteurs/tableau', { fr: 'Tableau de bord', en: 'Dashboard' }, [
     '/acteurs/tableau',
     '/acteurs/comparaison',
@@ -184,6 +187,7 @@ export const workspace: WorkspaceSource = {
       }),
       ...queue('/territoire/liens-personnels', claimants.length, claimantWords.task),
       ...queue('/territoire/demandes', await countWaitingSubmissions(ctx), submissionWords.task),
+      ...queue('/territoire/mises-en-relation', await countWaitingIntroductions(ctx), introductionWords.task),
       ...[...(await countWaitingAnswers(ctx))].flatMap(([id, count]) =>
         queue(campaignPath({ id }, 'reponses'), count, campaignWords.task),
       ),

@@ -110,6 +110,7 @@ export function sectionsOf(
       label: { fr: 'Actualités', en: 'News' },
       about: { fr: 'Les annonces de l’équipe.', en: 'News from the team.' },
     },
+    territory && { path: '/territoire/presse', label: { fr: 'Presse', en: 'Press' } },
     listsTerritories && {
       path: '/territoires',
       label: { fr: 'Les territoires', en: 'Territories' },
@@ -123,6 +124,7 @@ const menuSize = 6;
 
 /** The sections that leave a full menu, first to last. The site's name always leads home. */
 const leaveFirst = [
+  '/territoire/presse',
   '/',
   '/candidatures',
   '/chiffres',

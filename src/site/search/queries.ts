@@ -55,7 +55,9 @@ export function actorEntry({ slug, name, kind, ownKind, commune, summary }: Acto
     path: `/acteurs/${slug}`,
     title: { fr: name, en: name },
     detail: inBoth((lang) =>
-      [(ownKind?.name ?? kinds[kind])[lang], commune, summary[lang]].filter(Boolean).join(' · '),
+      [(ownKind?.name ?? kinds[kind])[lang], commune, summary[lang] ?? summary.fr]
+        .filter(Boolean)
+        .join(' · '),
     ),
     text: '',
     date: null,

@@ -1,0 +1,44 @@
+import assert from 'node:assert/strict';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { territoryLead } from '../../../test/harness/territories.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+import { pressSettingsWords as w } from './messages.ts';
+
+onPeople(
+  'the team introduces its press kit, whose English falls back to French and has no row of zeros',
+  async (world) => {
+    const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+    await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\n'));
+    await saveForm(lead, '/acteurs/algolab/modifier', { summary_fr: 'Des capteurs pour la vigne.' });
+    const form = '/territoire/presse/modifier';
+    assert.ok((await lead.get('/territoire/presse')).root.querySelector(`main a[href="${form}"]`));
+    assert.equal((await saveForm(lead, form, { name: 'Léa (fictive)' })).status, 422);
+    const saved = await saveForm(lead, form, {
+      introFr: 'Un territoire qui invente.',
+      name: 'Léa (fictive)',
+      email: 'presse@example.org',
+    });
+    assert.ok(saved.text.includes(w.saved.fr));
+
+    assert.ok((await visitor.get('/en/acteurs')).root.querySelector('a[href="/en/territoire/presse"]'));
+    const kit = await visitor.get('/en/territoire/presse');
+    assert.deepEqual(
+      kit.root.querySelectorAll('main p[lang=fr]').map((one) => one.text),
+      ['Un territoire qui invente.', 'Des capteurs pour la vigne.'],
+    );
+    assert.match(kit.text, /Press contact.*Léa \(fictive\).*presse@example\.org/);
+    assert.deepEqual(
+      kit.root.querySelectorAll('main tbody td:last-child').map((one) => one.text),
+      ['1'],
+    );
+    assert.match((await visitor.get('/en/territoire/presse.pdf')).body, /^%PDF/);
+
+    const other = await territoryLead(world, 'Littoral', 'littoral@example.org');
+    await saveForm(other, `/territoires/littoral${form}`, { introFr: 'Au bord de la mer.' });
+    const own = await visitor.get('/territoires/littoral/territoire/presse');
+    assert.ok(own.text.includes('Au bord de la mer.') && !own.text.includes('Léa'));
+    assert.ok(own.root.querySelector('main a[href="/en/territoires/littoral/territoire/presse.pdf"]'));
+    assert.ok(!(await saveForm(lead, form, { name: '', email: '' })).text.includes(w.contact.fr));
+  },
+);

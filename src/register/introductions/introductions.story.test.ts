@@ -1,0 +1,76 @@
+import assert from 'node:assert/strict';
+import { saveForm } from '../../../test/harness/actor-steps.ts';
+import { follow } from '../../../test/harness/champions-steps.ts';
+import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
+import { sqlOn } from '../../../test/harness/other-file.ts';
+import { territoryLead } from '../../../test/harness/territories.ts';
+import { onPeople } from '../../../test/harness/world.ts';
+import { submissionWords } from '../submissions/messages.ts';
+import { answerWords } from '../survey/messages.ts';
+import { eraseExpiredIntroductions } from './actions.ts';
+import { mailWords, introductionWords as w } from './messages.ts';
+import { readIntroductions } from './queries.ts';
+
+onPeople(
+  'a visitor asks for an introduction; the team forwards or declines it, and discloses no address',
+  async (world) => {
+    const [lead, visitor] = [await world.enter('mandate/territory-lead'), world.visitor()];
+    await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\nBioxa,PME\n'));
+    await saveForm(lead, '/acteurs/algolab/contacts/nouveau', {
+      name: 'Zoé (fictive)',
+      email: 'zoe@algolab.example',
+    });
+    const ask = async (slug: string, typed = {}) => {
+      const page = await follow(visitor, await visitor.get(`/en/acteurs/${slug}`), w.ask.en);
+      assert.doesNotMatch(page.body, /zoe@/);
+      const { action, fields } = page.form(submissionWords.send.en);
+      return visitor.post(action, {
+        ...fields,
+        author: 'Ann (fictitious)',
+        email: 'Ann@fund.example',
+        message: 'May we talk?',
+        ...typed,
+      });
+    };
+    const mails = async () =>
+      (await sqlOn(
+        world,
+        `select recipient, body from people.outbox_message where subject ~ 'Algolab|Bioxa' order by recipient`,
+      )) as { recipient: string; body: string }[];
+    const refused = await ask('algolab', { email: 'ann' });
+    assert.deepEqual([refused.status, refused.body.includes('May we talk?')], [422, true]);
+    assert.ok((await ask('algolab')).text.includes(submissionWords.sent.en));
+    await ask('bioxa');
+    assert.deepEqual(await mails(), []);
+    assert.ok((await lead.get('/mon-espace')).text.includes(`${w.task.fr} (2)`));
+    const queue = '/territoire/mises-en-relation';
+    const other = await territoryLead(world, 'Littoral', 'littoral@example.org');
+    assert.doesNotMatch((await other.get(`/territoires/littoral${queue}`)).text, /fund\.example/);
+    assert.doesNotMatch((await visitor.get('/journal')).text, /fund\.example/);
+
+    const decide = async (button: string) =>
+      lead.submit(await lead.get(`${queue}/selection/decision?selection=tout`), button);
+    const states = async () =>
+      (await readIntroductions(world.ctx)).map((one) => `${one.slug} ${one.state}`).sort();
+    assert.ok((await decide(w.forward.fr)).text.includes(w.skipped.fr));
+    assert.deepEqual(await states(), ['algolab forwarded', 'bioxa waiting']);
+    const [reply, forwarded] = await mails();
+    assert.deepEqual([reply?.recipient, forwarded?.recipient], ['ann@fund.example', 'zoe@algolab.example']);
+    assert.ok(reply?.body.includes(mailWords.forwarded.en) && !/zo[eé]/i.test(reply.body));
+    assert.match(forwarded?.body ?? '', /> May we talk\?.*ann@fund\.example/s);
+    const declined = await decide(w.decline.fr);
+    assert.deepEqual(await states(), ['algolab forwarded', 'bioxa declined']);
+    await lead.submit(declined, answerWords.undo.fr);
+    assert.deepEqual(await states(), ['algolab forwarded', 'bioxa waiting']);
+    assert.match((await lead.get(`${queue}.csv`)).body, /May we talk/);
+
+    const statuses = [];
+    for (const message of 'ABCDE') statuses.push((await ask('bioxa', { message })).status);
+    assert.deepEqual(statuses, [200, 200, 200, 200, 429]);
+    await eraseExpiredIntroductions({
+      ...world.ctx,
+      now: () => new Date(world.ctx.now().getTime() + 91 * 86_400_000),
+    });
+    assert.deepEqual(new Set(await states()), new Set(['bioxa waiting']));
+  },
+);

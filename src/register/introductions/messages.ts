@@ -1,0 +1,91 @@
+import { counted, de } from '#kit/base/grammar.ts';
+
+export const introductionWords = {
+  ask: { fr: 'Demander une mise en relation', en: 'Request an introduction' },
+  lead: {
+    fr: 'L’équipe lit votre demande et peut la transmettre à l’organisation, qui vous répondra directement.',
+    en: 'The team reads your request and may forward it to the organisation, which will reply to you directly.',
+  },
+  name: { fr: 'Votre nom', en: 'Your name' },
+  email: { fr: 'Votre adresse électronique', en: 'Your email address' },
+  organisation: { fr: 'Votre organisation', en: 'Your organisation' },
+  yourMessage: { fr: 'Votre message', en: 'Your message' },
+  messageHint: {
+    fr: 'Présentez-vous et indiquez l’objet de votre demande.',
+    en: 'Say who you are and what you would like to discuss.',
+  },
+  privacy: {
+    fr: (days: number) =>
+      `Votre demande n’est pas publiée. Si l’équipe la transmet, l’organisation reçoit votre nom, votre adresse et votre message. La demande est supprimée ${days} jours après la réponse de l’équipe.`,
+    en: (days: number) =>
+      `Your request is not published. If the team forwards it, the organisation gets your name, address and message. The request is deleted ${days} days after the team replies.`,
+  },
+  closed: { fr: 'Cette organisation a cessé son activité.', en: 'This organisation has closed.' },
+  title: { fr: 'Mises en relation', en: 'Introductions' },
+  queueLead: {
+    fr: 'Les visiteurs qui souhaitent contacter une organisation de l’annuaire.',
+    en: 'Visitors who would like to contact an organisation in the directory.',
+  },
+  empty: {
+    fr: 'Les demandes envoyées depuis une fiche avec « Demander une mise en relation » s’afficheront ici.',
+    en: 'Requests sent from a profile with “Request an introduction” will appear here.',
+  },
+  task: { fr: 'Répondre aux demandes de mise en relation', en: 'Reply to introduction requests' },
+  authorOrganisation: { fr: 'Organisation du demandeur', en: 'Their organisation' },
+  message: { fr: 'Message', en: 'Message' },
+  decide: { fr: 'Transmettre ou refuser', en: 'Forward or decline' },
+  decideLead: {
+    fr: 'Le contact reçoit le message et l’adresse du demandeur. Le demandeur est prévenu, sans recevoir l’adresse du contact.',
+    en: 'The contact gets the person’s message and address. The person is told, and does not get the contact’s address.',
+  },
+  recipient: { fr: 'Destinataire', en: 'Recipient' },
+  addContact: { fr: 'Ajouter un contact avec une adresse', en: 'Add a contact with an email address' },
+  notListed: { fr: 'N’est plus dans l’annuaire', en: 'No longer in the directory' },
+  silent: { fr: 'Ne pas écrire au demandeur', en: 'Do not email the person' },
+  forward: { fr: 'Transmettre', en: 'Forward' },
+  decline: { fr: 'Refuser', en: 'Decline' },
+  forwarded: {
+    fr: (count: number) => `${counted(count, 'fr', 'demande transmise', 'demandes transmises')}.`,
+    en: (count: number) => `${counted(count, 'en', 'request')} forwarded.`,
+  },
+  declined: {
+    fr: (count: number) => `${counted(count, 'fr', 'demande refusée', 'demandes refusées')}.`,
+    en: (count: number) => `${counted(count, 'en', 'request')} declined.`,
+  },
+  skipped: {
+    fr: 'Les demandes sans destinataire restent en attente. Ajoutez un contact à l’organisation, ou refusez-les.',
+    en: 'Requests without a recipient are still waiting. Add a contact to the organisation, or decline them.',
+  },
+  undone: {
+    fr: 'Les demandes sont de nouveau en attente. Les courriels déjà partis ne sont pas rappelés.',
+    en: 'The requests are waiting again. Emails already sent cannot be recalled.',
+  },
+} as const;
+
+export const introductionStates = {
+  waiting: { fr: 'En attente', en: 'Waiting' },
+  forwarded: { fr: 'Transmise', en: 'Forwarded' },
+  declined: { fr: 'Refusée', en: 'Declined' },
+} as const;
+
+export const mailWords = {
+  subject: {
+    fr: (name: string) => `Demande de mise en relation avec ${name}`,
+    en: (name: string) => `Request for an introduction to ${name}`,
+  },
+  forwarded: {
+    fr: 'L’équipe a transmis votre demande. L’organisation vous écrira directement si elle souhaite y donner suite.',
+    en: 'The team forwarded your request. The organisation will write to you directly if it is interested.',
+  },
+  declined: { fr: 'L’équipe n’a pas transmis votre demande.', en: 'The team did not forward your request.' },
+} as const;
+
+/** A contact's language is not recorded: it is written to in French. */
+export function contactMail(author: string, email: string, company: string, message: string): string {
+  return [
+    'Bonjour,',
+    `${author} a vu la fiche ${de(company)} dans notre annuaire et souhaite vous contacter. Voici son message :`,
+    message.replace(/^/gm, '> '),
+    `Pour lui répondre, écrivez à ${email}. Nous ne lui avons pas donné vos coordonnées, et son identité n’a pas été vérifiée.`,
+  ].join('\n\n');
+}
