@@ -41,7 +41,7 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   assert.match(stale.body, /<strong>bonne<\/strong> année &lt;b/);
   assert.match(
     reportCard(stale, 'Emplois'),
-    /30 2 organisations 2024 : 8 \(1 organisation, recalculé\).*2 sur 6/,
+    /30 pour 2 organisations 2024 : 8 \(pour 1 organisation, recalculé\).*2 sur 6/,
   );
   assert.match(reportCard(stale, 'Chiffre d’affaires'), /^Chiffre d’affaires non connu/);
   assert.equal(stale.root.querySelector('#funding, #members, #survey'), null);
@@ -59,7 +59,10 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   await importFacts(lead, 'Nom;Effectif 2025\nDelta;100\n');
   assert.match(reportCard(await reader.get('/rapports-annuels/2025'), 'Emplois'), /^Emplois 35 /);
   const next = await draftReport(lead, 2026, { 'show-companies': '' });
-  assert.match(reportCard(next, 'Emplois'), /42 2 organisations 2025 : 35 \(3 organisations\).*rapport 2025/);
+  assert.match(
+    reportCard(next, 'Emplois'),
+    /42 pour 2 organisations 2025 : 35 \(pour 3 organisations\).*rapport 2025/,
+  );
   assert.equal(next.root.querySelector('#companies'), null);
   await lead.submit(await lead.get(`${team}/2026/suppression`), w.deleteDraft.fr);
   assert.equal((await lead.get(`${team}/2026`)).status, 404);
@@ -95,7 +98,7 @@ onPeople('confidential facts are added from three companies on, and with one sum
   assert.ok(!two.text.includes(inAll));
   await importFacts(lead, 'Nom;Effectif 2025\nKappa;73331\n', secretly);
   await publishReport(lead, await draftReport(lead, 2026));
-  assert.match(reportCard(await lead.get(`${team}/2025`), inAll), /216 701 5 organisations/);
+  assert.match(reportCard(await lead.get(`${team}/2025`), inAll), /216 701 pour 5 organisations/);
   await publishReport(lead, await lead.get(`${team}/2025`));
   const { rows } = await sql`select content from reports.edition`.execute(world.ctx.db);
   assert.doesNotMatch(JSON.stringify(rows), /\b(71.?113|72.?227|73.?331)\b|zqsecret/);
@@ -147,7 +150,8 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   assert.match(reportCard(report, 'Taux de réponse'), /83 %/);
   for (const label of [sectionTitles.members.fr, sectionTitles.events.fr, 'Champions'])
     assert.ok(reportCard(report, label).startsWith(`${label} 1 2024 : non connu`), label);
-  assert.match(reportCard(report, 'Présences'), /^Présences non connu/);
+  assert.doesNotMatch(report.text, /Présences|Inscriptions/);
+  for (const format of ['pdf', 'docx']) await checksum(lead, `${team}/2025/rapport.${format}`);
   assert.match(report.text, /Entrées Alpha/);
   assert.doesNotMatch(report.text, /zqtext|Remarques/);
   const { action, fields } = (await lead.get(`${team}/2025/modifier`)).form(w.save.fr);

@@ -26,6 +26,7 @@ import type { Lang } from '../base/i18n.ts';
 import { type MarkdownNode, type MarkdownRun, markdownTree } from '../formats/markdown-tree.ts';
 import {
   barLengths,
+  barText,
   columnWeight,
   type Letterhead,
   logoSize,
@@ -292,12 +293,12 @@ function barChart({ caption, bars }: Extract<PdfBlock, { kind: 'chart' }>): Part
       ],
     });
   const lengths = barLengths(bars);
-  const rows = bars.map(({ label, text }, rank) => {
+  const rows = bars.map((bar, rank) => {
     const steps = Math.ceil((lengths[rank] ?? 0) * barSteps);
     return [
-      cell(label, {}, true),
+      cell(bar.label, {}, true),
       ...(steps === 0 ? [] : [cell('', { columnSpan: steps, shading: { fill: stratum } })]),
-      cell(text, { columnSpan: barSteps - steps + 1 }),
+      cell(barText(bar), { columnSpan: barSteps - steps + 1 }),
     ];
   });
   const widths = [2950, ...Array(barSteps).fill(barStepWidth), textWidth - 2950 - barSteps * barStepWidth];

@@ -10,6 +10,8 @@ export interface PdfBar {
   readonly label: string;
   readonly value: number | null;
   readonly text: string;
+  /** In grey after the value, such as last year's. */
+  readonly note?: string;
 }
 
 export type PdfBlock =
@@ -110,10 +112,15 @@ export function barLengths(bars: readonly PdfBar[]): number[] {
   return values.map((value) => (value === 0 ? 0 : value / longest));
 }
 
+/** A bar's value and its note, for a format that gives them one style. */
+export function barText({ text, note }: PdfBar): string {
+  return note ? `${text} – ${note}` : text;
+}
+
 /** Key figures or a chart as labels and values, for a format that draws neither. */
 export function asFacts(block: Extract<PdfBlock, { kind: 'figures' | 'chart' }>): PdfFact[] {
   return block.kind === 'chart'
-    ? block.bars.map(({ label, text }) => ({ label: `${block.caption}, ${label}`, value: text }))
+    ? block.bars.map((bar) => ({ label: `${block.caption}, ${bar.label}`, value: barText(bar) }))
     : block.items.map(({ label, value, note }) => ({ label, value: note ? `${value} (${note})` : value }));
 }
 

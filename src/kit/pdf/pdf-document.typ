@@ -129,7 +129,8 @@
       par(leading: 0.45em, text(bar.label)),
       grid(
         columns: (bar.length * 62%, 1fr), column-gutter: 5pt, align: horizon,
-        pdf.artifact(rect(width: 100%, height: 12pt, fill: stratum)), text(weight: "bold", bar.text),
+        pdf.artifact(rect(width: 100%, height: 12pt, fill: stratum)),
+        { text(weight: "bold", bar.text); if "note" in bar { h(6pt); text(size: 8.5pt, fill: soft, " " + bar.note) } },
       ),
     )
     block(breakable: it.bars.len() > 12, above: 1.6em, below: 1.6em, width: 100%, {

@@ -133,9 +133,10 @@ function numbersData(block: Extract<PdfBlock, { kind: 'figures' | 'chart' }>, se
     return items.length === 0 ? [] : [{ kind: block.kind, items }];
   }
   const lengths = barLengths(block.bars);
-  const bars = block.bars.map(({ label, text }, rank) => ({
+  const bars = block.bars.map(({ label, text, note }, rank) => ({
     label: set(label, 26),
     text: set(text, 20),
+    note: note ? set(note, 20) : undefined,
     length: lengths[rank],
   }));
   return bars.length === 0 ? [] : [{ kind: block.kind, caption: set(block.caption), bars }];

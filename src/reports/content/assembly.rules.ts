@@ -54,6 +54,14 @@ function previousOf(measure: Measure, { published, computed }: Material): Entry[
   return read ? { ...read, isComputed: true } : null;
 }
 
+const minorKeys = ['created', 'registered', 'attended'];
+
+/** An unknown figure is shown as such, except a minor one that last year lacks too. */
+function isWorthShowing(measure: Measure, material: Material): boolean {
+  if (measure.display.kind !== 'figure') return isKnown(measure);
+  return isKnown(measure) || !minorKeys.includes(measure.key) || previousOf(measure, material) !== null;
+}
+
 /** The sections that the team kept and that have a text or a known value, with their notes numbered. */
 export function sectionsOf(material: Material): Section[] {
   const { settings, measures, titles } = material;
@@ -64,7 +72,7 @@ export function sectionsOf(material: Material): Section[] {
     const hasValues = own.some((one) => isKnown(one) || one.remark);
     if (settings.hiddenSections.includes(key) || !(hasValues || fr || en)) return [];
     const entries = own
-      .filter((one) => hasValues && (isKnown(one) || one.display.kind === 'figure'))
+      .filter((one) => hasValues && isWorthShowing(one, material))
       .toSorted((a, b) => Number(a.display.kind !== 'figure') - Number(b.display.kind !== 'figure'))
       .map((one) => ({ ...one, number: ++number, previous: previousOf(one, material) }));
     return [{ key, title: titles[key], text: { fr: fr || en, en: en || fr }, entries }];

@@ -110,8 +110,8 @@ export const measureWords = {
   allListed: { fr: 'Toutes les organisations de l’annuaire.', en: 'All organisations in the directory.' },
   jobs: { fr: 'Emplois', en: 'Jobs' },
   organisations: {
-    fr: (count: number) => counted(count, 'fr', 'organisation'),
-    en: (count: number) => counted(count, 'en', 'organisation'),
+    fr: (count: number) => `pour ${counted(count, 'fr', 'organisation')}`,
+    en: (count: number) => `from ${counted(count, 'en', 'organisation')}`,
   },
   knownFor: {
     fr: (share: string) => `Organisations ayant une valeur : ${share}. Les autres ne sont pas estimées.`,
@@ -166,8 +166,8 @@ export const measureWords = {
     en: (share: string) => `Events where people were checked in: ${share}.`,
   },
   events: {
-    fr: (count: number) => counted(count, 'fr', 'événement'),
-    en: (count: number) => counted(count, 'en', 'event'),
+    fr: (count: number) => `pour ${counted(count, 'fr', 'événement')}`,
+    en: (count: number) => `at ${counted(count, 'en', 'event')}`,
   },
   invited: { fr: 'Organisations invitées à l’enquête.', en: 'Organisations invited to the survey.' },
   answeredBy: {

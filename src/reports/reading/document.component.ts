@@ -44,7 +44,8 @@ function entryBlocks(entries: readonly Entry[], year: number, lang: Lang): PdfBl
     const bars = display.bars.map((bar) => ({
       label: bar.label[lang],
       value: bar.value,
-      text: [bar.text[lang], previousBarText(entry, bar, year, lang)].filter(Boolean).join(' · '),
+      text: bar.text[lang],
+      note: previousBarText(entry, bar, year, lang),
     }));
     return [{ kind: 'chart', caption, bars }, ...remarks([entry])];
   });
@@ -56,19 +57,17 @@ function reportDocument(printed: Printed, lang: Lang, now: Date): PdfDocument {
   const { year } = content;
   const w = inLang(readingWords, lang);
   const [first, entries] = [headlines(content), entriesOf(content)];
-  const notes = entries.flatMap((entry): PdfBlock[] => [
-    { kind: 'heading', level: 3, text: `[${entry.number}] ${entry.label[lang]}` },
-    muted(
-      noteFacts(entry, year, lang)
-        .map(({ label, value }) => `${label}${w.colon}${value.replace(/\.?$/, '.')}`)
-        .join(' '),
-    ),
+  const rows = entries.map((entry) => [
+    `[${entry.number}] ${entry.label[lang]}`,
+    noteFacts(entry, year, lang)
+      .map(({ label, value }) => label + w.colon + value)
+      .join('\n'),
   ]);
-  const method = [
+  const method: PdfBlock[] = [
     heading(w.method),
     ...w.methodText.map((text): PdfBlock => ({ kind: 'paragraph', text })),
     heading(w.notes),
-    ...notes,
+    { kind: 'table', caption: w.byNumber, head: [w.figure, w.openNote], rows },
   ];
   return {
     standard: 'ua-1',

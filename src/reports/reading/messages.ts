@@ -6,11 +6,13 @@ export const readingWords = {
   headlines: { fr: 'L’année en chiffres', en: 'The year in figures' },
   method: { fr: 'Méthode', en: 'Method' },
   notes: { fr: 'Définitions et sources', en: 'Definitions and sources' },
+  byNumber: { fr: 'Notes, dans l’ordre du rapport', en: 'Notes, in the order of the report' },
+  figure: { fr: 'Chiffre', en: 'Figure' },
   openNote: { fr: 'Définition et source', en: 'Definition and source' },
   definition: { fr: 'Définition', en: 'Definition' },
   perimeter: { fr: 'Périmètre', en: 'Scope' },
   source: { fr: 'Source', en: 'Source' },
-  day: { fr: 'Relevé le', en: 'Read on' },
+  day: { fr: 'Date du relevé', en: 'Date read' },
   coverage: { fr: 'Couverture', en: 'Coverage' },
   valueOf: { fr: (year: number) => `Valeur ${year}`, en: (year: number) => `${year} value` },
   fromReport: {
@@ -29,7 +31,7 @@ export const readingWords = {
   methodText: {
     fr: [
       'Une valeur non connue n’est pas comptée comme zéro. Un total peut varier parce que le nombre d’organisations comptées a changé : ce nombre est indiqué pour chaque année.',
-      'Les valeurs de l’année précédente sont celles de son rapport publié. À défaut, elles portent la mention « recalculé » et viennent des données actuelles.',
+      'Les valeurs de l’année précédente sont celles de son rapport publié. À défaut, elles portent la mention «\u00a0recalculé\u00a0» et viennent des données actuelles.',
       'Secret statistique : les données confidentielles ne sont additionnées que si elles viennent d’au moins trois entreprises et qu’aucune n’en représente plus de 85 %. Sinon, seules les données publiques sont comptées.',
     ],
     en: [
