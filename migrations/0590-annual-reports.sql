@@ -32,6 +32,11 @@ create table reports.withdrawal (
   at          timestamptz not null
 );
 
+create trigger only_added before update or delete or truncate on reports.edition
+  for each statement execute function journal.refuse_change();
+create trigger only_added before update or delete or truncate on reports.withdrawal
+  for each statement execute function journal.refuse_change();
+
 select journal.seal_table('reports.draft', 'mutable', 'territory_id, year', 'settings');
 select journal.seal_table('reports.edition', 'append-only', 'id', 'territory_id, rank, year, number, settings, content, reason, pdf_fr_sha256, pdf_en_sha256, published_at');
 select journal.seal_table('reports.withdrawal', 'append-only', 'edition_id', 'reason, at');

@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { strFromU8, unzipSync } from 'fflate';
 import { routes } from '#app/routes.ts';
 import { saveForm } from '../harness/actor-steps.ts';
 import { usualAddress } from '../harness/addresses.ts';
@@ -59,12 +60,19 @@ function claimPaths(link: string): string[] {
     .map((route) => route.path.replace(start, link));
 }
 
+/** The bytes of a DOCX vary between downloads; its text does not. */
+async function docxText(visitor: Visitor, path: string): Promise<string> {
+  const files = unzipSync(new Uint8Array(await (await visitor.raw(path)).arrayBuffer()));
+  return strFromU8(files['word/document.xml'] ?? assert.fail(path));
+}
+
 async function readAll(visitor: Visitor, addresses: readonly string[]): Promise<Map<string, string>> {
   const answers = new Map<string, string>();
   for (const path of new Set(addresses)) {
     const { status, body } = await visitor.get(path);
     assert.ok(status < 500, path);
-    answers.set(path, body.replace(/(name="once" value=")[^"]*/g, '$1'));
+    const text = status === 200 && path.endsWith('.docx') ? await docxText(visitor, path) : body;
+    answers.set(path, text.replace(/(name="once" value=")[^"]*/g, '$1'));
   }
   return answers;
 }
