@@ -66,7 +66,11 @@ async function begins(somebody: Walker, path: string, act: string, within?: Loca
 /** Sends the form, and waits to be led away from it. */
 async function sends({ page }: Walker): Promise<void> {
   const form = page.url();
-  await page.locator('main form button').first().click();
+  await page
+    .locator('main form button:not([data-kind], [type=button])')
+    .filter({ visible: true })
+    .first()
+    .click();
   await page.waitForURL((url) => url.href !== form);
 }
 
