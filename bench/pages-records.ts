@@ -322,7 +322,9 @@ async function onSite(as: Site): Promise<SeenPage[]> {
     'Titre en français': 'Forum',
     'Texte en français': 'Un forum.',
   });
-  await addImage(lead, post.path);
+  await addImage(lead, `${post.path}/images`);
+  await addImage(lead, '/territoire/pages/accueil/images/partners');
+  await addImage(office, '/site/pages/programme/images/en-tete');
   const source = await office.submit(
     await office.get('/programme/chiffres/sources/nouvelle'),
     'Enregistrer',
@@ -334,10 +336,10 @@ async function onSite(as: Site): Promise<SeenPage[]> {
   return [await lead.get(post.path), source];
 }
 
-async function addImage(writer: Visitor, post: string): Promise<void> {
+async function addImage(writer: Visitor, path: string): Promise<void> {
   const image = sharp({ create: { width: 800, height: 600, channels: 3, background: 'teal' } });
   const body = new FormData();
   body.set('files', new File([await image.png().toBuffer()], 'salle.png'));
   body.set('altFr', 'Une salle');
-  await (await writer.raw(`${post}/images`, { method: 'POST', body })).arrayBuffer();
+  await (await writer.raw(path, { method: 'POST', body })).arrayBuffer();
 }

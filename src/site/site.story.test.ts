@@ -6,10 +6,9 @@ story(
   async (world) => {
     const page = await world.visitor().get('/');
     assert.equal(page.status, 200);
-    for (const said of ['Pourquoi Digital Grenoble ?', '#DigiGre', '200 M€', '15 M€', 'équipe de France']) {
-      assert.ok(page.text.includes(said), said);
-    }
+    for (const said of ['Pourquoi Digital Grenoble ?', '#DigiGre']) assert.ok(page.text.includes(said), said);
     const history = (await world.visitor().get('/territoire')).text;
+    for (const said of ['200 M€', '15 M€', 'équipe de France']) assert.ok(history.includes(said), said);
     assert.match(history, /500 entreprises/);
     assert.match(history, /550 entreprises/);
     assert.match(history, /30 000 emplois/);

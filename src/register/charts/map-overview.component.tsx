@@ -4,15 +4,16 @@ import type { Visit } from '#kit/http/visit.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import { gazetteerCredit } from '../places/gazetteer.rules.ts';
 import { outlinesCredit } from '../places/outlines.rules.ts';
+import type { MapView } from '../places/views.rules.ts';
 import { mapSketch } from './map.component.tsx';
-import { communeMap } from './map.queries.ts';
+import { type CommuneMap, communeMap } from './map.queries.ts';
 
 const townsShown = 7;
 
 /** The main view of the map, beside the towns that have the most organisations. Null when no town can be placed. */
 export async function mapOverview({ ctx, lang, href }: Visit): Promise<VNode | null> {
   const whole = await communeMap(ctx, everyActor);
-  const map = { ...whole, views: whole.views.slice(0, 1), actors: [] };
+  const map = { ...whole, views: mainView(whole), actors: [] };
   const sketch = mapSketch({ map, filters: everyActor, lang, href });
   if (!sketch) return null;
   const towns = map.communes
@@ -42,4 +43,13 @@ export async function mapOverview({ ctx, lang, href }: Visit): Promise<VNode | n
       )}
     </div>
   );
+}
+
+/** The territory's own view, or the wider one when it leaves out over a third of the organisations that have a town. */
+function mainView({ views, communes, total, unplaced }: CommuneMap): MapView[] {
+  const [first, wider] = views;
+  const near = new Set(first?.communes.map((one) => one.code));
+  const shown = communes.reduce((sum, one) => sum + (near.has(one.code) ? one.count : 0), 0);
+  const isTooNarrow = wider?.area === first?.area && shown * 3 < (total - unplaced) * 2;
+  return isTooNarrow ? views.slice(1, 2) : views.slice(0, 1);
 }

@@ -16,8 +16,8 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   '/territoire/pages/:page': '/territoire/pages/accueil',
   '/territoire/pages/:page/en-tete': '/territoire/pages/accueil/en-tete',
   '/territoire/pages/:page/ajouter/:kind': '/territoire/pages/accueil/ajouter/text',
-  '/territoire/pages/:page/sections/:section': '/territoire/pages/accueil/sections/axes',
-  '/territoire/pages/:page/sections/:section/retrait': '/territoire/pages/accueil/sections/axes/retrait',
+  '/territoire/pages/:page/sections/:section': '/territoire/pages/accueil/sections/complete',
+  '/territoire/pages/:page/sections/:section/retrait': '/territoire/pages/accueil/sections/complete/retrait',
   '/territoire/pages/:page/images/:section': '/territoire/pages/accueil/images/partners',
   // The example's pages have no image.
   '/territoire/pages/:page/images/:section/:image': null,
