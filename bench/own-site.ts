@@ -41,7 +41,7 @@ export async function buildOwnSite(url: string, setUpLink: string, laureates: st
     'Votre adresse': 'anna@exemple.invalid',
     'Un territoire': true,
     'Nom du site': siteName,
-    'Signature, en français': 'Site fictif, des Pyrénées à la Méditerranée',
+    'Slogan, en français': 'Site fictif, des Pyrénées à la Méditerranée',
     Couleur: '#a3123a',
     Logo: await wordmark('OCCITANIE INNOVATION', '#a3123a'),
   });

@@ -281,7 +281,7 @@ onPeople(
     const row = (await world.visitor().get('/champions/cohortes')).root.querySelectorAll('tbody tr').at(-1);
     assert.deepEqual(
       row?.querySelectorAll('td').map((cell) => cell.text),
-      ['2025', '3', '1', '1', 'Non établi'],
+      ['2025', '3', '1', '1', 'Non déterminé'],
     );
     assert.doesNotMatch(
       (await lead.submit(await follow(lead, tool, 'Retirer l’objectif'), 'Retirer l’objectif')).text,
@@ -326,7 +326,7 @@ onPeople(
 
     for (const [visitor, link] of [
       [lead, 'Partir de cette édition'],
-      [office, 'Partir de cette édition pour'],
+      [office, 'Reprendre ces règles pour le programme'],
     ] as const) {
       const edition = await follow(
         visitor,

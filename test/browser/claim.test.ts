@@ -144,7 +144,7 @@ test('an actor denies a fact by a box, the team accepts, and what the others say
   const keys = keyboardOf(lead.page);
   await lead.opens('/acteurs/corrections');
   await keys.enters('link', 'Linksium');
-  await lead.reads('à retirer : « GIFT » est faux ou périmé');
+  await lead.reads('à retirer : la valeur « GIFT » est fausse ou périmée');
   await look(lead.page);
   for (const one of await lead.page.getByRole('radio', { name: 'Accepter' }).all()) await one.check();
   await lead.page.getByLabel(/^Afficher les valeurs acceptées/).check();

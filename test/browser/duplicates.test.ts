@@ -77,7 +77,7 @@ test('without scripts, a double is merged, its old address leads on, and it is s
   await walker.opens('/acteurs');
   await walker.follows('Doublons');
   await walker.follows(/^Orphelys/);
-  await walker.heading('Une ou deux organisations ?');
+  await walker.heading('Comparer deux fiches');
   await walker.presses(/^Fusionner en gardant « Orphelys \(fictif\)/);
   await walker.reads(/^Orphelys Développement \(fictif\) a été fusionné avec Orphelys \(fictif\) le/);
   await page.goto(`${app.url}/acteurs/orphelys-developpement-fictif`);
@@ -99,7 +99,7 @@ test('with the keyboard alone, a pair is found, said to be two, taken back, merg
   await walker.heading('Doublons possibles');
   await look(page);
   await keys.enters('link', /^Zenvia/);
-  await walker.heading('Une ou deux organisations ?');
+  await walker.heading('Comparer deux fiches');
   await look(page);
   await keys.enters('button', 'Ce sont deux organisations différentes');
   await walker.reads(/marquées comme distinctes/);
@@ -117,7 +117,7 @@ test('with the keyboard alone, a pair is found, said to be two, taken back, merg
   await walker.heading('Résultats');
   await look(page);
   await keys.enters('link', /^Comparer avec Zenvia Développement/);
-  await walker.heading('Une ou deux organisations ?');
+  await walker.heading('Comparer deux fiches');
   await keys.enters('button', /^Fusionner en gardant « Zenvia Développement/);
   await walker.reads(/^Zenvia \(fictif\) a été fusionné avec Zenvia Développement/);
   await look(page);

@@ -199,7 +199,7 @@ async function mergesDoubles(walker: Walker): Promise<void> {
   ] as const) {
     await walker.opens('/acteurs/doublons');
     await walker.follows(pair);
-    await walker.heading('Une ou deux organisations ?');
+    await walker.heading('Comparer deux fiches');
     await walker.presses(`Fusionner en gardant « ${kept} »`);
     await walker.reads(/a été fusionné avec/);
   }

@@ -84,7 +84,7 @@ async function reportIsAccepted(name: string, fields: Record<string, string>): P
   await sends(applicant);
   await begins(manager, file, 'Examiner le rapport');
   if (name === 'lancement') await look(manager, 'examen');
-  await answers(manager, { 'Le rapport est': ['Accepté'], Motifs: 'La condition est remplie.' });
+  await answers(manager, { 'Décision sur le rapport': ['Accepté'], Motifs: 'La condition est remplie.' });
   await sends(manager);
 }
 
@@ -211,7 +211,7 @@ test('one tranche is paid by file and statement, the last by hand, and anybody f
   world.at('2027-06-20T09:00:00Z');
   ({ operator, manager, applicant } = await cast());
   await applicant.opens(file);
-  await applicant.reads('manque depuis le 15 juin 2027');
+  await applicant.reads('est en retard depuis le 15 juin 2027');
   await reportIsAccepted('mi-parcours', { 'Start-up accélérées': '11' });
   await orderIsApproved();
   await begins(operator, payments, 'Confirmer le paiement');

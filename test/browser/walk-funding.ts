@@ -130,7 +130,7 @@ async function askForDocument(manager: User, founder: User): Promise<void> {
   await manager.goTo(bold('Demandes de financement'));
   await manager.follow(project, bold('Demander un complément'));
   await manager.submit('Envoyer la demande', {
-    'Vous attendez': 'Un document',
+    'Complément attendu': 'Un document',
     'Message au demandeur': 'Votre extrait Kbis.',
   });
   await task(founder, bold('Répondre au gestionnaire'));
@@ -196,7 +196,7 @@ async function sign(instance: Instance, manager: User, founder: User): Promise<v
 async function payByCertificate(manager: User, operator: User): Promise<void> {
   await manager.follow(bold('Examiner le rapport'));
   await manager.submit('Enregistrer la décision', {
-    'Le rapport est': 'Accepté',
+    'Décision sur le rapport': 'Accepté',
     Motifs: 'Dépenses justifiées.',
   });
   await task(manager, bold('Préparer l’ordre'));

@@ -56,7 +56,7 @@ export async function payAward(journey: Journey): Promise<void> {
   });
   await fromWorkspace(bruno, 'Examiner le rapport :');
   await bruno.submit('Enregistrer la décision', {
-    'Le rapport est': /accepté/i,
+    'Décision sur le rapport': /accepté/i,
     Motifs: 'Dépenses justifiées.',
   });
   await doTask(bruno, 'Préparer l’ordre');

@@ -18,7 +18,7 @@ export const setUpAnswers = {
   'Nom du conseil': 'Conseil d’Armor',
   'Périmètre du territoire': 'Rennes Métropole\nBrest Métropole\nLannion',
   'Nom du site': 'Armor Numérique',
-  'Signature, en français': 'Innover face au large',
+  'Slogan, en français': 'Innover face au large',
   Couleur: '#0b5c8a',
   Logo: logo,
 } as const;

@@ -58,7 +58,7 @@ export const cohortWords = {
     en: (count: number) =>
       `Duplicate profiles merged since publication: ${count}. Each company appears once.`,
   },
-  changes: { fr: 'Entrées et sorties', en: 'Who entered and who left' },
+  changes: { fr: 'Entrées et sorties', en: 'Companies added and removed' },
   comparedWith: { fr: 'Par rapport à la promotion précédente : ', en: 'Compared with the previous cohort: ' },
   entered: { fr: 'Entrées', en: 'Entered' },
   left: { fr: 'Sorties', en: 'Left' },

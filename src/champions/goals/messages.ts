@@ -28,5 +28,5 @@ export const goalWords = {
   achieved: { fr: 'Atteint', en: 'Reached' },
   late: { fr: 'Atteint, constaté après l’échéance', en: 'Reached, recorded after the deadline' },
   notAchieved: { fr: 'Non atteint', en: 'Not reached' },
-  notShown: { fr: 'Non établi', en: 'Not established' },
+  notShown: { fr: 'Non déterminé', en: 'Undetermined' },
 } as const;

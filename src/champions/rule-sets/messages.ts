@@ -109,8 +109,8 @@ export const ruleWords = {
   incomplete: { fr: 'À compléter', en: 'To be completed' },
   start: { fr: 'Partir de cette édition', en: 'Start from this edition' },
   startForProgramme: {
-    fr: 'Partir de cette édition pour le programme',
-    en: 'Start from this edition for the programme',
+    fr: 'Reprendre ces règles pour le programme',
+    en: 'Use these rules for the programme',
   },
   reported: { fr: 'Résultats selon les sources', en: 'Results according to the sources' },
   what: { fr: 'Objet', en: 'Subject' },

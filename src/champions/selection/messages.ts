@@ -56,7 +56,10 @@ export const selectionWords = {
   rank: { fr: 'Rang', en: 'Rank' },
   distance: { fr: 'Écart', en: 'Gap' },
   toLastPlace: { fr: 'Écart avec la dernière place', en: 'Gap to the last place' },
-  onThreshold: { fr: 'égal au seuil, sans le franchir', en: 'equal to the threshold, which is not enough' },
+  onThreshold: {
+    fr: 'égal au seuil, alors qu’il faut le franchir',
+    en: 'equal to the threshold, which is not enough',
+  },
   met: { fr: 'Remplie', en: 'Met' },
   unmet: { fr: 'Non remplie', en: 'Not met' },
   open: { fr: 'Indécise', en: 'Undecided' },
@@ -91,7 +94,7 @@ export const verdictCounts: Readonly<Record<Verdict, Said>> = {
 };
 
 const reasons: Readonly<Record<Reason, Said>> = {
-  admitted: { fr: 'Voie d’entrée', en: 'Selected through track' },
+  admitted: { fr: 'Voie d’entrée', en: 'Qualifying track' },
   promoted: { fr: 'Repêchée au titre du minimum par région', en: 'Selected to meet the regional minimum' },
   tied: { fr: 'Ex æquo à la dernière place', en: 'Tied for the last place' },
   missing_facts: { fr: 'Donnée manquante', en: 'Missing data' },
@@ -99,7 +102,10 @@ const reasons: Readonly<Record<Reason, Said>> = {
   threshold_unknown: { fr: 'Règle à compléter', en: 'Rule to be completed' },
   places_unknown: { fr: 'Nombre de places non connu', en: 'Number of places not known' },
   not_eligible: { fr: 'Non éligible', en: 'Not eligible' },
-  displaced: { fr: 'Cède sa place au titre du minimum par région', en: 'Displaced by the regional minimum' },
+  displaced: {
+    fr: 'Remplacée pour respecter le minimum par région',
+    en: 'Displaced by the regional minimum',
+  },
   outranked: { fr: 'Classée après la dernière place', en: 'Ranked below the last place' },
   requirements_unmet: {
     fr: 'Ne remplit les conditions d’aucune voie',

@@ -72,7 +72,7 @@ export const showcaseWords = {
       `${owner} applied version ${version} of its rule to the data as of ${day} and published the result on ${published}. The list is final. The figures shown are the current ones.`,
   },
   fullRule: { fr: 'Voir le résultat publié', en: 'See the published result' },
-  reading: { fr: 'Lire les chiffres', en: 'Reading the figures' },
+  reading: { fr: 'Comprendre les chiffres', en: 'Understanding the figures' },
   definitions: {
     fr: 'Les fonds levés additionnent les levées publiées, hors subventions et dette. « ≥ » signale un montant non communiqué ou dans une autre devise : rien n’est converti. La croissance d’un total porte sur les entreprises dont le chiffre est connu pour les deux années. Un chiffre inconnu ou non public n’est pas affiché et ne compte dans aucun total.',
     en: 'Funds raised are the total of published funding rounds, excluding grants and debt. “≥” marks an amount that is undisclosed or in another currency: nothing is converted. Growth in a total covers only companies with figures for both years. A figure that is unknown or not public is not shown, and is left out of totals.',

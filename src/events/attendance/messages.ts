@@ -7,7 +7,7 @@ export const attendanceWords = {
   search: { fr: 'Nom ou organisation', en: 'Name or organisation' },
   find: { fr: 'Rechercher', en: 'Search' },
   showAll: { fr: 'Afficher toute la liste', en: 'Show the whole list' },
-  nobody: { fr: 'Aucun inscrit trouvé.', en: 'Nobody registered was found.' },
+  nobody: { fr: 'Aucun inscrit trouvé.', en: 'No registered attendees found.' },
   more: {
     fr: 'Seul le début de la liste est affiché. Recherchez un nom.',
     en: 'Only the start of the list is shown. Search for a name.',

@@ -22,6 +22,6 @@ export const eventWords = {
   saved: { fr: 'Modification enregistrée.', en: 'Change saved.' },
   noMail: {
     fr: 'Ce site n’envoie pas de courriel : prévenez vous-même les inscrits.',
-    en: 'This site sends no e-mail: tell the people registered yourself.',
+    en: 'This site does not send e-mail. Please notify attendees yourself.',
   },
 } as const;

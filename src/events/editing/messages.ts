@@ -25,13 +25,13 @@ export const editWords = {
   otherPlace: { fr: 'Nom et adresse du lieu', en: 'Name and address of the venue' },
   linkHint: {
     fr: 'Réservé aux inscrits. Si l’événement n’a ni inscriptions en ligne ni inscrits, le lien est public.',
-    en: 'Only for people registered. If the event has no online registration and nobody registered, the link is public.',
+    en: 'Shown only to registered attendees. If online registration is off and nobody is registered, the link is public.',
   },
   takesRegistrations: { fr: 'Ouvrir les inscriptions en ligne', en: 'Open online registration' },
   capacity: { fr: 'Nombre de places', en: 'Number of seats' },
   capacityHint: {
     fr: 'Au-delà, les inscriptions vont sur une liste d’attente. Réduire ce nombre ne retire sa place à personne.',
-    en: 'Further registrations go on a waiting list. Lowering this number takes nobody’s seat away.',
+    en: 'Further registrations go on a waiting list. Lowering this number does not cancel any registration.',
   },
   savedAsDraft: {
     fr: 'L’événement reste un brouillon jusqu’à sa publication.',
@@ -39,7 +39,7 @@ export const editWords = {
   },
   willBeTold: {
     fr: 'Les inscrits sont prévenus par courriel d’un changement de date ou de lieu.',
-    en: 'People registered are told by e-mail of a change of date or place.',
+    en: 'Registered attendees are notified by e-mail if the date or place changes.',
   },
   steps: {
     fr: { publish: 'Publier', cancel: 'Annuler l’événement', delete: 'Supprimer l’événement' },
@@ -61,7 +61,7 @@ export const editWords = {
       delete: 'The event will be permanently deleted.',
     },
   },
-  note: { fr: 'Message aux inscrits', en: 'Message to people registered' },
+  note: { fr: 'Message aux inscrits', en: 'Message to attendees' },
 } as const;
 
 export const editRefusals = {

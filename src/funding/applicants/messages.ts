@@ -128,6 +128,6 @@ export const applicantRefusals = {
   },
   SIGN_UP_GONE: {
     fr: 'Cette inscription est déjà traitée ou a expiré.',
-    en: 'This sign-up has been answered or has expired.',
+    en: 'This sign-up has already been processed or has expired.',
   },
 } as const;

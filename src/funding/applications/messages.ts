@@ -197,8 +197,8 @@ export const editTitles = {
 } as const;
 
 export const bulkTitles = {
-  award: { fr: 'Attribuer la sélection', en: 'Award selection' },
-  refusal: { fr: 'Refuser la sélection', en: 'Refuse selection' },
+  award: { fr: 'Attribuer les aides sélectionnées', en: 'Award selected applications' },
+  refusal: { fr: 'Refuser les demandes sélectionnées', en: 'Refuse selected applications' },
 } as const;
 
 export const stepLeads = {
@@ -304,7 +304,7 @@ export const stepWords = {
   name: { fr: 'Nom', en: 'Name' },
   brings: { fr: 'Apport, en euros', en: 'Contribution, in euros' },
   seatHint: {
-    fr: 'L’organe où le fonds siégera.',
+    fr: 'L’instance de gouvernance dans laquelle le fonds aura un siège.',
     en: 'The governing body on which the fund will have a seat.',
   },
   accepts: {
@@ -336,7 +336,7 @@ export const stepWords = {
     fr: 'Laissez vide si vous ne savez pas. Le résultat sera affiché « non connu ».',
     en: 'Leave blank if you do not know. The result will be shown as “not known”.',
   },
-  outcome: { fr: 'Le rapport est', en: 'Decision on the report' },
+  outcome: { fr: 'Décision sur le rapport', en: 'Decision on the report' },
   payableHint: {
     fr: 'À payer si le rapport est accepté : {limit} au plus. Le reste de la tranche demeure engagé.',
     en: 'To be paid if the report is accepted: {limit} at most. The rest of the instalment stays committed.',

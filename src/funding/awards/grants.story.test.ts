@@ -190,12 +190,12 @@ story('a missing report heads the list, and the public sees it too', async (worl
   const list = await (await world.enter('mandate/auditor')).get('/financements/dossiers');
   assert.match(
     list.root.querySelector('table')?.text ?? '',
-    /^En retard.*Un programme pour le matériel.*manque depuis/,
+    /^En retard.*Un programme pour le matériel.*est en retard depuis/,
   );
   says(
     await world.visitor().get(`/en${fileOf('equity')}`),
     200,
-    'instalment 2 has been missing since 27 May 2026',
+    'instalment 2 has been overdue since 27 May 2026',
   );
 });
 

@@ -31,7 +31,7 @@ export const callWords = {
   optional: { fr: 'Facultatif', en: 'Optional' },
   closingRule: {
     fr: 'Les demandes sont reçues jusqu’à 23 h 59 min 59 s le dernier jour, à l’heure du site. L’heure de réception fait foi.',
-    en: 'Applications are accepted until 23:59:59 on the last day, in this site’s time zone. The time of receipt counts.',
+    en: 'Applications are accepted until 23:59:59 on the last day, in this site’s time zone. The deadline applies to the time they are received.',
   },
   rulesFile: { fr: 'Règlement', en: 'Rules document' },
   newRulesFile: { fr: 'Nouveau règlement', en: 'New rules document' },
@@ -71,8 +71,8 @@ export const callWords = {
   },
   correct: { fr: 'Corriger ou prolonger', en: 'Correct or extend' },
   correctLead: {
-    fr: 'Les demandeurs sont prévenus par courriel. Les demandes déjà déposées restent soumises à leur version.',
-    en: 'Applicants are notified by e-mail. Applications already submitted stay under their version.',
+    fr: 'Les demandeurs sont prévenus par courriel. Les demandes déjà déposées restent soumises aux règles en vigueur à leur dépôt.',
+    en: 'Applicants are notified by e-mail. Applications already submitted remain subject to the earlier rules.',
   },
   reason: { fr: 'Motif de la modification', en: 'Reason for the change' },
   reasonHint: { fr: 'Ce texte est public.', en: 'This text is public.' },

@@ -35,7 +35,7 @@ story('unseating lowers no quorum; a revocation does, for the votes to come', as
   };
   assert.deepEqual(await refusalsAfter(world, { convened }), ['VOTE_INQUORATE']);
   const operator = await operatorOf(world);
-  assert.match((await operator.get(path)).text, /À inscrire.*trop peu de membres.*Sans siège/);
+  assert.match((await operator.get(path)).text, /À inscrire.*trop peu de membres.*Membres sans siège/);
   const offered = (await operator.get(`${path}/revocation`)).root.querySelectorAll('[name=person] option');
   for (const unseated of offered.slice(-2))
     await post(operator, `${path}/revocation`, {

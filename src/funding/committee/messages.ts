@@ -41,7 +41,7 @@ export const committeeWords = {
   revoked: { fr: 'Nominations révoquées', en: 'Revoked appointments' },
   revokedOn: { fr: '{text}, le {day}', en: '{text}, on {day}' },
   unseated: {
-    fr: 'Sans siège, mais toujours compté dans les votes',
+    fr: 'Membres sans siège, encore comptés dans les votes',
     en: 'Members without a seat who are still counted in votes',
   },
   counting: {
@@ -143,7 +143,7 @@ export const committeeRefusals = {
   ALREADY_REVOKED: { fr: 'Cette nomination est déjà révoquée.', en: 'This appointment is already revoked.' },
   MEMBER_TWICE: { fr: 'Cette personne figure déjà plus haut.', en: 'This person is already listed above.' },
   MEMBER_MANAGES: {
-    fr: 'Cette personne gère l’enveloppe : elle ne peut pas juger ses propres propositions.',
+    fr: 'Cette personne gère l’enveloppe : elle ne peut pas voter sur ses propres propositions.',
     en: 'This person manages the budget and cannot vote on their own proposals.',
   },
   TOO_FEW_MEMBERS: { fr: 'Nommez au moins deux membres.', en: 'Appoint at least two members.' },

@@ -79,15 +79,15 @@ export const reminderWords = {
       en: 'The report for instalment {text} is due by {day}.',
     },
     late: {
-      fr: 'Le rapport de la tranche {text} manque depuis le {day}.',
-      en: 'The report for instalment {text} has been missing since {day}.',
+      fr: 'Le rapport de la tranche {text} est en retard depuis le {day}.',
+      en: 'The report for instalment {text} has been overdue since {day}.',
     },
   },
   final: {
     soon: { fr: 'Le rapport final est attendu d’ici le {day}.', en: 'The final report is due by {day}.' },
     late: {
-      fr: 'Le rapport final manque depuis le {day}.',
-      en: 'The final report has been missing since {day}.',
+      fr: 'Le rapport final est en retard depuis le {day}.',
+      en: 'The final report has been overdue since {day}.',
     },
   },
 } as const;

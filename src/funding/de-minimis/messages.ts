@@ -46,7 +46,7 @@ export const registerWords = {
   title: { fr: 'Aides de minimis', en: 'De minimis aid' },
   lead: {
     fr: 'Chaque aide accordée depuis 2026 se déclare au registre dans les 20 jours ouvrables (règlement (UE) 2023/2831, art. 6 ; décret 2025-1361).',
-    en: 'Each aid granted since 2026 must be declared to the register within 20 working days (Regulation (EU) 2023/2831, art. 6; decree 2025-1361).',
+    en: 'All aid granted since 2026 must be declared to the register within 20 working days (Regulation (EU) 2023/2831, art. 6; decree 2025-1361).',
   },
   note: {
     fr: 'Les exports servent à recopier ces informations sur la Plateforme Aides d’État : ce ne sont pas des fichiers à y importer. Les montants sont nominaux. Pour un prêt, une avance ou une garantie, déclarez l’équivalent-subvention brut. Le code NACE vient du répertoire Sirene, s’il est chargé.',

@@ -3,7 +3,7 @@ import { fundingRefusals } from '../core/refusals.messages.ts';
 
 export const bulkWords = {
   awardLead: {
-    fr: 'Chaque dossier passe les mêmes contrôles qu’une attribution seule. Les décisions, leurs motifs et leurs conditions deviennent publics.',
+    fr: 'Chaque dossier est contrôlé comme pour une attribution individuelle. Les décisions, leurs motifs et leurs conditions deviennent publics.',
     en: 'Each application goes through the same checks as a single award. The decisions, their reasons and their terms become public.',
   },
   refusalLead: {
@@ -61,7 +61,10 @@ export const bulkWords = {
     fr: 'Le formulaire ou le modèle a changé depuis l’aperçu. Rien n’est enregistré. Vérifiez ce nouvel aperçu, puis confirmez.',
     en: 'The form or the template has changed since the preview. Nothing is saved. Check this new preview, then confirm.',
   },
-  noneReady: { fr: 'Aucun dossier ne peut être décidé.', en: 'None of these applications can be decided.' },
+  noneReady: {
+    fr: 'Aucun de ces dossiers ne peut faire l’objet d’une décision.',
+    en: 'None of these applications can be decided.',
+  },
   ready: {
     fr: (count: number) => counted(count, 'fr', 'dossier prêt', 'dossiers prêts'),
     en: (count: number) => `${counted(count, 'en', 'application')} ready`,
@@ -104,7 +107,7 @@ export const bulkRefusals = {
     en: 'There is nothing to decide in this selection. Go back to the list and tick applications that are awaiting a decision.',
   },
   TOO_MANY: {
-    fr: 'Vous pouvez décider {text} dossiers à la fois. Filtrez la liste.',
+    fr: 'Vous pouvez traiter {text} dossiers à la fois. Filtrez la liste.',
     en: 'You can decide up to {text} applications at a time. Filter the list.',
   },
 } as const;

@@ -15,7 +15,7 @@ export const exchangeWords = {
   question: { fr: 'Une réponse à une question', en: 'An answer to a question' },
   missing: { fr: 'Un document', en: 'A document' },
   incorrect: { fr: 'Une correction du formulaire', en: 'A correction of the form' },
-  expected: { fr: 'Vous attendez', en: 'You need' },
+  expected: { fr: 'Complément attendu', en: 'Information needed' },
   message: { fr: 'Message au demandeur', en: 'Message to the applicant' },
   again: { fr: 'Relancer le demandeur', en: 'Ask again' },
   sent: { fr: 'Votre message est enregistré.', en: 'Your message is saved.' },

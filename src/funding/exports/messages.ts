@@ -14,7 +14,7 @@ export const exportWords = {
   all: { fr: 'Avec les subventions sous le seuil', en: 'Include grants below the threshold' },
   year: { fr: (year: string) => `Exercice ${year}`, en: (year: string) => `Year ${year}` },
   lacks: { fr: 'Données non incluses', en: 'Not included' },
-  absent: { fr: 'Les aides absentes du fichier SCDL', en: 'Awards not included in the SCDL file' },
+  absent: { fr: 'Aides absentes du fichier SCDL', en: 'Awards not included in the SCDL file' },
   absentNote: {
     fr: (day: string) => `Subventions et aides en nature de ces comptes, au ${day}.`,
     en: (day: string) => `Grants and in-kind aid in these accounts, as of ${day}.`,

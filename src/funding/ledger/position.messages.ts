@@ -57,7 +57,7 @@ export const lookWords = {
     en: 'Due: instalments whose planned date has been reached, excluding cancellations and guarantees not called.',
   },
   promised: { fr: 'Annoncé', en: 'Announced' },
-  promisedFor: { fr: 'Premier paiement promis', en: 'First payment promised' },
+  promisedFor: { fr: 'Premier paiement annoncé', en: 'First payment announced' },
   firstPaid: { fr: 'Premier paiement effectué', en: 'First payment made' },
   notYet: { fr: 'pas encore', en: 'not yet' },
   daysLate: {

@@ -66,7 +66,7 @@ story('a reversal shows on its entry and in the report, from its day on; a closi
   const { entries, call } = await stage.application(exampleId('application/forum'));
   const payment = found(entries.find((one) => one.kind === 'payment'));
   const path = entryPath(payment.id);
-  assert.match((await operator.get(path)).text, /Contre-passer.*Référence bancaire.*Solde l’ordre/);
+  assert.match((await operator.get(path)).text, /Contre-passer.*Référence bancaire.*Ordre soldé/);
   assert.doesNotMatch((await reader.get(path)).text, /Contre-passer|Référence bancaire/);
   played(await reverseEntry(hand, payment, stage.sent({ day: stage.day(0), act: 'Virement rejeté' })));
   played(await closePeriod(hand, call.envelope, stage.sent({ day: stage.day(-1), act: 'Arrêté 7' })));

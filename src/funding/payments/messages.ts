@@ -348,7 +348,7 @@ export const findingWords = {
   matched: { fr: 'Rapprochée.', en: 'Matched.' },
   unposted: {
     fr: 'Débit sans paiement correspondant dans les comptes.',
-    en: 'Debited, with no payment in the accounts.',
+    en: 'This debit has no matching payment in the accounts.',
   },
   unknownDebit: { fr: 'Aucun ordre ne correspond à ce débit.', en: 'No order matches this debit.' },
   unknownCredit: {
@@ -363,7 +363,10 @@ export const findingWords = {
     fr: 'La référence est connue, mais le montant diffère.',
     en: 'The reference is known, but the amount differs.',
   },
-  twice: { fr: 'Une autre ligne débite déjà cet ordre.', en: 'Another line already debits this order.' },
+  twice: {
+    fr: 'Cet ordre a déjà été débité sur une autre ligne.',
+    en: 'This order was already debited on another line.',
+  },
   voided: { fr: 'La banque a exécuté un ordre annulé.', en: 'The bank executed a cancelled order.' },
   notApproved: { fr: 'Personne n’a approuvé cet ordre.', en: 'Nobody approved this order.' },
   tooEarly: {

@@ -59,7 +59,7 @@ story('text typed after the sign-in expired comes back in its form, in that brow
   assert.notEqual(fieldsOf(await anna.get(path))['leadFr'], 'Écrit <b>hier</b> soir');
   await anna.post(path, fieldsOf(resumed));
   assert.equal(fieldsOf(await anna.get(path))['leadFr'], 'Écrit <b>hier</b> soir');
-  assert.match((await anna.get(back)).text, /Aucune saisie en attente/);
+  assert.match((await anna.get(back)).text, /Aucune saisie à récupérer/);
 });
 
 story('a form taken up after a sign-in is still checked against edits made meanwhile', async (world) => {

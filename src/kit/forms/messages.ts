@@ -21,8 +21,8 @@ export const formWords = {
     en: (value: string) => `The other person saved “${value}”. Your entry will replace it.`,
   },
   theirsEmpty: {
-    fr: 'L’autre personne a vidé ce champ. Votre saisie le remplira.',
-    en: 'The other person cleared this field. Your entry will fill it.',
+    fr: 'L’autre personne a vidé ce champ. Votre saisie sera conservée si vous enregistrez.',
+    en: 'The other person cleared this field. Saving will keep your entry.',
   },
   ticked: { fr: 'oui', en: 'yes' },
   formGone: {
@@ -42,8 +42,8 @@ export const formWords = {
     en: 'You had been signed out. This entry is not saved yet:',
   },
   notKept: {
-    fr: 'Aucune saisie en attente dans ce navigateur. Si elle n’a pas été enregistrée, revenez à l’onglet d’origine et utilisez le bouton Précédent.',
-    en: 'No entry is waiting in this browser. If yours was not saved, return to the original tab and use the Back button.',
+    fr: 'Aucune saisie à récupérer dans ce navigateur. Si la vôtre n’a pas été enregistrée, revenez à l’onglet d’origine et utilisez le bouton Précédent.',
+    en: 'There is no unsaved form in this browser. If yours was not saved, return to the original tab and use the Back button.',
   },
   sendAgain: { fr: 'Envoyer cette saisie', en: 'Submit this entry' },
   filesAgain: {
@@ -58,7 +58,7 @@ export const markdownWords = {
   bold: { fr: 'Gras', en: 'Bold' },
   italic: { fr: 'Italique', en: 'Italic' },
   'unordered-list': { fr: 'Puces', en: 'Bullets' },
-  'ordered-list': { fr: 'Numéros', en: 'Numbered list' },
+  'ordered-list': { fr: 'Liste numérotée', en: 'Numbered list' },
   link: { fr: 'Lien', en: 'Link' },
   preview: { fr: 'Aperçu', en: 'Preview' },
 } as const;

@@ -7,7 +7,7 @@ export const frameWords = {
   signIn: { fr: 'Se connecter', en: 'Sign in' },
   signOut: { fr: 'Se déconnecter', en: 'Sign out' },
   actingAs: { fr: 'Connecté en tant que', en: 'Signed in as' },
-  noMandate: { fr: 'sans rôle en cours', en: 'with no current role' },
+  noMandate: { fr: 'sans rôle actif', en: 'no active role' },
   workspace: { fr: 'Mon espace', en: 'My workspace' },
   settings: { fr: 'Réglages', en: 'Settings' },
   workspaceNav: { fr: 'Menu de travail', en: 'Workspace menu' },

@@ -44,7 +44,7 @@ export const sheetFaultWords = {
     en: 'This archive or workbook holds more than 5,000 files: send the table alone, as CSV for example.',
   },
   SHEET_ZIP_SWELLS: {
-    fr: 'Décompressé, ce fichier serait plus de 200 fois plus gros, ou plus gros qu’il ne l’annonce : il n’a pas été lu.',
+    fr: 'Ce fichier n’a pas été lu : une fois décompressé, il dépasserait 200 fois sa taille, ou la taille indiquée dans l’archive.',
     en: 'This file was not read: once unzipped, it would exceed 200 times its size, or its stated size.',
   },
   SHEET_WORKBOOK_DAMAGED: {

@@ -19,10 +19,10 @@ const words = {
     fr: 'Votre envoi n’est pas confirmé : la base de données ne répond pas. Renvoyez-le dans quelques secondes.',
     en: 'Your submission is not confirmed: the database is not responding. Send it again in a few seconds.',
   },
-  kept: { fr: 'Cette page garde votre saisie.', en: 'This page keeps what you typed.' },
+  kept: { fr: 'Votre saisie est conservée sur cette page.', en: 'What you typed is kept on this page.' },
   onlyOnce: {
-    fr: 'Si elle a déjà été enregistrée, elle ne comptera pas deux fois.',
-    en: 'If it was already saved, it will not count twice.',
+    fr: 'Si elle a déjà été enregistrée, aucun doublon ne sera créé.',
+    en: 'If it was already saved, no duplicate will be created.',
   },
   reload: {
     fr: 'Pour cela, actualisez cette page et acceptez de renvoyer le formulaire.',

@@ -40,7 +40,7 @@ export const statusNames = {
   held: { fr: 'Labellisé', en: 'Label awarded' },
   reported: { fr: 'Labellisé, selon la source', en: 'Label awarded, according to the source' },
   suspended: { fr: 'Label suspendu', en: 'Label suspended' },
-  perhaps: { fr: 'Peut-être labellisé ce jour-là', en: 'May have held the label on this date' },
+  perhaps: { fr: 'Label incertain à cette date', en: 'May have held the label on this date' },
   undated: { fr: 'Labellisé, à une date non connue', en: 'Label awarded, date not known' },
   past_term: { fr: 'Label échu, renouvellement non connu', en: 'Label expired, renewal not known' },
   project: { fr: 'Projet (provisoire)', en: 'Project (provisional)' },

@@ -85,7 +85,7 @@ export const pressWords = {
     fr: 'Les acteurs qui ont le plus de liens dans l’annuaire, sans fin d’activité connue. Il ne s’agit pas d’un classement.',
     en: 'The organisations with the most links in the directory that are not known to have closed. This is not a ranking.',
   },
-  presentCohort: { fr: 'Présenter une promotion', en: 'Present a cohort' },
+  presentCohort: { fr: 'Inclure une promotion', en: 'Include a cohort' },
   pickCompanies: { fr: 'Choisir les entreprises', en: 'Choose the companies' },
   atMost: { fr: (count: number) => `${count} au plus.`, en: (count: number) => `At most ${count}.` },
   present: { fr: 'Inclure ces entreprises', en: 'Include these companies' },

@@ -22,7 +22,7 @@ export const valueWords = {
     en: 'no value: this information is wrong or out of date',
   },
   deniedOne: {
-    fr: (text: string) => `à retirer : « ${text} » est faux ou périmé`,
+    fr: (text: string) => `à retirer : la valeur « ${text} » est fausse ou périmée`,
     en: (text: string) => `to remove: "${text}" is wrong or out of date`,
   },
   hidden: { fr: 'n’est plus affichée', en: 'no longer shown' },

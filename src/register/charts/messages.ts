@@ -10,7 +10,7 @@ export const lookingWords = {
   mapTitle: { fr: 'La carte des acteurs', en: 'Map of organisations' },
   landscapeTitle: { fr: 'Le paysage des acteurs', en: 'Ecosystem landscape' },
   graphTitle: { fr: 'Les liens entre acteurs', en: 'Links between organisations' },
-  timelineTitle: { fr: 'Les acteurs au fil des ans', en: 'Organisations over the years' },
+  timelineTitle: { fr: 'Chronologie des acteurs', en: 'Timeline of organisations' },
   dashboardTitle: { fr: 'Le tableau de bord', en: 'Dashboard' },
   dashboardLead: {
     fr: 'Les chiffres de l’annuaire, par lieu et par année. Chaque chiffre indique sa définition et le nombre d’organisations couvertes, et donne accès au détail.',
@@ -68,7 +68,7 @@ export const lookingWords = {
   table: { fr: 'Les données en tableau', en: 'The data as a table' },
   whole: { fr: 'Voir la page entière', en: 'See the whole page' },
   pngFailed: { fr: 'L’image n’a pas pu être créée.', en: 'The image could not be created.' },
-  scroll: { fr: 'Image à faire défiler', en: 'Scrollable chart' },
+  scroll: { fr: 'Graphique défilant', en: 'Scrollable chart' },
   nothing: { fr: 'Aucune donnée à afficher', en: 'No data to show' },
 } as const;
 

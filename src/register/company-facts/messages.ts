@@ -107,7 +107,7 @@ export const overviewWords = {
 export const factFormWords = {
   otherType: { fr: 'Type de donnée', en: 'Type of entry' },
   year: { fr: 'Année', en: 'Year' },
-  yearHint: { fr: 'Celle de la clôture de l’exercice.', en: 'The year in which the financial year ends.' },
+  yearHint: { fr: 'L’année de clôture de l’exercice.', en: 'The year in which the financial year ends.' },
   since: { fr: 'Depuis', en: 'Since' },
   dateHint: {
     fr: 'Un jour, un mois ou une année : 14/03/2025, 03/2025 ou 2025.',
@@ -141,8 +141,8 @@ export const factFormWords = {
   city: { fr: 'Ville', en: 'City' },
   until: { fr: 'Fermeture', en: 'Closing date' },
   separate: {
-    fr: 'Opération distincte d’une autre de même date',
-    en: 'Separate from another deal of the same date',
+    fr: 'Cette opération est distincte d’une autre à la même date',
+    en: 'This deal is separate from another on the same date',
   },
   separateHint: {
     fr: 'Sinon, deux opérations qui se ressemblent ne comptent qu’une fois.',

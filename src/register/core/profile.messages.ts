@@ -59,7 +59,7 @@ export const inclusionWords = {
   none: { fr: 'sans motif indiqué', en: 'no reason stated' },
   activityAlone: { fr: 'code d’activité seul, insuffisant', en: 'activity code only, not enough' },
   withReason: {
-    fr: (known: string, total: string) => `Motif connu pour ${known} acteurs sur ${total}.`,
+    fr: (known: string, total: string) => `Acteurs dont le motif est connu : ${known} sur ${total}.`,
     en: (known: string, total: string) => `Organisations with a known reason: ${known} of ${total}.`,
   },
   emptyTitle: { fr: 'Le registre est vide', en: 'The directory is empty' },
@@ -76,7 +76,7 @@ export const inclusionWords = {
     en: 'No reason for inclusion is provided for this organisation.',
   },
   notAlone: {
-    fr: 'Un code d’activité ne suffit pas : cet acteur compte « sans motif ».',
+    fr: 'Un code d’activité ne suffit pas : cet acteur est classé « sans motif ».',
     en: 'An activity code is not enough: this organisation counts as "no reason".',
   },
   byLink: { fr: 'd’après ses liens', en: 'from its links' },

@@ -63,8 +63,8 @@ export const contourRefusals = {
     en: 'This file is not a GeoJSON FeatureCollection.',
   },
   NO_FEATURE: {
-    fr: 'This file contains no current French towns.',
-    en: 'This file holds no current commune.',
+    fr: 'Ce fichier ne contient aucune commune actuelle.',
+    en: 'This file contains no current French towns.',
   },
   NO_CODE: {
     fr: 'Objet {text} : il manque un code Insee à cinq caractères.',
@@ -84,6 +84,6 @@ export const contourRefusals = {
   },
   CODE_TWICE: {
     fr: 'Objet {text} : cette commune figure deux fois dans le fichier.',
-    en: 'Feature {text}: this commune is in the file twice.',
+    en: 'Feature {text}: this town appears twice in the file.',
   },
 } as const;

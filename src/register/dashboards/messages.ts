@@ -35,7 +35,7 @@ export const dashboardWords = {
     en: 'Organisations that started in or before that year and are not known to have closed before it.',
   },
   activeCoverage: {
-    fr: (known: string, total: string) => `dates connues : ${known} organisations sur ${total}`,
+    fr: (known: string, total: string) => `organisations dont les dates sont connues : ${known} sur ${total}`,
     en: (known: string, total: string) => `dates known for ${known} of ${total} organisations`,
   },
   created: { fr: 'Organisations créées', en: 'Organisations created' },
@@ -83,7 +83,7 @@ export const dashboardWords = {
   noSource: { fr: 'aucune pour l’instant', en: 'none yet' },
   ownSource: { fr: 'les fiches du registre', en: 'the directory’s profiles' },
   readOn: { fr: 'Dernière mise à jour', en: 'Last updated' },
-  registerOn: { fr: 'Registre au', en: 'Register as of' },
+  registerOn: { fr: 'Registre au', en: 'Directory as of' },
   behind: { fr: 'Voir le détail', en: 'See the details' },
   byYear: { fr: 'Année par année', en: 'Year by year' },
   byYearNote: {
@@ -112,7 +112,8 @@ export const dashboardWords = {
   share: { fr: 'Part', en: 'Share' },
   creations: { fr: 'Créations par année', en: 'New organisations by year' },
   creationsNote: {
-    fr: (known: string, total: string) => `année connue pour ${known} organisations sur ${total}`,
+    fr: (known: string, total: string) =>
+      `organisations dont l’année de création est connue : ${known} sur ${total}`,
     en: (known: string, total: string) => `year known for ${known} of ${total} organisations`,
   },
   columnNote: {
@@ -184,7 +185,7 @@ export const behindWords = {
   from: { fr: 'Début', en: 'Start' },
   until: { fr: 'Fin', en: 'End' },
   notKnown: { fr: 'non connu', en: 'not known' },
-  caption: { fr: 'Organisation par organisation', en: 'Organisation by organisation' },
+  caption: { fr: 'Détail par organisation', en: 'Breakdown by organisation' },
   cut: {
     fr: (shown: string, all: string) => `Les ${shown} premières sur ${all}.`,
     en: (shown: string, all: string) => `The first ${shown} of ${all}.`,

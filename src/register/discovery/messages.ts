@@ -159,7 +159,7 @@ export const searchWords = {
   otherActivities: { fr: 'Autres codes NAF', en: 'Other NAF activity codes' },
   otherActivitiesHint: { fr: 'Par exemple : 62.02A, 71.12B', en: 'For example: 62.02A, 71.12B' },
   sizesHint: {
-    fr: 'L’effectif d’une entreprise récente est souvent non connu.',
+    fr: 'L’effectif d’une entreprise récente est souvent inconnu.',
     en: 'A new company’s headcount is often not known.',
   },
   since: { fr: 'Créées depuis l’année', en: 'Founded in or after the year' },
@@ -248,7 +248,7 @@ export const refusals = {
     fr: 'Saisissez au plus 100 codes NAF, de quatre chiffres et une lettre : 62.02A.',
     en: 'Enter up to 100 NAF codes, each with four digits and a letter: 62.02A.',
   },
-  NO_SIZE: { fr: 'Choisissez au moins un effectif.', en: 'Choose at least one headcount.' },
+  NO_SIZE: { fr: 'Choisissez au moins une tranche d’effectif.', en: 'Choose at least one headcount range.' },
   BAD_YEAR: { fr: 'Saisissez une année, par exemple 2015.', en: 'Enter a year, for example 2015.' },
   NO_FILE: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
   FILE_UNKNOWN: {

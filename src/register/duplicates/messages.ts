@@ -67,14 +67,14 @@ export const mergeWords = {
     fr: (actors: string, near: string, bearers: string) =>
       `Le registre compte ${actors} fiches. Au-delà de ${near}, les noms proches (une lettre de différence) ne sont pas comparés. La recherche se limite aux noms, sigles, sites, SIREN et mots communs à ${bearers} fiches au plus.`,
     en: (actors: string, near: string, bearers: string) =>
-      `The register has ${actors} profiles. Above ${near}, similar names (one letter different) are not compared. The search only covers names, acronyms, websites, SIREN numbers and words shared by at most ${bearers} profiles.`,
+      `The directory has ${actors} profiles. Above ${near}, similar names (one letter different) are not compared. The search only covers names, acronyms, websites, SIREN numbers and words shared by at most ${bearers} profiles.`,
   },
   limits: {
     fr: 'Une marque et une raison sociale sans mot commun ne sont pas détectées, sauf par leur site ou leur SIREN. Un SIREN commun à plus de six fiches, ou un site commun à plus de trois, est ignoré. Des noms proches ne suffisent pas pour un doublon « très probable ».',
     en: 'A brand and a legal name with no word in common are only detected by their website or SIREN. A SIREN shared by more than six profiles, or a website shared by more than three, is ignored. Similar names are not enough for a "very likely" duplicate.',
   },
 
-  pairTitle: { fr: 'Une ou deux organisations ?', en: 'One organisation or two?' },
+  pairTitle: { fr: 'Comparer deux fiches', en: 'Compare two profiles' },
   pairNamed: { fr: (a: string, b: string) => `${a} et ${b}`, en: (a: string, b: string) => `${a} and ${b}` },
   pairLead: {
     fr: 'Les deux fiches côte à côte, et le résultat de leur fusion.',
@@ -116,7 +116,7 @@ export const mergeWords = {
     en: (count: number) => `All ${count} links, with their sources`,
   },
   importsTitle: { fr: 'Origine', en: 'Origin' },
-  noImport: { fr: 'reprise du registre initial', en: 'taken from the initial register' },
+  noImport: { fr: 'reprise du registre initial', en: 'taken from the original directory' },
   importNumber: { fr: (text: string) => `import n° ${text}`, en: (text: string) => `import no. ${text}` },
 } as const;
 

@@ -101,8 +101,8 @@ export const editRefusals = {
     en: 'The closing date is before the start date.',
   },
   SIREN_IS_PERSON: {
-    fr: 'Ce SIREN est celui d’une personne en son nom propre : le registre n’en liste pas.',
-    en: 'This SIREN belongs to a sole trader. The register does not list individuals.',
+    fr: 'Ce SIREN est celui d’un entrepreneur individuel. L’annuaire ne liste pas les personnes physiques.',
+    en: 'This SIREN belongs to a sole trader. The directory does not list individuals.',
   },
   CHANGED_MEANWHILE: {
     fr: 'La fiche a changé depuis que vous avez ouvert ce formulaire. Consultez-la : si vous enregistrez de nouveau, votre saisie la remplacera.',

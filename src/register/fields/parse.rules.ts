@@ -30,7 +30,10 @@ const faultMessages = {
     fr: 'Saisissez une date, par exemple 31/12/2026.',
     en: 'Enter a date, for example 31/12/2026.',
   },
-  DATES_REVERSED: { fr: 'La fin d’activité précède son début.', en: 'The activity ends before it starts.' },
+  DATES_REVERSED: {
+    fr: 'La fin d’activité précède son début.',
+    en: 'The closing date is before the start date.',
+  },
   BOOLEAN_INVALID: { fr: 'Saisissez « oui » ou « non ».', en: 'Enter “yes” or “no”.' },
   WEBSITE_INVALID: {
     fr: 'Saisissez une adresse web, par exemple www.exemple.fr.',

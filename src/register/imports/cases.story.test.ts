@@ -135,7 +135,10 @@ onPeople('an amount takes the unit of its heading, and the preview shows it as s
     '2 500 000',
   ]);
   assert.deepEqual(amounts(await judgeList(lead, 'Nom;CA 2013\n;k€\nAlpha;850')), ['850 000']);
-  assert.match((await judgeList(lead, 'Nom;CA 2013 (k€)\nAlpha;1,275')).text, /milliers ou décimales \?/);
+  assert.match(
+    (await judgeList(lead, 'Nom;CA 2013 (k€)\nAlpha;1,275')).text,
+    /séparateur ambigu, valeur ignorée/,
+  );
   assert.match((await judgeList(lead, 'Nom;CA 2013 ($)\nAlpha;12')).text, /une autre devise/);
   const decimals = await preview(lead, 'three-decimals.xlsx');
   assert.deepEqual(amounts(decimals), ['1 275 000', '300 000', '2 500 000']);

@@ -25,7 +25,10 @@ export const factImportWords = {
     en: 'Public, except rows marked as confidential',
   },
   factType: { fr: 'Type des données', en: 'Type of the entries' },
-  factTypeHint: { fr: 'Aucune colonne choisie ne l’indique.', en: 'No chosen column gives it.' },
+  factTypeHint: {
+    fr: 'Cette information ne figure dans aucune des colonnes choisies.',
+    en: 'None of the selected columns contains this information.',
+  },
   choose: { fr: 'À choisir', en: 'Choose' },
   roundsByDefault: { fr: 'Par défaut : levées de fonds', en: 'Default: funding rounds' },
   amounts: { fr: 'Montants', en: 'Amounts' },

@@ -176,7 +176,7 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'this profile is archived: restore it first from “Archived organisations”',
   },
   LEFT_ON_REQUEST: {
-    fr: 'cette organisation a demandé à quitter le registre : aucune liste ne la ramène',
+    fr: 'cette organisation a demandé à quitter le registre : elle ne peut plus être importée',
     en: 'this organisation asked to be removed from the directory and cannot be imported again',
   },
   HEADER_REPEATED: { fr: 'en-tête répété', en: 'repeated header row' },
@@ -278,8 +278,8 @@ export const remarkWords: Readonly<Record<RowCode, Said>> = {
     en: 'not an exact number: saved as text, not counted in totals',
   },
   FIGURE_AMBIGUOUS: {
-    fr: 'milliers ou décimales ? Laissé de côté, écrivez 1234 ou 1,2340',
-    en: 'thousands or decimals? Left out, write 1234 or 1.2340',
+    fr: 'séparateur ambigu, valeur ignorée : écrivez 1234 ou 1,2340',
+    en: 'ambiguous separator, value ignored: write 1234 or 1.2340',
   },
   FIGURE_TOO_FINE: {
     fr: 'trop de décimales, laissé de côté',

@@ -20,7 +20,7 @@ export const linkWords = {
   act: { fr: 'Retirer', en: 'Remove' },
   byImport: { fr: (number: string) => `import n° ${number}`, en: (number: string) => `import no. ${number}` },
   byTeam: { fr: (day: string) => `l’équipe, le ${day}`, en: (day: string) => `the team, on ${day}` },
-  byLoading: { fr: 'registre initial', en: 'initial register' },
+  byLoading: { fr: 'registre initial', en: 'original directory' },
   add: { fr: 'Ajouter un lien', en: 'Add a link' },
   type: { fr: 'Lien', en: 'Link' },
   to: { fr: 'Autre acteur', en: 'Other organisation' },

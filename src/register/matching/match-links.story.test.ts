@@ -29,7 +29,7 @@ story(
     const page = await lead.get('/acteurs/ecole-du-bois-fictif');
     assert.match(
       page.text,
-      /automatique, SIREN déjà renseigné, score 75 % l’acteur porte ce SIREN aucun nom ne se ressemble/,
+      /automatique, SIREN déjà renseigné, score 75 % même SIREN que sur la fiche aucun nom similaire/,
     );
     assert.match(
       page.text,
@@ -93,7 +93,7 @@ story(
     const names = page.root.querySelectorAll('tbody th a').map((one) => one.text);
     assert.ok(names.includes('Minalogic'), names.join());
     const question = await lead.get(questionOf('minalogic'));
-    assert.match(question.text, /1\. ATELIER DU TEST Score 75 % .*aucun nom ne se ressemble.*2\. MINALOGIC/);
+    assert.match(question.text, /1\. ATELIER DU TEST Score 75 % .*aucun nom similaire.*2\. MINALOGIC/);
     assert.match(page.text, /Essaim de données Alpes .*SIREN aussi proposé pour 1 autre acteur/);
     assert.ok(names.indexOf('Essaim de données Alpes') < names.indexOf('Minalogic'), names.join());
   },

@@ -66,7 +66,7 @@ story(
     );
     assert.match(byName.text, /SIREN 500 000 013 d’après : Base Sirene, StockUniteLegale/);
     const carried = await world.visitor().get('/acteurs/cea-grenoble');
-    assert.match(carried.text, /automatique, SIREN déjà renseigné, score 100 % l’acteur porte ce SIREN/);
+    assert.match(carried.text, /automatique, SIREN déjà renseigné, score 100 % même SIREN que sur la fiche/);
     // Consequence 10: every match and review has a reason that a person can read, kept with it.
     const { rows } = await sql<{ outcome: string; candidates: { reasons: unknown[] }[] }>`
     select outcome, candidates from register.match_question where outcome <> 'none'`.execute(

@@ -81,7 +81,7 @@ story(
     assert.match(profile.text, /SIREN 123 456 782 d’après : API Recherche d’entreprises/);
     assert.match(
       profile.text,
-      /SIREN 123 456 782 absente du répertoire importé manuelle, d’après le répertoire en ligne, score \d+ % le nom du site est le sien dite par le répertoire en ligne le 23 novembre 2026, active décidé le 23 novembre 2026 d’après : API Recherche d’entreprises, consultée le 23 novembre 2026/,
+      /SIREN 123 456 782 absente du répertoire importé manuelle, d’après le répertoire en ligne, score \d+ % le nom du site est le sien d’après le répertoire en ligne, le 23 novembre 2026 : active décidé le 23 novembre 2026 d’après : API Recherche d’entreprises, consultée le 23 novembre 2026/,
     );
     const data = await (await world.visitor().raw(`/acteurs/${slug}.json`)).json();
     const [link] = data.legalUnits.links;

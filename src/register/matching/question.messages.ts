@@ -106,8 +106,8 @@ export const questionWords = {
   keyEnter: { fr: 'Entrée', en: 'Enter' },
   keyTo: { fr: 'à', en: 'to' },
 
-  identifier: { fr: 'l’acteur porte ce SIREN', en: 'same SIREN as on the profile' },
-  name_unlike: { fr: 'aucun nom ne se ressemble', en: 'no similar name' },
+  identifier: { fr: 'même SIREN que sur la fiche', en: 'same SIREN as on the profile' },
+  name_unlike: { fr: 'aucun nom similaire', en: 'no similar name' },
   other_name: {
     fr: (name: string) => `par son autre nom : ${name}`,
     en: (name: string) => `by its other name: ${name}`,
@@ -125,7 +125,7 @@ export const questionWords = {
     en: 'this unit is already linked to or suggested for another organisation',
   },
   heard_online: {
-    fr: (day: string, state: string) => `dite par le répertoire en ligne le ${day}, ${state}`,
+    fr: (day: string, state: string) => `d’après le répertoire en ligne, le ${day} : ${state}`,
     en: (day: string, state: string) => `according to the online register on ${day}: ${state}`,
   },
   stateUnknown: { fr: 'état non connu', en: 'status not known' },

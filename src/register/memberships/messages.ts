@@ -52,8 +52,8 @@ export const memberWords = {
   action: { fr: 'Action', en: 'Action' },
   addOrRenew: { fr: 'Ajouter ou renouveler', en: 'Add or renew' },
   lastTerms: {
-    fr: 'Si vide, celle de la dernière adhésion.',
-    en: 'If blank, that of the latest membership.',
+    fr: 'Par défaut, celle de la dernière adhésion.',
+    en: 'Leave blank to use the same as the latest membership.',
   },
   organisations: { fr: 'Tableau', en: 'Table' },
   notRenewed: {

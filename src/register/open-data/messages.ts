@@ -12,7 +12,7 @@ export const versionWords = {
   now: { fr: 'Aujourd’hui', en: 'Today' },
   nowHint: {
     fr: 'Ces fichiers contiennent les données actuelles et changent avec le registre. Pour citer les données, utilisez une version datée.',
-    en: 'These files hold the current data and change with the register. To cite the data, use a dated version.',
+    en: 'These files hold the current data and are updated with the directory. To cite the data, use a dated version.',
   },
   versions: { fr: 'Versions datées', en: 'Dated versions' },
   versionTable: {

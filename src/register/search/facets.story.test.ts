@@ -28,7 +28,7 @@ async function agreed(world: World): Promise<Record<string, number>> {
   const facet = facetOf(await world.visitor().get('/acteurs'), 'inclusion');
   const page = (await world.visitor().get('/territoire/perimetre')).text;
   const of = (reason: string) => Number(new RegExp(`${reason} (\\d+)`).exec(page)?.[1]);
-  const [, known, total] = (/Motif connu pour (\d+) acteurs? sur (\d+)/.exec(page) ?? []).map(Number);
+  const [, known, total] = (/Acteurs dont le motif est connu : (\d+) sur (\d+)/.exec(page) ?? []).map(Number);
   assert.deepEqual(
     [facet['member_of'], facet['laureate_of'], facet['located_at'], facet['unknown']],
     [of('Membre de'), of('Lauréat de'), of('Installé à'), (total ?? 0) - (known ?? 0)],

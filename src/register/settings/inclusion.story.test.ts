@@ -9,7 +9,7 @@ story(
   'the example says why each actor is here: its links and the file of laureates, and who has no reason',
   async (world) => {
     const page = await world.visitor().get('/territoire/perimetre');
-    assert.match(page.text, /Motif connu pour \d+ acteurs sur 159/);
+    assert.match(page.text, /Acteurs dont le motif est connu : \d+ sur 159/);
     assert.ok(counted(page.text, 'Membre de') > 60);
     assert.equal(counted(page.text, 'Lauréat de'), 40);
     const none = counted(page.text, 'sans motif indiqué');
@@ -69,7 +69,7 @@ story('one reason for a whole list, and a row that gives its own; undone with th
 
 onPeople('an empty register has a perimeter of nobody, and says so', async (world) => {
   const page = await world.visitor().get('/territoire/perimetre');
-  assert.match(page.text, /Motif connu pour 0 acteurs? sur 0.*Aucun acteur ici/);
+  assert.match(page.text, /Acteurs dont le motif est connu : 0 sur 0.*Aucun acteur ici/);
   const lead = await team(world);
   await confirmImport(lead, await judgeList(lead, 'Nom;Type\nCorolle (fictif);PME\n'));
   assert.match((await world.visitor().get('/territoire/perimetre')).text, /sans motif indiqué 1 /);

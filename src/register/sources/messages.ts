@@ -45,7 +45,7 @@ export const importWords = {
     en: 'CSV, TSV, an XLSX or ODS workbook, or a zip of those. At most 100 MB, 100,000 rows and 1,000 columns; 250 MB once unpacked.',
   },
   origin: { fr: 'Source des données', en: 'Source of the data' },
-  originOwn: { fr: 'Ce sont les données de l’équipe', en: 'It is the team’s own data' },
+  originOwn: { fr: 'Ces données viennent de l’équipe', en: 'This is the team’s own data' },
   originOwnHint: {
     fr: 'Les fiches citeront le nom du fichier, votre organisation et la date du jour.',
     en: 'Profiles will cite the file’s name, your organisation and today’s date.',

@@ -221,7 +221,7 @@ export const answerWords = {
   reviewAll: { fr: 'Examiner les réponses en attente', en: 'Review the waiting answers' },
   decideLead: {
     fr: 'Accepter met à jour les fiches et les chiffres, avec l’enquête pour source. Une seule réponse est retenue par organisation.',
-    en: 'Accepting updates profiles and figures, with the survey as their source. Only one answer is taken for each organisation.',
+    en: 'Accepting updates profiles and figures, with the survey as their source. Only one answer is used for each organisation.',
   },
   accept: { fr: 'Accepter', en: 'Accept' },
   refuse: { fr: 'Refuser', en: 'Refuse' },
@@ -241,7 +241,7 @@ export const answerWords = {
   several: {
     fr: (names: string) =>
       `Plusieurs réponses pour : ${names}. La plus récente est retenue, sauf si vous en acceptez une autre.`,
-    en: (names: string) => `Several answers for: ${names}. The latest is taken, unless you accept another.`,
+    en: (names: string) => `Several answers for: ${names}. The latest is used, unless you accept another.`,
   },
   field: { fr: 'Champ', en: 'Field' },
   current: { fr: 'Valeur actuelle', en: 'Current value' },
@@ -262,7 +262,7 @@ export const answerStates = {
   waiting: { fr: 'En attente', en: 'Waiting' },
   accepted: { fr: 'Acceptée', en: 'Accepted' },
   refused: { fr: 'Refusée', en: 'Refused' },
-  replaced: { fr: 'Autre réponse retenue', en: 'Another answer taken' },
+  replaced: { fr: 'Autre réponse retenue', en: 'Another answer used' },
 } as const;
 
 export const surveyRefusals = {
@@ -285,7 +285,7 @@ export const surveyRefusals = {
   },
   CAMPAIGN_CLOSED: {
     fr: 'Cette enquête est close. Repoussez sa date de clôture pour envoyer des liens.',
-    en: 'This survey is closed. Move its closing date to send links.',
+    en: 'This survey is closed. Extend its closing date to send links.',
   },
   NOBODY: {
     fr: 'Aucun lien à envoyer : ces contacts sont déjà invités, ont répondu, sont désabonnés ou n’ont pas d’adresse.',

@@ -50,7 +50,7 @@ export const gridWords = {
   ariaHeaderSelection: { fr: 'Sélection', en: 'Selection' },
   ariaChecked: { fr: 'cochée', en: 'ticked' },
   ariaUnchecked: { fr: 'non cochée', en: 'not ticked' },
-  ariaIndeterminate: { fr: 'en partie', en: 'partly' },
+  ariaIndeterminate: { fr: 'partiellement cochée', en: 'partly ticked' },
   ariaSortableColumn: { fr: 'Entrée pour trier', en: 'Press Enter to sort' },
 } as const;
 

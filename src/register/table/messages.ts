@@ -45,8 +45,8 @@ export const tableWords = {
   modeReplace: { fr: 'Remplacer les valeurs actuelles', en: 'Replace the current values' },
   confirmTitle: { fr: 'Confirmer que la sélection est à jour', en: 'Mark the selection as up to date' },
   confirmLead: {
-    fr: 'Ces fiches sont datées d’aujourd’hui et quittent l’onglet « À revoir ».',
-    en: 'These profiles get today’s date and leave the “To review” tab.',
+    fr: 'La date de mise à jour de ces fiches devient celle du jour. Elles sont retirées de l’onglet « À revoir ».',
+    en: 'These profiles are marked as updated today and removed from the “To review” tab.',
   },
   lookedAt: { fr: 'Ce que vous avez consulté', en: 'What you checked' },
   checkedByTeam: { fr: 'Vérification de l’équipe', en: 'Checked by the team' },
@@ -135,7 +135,7 @@ export const cellFaults = {
     fr: 'Cette colonne a été supprimée ou n’est pas modifiable.',
     en: 'This column was removed or cannot be edited.',
   },
-  REPEATED: { fr: 'Cette cellule figure deux fois dans la saisie.', en: 'This cell is given twice.' },
+  REPEATED: { fr: 'Cette cellule figure deux fois dans la saisie.', en: 'This cell was entered twice.' },
   NAME_REQUIRED: {
     fr: 'Saisissez un nom pour ajouter cette organisation.',
     en: 'Enter a name to add this organisation.',

@@ -312,7 +312,7 @@ story(
     assert.match(checked.text, /Fiches créées \(1\)/);
     assert.match(checked.text, /Lignes mises de côté \(1\)/);
     const aside = await lead.get(`${checked.path}?voir=alert`);
-    assert.match(aside.text, /a demandé à quitter le registre : aucune liste ne la ramène/);
+    assert.match(aside.text, /a demandé à quitter le registre : elle ne peut plus être importée/);
 
     await lead.submit(done, 'Annuler les modifications acceptées');
     assert.equal((await visitor.get(profile)).status, 200);

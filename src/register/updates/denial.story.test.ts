@@ -117,13 +117,13 @@ story('of several other names one goes and one comes, each answered apart', asyn
   assert.match(sent.text, /Votre demande a été envoyée/);
   const lead = await team(world);
   const asked = await openFirst(lead);
-  assert.match(asked.text, /à retirer : « GIFT » est faux ou périmé/);
+  assert.match(asked.text, /à retirer : la valeur « GIFT » est fausse ou périmée/);
   const done = await answers(lead, asked, {
     'answer-other_names': 'accepted',
     'answer-other_names-2': 'refused',
     'reason-other_names-2': 'Nom d’usage interne.',
   });
-  assert.match(done.text, /« GIFT » est faux ou périmé accepté/);
+  assert.match(done.text, /la valeur « GIFT » est fausse ou périmée accepté/);
   assert.match(done.text, /Linksium Alpes refusé Nom d’usage interne\./);
   assert.match((await visitor.get('/boite-locale')).text, /Autres noms, retirer « GIFT » : accepté/);
   assert.deepEqual((await json(visitor, 'linksium'))['otherNames'], ['SATT Linksium Grenoble Alpes']);

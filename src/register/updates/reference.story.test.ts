@@ -217,7 +217,7 @@ story(
     assert.match(await shown('?nomenclature=NAF2025'), /Aucun code dans cette nomenclature/);
 
     await edition(world, { units: units('62.10Y'), on: '2026-12-01' });
-    assert.match(await shown(), /Code connu pour 2 fiches.*K · .*GRAIN 62\.10Y/);
+    assert.match(await shown(), /Fiches dont le code est connu : 2 sur.*K · .*GRAIN 62\.10Y/);
     assert.match(await shown('?nomenclature=NAFRev2'), /J · .*GRAIN 62\.01Z/);
     world.at('2026-12-31T22:59:00Z');
     assert.match(await shown(), /J · .*GRAIN 62\.01Z/, 'it is still 2026 in Paris');
@@ -256,7 +256,7 @@ story(
     const both = await later.get('/acteurs/grenoble-alpes-metropole');
     assert.match(both.text, /62\.10Y NAF 2025.*62\.01Z NAF rév\. 2/, 'both codes are readable');
     const switchedTo = await world.visitor().get('/acteurs/activites?section=J');
-    assert.match(switchedTo.text, /Code connu pour 2 fiches sur \d+/);
+    assert.match(switchedTo.text, /Fiches dont le code est connu : 2 sur \d+/);
     assert.match(
       switchedTo.text,
       /K · .*\(2\)/,

@@ -200,7 +200,7 @@ export const measureWords = {
     en: (count: number) => `Undecided cases: ${count}.`,
   },
   group: { fr: 'Situation', en: 'Status' },
-  stayed: { fr: 'Déjà présentes', en: 'Stayed' },
+  stayed: { fr: 'Déjà présentes', en: 'Already in the cohort' },
   goal: {
     fr: (target: number, year: number) => `objectif : ${formatNumber(target, 'fr')} en ${year}`,
     en: (target: number, year: number) => `target: ${formatNumber(target, 'en')} by ${year}`,
@@ -219,7 +219,7 @@ export const measureWords = {
     fr: (count: number) => `Champions sans donnée publique : ${count}.`,
     en: (count: number) => `Champions with no public figure: ${count}.`,
   },
-  followUp: { fr: 'Suivi des engagements tenu par l’équipe', en: 'The team’s follow-up of commitments' },
+  followUp: { fr: 'Suivi des engagements tenu par l’équipe', en: 'The team’s commitment tracking' },
   statusOn: { fr: (day: string) => `État au ${day}.`, en: (day: string) => `Status on ${day}.` },
   commitmentHead: {
     fr: ['Engagement', 'Montant', 'Échéance', 'État'],

@@ -5,7 +5,7 @@ export const editWords = {
   correct: { fr: 'Corriger', en: 'Correct' },
   formLead: {
     fr: 'Totem calcule les chiffres et les compare à l’année précédente. Une partie sans donnée ni texte n’apparaît pas. Vous verrez un aperçu avant de publier.',
-    en: 'Totem works out the figures and compares them with the previous year. A section with no data or text is left out. You will see a preview before publishing.',
+    en: 'Totem calculates the figures and compares them with the previous year. A section with no data or text is left out. You will see a preview before publishing.',
   },
   year: { fr: 'Année', en: 'Year' },
   sections: { fr: 'Parties à afficher', en: 'Sections to show' },
@@ -30,7 +30,7 @@ export const editWords = {
   publish: { fr: 'Publier le rapport', en: 'Publish the report' },
   publishHint: {
     fr: 'Seule votre équipe voit ce brouillon. La publication fige ses textes et ses chiffres.',
-    en: 'Only your team can see this draft. Publishing freezes its texts and figures.',
+    en: 'Only your team can see this draft. Once published, its text and figures can no longer change.',
   },
   correctionHint: {
     fr: 'Ce brouillon sera une nouvelle édition, avec les chiffres d’aujourd’hui. Les éditions précédentes ne changent pas.',
@@ -46,7 +46,7 @@ export const editWords = {
   withdraw: { fr: 'Retirer', en: 'Withdraw' },
   withdrawTitle: { fr: 'Retirer le rapport', en: 'Withdraw the report' },
   withdrawLead: {
-    fr: 'Toutes ses éditions quittent le site public. Vous pourrez en publier une nouvelle.',
+    fr: 'Toutes ses éditions sont retirées du site public. Vous pourrez en publier une nouvelle.',
     en: 'All its editions are removed from the public site. You can publish a new one later.',
   },
   withdrawalReason: { fr: 'Motif du retrait', en: 'Reason for withdrawal' },
@@ -57,7 +57,7 @@ export const editWords = {
   openDraft: { fr: 'Ouvrir le brouillon', en: 'Open the draft' },
   empty: {
     fr: 'Aucun rapport. Un rapport annuel réunit vos entreprises, emplois, levées de fonds, adhérents, événements et résultats d’enquête, en page web, PDF et DOCX.',
-    en: 'No report yet. An annual report gathers your companies, jobs, funds raised, members, events and survey results, as a web page, a PDF and a DOCX.',
+    en: 'No reports yet. An annual report presents your companies, jobs, funds raised, members, events and survey results, as a web page, a PDF and a DOCX.',
   },
   done: {
     fr: {

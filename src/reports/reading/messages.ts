@@ -25,7 +25,7 @@ export const readingWords = {
   },
   readOn: {
     fr: (day: string) => `Chiffres relevés le ${day}.`,
-    en: (day: string) => `Figures read on ${day}.`,
+    en: (day: string) => `Figures as of ${day}.`,
   },
   notOver: { fr: 'L’année n’était pas terminée.', en: 'The year was not over.' },
   methodText: {

@@ -27,7 +27,7 @@ export const settingsWords = {
   },
   programme: { fr: 'Un programme', en: 'A programme' },
   programmeHint: {
-    fr: 'Vous publiez des appels, instruisez les dossiers et attribuez des labels ou des financements. Inutile pour répondre à un appel.',
+    fr: 'Vous publiez des appels, instruisez les dossiers et attribuez des labels ou des financements. Ne cochez pas cette case si vous répondez seulement à des appels.',
     en: 'You publish calls, review applications and award labels or funding. You do not need this to answer a call.',
   },
   council: { fr: 'Un conseil', en: 'A council' },
@@ -53,7 +53,7 @@ export const settingsWords = {
   },
   site: { fr: 'Votre site', en: 'Your site' },
   name: { fr: 'Nom du site', en: 'Name of the site' },
-  signature: { fr: 'Signature', en: 'Tagline' },
+  signature: { fr: 'Slogan', en: 'Tagline' },
   signatureHint: {
     fr: 'Une devise ou un hashtag, affiché sous le nom du site.',
     en: 'A motto or a hashtag, under the name.',

@@ -84,7 +84,7 @@ onEmpty('bad input names its cause, loses nothing and leaves the link usable', a
     [{ Logo: { ...logo, name: 'logo.pdf', bytes: sampleFiles.pdf } }, 'PNG, JPEG ou SVG'],
     [{ Couleur: '#ffee00' }, 'contraste'],
     [{ Couleur: 'bleu' }, 'code de couleur'],
-    [{ 'Signature, en français': '<b>Fort</b>' }, 'HTML'],
+    [{ 'Slogan, en français': '<b>Fort</b>' }, 'HTML'],
     [{ 'Périmètre du territoire': 'Nullepart\nZzyzx' }, 'Zzyzx'],
     [{ 'Votre adresse électronique': 'anna' }, 'Saisissez une adresse électronique'],
     [{ 'Un territoire': false, 'Un programme': false, 'Un conseil': false }, 'au moins une case'],

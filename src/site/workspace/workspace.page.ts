@@ -36,8 +36,8 @@ const words = {
     en: 'The site’s publisher and host, as the law requires.',
   },
   privacy: {
-    fr: 'Ce que le site dit aux visiteurs sur leurs données.',
-    en: 'What the site tells visitors about their data.',
+    fr: 'Les informations données aux visiteurs sur leurs données personnelles.',
+    en: 'Information for visitors about their personal data.',
   },
   settings: {
     fr: 'Les activités de ce site et son fuseau horaire.',

@@ -23,8 +23,8 @@ export const summaryWords = {
     en: (count: number) => `See all ${count} updated profiles`,
   },
   unedited: {
-    fr: 'Ce fichier ne changerait rien : il ne contient aucune modification à importer.',
-    en: 'This file would change nothing: it has no edit to import.',
+    fr: 'Ce fichier ne contient aucune modification à importer.',
+    en: 'This file contains no changes to import.',
   },
   dropped: { fr: 'Ce qui n’est pas repris', en: 'What is left out' },
   toCheck: { fr: 'À vérifier', en: 'To check' },
