@@ -1,4 +1,5 @@
-// Inviting, reminding, revoking and reissuing. Each is a fixed number of statements, whatever the number of contacts.
+// Inviting, reminding, revoking and reissuing. Each batch of contacts is one transaction of a few statements.
+import { setTimeout as sleep } from 'node:timers/promises';
 import { sql } from 'kysely';
 import { type Repeated, runAction } from '#journal/action.ts';
 import { inLang, type Lang } from '#kit/base/i18n.ts';
@@ -8,6 +9,7 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { codeOf } from '#kit/forms/faults.ts';
 import { found } from '#kit/http/stop.ts';
 import { unsubscribedAmong } from '#people/public.ts';
 import { addBulkMessages } from '#people/writes.ts';
@@ -29,6 +31,8 @@ export interface Sending {
   readonly linkBase: string;
   readonly signature: string;
   readonly once: string;
+  /** An earlier batch issued links, so this one may issue none. */
+  readonly isContinued?: boolean;
 }
 
 export interface IssuedLink extends Invitation {
@@ -69,7 +73,7 @@ function issueLinks(
       const links = chosen.value
         .filter(({ isListed, email }) => isListed && (email === null ? !byMail : !refusing.has(email)))
         .map((one) => ({ ...one, url: linkBase + newSecret() }));
-      if (links.length === 0) return refuse('NOBODY');
+      if (links.length === 0 && !sending.isContinued) return refuse('NOBODY');
       const subject =
         event === 'survey.reminded' ? mailWords.reminder[sending.lang](campaign.title) : campaign.title;
       const messages = links.map((link) => ({
@@ -97,6 +101,31 @@ function issueLinks(
   });
 }
 
+const batchSize = 100;
+
+/**
+ * The embedded database serves nobody else during a transaction, so each batch is followed by a pause as long as itself.
+ * If the server stops midway, sending the same form again does the remaining batches.
+ */
+async function inBatches<Item>(
+  sending: Sending,
+  items: readonly Item[],
+  issue: (sending: Sending, batch: readonly Item[]) => Issued,
+): Issued {
+  const links: IssuedLink[] = [];
+  let ifNone: Awaited<Issued> = refuse('NOBODY');
+  for (let start = 0; start < items.length; start += batchSize) {
+    const began = performance.now();
+    const own = { ...sending, once: `${sending.once}/${start}`, isContinued: links.length > 0 };
+    const done = await issue(own, items.slice(start, start + batchSize));
+    if (done.ok) links.push(...done.value);
+    else if (done.refusals.some((one) => codeOf(one) === 'ALREADY_DONE')) ifNone = done;
+    else if (!done.refusals.includes('NOBODY')) return done;
+    if (start + batchSize < items.length) await sleep(performance.now() - began);
+  }
+  return links.length > 0 ? ok(links) : ifNone;
+}
+
 function mailBody(campaign: Campaign, { actorName, url }: IssuedLink, { lang, signature }: Sending): string {
   const w = inLang(mailWords, lang);
   const link = `${w.link(actorName, formatPartialDate(campaign.closesOn, lang))}\n${url}`;
@@ -111,10 +140,16 @@ export interface Guest {
 
 const guestsMax = 5000;
 
-export function invite(ctx: Ctx, sending: Sending, guests: readonly Guest[]): Issued {
+export async function invite(ctx: Ctx, sending: Sending, guests: readonly Guest[]): Issued {
+  if (guests.length > guestsMax) return refuse('TOO_MANY');
+  // Organisations without a contact come last: a first batch that mails nobody would record no invitation.
+  const sorted = guests.toSorted((a, b) => Number(a.contactId === null) - Number(b.contactId === null));
+  return inBatches(sending, sorted, (own, batch) => inviteBatch(ctx, own, batch));
+}
+
+function inviteBatch(ctx: Ctx, sending: Sending, guests: readonly Guest[]): Issued {
   const { campaignId, byMail } = sending;
   return issueLinks(ctx, sending, 'survey.invited', async (tx) => {
-    if (guests.length > guestsMax) return refuse('TOO_MANY');
     const rows = JSON.stringify(guests.map((one) => ({ ...one, id: newId(ctx.now()) })));
     // An invitation that waited for an address gives way to the contact added since.
     await sql`with given as (
@@ -128,7 +163,11 @@ export function invite(ctx: Ctx, sending: Sending, guests: readonly Guest[]): Is
         or "actorId" not in (select actor_id from register.survey_invitation where campaign_id = ${campaignId})
       on conflict on constraint survey_invited_once do nothing`.execute(tx);
     const keys = new Set(guests.map((one) => one.contactId ?? one.actorId));
-    const all = await readInvitations({ db: tx }, campaignId);
+    const all = await readInvitations(
+      { db: tx },
+      campaignId,
+      guests.map((one) => one.actorId),
+    );
     return ok(
       all.filter(
         (one) => keys.has(one.contactId ?? one.actorId) && awaitsAnswer(one) && !(byMail && one.sentAt),
@@ -141,13 +180,17 @@ export function awaitsAnswer({ hasAnswered, isRevoked, isListed }: Invitation): 
   return isListed && !hasAnswered && !isRevoked;
 }
 
-export function remind(ctx: Ctx, sending: Sending, ids: ReadonlySet<string>): Issued {
-  return issueLinks(ctx, sending, 'survey.reminded', async (tx) =>
-    ok(
-      (await readInvitations({ db: tx }, sending.campaignId)).filter(
-        (one) => ids.has(one.id) && awaitsAnswer(one),
-      ),
-    ),
+export function remind(ctx: Ctx, sending: Sending, invitations: readonly Invitation[]): Issued {
+  return inBatches(sending, invitations, (own, batch) =>
+    issueLinks(ctx, own, 'survey.reminded', async (tx) => {
+      const ids = new Set(batch.map((one) => one.id));
+      const current = await readInvitations(
+        { db: tx },
+        own.campaignId,
+        batch.map((one) => one.actorId),
+      );
+      return ok(current.filter((one) => ids.has(one.id) && awaitsAnswer(one)));
+    }),
   );
 }
 

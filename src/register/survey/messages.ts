@@ -159,6 +159,7 @@ export const questionnaireWords = {
     fr: 'Nous avons votre logo. Choisissez un fichier pour le remplacer.',
     en: 'We have your logo. Choose a file to replace it.',
   },
+  activeFromHint: { fr: 'L’année suffit, par exemple 2019.', en: 'The year is enough, for example 2019.' },
   sectors: { fr: 'Choisir les domaines d’activité', en: 'Choose the sectors' },
   logo: { fr: 'Logo', en: 'Logo' },
   figures: { fr: 'Vos chiffres', en: 'Your figures' },

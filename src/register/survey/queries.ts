@@ -41,14 +41,22 @@ export interface Invitation extends Invited {
   readonly hasAnswered: boolean;
 }
 
-export async function readInvitations({ db }: Reader, campaignId: string): Promise<Invitation[]> {
+/** All of a campaign's, or those of these profiles. */
+export async function readInvitations(
+  { db }: Reader,
+  campaignId: string,
+  actorIds?: readonly string[],
+): Promise<Invitation[]> {
+  const chosen = actorIds
+    ? sql`i.actor_id = any(array(select id from register.actor where id = any(${actorIds}::uuid[]) or survivor_id = any(${actorIds}::uuid[])))`
+    : sql`true`;
   const { rows } = await sql<Invitation>`
     select i.id, ${invited}, c.id as "contactId", c.name as "contactName", c.email, i.message_id as "messageId",
       i.sent_at as "sentAt", i.revoked_at is not null as "isRevoked",
       bool_or(i.id in (select invitation_id from register.survey_answer where state in ('waiting', 'accepted')))
         over (partition by a.id) as "hasAnswered"
     from register.survey_invitation as i ${withProfile} left join register.contact as c on c.id = i.contact_id
-    where i.campaign_id = ${campaignId} order by a.sort_name, a.id, c.email, i.id`.execute(db);
+    where i.campaign_id = ${campaignId} and ${chosen} order by a.sort_name, a.id, c.email, i.id`.execute(db);
   return rows;
 }
 

@@ -52,7 +52,8 @@ async function load({ ctx, params: { token = '' } }: Visit): Promise<Questionnai
 
 /** The long list of sectors is folded, so that the page stays short on a phone. */
 export function profileQuestion(field: Field, lang: Lang): Question {
-  const question = fieldQuestion(field, lang);
+  const hint = field.key === 'active_from' ? questionnaireWords.activeFromHint[lang] : '';
+  const question = fieldQuestion(field, lang, hint);
   if (field.key !== 'domains') return question;
   return {
     kind: 'group',

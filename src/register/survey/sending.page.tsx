@@ -193,9 +193,7 @@ export const reminderForm: ActScreens = actScreens({
     lead: invitationWords.remindLead[visit.lang],
   }),
   act: (visit, { campaign, rows }, sent) =>
-    sendLinks(visit, campaign.id, sent, (sending) =>
-      remind(visit.ctx, sending, new Set(rows.map((row) => row.id))),
-    ),
+    sendLinks(visit, campaign.id, sent, (sending) => remind(visit.ctx, sending, rows)),
   refusals,
   next: (answer) => answer,
 });

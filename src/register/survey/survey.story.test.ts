@@ -4,8 +4,9 @@ import { type Mail, MailError } from '#kit/context/mail.ts';
 import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { unsubscribeWords } from '#people/outbox/mailing.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
-import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
-import { exported, openMail, sendMail } from '../../../test/harness/list-steps.ts';
+import { companies, emailOf } from '../../../test/harness/company-names.ts';
+import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../test/harness/import-steps.ts';
+import { exported, mailedTo, openMail, sendMail } from '../../../test/harness/list-steps.ts';
 import { answerSurvey, createSurvey, downloadLinks, respondent } from '../../../test/harness/survey-steps.ts';
 import { tablesWith } from '../../../test/harness/tables-with.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
@@ -23,6 +24,7 @@ import {
   invitationWords,
   surveyRefusals,
 } from './messages.ts';
+import { readInvitations } from './queries.ts';
 import { surveyResults } from './results.queries.ts';
 
 const inviteAll = '/territoire/acteurs/selection/enquete?selection=tout';
@@ -252,5 +254,26 @@ onPeople(
     assert.ok((await company.get(link)).text.includes(surveyRefusals.EXPIRED.fr));
     const late = await answerSurvey(company, link, { headcount: '4242' }, opened);
     assert.deepEqual([late.status, (await late.text()).includes('4242')], [410, true]);
+  },
+);
+
+onPeople(
+  'a campaign of several batches invites everybody once, and a form sent twice mails nothing more',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    const rows = companies.map((name, rank) => `${name};PME;${rank < 100 ? '' : emailOf(name)}`);
+    const columns = await sendOwnFile(lead, ['Nom;Type;E-mail', ...rows].join('\n'));
+    await confirmImport(lead, await checkColumns(lead, columns));
+    const survey = await createSurvey(lead);
+    for (const [path, subject] of [
+      [inviteAll, 'Enquête annuelle 2026'],
+      [`${survey}/invitations/relance?selection=tout`, 'Rappel : Enquête annuelle 2026'],
+    ] as const) {
+      const form = await lead.get(path);
+      for (const _ of [1, 2]) await lead.submit(form, invitationWords.send.fr);
+      assert.deepEqual(await mailedTo(world, subject), companies.slice(100).map(emailOf));
+    }
+    assert.equal((await readInvitations(world.ctx, survey.split('/').at(-1) ?? '')).length, 200);
+    assert.equal((await downloadLinks(lead, inviteAll)).size, 200);
   },
 );
