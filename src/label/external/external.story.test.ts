@@ -1,7 +1,7 @@
 import assert from 'node:assert/strict';
 import { sampleFiles } from '#kit/files/sample-files.ts';
 import { settingsWords } from '#site/settings/messages.ts';
-import { inviteLetter } from '../../../test/harness/letter-steps.ts';
+import { inviteLetter, signLetter } from '../../../test/harness/letter-steps.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
 import { leadOfNewTerritory, setUpWith } from '../../../test/harness/site-steps.ts';
 import { SeenPage, type Visitor } from '../../../test/harness/visitor.ts';
@@ -10,6 +10,7 @@ import { findCandidature } from '../candidatures/queries.ts';
 import { commitmentWords } from '../commitments/messages.ts';
 import { dossierNavWords, dossierWords } from '../core/dossier.messages.ts';
 import { followUpWords } from '../follow-up/messages.ts';
+import { letterSigningWords } from '../letters/signing.messages.ts';
 import { agendaCandidatures, listCalls, territoryCommitments } from '../public.ts';
 import { externalRefusals, externalWords as w } from './messages.ts';
 
@@ -194,7 +195,11 @@ story('nothing of an external call shows outside its team', async (world) => {
   const file = await start(lead, { source: 'file' }, new File([published], 'appel.json'));
   await attachFile(lead, `${file}/dossier/pieces`, 'annexe', new File([sampleFiles.pdf], 'Zéphyr.pdf'));
   const { link } = await inviteLetter(world, 'Zéphyr SA', `${file}/dossier/lettres`);
-  await world.visitor().get(link);
+  const [asked, signed] = [await world.visitor().get(link), await signLetter(world.visitor(), link)];
+  assert.ok(asked.text.includes(letterSigningWords.dataExternal.fr));
+  assert.ok(signed.text.includes(letterSigningWords.signedTitle.fr));
+  for (const { root } of [asked, signed])
+    assert.doesNotMatch(root.querySelector('main')?.text ?? '', /publi|experts|la Mission/i);
   await send(lead, `${file}/dossier/engagements`, commitmentWords.add.fr, {
     wording: 'Zéphyr',
     owner: 'Zéphyr',

@@ -58,8 +58,8 @@ export const externalWords = {
   withdrawn: { fr: 'Candidature retirée', en: 'Withdrawn' },
   dueBy: { fr: (day: string) => `Date limite : ${day}.`, en: (day: string) => `Deadline: ${day}.` },
   outcomeLead: {
-    fr: 'Totem n’envoie rien à l’organisateur. Téléchargez le dossier, envoyez-le, puis enregistrez ici le dépôt et la décision.',
-    en: 'Totem sends nothing to the organiser. Download the application, send it, then record the submission and the decision here.',
+    fr: 'Totem n’envoie rien à l’organisateur. Enregistrez le dépôt pour obtenir la version à envoyer, sans la mention « Brouillon ».',
+    en: 'Totem sends nothing to the organiser. Record the submission to get the version to send, without the “Draft” mark.',
   },
   leadOnly: {
     fr: 'Seul le responsable du territoire enregistre le dépôt et la décision.',

@@ -41,7 +41,9 @@ export const showLetter: Screen = async (visit) => {
     body: (
       <>
         <LetterSheet visit={visit} letter={current} />
-        <p>{current.publication === 'published' ? w.willPublish : w.wontPublish}</p>
+        {!candidature.isExternal && (
+          <p>{current.publication === 'published' ? w.willPublish : w.wontPublish}</p>
+        )}
         <LetterProof visit={visit} letter={current} />
         {current.hashHolds === 'no' && <Notice kind="error" text={w.hashBroken} />}
         {earlier.length > 0 && (

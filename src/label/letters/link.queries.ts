@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { isNotClosedLink } from '#people/public.ts';
@@ -21,6 +22,7 @@ export interface OpenLetterLink {
   readonly candidature: {
     readonly title: { readonly fr: string; readonly en: string };
     readonly carrier: string;
+    readonly isExternal: boolean;
     readonly call: { readonly fr: string; readonly en: string };
     readonly oneSignatoryPerStructure: 'yes' | 'no' | null;
   };
@@ -44,6 +46,7 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
     .select(['link.expires_at', 'invitation.id', 'invitation.candidature_id', 'invitation.structure_name'])
     .select(['opening.at as openedAt', 'revocation.at as revokedAt'])
     .select(['candidature.title_fr', 'candidature.title_en', 'candidature.carrier', 'candidature.state'])
+    .select(sql<boolean>`candidature.known_from = 'never'`.as('isExternal'))
     .select(['edition.name_fr', 'edition.name_en', 'edition.content'])
     .where('link.token_hash', '=', sha256(secret))
     .where(isNotClosedLink('link.token_hash'))
@@ -66,6 +69,7 @@ export async function findLetterLink(ctx: Pick<Ctx, 'db' | 'now'>, secret: strin
     candidature: {
       title: { fr: row.title_fr, en: row.title_en },
       carrier: row.carrier,
+      isExternal: row.isExternal,
       call: { fr: row.name_fr, en: row.name_en },
       oneSignatoryPerStructure: row.content.parameters.oneSignatoryPerStructure,
     },

@@ -28,6 +28,10 @@ export const letterSigningWords = {
     fr: 'Quand le dossier devient public, la structure, la fonction, la date et l’empreinte de la lettre sont publiées. Le texte ne l’est que si vous cochez « publier ».',
     en: 'When the application becomes public, the organisation, job title, date and checksum of the letter are published. The text is published only if you tick "publish".',
   },
+  dataExternal: {
+    fr: 'L’équipe voit votre lettre, votre nom et votre fonction, et les transmet à l’organisateur de l’appel avec son dossier. Les visiteurs de ce site ne les voient pas.',
+    en: 'The team sees your letter, name and job title, and sends them to the call’s organiser with its application. Visitors to this site cannot see them.',
+  },
   dataKept: {
     fr: 'Vos données sont conservées aussi longtemps que le dossier. Pour les consulter, les corriger ou faire effacer votre nom, répondez à la personne qui vous a invité.',
     en: 'Your data is kept as long as the application. To see or correct it, or have your name erased, reply to the person who invited you.',

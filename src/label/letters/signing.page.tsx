@@ -39,8 +39,8 @@ export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink 
       </section>
       <section class="panel">
         <h2 class="panel-title">{w.yourData}</h2>
-        <p>{w.dataNames}</p>
-        <p>{w.dataPublic}</p>
+        <p>{candidature.isExternal ? w.dataExternal : w.dataNames}</p>
+        {!candidature.isExternal && <p>{w.dataPublic}</p>}
         <p>{w.dataKept}</p>
       </section>
     </div>
@@ -48,20 +48,21 @@ export function LetterAsk({ visit, link }: { visit: Visit; link: OpenLetterLink 
 }
 
 /** Who signs, each datum with what becomes of it; the text; what is promised, if anything; whether the text is published. */
-function letterQuestions(lang: Lang): Question[] {
+function letterQuestions(lang: Lang, isExternal: boolean): Question[] {
   const w = inLang(letterSigningWords, lang);
   const line = { kind: 'text', maxlength: 200 } as const;
   const promises = choicesOf({ none: w.promiseNone, cash: w.cash, in_kind: w.in_kind, result: w.result });
+  const publish: Question = { kind: 'tick', name: 'publish', label: w.publish, hint: w.publishHint };
   return [
     { ...line, name: 'structure', label: w.structure, hint: w.structureHint, autocomplete: 'organization' },
     {
       ...line,
       name: 'capacity',
       label: w.capacity,
-      hint: w.capacityHint,
+      hint: isExternal ? undefined : w.capacityHint,
       autocomplete: 'organization-title',
     },
-    { ...line, name: 'name', label: w.name, hint: w.nameHint, autocomplete: 'name' },
+    { ...line, name: 'name', label: w.name, hint: isExternal ? undefined : w.nameHint, autocomplete: 'name' },
     { kind: 'long', name: 'body', label: w.body, hint: w.bodyHint, lines: 14, maxlength: letterBodyMax },
     {
       kind: 'choice',
@@ -81,7 +82,7 @@ function letterQuestions(lang: Lang): Question[] {
       optional: true,
     },
     { kind: 'date', name: 'due', label: w.due, hint: commitmentWords.dateHint[lang], optional: true },
-    { kind: 'tick', name: 'publish', label: w.publish, hint: w.publishHint },
+    ...(isExternal ? [] : [publish]),
   ];
 }
 
@@ -111,7 +112,7 @@ const letter: DeclaredForm<Writing> = declareForm({
       return { link, version: current, values: {}, stage: 'stale' };
     return { link, version, values: {}, stage: 'form' };
   },
-  form: ({ lang, path }, { version, values, stage }) => {
+  form: ({ lang, path }, { link, version, values, stage }) => {
     const w = inLang(letterSigningWords, lang);
     // A POST that answers with a page is left to the browser.
     const shared = { path, values, data: { turbo: 'false' } };
@@ -119,7 +120,7 @@ const letter: DeclaredForm<Writing> = declareForm({
       return {
         ...shared,
         hidden: { version: String(version) },
-        questions: letterQuestions(lang),
+        questions: letterQuestions(lang, link.candidature.isExternal),
         button: { label: w.preview, name: 'step', value: 'preview' },
       };
     const typed = Object.entries(values).filter(([name]) => name !== 'step' && name !== 'once');
@@ -181,7 +182,9 @@ function letterPreviewPage(visit: Visit, writing: Writing, draft: LetterDraft): 
       <h2 id="preview-title">{w.previewTitle}</h2>
       <p>{w.previewHint}</p>
       <LetterSheet visit={visit} letter={{ ...draft, lang: visit.lang, signedAt: null }} />
-      <p>{draft.publication === 'published' ? w.willPublish : w.wontPublish}</p>
+      {!writing.link.candidature.isExternal && (
+        <p>{draft.publication === 'published' ? w.willPublish : w.wontPublish}</p>
+      )}
       <letter.Form visit={visit} thing={{ ...writing, stage: 'preview' }} intro={w.signMeans} />
     </section>,
   ]);
@@ -198,7 +201,9 @@ export function letterSignedPage(visit: Visit, link: OpenLetterLink): Response {
       <p>{w.keepHash}</p>
     </Notice>,
     <LetterSheet key="sheet" visit={visit} letter={current} />,
-    <p key="publication">{current.publication === 'published' ? w.willPublish : w.wontPublish}</p>,
+    !link.candidature.isExternal && (
+      <p key="publication">{current.publication === 'published' ? w.willPublish : w.wontPublish}</p>
+    ),
     link.window === 'may_correct' ? (
       <div key="correct" class="blocked">
         <a class="button" data-kind="secondary" href={visit.href(`${visit.path}?corriger=1`)}>
