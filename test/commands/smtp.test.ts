@@ -2,8 +2,11 @@ import assert from 'node:assert/strict';
 import { createServer, type Socket } from 'node:net';
 import { test } from 'node:test';
 import { exampleId } from '#kit/base/ids.ts';
+import { invitationStates, invitationWords } from '#register/survey/messages.ts';
 import { startApp } from '../browser/start-app.ts';
+import { saveForm } from '../harness/actor-steps.ts';
 import { visitorAt } from '../harness/http-visitor.ts';
+import { createSurvey } from '../harness/survey-steps.ts';
 
 /** The smallest SMTP server (RFC 5321) that takes one message at a time and keeps it. */
 async function mailServer(): Promise<{ url: string; next: () => Promise<string>; close: () => void }> {
@@ -52,7 +55,7 @@ function converse(socket: Socket, take: (text: string) => void): void {
   });
 }
 
-test('with SMTP configured, the sign-in link leaves by mail, works once, and nobody can « enter as »', async () => {
+test('with SMTP configured, the sign-in link leaves by mail, works once, nobody can « enter as », and a survey’s mail unsubscribes in one click', async () => {
   const mail = await mailServer();
   const app = await startApp({ env: { SMTP_URL: mail.url, MAIL_FROM: 'totem@exemple.invalid' } });
   try {
@@ -66,6 +69,7 @@ test('with SMTP configured, the sign-in link leaves by mail, works once, and nob
     assert.equal(sent.status, 200);
     const message = (await mail.next()).replaceAll('=\r\n', '').replaceAll('=3D', '=');
     assert.match(message, /^To: territory-lead@exemple\.invalid/m);
+    assert.doesNotMatch(message, /^List-Unsubscribe/m);
     const link = /\/connexion\/[\w-]{43}/.exec(message)?.[0];
     assert.ok(link, message);
     const inside = await visitor.submit(await visitor.get(link), 'Me connecter');
@@ -75,6 +79,20 @@ test('with SMTP configured, the sign-in link leaves by mail, works once, and nob
       again.root.querySelectorAll('button').some((one) => one.text.includes('Me connecter')),
       false,
     );
+
+    await saveForm(visitor, '/acteurs/soitec/contacts/nouveau', { email: 'zqmark@exemple.invalid' });
+    const survey = await createSurvey(visitor);
+    const invitation = await visitor.get('/territoire/contacts/selection/enquete?selection=tout&q=zqmark');
+    await visitor.submit(invitation, invitationWords.send.fr);
+    const bulk = await mail.next();
+    assert.match(bulk, /^List-Unsubscribe-Post: List-Unsubscribe=One-Click\r$/m);
+    const url = /^List-Unsubscribe: <(.+)>\r$/m.exec(bulk)?.[1] ?? assert.fail(bulk);
+    assert.ok(url.startsWith(`${app.url}/`), url);
+    // As a mail provider sends it: no cookie and no origin.
+    const body = new URLSearchParams({ 'List-Unsubscribe': 'One-Click' });
+    assert.equal((await fetch(url, { method: 'POST', body, redirect: 'manual' })).status, 200);
+    const row = (await visitor.get(`${survey}/invitations`)).root.querySelector('tbody tr');
+    assert.ok(row?.text.includes(invitationStates.unsubscribed.fr), row?.text);
   } finally {
     await app.stop();
     mail.close();

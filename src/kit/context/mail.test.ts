@@ -89,6 +89,20 @@ test('a message reaches the server whole, accents and lone dots included, under 
   assert(mail.lines.some((line) => /^Subject: =\?UTF-8\?/i.test(line)));
 });
 
+test('bulk mail alone carries the one-click unsubscription headers, each on one line', async () => {
+  const mailer = smtpMailer(`smtp://${host}`, 'totem@example.org');
+  const mail = { to: 'a@example.org', subject: 's', text: 't' };
+  const listHeaders = () => taken.at(-1)?.lines.filter((line) => /^List-/i.test(line));
+  const unsubscribeUrl = `https://annuaire.example.org/desabonnement/${'a'.repeat(43)}`;
+  await mailer.send({ ...mail, unsubscribeUrl });
+  assert.deepEqual(listHeaders(), [
+    `List-Unsubscribe: <${unsubscribeUrl}>`,
+    'List-Unsubscribe-Post: List-Unsubscribe=One-Click',
+  ]);
+  await mailer.send(mail);
+  assert.deepEqual(listHeaders(), []);
+});
+
 test('with html, both forms are sent', async () => {
   await smtpMailer(`smtp://${host}`, 'totem@example.org').send({
     to: 'a@example.org',

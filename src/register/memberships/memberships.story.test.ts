@@ -3,6 +3,7 @@ import { shortImportWords } from '#kit/imports/messages.ts';
 import { mainOrganisation } from '#people/public.ts';
 import { columnValues, membershipFields, membershipYear } from '#register/public.ts';
 import { listedNames, saveForm } from '../../../test/harness/actor-steps.ts';
+import { publishCohort, writeRules } from '../../../test/harness/champions-steps.ts';
 import { eraseAddress, previewList } from '../../../test/harness/community-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { exported, mailedTo, openMail, rowNames, sendMail } from '../../../test/harness/list-steps.ts';
@@ -128,5 +129,29 @@ onPeople(
     assert.equal((await membershipYear(ctx, 2026))?.notRenewed, 0);
     await separateProfile(lead, 'algolab');
     assert.deepEqual(await filtered('yes'), ['Algolab']);
+  },
+);
+
+onPeople(
+  'a rule set selects the members of its own year, and names the criterion only if members are public',
+  async (world) => {
+    const lead = await world.enter('mandate/territory-lead');
+    await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\nBioxa,PME\n'));
+    await saveForm(lead, `${list}/nouvelle`, { organisation: 'Algolab', year: '2026' });
+    const rules = await writeRules(lead, 'Promotion 2025', {
+      'criterion-1-fact': 'field:member',
+      'criterion-1-op': '=',
+      'criterion-1-value': 'oui',
+    });
+    assert.match(rules.text, /Algolab Indécise.*Bioxa Indécise/);
+    await saveForm(lead, `${list}/nouvelle`, { organisation: 'Bioxa', year: '2025' });
+    const decided = await lead.get(rules.path);
+    assert.match(decided.text, /Bioxa Retenue.*Algolab Non retenue/);
+    const { path } = await publishCohort(lead, decided);
+    const cohort = await world.visitor().get(path);
+    assert.match(cohort.text, /Bioxa/);
+    assert.doesNotMatch(cohort.text, /Adhésion de l’année/);
+    await saveForm(lead, `${list}/affichage`, { year: '2025' });
+    assert.match((await world.visitor().get(path)).text, /Adhésion de l’année/);
   },
 );
