@@ -48,6 +48,7 @@ const notPages = [
   '/candidatures/:slug/dossier/pieces/:id',
   '/candidatures/:slug/dossier/visites/:id/photos/:photo',
   '/candidatures/:slug/suivi/preuves/:id',
+  '/candidatures/:slug/externe/decision/document',
   '/expertise/:assignment/pieces/:id',
   '/conseil/seances/:slug/preparation/points/:id/pieces/:piece',
   '/conseil/seances/:slug/points/:rank/pieces/:id',

@@ -6,13 +6,16 @@ import { rehearsalIbans } from '#funding/example/example.ts';
 import { exampleId } from '#kit/base/ids.ts';
 import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { externalWords } from '#label/external/messages.ts';
 import { outsideVoteWords } from '#label/team/outside-vote.messages.ts';
+import { invitationWords } from '#register/survey/messages.ts';
 import { saveForm } from '../test/harness/actor-steps.ts';
 import { camt053 } from '../test/harness/bank-statement.ts';
 import { linkTo, press, upload } from '../test/harness/bank-steps.ts';
 import { criteriaFields, writeRules } from '../test/harness/champions-steps.ts';
 import { openLink } from '../test/harness/claim-steps.ts';
 import { path as committee, id as proposed } from '../test/harness/committee-file.ts';
+import { publishEvent } from '../test/harness/community-steps.ts';
 import {
   addItem,
   convene,
@@ -30,6 +33,7 @@ import { batchPreview } from '../test/harness/logo-steps.ts';
 import { mergeProfiles } from '../test/harness/merge-steps.ts';
 import { addKey, allKeys, ownKeys } from '../test/harness/passkey-steps.ts';
 import { rehearsal, seatsFrom } from '../test/harness/rehearsal.ts';
+import { draftReport, publishReport } from '../test/harness/report-steps.ts';
 import { siteVisits, withVisit } from '../test/harness/site-visit-steps.ts';
 import { answerSurvey, askToBeListed, createSurvey, downloadLinks } from '../test/harness/survey-steps.ts';
 import type { SeenPage, Visitor } from '../test/harness/visitor.ts';
@@ -39,7 +43,18 @@ type Steps = (site: Site) => Promise<SeenPage[]>;
 
 /** Each stage answers the addresses of its new records' pages, and of the pages that they link to. */
 export const recordStages = [
-  [inRegister, inSurvey, inCouncil, outsideVote, inLabel, inFunding, inAccounts, onSite],
+  [
+    inRegister,
+    inSurvey,
+    inCommunity,
+    externalCall,
+    inCouncil,
+    outsideVote,
+    inLabel,
+    inFunding,
+    inAccounts,
+    onSite,
+  ],
   [heldSitting, beforeJury, summaryFirst, fundCommittee],
   [ownWords, sharedSiren],
 ].map((stage: readonly Steps[]) => async (site: Site): Promise<string[]> => {
@@ -59,12 +74,50 @@ async function inSurvey(as: Site): Promise<SeenPage[]> {
   ).values();
   await answerSurvey(company, link, { headcount: '12' });
   await askToBeListed(company, { name: 'Atelier fictif à ajouter' });
+  // A mailed invitation holds the address of the page that unsubscribes.
+  await saveForm(lead, '/acteurs/soitec/contacts/nouveau', { email: 'enquete@exemple.invalid' });
+  const invitation = await lead.get('/territoire/contacts/selection/enquete?selection=tout&q=enquete');
+  await lead.submit(invitation, invitationWords.send.fr);
+  const [unsubscribe = ''] = /\/desabonnement\/[\w-]{43}/.exec((await lead.get('/boite-locale')).body) ?? [];
   return [
+    await company.get(unsubscribe),
     await company.get(link),
     await lead.get(`${survey}/invitations`),
     await lead.get(`${survey}/reponses`),
     await lead.get('/territoire/demandes'),
   ];
+}
+
+/** A member, an event with a registration, a published annual report and a draft. */
+async function inCommunity(as: Site): Promise<SeenPage[]> {
+  const [lead, guest] = [as('territory_lead'), as.world.visitor()];
+  const year = Number(inDays(0).slice(0, 4));
+  const event = await publishEvent(lead, { day: inDays(20) });
+  const registration = await guest.post(`/agenda/${event}`, {
+    name: 'Ana Fictive',
+    email: 'ana@exemple.invalid',
+  });
+  const members = await saveForm(lead, '/territoire/adherents/nouvelle', { organisation: 'Soitec' });
+  await publishReport(lead, await draftReport(lead, year - 1));
+  return [
+    registration,
+    members,
+    await lead.get(`/territoire/evenements/${event}/inscrits`),
+    await draftReport(lead, year),
+    await lead.get('/territoire/rapports'),
+  ];
+}
+
+/** An application to a call held elsewhere. */
+async function externalCall(as: Site): Promise<SeenPage[]> {
+  const [lead, path] = [as('territory_lead'), '/candidatures/externes/nouveau'];
+  const { fields } = (await lead.get(path)).form(externalWords.create.fr);
+  const call = { title: 'Dossier fictif', callName: 'Appel fictif', questions: 'Votre projet ?' };
+  const body = new FormData();
+  for (const [name, value] of Object.entries({ ...fields, ...call }))
+    if (name !== 'files') body.set(name, value);
+  const created = await lead.raw(path, { method: 'POST', body });
+  return [await lead.get(created.headers.get('location') ?? '')];
 }
 
 async function inRegister(as: Site): Promise<SeenPage[]> {

@@ -1,14 +1,14 @@
 import { cpSync, existsSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { Route } from '#kit/http/route.ts';
 import { startApp } from '../test/browser/start-app.ts';
 import { freshDatabase, type PostgresServer, postgresServer } from '../test/postgres/server.ts';
-import { median, quantile } from './load.ts';
+import { median } from './load.ts';
 import { grow, type Size, type Store } from './pages-data.ts';
 import { alsoRead, findPages, type Page, pageRoutes, type Site, signIn, write } from './pages-readers.ts';
 import { recordStages } from './pages-records.ts';
+import { ordinary, slowdown, time } from './pages-timing.ts';
 
 type Say = (line: string) => void;
 
@@ -85,15 +85,6 @@ async function fill(scratch: string, sizes: readonly Size[], server?: PostgresSe
     if (copy) cpSync(folder, copy, { recursive: true });
   }
   return stores;
-}
-
-/** Milliseconds until the last byte. */
-async function time(site: Site, { path, role }: Page): Promise<number> {
-  const began = performance.now();
-  const answer = await site(role).raw(path);
-  await answer.arrayBuffer();
-  if (answer.status !== 200) throw new Error(`${path} answered ${answer.status}`);
-  return performance.now() - began;
 }
 
 /** A page at one size, in milliseconds. `list` is the actor list, asked just before each time. */
@@ -238,7 +229,6 @@ function report(say: Say, lines: readonly Line[]): void {
   );
 }
 
-const ordinary = ['/', '/champions', '/acteurs', '/acteurs/minalogic', '/conseil/deliberations'];
 const names = [
   'Schneider',
   'Minalogic',
@@ -266,35 +256,17 @@ const heavy: Readonly<Record<string, (nth: number) => string>> = {
 
 /** Ordinary pages alone, then while so many heavy requests, sent at once after a write, are being answered. */
 async function reportHeavy(say: Say, site: Site): Promise<void> {
-  const tour = async (): Promise<number> => {
-    let total = 0;
-    for (const path of ordinary) total += await time(site, { path, role: 'territory_lead' });
-    await sleep(10);
-    return total;
-  };
-  const tours = async (goesOn: (done: number) => boolean): Promise<number[]> => {
-    const taken: number[] = [];
-    do taken.push(await tour());
-    while (goesOn(taken.length));
-    return taken;
-  };
   // Answers 409, which stops the benchmark, unless the data is intact.
   await time(site, { path: '/journal/verification?format=json', role: 'operator' });
   say(`  ${ordinary.length} ordinary pages during ${crowd} heavy requests, against the same alone:`);
   for (const [kind, address] of Object.entries(heavy)) {
     await time(site, { path: address(crowd), role: 'operator' });
     await write(site);
-    const alone = median(await tours((done) => done < 9));
-    let running = true;
-    const all = Promise.all(
-      Array.from({ length: crowd }, (_one, nth) => time(site, { path: address(nth), role: 'operator' })),
-    ).finally(() => {
-      running = false;
-    });
-    const [during, delays] = await Promise.all([tours(() => running), all]);
-    const times = (share: number) => (quantile(during, share) / alone).toFixed(1);
-    say(
-      `    ${kind}: median × ${times(0.5)}, worst × ${times(1)} (${during.length} samples); the last heavy one took ${(Math.max(...delays) / 1000).toFixed(1)} s`,
+    const asked = Array.from(
+      { length: crowd },
+      (_one, nth): Page => ({ path: address(nth), role: 'operator' }),
     );
+    const { text, seconds } = await slowdown(site, () => Promise.all(asked.map((page) => time(site, page))));
+    say(`    ${kind}: ${text}; the last heavy one took ${seconds} s`);
   }
 }

@@ -5,6 +5,7 @@ import { benchActorPage } from './actor-page.ts';
 import { benchActorTable } from './actor-table.ts';
 import { benchAssignment } from './assignment.ts';
 import { benchCalibration } from './calibration.ts';
+import { benchCampaign } from './campaign.ts';
 import { benchChampions } from './champions.ts';
 import { benchCrash } from './crash.ts';
 import { benchDatabaseRestarts } from './database-restarts.ts';
@@ -29,6 +30,7 @@ const benches = {
   page: benchActorPage,
   pages: benchPages,
   site: benchSite,
+  campaign: benchCampaign,
   hall: benchHall,
   crash: benchCrash,
   'database-restarts': benchDatabaseRestarts,
