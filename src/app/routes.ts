@@ -10,6 +10,7 @@ import { councilRoutes } from '#council/routes.ts';
 import { eventFiles } from '#events/editing/overview.page.tsx';
 import { eventRoutes } from '#events/routes.ts';
 import { evidenceRoutes } from '#evidence/routes.ts';
+import { fundingHandover } from '#funding/applications/handover.queries.ts';
 import { whyVoteApprovesNothing } from '#funding/public.ts';
 import { fundingRoutes } from '#funding/routes.ts';
 import { checkpointRoutes } from '#journal/checkpoints/routes.ts';
@@ -20,6 +21,7 @@ import { streamLive } from '#kit/http/stream.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { eyesOf } from '#label/candidatures/access.page.ts';
 import { listCandidatures } from '#label/candidatures/queries.ts';
+import { labelHandover } from '#label/examination/handover.actions.ts';
 import { applicationFiles } from '#label/overview/download.page.ts';
 import { candidatureThread } from '#label/overview/thread.page.ts';
 import { agendaCandidatures } from '#label/public.ts';
@@ -27,6 +29,7 @@ import { labelRoutes } from '#label/routes.ts';
 import { showOpenData } from '#opendata/datasets.page.tsx';
 import { acceleratorSection } from '#outreach/accelerators/section.page.tsx';
 import { outreachRoutes } from '#outreach/routes.ts';
+import { handoverRoutes } from '#people/handover/routes.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { mailingRoutes } from '#people/outbox/routes.ts';
 import { peopleRoutes } from '#people/routes.ts';
@@ -64,6 +67,7 @@ const fixedRoutes: readonly Route[] = [
   at('GET', '/donnees', everybody(), showOpenData(openDataFiles), steady),
   ...apiRoutes,
   ...fundingRoutes,
+  ...handoverRoutes([labelHandover, fundingHandover]),
   ...eventRoutes,
   ...outreachRoutes,
   ...reportRoutes,

@@ -14,6 +14,7 @@ import { exportRoutes } from './exports/routes.ts';
 import { factRoutes } from './facts/routes.ts';
 import { inKindRoutes } from './in-kind/routes.ts';
 import { overviewRoutes } from './overview/routes.ts';
+import { pastRoutes } from './past/routes.ts';
 import { paymentRoutes } from './payments/routes.ts';
 
 export const fundingRoutes: readonly Route[] = [
@@ -28,6 +29,7 @@ export const fundingRoutes: readonly Route[] = [
   ...certificateRoutes,
   ...deMinimisRoutes,
   ...decisionRoutes,
+  ...pastRoutes,
   ...inKindRoutes,
   ...exportRoutes,
   ...auditRoutes,

@@ -34,7 +34,7 @@ const unsealed: Readonly<Record<string, string>> = {
   'a job’s progress, and its copy of public registers; what the team accepts is sealed':
     'register.discovery_step register.finding',
   'a copy of an imported file, whose hash is sealed':
-    'label.past_import.file register.import_row register.contour',
+    'funding.past_import.file label.past_import.file register.import_row register.contour',
 };
 
 interface Column {
@@ -103,7 +103,7 @@ onEmpty('every column of every table is sealed, or says why not', async (world) 
 /** Tables whose `sha256` is that of their own text, or of a file that another row owns or that is not kept. */
 const ownNoFile =
   `council.convened_piece council.convocation council.minutes_version label.advice label.deposit label.letter
-  label.past_import label.site_visit_report label.summary register.contour_set register.import proof.credential`.split(
+  funding.past_import label.past_import label.site_visit_report label.summary register.contour_set register.import proof.credential`.split(
     /\s+/,
   );
 

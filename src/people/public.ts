@@ -18,7 +18,9 @@ export {
   type NamedOrganisation,
   type PublicRole,
 } from './functions/queries.ts';
+export type { HandoverSource } from './handover/queries.ts';
 export { letterheadOf, programmeLetterhead } from './letterhead/queries.ts';
+export type { HandoverFile } from './mandates/handover.rules.ts';
 export {
   addressesByOrganisation,
   addressesOfHolders,

@@ -12,7 +12,7 @@ import { fundingWords } from '../core/messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
 import { pendingAmendment } from '../model/amendment.rules.ts';
 import { isAward } from '../model/application.rules.ts';
-import { countriesAbroad, legalUnitOf } from '../model/beneficiary.rules.ts';
+import { countriesAbroad, isKnownByName, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { amendmentWords } from './messages.ts';
 import type { PossibleHolder } from './queries.ts';
 import { unchanged } from './rules.ts';
@@ -51,8 +51,8 @@ export function draftForm(
       organisation: holder.organisationId,
       beneficiary: holder.beneficiary,
       siret: holder.siret ?? '',
-      country: holder.country ?? '',
-      registration: holder.registration ?? '',
+      country: isKnownByName(holder) ? '' : (holder.country ?? ''),
+      registration: isKnownByName(holder) ? '' : (holder.registration ?? ''),
       deMinimis:
         legalUnitOf(holder) === legalUnitOf(application) ? '' : typedAmount(holder.deMinimisCents, lang),
       ...Object.fromEntries(

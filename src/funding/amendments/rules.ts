@@ -6,7 +6,12 @@ import { totalsOf } from '../model/accounts.rules.ts';
 import { isOtherHolder } from '../model/amendment.rules.ts';
 import type { Application, Award, Holder, Proposal, Tranche } from '../model/application.rules.ts';
 import { awardTotals, tranchesNow } from '../model/application-state.rules.ts';
-import { type IdentityRefusal, legalUnitOf, readIdentity } from '../model/beneficiary.rules.ts';
+import {
+  type IdentityRefusal,
+  isKnownByName,
+  legalUnitOf,
+  readIdentity,
+} from '../model/beneficiary.rules.ts';
 import type { Posting } from '../model/entry.rules.ts';
 import { openRecovery } from '../model/recovery.rules.ts';
 
@@ -70,8 +75,12 @@ export function readChange(read: Reader, award: Award, organisationIds: readonly
     finalReportOn: nextDay('finalReportOn'),
   };
   const isKept =
-    award.siret !== null && read.optional('text', 'siret') === award.siret && !read.has('country');
-  const identity = isKept ? { siret: award.siret, country: null, registration: null } : readIdentity(read);
+    (award.siret !== null || isKnownByName(award)) &&
+    read.optional('text', 'siret') === award.siret &&
+    !read.has('country');
+  const identity = isKept
+    ? { siret: award.siret, country: award.country, registration: award.registration }
+    : readIdentity(read);
   const isOtherUnit = read.sound('siret') && legalUnitOf(identity) !== legalUnitOf(award);
   const holder = {
     organisationId: read.choice('organisation', organisationIds),

@@ -78,7 +78,7 @@ export function inviteApplicant(
       const body = languages
         .map(
           (lang) =>
-            `${worded(mailWords.invited, { text: lang === 'fr' ? de(organisation) : organisation }, lang)}\n${hand.publicUrl}${addressIn(lang, path)}`,
+            `${worded(call.rules.imported ? mailWords.invitedToAward : mailWords.invited, { text: lang === 'fr' ? de(organisation) : organisation }, lang)}\n${hand.publicUrl}${addressIn(lang, path)}`,
         )
         .join('\n\n');
       await addMessage(tx, { recipient: email, subject: call.title.fr, body }, at);

@@ -12,7 +12,7 @@ import { draftWords } from '../applications/drafts.messages.ts';
 import { deadlineFor, findDraft } from '../applications/drafts.queries.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords } from '../calls/messages.ts';
-import { findCall } from '../ledger/envelopes.queries.ts';
+import { readCalls } from '../ledger/envelopes.queries.ts';
 import type { Call } from '../model/call.rules.ts';
 import { applyPath, callPath, teamPath } from '../model/paths.rules.ts';
 import { applicantWords, applicantRefusals as refusals } from './messages.ts';
@@ -33,7 +33,10 @@ async function load(visit: Visit): Promise<Team> {
       ? (await visit.form()).text('organisation')
       : visit.url.searchParams.get('pour');
   if (named && named !== acting.organisationId) throw new Stop('NOT_FOUND');
-  return { call: found(await findCall(visit.ctx, visit.params['slug'])), acting };
+  return {
+    call: found((await readCalls(visit.ctx)).find((one) => one.slug === visit.params['slug'])),
+    acting,
+  };
 }
 
 const invitation = declareForm<Team, string, boolean>({

@@ -103,7 +103,8 @@ async function allIds({ db }: Db): Promise<string[]> {
 }
 
 /** Events on these subjects change no application. Calls and envelopes are read again anyway. */
-const unrelated = /^funding\/(facts$|template\/|bulk-decision\/|applicant\/|call\/|statement\/|in-kind\/)/;
+const unrelated =
+  /^funding\/(facts$|template\/|import\/|bulk-decision\/|applicant\/|call\/|statement\/|in-kind\/)/;
 
 /** The applications that events on these subjects may have changed; all of them if a subject is of an unknown kind. */
 async function changedIds(ctx: Db, subjects: readonly string[]): Promise<string[]> {

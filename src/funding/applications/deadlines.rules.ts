@@ -1,6 +1,6 @@
 import { memoize } from '#kit/base/memoize.ts';
 import { addMonths, daysBetween } from '#kit/dates/calendar.ts';
-import { type Application, isAward } from '../model/application.rules.ts';
+import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import { stateOf, tranchesNow } from '../model/application-state.rules.ts';
 
 /** Something that the beneficiary owes by a day. */
@@ -25,7 +25,7 @@ export function acceptBy({ call, decision, entries }: Application): string | nul
 
 /** What is still owed, the earliest first (F2.15). A guarantee that nobody calls is not late. */
 export const duesOf = memoize((application: Application, today: string): readonly Due[] => {
-  if (!isAward(application)) return [];
+  if (!isAward(application) || isImported(application)) return [];
   const due = (what: Due['what'], day: string, rank = 0): Due => {
     const left = daysBetween(today, day);
     return { what, rank, day, stage: left < 0 ? 'late' : left <= noticeDays ? 'soon' : 'later' };

@@ -8,7 +8,7 @@ import { Notice } from '#kit/ui/notice.tsx';
 import type { Crumb } from '#kit/ui/page.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { hiddenFromDemo, invitedTeam } from '#people/public.ts';
-import type { Application } from '../model/application.rules.ts';
+import { type Application, isImported } from '../model/application.rules.ts';
 import { takesRequests } from '../model/application-state.rules.ts';
 import { legalUnitOf } from '../model/beneficiary.rules.ts';
 import { callCitation, documentSlots } from '../model/call.rules.ts';
@@ -104,17 +104,21 @@ export async function filingDetails(reading: Reading): Promise<VNode | null> {
           <a href={href(teamPath(call, organisationId))}>{w.team}</a>
         )}
       </Fact>
-      <Fact term={w.callVersion}>
-        <a href={href(versionPath(call, call.version))}>{callCitation(call, lang)}</a>
-      </Fact>
-      <Fact term={w.receipt}>
-        <p>
-          {w.received} {receivedSaid(application, lang)}
-        </p>
-        <a href={href(`${applicationPath(id)}/recepisse.pdf`)} data-turbo="false">
-          {w.downloadReceipt}
-        </a>
-      </Fact>
+      {!isImported(application) && (
+        <>
+          <Fact term={w.callVersion}>
+            <a href={href(versionPath(call, call.version))}>{callCitation(call, lang)}</a>
+          </Fact>
+          <Fact term={w.receipt}>
+            <p>
+              {w.received} {receivedSaid(application, lang)}
+            </p>
+            <a href={href(`${applicationPath(id)}/recepisse.pdf`)} data-turbo="false">
+              {w.downloadReceipt}
+            </a>
+          </Fact>
+        </>
+      )}
       <Fact term={w.exchanges}>
         <a href={href(exchangesPath(id))}>{application.version > 1 ? w.corrected : w.seeExchanges}</a>
       </Fact>

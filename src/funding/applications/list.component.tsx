@@ -12,6 +12,7 @@ import { callWords } from '../calls/messages.ts';
 import { reminderWords } from '../core/mail.messages.ts';
 import { fundingWords, totalNames } from '../core/messages.ts';
 import type { Application } from '../model/application.rules.ts';
+import { isImported } from '../model/application.rules.ts';
 import { awardTotals, isOpenTo, stateOf, waitingReport } from '../model/application-state.rules.ts';
 import { applicationPath } from '../model/paths.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
@@ -152,7 +153,11 @@ export function ApplicationTable({ visit, id, caption, applications }: Props) {
             </>
           ),
         },
-        { head: callWords.asked[lang], num: true, cell: (one) => formatAmount(one.askedCents, lang) },
+        {
+          head: callWords.asked[lang],
+          num: true,
+          cell: (one) => formatAmount(isImported(one) ? null : one.askedCents, lang),
+        },
         {
           head: totalNames.committed[lang],
           num: true,

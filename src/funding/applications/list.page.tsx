@@ -13,7 +13,7 @@ import { askedVersion } from '../calls/versions.page.ts';
 import { mayAddRules, rulesFiles } from '../calls/versions.queries.ts';
 import { fundingTabs, rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords } from '../core/messages.ts';
-import { readCalls } from '../ledger/envelopes.queries.ts';
+import { publishedCalls } from '../ledger/envelopes.queries.ts';
 import { type Call, callState } from '../model/call.rules.ts';
 import { applyPath, callPath } from '../model/paths.rules.ts';
 import { applicantMandates, manages, oversees, withAnyMandate } from '../model/rights.rules.ts';
@@ -33,7 +33,7 @@ export const showCalls: Screen = async (visit) => {
       <DataTable
         caption={w.published}
         empty={w.none}
-        rows={await readCalls(visit.ctx)}
+        rows={await publishedCalls(visit.ctx)}
         columns={[
           { head: names.call, cell: (one) => <a href={visit.href(callPath(one))}>{one.title[lang]}</a> },
           { head: names.envelope, cell: (one) => one.envelope.name[lang] },

@@ -10,8 +10,9 @@ import { page } from '#kit/ui/page.tsx';
 import { callWords } from '../calls/messages.ts';
 import { fundingTabs } from '../core/layout.component.tsx';
 import { fundingWords, totalNames } from '../core/messages.ts';
-import { type Application, isAward } from '../model/application.rules.ts';
+import { type Application, isAward, isImported } from '../model/application.rules.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
+import { isKnownByName } from '../model/beneficiary.rules.ts';
 import { applicationPath, applicationsPath, awardsPath, bulkPaths, callsPath } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
 import { draftList } from './drafts.component.tsx';
@@ -130,7 +131,7 @@ function columnsOf(
       type: 'date',
       id: 'depot',
       head: w.filedOn,
-      value: (one) => one.filedOn,
+      value: (one) => (isImported(one) ? null : one.filedOn),
       filter: !isAwards,
       exportOnly: true,
     },
@@ -146,7 +147,7 @@ function columnsOf(
       type: 'money',
       id: 'demande',
       head: callWords.asked[lang],
-      value: (one) => one.askedCents,
+      value: (one) => (isImported(one) ? null : one.askedCents),
       filter: !isAwards,
       exportOnly: isAwards,
     },
@@ -186,7 +187,7 @@ function abroadColumns(lang: Lang): ListColumn<Application>[] {
       type: 'text',
       id: 'immatriculation',
       head: names.registration,
-      value: (one) => one.registration,
+      value: (one) => (isKnownByName(one) ? null : one.registration),
       exportOnly: true,
     },
   ];

@@ -25,6 +25,12 @@ export function legalUnitsOf(application: Application): string[] {
   return [...new Set([application, awaitingDecision(application)].map(legalUnitOf))];
 }
 
+export async function lockLegalUnits(tx: Tx, units: readonly string[]): Promise<void> {
+  // One order for everybody: two envelopes that serve the same beneficiaries wait for each other instead of dying together.
+  await sql`${prepared} select pg_advisory_xact_lock(140, case when unit ~ '^[0-9]' then unit::integer else hashtext(unit) end)
+    from string_to_table(${units.toSorted().join()}, ',') as unit`.execute(tx);
+}
+
 /**
  * Takes the beneficiaries of these applications, since ceilings count all that one legal unit receives, and reads them again in as many
  * statements as one takes. Their envelope is held already. Only the sequel is read: the call's version never changes, and
@@ -34,10 +40,7 @@ export async function holdApplications(
   tx: Tx,
   seen: readonly Application[],
 ): Promise<(one: Application) => Held> {
-  // One order for everybody: two envelopes that serve the same beneficiaries wait for each other instead of dying together.
-  const units = seen.flatMap(legalUnitsOf).sort().join();
-  await sql`${prepared} select pg_advisory_xact_lock(140, case when unit ~ '^[0-9]' then unit::integer else hashtext(unit) end)
-    from string_to_table(${units}, ',') as unit`.execute(tx);
+  await lockLegalUnits(tx, seen.flatMap(legalUnitsOf));
   const db = readOnly(tx);
   const sequelOf = await readSequels(
     { db },

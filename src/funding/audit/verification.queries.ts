@@ -62,6 +62,9 @@ export const booksChecks = [
       where order_id = payment.resolves and approval.person_id not in (ordered.person_id, given_by)
     ) order by seq`,
 
+  sql`select 'NOT_APPROVED' as fault, id as subject from funding.entry where kind = 'past_payment'
+    and not exists (select from funding.imported_award where application_id = award_id and paid_cents = cents) order by seq`,
+
   sql`select 'SETTLED_TWICE' as fault, resolves as subject from funding.entry
     where resolves is not null group by resolves having sum(sign(signed_cents)) > 1 order by subject`,
 

@@ -1,4 +1,5 @@
 // The buttons at the top of an application's page.
+
 import { inLang } from '#kit/base/i18n.ts';
 import { actionContextOf } from '#kit/context/action-context.ts';
 import type { Crumb } from '#kit/ui/page.tsx';
@@ -9,10 +10,11 @@ import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, stepTitles } from '../applications/messages.ts';
 import { openSteps } from '../applications/section.component.tsx';
 import { needsNewAccount } from '../model/amendment.rules.ts';
-import type { Application } from '../model/application.rules.ts';
+import { type Application, isImported } from '../model/application.rules.ts';
 import { awardTotals, type Step, stateOf, steps } from '../model/application-state.rules.ts';
 import { applicationPath, envelopePath, inBooks, paymentsPath } from '../model/paths.rules.ts';
 import { openRecovery } from '../model/recovery.rules.ts';
+import { mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
 import { recoverySteps } from '../recoveries/section.component.tsx';
 
@@ -66,8 +68,14 @@ export function applicationActions(reading: Reading, isAwardable: boolean): (Cru
   const { payable, paid } = awardTotals(application);
   const awaitsVote = stateOf(application) === 'proposed' && call.rules.demands.includes('committee');
   const [urgent, others] = exchangeActions(reading);
+  const needsContact =
+    isImported(application) &&
+    stateOf(application) === 'running' &&
+    application.accounts.length === 0 &&
+    withAnyMandate(actionContextOf(visit), (one) => mayQuestion(one, application));
   const next = [
     ...urgent,
+    ...(needsContact ? [{ path: `${applicationPath(id)}/invitation`, label: w.inviteHolder }] : []),
     ...(reader === 'overseer' && awaitsVote
       ? [{ path: `${envelopePath(call.envelope)}/comite`, label: w.committee }]
       : []),

@@ -29,6 +29,7 @@ import { applicationWords, stepDone } from '../applications/messages.ts';
 import { findApplication } from '../applications/queries.ts';
 import { downloadNamed } from '../applications/section.component.tsx';
 import { callCrumbs } from '../calls/call.component.tsx';
+import { callWords } from '../calls/messages.ts';
 import { committeeOf, isKeptOut } from '../committee/queries.ts';
 import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, totalNames } from '../core/messages.ts';
@@ -37,7 +38,7 @@ import { DoneNotice } from '../core/selection.page.tsx';
 import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
 import { EntryTable } from '../ledger/entries.component.tsx';
 import { ledgerSource, TotalFigures } from '../ledger/position.component.tsx';
-import { type Application, type Award, isAward } from '../model/application.rules.ts';
+import { type Application, type Award, isAward, isImported } from '../model/application.rules.ts';
 import { acceptedReports, awardTotals } from '../model/application-state.rules.ts';
 import { accountNumber, holderOf } from '../model/bank-account.rules.ts';
 import { callCitation } from '../model/call.rules.ts';
@@ -98,6 +99,7 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
   const { lang } = visit;
   const w = inLang(applicationWords, lang);
   const { vote } = decision;
+  const imported = isImported(application);
   const account = application.accounts.at(-1);
   const copies = application.signedCopies.length;
   return (
@@ -106,12 +108,14 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
       <dl class="facts">
         {decision.act && <Fact term={w.act}>{decision.act}</Fact>}
         <Fact term={fundingWords.day[lang]}>{formatPartialDate(decision.day, lang)}</Fact>
-        <Fact term={filingWords.callVersion[lang]}>
-          <a href={visit.href(versionPath(application.call, application.call.version))}>
-            {callCitation(application.call, lang)}
-          </a>
-        </Fact>
-        <Fact term={w.reasons}>
+        {!imported && (
+          <Fact term={filingWords.callVersion[lang]}>
+            <a href={visit.href(versionPath(application.call, application.call.version))}>
+              {callCitation(application.call, lang)}
+            </a>
+          </Fact>
+        )}
+        <Fact term={imported ? w.source : w.reasons}>
           <TypedText text={decision.reasons} />
         </Fact>
         {vote && (
@@ -128,7 +132,7 @@ export function DecisionFacts({ linksMinutes, ...reading }: Reading & { readonly
             <TypedText text={vote.capacities.join('\n')} />
           </Fact>
         )}
-        {agreedOn && <Fact term={w.agreedOn}>{formatPartialDate(agreedOn, lang)}</Fact>}
+        {agreedOn && !imported && <Fact term={w.agreedOn}>{formatPartialDate(agreedOn, lang)}</Fact>}
         {account && reader !== 'public' && (
           <>
             <Fact term={fundingWords.holder[lang]}>{holderOf(account, application)}</Fact>
@@ -221,6 +225,7 @@ export const showApplication: Screen = async (visit) => {
         {reader !== 'public' && <DoneNotice visit={visit} messages={stepDone} />}
         <p class="row">
           <StateBadge lang={lang} application={application} />
+          {isImported(application) && <span class="badge">{w.imported}</span>}
           {expected[0]?.of === 'late' && (
             <span class="badge" data-tone="warning">
               {w.late}
@@ -230,6 +235,12 @@ export const showApplication: Screen = async (visit) => {
         </p>
         {await filingNotice(reading)}
         <RecoveryNotice {...reading} />
+        {reader === 'overseer' && visit.url.searchParams.has('invitation') && (
+          <Notice
+            kind="success"
+            text={callWords[visit.site.mail === 'none' ? 'accountOpened' : 'invited'][lang]}
+          />
+        )}
         {hasConflict && <Notice kind="info" text={conflictOfInterest(application.organisationName)[lang]} />}
         {obstacle && <Notice kind="info" text={worded(fundingRefusals[obstacle.code], obstacle, lang)} />}
         {await deMinimisNotice(reading)}
@@ -247,7 +258,7 @@ export const showApplication: Screen = async (visit) => {
         )}
         {award && <TotalFigures lang={lang} totals={awardTotals(award)} of="award" />}
         {award && <p class="muted">{ledgerSource(actionContextOf(visit).today, lang)}</p>}
-        {award && <AwardThread visit={visit} award={award} />}
+        {award && !isImported(award) && <AwardThread visit={visit} award={award} />}
         {(award || reader === 'overseer') && <Terms {...reading} />}
         <DecisionFacts {...reading} linksMinutes={await mayReadMinutes(reading)} />
         {await decisionFiles(reading)}

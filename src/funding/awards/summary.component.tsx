@@ -12,7 +12,7 @@ import { applicationWords, reportNames, trancheStateNames } from '../application
 import { leverageOf } from '../calls/ceilings.rules.ts';
 import { callWords, demandNames } from '../calls/messages.ts';
 import { fundingWords } from '../core/messages.ts';
-import type { Report } from '../model/application.rules.ts';
+import { isImported, type Report } from '../model/application.rules.ts';
 import { type TrancheNow, tranchesNow } from '../model/application-state.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { indicatorSlug, type MeasureName, measures, measuresOf } from '../model/results.rules.ts';
@@ -91,17 +91,26 @@ export function RequestFacts({ visit: { lang }, application: one, reader }: Read
           {one.beneficiary}, {formatIdentity(one, lang)}
         </Fact>
         <Fact term={fundingWords.territory[lang]}>{one.territory}</Fact>
-        <Fact term={applicationWords.filedOn[lang]}>{formatPartialDate(one.filedOn, lang)}</Fact>
-        <Fact term={w.track}>{tracks[one.track]?.name}</Fact>
-        <Fact term={w.cost}>{formatAmount(one.costCents, lang)}</Fact>
-        <Fact term={w.asked}>{formatAmount(one.askedCents, lang)}</Fact>
+        {!isImported(one) && (
+          <>
+            <Fact term={applicationWords.filedOn[lang]}>{formatPartialDate(one.filedOn, lang)}</Fact>
+            <Fact term={w.track}>{tracks[one.track]?.name}</Fact>
+            <Fact term={w.cost}>{formatAmount(one.costCents, lang)}</Fact>
+            <Fact term={w.asked}>{formatAmount(one.askedCents, lang)}</Fact>
+          </>
+        )}
         {reader !== 'public' &&
           checklist.map((check, rank) => (
             <Fact key={check.fr} term={check[lang]}>
               <TypedText text={one.answers[rank] ?? ''} />
             </Fact>
           ))}
-        {reader !== 'public' && one.deMinimisCents !== null && (
+        {isImported(one) && (
+          <Fact term={applicationWords.importedDeMinimis[lang]}>
+            {applicationWords[one.deMinimisCents === null ? 'no' : 'yes'][lang]}
+          </Fact>
+        )}
+        {reader !== 'public' && !isImported(one) && one.deMinimisCents !== null && (
           <Fact term={w.deMinimis}>{formatAmount(one.deMinimisCents, lang)}</Fact>
         )}
       </dl>
@@ -170,7 +179,9 @@ export function Terms({ visit: { lang }, application }: Reading) {
             {leverage.partial && `(${w.partial})`}
           </Fact>
         )}
-        <Fact term={w.finalReportOn}>{formatPartialDate(proposal.finalReportOn, lang)}</Fact>
+        {!isImported(application) && (
+          <Fact term={w.finalReportOn}>{formatPartialDate(proposal.finalReportOn, lang)}</Fact>
+        )}
       </dl>
     </section>
   );

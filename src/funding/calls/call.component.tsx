@@ -22,6 +22,8 @@ interface Props {
 }
 
 export function callCrumbs(lang: Lang, call?: Call): Crumb[] {
+  if (call?.rules.imported)
+    return [fundingCrumb(lang), { path: envelopePath(call.envelope), label: call.envelope.name[lang] }];
   return [
     fundingCrumb(lang),
     call

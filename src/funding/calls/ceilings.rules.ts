@@ -6,6 +6,7 @@ import {
   type Application,
   type Award,
   isAward,
+  isImported,
   type Partner,
   type Proposal,
   type Request,
@@ -100,7 +101,9 @@ export function deMinimisCount(
     (one) => one.id !== id && one.deMinimisCents !== null,
   );
   const [higher = null] = others
-    .filter((one) => one.filedOn >= since && (one.deMinimisCents ?? 0n) > declared)
+    .filter(
+      (one) => !isImported(application) && one.filedOn >= since && (one.deMinimisCents ?? 0n) > declared,
+    )
     .sort((a, b) => Number((b.deMinimisCents ?? 0n) - (a.deMinimisCents ?? 0n)));
   const counted = check && check.countedCents > declared ? check.countedCents : declared;
   const highest = higher?.deMinimisCents ?? 0n;

@@ -1,5 +1,9 @@
 export const mailWords = {
   /** In French, `text` starts with « de » or « d’ ». */
+  invitedToAward: {
+    fr: 'Vous pouvez suivre les aides {text} et en demander le solde. Connectez-vous avec cette adresse électronique.',
+    en: 'You can follow the awards of {text} and claim their balance. Sign in with this e-mail address.',
+  },
   invited: {
     fr: 'Vous pouvez déposer une demande au nom {text}. Connectez-vous avec cette adresse électronique.',
     en: 'You may apply on behalf of {text}. Sign in with this e-mail address.',

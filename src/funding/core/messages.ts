@@ -102,6 +102,7 @@ export const kindNames = {
   order: { fr: 'Ordre de paiement', en: 'Payment order' },
   void: { fr: 'Annulation d’un ordre', en: 'Order cancelled' },
   payment: { fr: 'Paiement', en: 'Payment' },
+  past_payment: { fr: 'Paiement antérieur à l’import', en: 'Payment made before the import' },
   repayment: { fr: 'Remboursement', en: 'Repayment' },
   interest: { fr: 'Intérêts ou dividendes', en: 'Interest or dividends' },
   disposal: { fr: 'Titres cédés, à leur coût', en: 'Shares sold, at cost' },

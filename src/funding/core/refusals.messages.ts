@@ -333,8 +333,8 @@ export const fundingRefusals = {
     en: 'The grants for the year reach the threshold of {limit}: attach the signed amendment (law 2000-321, art. 10).',
   },
   NEW_ACCOUNT_NEEDED: {
-    fr: 'Le nouveau bénéficiaire doit d’abord indiquer son compte bancaire.',
-    en: 'The new beneficiary must first enter their bank account.',
+    fr: 'Le bénéficiaire doit d’abord indiquer son compte bancaire.',
+    en: 'The beneficiary must first enter their bank account.',
   },
   OVER_OUTSTANDING: {
     fr: 'Vous demandez {amount}, mais {limit} au plus peuvent être récupérés sur les sommes versées.',

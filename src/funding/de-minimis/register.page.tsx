@@ -15,7 +15,7 @@ import { deMinimisOn } from '../calls/ceilings.rules.ts';
 import { rehearsalNotice } from '../core/layout.component.tsx';
 import { fundingWords, instrumentNames, selectionWords } from '../core/messages.ts';
 import { DoneNotice, selectionForm } from '../core/selection.page.tsx';
-import { legalUnitOf } from '../model/beneficiary.rules.ts';
+import { isKnownByName, legalUnitOf } from '../model/beneficiary.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
 import { mayPay } from '../model/order.rules.ts';
 import { applicationPath, deMinimisPath, inBooks } from '../model/paths.rules.ts';
@@ -124,7 +124,9 @@ function columnsOf(
       value: (one) => one.award.beneficiary,
       cell: (one) => <a href={visit.href(applicationPath(one.award.id))}>{nameOf(one)}</a>,
     },
-    exported('identifiant', w.identifier, (one) => legalUnitOf(one.award)),
+    exported('identifiant', w.identifier, (one) =>
+      isKnownByName(one.award) ? null : legalUnitOf(one.award),
+    ),
     exported('projet', names.project, (one) => one.award.title),
     { type: 'money', id: 'montant', head: names.amount, value: (one) => one.cents },
     { type: 'date', id: 'octroi', head: w.grantedOn, value: (one) => one.award.decision.day, filter: true },

@@ -2,6 +2,7 @@ import { inLang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { download } from '#kit/http/answers.ts';
+import { Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock, PdfDocument } from '#kit/pdf/pdf-document.ts';
@@ -10,6 +11,7 @@ import { draftWords, filingWords } from '../applications/drafts.messages.ts';
 import { receivedSaid } from '../applications/filing.component.tsx';
 import { callWords } from '../calls/messages.ts';
 import { fundingWords } from '../core/messages.ts';
+import { isImported } from '../model/application.rules.ts';
 import { formatIdentity } from '../model/beneficiary.rules.ts';
 import { callCitation, documentSlots } from '../model/call.rules.ts';
 import { managerOn } from '../model/envelope.rules.ts';
@@ -21,6 +23,7 @@ export const downloadReceipt: Screen = async (visit) => {
   const { ctx, lang } = visit;
   const w = inLang(filingWords, lang);
   const { application, pieces } = await privateReading(visit);
+  if (isImported(application)) throw new Stop('NOT_FOUND');
   const { id, call, filedAt } = application;
   const { title, beneficiary } = (await correctionsOf(ctx, id))[0]?.previous ?? application;
   const rows = documentSlots(call, pieces).flatMap(({ slot, text }) =>

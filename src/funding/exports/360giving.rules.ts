@@ -1,5 +1,5 @@
 import { type Cents, decimalEuros } from '#kit/base/money.ts';
-import type { Award } from '../model/application.rules.ts';
+import { type Award, isImported } from '../model/application.rules.ts';
 import { awardTotals } from '../model/application-state.rules.ts';
 import { applicationPath, callPath } from '../model/paths.rules.ts';
 import {
@@ -32,18 +32,21 @@ function grantOf(award: Award, books: ExportBooks) {
   const { id, call, decision } = award;
   const { funder } = call.envelope;
   const { committed, paid, returned } = awardTotals(award);
+  const isKnown = !isImported(award);
   const moved = awardTransactions(award);
   return {
     id: recordRef(call.envelope, id),
     title: marked(books, award.title),
     description: award.description,
     currency: 'EUR',
-    amountAppliedFor: euros(award.askedCents),
+    ...(isKnown && { amountAppliedFor: euros(award.askedCents) }),
     amountAwarded: euros(committed),
     amountDisbursed: euros(paid - returned),
     awardDate: decision.day,
     url: books.publicUrl + applicationPath(id),
-    plannedDates: [{ startDate: award.agreedOn ?? decision.day, endDate: award.proposal.finalReportOn }],
+    ...(isKnown && {
+      plannedDates: [{ startDate: award.agreedOn ?? decision.day, endDate: award.proposal.finalReportOn }],
+    }),
     recipientOrganization: [
       {
         id: beneficiaryRef(award),
@@ -53,9 +56,11 @@ function grantOf(award: Award, books: ExportBooks) {
     ],
     beneficiaryLocation: [{ name: award.territory }],
     fundingOrganization: [{ id: organisationRef(funder.siret), name: funder.name }],
-    grantProgramme: [{ code: call.slug, title: call.title.fr, url: books.publicUrl + callPath(call) }],
-    fromOpenCall: 'Yes',
-    applicationTransaction: [written({ id, day: award.filedOn, act: 'Demande', cents: award.askedCents })],
+    ...(isKnown && {
+      grantProgramme: [{ code: call.slug, title: call.title.fr, url: books.publicUrl + callPath(call) }],
+      fromOpenCall: 'Yes',
+      applicationTransaction: [written({ id, day: award.filedOn, act: 'Demande', cents: award.askedCents })],
+    }),
     commitmentTransaction: moved.filter((one) => one.type === 'commitment').map(written),
     disbursementTransaction: moved
       .filter((one) => ['disbursement', 'reimbursement'].includes(one.type))

@@ -119,6 +119,7 @@ function typesOf(
     commitment: [promise, 1n],
     decommitment: [promise, -1n],
     payment: [paid, 1n],
+    past_payment: [paid, 1n],
     // Codes 5 and 6 are for credit: neither a grant given back nor a dividend.
     repayment: instrument === 'grant' ? [paid, -1n] : ['loan_repayment', 1n],
     interest: [instrument === 'equity' ? 'incoming_funds' : 'interest', 1n],

@@ -3,6 +3,7 @@ import { type Cents, decimalEuros } from '#kit/base/money.ts';
 import { type Xml, xml, xmlDocument } from '#kit/formats/xml.ts';
 import { totalsOf } from '../model/accounts.rules.ts';
 import type { Award } from '../model/application.rules.ts';
+import { isImported } from '../model/application.rules.ts';
 import { type ApplicationState, lastResult, stateOf, tranchesNow } from '../model/application-state.rules.ts';
 import type { Entry } from '../model/entry.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
@@ -73,7 +74,9 @@ function awardActivity(award: Award, books: ExportBooks): Xml {
       type: agreedOn ? dates.actualStart : dates.plannedStart,
       'iso-date': agreedOn ?? decision.day,
     }),
-    xml('activity-date', { type: dates.plannedEnd, 'iso-date': proposal.finalReportOn }),
+    ...(isImported(award)
+      ? []
+      : [xml('activity-date', { type: dates.plannedEnd, 'iso-date': proposal.finalReportOn })]),
     ...classification(envelope, award.country),
     ...plannedDisbursements(award),
     ...awardTransactions(award).map((one) => transaction(one, parties[one.type] ?? out)),

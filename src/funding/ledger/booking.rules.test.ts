@@ -34,5 +34,6 @@ test('FND-09, FND-12: in 2,000 random histories the rules decide as the model do
         assert.equal(books.balances.get(`${id} ${account}`) ?? 0n, cents, where);
     }
   }
-  assert.equal(kinds.size, Object.keys(moves).length);
+  // Only an import posts a past payment: see past.story.test.ts.
+  assert.equal(kinds.add('past_payment').size, Object.keys(moves).length);
 });

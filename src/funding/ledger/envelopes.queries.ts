@@ -2,7 +2,7 @@ import { sql } from 'kysely';
 import { correctedContent, withContent } from '#evidence/public.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { listOrganisations, type Organisation, roleFits } from '#people/public.ts';
-import type { Call, CallVersion } from '../model/call.rules.ts';
+import { type Call, type CallVersion, isPublished } from '../model/call.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
 import type { FundingTables } from '../model/tables.ts';
 
@@ -88,8 +88,13 @@ export async function readCalls(ctx: Pick<Ctx, 'db'>): Promise<Call[]> {
   });
 }
 
+/** Without those that hold imported awards. */
+export async function publishedCalls(ctx: Pick<Ctx, 'db'>): Promise<Call[]> {
+  return (await readCalls(ctx)).filter(isPublished);
+}
+
 export async function findCall(ctx: Pick<Ctx, 'db'>, slug = ''): Promise<Call | null> {
-  return (await readCalls(ctx)).find((one) => one.slug === slug) ?? null;
+  return (await publishedCalls(ctx)).find((one) => one.slug === slug) ?? null;
 }
 
 /** The organisations to which an envelope may be entrusted. */

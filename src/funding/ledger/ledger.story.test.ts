@@ -159,7 +159,9 @@ onPeople(
 onPeople('FND-09: 24 random histories go as an independent model says', async ({ ctx }) => {
   const seen: string[] = [];
   for (let seed = 1; seed <= 24; seed++) seen.push(...(await playHistory(ctx, seed)));
-  for (const one of [...Object.keys(moves), 'OVERDRAWN_THAT_DAY', 'PERIOD_CLOSED', 'ORDER_SETTLED'])
+  // Only an import posts a past payment: see past.story.test.ts.
+  const kinds = Object.keys(moves).filter((one) => one !== 'past_payment');
+  for (const one of [...kinds, 'OVERDRAWN_THAT_DAY', 'PERIOD_CLOSED', 'ORDER_SETTLED'])
     assert.ok(seen.includes(one), `no history came to ${one}`);
   await assertIntact(ctx);
 });

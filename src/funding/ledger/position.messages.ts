@@ -83,6 +83,7 @@ export const envelopePageWords = {
   gestion: { fr: 'Changer de gestionnaire', en: 'Change the manager' },
   paiement: { fr: 'Changer le mode de paiement', en: 'Change the payment method' },
   appel: { fr: 'Publier un appel', en: 'Publish a call' },
+  imports: { fr: 'Importer des aides antérieures', en: 'Import earlier awards' },
   comite: { fr: 'Comité d’engagement', en: 'Investment committee' },
   years: { fr: 'pluriannuelle', en: 'multi-year' },
   funder: { fr: 'Financeur', en: 'Funder' },

@@ -92,8 +92,10 @@ export function isOtherHolder(one: Holder, other: Holder): boolean {
   return one.organisationId !== other.organisationId || legalUnitOf(one) !== legalUnitOf(other);
 }
 
-/** The award changed hands, and the account in force is still the former holder's. */
-export function needsNewAccount({ amendments, accounts }: Application): boolean {
+/** The award was imported without an account, or it changed hands and the account in force is still the former holder's. */
+export function needsNewAccount({ amendments, accounts, agreedOn }: Application): boolean {
   const id = accounts.at(-1)?.id;
-  return id !== undefined && amendments.some((one) => one.decision?.closedAccountId === id);
+  return id === undefined
+    ? agreedOn !== null
+    : amendments.some((one) => one.decision?.closedAccountId === id);
 }

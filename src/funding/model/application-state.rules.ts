@@ -2,8 +2,8 @@ import { memoize } from '#kit/base/memoize.ts';
 import type { Cents } from '#kit/base/money.ts';
 import { type Balances, type Totals, totalsOf } from './accounts.rules.ts';
 import { pendingAmendment } from './amendment.rules.ts';
-import type { Application, Report, Tranche } from './application.rules.ts';
-import { balancesAfter } from './entry.rules.ts';
+import { type Application, isImported, type Report, type Tranche } from './application.rules.ts';
+import { balancesAfter, isStandingPayment } from './entry.rules.ts';
 import { openRecovery, repaidByTranche } from './recovery.rules.ts';
 import type { MeasureName } from './results.rules.ts';
 import { blocksPayment, copyState } from './signed-copy.rules.ts';
@@ -69,9 +69,9 @@ export function stateOf(application: Application): ApplicationState {
   const { committed, paid } = awardTotals(application);
   if (committed === 0n) return 'cancelled';
   if (agreedOn === null) return 'awarded';
-  return committed === paid && acceptedReports(application).some((one) => one.kind === 'final')
-    ? 'closed'
-    : 'running';
+  const needsNoReport =
+    isImported(application) || acceptedReports(application).some((one) => one.kind === 'final');
+  return committed === paid && needsNoReport ? 'closed' : 'running';
 }
 
 /** The state allows it, and there is something to do it to. */
@@ -82,6 +82,7 @@ export function isOpenTo(application: Application, step: Step): boolean {
   const copy = copyState(application.signedCopies);
   const recovery = openRecovery(application);
   const needs: Partial<Record<Step, boolean>> = {
+    reissue: !isImported(application),
     sendCopy: blocksPayment(application.signedCopies),
     reviewCopy: copy === 'waiting',
     reopenCopy: copy !== null && copy !== 'waiting' && paid === 0n,
@@ -137,7 +138,7 @@ export const tranchesNow = memoize((application: Application): readonly TrancheN
   const tranches = (application.proposal?.tranches ?? []).map((tranche) => {
     const entries = application.entries.filter((one) => one.trancheId === tranche.id);
     const balances = balancesAfter(entries);
-    const payment = entries.findLast((one) => one.kind === 'payment' && !one.reverses && !one.reversedBy);
+    const payment = entries.findLast(isStandingPayment);
     const isReported = waitingReport(application)?.trancheId === tranche.id;
     const state: TrancheState = entries.length === 0 ? 'proposed' : trancheState(balances, isReported);
     return { ...tranche, state, balances, paidOn: payment?.day ?? null };

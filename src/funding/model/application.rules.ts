@@ -250,3 +250,8 @@ export interface Award extends Application {
 export function isAward(application: Application): application is Award {
   return application.decision?.outcome === 'awarded';
 }
+
+/** It was decided before this instance. Its request, its project's cost and its deadlines are not known. */
+export function isImported({ call }: Pick<Application, 'call'>): boolean {
+  return call.rules.imported === true;
+}

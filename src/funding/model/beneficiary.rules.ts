@@ -1,6 +1,8 @@
 import { countryCodes, countryName } from '#kit/base/countries.ts';
 import type { Lang } from '#kit/base/i18n.ts';
+import { sha256 } from '#kit/base/ids.ts';
 import { formatSiret } from '#kit/base/siren.ts';
+import { plainWords } from '#kit/base/text.ts';
 import type { FormReader } from '#kit/forms/form-reader.ts';
 import type { Request } from './application.rules.ts';
 import { type IdentifierRefusal, readSiret } from './identifiers.rules.ts';
@@ -20,8 +22,18 @@ export function legalUnitOf({ siret, country, registration }: Identity): string 
   return siret?.slice(0, 9) ?? `${country}-${registration?.replace(/[^A-Za-z0-9]/g, '').toUpperCase()}`;
 }
 
+/** For an imported beneficiary without a SIRET: ceilings and totals go by its name. No applicant can choose this country. */
+export function identityByName(name: string): Identity {
+  return { siret: null, country: 'FR', registration: sha256(plainWords(name)).slice(0, 12) };
+}
+
+export function isKnownByName({ country }: Pick<Identity, 'country'>): boolean {
+  return country === 'FR';
+}
+
 /** « SIRET 000 000 109 00017 », or « États-Unis, 12-3456789 ». */
 export function formatIdentity({ siret, country, registration }: Identity, lang: Lang): string {
+  if (isKnownByName({ country })) return lang === 'fr' ? 'SIRET non connu' : 'SIRET not known';
   return siret === null
     ? `${countryName(country ?? '', lang)}, ${registration}`
     : `SIRET ${formatSiret(siret)}`;

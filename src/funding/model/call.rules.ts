@@ -47,6 +47,8 @@ export interface CallRules {
   /** Months that a laureate has to accept (FND-07). */
   readonly acceptMonths: number | null;
   readonly threshold: Threshold;
+  /** It holds an envelope's imported awards: nobody applies to it, and no page lists it. */
+  readonly imported?: true;
   /** In Markdown. This field and those below are absent from a call that has none. */
   readonly description?: Said;
   readonly contact?: string;
@@ -123,4 +125,8 @@ export function missingDocuments(call: Call, files: Attached): DocumentSlot[] {
 export function callState({ opensOn, closesOn }: Call, today: string): 'to_come' | 'open' | 'closed' {
   if (today < opensOn) return 'to_come';
   return closesOn !== null && today > closesOn ? 'closed' : 'open';
+}
+
+export function isPublished({ rules }: Call): boolean {
+  return rules.imported !== true;
 }

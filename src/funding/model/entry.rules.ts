@@ -17,6 +17,8 @@ export const moves = {
   order: { payable: 'ordered', credits: 'held' },
   void: { ordered: 'payable', held: 'credits' },
   payment: { ordered: 'outstanding', held: 'spent' },
+  /** Made before the award was imported: it has no validation and no order. */
+  past_payment: { committed: 'outstanding', credits: 'spent' },
   repayment: { outstanding: 'repaid', returns: 'returned' },
   interest: { returns: 'returned' },
   /** What was sold, at what it had cost; `proceeds` is what it fetched. */
@@ -116,4 +118,9 @@ export function irreversible(entry: Entry) {
   if (entry.reverses !== null) return 'REVERSAL_OF_REVERSAL';
   if (entry.reversedBy !== null) return 'ALREADY_REVERSED';
   return entry.kind === 'order' || entry.kind === 'void' ? 'ORDER_IS_VOIDED' : null;
+}
+
+/** A payment that was not reversed. */
+export function isStandingPayment({ kind, reverses, reversedBy }: Entry): boolean {
+  return (kind === 'payment' || kind === 'past_payment') && !reverses && !reversedBy;
 }

@@ -5,7 +5,7 @@ import { type Totals, totalsOf } from './accounts.rules.ts';
 import { termsAsOf } from './amendment.rules.ts';
 import type { Award } from './application.rules.ts';
 import { awardTotals, tranchesNow } from './application-state.rules.ts';
-import { balancesAfter, signedCents } from './entry.rules.ts';
+import { balancesAfter, isStandingPayment, signedCents } from './entry.rules.ts';
 import type { Envelope, Standing } from './envelope.rules.ts';
 
 /** One set of books at the end of a day. */
@@ -69,7 +69,7 @@ const calendarOf = memoize((award: Award, day: string) => {
     .filter((one) => one.dueOn <= day)
     .map((one) => totalsOf(one.balances));
   const [firstPaid = null] = award.entries
-    .filter((one) => one.kind === 'payment' && !one.reverses && !one.reversedBy)
+    .filter(isStandingPayment)
     .map((one) => one.day)
     .sort();
   return {

@@ -22,6 +22,7 @@ export const fundingPermissions = {
   'envelope.manage': ['fund_manager'],
   'payments.list': ['fund_manager', 'operator', 'auditor', 'programme_office'],
   'orders.answer': ['fund_manager', 'operator'],
+  'awards.import': ['fund_manager', 'operator'],
   'applicants.write': ['fund_manager', 'operator'],
   'funding.apply': ['beneficiary', 'territory_lead'],
   'applications.list': [

@@ -18,7 +18,7 @@ import { methodWords } from '../envelopes/messages.ts';
 import { readLook } from '../ledger/breakdown.rules.ts';
 import { DebitCreditTable, EntryTable, entryName } from '../ledger/entries.component.tsx';
 import { balancesOn, findEntry, pageEntries, tiedEntries } from '../ledger/entries.queries.ts';
-import { findEnvelope, readCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
+import { findEnvelope, publishedCalls, readEnvelopes } from '../ledger/envelopes.queries.ts';
 import { hasDependentEntries } from '../ledger/locking.queries.ts';
 import { entryWords } from '../ledger/messages.ts';
 import { LookForm, ledgerSource, TotalFigures } from '../ledger/position.component.tsx';
@@ -41,13 +41,16 @@ export const showEnvelope: Screen = async (visit) => {
   if (before !== null && !/^\d{1,18}$/.test(before)) throw new Stop('NOT_FOUND');
   const balances = (await balancesOn(ctx, [envelope.id], look.day))(envelope.id);
   const { entries, older } = await pageEntries(ctx, envelope.id, before === null ? null : BigInt(before));
-  const calls = (await readCalls(ctx)).filter((one) => one.envelope.id === envelope.id);
+  const calls = (await publishedCalls(ctx)).filter((one) => one.envelope.id === envelope.id);
   const nouns = [
     ...(withAnyMandate(hand, keepsBooks)
       ? (['dotation', 'cloture', 'gestion', 'paiement', 'correction'] as const)
       : []),
     ...(withAnyMandate(hand, (one) => manages(one, envelope)) ? (['appel'] as const) : []),
     'comite' as const,
+    ...(withAnyMandate(hand, (one) => keepsBooks(one) || manages(one, envelope))
+      ? (['imports'] as const)
+      : []),
   ];
   return page(visit, {
     title: envelope.name[lang],

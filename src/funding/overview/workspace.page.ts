@@ -31,6 +31,7 @@ import {
   waitingReport,
 } from '../model/application-state.rules.ts';
 import type { Call } from '../model/call.rules.ts';
+import { isPublished } from '../model/call.rules.ts';
 import { certificateStepPath, nextCertificateStep } from '../model/certificate.rules.ts';
 import { committeePath, mayConstitute } from '../model/committee.rules.ts';
 import type { Envelope } from '../model/envelope.rules.ts';
@@ -70,7 +71,7 @@ export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
     ownApplications({ ...hand, viewer: { ...viewer, mandates } }),
     cachedApplications(ctx),
   ]);
-  const calls = cached?.calls ?? (await readCalls(ctx));
+  const calls = (cached?.calls ?? (await readCalls(ctx))).filter(isPublished);
   if (may(viewer, fundingPermissions, 'funding.apply'))
     return [
       ...applications.flatMap((one) => applicantTasks(hand, one)),

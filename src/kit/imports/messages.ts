@@ -1,3 +1,4 @@
+import { counted } from '../base/grammar.ts';
 import type { Said } from '../base/i18n.ts';
 
 export const choiceWords = {
@@ -128,9 +129,6 @@ export const shortImportWords = {
     en: (count: number) => `Only the first ${count} rows are shown.`,
   },
   nothing: { fr: 'Ce fichier n’apporte aucun changement.', en: 'This file changes nothing.' },
-  ragged: { fr: 'La ligne a plus de cellules que l’en-tête.', en: 'The row has more cells than the header.' },
-  hidden: { fr: 'La ligne est masquée dans le tableur.', en: 'The row is hidden in the spreadsheet.' },
-  notCalculated: { fr: 'Une formule n’a pas de résultat.', en: 'A formula has no result.' },
   tooLong: { fr: 'Une cellule dépasse 256 caractères.', en: 'A cell has more than 256 characters.' },
   tooLarge: {
     fr: 'Ce fichier est trop lourd. Enregistrez-le en CSV, ou importez-le en plusieurs parties.',
@@ -147,4 +145,62 @@ export const shortImportWords = {
     fr: 'Ce nom figure déjà plus haut dans le fichier.',
     en: 'This name appears earlier in the file.',
   },
+} as const;
+
+export const unreadRowWords = {
+  HIDDEN: { fr: 'La ligne est masquée dans le tableur.', en: 'The row is hidden in the spreadsheet.' },
+  RAGGED: { fr: 'La ligne a plus de cellules que l’en-tête.', en: 'The row has more cells than the header.' },
+  NOT_CALCULATED: {
+    fr: 'Une formule n’a pas de résultat. Ouvrez le fichier et enregistrez-le de nouveau.',
+    en: 'A formula has no result. Open the file and save it again.',
+  },
+} as const;
+
+export const storedImportWords = {
+  file: shortImportWords.file,
+  line: shortImportWords.line,
+  name: shortImportWords.name,
+  fileHint: {
+    fr: 'Excel, ODS ou CSV. 2 Mo et 1 000 lignes au plus.',
+    en: 'Excel, ODS or CSV. At most 2 MB and 1,000 rows.',
+  },
+  next: { fr: 'Continuer', en: 'Continue' },
+  earlier: { fr: 'Imports précédents', en: 'Earlier imports' },
+  date: { fr: 'Date', en: 'Date' },
+  state: { fr: 'État', en: 'Status' },
+  draft: { fr: 'À terminer', en: 'Not finished' },
+  applied: { fr: 'Importé', en: 'Imported' },
+  undone: { fr: 'Annulé', en: 'Undone' },
+  abandoned: { fr: 'Abandonné', en: 'Discarded' },
+  columns: { fr: 'Choisir les colonnes', en: 'Choose the columns' },
+  noColumn: {
+    fr: (name: string) => `Indiquez la colonne « ${name} ».`,
+    en: (name: string) => `Choose the column for “${name}”.`,
+  },
+  preview: { fr: 'Aperçu de l’import', en: 'Import preview' },
+  summary: {
+    fr: (added: number, left: number) => `Lignes à importer : ${added}. Lignes ignorées : ${left}.`,
+    en: (added: number, left: number) => `Rows to import: ${added}. Rows skipped: ${left}.`,
+  },
+  leftOut: { fr: 'Lignes ignorées', en: 'Rows skipped' },
+  why: { fr: 'Motif', en: 'Reason' },
+  abandon: { fr: 'Abandonner l’import', en: 'Discard the import' },
+  done: {
+    fr: (count: number) => `Import terminé : ${counted(count, 'fr', 'ligne importée', 'lignes importées')}.`,
+    en: (count: number) => `Import finished: ${counted(count, 'en', 'row')} imported.`,
+  },
+  undo: { fr: 'Annuler l’import', en: 'Undo the import' },
+  wasUndone: { fr: 'Cet import a été annulé.', en: 'This import was undone.' },
+  wasAbandoned: {
+    fr: 'Cet import a été abandonné. Rien n’a été ajouté.',
+    en: 'This import was discarded. Nothing was added.',
+  },
+} as const;
+
+export const importRefusals = {
+  IMPORT_CHANGED: {
+    fr: 'Cet import a changé depuis l’affichage de la page. Vérifiez-le, puis recommencez.',
+    en: 'This import has changed since the page was shown. Check it and try again.',
+  },
+  FILE_MISSING: { fr: 'Choisissez un fichier.', en: 'Choose a file.' },
 } as const;

@@ -19,16 +19,17 @@ import { Stop } from '../http/stop.ts';
 import type { Visit } from '../http/visit.ts';
 import { sheetFaultSentence } from '../tables/messages.ts';
 import { lookAtSheets } from '../tables/read-sheets.ts';
-import { notCalculated, SheetFault } from '../tables/sheet.ts';
+import { SheetFault } from '../tables/sheet.ts';
 import { tableExtensions, tableUpload } from '../tables/upload.ts';
 import { DataTable } from '../ui/data-table.tsx';
 import { Notice } from '../ui/notice.tsx';
 import { type Crumb, page } from '../ui/page.tsx';
 import { choiceFaults, columnName, sentColumns } from './answers.ts';
-import { choiceFaultWords, choiceWords, shortImportWords } from './messages.ts';
+import { whyUnread } from './cells.ts';
+import { choiceFaultWords, choiceWords, shortImportWords, unreadRowWords } from './messages.ts';
 import type { Cells } from './person-columns.ts';
 import { headerOf, proposeColumns, sheetOf } from './propose.ts';
-import { type ChosenRow, readRows } from './rows.ts';
+import { readRows } from './rows.ts';
 import type { Choices, ImportTarget } from './target.ts';
 
 export interface FileRow {
@@ -98,13 +99,6 @@ function unpack(packed: string): Buffer {
   }
 }
 
-function whyUnread({ ragged, hidden }: ChosenRow, texts: readonly string[], lang: Lang): string | null {
-  const w = inLang(shortImportWords, lang);
-  if (ragged || hidden) return ragged ? w.ragged : w.hidden;
-  if (texts.includes(notCalculated)) return w.notCalculated;
-  return texts.some((text) => text.length > 256) ? w.tooLong : null;
-}
-
 /** Throws a `SheetFault`. */
 async function readDraft<Thing>(
   spec: ShortImport<Thing>,
@@ -136,7 +130,9 @@ async function readDraft<Thing>(
   const unread: PreviewRow[] = [];
   for (const row of await readRows(bytes, target, sheet, headerLine)) {
     const texts = used.map((one) => tidyValue(row.cells[one.index] ?? '').toWellFormed());
-    const detail = whyUnread(row, texts, lang);
+    const cause = whyUnread(row, used);
+    const tooLong = texts.some((text) => text.length > 256) ? shortImportWords.tooLong[lang] : null;
+    const detail = cause ? unreadRowWords[cause][lang] : tooLong;
     const cells: Cells = (field) => texts[used.findIndex((one) => one.field === field)] ?? '';
     if (detail === null) rows.push({ line: row.line, cells });
     else unread.push({ line: row.line, name: cells('name').slice(0, 60), outcome: 'skipped', detail });

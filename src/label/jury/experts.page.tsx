@@ -20,6 +20,7 @@ export const showExperts: Screen = async (visit) => {
     title: w.experts,
     crumbs: [{ path: '/jury', label: w.sessions }],
     heading: { lead: w.expertsLead },
+    actions: [{ path: '/mandats/nouveau', label: w.addExpert, main: true }],
     body: (
       <>
         {experts.length === 0 ? (

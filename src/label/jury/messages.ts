@@ -125,14 +125,15 @@ export const juryWords = {
     fr: (n: number) => counted(n, 'fr', 'expert'),
     en: (n: number) => counted(n, 'en', 'expert'),
   },
+  addExpert: { fr: 'Inviter un expert', en: 'Invite an expert' },
   expertsLead: {
     fr: 'Les personnes qui ont le rôle d’expert. Leur profil sert à rechercher les conflits d’intérêts avant de les inviter.',
     en: 'People who have the expert role. Their profiles are used to check for conflicts of interest before they are invited.',
   },
   noExpert: { fr: 'Aucun expert', en: 'No experts' },
   noExpertHint: {
-    fr: 'Un administrateur doit d’abord attribuer le rôle d’expert à une personne.',
-    en: 'An administrator must first give someone the expert role.',
+    fr: 'Invitez un expert pour commencer.',
+    en: 'Invite an expert to get started.',
   },
   organisation: { fr: 'Organisation', en: 'Organisation' },
 } as const;

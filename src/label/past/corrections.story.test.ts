@@ -1,4 +1,5 @@
 import assert from 'node:assert/strict';
+import { storedImportWords } from '#kit/imports/messages.ts';
 import { correct, linkWith } from '../../../test/harness/corrections.ts';
 import { fills, says } from '../../../test/harness/funding-steps.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
@@ -93,7 +94,7 @@ onEmpty('past labels are imported after a preview, once, and the import is undon
   const preview = async () => {
     const body = new FormData();
     for (const [name, value] of Object.entries({
-      ...(await office.get('/labels/imports')).form(importWords.next.fr).fields,
+      ...(await office.get('/labels/imports')).form(storedImportWords.next.fr).fields,
       name: 'Liste fictive',
     }))
       body.set(name, value);
@@ -113,8 +114,8 @@ onEmpty('past labels are imported after a preview, once, and the import is undon
   says(await office.get('/candidatures/armor-2019'), 200, 'Vague 2019', 'Liste fictive');
   const second = await preview();
   says(second, 200, rowFaults.KNOWN.fr);
-  says(await office.submit(second, importWords.abandon.fr), 200, importWords.wasAbandoned.fr);
-  says(await office.submit(done, importWords.undo.fr), 200, importWords.wasUndone.fr);
+  says(await office.submit(second, storedImportWords.abandon.fr), 200, storedImportWords.wasAbandoned.fr);
+  says(await office.submit(done, storedImportWords.undo.fr), 200, storedImportWords.wasUndone.fr);
   assert.deepEqual(await slugs(), []);
   await office.submit(await preview(), importWords.apply.fr(2));
   assert.deepEqual(await slugs(), ['armor-2014-2', 'armor-2019-2']);

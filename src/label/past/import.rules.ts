@@ -1,13 +1,10 @@
 import type { Said } from '#kit/base/i18n.ts';
 import { slugOf } from '#kit/base/slug-of.ts';
-import { plainWords, tidyValue } from '#kit/base/text.ts';
+import { plainWords } from '#kit/base/text.ts';
 import { lastDay } from '#kit/dates/calendar.ts';
-import { dateOrderOf, parseDate } from '#kit/dates/parse-date.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
-import { type ChosenRow, cellWriter } from '#kit/imports/rows.ts';
-import type { Choices, ImportTarget, ValueOption, Vocabulary } from '#kit/imports/target.ts';
-import { chosenValue } from '#kit/imports/values.ts';
-import { notCalculated } from '#kit/tables/sheet.ts';
+import type { ImportRow, UnreadRow } from '#kit/imports/cells.ts';
+import type { ImportTarget, ValueOption, Vocabulary } from '#kit/imports/target.ts';
 import type { SourceRef } from '../model/call-content.rules.ts';
 import { departmentsIn } from '../model/past-step.rules.ts';
 import { freeSlug } from './paths.rules.ts';
@@ -39,9 +36,7 @@ export interface PlannedLabel {
 }
 
 export type RowFault =
-  | 'HIDDEN'
-  | 'RAGGED'
-  | 'NOT_CALCULATED'
+  | UnreadRow
   | 'NO_TITLE'
   | 'TOO_LONG'
   | 'DATE_INVALID'
@@ -153,30 +148,17 @@ export function basisOf({ callId, callName }: PlannedLabel): Said {
     : { fr: 'Label attribué.', en: 'Label awarded.' };
 }
 
-function readRow(
-  row: ChosenRow,
-  { columns }: Choices,
-  fileSource: SourceRef,
-  context: ImportContext,
-): PlannedLabel | RowFault {
-  const columnOf = (field: string) => columns.find((one) => one.field === field);
-  const cell = (field: string): string => tidyValue(row.cells[columnOf(field)?.index ?? -1] ?? '');
+function readRow(row: ImportRow, fileSource: SourceRef, context: ImportContext): PlannedLabel | RowFault {
+  const { cell } = row;
   const option = (field: string, options: readonly ValueOption[]): string | null =>
-    (cell(field) && (optionNamed(options, cell(field)) ?? chosenValue(columnOf(field) ?? {}, cell(field)))) ||
-    null;
-  if (row.hidden) return 'HIDDEN';
-  if (row.ragged) return 'RAGGED';
-  if (columns.some(({ field, index }) => field && row.cells[index] === notCalculated))
-    return 'NOT_CALCULATED';
+    (cell(field) && (optionNamed(options, cell(field)) ?? row.chosen(field))) || null;
+  if (row.unread) return row.unread;
   const title = cell('title');
   if (!/[\p{L}\d]/u.test(title)) return 'NO_TITLE';
   const isLong = ['carrier', 'call', 'source'].some((field) => cell(field).length > 256);
   if (isLong || title.length > 150 || cell('url').length > 2000) return 'TOO_LONG';
-  const dates = ['date', 'until'].map((field) =>
-    cell(field) ? parseDate(cell(field), columnOf(field)?.dateOrder) : null,
-  );
-  if (dates.some((one) => one && !one.ok)) return 'DATE_INVALID';
-  const [date = null, until = null] = dates.map((one) => (one?.ok ? one.value : null));
+  const [date, until] = [row.date('date'), row.date('until')];
+  if (date === false || until === false) return 'DATE_INVALID';
   if (date !== null && date > context.today) return 'DAY_TO_COME';
   if (date !== null && until !== null && lastDay(until) < date) return 'ENDS_BEFORE';
   // A spreadsheet drops the zero of 06.
@@ -208,25 +190,19 @@ function readRow(
 
 /** What each row would add, or why it is skipped. */
 export function planImport(
-  rows: readonly ChosenRow[],
-  choices: Choices,
+  rows: readonly ImportRow[],
   source: SourceRef,
   context: ImportContext,
 ): ImportPlan {
-  const columns = choices.columns.map((column) => ({
-    ...column,
-    dateOrder: column.dateOrder ?? dateOrderOf(rows.map((row) => row.cells[column.index] ?? '')) ?? undefined,
-  }));
-  const titleIndex = columns.find((one) => one.field === 'title')?.index ?? -1;
   const labels = new Map<string, PlannedLabel>();
   const skipped: ImportPlan['skipped'][number][] = [];
-  for (const row of rows.map(cellWriter(labelsTarget(context), choices))) {
-    const label = readRow(row, { ...choices, columns }, source, context);
+  for (const row of rows) {
+    const label = readRow(row, source, context);
     if (typeof label !== 'string' && !labels.has(label.slug)) labels.set(label.slug, label);
     else
       skipped.push({
         line: row.line,
-        title: row.cells[titleIndex]?.slice(0, 150) ?? '',
+        title: row.cell('title'),
         fault: typeof label === 'string' ? label : 'REPEATED',
       });
   }

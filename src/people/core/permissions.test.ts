@@ -32,15 +32,17 @@ function split(table: PermissionTable): { allowed: string[]; refused: string[] }
 const expected = [
   'territory_lead mandates.list',
   'council_secretariat mandates.list',
+  'programme_office mandates.list',
   'administrator mandates.list',
   'administrator mandate.keep',
   'administrator organisation.add',
   'administrator passkeys.manage',
   'council_secretariat council_mandate.keep',
   'territory_lead editor_mandate.keep',
+  'programme_office expert_mandate.keep',
 ];
 
-test('every role and verb: eight allowed, every other refused', () => {
+test('every role and verb: ten allowed, every other refused', () => {
   const { allowed, refused } = split(peoplePermissions);
   assert.deepEqual(allowed, expected);
   assert.equal(refused.length, Object.keys(peoplePermissions).length * roles.length - expected.length);
@@ -77,6 +79,7 @@ test('who keeps which mandates, at home and elsewhere: every pair of roles', () 
   const everywhere = roles.map((role) => `administrator keeps ${role}`);
   const atHome = [
     'territory_lead keeps territory_editor',
+    'programme_office keeps expert',
     'council_secretariat keeps council_president',
     'council_secretariat keeps council_member',
   ];

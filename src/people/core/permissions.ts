@@ -9,7 +9,7 @@ import {
 
 /** Who may do what with accounts and mandates. What is not here is refused. */
 export const peoplePermissions = {
-  'mandates.list': ['administrator', 'council_secretariat', 'territory_lead'],
+  'mandates.list': ['administrator', 'council_secretariat', 'programme_office', 'territory_lead'],
   // Of every organisation: the instance's own work.
   'mandate.keep': ['administrator'],
   'organisation.add': ['administrator'],
@@ -17,10 +17,12 @@ export const peoplePermissions = {
   // Of one's own organisation only.
   'council_mandate.keep': ['council_secretariat'],
   'editor_mandate.keep': ['territory_lead'],
+  'expert_mandate.keep': ['programme_office'],
 } as const satisfies PermissionTable;
 
 /** The mandates that an organisation keeps by itself, and the verb it takes. */
-const keptAtHome: Partial<Record<Role, 'council_mandate.keep' | 'editor_mandate.keep'>> = {
+const keptAtHome: Partial<Record<Role, keyof typeof peoplePermissions>> = {
+  expert: 'expert_mandate.keep',
   council_president: 'council_mandate.keep',
   council_member: 'council_mandate.keep',
   territory_editor: 'editor_mandate.keep',

@@ -10,8 +10,9 @@ import { listView } from '#kit/lists/list-view.tsx';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { hiddenFromDemo } from '../core/demo.queries.ts';
-import { mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
+import { directoryPermissions, mayKeepMandate, peoplePermissions } from '../core/permissions.ts';
 import { MailNotice } from '../outbox/mail-notice.component.tsx';
+import { handoverPath, mayHandOver } from './handover.rules.ts';
 import { MandateBadge, mandatesList } from './list.page.tsx';
 import { endMandate } from './mandates.actions.ts';
 import { findMandate, isLastAdministrator, type MandateHeld, mandatesOfPerson } from './mandates.queries.ts';
@@ -30,7 +31,10 @@ export const showMandates: Screen = async (visit) => {
         path: '/mandats/organisation',
         label: w.addOrganisation,
       },
-      { path: '/mandats/organisation/nom', label: w.rename },
+      mayWithAny(visit.viewer, directoryPermissions, 'organisation.rename') && {
+        path: '/mandats/organisation/nom',
+        label: w.rename,
+      },
     ],
     body: await listView(visit, await mandatesList(visit)),
   });
@@ -107,6 +111,11 @@ export async function showMandate(visit: Visit): Promise<Response> {
             {w.history}
           </a>
         </p>
+        {mayHandOver(visit.viewer, mandate) && (
+          <p>
+            <a href={visit.href(handoverPath(mandate.id))}>{w.handOver}</a>
+          </p>
+        )}
         {last && <p>{w.lastAdministrator}</p>}
         {mandate.state !== 'ended' && !last && (
           <section aria-labelledby="end">

@@ -101,6 +101,10 @@ export const mandateWords = {
   ends: { fr: 'Accès retiré à partir du', en: 'Access ends on' },
   endsHint: { fr: 'Laissez vide s’il n’y a pas de date de fin.', en: 'Leave blank if there is no end date.' },
   optional: { fr: '(facultatif)', en: '(optional)' },
+  handOver: {
+    fr: 'Transmettre ses dossiers à un collègue',
+    en: 'Hand their applications over to a colleague',
+  },
   endTitle: { fr: 'Mettre fin à ce rôle', en: 'End this role' },
   endLead: {
     fr: 'À partir de ce jour, la personne n’a plus ce rôle. Ses actions passées restent dans le journal.',

@@ -26,7 +26,7 @@ const unlisted: Readonly<Record<string, string>> = {
     council.group_position.group_name council.item.matter_name council.political_group.name funding.account.name
     funding.envelope.funder_name funding.envelope.name funding.fact_sheet.name funding.fact_sheet_revision.name
     label.letter.structure_name label.letter_invitation.structure_name label.what_if.name outreach.competition.name
-    outreach.company_turn.name label.past_import.file_name
+    outreach.company_turn.name label.past_import.file_name funding.past_import.file_name
     outreach.mission_plan.name people.organisation.name register.actor.name register.actor.other_names
     register.actor.search_names register.actor.sort_name register.import.file_name register.import_file.name
     register.company_fact_import.file_name register.company_fact_party.name totem.migration.name`,

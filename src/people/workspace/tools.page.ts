@@ -3,8 +3,10 @@ import { setting, shortcut, type Tool, tab, type WorkspaceSource } from '#kit/ht
 import { sections } from '#kit/http/workspace-sections.ts';
 import { directoryPermissions, peoplePermissions } from '../core/permissions.ts';
 import { functionWords } from '../functions/messages.ts';
+import { handoverWords } from '../handover/messages.ts';
 import { letterheadWords } from '../letterhead/messages.ts';
 import { letterheadPath } from '../letterhead/rules.ts';
+import { colleaguesPath, handoverPermissions } from '../mandates/handover.rules.ts';
 import { mandateWords } from '../mandates/messages.ts';
 import { listOrganisations } from '../mandates/organisations.queries.ts';
 import { passkeyAdminWords } from '../passkeys/messages.ts';
@@ -35,6 +37,10 @@ function tools(viewer: Viewer): Tool[] {
   const offers: readonly (readonly [shown: boolean, tool: Tool])[] = [
     [listsMandates, shortcut('/mandats/nouveau', mandateWords.invite)],
     [listsMandates, setting('/mandats', w.users, w.usersAbout)],
+    [
+      may(viewer, handoverPermissions, 'files.hand_over'),
+      setting(colleaguesPath, handoverWords.title, handoverWords.about),
+    ],
     [may(viewer, peoplePermissions, 'mandate.keep'), tab('people', '/mandats', w.users)],
     [
       may(viewer, peoplePermissions, 'organisation.add'),

@@ -15,6 +15,7 @@ export const peopleSamples: Readonly<Record<string, string | null>> = {
   '/mon-compte/donnees/export': null,
   '/donnees-personnelles/:id': `/donnees-personnelles/${exampleId('person/expert')}`,
   '/donnees-personnelles/:id/effacement': `/donnees-personnelles/${exampleId('person/expert')}/effacement`,
+  '/mandats/:id/passation': `/mandats/${exampleId('mandate/programme-office')}/passation`,
   '/mandats/fonctions/:id': `/mandats/fonctions/${exampleId('function/bpifrance/coordinated')}`,
   '/mandats/roles-publics/:id': `/mandats/roles-publics/${exampleId('public-role/fleur-pellerin/minister')}`,
 };

@@ -1,0 +1,9 @@
+export type ImportedTables = {
+  'funding.imported_award': {
+    application_id: string;
+    import_id: string;
+    key: string;
+    version: number;
+    paid_cents: bigint;
+  };
+};

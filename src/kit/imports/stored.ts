@@ -1,0 +1,106 @@
+// An import whose file is kept as a draft until it is applied. Each feature has its own table, with these columns.
+import type { Selectable } from 'kysely';
+import { isId } from '../base/ids.ts';
+import type { Ctx } from '../context/ctx.ts';
+import type { Tx } from '../db/database.ts';
+import type { Jsonb } from '../db/parameters.ts';
+import type { Choices } from './target.ts';
+
+interface Columns {
+  id: string;
+  state: 'draft' | 'applied' | 'undone' | 'abandoned';
+  file_name: string;
+  file_sha256: string;
+  file: string | null;
+  source: Jsonb<unknown>;
+  choices: Jsonb<Choices | null>;
+  added: Jsonb<readonly string[]>;
+  at: Date;
+}
+
+export type ImportTable = 'label.past_import' | 'funding.past_import';
+type Tables = Record<ImportTable, Columns>;
+
+/** `source` is what the upload form said about the file; `added` names the records that it added. */
+export type StoredImport<Source> = Omit<Selectable<Columns>, 'source'> & { readonly source: Source };
+export type ListedImport<Source> = Pick<StoredImport<Source>, 'id' | 'state' | 'file_name' | 'source' | 'at'>;
+export type ImportState = Columns['state'];
+
+const draftMs = 7 * 24 * 3600 * 1000;
+
+export async function listImports<Source>(
+  { db }: Pick<Ctx, 'db'>,
+  table: ImportTable,
+): Promise<ListedImport<Source>[]> {
+  const rows = await db
+    .withTables<Tables>()
+    .selectFrom(table)
+    .select(['id', 'state', 'file_name', 'source', 'at'])
+    .where('state', '<>', 'abandoned')
+    .orderBy('at', 'desc')
+    .execute();
+  return rows as ListedImport<Source>[];
+}
+
+export async function findImport<Source>(
+  { db }: Pick<Ctx, 'db'>,
+  table: ImportTable,
+  id = '',
+): Promise<StoredImport<Source> | null> {
+  if (!isId(id)) return null;
+  const query = db.withTables<Tables>().selectFrom(table).selectAll().where('id', '=', id);
+  return ((await query.executeTakeFirst()) ?? null) as StoredImport<Source> | null;
+}
+
+export function bytesOf({ file }: StoredImport<unknown>): Uint8Array {
+  return Buffer.from(file ?? '', 'base64');
+}
+
+/** Drafts left for a week are discarded now, since a file may have columns that name people. */
+export async function addDraft(
+  tx: Tx,
+  table: ImportTable,
+  draft: Omit<StoredImport<unknown>, 'state' | 'choices' | 'added'>,
+): Promise<void> {
+  const db = tx.withTables<Tables>();
+  await db
+    .updateTable(table)
+    .set({ state: 'abandoned', file: null })
+    .where('state', '=', 'draft')
+    .where('at', '<', new Date(draft.at.getTime() - draftMs))
+    .execute();
+  await db
+    .insertInto(table)
+    .values({ ...draft, state: 'draft', source: JSON.stringify(draft.source), choices: 'null', added: '[]' })
+    .execute();
+}
+
+export async function lockState(tx: Tx, table: ImportTable, id: string): Promise<ImportState | undefined> {
+  const query = tx.withTables<Tables>().selectFrom(table).select('state').where('id', '=', id).forUpdate();
+  return (await query.executeTakeFirst())?.state;
+}
+
+export interface ImportChange {
+  readonly choices?: Choices;
+  readonly added?: readonly string[];
+}
+
+export async function updateImport(
+  tx: Tx,
+  table: ImportTable,
+  id: string,
+  state: ImportState,
+  { choices, added }: ImportChange,
+): Promise<void> {
+  await tx
+    .withTables<Tables>()
+    .updateTable(table)
+    .set({
+      state,
+      ...(state !== 'draft' && { file: null }),
+      ...(choices && { choices: JSON.stringify(choices) }),
+      ...(added && { added: JSON.stringify(added) }),
+    })
+    .where('id', '=', id)
+    .execute();
+}
