@@ -63,7 +63,7 @@ export async function bundle(root, outdir) {
     },
   });
   // The typeface is copied into assets.json.
-  const copied = [...Object.keys(metafile.inputs), 'node_modules/source-sans'];
+  const copied = [...Object.keys(metafile.inputs), 'node_modules/@fontsource-variable/source-sans-3'];
   writeFileSync(join(outdir, 'THIRD-PARTY-LICENSES.txt'), licences(root, copied));
 }
 

@@ -14,14 +14,24 @@ interface WebFont {
   readonly css: string;
 }
 
-/** The upright and italic fonts that pages load. Each file holds every weight. */
+function webFontFile(file: string): Buffer {
+  return readFileSync(createRequire(import.meta.url).resolve(`@fontsource-variable/source-sans-3/${file}`));
+}
+
+/**
+ * The upright and italic fonts that pages load. Each file holds every weight of one set of letters: most pages need only `latin`,
+ * a sixth of the whole font.
+ */
 export function readWebFonts(): WebFont[] {
-  return Object.entries({ normal: 'Upright', italic: 'Italic' }).map(([style, name]) => {
-    const bytes = readFileSync(typefacePath(`WOFF2/VF/SourceSans3VF-${name}.ttf.woff2`));
-    const href = `/assets/source-sans-${sha256(bytes).slice(0, 12)}.woff2`;
-    // Its letters are small for their size: `size-adjust` brings them near those of the fallback fonts.
-    const css = `@font-face { font-family: "Source Sans 3"; font-style: ${style}; font-weight: 200 900;
-      font-display: swap; size-adjust: 106%; src: url("${href}") format("woff2"); }`;
-    return { href, base64: bytes.toString('base64'), css };
-  });
+  const ranges: Record<string, string> = JSON.parse(webFontFile('unicode.json').toString());
+  return ['latin-ext', 'latin'].flatMap((letters) =>
+    ['normal', 'italic'].map((style) => {
+      const bytes = webFontFile(`files/source-sans-3-${letters}-wght-${style}.woff2`);
+      const href = `/assets/source-sans-${sha256(bytes).slice(0, 12)}.woff2`;
+      // Its letters are small for their size: `size-adjust` brings them near those of the fallback fonts.
+      const css = `@font-face { font-family: "Source Sans 3"; font-style: ${style}; font-weight: 200 900;
+        font-display: swap; size-adjust: 106%; src: url("${href}") format("woff2"); unicode-range: ${ranges[letters]}; }`;
+      return { href, base64: bytes.toString('base64'), css };
+    }),
+  );
 }
