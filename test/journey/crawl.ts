@@ -1,5 +1,5 @@
 import { extname } from 'node:path';
-import { type HTMLElement, parse } from 'node-html-parser';
+import { HTMLElement, parse } from 'node-html-parser';
 import { routes } from '#app/routes.ts';
 import { splitScope } from '#kit/context/scope.ts';
 import { formWords } from '#kit/forms/messages.ts';
@@ -44,7 +44,11 @@ export async function crawl(
 ): Promise<Crawl> {
   const queue: Link[] = [];
   const shapes = new Map<string, Set<string>>();
+  const seen = new Set<string>();
   const enqueue = (href: string, from: string, origin: string): void => {
+    // Menus repeat the same links on every page.
+    if (seen.has(href)) return;
+    if (href.startsWith('/')) seen.add(href);
     const url = URL.parse(href, base + from);
     if (url?.origin !== base || (!english && /^\/en(\/|$)/.test(url.pathname))) return;
     const [path, shape] = [url.pathname + url.search, shapeOf(url)];
@@ -57,8 +61,8 @@ export async function crawl(
   const problems: string[] = [];
   for (const { path, origin } of queue) {
     const response = await fetchPage(path);
-    const { text, root } = await contentOf(response);
-    const fault = linkFault(response.status, root);
+    const { text, elements } = await contentOf(response);
+    const fault = linkFault(response.status, elements);
     if (fault) problems.push(`${name}: ${fault} at ${path}, from ${origin}`);
     if (response.status >= 400) continue;
     // The national editions ship with every instance, under their own names.
@@ -66,7 +70,7 @@ export async function crawl(
     for (const excerpt of isEdition ? [] : exampleExcerpts(text, ownText))
       problems.push(`${name}: example text at ${path}: ${excerpt}`);
     enqueue(response.headers.get('location') ?? path, path, origin);
-    for (const [href, label] of linksOf(root)) enqueue(href, path, `« ${label} » on ${path}`);
+    for (const [href, label] of linksOf(elements)) enqueue(href, path, `« ${label} » on ${path}`);
   }
   return { visited: queue.map((one) => one.path), problems };
 }
@@ -86,37 +90,58 @@ function shapeOf({ pathname, searchParams }: URL): string {
   ].join(' ');
 }
 
-async function contentOf(response: Response): Promise<{ text: string; root: HTMLElement | null }> {
+async function contentOf(response: Response): Promise<{ text: string; elements: HTMLElement[] }> {
   const type = response.headers.get('content-type') ?? '';
   if (!/^text\/(html|plain|csv|calendar|turtle|markdown)|[/+](json|xml)/.test(type)) {
     await response.body?.cancel();
-    return { text: '', root: null };
+    return { text: '', elements: [] };
   }
   const body = await response.text();
   if (!type.startsWith('text/html'))
-    return { text: `${response.headers.get('content-disposition') ?? ''} ${body}`, root: null };
+    return { text: `${response.headers.get('content-disposition') ?? ''} ${body}`, elements: [] };
   const root = parse(body);
+  const elements = elementsIn(root);
   const attributes = ['placeholder', 'title', 'alt', 'aria-label', 'content', 'value', 'href'].flatMap(
-    (attribute) => root.querySelectorAll(`[${attribute}]`).map((one) => one.getAttribute(attribute)),
+    (attribute) => elements.flatMap((one) => one.getAttribute(attribute) ?? []),
   );
-  return { text: [root.structuredText, ...attributes].join(' '), root };
+  return { text: [root.structuredText, ...attributes].join(' '), elements };
 }
 
-function linkFault(status: number, root: HTMLElement | null): string | null {
+/** In the order of the page. Each `querySelectorAll` would walk the whole page again, and far more slowly. */
+function elementsIn(parent: HTMLElement, found: HTMLElement[] = []): HTMLElement[] {
+  for (const child of parent.childNodes) {
+    if (!(child instanceof HTMLElement)) continue;
+    found.push(child);
+    elementsIn(child, found);
+  }
+  return found;
+}
+
+function linkFault(status: number, elements: readonly HTMLElement[]): string | null {
   if (status >= 400) return `${status === 403 ? 'refusal' : 'dead link'} (${status})`;
   // A form that cannot be used now answers 200, with a notice and a way back in its place.
   const backLabels: string[] = Object.values(formWords.back);
-  const notice = root
-    ?.querySelectorAll('main .notice')
+  const notice = elements
+    .filter((one) => one.classList.contains('notice') && one.parentNode?.closest('main'))
     .find((one) => backLabels.includes(one.querySelector('a')?.text ?? ''));
   return notice ? `refusal (${notice.querySelector('p')?.text})` : null;
 }
 
-function linksOf(root: HTMLElement | null): [href: string, label: string][] {
-  return (root?.querySelectorAll('a[href], link[href], img[src], iframe[src]') ?? []).map((one) => [
-    one.getAttribute('href') ?? one.getAttribute('src') ?? '',
-    one.text.trim().slice(0, 60),
-  ]);
+const addressAttributes: Readonly<Record<string, string>> = {
+  a: 'href',
+  link: 'href',
+  img: 'src',
+  iframe: 'src',
+};
+
+function linksOf(elements: readonly HTMLElement[]): [href: string, label: string][] {
+  const isLink = (one: HTMLElement): boolean => {
+    const attribute = addressAttributes[one.localName];
+    return attribute !== undefined && one.hasAttribute(attribute);
+  };
+  return elements
+    .filter(isLink)
+    .map((one) => [one.getAttribute('href') ?? one.getAttribute('src') ?? '', one.text.trim().slice(0, 60)]);
 }
 
 /** The first occurrence of each word of the example, in its context. */

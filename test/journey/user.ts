@@ -104,8 +104,9 @@ export class User {
     // A link of the page comes before a menu entry or a tab of the same name.
     const inMenu = (one: HTMLElement) =>
       Number(Boolean(one.closest('.shell-menu') ?? one.closest('.shell-tabs')));
-    const links = this.root.querySelectorAll('a[href]').sort((a, b) => inMenu(a) - inMenu(b));
-    await this.window.click(nearest(named(links, name), near) ?? this.#missing(`link ${name}`, links));
+    const links = this.root.querySelectorAll('a[href]');
+    const matching = named(links, name).sort((a, b) => inMenu(a) - inMenu(b));
+    await this.window.click(nearest(matching, near) ?? this.#missing(`link ${name}`, links));
     await this.#read(status);
   }
 
