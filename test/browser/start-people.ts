@@ -5,13 +5,12 @@ import { type AppParts, contextOf, createApp } from '#app/app.ts';
 import { nobody } from '#kit/context/viewer.ts';
 import { wallClock } from '#kit/dates/clock.ts';
 import { openDatabase } from '#kit/db/database.ts';
-import { openPglite } from '#kit/db/pglite-source.ts';
 import { createDiskStore } from '#kit/files/disk-store.ts';
 import { gatherAssets } from '#kit/http/assets.ts';
 import { createLive } from '#kit/live/live.ts';
 import { loadPeopleExample } from '#people/example/example.ts';
 import { filesFolder } from '../harness/files-folder.ts';
-import { preparedArchive } from '../harness/test-database.ts';
+import { openInThread, preparedArchive } from '../harness/test-database.ts';
 
 /** The whole program on a port, its people those of the example, who begin with an empty register. */
 export interface PeopleApp {
@@ -22,7 +21,7 @@ export interface PeopleApp {
 
 /** `more` gives the parts that need to know the program's address. With `example: false` the instance is empty. */
 export async function startPeople(more?: (url: string) => Promise<Partial<AppParts>>): Promise<PeopleApp> {
-  const source = await openPglite({ folder: null, template: await preparedArchive() });
+  const source = await openInThread(await preparedArchive());
   const server = createServer();
   await new Promise<void>((listening) => server.listen(0, '127.0.0.1', listening));
   const url = `http://localhost:${(server.address() as AddressInfo).port}`;

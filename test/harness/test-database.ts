@@ -88,15 +88,35 @@ async function keepingExitCode<T>(work: () => Promise<T>): Promise<T> {
 export async function preparedArchive(): Promise<string> {
   const names = await migrationFiles();
   const texts = await Promise.all(names.map((name) => readFile(new URL(name, migrations), 'utf8')));
-  const file = `${cache}template-${sha256(texts.join('\n')).slice(0, 16)}.tar`;
+  return cachedArchive(`template-${sha256(texts.join('\n')).slice(0, 16)}`, blankArchive, (source) =>
+    migrate(source, new Date()),
+  );
+}
+
+/** The archive of a database without any table, made once per version of PGlite: creating one takes seconds. */
+export async function blankArchive(): Promise<string> {
+  const manifest = new URL('../package.json', import.meta.resolve('@electric-sql/pglite'));
+  const { version } = JSON.parse(await readFile(manifest, 'utf8')) as { version: string };
+  return cachedArchive(`blank-${version}`, async () => null);
+}
+
+async function cachedArchive(
+  name: string,
+  template: () => Promise<string | null>,
+  fill?: (source: ConnectionSource) => Promise<unknown>,
+): Promise<string> {
+  const file = `${cache}${name}.tar`;
   if (existsSync(file)) return file;
   mkdirSync(cache, { recursive: true });
-  const source = await openPglite({ folder: null, template: null });
-  await migrate(source, new Date());
-  const unfinished = `${file}.${process.pid}`;
-  writeFileSync(unfinished, await source.dump());
-  renameSync(unfinished, file);
-  await source.close();
+  const source = await openPglite({ folder: null, template: await template() });
+  try {
+    await fill?.(source);
+    const unfinished = `${file}.${process.pid}`;
+    writeFileSync(unfinished, await source.dump());
+    renameSync(unfinished, file);
+  } finally {
+    await source.close();
+  }
   return file;
 }
 

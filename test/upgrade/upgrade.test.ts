@@ -18,6 +18,7 @@ import { cleanEnvironment, startApp } from '../browser/start-app.ts';
 import { until } from '../crash/restart-under-traffic.ts';
 import { filesFolder } from '../harness/files-folder.ts';
 import { memoryKeyFile } from '../harness/key-file.ts';
+import { blankArchive } from '../harness/test-database.ts';
 import { Visitor } from '../harness/visitor.ts';
 import { worldOn } from '../harness/world.ts';
 import { losses, read } from './answers.ts';
@@ -44,7 +45,8 @@ for (const name of readdirSync(fixtures).filter((one) => one.endsWith('.json.br'
         mkdirSync(dirname(file), { recursive: true });
         writeFileSync(file, content, 'base64');
       }
-      source = await openPglite({ folder: join(dataFolder, 'database'), template: null });
+      const template = await blankArchive();
+      source = await openPglite({ folder: join(dataFolder, 'database'), template, unsynced: true });
       await restore(source, snapshot);
       await migrate(source, new Date(snapshot.takenAt));
       const world = worldOn(source, { example, sandbox: false });
