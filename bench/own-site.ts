@@ -130,7 +130,7 @@ async function sendFile(
   choices: Record<string, Answer> = {},
 ): Promise<void> {
   await team.submit('Envoyer le fichier', { Fichier: { name: 'liste.csv', type: 'text/csv', bytes } });
-  await team.submit('Continuer vers les colonnes', { 'Titre de la liste': title, Éditeur: siteName });
+  await team.submit('Choisir les colonnes', { 'Titre de la liste': title, Éditeur: siteName });
   await team.submit('Aperçu', choices);
   await untilDone(team);
 }

@@ -63,7 +63,7 @@ async function imports(name: string): Promise<void> {
   await walker.page.getByLabel('Fichier').setInputFiles(listOf(name));
   await walker.presses('Envoyer le fichier');
   for (const [label, text] of Object.entries(source)) await walker.writes(label, text);
-  await walker.presses('Continuer vers les colonnes');
+  await walker.presses('Choisir les colonnes');
   await walker.presses('Aperçu');
   await walker.presses(/^Importer : 2 fiches créées/);
   await walker.reads(/^Importé le/);

@@ -40,7 +40,7 @@ async function sends(walker: Walker, file: string, source: Source): Promise<void
   await walker.writes('Éditeur', source.publisher);
   await walker.writes('Adresse web', source.url);
   await walker.page.getByLabel('Date de la liste').fill(source.published);
-  await walker.presses('Continuer vers les colonnes');
+  await walker.presses('Choisir les colonnes');
   await walker.heading('Les colonnes');
 }
 
@@ -120,7 +120,7 @@ async function correctsOutside(walker: Walker, text: string): Promise<void> {
   await walker.presses('Envoyer le fichier');
   await walker.heading('Nouvel import : la source');
   await walker.page.getByLabel('Source déjà importée').selectOption({ index: 1 });
-  await walker.presses('Continuer vers les colonnes');
+  await walker.presses('Choisir les colonnes');
   await walker.reads(/^Colonnes reprises du dernier import/);
   await checks(walker);
   await walker.reads('Fiches créées (1)', 'Lignes refusées (1)');
@@ -219,7 +219,7 @@ async function correctsYear(walker: Walker): Promise<void> {
   await walker.writes('Éditeur', 'Minalogic');
   await walker.writes('Adresse web', 'https://www.minalogic.com/annuaire/');
   await walker.page.getByLabel('Date de la liste').fill('2025-02');
-  await walker.presses('Continuer vers les colonnes');
+  await walker.presses('Choisir les colonnes');
   await checks(walker);
   await walker.reads('Fiches complétées (1)');
   await writes(walker);

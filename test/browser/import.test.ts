@@ -67,7 +67,7 @@ test('without scripts, a list is sent, checked, written, and undone', async () =
   await walker.presses('Envoyer le fichier');
   await walker.reads(/membres\.csv.+est lisible/, /WINDOWS-1252/);
   for (const [label, text] of Object.entries(source)) await walker.writes(label, text);
-  await walker.presses('Continuer vers les colonnes');
+  await walker.presses('Choisir les colonnes');
   await walker.heading('Les colonnes');
   await walker.presses('Aperçu');
   await walker.reads('Aperçu : rien n’est encore importé', 'Fiches créées (1)');
@@ -106,7 +106,7 @@ test('with the keyboard alone, a list is sent, its columns chosen, and written; 
   await keys.enters('button', 'Envoyer le fichier');
   await walker.heading('Nouvel import : la source');
   for (const [label, text] of Object.entries(source)) await keys.types(label, text);
-  await keys.enters('button', 'Continuer vers les colonnes');
+  await keys.enters('button', 'Choisir les colonnes');
   await walker.heading('Les colonnes');
   await keys.tabTo(page.getByLabel('Contenu de F Site'));
   await page.keyboard.type('non');

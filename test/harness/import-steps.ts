@@ -43,7 +43,7 @@ export async function beginImport(
   given: { readonly name?: string; readonly source?: Readonly<Record<string, string>> } = {},
 ): Promise<SeenPage> {
   const read = await sendList(visitor, content, given.name);
-  const form = read.form('Continuer vers les colonnes');
+  const form = read.form('Choisir les colonnes');
   return visitor.post(form.action, { ...form.fields, ...someSource, ...given.source });
 }
 

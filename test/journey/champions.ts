@@ -22,7 +22,7 @@ export async function publishCohort(journey: Cast): Promise<void> {
       'Vilaine Robotique (fictive);Start-up;Rennes',
     ]),
   });
-  await anna.submit('Continuer vers les colonnes', {
+  await anna.submit('Choisir les colonnes', {
     'Titre de la liste': 'Adhérents fictifs',
     Éditeur: 'Armor Numérique',
     Licence: 'Licence Ouverte 2.0',
@@ -42,7 +42,7 @@ export async function publishCohort(journey: Cast): Promise<void> {
       'Vilaine Robotique (fictive);15/09/2025;4 M€',
     ]),
   });
-  await anna.submit('Continuer vers les colonnes', {
+  await anna.submit('Choisir les colonnes', {
     'Titre de la liste': 'Levées fictives',
     Éditeur: 'Armor Numérique',
   });

@@ -23,7 +23,7 @@ export async function importActors(journey: Journey): Promise<void> {
   const anna = await journey.user('Anna');
   await anna.follow('Mon espace', 'Importer un tableur');
   await anna.submit('Envoyer le fichier', { Fichier: { name: 'laureats.csv', type: 'text/csv', bytes } });
-  await anna.submit('Continuer vers les colonnes', {
+  await anna.submit('Choisir les colonnes', {
     'Titre de la liste': isReal ? 'Lauréats du concours i-LAB' : 'Lauréats fictifs',
     Éditeur: isReal ? 'Ministère de l’Enseignement supérieur et de la Recherche' : 'Armor Numérique',
     Licence: 'Licence Ouverte 2.0',

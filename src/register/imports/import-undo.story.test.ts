@@ -187,7 +187,7 @@ story('another team’s import is not told to exist', async (world) => {
   for (const path of [page.path, `${page.path}/colonnes`, `${page.path}/refus.csv`, '/acteurs/imports/x'])
     assert.equal((await lead.get(path)).status, 404, path);
   const read = await sendList(lead, list);
-  const form = read.form('Continuer vers les colonnes');
+  const form = read.form('Choisir les colonnes');
   await sql`alter table register.import_file disable trigger import_file_only_added`.execute(
     world.parts.database,
   );

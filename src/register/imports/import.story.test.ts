@@ -218,7 +218,7 @@ story(
   async (world) => {
     const lead = await team(world);
     const read = await sendList(lead, list);
-    const form = read.form('Continuer vers les colonnes');
+    const form = read.form('Choisir les colonnes');
     const faulty = await lead.post(form.action, {
       ...form.fields,
       title: 'Gardé',

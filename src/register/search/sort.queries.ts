@@ -39,7 +39,7 @@ const byListed = {
 
 /** The largest number, the latest date, the furthest stage and « yes » come first. Words are in alphabetical order. */
 function comparisonOf(field: Field): Comparison {
-  const stage = (code: string): number => stages.findIndex((one) => one === code);
+  const stage = (code: string): number => (stages as readonly string[]).indexOf(code);
   if (field.key === 'stage') return (a, b) => stage(b) - stage(a);
   if (field.type === 'number') return (a, b) => Number(b) - Number(a);
   if (field.type === 'date' || field.type === 'boolean') return (a, b) => alphabetical(b, a);

@@ -113,7 +113,7 @@ export const importWords = {
   markI: { fr: 'I, déduites', en: 'I, inferred' },
   markUnknown: { fr: '?, non établies', en: '?, not established' },
   optional: { fr: '(facultatif)', en: '(optional)' },
-  goOn: { fr: 'Continuer vers les colonnes', en: 'Continue to the columns' },
+  goOn: { fr: 'Choisir les colonnes', en: 'Choose the columns' },
   otherFile: { fr: 'Choisir un autre fichier', en: 'Choose another file' },
   sameFile: {
     fr: (number: string, day: string) =>

@@ -46,7 +46,7 @@ onEmpty('an unedited home page grows with the register, and shows no confidentia
   await anna.follow('Importer un tableur');
   const bytes = Buffer.from('Nom;Type\nAberia;Start-up\nKerlum;Start-up\n');
   await anna.submit('Envoyer le fichier', { Fichier: { name: 'a.csv', type: 'text/csv', bytes } });
-  await anna.submit('Continuer vers les colonnes', { 'Titre de la liste': 'Liste', Éditeur: 'Armor' });
+  await anna.submit('Choisir les colonnes', { 'Titre de la liste': 'Liste', Éditeur: 'Armor' });
   for (const button of ['Aperçu', 'Importer']) {
     await anna.submit(button);
     await untilDone(anna);
@@ -59,7 +59,7 @@ onEmpty('an unedited home page grows with the register, and shows no confidentia
   await anna.submit('Envoyer le fichier', {
     Fichier: { name: 'b.csv', type: 'text/csv', bytes: Buffer.from(rounds) },
   });
-  await anna.submit('Continuer vers les colonnes', { 'Titre de la liste': 'Levées', Éditeur: 'Armor' });
+  await anna.submit('Choisir les colonnes', { 'Titre de la liste': 'Levées', Éditeur: 'Armor' });
   await anna.submit('Aperçu');
   await untilDone(anna);
   await anna.submit('Importer ces données');
