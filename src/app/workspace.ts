@@ -80,10 +80,11 @@ export function homesOf({ ctx, viewer }: Visit): Promise<MandateHome[]> {
 async function readHome(under: UnderMandate): Promise<MandateHome> {
   const { mandate, ctx, viewer, prefixed } = under;
   const kinds = sources.flatMap((source) => source.changes?.(viewer) ?? []);
-  const [parts, firstSteps, figures, changes] = await Promise.all([
+  const [parts, firstSteps, figures, decisions, changes] = await Promise.all([
     Promise.all(sources.map((source) => readSource(source, under))),
     Promise.all(sources.map((source) => source.firstSteps?.(ctx, viewer) ?? [])),
     Promise.all(sources.map((source) => source.figures?.(ctx, viewer) ?? [])),
+    Promise.all(sources.map((source) => source.decisions?.(ctx, viewer) ?? [])),
     kinds.length === 0 ? null : teamChanges(ctx, mandate.organisationId, kinds),
   ]);
   return {
@@ -92,6 +93,7 @@ async function readHome(under: UnderMandate): Promise<MandateHome> {
     tasks: parts.flatMap((one) => one.tasks),
     firstSteps: prefixed(firstSteps.flat()),
     figures: prefixed(figures.flat()),
+    decisions: prefixed(decisions.flat()),
     changes: changes && prefixed(changes),
   };
 }

@@ -5,6 +5,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { Notice } from '#kit/ui/notice.tsx';
 import { TypedText } from '#kit/ui/typed-text.tsx';
 import { Pieces, type Reading } from '../applications/list.component.tsx';
 import { stepTitles, stepWords } from '../applications/messages.ts';
@@ -32,21 +33,35 @@ export function StepLink({ visit, application, step }: Reading & { readonly step
   );
 }
 
+/** The amendments that changed this letter or agreement after it was issued. */
+function amendmentsOf(document: IssuedDocument, documents: readonly IssuedDocument[]): IssuedDocument[] {
+  if (document.kind === 'amendment') return [];
+  return documents.slice(documents.indexOf(document)).filter((one) => one.kind === 'amendment');
+}
+
+function documentName({ kind, number }: IssuedDocument, lang: Lang): string {
+  return worded(documentNames[kind], { text: `${number}` }, lang);
+}
+
 /** The letters, the agreement and its amendments, each as PDF and DOCX. */
 export function Documents(props: Reading & { readonly documents: readonly IssuedDocument[] }): VNode {
   const { visit, application, documents } = props;
   const { lang } = visit;
   const w = inLang(agreementWords, lang);
-  const nameOf = (one: IssuedDocument): string =>
-    worded(documentNames[one.kind], { text: `${one.number}` }, lang);
   const isReplaced = (one: IssuedDocument): boolean =>
     documents.findLast(({ kind, number }) => kind === one.kind && number === one.number) !== one;
+  const marksOf = (one: IssuedDocument): string[] =>
+    isReplaced(one)
+      ? [w.replaced]
+      : amendmentsOf(one, documents).map(({ number }) =>
+          worded(agreementWords.amendedBy, { text: `${number}` }, lang),
+        );
   const links = (one: IssuedDocument): VNode => (
     <span class="row">
       {documentFormats.map((format) => (
         <a key={format} href={visit.href(documentPath(application.id, one.id, format))} data-turbo="false">
           {format.toUpperCase()}
-          <span class="visually-hidden">, {nameOf(one)}</span>
+          <span class="visually-hidden">, {documentName(one, lang)}</span>
         </a>
       ))}
     </span>
@@ -64,7 +79,12 @@ export function Documents(props: Reading & { readonly documents: readonly Issued
             head: w.document,
             cell: (one) => (
               <>
-                {nameOf(one)} {isReplaced(one) && <span class="badge">{w.replaced}</span>}
+                {documentName(one, lang)}{' '}
+                {marksOf(one).map((mark) => (
+                  <span key={mark} class="badge">
+                    {mark}
+                  </span>
+                ))}
               </>
             ),
           },
@@ -73,6 +93,35 @@ export function Documents(props: Reading & { readonly documents: readonly Issued
         ]}
       />
     </section>
+  );
+}
+
+/** Warns when the last copy has fewer files than documents to sign. One scan may hold them all, so nothing is refused. */
+export function MissingFilesNotice({
+  visit: { lang },
+  application,
+  pieces,
+  documents,
+}: Reading & { readonly documents: readonly IssuedDocument[] }): VNode | null {
+  const copy = application.signedCopies.at(-1);
+  const agreement = documents.findLast((one) => one.kind === 'agreement');
+  if (!copy || !agreement) return null;
+  const filesIn = (slot: string): number => pieces.filter((one) => one.slot === slot).length;
+  // An amendment that came after the copy, or with its own signed file, is not expected in it.
+  const signedApart = application.amendments.filter((one) => filesIn(one.terms.id) > 0);
+  const amendments = amendmentsOf(agreement, documents).filter(
+    ({ day, number }) => day <= copy.day && !signedApart.some((one) => one.decision?.number === number),
+  );
+  const toSign = [agreement, ...amendments];
+  if (filesIn(copySlot(copy.number)) >= toSign.length) return null;
+  return (
+    <Notice kind="warning" title={agreementWords.fewerFiles[lang]} text={agreementWords.fewerFilesText[lang]}>
+      <ul>
+        {toSign.map((one) => (
+          <li key={one.id}>{documentName(one, lang)}</li>
+        ))}
+      </ul>
+    </Notice>
   );
 }
 

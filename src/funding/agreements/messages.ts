@@ -3,6 +3,12 @@ export const agreementWords = {
   document: { fr: 'Document', en: 'Document' },
   download: { fr: 'Télécharger', en: 'Download' },
   replaced: { fr: 'Version remplacée', en: 'Replaced version' },
+  amendedBy: { fr: 'Modifiée par l’avenant n° {text}', en: 'Changed by amendment no. {text}' },
+  fewerFiles: { fr: 'Il manque peut-être un document signé', en: 'A signed document may be missing' },
+  fewerFilesText: {
+    fr: 'Le bénéficiaire a envoyé moins de fichiers qu’il n’y a de documents à signer. Un fichier peut en contenir plusieurs. Vérifiez que chacun de ces documents est présent et signé :',
+    en: 'The beneficiary sent fewer files than there are documents to sign. One file can hold several. Check that each of these documents is there and signed:',
+  },
   noDocument: {
     fr: 'Aucun document n’a été créé pour cette décision.',
     en: 'No documents were created for this decision.',

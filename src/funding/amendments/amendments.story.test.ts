@@ -2,11 +2,12 @@ import assert from 'node:assert/strict';
 import { exampleId } from '#kit/base/ids.ts';
 import { award, id as equityId, propose, slug } from '../../../test/harness/committee-file.ts';
 import { amends } from '../../../test/harness/follow-up-steps.ts';
-import { anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
+import { acceptsCopy, anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
 import { committeeVotes, constituteCommittee } from '../../../test/harness/investment-committee.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { story } from '../../../test/harness/world.ts';
 import { assertIntact } from '../../../test/ledger/fresh-ledger.ts';
+import { agreementWords } from '../agreements/messages.ts';
 import { documentsOf } from '../agreements/queries.ts';
 import { awardsTo } from '../applications/queries.ts';
 import { fileReport } from '../awards/reports.actions.ts';
@@ -99,6 +100,27 @@ story('an amendment meets the ceilings of an award, when drafted and when approv
     'Engagé 30 000 €',
     'avenant.pdf',
   );
+
+  const unsigned = await anotherFile(world, { key: 'unsigned', by: 2, until: 'awarded' });
+  says(
+    await amends(manager, unsigned, { 'tranche-1-amount': '5 000' }),
+    200,
+    'Lettre d’attribution Modifiée par l’avenant n° 1',
+  );
+  const holder = await world.enter('mandate/beneficiary-2');
+  await fills(
+    holder,
+    `${unsigned}/convention`,
+    { iban: rehearsalIbans[2], attests: 'yes' },
+    'convention.pdf',
+  );
+  const review = await manager.get(`${unsigned}/controle`);
+  says(review, 200, agreementWords.fewerFiles.fr);
+  assert.deepEqual(
+    review.root.querySelectorAll('.notice li').map((one) => one.text.replace(/\s/g, ' ')),
+    ['Convention', 'Avenant n° 1'],
+  );
+  await acceptsCopy(manager, unsigned);
 });
 
 story('a new holder takes over the award, its ceilings and its payments', async (world) => {

@@ -8,6 +8,7 @@ import { declareForm } from '#kit/forms/declare-form.tsx';
 import type { Question } from '#kit/forms/questions.tsx';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { DataTable } from '#kit/ui/data-table.tsx';
+import { MailNotice } from '#people/parts.tsx';
 import { listOrganisations, mayInvite } from '#people/public.ts';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords } from '../calls/messages.ts';
@@ -81,6 +82,7 @@ export const invitationForm = actScreens<
     return {
       title: names.invite,
       lead: names.inviteLead,
+      before: visit.site.mail === 'none' && <MailNotice visit={visit} />,
       crumbs: callCrumbs(lang, call),
       questions: [
         { kind: 'text', name: 'organisation', label: names.organisation, hint: w.newNameHint },

@@ -304,6 +304,26 @@ export const stepWords = {
   reference: { fr: 'Référence de la décision', en: 'Reference of the decision' },
   checked: { fr: 'Conditions que vous avez vérifiées', en: 'Conditions that you have checked' },
   moreTranches: { fr: 'Ajouter une tranche', en: 'Add an instalment' },
+  advanceHint: {
+    fr: 'Pour verser une avance, prévoyez au moins deux tranches : la première est alors payée sans justificatifs. Une tranche unique est payée sur dépenses justifiées.',
+    en: 'To pay an advance, plan at least two instalments: the first is then paid without receipts. A single instalment is paid against receipts.',
+  },
+  withAdvance: {
+    fr: 'La première tranche est une avance, payée sans justificatifs.',
+    en: 'The first instalment is an advance, paid without receipts.',
+  },
+  noAdvance: {
+    fr: 'Cette aide sera payée sur dépenses justifiées. Pour verser une avance, proposez d’abord des conditions avec au moins deux tranches.',
+    en: 'This award will be paid against receipts. To pay an advance, first propose terms with at least two instalments.',
+  },
+  claimAdvance: {
+    fr: 'La première tranche est une avance. Pour la demander, indiquez où en est le projet. Vous pouvez laisser vides les dépenses et les justificatifs.',
+    en: 'The first instalment is an advance. To claim it, say how far the project has got. You can leave the spending and the receipts blank.',
+  },
+  claimOnCosts: {
+    fr: 'Cette aide est payée sur dépenses : indiquez le montant dépensé et joignez les justificatifs. Si vous avez besoin d’une avance, demandez au gestionnaire un avenant qui ajoute une seconde tranche.',
+    en: 'This award is paid against spending: enter the amount spent and attach the receipts. If you need an advance, ask the manager for an amendment that adds a second instalment.',
+  },
   morePartners: { fr: 'Ajouter un co-investisseur', en: 'Add a co-investor' },
   name: { fr: 'Nom', en: 'Name' },
   brings: { fr: 'Apport, en euros', en: 'Contribution, in euros' },

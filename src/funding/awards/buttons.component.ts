@@ -11,11 +11,14 @@ import { applicationWords, stepTitles } from '../applications/messages.ts';
 import { openSteps } from '../applications/section.component.tsx';
 import { needsNewAccount } from '../model/amendment.rules.ts';
 import { type Application, isImported } from '../model/application.rules.ts';
-import { awardTotals, type Step, stateOf, steps } from '../model/application-state.rules.ts';
+import { awardTotals, type Step, stateOf, steps, tranchesNow } from '../model/application-state.rules.ts';
+import { mayPrepare } from '../model/order.rules.ts';
 import { applicationPath, envelopePath, inBooks, paymentsPath } from '../model/paths.rules.ts';
 import { openRecovery } from '../model/recovery.rules.ts';
 import { mayQuestion, withAnyMandate } from '../model/rights.rules.ts';
 import { copyState } from '../model/signed-copy.rules.ts';
+import { paymentWords } from '../payments/messages.ts';
+import { readPaymentObstacles } from '../payments/queries.ts';
 import { recoverySteps } from '../recoveries/section.component.tsx';
 
 /** Their links are beside what they change, and at the top only when they are the next step. */
@@ -47,8 +50,24 @@ function awaitedSteps(application: Application, today: string): Step[] {
   return (Object.keys(isAwaited) as Step[]).filter((step) => isAwaited[step]);
 }
 
+/** The link to the order of the first tranche that this reader can put up for payment now. */
+async function orderLinks({ visit, application, reader }: Reading): Promise<Crumb[]> {
+  const hand = actionContextOf(visit);
+  if (reader !== 'overseer' || !withAnyMandate(hand, (one) => mayPrepare(one, application))) return [];
+  const payable = tranchesNow(application).filter((one) => one.balances.payable > 0n);
+  if (payable.length === 0) return [];
+  const obstacles = await readPaymentObstacles(hand, [application.call.envelope]);
+  const tranche = payable.find((one) => !obstacles.toPrepare(application, one));
+  return tranche
+    ? [{ path: `${paymentsPath}/tranches/${tranche.id}`, label: paymentWords.prepare[visit.lang] }]
+    : [];
+}
+
 /** The main button is what this reader has to do next. There is none when it is somebody else's turn. */
-export function applicationActions(reading: Reading, isAwardable: boolean): (Crumb & { main?: boolean })[] {
+export async function applicationActions(
+  reading: Reading,
+  isAwardable: boolean,
+): Promise<(Crumb & { main?: boolean })[]> {
   const { visit, application, reader } = reading;
   const { today } = actionContextOf(visit);
   const w = inLang(applicationWords, visit.lang);
@@ -79,6 +98,7 @@ export function applicationActions(reading: Reading, isAwardable: boolean): (Cru
     ...(reader === 'overseer' && awaitsVote
       ? [{ path: `${envelopePath(call.envelope)}/comite`, label: w.committee }]
       : []),
+    ...(await orderLinks(reading)),
     ...(reader === 'overseer' && payable > paid
       ? [{ path: inBooks(paymentsPath, call.envelope.standing), label: w.payments }]
       : []),

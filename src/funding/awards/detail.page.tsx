@@ -219,7 +219,7 @@ export const showApplication: Screen = async (visit) => {
     heading: { kicker: `${instrumentNames[application.instrument][lang]}, ${application.beneficiary}` },
     crumbs: callCrumbs(lang, application.call),
     notice: rehearsalNotice(application.call.envelope.standing, visit.lang),
-    actions: applicationActions(reading, obstacle === null),
+    actions: await applicationActions(reading, obstacle === null),
     body: (
       <>
         {reader !== 'public' && <DoneNotice visit={visit} messages={stepDone} />}

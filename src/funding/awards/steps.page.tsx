@@ -7,8 +7,14 @@ import { type ActPage, type ActScreens, actScreens } from '#kit/forms/act-screen
 import { choicesOf, type Question } from '#kit/forms/questions.tsx';
 import { worded } from '#kit/http/objection.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { MailNotice } from '#people/parts.tsx';
 import { reissueDocuments } from '../agreements/documents.actions.ts';
-import { Documents, documentQuestions, SignedCopies } from '../agreements/documents.component.tsx';
+import {
+  Documents,
+  documentQuestions,
+  MissingFilesNotice,
+  SignedCopies,
+} from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
 import { documentsOf, type IssuedDocument, offeredTemplates } from '../agreements/queries.ts';
 import { reopenCopy, reviewCopy, sendCopy } from '../agreements/signed-copy.actions.ts';
@@ -18,7 +24,13 @@ import { abandonForm, approvalForm, draftForm } from '../amendments/forms.compon
 import { amendmentWords } from '../amendments/messages.ts';
 import { type PossibleHolder, possibleHolders } from '../amendments/queries.ts';
 import { accountQuestions, receiptQuestion } from '../applications/abroad.component.tsx';
-import { payableOnCosts, reportKinds, returnKindsOf } from '../applications/forms.rules.ts';
+import {
+  isAdvance,
+  isOnCosts,
+  payableOnCosts,
+  reportKinds,
+  returnKindsOf,
+} from '../applications/forms.rules.ts';
 import type { Reading } from '../applications/list.component.tsx';
 import { applicationWords, reportNames, stepDone, stepLeads, stepWords } from '../applications/messages.ts';
 import { proposeTerms, withdrawApplication } from '../applications/request.actions.ts';
@@ -30,6 +42,7 @@ import { fundingWords, kindNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
 import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
+import { UnansweredNotice } from '../exchanges/unanswered.component.tsx';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import { type Application, isAward } from '../model/application.rules.ts';
 import {
@@ -125,6 +138,7 @@ export function termsForm(reading: Reading): StepPage {
         name: 'tranche',
         label: fundingWords.tranche[lang],
         more: w.moreTranches,
+        ...(isOnCosts(application) && { hint: w.advanceHint }),
         questions: [
           entryQuestions(lang).amount,
           { kind: 'day', name: 'day', label: said.dueOn },
@@ -170,6 +184,9 @@ export function reportForm({ visit: { lang }, application }: Reading): StepPage 
   }));
   const last = application.reports.at(-1);
   return {
+    before: next?.rank === 1 && isOnCosts(application) && (
+      <Notice kind="info" text={isAdvance(application) ? w.claimAdvance : w.claimOnCosts} />
+    ),
     values: { kind: choices[0]?.value ?? '', said: last?.review?.outcome === 'returned' ? last.said : '' },
     questions: [
       { kind: 'choice', name: 'kind', label: w.about, choices },
@@ -253,6 +270,19 @@ interface StepReading extends Reading {
 
 const issuingSteps: readonly Step[] = ['award', 'refuse', 'reissue'];
 const signingSteps: readonly Step[] = ['agree', 'sendCopy', 'reviewCopy'];
+/** Their author expects the other side to get a mail. */
+const mailingSteps: readonly Step[] = [
+  ...issuingSteps,
+  'reviewCopy',
+  'reopenCopy',
+  'changeAccount',
+  'review',
+  'decommit',
+  'approveAmendment',
+  'notifyRecovery',
+  'claim',
+  'abandonRecovery',
+];
 
 function copyContext(reading: StepReading): VNode {
   const last = reading.documents.findLast(({ kind }) => kind === 'agreement' || kind === 'amendment');
@@ -271,7 +301,12 @@ function copyReviewForm(reading: StepReading): StepPage {
   const { lang } = reading.visit;
   const w = inLang(agreementWords, lang);
   return {
-    before: copyContext(reading),
+    before: (
+      <>
+        <MissingFilesNotice {...reading} />
+        {copyContext(reading)}
+      </>
+    ),
     hidden: { seen: copyVersion(reading.application.signedCopies) },
     button: stepWords.conclude[lang],
     questions: [
@@ -327,6 +362,10 @@ function stepForm(
         before: (
           <>
             {reading.notice}
+            {(step === 'award' || step === 'refuse') && (
+              <UnansweredNotice visit={visit} applications={[application]} />
+            )}
+            {mailingSteps.includes(step) && <MailNotice visit={visit} forNews />}
             {content.before}
           </>
         ),
@@ -341,8 +380,15 @@ function stepForm(
 /** /financements/dossiers/:id/<the step's noun> */
 export const stepForms: Readonly<Record<Step, ActScreens>> = {
   propose: stepForm('propose', proposeTerms, termsForm),
-  award: stepForm('award', awardApplication, (reading, { ask, lang }) => ({
-    before: <Terms {...reading} />,
+  award: stepForm('award', awardApplication, (reading, { ask, w, lang }) => ({
+    before: (
+      <>
+        <Terms {...reading} />
+        {isOnCosts(reading.application) && (
+          <p>{isAdvance(reading.application, 1) ? w.withAdvance : w.noAdvance}</p>
+        )}
+      </>
+    ),
     hidden: { seen: reading.application.proposal?.id ?? '' },
     questions: [
       { ...ask.reference, hint: agreementWords.referenceHint[lang] },

@@ -8,6 +8,7 @@ import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { renderPdf } from '#kit/pdf/pdf.ts';
 import type { PdfBlock } from '#kit/pdf/pdf-document.ts';
+import { MailNotice } from '#people/parts.tsx';
 import { letterheadOf } from '#people/public.ts';
 import { fundingWords } from '../core/messages.ts';
 import { fundingRefusals as refusals } from '../core/refusals.messages.ts';
@@ -44,12 +45,14 @@ export const correctionForm = actScreens({
   refusals,
   files,
   load: managedCall,
-  page: ({ lang }, call) => {
+  page: (visit, call) => {
+    const { lang } = visit;
     const w = inLang(callWords, lang);
     return {
       title: w.correct,
       lead: w.correctLead,
       crumbs: callCrumbs(lang, call),
+      before: MailNotice({ visit, forNews: true }),
       saved: callValues(call),
       questions: [
         { kind: 'long', name: 'reason', label: w.reason, hint: w.reasonHint, lines: 2 },

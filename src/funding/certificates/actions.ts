@@ -18,7 +18,7 @@ import { keepsBooks } from '../model/rights.rules.ts';
 import { paymentOf } from '../payments/orders.actions.ts';
 import { type CertificateRefusal, certificateWords } from './messages.ts';
 import { supportingDocuments, supportingPieces } from './queries.ts';
-import { type CertificateContent, figuresOf, numberField, versionOf } from './rules.ts';
+import { bareNumber, type CertificateContent, figuresOf, numberField, versionOf } from './rules.ts';
 import type { CertificateTables } from './tables.ts';
 
 type Postings = NonNullable<Deed['postings']>;
@@ -118,7 +118,7 @@ export const recordMandates = ordersAction('mandate', 'payment_mandate.recorded'
     if (paidOn !== null && !order.settlement && paidOn < order.since)
       read.object('paidOn', 'DAY_BEFORE', { day: order.since });
     const number = read.text(read.has(numberField(order)) ? numberField(order) : 'number', 40);
-    return { order, number, issued_on: issuedOn };
+    return { order, number: bareNumber(number), issued_on: issuedOn };
   });
   // In a form about several orders, a blank date leaves their payments as they are.
   const keepsPayments = paidOn === null && orders.length > 1;

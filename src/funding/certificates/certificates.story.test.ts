@@ -6,6 +6,7 @@ import { amends } from '../../../test/harness/follow-up-steps.ts';
 import { abroad, acceptsCopy, anotherFile, fills, says } from '../../../test/harness/funding-steps.ts';
 import { pdfText, withoutPdftotext } from '../../../test/harness/pdf-text.ts';
 import { onPeople } from '../../../test/harness/world.ts';
+import { agreementWords } from '../agreements/messages.ts';
 import { verifyBooks } from '../audit/verification.queries.ts';
 import { changeAccount } from '../awards/award.actions.ts';
 import { rehearsalIbans } from '../example/example.ts';
@@ -49,7 +50,9 @@ onPeople(
       );
     assert.equal((await (await world.enter('mandate/beneficiary-1')).raw(zipPath)).status, 403);
 
-    says(await fills(manager, all('mandat'), { number: '41', day }), 200, 'Mandat n° 41');
+    says(await fills(manager, all('mandat'), { number: 'N° 41', day }), 200, 'Mandat n° 41');
+    const payment = await manager.get(await follow(w.recordPayment.fr));
+    assert.equal(payment.root.querySelector('h1')?.text, w.recordPayment.fr);
     says(await press(manager, w.void.fr, { Motif: 'Erreur' }), 422, bankRefusals.MAY_BE_PAID.fr);
     says(await fills(manager, await follow(w.reject.fr), { reason: 'Pièce absente' }), 200, 'Pièce absente');
     assert.deepEqual(await paid(), [0n, 0n]);
@@ -81,6 +84,7 @@ onPeople('a certificate’s zip holds the amendments, the signed copies and the 
   const { call } = await stage.application(file.split('/').at(-1) ?? '');
   await fills(operator, `${envelopePath(call.envelope)}/paiement`, { method: 'certificate' });
   await fills(holder, `${file}/convention`, { iban: rehearsalIbans[2], attests: 'yes' }, 'convention.pdf');
+  assert.ok(!(await manager.get(`${file}/controle`)).text.includes(agreementWords.fewerFiles.fr));
   await acceptsCopy(manager, file);
   says(await amends(manager, file, { 'tranche-1-amount': '5 000' }, 'avenant.pdf'), 200);
   await fills(holder, `${file}/rapport`, { said: 'Fait.', spent: '20 000' }, 'factures.pdf');

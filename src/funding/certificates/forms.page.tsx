@@ -9,7 +9,7 @@ import { selectionForm } from '../core/selection.page.tsx';
 import { type CertificateStep, certificateSteps } from '../model/certificate.rules.ts';
 import { mandateOf, type Order } from '../model/order.rules.ts';
 import { type Payment, paymentsList } from '../payments/list.page.tsx';
-import { orderStateCell, owedColumns } from '../payments/lists.component.tsx';
+import { certificateStepLabel, orderStateCell, owedColumns } from '../payments/lists.component.tsx';
 import { paymentWords } from '../payments/messages.ts';
 import { issueCertificates, recordMandates, rejectMandates } from './actions.ts';
 import { certificateRefusals, certificateWords } from './messages.ts';
@@ -28,9 +28,11 @@ function stepForm(
     page: (visit, orders) => {
       const { lang } = visit;
       const state = { head: fundingWords.state[lang], cell: orderStateCell(visit, orders) };
+      // The link of one order's mandate is named after the order's state.
+      const only = step === 'mandate' && orders.length === 1 ? orders[0] : undefined;
       return {
-        title: paymentWords[step][lang],
-        lead: certificateWords[`${step}Lead`][lang],
+        title: (only ? certificateStepLabel(step, only) : paymentWords[step])[lang],
+        lead: certificateWords[only?.state === 'mandated' ? 'paymentLead' : (`${step}Lead` as const)][lang],
         before: (
           <DataTable
             caption={certificateWords.orders[lang]}

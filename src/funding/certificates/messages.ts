@@ -16,6 +16,10 @@ export const certificateWords = {
     fr: 'Recopiez le numéro et la date du mandat de paiement émis par le service financier.',
     en: 'Copy the number and date of the payment mandate, the instruction that the finance department gives to the accountant.',
   },
+  paymentLead: {
+    fr: 'Indiquez la date à laquelle le comptable public a payé ce mandat.',
+    en: 'Enter the date on which the public accountant paid this mandate.',
+  },
   sharedNumberHint: {
     fr: 'Il s’applique aux ordres qui n’ont pas leur propre numéro ci-dessous.',
     en: 'It applies to the orders that have no number of their own below.',

@@ -66,3 +66,8 @@ export function versionOf(orders: readonly Order[]): string {
 export function numberField({ id }: Order): string {
   return `number-${id}`;
 }
+
+/** Without a typed « n° » or "no.", which pages and certificates add themselves. */
+export function bareNumber(typed: string): string {
+  return typed.replace(/^(n\s?[°º]|no[.\s])\s*/i, '') || typed;
+}

@@ -54,7 +54,7 @@ async function planLine(scene: StepScene, bulk: Bulk, line: Line): Promise<StepR
   if (line.cents === 0n) return refuse({ field: null, code: 'AMOUNT_ZERO' });
   if (line.cents > application.askedCents)
     return refuse({ field: null, code: 'ABOVE_REQUEST', amount: line.cents, limit: application.askedCents });
-  const fields = termsFields(application, line.cents, bulk.form, hand.today);
+  const fields = termsFields(application, line.cents, bulk.form, hand.today, options.template.lang);
   const terms = await planTerms({ ...scene, form: formWith({ ...fields, seen: line.proposalId }) });
   if (!terms.ok) return terms;
   const { rows = {} } = terms.value;

@@ -16,6 +16,7 @@ import type { Visit } from '#kit/http/visit.ts';
 import { queryParameters, readQuery, withParameters } from '#kit/lists/query.ts';
 import { selectedRows, withSelection } from '#kit/lists/rows.ts';
 import { Notice } from '#kit/ui/notice.tsx';
+import { MailNotice } from '#people/parts.tsx';
 import { readDocumentOptions } from '../agreements/documents.actions.ts';
 import { documentQuestions } from '../agreements/documents.component.tsx';
 import { agreementWords } from '../agreements/messages.ts';
@@ -26,6 +27,7 @@ import { applicationWords, bulkTitles, stepWords } from '../applications/message
 import { ownApplications } from '../applications/queries.ts';
 import { whyClosed } from '../applications/step.actions.ts';
 import { selectionNotice } from '../de-minimis/notice.component.tsx';
+import { UnansweredNotice } from '../exchanges/unanswered.component.tsx';
 import type { Application } from '../model/application.rules.ts';
 import { isOpenTo } from '../model/application-state.rules.ts';
 import { templatesPath } from '../model/paths.rules.ts';
@@ -125,6 +127,7 @@ function questionsOf({ kind, open, templates }: Selection, lang: Lang): Question
     label: w.terms,
     hint: w.termsHint,
     questions: [
+      { kind: 'number', name: 'advance', label: w.advance, hint: w.advanceHint, optional: true },
       { kind: 'day', name: 'dueOn', label: w.dueOn },
       { kind: 'text', name: 'condition', label: w.condition },
       { kind: 'day', name: 'finalReportOn', label: applicationWords.finalReportOn[lang] },
@@ -195,6 +198,8 @@ function bulkPage(visit: Visit, selection: Selection, preview: Previewed | null)
     before: (
       <>
         {selection.deMinimisWarning}
+        <UnansweredNotice visit={visit} applications={open} />
+        <MailNotice visit={visit} forNews />
         <Rows visit={visit} caption={w.leftOut(leftOut.length)} rows={leftOut} />
         {preview && <PreviewSection visit={visit} preview={preview} />}
         {!preview && !obstacle && <Rows visit={visit} caption={w.selected(open.length)} rows={lines} />}
@@ -230,10 +235,10 @@ async function previewOrDecide(
   const obstacle = obstacleOf(lines.length);
   if (obstacle) return refuse(obstacle);
   if (!typed.ok || !options.ok)
-    return refuse(...(typed.ok ? [] : typed.refusals), ...(options.ok ? [] : options.refusals));
+    return refuse<Refusal>(...(typed.ok ? [] : typed.refusals), ...(options.ok ? [] : options.refusals));
   // The fields of every line, so that a row that somebody else has just decided does not outdate the preview.
   const shown = lines.map((one) => one.application);
-  const names = ['dueOn', 'condition', 'finalReportOn', 'eligible'].concat(
+  const names = ['advance', 'dueOn', 'condition', 'finalReportOn', 'eligible'].concat(
     fieldsOf(questionsOf({ ...selection, open: shown }, visit.lang), visit.lang).map((one) => one.name),
   );
   const answers = [...new Set(names)].sort().filter((name) => form.text(name) !== '');

@@ -6,9 +6,11 @@ import { fileCrowd } from '../../../test/ledger/crowd.ts';
 import { bulkTitles } from '../applications/messages.ts';
 import { applicationsById } from '../applications/queries.ts';
 import { verifyBooks } from '../audit/verification.queries.ts';
+import { rehearsalIbans } from '../example/example.ts';
+import { exchangeWords } from '../exchanges/messages.ts';
 import { stateOf } from '../model/application-state.rules.ts';
 import { bulkPaths, templatesPath } from '../model/paths.rules.ts';
-import { templateWords, bulkWords as w } from './messages.ts';
+import { bulkRefusals, templateWords, bulkWords as w } from './messages.ts';
 
 const decision = { act: 'Délibération 12', reasons: 'Le projet répond à l’appel.' };
 const terms = { dueOn: '30/06/2027', condition: 'Bilan remis', finalReportOn: '2027-12-31', eligible: 'yes' };
@@ -102,6 +104,38 @@ story(
       [300_000n, 600_000n],
     );
     says(await manager.post(`${file}/refus`, decision), 422, 'déjà été attribuée');
+
+    const bare = await anotherFile(world, { key: 'bare', by: 2, until: 'filed', title: 'Un prototype' });
+    says(await manager.get(`${bare}/proposition`), 200, 'Pour verser une avance');
+    const one = `${bulkPaths.award}?${ticked(bare)}`;
+    assert.ok(!(await manager.get(one)).text.includes(exchangeWords.unanswered.fr));
+    says(await fills(manager, `${bare}/echanges`, { reason: 'missing', said: 'Votre Kbis.' }), 200);
+    says(
+      await fills(manager, one, { ...decision, ...terms, advance: '100' }),
+      422,
+      bulkRefusals.ADVANCE_WHOLE.fr,
+    );
+    const preview = await fills(manager, one, { ...decision, ...terms, advance: '30' });
+    says(preview, 200, w.ready.fr(1), exchangeWords.unanswered.fr);
+    says(await manager.submit(preview, w.confirmAward.fr), 200, w.award.fr(1));
+    const [advanced] = await applicationsById(world.ctx, [idOf(bare)]);
+    assert.deepEqual(
+      advanced?.proposal?.tranches.map(({ cents, condition }) => [cents, condition]),
+      [
+        [360_000n, w.advance.fr],
+        [840_000n, terms.condition],
+      ],
+    );
+    const holder = await world.enter('mandate/beneficiary-2');
+    says(await holder.get('/mon-espace'), 200, 'Aide attribuée : Un prototype');
+    await fills(holder, `${bare}/convention`, { iban: rehearsalIbans[2], attests: 'yes' }, 'convention.pdf');
+    says(await holder.get(`${bare}/rapport`), 200, 'La première tranche est une avance');
+    says(await fills(holder, `${bare}/rapport`, { said: 'Lancé.' }), 200);
+    says(
+      await fills(manager, `${bare}/examen`, { outcome: 'accepted', reasons: 'Vu.' }),
+      200,
+      'Liquidé 3 600 €',
+    );
   },
 );
 
@@ -136,6 +170,9 @@ story('refusals use a saved template, whose later edits leave the letters as the
   says(await fills(manager, `${templatesPath}/attribution`, { title: 'Lauréats' }), 200, 'Lauréats');
 
   says(await (await world.enter('mandate/beneficiary-1')).get(second), 200, 'Lettre de refus', 'Hors délai.');
+  const home = async (who: string) => (await (await world.enter(who)).get('/mon-espace')).text;
+  assert.match(await home('mandate/beneficiary-1'), /Demande refusée : Un autre salon/);
+  assert.doesNotMatch(await home('mandate/beneficiary-2'), /Un autre salon/);
   const stored = await sqlOn(world, 'select content from funding.document where application_id = $1', [
     idOf(second),
   ]);

@@ -40,8 +40,13 @@ export const bulkWords = {
   },
   terms: { fr: 'Dossiers sans conditions proposées', en: 'Applications with no proposed terms' },
   termsHint: {
-    fr: 'Leur aide est versée en une seule tranche.',
-    en: 'Their award is paid in a single instalment.',
+    fr: 'Sans avance, leur aide est versée en une seule tranche. Une subvention est alors payée sur dépenses justifiées.',
+    en: 'Without an advance, their award is paid in a single instalment. A grant is then paid against receipts.',
+  },
+  advance: { fr: 'Avance à la signature', en: 'Advance on signature' },
+  advanceHint: {
+    fr: 'En pourcentage de l’aide. L’avance est payée sans justificatifs. La date et la condition ci-dessous s’appliquent au solde.',
+    en: 'As a percentage of the award. The advance is paid without receipts. The date and the condition below apply to the balance.',
   },
   dueOn: { fr: 'Versement prévu le', en: 'Payment planned for' },
   condition: { fr: 'Condition du versement', en: 'Condition for payment' },
@@ -102,6 +107,10 @@ export const bulkWords = {
 
 export const bulkRefusals = {
   ...fundingRefusals,
+  ADVANCE_WHOLE: {
+    fr: 'Saisissez une avance inférieure à 100 %.',
+    en: 'Enter an advance of less than 100%.',
+  },
   NONE_SELECTED: {
     fr: 'Aucun dossier à décider dans cette sélection. Revenez à la liste et cochez des dossiers en attente de décision.',
     en: 'There is nothing to decide in this selection. Go back to the list and tick applications that are awaiting a decision.',

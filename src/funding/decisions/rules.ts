@@ -1,11 +1,12 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { type Cents, decimalEuros, sumCents } from '#kit/base/money.ts';
-import type { FormReader } from '#kit/forms/form-reader.ts';
+import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
 import { type LetterKind, type LetterTemplate, unknownPlaceholders } from '../agreements/template.rules.ts';
 import { shareOf } from '../calls/ceilings.rules.ts';
-import type { Application } from '../model/application.rules.ts';
+import type { Application, Tranche } from '../model/application.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
+import { bulkWords } from './messages.ts';
 
 export const resultsPath = `${fundingPath}/decisions`;
 export const kindSlugs = { award: 'attribution', refusal: 'refus' } as const;
@@ -64,7 +65,7 @@ export function takesSimpleTerms({ proposal, instrument, call: { rules } }: Appl
   );
 }
 
-export type BulkFormRefusal = 'DAY_BEFORE' | 'NOT_ATTESTED';
+export type BulkFormRefusal = 'DAY_BEFORE' | 'NOT_ATTESTED' | 'ADVANCE_WHOLE';
 
 /** Checks what all the rows share, and gives each its amount: its own, else the rate of what it asked, else the usual one. */
 export function readLines(
@@ -82,6 +83,7 @@ export function readLines(
     if (read.sound('dueOn') && finalReportOn < dueOn)
       read.object('finalReportOn', 'DAY_BEFORE', { day: dueOn });
     read.text('condition');
+    if (read.optional('share', 'advance') === 10_000) read.object('advance', 'ADVANCE_WHOLE');
     if (!read.has('eligible')) read.object('eligible', 'NOT_ATTESTED');
   }
   return applications.map((application) => {
@@ -103,17 +105,26 @@ export function scaled(parts: readonly Cents[], total: Cents): Cents[] {
   return [...first, total - sumCents(first)];
 }
 
+/** One tranche, or an advance due today and the balance. */
+function simpleTranches(cents: Cents, form: Form, today: string, lang: Lang): Omit<Tranche, 'id' | 'rank'>[] {
+  const share = new FormReader(form).optional('share', 'advance');
+  const advance = share === null ? 0n : shareOf(cents, share);
+  const balance = { cents: cents - advance, dueOn: form.text('dueOn'), condition: form.text('condition') };
+  return advance === 0n
+    ? [balance]
+    : [{ cents: advance, dueOn: today, condition: bulkWords.advance[lang] }, balance];
+}
+
 /** The terms form as a manager would fill it in for this amount. Existing terms keep their schedule, with no date in the past. */
 export function termsFields(
   { proposal, call }: Application,
   cents: Cents,
   form: Form,
   today: string,
+  lang: Lang,
 ): Record<string, string> {
   const future = (day: string): string => (day < today ? today : day);
-  const tranches = proposal?.tranches ?? [
-    { cents, dueOn: form.text('dueOn'), condition: form.text('condition') },
-  ];
+  const tranches = proposal?.tranches ?? simpleTranches(cents, form, today, lang);
   const amounts = scaled(
     tranches.map((one) => one.cents),
     cents,

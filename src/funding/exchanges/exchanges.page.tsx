@@ -16,6 +16,7 @@ import { choicesOf } from '#kit/forms/questions.tsx';
 import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
 import { page } from '#kit/ui/page.tsx';
+import { MailNotice } from '#people/parts.tsx';
 import { documentFiles } from '../applications/draft.page.tsx';
 import { draftWords, filingWords } from '../applications/drafts.messages.ts';
 import { mayCorrect, statementValues } from '../applications/forms.rules.ts';
@@ -192,6 +193,7 @@ export const showExchanges: Screen = async (visit) => {
         {asks && (
           <section>
             <h2>{filingWords.ask[lang]}</h2>
+            <MailNotice visit={visit} forNews />
             <newRequest.Form visit={visit} thing={application} />
           </section>
         )}

@@ -1,8 +1,17 @@
 import { formatAmount, sumCents } from '#kit/base/money.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Role, type Viewer } from '#kit/context/viewer.ts';
+import { addDays } from '#kit/dates/calendar.ts';
 import { civilDay } from '#kit/dates/instant.ts';
-import { type ChangeKind, type KeyFigure, setting, shortcut, type Tool, tab } from '#kit/http/workspace.ts';
+import {
+  type ChangeKind,
+  type KeyFigure,
+  type RecentDecision,
+  setting,
+  shortcut,
+  type Tool,
+  tab,
+} from '#kit/http/workspace.ts';
 import type { SectionName } from '#kit/http/workspace-sections.ts';
 import { applicationWords } from '../applications/messages.ts';
 import { ownApplications } from '../applications/queries.ts';
@@ -11,6 +20,7 @@ import { envelopeFormWords } from '../ledger/messages.ts';
 import { awardTotals, stateOf } from '../model/application-state.rules.ts';
 import { booksShown } from '../model/envelope.rules.ts';
 import {
+  applicationPath,
   applicationsPath,
   awardsPath,
   callsPath,
@@ -22,7 +32,7 @@ import {
   templatesPath,
 } from '../model/paths.rules.ts';
 import { fundingPermissions } from '../model/rights.rules.ts';
-import { toolWords as w } from './workspace.messages.ts';
+import { decisionWords, toolWords as w } from './workspace.messages.ts';
 
 type Verb = keyof typeof fundingPermissions;
 
@@ -84,6 +94,31 @@ export async function fundingFigures(ctx: Ctx, viewer: Viewer): Promise<KeyFigur
       value: { fr: formatAmount(paid, 'fr'), en: formatAmount(paid, 'en') },
     },
   ];
+}
+
+const recentDays = 90;
+
+/** The awards and refusals that the acting mandate's organisation got lately. */
+export async function fundingDecisions(ctx: Ctx, viewer: Viewer): Promise<RecentDecision[]> {
+  const { acting } = viewer;
+  if (!acting || !may(viewer, fundingPermissions, 'funding.apply')) return [];
+  const today = civilDay(ctx.now());
+  const since = addDays(today, -recentDays);
+  const own = await ownApplications({
+    ctx,
+    viewer: { ...viewer, mandates: [acting] },
+    today,
+    publicUrl: null,
+  });
+  return own.flatMap(({ id, title, decision }) => {
+    if (!decision || decision.outcome === 'withdrawn' || decision.day < since) return [];
+    const { fr, en } = decisionWords[decision.outcome];
+    return {
+      path: applicationPath(id),
+      label: { fr: `${fr} : ${title}`, en: `${en}: ${title}` },
+      day: decision.day,
+    };
+  });
 }
 
 export function fundingChanges(viewer: Viewer): ChangeKind[] {

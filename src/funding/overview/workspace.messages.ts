@@ -17,6 +17,11 @@ export const toolWords = {
   rehearsal: { fr: 'Total versé (répétition)', en: 'Total paid (practice run)' },
 } as const;
 
+export const decisionWords = {
+  awarded: { fr: 'Aide attribuée', en: 'Award made' },
+  refused: { fr: 'Demande refusée', en: 'Application refused' },
+} as const;
+
 export const taskWords = {
   credits: { fr: 'Ouvrir des crédits de paiement', en: 'Add payment appropriations' },
   authorisations: { fr: 'Compléter les autorisations d’engagement', en: 'Add commitment authorisations' },

@@ -61,7 +61,7 @@ import { readPaymentObstacles } from '../payments/queries.ts';
 import { reconciledLines, selectStatements } from '../payments/statements.queries.ts';
 import { applyingTasks, intakeTasks } from './applying-tasks.page.ts';
 import { taskWords } from './workspace.messages.ts';
-import { fundingChanges, fundingFigures, fundingTools } from './workspace-tools.page.ts';
+import { fundingChanges, fundingDecisions, fundingFigures, fundingTools } from './workspace-tools.page.ts';
 
 /** What waits for this person under the acting mandate. */
 export async function fundingTasks(hand: ActionContext): Promise<Task[]> {
@@ -294,6 +294,7 @@ export const workspace: WorkspaceSource = {
   dependsOn: ['funding', 'council/deliberation', 'council/sitting'],
   tools: fundingTools,
   figures: fundingFigures,
+  decisions: fundingDecisions,
   changes: fundingChanges,
   tasks: async (ctx, viewer) =>
     may(viewer, fundingPermissions, 'applications.list')

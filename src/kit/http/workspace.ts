@@ -54,6 +54,11 @@ export interface KeyFigure extends Link {
   readonly value: number | Said;
 }
 
+/** A recent decision on an application of the reader's organisation. `day` is YYYY-MM-DD. */
+export interface RecentDecision extends Link {
+  readonly day: string;
+}
+
 /** How the first page lists journal entries of one event, written by the reader's own organisation. */
 export interface ChangeKind extends Link {
   readonly event: string;
@@ -72,6 +77,7 @@ export interface WorkspaceSource {
   tasks(ctx: Ctx, viewer: Viewer): Promise<readonly Task[]>;
   firstSteps?(ctx: Ctx, viewer: Viewer): Promise<readonly FirstStep[]>;
   figures?(ctx: Ctx, viewer: Viewer): Promise<readonly KeyFigure[]>;
+  decisions?(ctx: Ctx, viewer: Viewer): Promise<readonly RecentDecision[]>;
   changes?(viewer: Viewer): readonly ChangeKind[];
 }
 

@@ -112,6 +112,10 @@ export const signInWords = {
   },
   demoEnterAs: { fr: 'Choisir une personne', en: 'Choose a person' },
   noMail: { fr: 'Ce site n’envoie pas de courriel', en: 'This site sends no e-mail' },
+  tellThem: {
+    fr: 'Prévenez vous-même les personnes concernées.',
+    en: 'Tell the people concerned yourself.',
+  },
   askTeam: {
     fr: 'Contactez directement l’équipe du territoire.',
     en: 'Contact the territory’s team directly.',

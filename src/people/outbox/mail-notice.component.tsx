@@ -8,11 +8,13 @@ interface Props {
   readonly email?: string | null | undefined;
   /** For a reader who does not run the server: no command is shown. */
   readonly forCompany?: boolean;
+  /** For a form whose mail only gives news, with no link to pass on. */
+  readonly forNews?: boolean;
 }
 
 /** Says that no mail leaves this instance, and how a person gets their link instead. Nothing when mail is sent. */
-export function MailNotice({ visit, email, forCompany }: Props): VNode | null {
-  if (visit.site.mail === 'smtp') return null;
+export function MailNotice({ visit, email, forCompany, forNews }: Props): VNode | null {
+  if (visit.site.mail === 'smtp' || (forNews && visit.site.mail === 'outbox')) return null;
   const w = inLang(signInWords, visit.lang);
   // The operator pastes the command into a shell: only a plain address may appear in it.
   const address = email && /^\w[\w.+-]*@[\w.-]+$/.test(email) ? email : w.addressArgument;
@@ -30,8 +32,8 @@ export function MailNotice({ visit, email, forCompany }: Props): VNode | null {
     <div class="notice" data-kind="warning">
       <p>
         <strong>{w.noMail}.</strong>{' '}
-        {forCompany ? (
-          w.askTeam
+        {forCompany || forNews ? (
+          w[forNews ? 'tellThem' : 'askTeam']
         ) : (
           <>
             {w.noMailHint} {command}

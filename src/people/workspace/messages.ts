@@ -7,6 +7,7 @@ export const workspaceWords = {
   figures: { fr: 'En chiffres', en: 'At a glance' },
   shortcuts: { fr: 'Raccourcis', en: 'Shortcuts' },
   guides: { fr: 'Guides', en: 'Guides' },
+  decisions: { fr: 'Décisions récentes', en: 'Recent decisions' },
   changes: { fr: 'Activité récente', en: 'Recent activity' },
   noChange: {
     fr: 'Les dernières modifications de votre équipe s’afficheront ici.',

@@ -4,7 +4,7 @@ import { formatNumber } from '#kit/base/numbers.ts';
 import { civilDay, formatDay, formatInstant } from '#kit/dates/instant.ts';
 import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import type { FirstStep, KeyFigure, Link, MandateWorkspace } from '#kit/http/workspace.ts';
+import type { FirstStep, KeyFigure, Link, MandateWorkspace, RecentDecision } from '#kit/http/workspace.ts';
 import { organisationNameIn } from '#kit/ui/organisation-name.ts';
 import { page } from '#kit/ui/page.tsx';
 import { paged } from '#kit/ui/paged.tsx';
@@ -18,11 +18,13 @@ import { distinctLinks, type ListedTask, tasksByDueDate } from './tasks.rules.ts
 export interface MandateHome extends MandateWorkspace {
   readonly firstSteps: readonly FirstStep[];
   readonly figures: readonly KeyFigure[];
+  readonly decisions: readonly RecentDecision[];
   /** Null for a role that follows no changes. */
   readonly changes: readonly Change[] | null;
 }
 
 const figuresShown = 6;
+const decisionsShown = 5;
 
 /** GET /mon-espace: what waits for this person, a few figures, and what their team changed lately. */
 export function showWorkspace(homesOf: (visit: Visit) => Promise<MandateHome[]>): Screen {
@@ -58,6 +60,7 @@ function Home({ visit, homes }: Props): VNode {
           <Card id="taches" title={peopleWords.tasksTitle[visit.lang]}>
             <TaskList visit={visit} tasks={tasksByDueDate(homes)} />
           </Card>
+          <Decisions visit={visit} homes={homes} />
           {homes.some((one) => one.changes) && <Changes visit={visit} homes={homes} />}
         </div>
         <div>
@@ -134,6 +137,28 @@ function FirstSteps({ visit, steps }: { visit: Visit; steps: readonly FirstStep[
         <progress value={done} max={steps.length} />
       </label>
       <Links visit={visit} links={left} />
+    </Card>
+  );
+}
+
+function Decisions({ visit, homes }: Props): VNode | null {
+  const { lang } = visit;
+  const decisions = distinctLinks(homes.flatMap((one) => one.decisions))
+    .toSorted((a, b) => b.day.localeCompare(a.day))
+    .slice(0, decisionsShown);
+  if (decisions.length === 0) return null;
+  return (
+    <Card id="decisions" title={workspaceWords.decisions[lang]}>
+      <ul class="home-list">
+        {decisions.map(({ path, label, day }) => (
+          <li key={path}>
+            <a href={visit.href(path)}>{label[lang]}</a>
+            <p class="muted">
+              <time datetime={day}>{formatPartialDate(day, lang)}</time>
+            </p>
+          </li>
+        ))}
+      </ul>
     </Card>
   );
 }
