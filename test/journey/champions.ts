@@ -104,7 +104,7 @@ export async function takeOnMission(journey: Cast): Promise<void> {
   await bruno.submit('Annoncer une mission', {
     'Nom, en français': 'Salon de Montréal',
     'Ville et pays': 'Montréal, Canada',
-    'Date de début': '2030-05-06',
+    'Premier jour': '2030-05-06',
     'Dernier jour': '2030-05-10',
     Financement: 'Aucun dans ces comptes',
   });

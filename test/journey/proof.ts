@@ -12,7 +12,7 @@ export async function checkProofs(journey: Journey, run: (args: string[]) => Pro
   await visitor.open('/');
   await visitor.follow('La candidature', candidatureTitle);
   const candidature = visitor.path;
-  await visitor.follow(/de la source à l’euro/i);
+  await visitor.follow(/des sources aux paiements/i);
   visitor.sees('2 entreprises', /adopté/i, 'Label accordé');
 
   await visitor.open(candidature);

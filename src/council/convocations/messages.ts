@@ -72,8 +72,8 @@ export const convocationWords = {
   agenda: { fr: 'Ordre du jour à envoyer', en: 'Agenda to be sent' },
   fingerprint: { fr: 'Empreinte', en: 'Checksum' },
   fingerprintHint: {
-    fr: 'SHA-256 de la date, du lieu, de l’ordre du jour, des notes et des empreintes des pièces.',
-    en: 'SHA-256 of the date, the place, the agenda, the notes and the checksums of the attachments.',
+    fr: 'Ce code (SHA-256) permet de vérifier que la date, le lieu, l’ordre du jour, les notes et les pièces n’ont pas changé.',
+    en: 'This code (SHA-256) lets anyone check that the date, place, agenda, notes and attachments have not changed.',
   },
   send: { fr: 'Convoquer le conseil', en: 'Send the meeting notice' },
   sendHint: {

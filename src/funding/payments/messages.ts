@@ -300,7 +300,7 @@ export const statementWords = {
   file: { fr: 'Relevé camt.053 ou CFONB 120', en: 'camt.053 statement or CFONB 120 statement' },
   fileHint: {
     fr: 'Un fichier en euros, ou un zip de relevés, de 2 Mo au plus. Les PDF et les notices d’un zip sont ignorés.',
-    en: 'One file in euros, or a zip of statements, 2 MB at most. PDFs and information notes in a zip are ignored.',
+    en: 'Upload one statement in euros, or a zip of statements, up to 2 MB. PDFs and help files in the zip are ignored.',
   },
   reconcile: { fr: 'Déposer et rapprocher', en: 'Upload and reconcile' },
   open: { fr: 'Lignes à expliquer', en: 'Lines to explain' },

@@ -20,7 +20,7 @@ export const acceleratorWords = {
   },
   companies: { fr: 'Évolution des entreprises accompagnées', en: 'Progress of supported companies' },
   companiesNote: {
-    fr: 'Entreprises incubées ou accélérées par cet acteur selon l’annuaire, au {day}. La liste peut être incomplète. Seules les données publiques sont affichées, y compris celles d’avant leur entrée. Les sources sont sur chaque fiche.',
+    fr: 'Entreprises incubées ou accélérées par cet acteur selon l’annuaire, au {day}. La liste peut être incomplète. Seules les données publiques sont affichées, y compris celles qui datent d’avant l’accompagnement. Les sources sont sur chaque fiche.',
     en: 'Companies listed in the directory as incubated or accelerated by this organisation as of {day}. The list may be incomplete. Only public data is shown, including data from before they joined. Sources are on each profile.',
   },
   noCompany: {

@@ -21,7 +21,7 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
   },
   contact: {
     fr: 'Les coordonnées enregistrées par l’équipe d’un territoire, les notes liées à ce contact, ses coordonnées de contact presse, ses demandes d’ajout à l’annuaire ou de mise en relation et son nom sur les réponses aux enquêtes, ainsi que le nom et l’adresse sur les adhésions et les inscriptions aux événements',
-    en: 'Contact details kept by a territory’s team, the notes linked to that contact, their details as a press contact, their requests to join the directory or for an introduction and their name on survey answers, and the name and address on memberships and event registrations',
+    en: 'Contact details and notes kept by a territory’s team; press contact details; requests to join the directory; introduction requests; names on survey answers; names and addresses on memberships and event registrations',
   },
   mandates: { fr: 'Rôles', en: 'Roles' },
   council: {

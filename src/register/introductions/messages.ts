@@ -58,7 +58,7 @@ export const introductionWords = {
   },
   undone: {
     fr: 'Les demandes sont de nouveau en attente. Les courriels déjà partis ne sont pas rappelés.',
-    en: 'The requests are waiting again. Emails already sent cannot be recalled.',
+    en: 'The requests are pending again. Emails already sent cannot be recalled.',
   },
 } as const;
 

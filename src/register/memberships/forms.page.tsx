@@ -145,8 +145,8 @@ export const membersImport: ShortImport<number> = {
   load: askedYear,
   page: (visit, year) => {
     const w = inLang(memberWords, visit.lang);
-    const recent = Array.from({ length: 17 }, (_, age) => thisYear(visit) + 1 - age);
-    const years = [...new Set([...recent.filter((one) => one === year), ...recent])].map(String);
+    const recent = Array.from({ length: 7 }, (_, age) => thisYear(visit) + 1 - age);
+    const years = [...new Set([year, ...recent])].map(String);
     const question = { kind: 'choice', hint: w.ifUnstated, prompt: false } as const;
     return {
       path: `${membersPath}/import`,
