@@ -26,7 +26,7 @@ export {
   type Layer,
   layers,
 } from './core/vocabulary.rules.ts';
-export { websiteStanding } from './core/website.rules.ts';
+export { readWebsite, websiteStanding } from './core/website.rules.ts';
 export { figureTotals } from './dashboards/numbers.queries.ts';
 export { type RegisterTotal, type RegisterYear, registerYear } from './dashboards/year.queries.ts';
 export { isOrdered, meets } from './fields/condition.rules.ts';
@@ -45,7 +45,7 @@ export {
 export { currentFact, isStale, latestFact, openOffices, totalOf } from './figure-data/summary.rules.ts';
 export { actorFigures, portraitFigures } from './figures/figures.queries.ts';
 export { totalledIndicators } from './figures/indicators.queries.ts';
-export { latestTotal, sumSaid, sumShort } from './figures/totals.rules.ts';
+export { latestTotal, sumSaid, sumShort, sumText } from './figures/totals.rules.ts';
 export { actorLogos, logoBytes } from './logos/queries.ts';
 export { monogramOf, type StoredLogo } from './logos/rules.ts';
 export { membershipFields, membershipYear } from './memberships/queries.ts';

@@ -45,6 +45,7 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
   );
   assert.match(reportCard(stale, 'Chiffre d’affaires'), /^Chiffre d’affaires non connu/);
   assert.equal(stale.root.querySelector('#funding, #members, #survey'), null);
+  assert.ok(stale.text.includes(w.whyLeftOut.fr.events) && !stale.text.includes(w.whyLeftOut.fr.jobs));
   assert.equal((await draftReport(lead, 2025)).status, 422);
   assert.equal((await reader.get('/rapports-annuels/2025')).status, 404);
   assert.equal(await hasLink(), false);
@@ -63,6 +64,16 @@ onPeople('a report is published, frozen, compared with, corrected and withdrawn'
     reportCard(next, 'Emplois'),
     /42 pour 2 organisations 2025 : 35 \(pour 3 organisations\).*rapport 2025/,
   );
+  assert.match(
+    reportCard(next, 'Emplois'),
+    /pas sur les mêmes organisations.*constant \(2 organisations\).* de 30 en 2025 à 42 \(\+40 %\) en 2026/,
+  );
+  assert.ok(!next.text.includes(w.whyLeftOut.fr.companies));
+  const home = async () =>
+    (await reader.get('/')).root.querySelector('.territory-figures a[href*=annee]')?.text;
+  assert.match((await home()) ?? '', /^135 Effectif en 2025, 4 entreprises/);
+  await importFacts(lead, 'Nom;Effectif 2026\nDelta;90\n');
+  assert.match((await home()) ?? '', /^132 Effectif en 2026, 3 entreprises/);
   assert.equal(next.root.querySelector('#companies'), null);
   await lead.submit(await lead.get(`${team}/2026/suppression`), w.deleteDraft.fr);
   assert.equal((await lead.get(`${team}/2026`)).status, 404);
@@ -141,7 +152,14 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   await importFacts(lead, 'Nom;CA 2025\nAlpha;10 M€\nBeta;1 M€\n');
   await publishCohort(lead, await writeRules(lead, 'Promotion 2025', criteriaFields('turnover >= 5 M€')));
 
+  const goal = { titleFr: 'Grandes', target: '2', fact: 'headcount', op: '>', value: '9', source: 'Plan' };
+  await saveForm(lead, '/champions/objectifs/nouveau', { ...goal, startYear: '2024', endYear: '2030' });
+  await confirmImport(lead, await judgeList(lead, 'Nom,Type,Date de création\nOmega,PME,2010\n'));
+
   const report = await draftReport(lead, 2025);
+  assert.match(report.text, /Grandes \(objectif : 2 en 2030\) 1 /);
+  assert.match(reportCard(report, 'Entreprises'), /création est connue : 1 sur 7/);
+  assert.doesNotMatch(report.text, /Entreprises créées/);
   assert.match(
     reportCard(report, 'Exportez-vous'),
     /2 réponses.*Oui 1 \(50 %\).*Non 1 \(50 %\).*secret statistique/,
@@ -156,4 +174,13 @@ onPeople('a report counts members, events, survey answers and the cohort', async
   assert.doesNotMatch(report.text, /zqtext|Remarques/);
   const { action, fields } = (await lead.get(`${team}/2025/modifier`)).form(w.save.fr);
   assert.doesNotMatch((await lead.post(action, { ...fields, 'show-2025-question_2': '' })).text, /Embauches/);
+
+  await importFacts(lead, 'Nom;CA 2026\nAlpha;2 M€\nBeta;8 M€\n');
+  await publishCohort(
+    lead,
+    await writeRules(lead, 'Promotion 2026', criteriaFields('turnover >= 5 M€'), 2026),
+  );
+  const next = await draftReport(lead, 2026);
+  assert.match(reportCard(next, 'Sorties'), /^Sorties 1 /);
+  assert.match(next.text, /Entrées Beta Sorties Alpha/);
 });

@@ -30,11 +30,20 @@ export function criteriaFields(...lines: string[]): Fields {
   return Object.fromEntries(rows);
 }
 
-/** Writes a rule set of one track for the year 2025, from « Mon espace ». Answers its page. */
-export async function writeRules(visitor: Visitor, title: string, track: Fields): Promise<SeenPage> {
+/** Writes a rule set of one track for a year, from « Mon espace ». Answers its page. */
+export async function writeRules(
+  visitor: Visitor,
+  title: string,
+  track: Fields,
+  year = 2025,
+): Promise<SeenPage> {
   const tool = await visitor.get(menuLink(await visitor.get('/mon-espace'), 'Champions'));
   const form = await follow(visitor, tool, 'Créer des règles');
-  const empty = await saveForm(visitor, form.path, { titleFr: title, asOf: '2025-12-31', year: '2025' });
+  const empty = await saveForm(visitor, form.path, {
+    titleFr: title,
+    asOf: `${year}-12-31`,
+    year: String(year),
+  });
   const page = await saveForm(visitor, (await follow(visitor, empty, 'Ajouter une voie')).path, {
     titleFr: 'Principale',
     ...track,

@@ -1,10 +1,11 @@
 import { sql } from 'kysely';
 import { activeIn, createdIn } from '../actors/active-years.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
+import { publicFigureRows } from '../figure-data/cache.queries.ts';
 import { readFigures } from '../figure-data/figures.queries.ts';
 import type { ActorFigures, TotalledType } from '../figure-data/figures.rules.ts';
 import { totalledIndicators } from '../figures/indicators.queries.ts';
-import { type FigureTotal, noTotal } from '../figures/totals.rules.ts';
+import { compareYears, type FigureTotal, noTotal, type YearComparison } from '../figures/totals.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import { passingRows } from '../search/passing-rows.queries.ts';
@@ -19,6 +20,8 @@ export interface RegisterTotal {
   readonly confidential: readonly { readonly actorId: string; readonly value: bigint }[];
   /** The organisations that bring a public or a confidential value. */
   readonly knownInAll: number;
+  /** The public values against last year's. Null for rounds, which do not recur. */
+  readonly change: YearComparison | null;
 }
 
 export interface RegisterYear {
@@ -43,6 +46,7 @@ export async function registerYear(ctx: Reader, year: number): Promise<RegisterY
       Number(activeFrom?.slice(0, 4) ?? year) <= year && Number(activeUntil?.slice(0, 4) ?? year) >= year,
   );
   const figures = [...(await withConfidentialFacts(ctx, year))];
+  const actors = await publicFigureRows(ctx);
   return {
     listed,
     companies,
@@ -57,7 +61,8 @@ export async function registerYear(ctx: Reader, year: number): Promise<RegisterY
         return part ? [{ actorId, ...part }] : [];
       });
       const knownInAll = total.known + confidential.filter((one) => !one.hasPublic).length;
-      return [{ type, indicator, total, confidential, knownInAll }];
+      const change = type === 'round' ? null : compareYears(actors, type, year - 1, year);
+      return [{ type, indicator, total, confidential, knownInAll, change }];
     }),
   };
 }

@@ -1,7 +1,7 @@
 import type { Lang } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
 import { formatNumber } from '#kit/base/numbers.ts';
-import type { ActorFigures, TotalledType, YearFigures } from '../figure-data/figures.rules.ts';
+import type { ActorFigures, TotalledType, YearFigures, YearlyType } from '../figure-data/figures.rules.ts';
 import { eurosText, type FigureContent, plainNumber, sameFigure } from '../model/figure.rules.ts';
 import type { Indicator } from '../model/indicator.rules.ts';
 import type { TypedIndicator } from './built-in.rules.ts';
@@ -27,6 +27,8 @@ export interface FigureTotal {
   readonly sources: readonly string[];
   /** The last day on which one of them was read. */
   readonly readOn: string | null;
+  /** Set on a recent headcount or turnover that lacks too much of an earlier year's to be quoted in its place. */
+  readonly isPartial?: true;
 }
 
 export function noTotal(code: string, year: number): FigureTotal {
@@ -144,18 +146,83 @@ export function totalsOf(
   const years = actors.flatMap((one) => one.years);
   return indicators
     .toSorted((a, b) => (a.code < b.code ? -1 : 1))
-    .flatMap((indicator) =>
-      [...Map.groupBy(yearsOf(indicator, years), (one) => one.year)]
+    .flatMap((indicator) => {
+      const totals = [...Map.groupBy(yearsOf(indicator, years), (one) => one.year)]
         .sort(([a], [b]) => a - b)
-        .map(([year, own]) => totalOfYear(indicator, year, own)),
-    );
+        .map(([year, own]) => totalOfYear(indicator, year, own));
+      const { type } = indicator;
+      return type === 'headcount' || type === 'turnover' ? markPartial(actors, type, totals) : totals;
+    });
 }
 
-/** The total to quote: that of the latest year known for at least half as many actors as the best-known year. */
+/** Two years of the same actors. Sums are of `yearQuantity`. */
+export interface YearComparison {
+  /** The actors known in both years, and their sum in each. */
+  readonly common: number;
+  readonly before: bigint;
+  readonly after: bigint;
+  /** The sums of those known in the earlier year only, and in the later year only. */
+  readonly missing: bigint;
+  readonly added: bigint;
+  readonly isSameActors: boolean;
+}
+
+export function compareYears(
+  actors: readonly Pick<ActorFigures, 'years'>[],
+  type: YearlyType,
+  from: number,
+  to: number,
+): YearComparison {
+  const result = { common: 0, before: 0n, after: 0n, missing: 0n, added: 0n, isSameActors: true };
+  const quantity = (years: readonly YearFigures[], year: number): bigint | null => {
+    const own = years.find((one) => one.type === type && one.year === year);
+    return own ? yearQuantity(own) : null;
+  };
+  for (const { years } of actors) {
+    const [before, after] = [quantity(years, from), quantity(years, to)];
+    if (before !== null && after !== null) {
+      result.common += 1;
+      result.before += before;
+      result.after += after;
+    } else if (before !== null || after !== null) {
+      result.missing += before ?? 0n;
+      result.added += after ?? 0n;
+      result.isSameActors = false;
+    }
+  }
+  return result;
+}
+
+/** The years known for at least half as many actors as the best-known year. */
+function widelyKnown(totals: readonly FigureTotal[]): FigureTotal[] {
+  const best = Math.max(1, ...totals.map((one) => one.known));
+  return totals.filter((one) => one.known * 2 >= best);
+}
+
+/** How many years back a better-covered total may be quoted, so that a company that stops answering does not block it for ever. */
+const earlierYearsMax = 2;
+
+/** A year replaces an earlier one once the actors that it lacks weigh at most a fifth, each at its earlier value. */
+function markPartial(
+  actors: readonly Pick<ActorFigures, 'years'>[],
+  type: YearlyType,
+  totals: readonly FigureTotal[],
+): FigureTotal[] {
+  const years = widelyKnown(totals).map((one) => one.year);
+  const [first = 0, ...later] = years.filter((year) => year >= Math.max(...years) - earlierYearsMax);
+  const partial = new Set<number>();
+  let quoted = first;
+  for (const year of later) {
+    const { before, added, missing } = compareYears(actors, type, quoted, year);
+    if (missing * 4n > before + added) partial.add(year);
+    else quoted = year;
+  }
+  return totals.map((one) => (partial.has(one.year) ? { ...one, isPartial: true } : one));
+}
+
+/** The total to quote: that of the latest year that is widely known and not partial. */
 export function latestTotal(totals: readonly FigureTotal[], code: string): FigureTotal | undefined {
-  const own = totals.filter((one) => one.code === code);
-  const best = Math.max(1, ...own.map((one) => one.known));
-  return own.findLast((one) => one.known * 2 >= best);
+  return widelyKnown(totals.filter((one) => one.code === code)).findLast((one) => !one.isPartial);
 }
 
 /** A headcount older than this, beside the latest figure, no longer sets the dashboard's year. */

@@ -103,6 +103,28 @@ export const measureWords = {
     fr: (share: string) => `Entreprises dont la date de création est connue : ${share}.`,
     en: (share: string) => `Companies with a known founding date: ${share}.`,
   },
+  datedShare: {
+    fr: (share: string) => `date de création connue pour ${share}`,
+    en: (share: string) => `founding date known for ${share}`,
+  },
+  otherCoverage: {
+    fr: 'Les deux totaux ne portent pas sur les mêmes organisations.',
+    en: 'The two totals do not cover the same organisations.',
+  },
+  likeForLike: {
+    fr: (count: number, year: number, before: string, after: string) =>
+      `À périmètre constant (${counted(count, 'fr', 'organisation')}), le total passe de ${before} en ${year - 1} à ${after} en ${year}.`,
+    en: (count: number, year: number, before: string, after: string) =>
+      `Like for like (${counted(count, 'en', 'organisation')}), the total went from ${before} in ${year - 1} to ${after} in ${year}.`,
+  },
+  notComparable: {
+    fr: 'Aucune organisation n’a de valeur pour les deux années : les totaux ne sont pas comparables.',
+    en: 'No organisation has a value for both years, so the totals cannot be compared.',
+  },
+  publicChangeOnly: {
+    fr: 'Les organisations comptées peuvent changer d’une année à l’autre. L’évolution à périmètre constant est calculée sur les seules données publiques.',
+    en: 'The organisations counted may differ between years. The like-for-like change is calculated from public data only.',
+  },
   withSector: {
     fr: (share: string) => `Entreprises dont le secteur est connu : ${share}.`,
     en: (share: string) => `Companies with a known sector: ${share}.`,

@@ -1,6 +1,7 @@
 import type { Lang, Said } from '#kit/base/i18n.ts';
 import { formatAmount } from '#kit/base/money.ts';
-import { domains, kinds, type RegisterTotal, sumShort } from '#register/public.ts';
+import { formatShare } from '#kit/base/numbers.ts';
+import { domains, kinds, type RegisterTotal, sumShort, sumText } from '#register/public.ts';
 import { both, type Measure } from '../core/rules.ts';
 import { countChart, type Fingerprints, figure, measuresFrom, remarkOf } from './measure.component.ts';
 import { measureWords as w } from './messages.ts';
@@ -10,7 +11,8 @@ import { releaseSum, sumOf } from './secrecy.rules.ts';
 /** For last year's column, a directory that is mostly undated cannot tell which companies existed. */
 export function companyMeasures({ register, today }: YearData, isLastYear: boolean): Measure[] {
   const { companies, dated, created } = register;
-  if (companies.length === 0 || (isLastYear && dated * 2 < companies.length)) return [];
+  const isMostlyUndated = dated * 2 < companies.length;
+  if (companies.length === 0 || (isLastYear && isMostlyUndated)) return [];
   const measure = measuresFrom('companies', {
     perimeter: w.companyKinds,
     source: w.directory,
@@ -28,9 +30,14 @@ export function companyMeasures({ register, today }: YearData, isLastYear: boole
     value: count((one) => one.domains.includes(code)),
   }));
   const withSector = count((one) => one.domains.length > 0);
+  const isCreatedKnown = created > 0 || !isMostlyUndated;
+  const datedShare = both((lang) => w.datedShare[lang](w.outOf[lang](dated, companies.length)));
   return [
     measure('companies', figure(companies.length)),
-    measure('created', figure(dated === 0 ? null : created)),
+    {
+      ...measure('created', figure(isCreatedKnown ? created : null)),
+      basis: isCreatedKnown && dated < companies.length ? datedShare : undefined,
+    },
     measure('kinds', countChart(byKind)),
     measure(
       'sectors',
@@ -45,6 +52,20 @@ const sourcesMax = 5;
 function sourcesText(titles: readonly string[], lang: Lang): string {
   const others = titles.length > sourcesMax ? [w.otherSources[lang](titles.length - sourcesMax)] : [];
   return [...titles.slice(0, sourcesMax), ...others].join(lang === 'fr' ? ' ; ' : '; ') || w.directory[lang];
+}
+
+/** From public values only: a second sum of confidential ones could be subtracted from the first. */
+function likeForLike({ change, indicator: { measure }, total }: RegisterTotal): Said | undefined {
+  if (!change || total.sum === null) return undefined;
+  const { common, before, after, isSameActors } = change;
+  if (common === 0) return w.notComparable;
+  const percent = before > 0n ? Math.round((100 * Number(after - before)) / Number(before)) || 0 : null;
+  return both((lang) => {
+    const sum = (quantity: bigint): string => sumShort(sumText(quantity, measure), measure, lang);
+    const rate = percent === null ? '' : ` (${percent > 0 ? '+' : ''}${formatShare(percent * 100, lang)})`;
+    const sentence = w.likeForLike[lang](common, total.year, sum(before), sum(after) + rate);
+    return isSameActors ? sentence : `${w.otherCoverage[lang]} ${sentence}`;
+  });
 }
 
 /** The dashboard's total, then the total with confidential facts where the secrecy rules allow it. */
@@ -80,7 +101,11 @@ export function totalMeasures(data: YearData, own: RegisterTotal, earlier: Finge
   });
   const key = `${type}-all`;
   const release = releaseSum(confidential, earlier.get(key));
-  const open = { ...measure(total.sum, total.known, indicator.counted, []), remark: remarkOf(release) };
+  const open = {
+    ...measure(total.sum, total.known, indicator.counted, []),
+    remark: remarkOf(release),
+    comparison: likeForLike(own),
+  };
   if (release.verdict !== 'included') return [open];
   const added = sumOf(confidential);
   const sum = isMoney ? BigInt(total.sum ?? 0) + added : Number(total.sum ?? 0) + Number(added);
@@ -90,6 +115,7 @@ export function totalMeasures(data: YearData, own: RegisterTotal, earlier: Finge
       ...measure(String(sum), own.knownInAll, w.included, [w.confidentialSource]),
       key,
       label: both((lang) => w.inAll[lang](label[lang])),
+      comparison: own.change ? w.publicChangeOnly : undefined,
       fingerprint: release.fingerprint,
     },
   ];

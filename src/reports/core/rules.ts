@@ -65,6 +65,8 @@ export interface Measure {
   readonly display: Display;
   /** How many organisations or answers it rests on, shown beside it. */
   readonly basis?: Said | undefined;
+  /** The like-for-like change, shown wherever last year's total is. */
+  readonly comparison?: Said | undefined;
   /** Says that confidential values were left out. */
   readonly remark?: Said | undefined;
   /** Set when it includes confidential values: see `release`. */

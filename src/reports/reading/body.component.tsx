@@ -7,7 +7,14 @@ import { Fact, Unknown } from '#kit/ui/fact.tsx';
 import { headlines } from '../content/assembly.rules.ts';
 import { type Bar, type Content, type Entry, entriesOf } from '../core/rules.ts';
 import { readingWords } from './messages.ts';
-import { basisText, noteFacts, previousBarText, previousText, valueText } from './wording.component.ts';
+import {
+  basisText,
+  noteFacts,
+  previousBarText,
+  previousText,
+  remarksOf,
+  valueText,
+} from './wording.component.ts';
 
 interface EntryProps {
   readonly entry: Entry;
@@ -18,7 +25,11 @@ interface EntryProps {
 function Note({ entry, year, lang }: EntryProps): VNode {
   return (
     <>
-      {entry.remark && <p class="report-remark">{entry.remark[lang]}</p>}
+      {remarksOf(entry, lang).map((text) => (
+        <p key={text} class="report-remark">
+          {text}
+        </p>
+      ))}
       <details class="figure-proof">
         <summary>
           {readingWords.openNote[lang]}

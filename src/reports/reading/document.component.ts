@@ -16,6 +16,7 @@ import {
   previousBarText,
   previousText,
   readOnText,
+  remarksOf,
   valueText,
 } from './wording.component.ts';
 
@@ -27,7 +28,7 @@ function entryBlocks(entries: readonly Entry[], year: number, lang: Lang): PdfBl
   const w = inLang(readingWords, lang);
   const figures = entries.filter((one) => one.display.kind === 'figure');
   const remarks = (some: readonly Entry[]): PdfBlock[] =>
-    some.flatMap(({ number, remark }) => (remark ? [muted(`[${number}] ${remark[lang]}`)] : []));
+    some.flatMap((entry) => remarksOf(entry, lang).map((text) => muted(`[${entry.number}] ${text}`)));
   const items = figures.map((entry) => ({
     value: valueText(entry, lang) ?? w.unknown,
     label: labelOf(entry, lang),

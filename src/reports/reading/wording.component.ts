@@ -34,6 +34,11 @@ export function previousText({ previous, display }: Entry, year: number, lang: L
   return start + value + (details && ` (${details})`);
 }
 
+/** The sentences shown under a figure or a chart. */
+export function remarksOf({ previous, comparison, remark }: Entry, lang: Lang): string[] {
+  return [previous && comparison, remark].flatMap((one) => one?.[lang] ?? []);
+}
+
 /** What a chart rests on, this year and last. */
 export function basisText(entry: Entry, year: number, lang: Lang): string {
   return [entry.basis?.[lang], previousText(entry, year, lang)].filter(Boolean).join(' · ');
