@@ -118,16 +118,26 @@ export async function loadAnswerList(visit: Visit): Promise<List<Answer>> {
   return answerList(visit, await loadCampaign(visit));
 }
 
+interface Undoing {
+  readonly campaign: Campaign;
+  readonly id: string;
+  /** How many answers the decision covers, for the button. */
+  readonly count?: number;
+}
+
 /** POST /territoire/enquetes/:id/reponses/annulation */
-export const undoForm: DeclaredForm<{ readonly campaign: Campaign; readonly id: string }> = declareForm({
-  load: async (visit: Visit) => ({
+export const undoForm: DeclaredForm<Undoing> = declareForm({
+  load: async (visit: Visit): Promise<Undoing> => ({
     campaign: await loadCampaign(visit),
     id: (await visit.form()).text('decision'),
   }),
-  form: ({ lang }, { campaign, id }) => ({
+  form: ({ lang }, { campaign, id, count = 1 }) => ({
     path: campaignPath(campaign, 'reponses/annulation'),
     hidden: { decision: id },
-    button: { label: answerWords.undo[lang], kind: 'secondary' },
+    button: {
+      label: count > 1 ? answerWords.undoAll[lang](count) : answerWords.undo[lang],
+      kind: 'secondary',
+    },
   }),
   act: (visit, { campaign, id }) => undoDecision(visit, campaign.id, id),
   refusals: surveyRefusals,
@@ -143,7 +153,7 @@ async function decisionNotice(visit: Visit, campaign: Campaign, id: string | nul
     <Notice kind="success">
       <div class="row">
         <p>{w[decision.verdict](decision.count)}</p>
-        <undoForm.Form visit={visit} thing={{ campaign, id: decision.id }} />
+        <undoForm.Form visit={visit} thing={{ campaign, id: decision.id, count: decision.count }} />
       </div>
     </Notice>
   );
@@ -202,7 +212,7 @@ export const showAnswer: Screen = async (visit) => {
     body: (
       <>
         {await decisionNotice(visit, campaign, answer.decisionId)}
-        {await comparison(visit, campaign, [answer])}
+        {(await comparison(visit, campaign, [answer])).tables}
       </>
     ),
   });
@@ -220,10 +230,10 @@ export const decisionForm: ActScreens = actScreens({
       rows,
       taken,
       list: visit.url.search,
-      tables: await comparison(visit, campaign, taken),
+      ...(await comparison(visit, campaign, taken)),
     };
   },
-  page: ({ lang }, { campaign, rows, taken, list, tables }) => {
+  page: ({ lang }, { campaign, rows, taken, list, tables, jumps }) => {
     const w = inLang(answerWords, lang);
     return {
       kicker: w.count(taken.length),
@@ -231,6 +241,7 @@ export const decisionForm: ActScreens = actScreens({
       lead: w.decideLead,
       crumbs: [{ path: campaignPath(campaign, 'reponses'), label: campaign.title }],
       closed: taken.length === 0 ? surveyRefusals.NOTHING_TO_DECIDE[lang] : null,
+      before: jumps.length > 0 && <Notice kind="warning" text={w.jumps(jumps.join(', '))} />,
       hidden: { list, seen: versionOf(rows) },
       button: [{ label: w.accept }, { label: w.refuse, kind: 'secondary', name: 'act', value: 'refuse' }],
       after: tables,

@@ -9,16 +9,29 @@ import { actorLogos, logoBytes } from '../logos/queries.ts';
 import { pngAddress, type StoredLogo } from '../logos/rules.ts';
 import { type Held, readHoldings } from './held.queries.ts';
 import { answerWords, questionnaireWords } from './messages.ts';
-import type { Answer } from './queries.ts';
-import { type Campaign, surveyFields, valueText } from './questions.rules.ts';
+import { type Answer, readAnswers } from './queries.ts';
+import { type Campaign, isLargeJump, surveyFields, valueText } from './questions.rules.ts';
 
 interface Line {
   readonly label: string;
   readonly current: ComponentChildren;
   readonly answer: ComponentChildren;
+  readonly isJump?: boolean;
 }
 
-function linesOf({ lang }: Visit, fields: readonly Field[], answer: Answer, held: Held | undefined): Line[] {
+interface Known {
+  readonly year: number;
+  readonly held: Held | undefined;
+  /** The organisation's accepted answer, which alone holds the values of questions that fill no column. */
+  readonly accepted: Answer | undefined;
+}
+
+function linesOf(
+  { lang }: Visit,
+  fields: readonly Field[],
+  answer: Answer,
+  { year, held, accepted }: Known,
+): Line[] {
   const w = inLang(answerWords, lang);
   const values = { ...answer.answers, ...answer.confidential };
   return fields
@@ -31,13 +44,23 @@ function linesOf({ lang }: Visit, fields: readonly Field[], answer: Answer, held
           ...notes.flatMap((note) => (note ? `(${note})` : [])),
         ].join(' ');
       const isSecret = held?.confidential.includes(key);
+      const source =
+        key.startsWith('question_') && (held?.values[key] ?? null) === null ? accepted : undefined;
+      const before = held?.lastYear[key] ?? null;
+      const isJump = answer.state !== 'accepted' && isLargeJump(key, before, values[key] ?? null);
+      const given = text(values[key], [
+        (isSecret || key in answer.confidential) && w.confidential,
+        key === 'raised' && held?.hasRounds && held.values[key] !== values[key] && w.roundsKept,
+        isJump && w.jump,
+      ]);
       return {
         label: field.label[lang],
-        current: text(held?.values[key], [isSecret && w.confidential]),
-        answer: text(values[key], [
-          (isSecret || key in answer.confidential) && w.confidential,
-          key === 'raised' && held?.hasRounds && held.values[key] !== values[key] && w.roundsKept,
+        current: text(source?.confidential[key] ?? source?.answers[key] ?? held?.values[key], [
+          (isSecret || (source && key in source.confidential)) && w.confidential,
+          before !== null && w.lastYear(year - 1, valueText(field, before, lang)),
         ]),
+        answer: isJump ? <strong>{given}</strong> : given,
+        isJump,
       };
     });
 }
@@ -48,12 +71,12 @@ async function logoAddress({ ctx }: Visit, logo: StoredLogo, answerCount: number
   return pngAddress(bytes?.toString('base64') ?? logo.icon);
 }
 
-/** Each answer beside what the register holds. */
+/** Each answer beside what the register holds. `jumps` names the organisations with a figure far from last year's. */
 export async function comparison(
   visit: Visit,
   campaign: Campaign,
   answers: readonly Answer[],
-): Promise<VNode[]> {
+): Promise<{ readonly tables: VNode[]; readonly jumps: string[] }> {
   const { ctx, lang } = visit;
   const w = inLang(answerWords, lang);
   const { profile, byActor } = await readHoldings(
@@ -67,10 +90,21 @@ export async function comparison(
     answers.map((one) => one.slug),
   );
   const fields = [...profile, ...surveyFields(campaign)];
+  const accepted = new Map(
+    (await readAnswers(ctx, campaign.id))
+      .filter((one) => one.state === 'accepted')
+      .map((one) => [one.actorId, one]),
+  );
   const tables: VNode[] = [];
+  const jumps: string[] = [];
   for (const answer of answers) {
     const { actorName, name, email, logo } = answer;
-    const lines = linesOf(visit, fields, answer, byActor.get(answer.actorId));
+    const lines = linesOf(visit, fields, answer, {
+      year: campaign.year,
+      held: byActor.get(answer.actorId),
+      accepted: accepted.get(answer.actorId),
+    });
+    if (lines.some((line) => line.isJump)) jumps.push(actorName);
     const label = questionnaireWords.logo[lang];
     if (logo)
       lines.push({
@@ -96,5 +130,5 @@ export async function comparison(
       />,
     );
   }
-  return tables;
+  return { tables, jumps };
 }

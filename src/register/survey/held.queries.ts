@@ -12,6 +12,8 @@ export interface Held {
   /** The keys of the figures that are confidential. */
   readonly confidential: readonly string[];
   readonly hasRounds: boolean;
+  /** The headcount and turnover of the year before the survey's. */
+  readonly lastYear: Values;
 }
 
 export interface Holdings {
@@ -41,8 +43,8 @@ export async function readHoldings(
   const facts = await readFacts(ctx, audience, ids);
   const byActor = new Map<string, Held>();
   for (const actor of await storedActors(ctx, { ids })) {
-    const ofYear = (type: FactType): CompanyFact[] =>
-      (facts.get(actor.id)?.[type] ?? []).filter((one) => one.date.startsWith(String(campaign.year)));
+    const ofYear = (type: FactType, year = campaign.year): CompanyFact[] =>
+      (facts.get(actor.id)?.[type] ?? []).filter((one) => one.date.startsWith(String(year)));
     const figures = { headcount: ofYear('headcount'), turnover: ofYear('turnover'), raised: ofYear('round') };
     const values: Record<string, CellValue> = {
       headcount: figures.headcount[0]?.number?.toString() ?? null,
@@ -57,7 +59,11 @@ export async function readHoldings(
     const confidential = Object.entries(figures).flatMap(([key, all]) =>
       all.some((one) => one.confidential) ? [key] : [],
     );
-    byActor.set(actor.id, { values, confidential, hasRounds: figures.raised.length > 0 });
+    const lastYear = {
+      headcount: ofYear('headcount', campaign.year - 1)[0]?.number?.toString() ?? null,
+      turnover: totalOf(ofYear('turnover', campaign.year - 1)),
+    };
+    byActor.set(actor.id, { values, confidential, lastYear, hasRounds: figures.raised.length > 0 });
   }
   return { profile, columns, byActor };
 }

@@ -227,6 +227,10 @@ export const answerWords = {
   accept: { fr: 'Accepter', en: 'Accept' },
   refuse: { fr: 'Refuser', en: 'Refuse' },
   undo: { fr: 'Annuler', en: 'Undo' },
+  undoAll: {
+    fr: (count: number) => `Annuler pour les ${count} réponses`,
+    en: (count: number) => `Undo for all ${count} answers`,
+  },
   accepted: {
     fr: (count: number) => `Réponses acceptées : ${count}.`,
     en: (count: number) => `Answers accepted: ${count}.`,
@@ -253,6 +257,15 @@ export const answerWords = {
   },
   blank: { fr: 'non renseigné', en: 'not provided' },
   confidential: { fr: 'confidentiel', en: 'confidential' },
+  lastYear: {
+    fr: (year: number, value: string) => `en ${year} : ${value}`,
+    en: (year: number, value: string) => `in ${year}: ${value}`,
+  },
+  jump: { fr: 'écart important, à vérifier', en: 'large change, please check' },
+  jumps: {
+    fr: (names: string) => `Écart important avec l’année précédente, à vérifier : ${names}.`,
+    en: (names: string) => `Large change from the previous year, please check: ${names}.`,
+  },
   roundsKept: {
     fr: 'les levées déjà enregistrées pour cette année sont conservées',
     en: 'the rounds already recorded for this year are kept',

@@ -5,6 +5,7 @@ import { ok, refuse } from '#kit/base/result.ts';
 import { fieldRefusals } from '#kit/forms/messages.ts';
 import { ownField } from '../fields/describe.rules.ts';
 import type { CellValue, Field, OwnChoice } from '../fields/field.rules.ts';
+import { readNumber } from '../figures/read-number.rules.ts';
 import type { FieldType } from '../model/shipped-fields.rules.ts';
 import { headcountField } from '../table/columns.rules.ts';
 
@@ -34,13 +35,19 @@ export function isAmount(key: string): boolean {
   return key === 'turnover' || key === 'raised';
 }
 
-/** Its value is in cents. */
+/** The limit of `readAmount`: 13 digits of euros. */
+const centsMax = 10n ** 15n;
+
+/** Its value is in cents. It also reads « 1,2 M€ » and « 300 k€ ». */
 function amountField(key: string, label: Said): Field {
   return {
     ...ownField({ key, label, type: 'number', choices: [], public: true }),
     parse: (text) => {
       const read = readAmount(text);
       if (read.ok) return ok(read.value?.toString() ?? null);
+      const short = readNumber(text, 'money');
+      if (short.ok && short.value.is === 'money' && short.value.cents >= 0n && short.value.cents < centsMax)
+        return ok(short.value.cents.toString());
       return refuse(...read.refusals.map((code) => ({ code, message: fieldRefusals[code] })));
     },
     show: (value) => (value === null ? '' : decimalEuros(BigInt(String(value))).replace(/\.00$/, '')),
@@ -68,6 +75,13 @@ export function valueText(field: Field, value: CellValue, lang: Lang): string {
   return value !== null && isAmount(field.key)
     ? formatAmount(BigInt(String(value)), lang)
     : field.show(value, lang);
+}
+
+/** A figure that at least doubled or halved, by 10 people or 100,000 € or more: it may be a typing error. */
+export function isLargeJump(key: string, before: CellValue, after: CellValue): boolean {
+  if (before === null || after === null) return false;
+  const [low, high] = [Math.min(Number(before), Number(after)), Math.max(Number(before), Number(after))];
+  return high >= 2 * low && high - low >= (isAmount(key) ? 10_000_000 : 10);
 }
 
 export const profileKeys: readonly string[] = [

@@ -87,7 +87,21 @@ async function sendLinks(
     contactWords.email,
     invitationWords.link,
   ];
-  const rows = done.value.map((one) => [one.actorName, one.contactName, one.email, one.url]);
+  // An organisation whose contacts have no address is invited without one: the file still says whom to ask for.
+  const contacts = await readContacts(
+    visit.ctx,
+    done.value.filter((one) => one.contactId === null).map((one) => one.actorId),
+  );
+  const named = Map.groupBy(
+    contacts.filter((one) => one.name !== null),
+    (one) => one.actorId,
+  );
+  const rows = done.value.map((one) => [
+    one.actorName,
+    one.contactId === null ? (named.get(one.actorId)?.[0]?.name ?? null) : one.contactName,
+    one.email,
+    one.url,
+  ]);
   return ok(
     csvDownload(
       toCsv(

@@ -5,6 +5,7 @@ import { deliverOutbox } from '#people/outbox/delivery.actions.ts';
 import { unsubscribeWords } from '#people/outbox/mailing.messages.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { companies, emailOf } from '../../../test/harness/company-names.ts';
+import { importFacts } from '../../../test/harness/fact-steps.ts';
 import { checkColumns, confirmImport, judgeList, sendOwnFile } from '../../../test/harness/import-steps.ts';
 import { exported, mailedTo, openMail, sendMail } from '../../../test/harness/list-steps.ts';
 import { answerSurvey, createSurvey, downloadLinks, respondent } from '../../../test/harness/survey-steps.ts';
@@ -93,7 +94,7 @@ onPeople(
       website: 'algolab.example',
       headcount: '12',
       turnover: '987 654',
-      raised: '500000',
+      raised: '0,5 M€',
       files,
     };
     const confidential = ['turnover', 'question_2'];
@@ -151,7 +152,9 @@ onPeople(
     assert.equal((await saveForm(lead, `${survey}/modifier`, { 'question-2-type': 'text' })).status, 422);
     assert.equal((await press(lead, `${survey}/suppression`, campaignWords.delete.fr)).status, 422);
 
-    await lead.submit(accepted, answerWords.undo.fr);
+    const detail = await lead.get(accepted.root.querySelector('tbody a')?.attributes['href'] ?? '');
+    assert.match(detail.text, /Embauches prévues 4 ?321 \(confidentiel\) 4 ?321/);
+    await lead.submit(detail, answerWords.undoAll.fr(2));
     assert.deepEqual([await figures(world, 'team'), await profile()], [[], [false, undefined, 0]]);
     await answerSurvey(company, bioxa, { headcount: '7', turnover: '100', confidential: ['headcount'] });
     await press(lead, `${survey}/reponses/decision?selection=tout&q=Algolab`, answerWords.refuse.fr);
@@ -211,7 +214,11 @@ onPeople(
     assert.equal((await company.get(linkIn(a))).status, 404);
     const link = `/territoires/armor${linkIn(a)}`;
     assert.ok(a?.text.includes(link));
-    await answerSurvey(company, link, { headcount: '3' });
+    await answerSurvey(company, link, { headcount: '480', turnover: '1,2 M€' });
+    await importFacts(lead, 'Nom;Effectif 2025;CA 2025\nAlgolab;45;1 M€\n');
+    const review = await lead.get(`${survey}/reponses/decision?selection=tout`);
+    assert.match(review.text, /à vérifier : Algolab.*\(en 2025 : 45\) 480 \(écart important/s);
+    assert.match(review.text, /\(en 2025 : 1 000 000 €\) 1 200 000 € \(confidentiel\)(?! \(écart)/);
 
     const unsubscribe = new URL(b?.unsubscribeUrl ?? '').pathname;
     assert.equal((await company.get(unsubscribe)).form(unsubscribeWords.title.fr).action, unsubscribe);
@@ -275,5 +282,8 @@ onPeople(
     }
     assert.equal((await readInvitations(world.ctx, survey.split('/').at(-1) ?? '')).length, 200);
     assert.equal((await downloadLinks(lead, inviteAll)).size, 200);
+    const [first] = await readInvitations(world.ctx, survey.split('/').at(-1) ?? '');
+    await saveForm(lead, `/acteurs/${first?.slug}/contacts/nouveau`, { name: 'Maël Fictif' });
+    assert.match((await press(lead, inviteAll, invitationWords.download.fr)).body, /Maël Fictif/);
   },
 );
