@@ -73,7 +73,7 @@ export const membershipForm: ActScreens = actScreens({
     const actor =
       row?.actorId && row.organisation === organisation
         ? { id: row.actorId, name: typed }
-        : (await actorFinder(ctx, [typed]))(typed, isSiren ? typed : '');
+        : (await actorFinder(ctx))(typed, isSiren ? typed : '');
     if (isSiren && !actor) read.object('organisation', 'SIREN_UNKNOWN');
     const isErased = row !== null && (row.organisation ?? row.name) === null;
     if ((organisation ?? name) === null && !isErased) read.object('organisation', 'MEMBER_UNNAMED');
@@ -135,8 +135,7 @@ async function plannerOf(
   { ctx, lang }: Visit,
   file: ImportFile,
 ): Promise<(all: readonly Membership[]) => ReturnType<typeof planImport>> {
-  const texts = file.rows.flatMap(({ cells }) => ['organisation', 'name', 'siren'].map(cells));
-  const findActor = await actorFinder(ctx, [...new Set(texts)]);
+  const findActor = await actorFinder(ctx);
   return (all) => planImport(all, file, { findActor, lang, newId: () => newId(ctx.now()) });
 }
 

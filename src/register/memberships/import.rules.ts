@@ -44,7 +44,7 @@ const words = {
   unlisted: { fr: 'absente de l’annuaire', en: 'not in the directory' },
 } as const;
 
-/** The one listed organisation with this SIREN, or else this name. */
+/** The one listed organisation with this SIREN, or else this name, or else this name apart from legal forms and spaces. */
 export type FindActor = (
   name: string,
   siren?: string,

@@ -28,6 +28,14 @@ onPeople(
   async (world) => {
     const lead = await world.enter('mandate/territory-lead');
     await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgolab,PME\n'));
+    await confirmImport(lead, await judgeList(lead, 'Nom,Type\nAlgomer SAS,PME\nDataBreizh,PME\n'));
+    const spelt = await previewList(
+      lead,
+      `${list}/import`,
+      'Organisation;Cotisation\nAlgomer;1\nData Breizh;1\nKerlum;1\n',
+    );
+    assert.match(spelt.text, /Algomer SAS.*DataBreizh.*Kerlum.*absente de l’annuaire/s);
+    assert.equal(spelt.text.match(/absente de l’annuaire/g)?.length, 1);
     const preview = () => previewList(lead, `${list}/import`, helloAsso);
     const first = await preview();
     assert.match(first.text, /Non importées \(2\).*remboursée.*montant en euros.*À ajouter \(3\)/s);

@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import { isId } from '#kit/base/ids.ts';
 import { identifierDigits } from '#kit/base/siren.ts';
+import { nameKey } from '../actors/name-index.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { ownField } from '../fields/describe.rules.ts';
@@ -96,18 +97,22 @@ export async function withMemberships(
   });
 }
 
-/** Looks these names and SIRENs up in the directory at once. A name that several organisations share finds none. */
-export async function actorFinder(ctx: Reader, texts: readonly string[]): Promise<FindActor> {
-  const sirenOf = (text: string): string => identifierDigits(text).slice(0, 9);
+/** Reads the directory once, to look names and SIRENs up. A name that several organisations share finds none. */
+export async function actorFinder(ctx: Reader): Promise<FindActor> {
   const { rows } = await sql<{ id: string; name: string; key: string; siren: string | null }>`
-    select id, name, sort_name as key, siren from register.actor where state = 'listed' and ${owned(ctx)}
-      and (sort_name = any(${texts.map(plainText)}::text[]) or siren = any(${texts.map(sirenOf)}::text[]))`.execute(
+    select id, name, sort_name as key, siren from register.actor where state = 'listed' and ${owned(ctx)}`.execute(
     ctx.db,
   );
   const [byName, bySiren] = [Map.groupBy(rows, (row) => row.key), Map.groupBy(rows, (row) => row.siren)];
-  return (name, siren = '') =>
-    [bySiren.get(sirenOf(siren)), byName.get(plainText(name))].find((some) => some?.length === 1)?.[0] ??
-    null;
+  const only = (some: typeof rows | undefined): ReturnType<FindActor> =>
+    some?.length === 1 ? (some[0] ?? null) : null;
+  let byNameKey: typeof byName | undefined;
+  return (name, siren = '') => {
+    const exact = only(bySiren.get(identifierDigits(siren).slice(0, 9))) ?? only(byName.get(plainText(name)));
+    if (exact || name === '') return exact;
+    byNameKey ??= Map.groupBy(rows, (row) => nameKey(row.name));
+    return only(byNameKey.get(nameKey(name)));
+  };
 }
 
 /** What an import or a bulk action changed, and nothing has changed since. */

@@ -3,7 +3,7 @@ import { isPartialDate, type PartialDate } from '#kit/dates/partial-date.ts';
 import { isLinkAddress, isWebAddress } from '#kit/formats/markdown.ts';
 import { FormReader } from '#kit/forms/form-reader.ts';
 import type { Form } from '#kit/http/form.ts';
-import { perimeterRefusals } from '#register/public.ts';
+import { perimeterRefusals, readWebsite } from '#register/public.ts';
 import { firstTag, linkAddressesOf } from './page.rules.ts';
 
 /** Why a form of the site is refused. */
@@ -102,6 +102,11 @@ export const siteRefusals = {
 
 export type SiteRefusal = keyof typeof siteRefusals;
 
+/** « www.region.example » is in HTTPS, as in an import. Anything else is left as typed. */
+function withScheme(address: string): string {
+  return /^[\p{L}\d][^:]*$/u.test(address) && readWebsite(address) !== null ? `https://${address}` : address;
+}
+
 /** Reads the kinds of field that the site's forms share. All are optional unless passed to `require`. */
 export class SiteReader extends FormReader<SiteRefusal> {
   require(field: string): void {
@@ -131,13 +136,13 @@ export class SiteReader extends FormReader<SiteRefusal> {
   }
 
   link(field: string): string | undefined {
-    const address = this.plain(field, 1000);
+    const address = withScheme(this.plain(field, 1000));
     if (address && !isLinkAddress(address)) this.object(field, 'LINK_INVALID', { text: address });
     return address || undefined;
   }
 
   url(field: string): string | undefined {
-    const address = this.plain(field, 4000);
+    const address = withScheme(this.plain(field, 4000));
     if (address && !isWebAddress(address)) this.object(field, 'URL_INVALID');
     return address || undefined;
   }

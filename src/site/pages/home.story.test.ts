@@ -98,7 +98,7 @@ for (const [mandate, editor, path] of [
       { ...logo, [w.address.fr]: 'javascript:void(0)' },
       { status: 422 },
     );
-    await anna.submit(siteWords.addImage.fr, { ...logo, [w.address.fr]: 'https://region.example' });
+    await anna.submit(siteWords.addImage.fr, { ...logo, [w.address.fr]: 'www.region.example' });
     await anna.follow(w.editImage.fr);
     await anna.submit(w.save.fr, { [alt]: 'Région Bretagne' });
     await anna.open(editor);
@@ -112,7 +112,7 @@ for (const [mandate, editor, path] of [
 
     await anna.submit(w.publishDraft.fr);
     const link = (await visitor.get(path)).root.querySelector(
-      '.home-partners a[href="https://region.example"] img',
+      '.home-partners a[href="https://www.region.example"] img',
     );
     assert.equal(link?.getAttribute('alt'), 'Région Bretagne');
     await anna.open(`${editor}/en-tete`);
