@@ -140,6 +140,10 @@ export const dossierWords = {
   figureChoose: { fr: 'Chiffre présenté', en: 'Figure presented' },
   figureNone: { fr: 'Aucun : laisser vide avec une raison', en: 'None: leave blank with a reason' },
   figureNew: { fr: 'Saisir un chiffre', en: 'Enter a figure' },
+  figureIsPublic: {
+    fr: 'Ce dossier est privé, mais un chiffre que vous saisissez est public : il s’affiche avec les chiffres du territoire. Pour garder un chiffre privé, écrivez-le dans une réponse.',
+    en: 'This application is private, but a figure that you enter is public: it appears with the territory’s figures. To keep a figure private, write it in an answer.',
+  },
   figureOthers: {
     fr: 'Choisir parmi les autres chiffres du territoire',
     en: 'Choose from the territory’s other figures',

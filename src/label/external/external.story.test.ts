@@ -1,8 +1,10 @@
 import assert from 'node:assert/strict';
 import { sampleFiles } from '#kit/files/sample-files.ts';
+import { editWords } from '#reports/editing/messages.ts';
 import { settingsWords } from '#site/settings/messages.ts';
 import { inviteLetter, signLetter } from '../../../test/harness/letter-steps.ts';
 import { attachFile } from '../../../test/harness/piece-steps.ts';
+import { draftReport, reportCard } from '../../../test/harness/report-steps.ts';
 import { leadOfNewTerritory, setUpWith } from '../../../test/harness/site-steps.ts';
 import { SeenPage, type Visitor } from '../../../test/harness/visitor.ts';
 import { onEmpty, story } from '../../../test/harness/world.ts';
@@ -72,6 +74,7 @@ onEmpty(
     }
     for (const path of paths) if (!/\.(pdf|docx|zip)$/.test(path)) await anna.open(path);
     await anna.open([...paths].find((path) => path.endsWith('/chiffres/emplois')) ?? '');
+    anna.sees(dossierWords.figureIsPublic.fr);
     await anna.follow(dossierWords.figureNew.fr);
     assert.ok(anna.root.querySelector('input[value="Emplois"]'));
   },
@@ -160,6 +163,11 @@ onEmpty(
       await Promise.all(['2026-11-09', '2026-11-12', '2026-11-18', '2026-11-20'].map(standings)),
       [[], ['announced'], ['late'], ['kept']],
     );
+    assert.doesNotMatch((await draftReport(lead, 2026)).text, /Ouvrir le lieu/);
+    const editing = (await lead.get('/territoire/rapports/2026/modifier')).form(editWords.save.fr);
+    const report = await lead.post(editing.action, { ...editing.fields, external: 'yes' });
+    assert.match(reportCard(report, 'Engagements tenus'), /^Engagements tenus 1 sur 1 /);
+    assert.match(report.text, /Ouvrir le lieu.*15 novembre 2026.*Tenu/);
 
     const press = async (button: string) => lead.submit(await lead.get(`${file}/externe`), button);
     assert.ok(

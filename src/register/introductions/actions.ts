@@ -57,6 +57,8 @@ interface Decision {
   readonly contactId: string | null;
   /** Added to the reply; null to send no reply. */
   readonly note: string | null;
+  /** Without a mail server nothing is queued: the team writes itself, and a server added later must not repeat it. */
+  readonly canMail: boolean;
   readonly signature: string;
   readonly once: string;
 }
@@ -120,7 +122,7 @@ export function decideIntroductions(
       if (decided.length === 0) return refuse('NO_RECIPIENT');
       await sql`update register.introduction set state = ${state}, decided_at = ${at}, decision = ${id}
         where id = any(${decided.map((one) => one.id)}::uuid[])`.execute(tx);
-      const mails = decided.flatMap((one) => mailsOf(one, contactOf(one), decision));
+      const mails = decision.canMail ? decided.flatMap((one) => mailsOf(one, contactOf(one), decision)) : [];
       await addMessages(
         tx,
         mails.map((mail) => ({ ...mail, at })),

@@ -1,9 +1,12 @@
 import assert from 'node:assert/strict';
+import { createApp } from '#app/app.ts';
+import { issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { saveForm } from '../../../test/harness/actor-steps.ts';
 import { follow } from '../../../test/harness/champions-steps.ts';
 import { confirmImport, judgeList } from '../../../test/harness/import-steps.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { territoryLead } from '../../../test/harness/territories.ts';
+import { Visitor } from '../../../test/harness/visitor.ts';
 import { onPeople } from '../../../test/harness/world.ts';
 import { submissionWords } from '../submissions/messages.ts';
 import { answerWords } from '../survey/messages.ts';
@@ -72,5 +75,24 @@ onPeople(
       now: () => new Date(world.ctx.now().getTime() + 91 * 86_400_000),
     });
     assert.deepEqual(new Set(await states()), new Set(['bioxa waiting']));
+
+    // The same team, on a site with no mail server.
+    const team = new Visitor(createApp({ ...world.parts, demo: false }));
+    await team.post(
+      (await issuePersonalLinks(world.ctx, 'territory-lead@exemple.invalid', '')).link ?? '',
+      {},
+    );
+    await saveForm(lead, '/acteurs/bioxa/contacts/nouveau', { email: 'leo@bioxa.example' });
+    const queued = await mails();
+    const unsent = await team.submit(
+      await team.get(`${queue}/selection/decision?selection=tout`),
+      w.forward.fr,
+    );
+    for (const { text } of [unsent, await follow(team, await team.get(queue), 'Bioxa')]) {
+      assert.match(text, /Aucun courriel n’est parti.*May we talk.*leo@bioxa\.example/s);
+      assert.doesNotMatch(text, /\d demandes? transmises?/);
+    }
+    assert.deepEqual(await mails(), queued);
+    assert.doesNotMatch((await visitor.get('/journal')).text, /(fund|bioxa)\.example|May we talk|Ann \(/);
   },
 );

@@ -48,6 +48,16 @@ export const introductionWords = {
     fr: (count: number) => `${counted(count, 'fr', 'demande transmise', 'demandes transmises')}.`,
     en: (count: number) => `${counted(count, 'en', 'request')} forwarded.`,
   },
+  noMail: {
+    fr: 'Ce site n’envoie pas de courriel. Écrivez vous-même au destinataire et au demandeur.',
+    en: 'This site sends no email. Write to the recipient and to the person yourself.',
+  },
+  notSent: {
+    fr: 'Aucun courriel n’est parti : ce site n’en envoie pas. Transmettez vous-même chaque message ci-dessous à son destinataire.',
+    en: 'No email was sent: this site sends none. Forward each message below to its recipient yourself.',
+  },
+  acceptedNotSent: { fr: 'Acceptée, sans envoi', en: 'Accepted, not sent' },
+  undoneNoMail: { fr: 'Les demandes sont de nouveau en attente.', en: 'The requests are waiting again.' },
   declined: {
     fr: (count: number) => `${counted(count, 'fr', 'demande refusée', 'demandes refusées')}.`,
     en: (count: number) => `${counted(count, 'en', 'request')} declined.`,

@@ -34,6 +34,7 @@ export async function introductionList(
   const { ctx, lang, href } = visit;
   actingOf(visit);
   const w = inLang(introductionWords, lang);
+  const states = inLang(introductionStates, lang);
   const link = ({ id, state, decision, company }: Introduction): VNode => (
     <a href={href(state === 'waiting' ? `${decisionPath}?ligne=${id}` : `${queuePath}?decision=${decision}`)}>
       {company}
@@ -65,7 +66,7 @@ export async function introductionList(
         head: invitationWords.state[lang],
         type: 'choice',
         filter: true,
-        choices: choicesOf(inLang(introductionStates, lang)),
+        choices: choicesOf(visit.site.mail === 'none' ? { ...states, forwarded: w.acceptedNotSent } : states),
         value: (row) => row.state,
       },
     ],
@@ -97,21 +98,31 @@ export const showIntroductions: Screen = async (visit) => {
   const list = await introductionList(visit);
   const decision = query.get('decision') ?? '';
   const decided = list.rows.filter((row) => row.decision === decision);
+  const canMail = visit.site.mail !== 'none';
+  const isForwarded = decided[0]?.state === 'forwarded';
+  const isUnsent = isForwarded && !canMail;
   return page(visit, {
     title: w.title,
     heading: { lead: w.queueLead },
     notice: query.has('annule')
-      ? { kind: 'success', text: w.undone }
+      ? { kind: 'success', text: canMail ? w.undone : w.undoneNoMail }
       : query.has('sans-contact') && { kind: 'warning', text: w.skipped },
     body: (
       <>
         {decided.length > 0 && (
-          <Notice kind="success">
+          <Notice kind={isUnsent ? 'warning' : 'success'}>
             <div class="row">
-              <p>{(decided[0]?.state === 'forwarded' ? w.forwarded : w.declined)(decided.length)}</p>
+              <p>{isUnsent ? w.notSent : (isForwarded ? w.forwarded : w.declined)(decided.length)}</p>
               <undoForm.Form visit={visit} thing={decision} />
             </div>
           </Notice>
+        )}
+        {decided.length > 0 && (
+          <RequestTable
+            visit={visit}
+            rows={decided}
+            recipients={isUnsent ? await recipientsOf(visit.ctx, decided) : null}
+          />
         )}
         {await listView(visit, list)}
       </>
@@ -133,18 +144,26 @@ function recipientText({ name, email }: Recipient): string {
   return name ? `${name} (${email})` : email;
 }
 
-function RequestTable({ visit, selection }: { visit: Visit; selection: Selection }): VNode {
+interface TableProps {
+  readonly visit: Visit;
+  readonly rows: readonly Introduction[];
+  /** Null to leave their column out. */
+  readonly recipients: Selection['recipients'] | null;
+}
+
+function RequestTable({ visit, rows, recipients }: TableProps): VNode {
   const { lang, href } = visit;
   const w = inLang(introductionWords, lang);
   const recipient = ({ actorId, slug, isListed }: Introduction): VNode | string => {
-    const first = selection.recipients.get(actorId)?.[0];
-    if (first) return recipientText(first);
+    // A team that writes itself chooses among all the contacts.
+    const shown = recipients?.get(actorId)?.slice(0, visit.site.mail === 'none' ? undefined : 1);
+    if (shown) return shown.map(recipientText).join(', ');
     return isListed ? <a href={href(`/acteurs/${slug}/contacts/nouveau`)}>{w.addContact}</a> : w.notListed;
   };
   return (
     <DataTable
-      caption={submissionWords.count[lang](selection.rows.length)}
-      rows={selection.rows}
+      caption={submissionWords.count[lang](rows.length)}
+      rows={rows}
       columns={[
         { head: contactWords.organisation[lang], cell: (row) => row.company },
         {
@@ -161,7 +180,7 @@ function RequestTable({ visit, selection }: { visit: Visit; selection: Selection
           ),
           text: true,
         },
-        selection.offered.length === 0 && { head: w.recipient, cell: recipient, text: true },
+        recipients !== null && { head: w.recipient, cell: recipient, text: true },
       ]}
     />
   );
@@ -184,7 +203,7 @@ export const decisionForm: ActScreens = actScreens<
     return {
       rows,
       recipients,
-      offered: rows.length === 1 && all.length > 1 ? all : [],
+      offered: rows.length === 1 && all.length > 1 && visit.site.mail !== 'none' ? all : [],
       version,
       query: visit.url.search,
     };
@@ -197,23 +216,33 @@ export const decisionForm: ActScreens = actScreens<
       choices.length > 0
         ? [{ kind: 'choice', name: 'contact', label: w.recipient, prompt: false, choices }]
         : [];
+    const canMail = site.mail !== 'none';
     return {
       title: w.decide,
-      lead: w.decideLead,
+      lead: canMail ? w.decideLead : w.noMail,
       crumbs: [{ path: queuePath, label: w.title }],
       closed: selection.rows.length === 0 ? refusals.NOTHING_TO_DECIDE[lang] : null,
       before: (
-        <>
-          {site.mail === 'none' && <Notice kind="info" text={submissionWords.noMail[lang]} />}
-          <RequestTable visit={visit} selection={selection} />
-        </>
+        <RequestTable
+          visit={visit}
+          rows={selection.rows}
+          recipients={choices.length > 0 ? null : selection.recipients}
+        />
       ),
       hidden: { list: selection.query, seen: selection.version },
-      questions: [
-        ...contact,
-        { kind: 'long', name: 'note', label: submissionWords.reason[lang], optional: true, maxlength: 2000 },
-        { kind: 'tick', name: 'silent', label: w.silent, optional: true },
-      ],
+      questions: canMail
+        ? [
+            ...contact,
+            {
+              kind: 'long',
+              name: 'note',
+              label: submissionWords.reason[lang],
+              optional: true,
+              maxlength: 2000,
+            },
+            { kind: 'tick', name: 'silent', label: w.silent, optional: true },
+          ]
+        : [],
       button: [{ label: w.forward }, { label: w.decline, kind: 'secondary', name: 'act', value: 'decline' }],
     };
   },
@@ -227,6 +256,7 @@ export const decisionForm: ActScreens = actScreens<
       ids: new Set(rows.map((row) => row.id)),
       contactId: form.text('contact') || null,
       note: read.has('silent') ? null : note.value,
+      canMail: visit.site.mail !== 'none',
       signature: await signatureOf(visit),
       once,
     });

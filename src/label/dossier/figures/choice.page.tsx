@@ -225,6 +225,9 @@ async function draw(visit: Visit, choices: Choices): Promise<Response> {
     body: (
       <>
         <p>{offered.length === 0 ? w.figureNoEvidence : w.figureLead}</p>
+        {candidature.isExternal && mayStillChange(candidature.state) && (
+          <Notice kind="warning" text={w.figureIsPublic} />
+        )}
         {mayStillChange(candidature.state) && (
           <p class="row">
             <a
