@@ -292,7 +292,14 @@ onEmpty('sign-ups are limited, expire, and go through the manager where no mail 
   assert.deepEqual(await mailsTo(world, 'lea@ondine.invalid'), []);
   assert.equal(await count(world, applicants), 0);
 
-  const withoutMail = new Visitor(createApp({ ...world.parts, demo: false }));
+  const appWithoutMail = createApp({ ...world.parts, demo: false });
+  const withoutMail = new Visitor(appWithoutMail);
+  let cookie = '';
+  const { beforeSending } = manager;
+  manager.beforeSending = async (sent) => {
+    cookie = sent.cookie;
+    await beforeSending?.(sent);
+  };
   for (const email of ['ines@ondine.invalid', 'tiers@ailleurs.invalid'])
     says(await asksAccount(withoutMail, email), 200, applicantWords.awaitsManager.fr, 'aides@cap.invalid');
   says(await manager.get('/mon-espace'), 200, applicantWords.toApprove.fr);
@@ -307,6 +314,11 @@ onEmpty('sign-ups are limited, expire, and go through the manager where no mail 
     'refusée',
   );
   assert.equal(await count(world, applicants), 1);
+  // A demo session is not valid on an instance without the demo.
+  await sqlOn(world, 'update people.session set demo = false');
+  const correction = await new Visitor(appWithoutMail).raw(`${call}/modification`, { headers: { cookie } });
+  assert.match(await correction.text(), /n’envoie pas de courriel.*Prévenez vous-même/s);
+  assert.doesNotMatch((await manager.get(`${call}/modification`)).text, /Prévenez vous-même/);
 
   const link = await linkSentTo(world, 'lea+a@ondine.invalid');
   world.at('2026-11-30T09:00:00Z');

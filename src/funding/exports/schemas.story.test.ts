@@ -1,13 +1,12 @@
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { Ajv2020, type ValidateFunction } from 'ajv/dist/2020.js';
-import formats from 'ajv-formats';
 import { camt053, executed } from '../../../test/harness/bank-statement.ts';
 import { payableLoans } from '../../../test/harness/bank-steps.ts';
 import { eventfulBooks } from '../../../test/harness/eventful-books.ts';
 import { shapeOf } from '../../../test/harness/file-shape.ts';
 import { abroad, anotherFile } from '../../../test/harness/funding-steps.ts';
-import { readJsonSchema, schemaAssertion } from '../../../test/harness/schemas.ts';
+import { givingFaults } from '../../../test/harness/giving-validator.ts';
+import { schemaAssertion } from '../../../test/harness/schemas.ts';
 import { onPeople, story } from '../../../test/harness/world.ts';
 import { xsdFaults } from '../../../test/harness/xml-validator.ts';
 
@@ -51,21 +50,6 @@ function validation(
       assert.match(faultsOf(schema, Buffer.from(file.replace(pattern, replacement))).join(), fault);
     return faultsOf(schema, Buffer.from(file));
   });
-}
-
-let validateGiving: ValidateFunction | undefined;
-
-function givingFaults(schema: string, file: Buffer): string[] {
-  // The schemas have keywords of their own, and name draft 2020-12 by an http address that Ajv does not know.
-  validateGiving ??= formats
-    .default(new Ajv2020({ allErrors: true, strict: false, validateSchema: false }))
-    .addSchema(
-      readJsonSchema<object>('360giving/360-giving-schema.json'),
-      'https://raw.githubusercontent.com/ThreeSixtyGiving/standard/1.4.2/schema/360-giving-schema.json',
-    )
-    .compile(readJsonSchema<object>(schema));
-  validateGiving(JSON.parse(file.toString()));
-  return (validateGiving.errors ?? []).map((one) => `${one.instancePath} ${one.message}`);
 }
 
 const assertIati = validation(iati, xsdFaults, [

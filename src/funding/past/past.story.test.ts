@@ -1,10 +1,15 @@
 import assert from 'node:assert/strict';
+import { readFileSync } from 'node:fs';
+import { parse } from 'csv-parse/sync';
 import { storedImportWords as w } from '#kit/imports/messages.ts';
 import { linkTo } from '../../../test/harness/bank-steps.ts';
+import { shapeOf } from '../../../test/harness/file-shape.ts';
 import { fills, says } from '../../../test/harness/funding-steps.ts';
+import { givingFaults } from '../../../test/harness/giving-validator.ts';
 import { sqlOn } from '../../../test/harness/other-file.ts';
 import { ownProgramme } from '../../../test/harness/own-programme.ts';
-import { schemaAssertion } from '../../../test/harness/schemas.ts';
+import { readJsonSchema, schemaAssertion } from '../../../test/harness/schemas.ts';
+import { tableFaults } from '../../../test/harness/table-schema.ts';
 import { onEmpty } from '../../../test/harness/world.ts';
 import { xsdFaults } from '../../../test/harness/xml-validator.ts';
 import { applicationWords } from '../applications/messages.ts';
@@ -28,6 +33,31 @@ const csv = [
 const assertIati = schemaAssertion('iati/iati-activities-schema.xsd', 'imported awards', (_, file: string) =>
   xsdFaults('iati/iati-activities-schema.xsd', Buffer.from(file)),
 );
+const assertGiving = schemaAssertion(
+  '360giving/360-giving-package-schema.json',
+  'imported awards in 360Giving',
+  (schema, file: string) => givingFaults(schema, Buffer.from(file)),
+);
+const assertScdl = schemaAssertion(
+  'scdl-subventions.schema.json',
+  'imported awards in SCDL',
+  (schema, file: string) => tableFaults(readJsonSchema(schema), parse(file, { bom: true })),
+);
+
+/** The FEC has no schema: each line must have a shape that was validated by hand. */
+function assertFec(file: string): void {
+  const validated = readFileSync(
+    new URL('../../../test/schemas/validated/fec.txt.shape', import.meta.url),
+    'utf8',
+  );
+  // The auxiliary account of a beneficiary without a SIRET is « FR- » and a hash, where others have digits.
+  const shapes = shapeOf(file.replace(/\tFR-[0-9A-F]{12}\t/g, '\t0\t'));
+  assert.deepEqual(
+    [...new Set(shapes)].filter((line) => !validated.split('\n').includes(line)),
+    [],
+  );
+  assert.match(file, /Alpha.*\t10000,50\t/);
+}
 
 onEmpty('past awards are imported once, undone, imported again, and their balance is paid', async (world) => {
   const { person, ids } = await ownProgramme(world);
@@ -73,6 +103,9 @@ onEmpty('past awards are imported once, undone, imported again, and their balanc
   says(await manager.submit(again, w.abandon.fr), 200, w.wasAbandoned.fr);
   const file = async (name: string) => (await world.visitor().raw(`/financements/exports/${name}`)).text();
   assertIati(await file('iati.xml'));
+  assertGiving(await file('360giving.json'));
+  assertScdl(await file('scdl-subventions.csv'));
+  assertFec(await file('fec.txt'));
   assert.match(await file('scdl-subventions.csv'), /2025-03-15.*Salon.*25000/);
   assert.equal(JSON.parse(await file('360giving.json')).grants.length, 2);
   says(await world.visitor().get('/financements/portefeuille'), 200, 'Alpha');
@@ -92,9 +125,12 @@ onEmpty('past awards are imported once, undone, imported again, and their balanc
 
   says(await fills(anna, `${award}/compte`, { iban: rehearsalIbans[1] }), 200);
   says(await fills(anna, `${award}/rapport`, { said: 'Livré.' }), 200);
-  says(await fills(manager, `${award}/examen`, { outcome: 'accepted', reasons: 'Vu.' }), 200);
+  const accepted = await fills(manager, `${award}/examen`, { outcome: 'accepted', reasons: 'Vu.' });
+  says(accepted, 200, applicationWords.payments.fr);
+  assert.doesNotMatch((await anna.get(award)).text, /Préparer l’ordre/);
   const payments = '/financements/paiements';
-  says(await fills(manager, linkTo(await manager.get(payments), 'Préparer l’ordre'), {}), 200);
+  says(await fills(manager, linkTo(accepted, 'Préparer l’ordre'), {}), 200);
+  assert.doesNotMatch((await manager.get(award)).text, /Préparer l’ordre/);
   const approved = await fills(operator, linkTo(await operator.get(payments), 'Approuver l’ordre'), {});
   says(await fills(operator, linkTo(approved, 'Confirmer'), { bankReference: 'V1' }), 200);
   assert.deepEqual(await totals(), [6_000_000n, 5_500_000n]);
