@@ -174,7 +174,7 @@ export const purposeNames = {
   accelerator: { fr: 'Programmes d’accélération', en: 'Acceleration programmes' },
   event_abroad: { fr: 'Événements à l’étranger', en: 'Events abroad' },
   competition: { fr: 'Lauréats d’un concours', en: 'Winners of a competition' },
-  project: { fr: 'Projets des communautés', en: 'Community projects' },
+  project: { fr: 'Projets des communautés ou des entreprises', en: 'Company or community projects' },
 } as const;
 
 export const demandNames = {
