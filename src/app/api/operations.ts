@@ -14,6 +14,7 @@ import { labelOperations } from './label.ts';
 import { proofOperations } from './proof.ts';
 import { batchAnswerShape, reconciliationOperations, serviceAnswerShape } from './reconciliation.ts';
 import { registerOperations, searchOperations } from './register.ts';
+import { oembedOperation } from './site.ts';
 
 const itself: ApiOperation = {
   id: 'openApi',
@@ -74,6 +75,7 @@ export const publicApi: PublicApi = {
     ...councilOperations,
     ...fundingOperations,
     ...proofOperations,
+    oembedOperation,
     otherFiles,
     itself,
   ],

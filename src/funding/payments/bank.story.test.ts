@@ -132,7 +132,7 @@ onPeople('a debit that cannot be posted stays in sight and pays nothing', async 
   const before = await preparer.get(paymentsPath);
   assert.match(
     (await upload(operator, camt053({ ...bank, lines }))).text,
-    /ordre annulé.*période close.*débite déjà.*montant diffère/,
+    /ordre annulé.*période close.*déjà été débité.*montant diffère/,
   );
   assert.deepEqual(await paid(), [0n, 0n]);
   assert.doesNotMatch((await preparer.get(paymentsPath)).text, /Annuler l’ordre|Préparer l’ordre/);

@@ -6,6 +6,7 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { auditWords } from '../audits/messages.ts';
+import { knownCandidature } from '../candidatures/access.page.ts';
 import { publicCrumbs } from '../candidatures/navigation.component.tsx';
 import { fileOnDesk } from '../candidatures/progress.queries.ts';
 import { type Candidature, findCandidature } from '../candidatures/queries.ts';
@@ -115,7 +116,7 @@ export const waiverCorrection = correctionScreens({
 
 export const meetingCorrection = correctionScreens({
   load: async (visit) => {
-    const { slug = '' } = visit.params;
+    const { slug } = await knownCandidature(visit);
     const { id } = await followedCandidature(visit.ctx, visit.viewer, slug);
     return {
       id,

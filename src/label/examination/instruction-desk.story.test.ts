@@ -74,7 +74,10 @@ story('notes are the office’s: dated, signed, and nobody else’s in any way',
   const desk = await office.get(rehearsalDesk);
   assert.match((await office.submit(desk, 'Ajouter la note')).text, /La note est vide/);
   const kept = await office.submit(desk, 'Ajouter la note', { 'Nouvelle note': 'Budget à surveiller' });
-  assert.match(kept.text, /Chargé de mission 1 \(fictif\), 23 novembre 2026 à 10:00 Budget à surveiller/);
+  assert.match(
+    kept.text,
+    /Chargé de mission 1 \(fictif\), 23 novembre 2026 à 10:00 Modifier \([^)]+\) Budget à surveiller/,
+  );
   const state = await world.enter('mandate/deciding-authority');
   const readers: [Visitor, string][] = [
     [state, rehearsalDesk],

@@ -200,6 +200,11 @@ story('nothing of an external call shows outside its team', async (world) => {
   assert.match(notACall.text, /« slug » est absent/);
   const fromTemplate = await start(lead, { source: 'template', template: 'template:short' });
   assert.match((await lead.get(`${fromTemplate}/dossier`)).text, /Quels sont les atouts/);
+  await send(lead, `${fromTemplate}/externe/appel`, w.save.fr, { organiser: 'Agence Zéphyr' });
+  const outcome = await lead.get(`${fromTemplate}/externe`);
+  assert.match(outcome.text, /Agence Zéphyr/);
+  const restored = await lead.submit(await lead.submit(outcome, w.delete.fr), w.undo.fr);
+  assert.ok(restored.root.querySelector(`a[href^="${fromTemplate}"]`));
   const file = await start(lead, { source: 'file' }, new File([published], 'appel.json'));
   await attachFile(lead, `${file}/dossier/pieces`, 'annexe', new File([sampleFiles.pdf], 'Zéphyr.pdf'));
   const { link } = await inviteLetter(world, 'Zéphyr SA', `${file}/dossier/lettres`);

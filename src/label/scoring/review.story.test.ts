@@ -224,9 +224,9 @@ story('files and letters of the deposited version open for the expert, and no ot
   const links = page.root.querySelectorAll(`a[href^="/en${address}/"]`);
   assert.deepEqual(
     links.map((one) => one.text),
-    ['deposee.pdf', 'Structure 1 (fictive)'],
+    ['PDF', 'DOCX', 'ZIP with attachments', 'deposee.pdf', 'Structure 1 (fictive)'],
   );
-  const [piece = '', letter = ''] = links.map((one) => one.getAttribute('href') ?? '');
+  const [piece = '', letter = ''] = links.slice(-2).map((one) => one.getAttribute('href') ?? '');
   assert.equal((await expert.raw(piece)).headers.get('content-type'), 'application/pdf');
   assert.match((await expert.get(letter)).text, /Nous soutenons cette candidature/);
   const [after] = await rowsOf(world, "select id from evidence.piece where filename = 'apres.pdf'");

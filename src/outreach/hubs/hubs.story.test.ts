@@ -16,7 +16,7 @@ story('a hub has one status on any day; « projet » gives no logo', async (worl
   const act = (status: string, since: string, place = 'Berlin, Allemagne') =>
     office.post('/international/hubs/statut', { place, status, since, source: 'Acte' });
   assert.equal(await on('2015-05-31'), '');
-  assert.match(await on('2015-06-10'), /Peut-être.*non connu$/);
+  assert.match(await on('2015-06-10'), /Label incertain à cette date.*non connu$/);
   assert.match(await on('2016-03-01'), /New York.*oui$/);
   assert.match(await on('2018-01-01'), /Label échu.*non connu$/);
   const refused = await act('reported', '2030-01-01', 'Lyon, France');

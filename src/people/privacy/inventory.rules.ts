@@ -150,6 +150,9 @@ const erasedReferences: readonly Reference[] = [
   erased('contact', 'register.survey_answer.email', { clear: 'email' }, 'rows', {
     omit: ['confidential', 'logo'],
   }),
+  erased('contact', 'register.survey_link.contact_id', 'delete', 'count', {
+    through: ['register.contact', 'id', 'email'],
+  }),
   erased('contact', 'register.survey_invitation.contact_id', { clear: 'contact_id' }, 'rows', {
     through: ['register.contact', 'id', 'email'],
   }),
@@ -166,6 +169,9 @@ const erasedReferences: readonly Reference[] = [
   erased('contact', 'register.contact.email', 'delete', 'rows'),
   erased('contact', 'register.membership.id', { clear: 'name email' }, 'rows', {
     through: [membershipAddresses, 'id', 'email'],
+  }),
+  erased('contact', 'events.link.registration_id', 'delete', 'count', {
+    through: ['events.registration', 'id', 'email'],
   }),
   erased('contact', 'events.registration.email', { clear: 'name email organisation' }, 'rows'),
   erased('outside', 'label.reading_recipient.link_id', 'action', 'rows', {

@@ -80,7 +80,7 @@ story('a messy list goes from the file to the register, each row accounted for',
   assert.match(profile.text, /901 979 211 d’après : Annuaire d’exemple 2025/);
   assert.match(profile.text, /Grenoble \(code INSEE 38185\)/);
   assert.match(profile.text, /Site https:\/\/elan\.invalid Source/);
-  assert.match((await world.visitor().get('/acteurs?q=bolide')).text, /Bolide Bourg-en-Bresse/);
+  assert.match((await world.visitor().get('/acteurs?q=bolide')).text, /Bolide PME · Bourg-en-Bresse/);
   assert.equal(
     (await world.visitor().get('/acteurs/mme-untel')).status,
     404,

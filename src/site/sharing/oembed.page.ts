@@ -3,7 +3,7 @@ import { splitScope } from '#kit/context/scope.ts';
 import { json } from '#kit/http/answers.ts';
 import { canonicalQuery } from '#kit/http/canonical.ts';
 import { attributeText, embedOf, frameCode, frameHeight } from '#kit/http/embeds.ts';
-import { found } from '#kit/http/stop.ts';
+import { found, Stop } from '#kit/http/stop.ts';
 import type { Screen } from '#kit/http/visit.ts';
 import { identityOf, siteState } from '../core/site.queries.ts';
 
@@ -15,12 +15,12 @@ function atMost(usual: number, asked: string | null): number {
 
 /** GET /oembed?url=&maxwidth=&maxheight=&format=json: https://oembed.com. The address is only parsed, never fetched. */
 export const showOembed: Screen = async ({ ctx, site: { publicUrl }, url: { searchParams } }) => {
-  if ((searchParams.get('format') ?? 'json') !== 'json')
+  // The specification names two formats, and 501 for the one that a provider lacks.
+  if (searchParams.get('format') === 'xml')
     return json({ error: 'FORMAT_UNSUPPORTED', message: 'Only format=json is offered.' }, 501);
   const asked = searchParams.get('url') ?? '';
-  const url = found(
-    URL.canParse(asked) && new URL(asked).origin === new URL(publicUrl).origin ? new URL(asked) : null,
-  );
+  const url = found(URL.canParse(asked, publicUrl) ? new URL(asked, publicUrl) : null);
+  if (url.origin !== new URL(publicUrl).origin) throw new Stop('NOT_FOUND');
   const lang = url.pathname.startsWith('/en/') ? 'en' : 'fr';
   const address = lang === 'en' ? url.pathname.slice('/en'.length) : url.pathname;
   const { slug, path } = splitScope(address);

@@ -10,6 +10,7 @@ export const siteSamples: Readonly<Record<string, string | null>> = {
   '/actualites/:slug/images/:id': null,
   '/actualites/:slug/images/:id/retrait': null,
   '/recherche': '/recherche?q=grenoble',
+  '/oembed': null,
   '/robots.txt': null,
   '/sitemap.xml': null,
   '/apercu.png': null,
