@@ -202,7 +202,10 @@ story('nothing of an external call shows outside its team', async (world) => {
   assert.match((await lead.get(`${fromTemplate}/dossier`)).text, /Quels sont les atouts/);
   await send(lead, `${fromTemplate}/externe/appel`, w.save.fr, { organiser: 'Agence Zéphyr' });
   const outcome = await lead.get(`${fromTemplate}/externe`);
-  assert.match(outcome.text, /Agence Zéphyr/);
+  assert.equal(
+    (await lead.get(`${fromTemplate}/externe/appel`)).form(w.save.fr).fields.organiser,
+    'Agence Zéphyr',
+  );
   const restored = await lead.submit(await lead.submit(outcome, w.delete.fr), w.undo.fr);
   assert.ok(restored.root.querySelector(`a[href^="${fromTemplate}"]`));
   const file = await start(lead, { source: 'file' }, new File([published], 'appel.json'));
