@@ -28,6 +28,9 @@ import { assertSplit, splitLists } from './split-lists.ts';
 const fixtures = new URL('fixtures/', import.meta.url);
 const totem = fileURLToPath(new URL('../../bin/totem.mjs', import.meta.url));
 
+/** That release did not store its home page, so it gets today's, whose history is on the territory's page. */
+const movedTo: Readonly<Record<string, string>> = { '/': '/territoire', '/en': '/en/territoire' };
+
 for (const name of readdirSync(fixtures).filter((one) => one.endsWith('.json.br'))) {
   const snapshot = readSnapshot(new URL(name, fixtures));
   const label = basename(name, '.json.br');
@@ -115,7 +118,9 @@ for (const name of readdirSync(fixtures).filter((one) => one.endsWith('.json.br'
         (one) => !split.includes(one),
       )) {
         const now = await read(visitor, path, cookie);
-        const text = now.page?.root.structuredText.replace(/\s+/g, ' ') ?? '';
+        const moved = label === '2431bf4-example' ? movedTo[path] : undefined;
+        const pages = moved ? [now, await read(visitor, moved, cookie)] : [now];
+        const text = pages.map((one) => one.page?.root.structuredText.replace(/\s+/g, ' ') ?? '').join(' ');
         const missing = [...shows.filter((one) => !text.includes(one)), ...losses(data, now.data)];
         if (now.status !== 200) lost.push(`${path}: status ${now.status}`);
         else lost.push(...missing.slice(0, 12).map((one) => `${path}: ${one}`));
