@@ -36,13 +36,13 @@ import { applicationWords, reportNames, stepDone, stepLeads, stepWords } from '.
 import { proposeTerms, withdrawApplication } from '../applications/request.actions.ts';
 import { stepTitle } from '../applications/section.component.tsx';
 import type { StepAction } from '../applications/step.actions.ts';
+import { UnansweredNotice } from '../applications/unanswered.component.tsx';
 import { callCrumbs } from '../calls/call.component.tsx';
 import { callWords, demandNames } from '../calls/messages.ts';
 import { fundingWords, kindNames } from '../core/messages.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 import { typedAmount } from '../core/typed-amount.component.ts';
 import { deMinimisNotice } from '../de-minimis/notice.component.tsx';
-import { UnansweredNotice } from '../exchanges/unanswered.component.tsx';
 import { entryQuestions } from '../ledger/entries.component.tsx';
 import { type Application, isAward } from '../model/application.rules.ts';
 import {

@@ -5,9 +5,9 @@ import { story } from '../../../test/harness/world.ts';
 import { fileCrowd } from '../../../test/ledger/crowd.ts';
 import { bulkTitles } from '../applications/messages.ts';
 import { applicationsById } from '../applications/queries.ts';
+import { unansweredWords } from '../applications/unanswered.component.tsx';
 import { verifyBooks } from '../audit/verification.queries.ts';
 import { rehearsalIbans } from '../example/example.ts';
-import { exchangeWords } from '../exchanges/messages.ts';
 import { stateOf } from '../model/application-state.rules.ts';
 import { bulkPaths, templatesPath } from '../model/paths.rules.ts';
 import { bulkRefusals, templateWords, bulkWords as w } from './messages.ts';
@@ -108,7 +108,7 @@ story(
     const bare = await anotherFile(world, { key: 'bare', by: 2, until: 'filed', title: 'Un prototype' });
     says(await manager.get(`${bare}/proposition`), 200, 'Pour verser une avance');
     const one = `${bulkPaths.award}?${ticked(bare)}`;
-    assert.ok(!(await manager.get(one)).text.includes(exchangeWords.unanswered.fr));
+    assert.ok(!(await manager.get(one)).text.includes(unansweredWords.unanswered.fr));
     says(await fills(manager, `${bare}/echanges`, { reason: 'missing', said: 'Votre Kbis.' }), 200);
     says(
       await fills(manager, one, { ...decision, ...terms, advance: '100' }),
@@ -116,7 +116,7 @@ story(
       bulkRefusals.ADVANCE_WHOLE.fr,
     );
     const preview = await fills(manager, one, { ...decision, ...terms, advance: '30' });
-    says(preview, 200, w.ready.fr(1), exchangeWords.unanswered.fr);
+    says(preview, 200, w.ready.fr(1), unansweredWords.unanswered.fr);
     says(await manager.submit(preview, w.confirmAward.fr), 200, w.award.fr(1));
     const [advanced] = await applicationsById(world.ctx, [idOf(bare)]);
     assert.deepEqual(

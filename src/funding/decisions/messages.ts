@@ -1,5 +1,6 @@
 import { counted } from '#kit/base/grammar.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
+import { advanceName } from './rules.ts';
 
 export const bulkWords = {
   awardLead: {
@@ -43,7 +44,7 @@ export const bulkWords = {
     fr: 'Sans avance, leur aide est versée en une seule tranche. Une subvention est alors payée sur dépenses justifiées.',
     en: 'Without an advance, their award is paid in a single instalment. A grant is then paid against receipts.',
   },
-  advance: { fr: 'Avance à la signature', en: 'Advance on signature' },
+  advance: advanceName,
   advanceHint: {
     fr: 'En pourcentage de l’aide. L’avance est payée sans justificatifs. La date et la condition ci-dessous s’appliquent au solde.',
     en: 'As a percentage of the award. The advance is paid without receipts. The date and the condition below apply to the balance.',

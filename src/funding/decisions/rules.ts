@@ -6,7 +6,6 @@ import { type LetterKind, type LetterTemplate, unknownPlaceholders } from '../ag
 import { shareOf } from '../calls/ceilings.rules.ts';
 import type { Application, Tranche } from '../model/application.rules.ts';
 import { fundingPath } from '../model/paths.rules.ts';
-import { bulkWords } from './messages.ts';
 
 export const resultsPath = `${fundingPath}/decisions`;
 export const kindSlugs = { award: 'attribution', refusal: 'refus' } as const;
@@ -105,6 +104,8 @@ export function scaled(parts: readonly Cents[], total: Cents): Cents[] {
   return [...first, total - sumCents(first)];
 }
 
+export const advanceName = { fr: 'Avance à la signature', en: 'Advance on signature' } as const;
+
 /** One tranche, or an advance due today and the balance. */
 function simpleTranches(cents: Cents, form: Form, today: string, lang: Lang): Omit<Tranche, 'id' | 'rank'>[] {
   const share = new FormReader(form).optional('share', 'advance');
@@ -112,7 +113,7 @@ function simpleTranches(cents: Cents, form: Form, today: string, lang: Lang): Om
   const balance = { cents: cents - advance, dueOn: form.text('dueOn'), condition: form.text('condition') };
   return advance === 0n
     ? [balance]
-    : [{ cents: advance, dueOn: today, condition: bulkWords.advance[lang] }, balance];
+    : [{ cents: advance, dueOn: today, condition: advanceName[lang] }, balance];
 }
 
 /** The terms form as a manager would fill it in for this amount. Existing terms keep their schedule, with no date in the past. */

@@ -3,11 +3,6 @@ import { formatPartialDate } from '#kit/dates/partial-date.ts';
 import { fundingRefusals } from '../core/refusals.messages.ts';
 
 export const exchangeWords = {
-  unanswered: { fr: 'Demande de complément sans réponse', en: 'Unanswered request' },
-  unansweredText: {
-    fr: 'Vous attendez encore un document ou une réponse du demandeur. Vous pouvez attendre, ou décider quand même.',
-    en: 'You are still waiting for a document or a reply from the applicant. You can wait, or decide anyway.',
-  },
   lead: {
     fr: 'Les questions du gestionnaire et les réponses du demandeur. Rien de cette page n’est publié.',
     en: 'The manager’s questions and the applicant’s replies. Nothing on this page is published.',

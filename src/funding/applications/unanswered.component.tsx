@@ -3,7 +3,14 @@ import type { Visit } from '#kit/http/visit.ts';
 import { Notice } from '#kit/ui/notice.tsx';
 import type { Application } from '../model/application.rules.ts';
 import { exchangesPath } from '../model/paths.rules.ts';
-import { exchangeWords } from './messages.ts';
+
+export const unansweredWords = {
+  unanswered: { fr: 'Demande de complément sans réponse', en: 'Unanswered request' },
+  unansweredText: {
+    fr: 'Vous attendez encore un document ou une réponse du demandeur. Vous pouvez attendre, ou décider quand même.',
+    en: 'You are still waiting for a document or a reply from the applicant. You can wait, or decide anyway.',
+  },
+} as const;
 
 interface Props {
   readonly visit: Visit;
@@ -17,8 +24,8 @@ export function UnansweredNotice({ visit, applications }: Props): VNode | null {
   return (
     <Notice
       kind="warning"
-      title={exchangeWords.unanswered[visit.lang]}
-      text={exchangeWords.unansweredText[visit.lang]}
+      title={unansweredWords.unanswered[visit.lang]}
+      text={unansweredWords.unansweredText[visit.lang]}
     >
       <ul>
         {waiting.map(({ id, title, beneficiary }) => (
