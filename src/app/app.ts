@@ -299,6 +299,7 @@ function visitWith(
     PageForms,
     styleHref: parts.assets.styleHref,
     scriptHref: parts.assets.scriptHref,
+    fontHref: parts.assets.fontHref,
     mapLibrary: parts.assets.mapLibrary,
     basemap: parts.basemap?.style ?? null,
     onlineMaps: parts.onlineMaps,

@@ -27,6 +27,8 @@ export interface MapLibrary {
 export interface BuiltAssets {
   readonly styleHref: string;
   readonly scriptHref: string;
+  /** The font file that every page uses. */
+  readonly fontHref: string | undefined;
   readonly mapLibrary: MapLibrary;
   readonly files: readonly (readonly [address: string, asset: Asset])[];
 }
@@ -64,6 +66,7 @@ export function buildAssets(clientEntry: URL): BuiltAssets {
   return {
     styleHref,
     scriptHref,
+    fontHref: fonts.find((font) => font.isMain)?.href,
     mapLibrary: map.addresses,
     files: [
       ...map.files,

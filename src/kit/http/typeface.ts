@@ -12,6 +12,7 @@ interface WebFont {
   readonly base64: string;
   /** Its `@font-face` rule. */
   readonly css: string;
+  readonly isMain: boolean;
 }
 
 function webFontFile(file: string): Buffer {
@@ -31,7 +32,12 @@ export function readWebFonts(): WebFont[] {
       // Its letters are small for their size: `size-adjust` brings them near those of the fallback fonts.
       const css = `@font-face { font-family: "Source Sans 3"; font-style: ${style}; font-weight: 200 900;
         font-display: swap; size-adjust: 106%; src: url("${href}") format("woff2"); unicode-range: ${ranges[letters]}; }`;
-      return { href, base64: bytes.toString('base64'), css };
+      return {
+        href,
+        base64: bytes.toString('base64'),
+        css,
+        isMain: letters === 'latin' && style === 'normal',
+      };
     }),
   );
 }

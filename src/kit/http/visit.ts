@@ -55,6 +55,8 @@ export interface SiteFrame {
   readonly PageForms: (props: { visit: Visit; children: ComponentChildren }) => VNode;
   readonly styleHref: string;
   readonly scriptHref: string;
+  /** Fetched with the style sheet, so that the text does not move when the font arrives. */
+  readonly fontHref?: string | undefined;
   readonly mapLibrary: MapLibrary;
   /** The ground laid under live maps; null where nobody gave one. */
   readonly basemap: BasemapStyle | null;

@@ -96,6 +96,9 @@ function Document({ visit, options }: { visit: Visit; options: PageOptions }) {
         <meta name="color-scheme" content="light dark" />
         <meta name="turbo-refresh-method" content="morph" />
         <meta name="turbo-refresh-scroll" content="preserve" />
+        {site.fontHref && (
+          <link rel="preload" as="font" type="font/woff2" href={site.fontHref} crossorigin="anonymous" />
+        )}
         <link rel="stylesheet" href={site.styleHref} />
         <link rel="icon" href={logo ?? '/assets/mark.svg'} />
         {isIndexed(visit, options) ? (
