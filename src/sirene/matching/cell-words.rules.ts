@@ -18,6 +18,7 @@ export function cellWords(cell: string): readonly CellWord[] {
   const text = repairName(cell.slice(0, 400)).normalize('NFKD').replace(/\p{M}/gu, '').replace(/[’‘]/g, "'");
   const capitals = new Set(text.match(/\b[A-Z]{2,}\b/g)?.map((word) => word.toLowerCase()));
   return withoutDecoration(text.toLowerCase())
+    .replace(/(?<=\w.* )r ?& ?d\b/, ' | ')
     .replace(/(?<=[a-z]{4})(?=\d\d+\b)|(?<=\b\d\d+)(?=[a-z]{3})/g, ' ')
     .split(/[()[\]{}|;,:!?#«»"“”\t•–—]|\s[-/]+\s|\.\s/)
     .flatMap((part, passage) =>
@@ -55,6 +56,7 @@ export function priceOfWords(beside: readonly CellWord[], edge: CellWord, side: 
   if (noteWords.has(first) || labels.has(first))
     return texts[0] === first || labels.has(first) ? prices.note : prices.word;
   if (side === 'before' && others.length === 1 && first === 'chez') return prices.phrase;
+  if (side === 'after' && sentenceWords.has(texts[0] ?? '')) return prices.phrase;
   if (isAttached(texts, side)) return prices.attached;
   if (near[0] === undefined || first === '')
     return side === 'before' && others.length > near.length ? prices.phrase : prices.note;

@@ -89,6 +89,7 @@ export const noteWords = words(`
   siege hq filiale antenne etablissement secondaire principal cedex accueil homepage officiel linkedin wikipedia facebook
   radie radiee ferme fermee cesse cessee dissoute liquidee inactif inactive actif doublon copie copy bis ok nc tbc
   confirme valide paye relance urgent logo v1 v2 v3 final tm promo promotion edition cohorte
+  deeptech medtech fintech cleantech greentech edtech healthtech agritech foodtech saas b2b b2c
   dep dept dpt archive archivee janvier fevrier avril juin juillet aout septembre octobre novembre decembre
 `);
 

@@ -1,6 +1,6 @@
 import { foldName } from '../core/fold-name.rules.ts';
 import { type CellWord, priceOfWords } from './cell-words.rules.ts';
-import { isKeyBeside, isSlip, letterDistance } from './letter-distance.rules.ts';
+import { isKeyBeside, isSlip, letterDistance, soundsAlike } from './letter-distance.rules.ts';
 import { joiningWords, legalForms, sameWords, wordClass } from './name-form.rules.ts';
 import { isOrdinaryName } from './resemblance.rules.ts';
 import type { KnownName, UnitIndex } from './unit-index.rules.ts';
@@ -53,7 +53,7 @@ export function holdsName(runs: readonly Run[], name: KnownName, index: UnitInde
     if (left < 0) return false;
     if (spellings.some((theirs, at) => theirs === run.spellings[at])) return true;
     // Differences within the name count only where the words around it are plainly no part of it.
-    if (run.spellings.length === 1 || run.price > 1) return false;
+    if (run.spellings.length === 1 || run.price > 1 || name.kind === 'acronym') return false;
     if (priceOfOtherWords(run, words, index) <= left) return true;
     const price = Math.min(...spellings.map((theirs, at) => priceOfErrors(run.spellings[at] ?? '', theirs)));
     const regrouped = run.words.length === words.length ? 0 : 3;
@@ -105,6 +105,7 @@ function priceOfLostWord(asked: readonly string[], theirs: readonly string[], in
 function priceOfErrors(asked: string, theirs: string): number {
   const errors = letterDistance(asked, theirs, 2);
   if (errors > 2) return Infinity;
+  if (soundsAlike(asked, theirs)) return 2;
   if (errors === 2) return 8.5;
   if (isSlip(asked, theirs) || isKeyBeside(asked, theirs) || asked === `${theirs}s`) return 2;
   if (asked.length < theirs.length) return 3;
@@ -122,6 +123,7 @@ function hasOtherWord(asked: readonly string[], theirs: readonly string[], index
     return (
       other.length <= (word.length === other.length ? 5 : 3) &&
       !isSlip(word, other) &&
+      !soundsAlike(word, other) &&
       !isKeyBeside(word, other)
     );
   });

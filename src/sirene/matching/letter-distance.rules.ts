@@ -64,6 +64,22 @@ export function isSlip(a: string, b: string): boolean {
 const sorted = (word: string) => [...word].sort().join('');
 const withoutDoubles = (word: string) => word.replace(/(.)\1+/g, '$1');
 
+/** The same name to somebody who heard it: « Dilepyx » and « Dilepix », « Neksidia » and « Nexidia ». */
+export function soundsAlike(a: string, b: string): boolean {
+  return soundOf(a) === soundOf(b);
+}
+
+function soundOf(name: string): string {
+  const folded = name
+    .replaceAll('y', 'i')
+    .replaceAll('ph', 'f')
+    .replace(/qu|ck|c(?![eih])/g, 'k')
+    .replaceAll('x', 'ks')
+    .replace(/[cz](?!h)/g, 's')
+    .replace(/e?au/g, 'o');
+  return withoutDoubles(folded);
+}
+
 const keyboardRows = 'azertyuiop qsdfghjklm wxcvbn';
 const areNeighbours = (a = '?', b = '?'): boolean =>
   keyboardRows.includes(a + b) || keyboardRows.includes(b + a);

@@ -90,7 +90,7 @@ test('a name cut short is reviewed, and accepted when most of a long name is lef
 
 test('a slip together with decoration, or a name among unknown words, is reviewed', () => {
   for (const name of [
-    '2. Veloryx, S A S',
+    '2. Velarix, S A S',
     'Belorix Brest',
     'Velorix Tarvel',
     'Tarvel Velorix mobilités douces',
@@ -223,4 +223,23 @@ test('a distinctive name is not accepted as part of another organisation’s', (
   ])
     assert.notEqual(ask(name).decision, 'match', name);
   assert.equal(ask('Brévanne Capteurs votre partenaire').decision, 'review');
+});
+
+test('a name written as it sounds, or followed by its sector or a department, is accepted', () => {
+  for (const name of ['Veloryx', 'Veloriks', 'Velorix medtech', 'Velorix R&D', 'Velorix via Tarvel'])
+    assert.equal(answer(name), 'match VELORIX', name);
+  assert.equal(answer('Simetal'), 'match CIMETAL');
+  assert.notEqual(ask('Kimetal').decision, 'match');
+});
+
+test('an institute of political studies is found under its usual name, in its own town only', () => {
+  const [model] = units;
+  assert.ok(model);
+  const schools = buildUnitIndex([{ ...model, legalName: 'Sciences Po Lyon' }]);
+  const decide = (name: string) =>
+    matchName(schools, frenchTerritories(), { name, commune: '', postcode: '', website: '', kind: '' })
+      .decision;
+  assert.equal(decide('Institut d’études politiques de Lyon'), 'match');
+  assert.equal(decide('IEP de Lyon'), 'match');
+  assert.notEqual(decide('Institut d’études politiques de Lille'), 'match');
 });

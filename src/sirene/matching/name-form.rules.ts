@@ -99,6 +99,10 @@ export const sameWords: ReadonlyMap<string, string> = new Map(
     ii: '2',
     iii: '3',
     iv: '4',
+    vii: '7',
+    viii: '8',
+    xii: '12',
+    xiii: '13',
   }),
 );
 
@@ -120,7 +124,7 @@ export interface NameForm {
 
 /** The form of a name; null when it holds no letter nor digit. */
 export function nameForm(name: string): NameForm | null {
-  const folded = foldName(name);
+  const folded = foldName(name).replace(/^(?:institut etudes politiques|iep)(?= .)/, 'sciences po');
   // In a name spelt letter by letter, « a » and « l » are no joining words.
   const all = /^(?:[a-z] ){3,}[a-z]$/.test(folded)
     ? [folded.replaceAll(' ', '')]
