@@ -33,6 +33,7 @@ import { isLocalRequest } from '#people/core/demo.rules.ts';
 import type { IdentityProvider } from '#people/oidc/provider.rules.ts';
 import { findViewers } from '#people/public.ts';
 import type { OnlineRegister } from '#sirene/public.ts';
+import { createApi, isApiRequest } from './api/v1/server.ts';
 import { createScopeCache, type DispatchParts, dispatch } from './dispatch.ts';
 import { createSiteIdentity } from './navigation.ts';
 import { routes as knownRoutes, routesWith } from './routes.ts';
@@ -62,6 +63,8 @@ export interface AppParts {
   /** Whether the Grenoble example is what this instance holds. */
   readonly example: boolean;
   readonly publicUrl: string;
+  /** Requests a minute for one API token, where it is not the default. */
+  readonly tokenRateLimit?: number | undefined;
 }
 
 const smallBodyBytes = 1_000_000;
@@ -96,12 +99,31 @@ export function createServedApp(parts: AppParts): App {
       ? createRouter(routesWith(onlineRegister, identityProvider))
       : defaultRouter();
   const https = parts.publicUrl.startsWith('https:');
+  const api = apiOf(shared);
   return async (request, info) => {
-    const response = await router.fetch(request, info ? forRequest(shared, info) : shared);
+    const response = await (isApiRequest(request)
+      ? api(request, info)
+      : router.fetch(request, info ? forRequest(shared, info) : shared));
     allowTiles(response.headers);
     if (https) response.headers.set('strict-transport-security', 'max-age=31536000');
     return response;
   };
+}
+
+function apiOf({ parts, allowance, dispatching }: Shared): App {
+  return createApi({
+    publicUrl: parts.publicUrl,
+    tokenRateLimit: parts.tokenRateLimit,
+    log: parts.log,
+    findScope: dispatching.findScope,
+    contextOf: (viewer) => contextOf(parts, viewer),
+    isDemo: (request) => inDemo(parts, request),
+    spendAnonymous: (client) => allowance({ method: 'GET' }, client).spend(),
+    siteOf: (request, territory) => {
+      const visit = visitWith(parts, nobody, 'fr', request, {});
+      return dispatching.frame({ ...visit, ctx: { ...visit.ctx, territory } });
+    },
+  });
 }
 
 function forRequest(shared: Shared, info: RequestInfo): Shared {

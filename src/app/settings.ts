@@ -15,6 +15,8 @@ export interface Settings {
   /** Where Prometheus metrics are served; null: nowhere. */
   readonly metrics: { readonly port: number; readonly host: string } | null;
   readonly logLevel: LogLevel;
+  /** Requests a minute for one API token, where it is not the default. */
+  readonly tokenRateLimit?: number | undefined;
   /** Where the embedded database, the files and the control file live. */
   readonly dataFolder: string;
   /** The path of the signing key's file. */

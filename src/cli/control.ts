@@ -12,7 +12,6 @@ import { text } from 'node:stream/consumers';
 import { newSecret, sha256 } from '#kit/base/ids.ts';
 import type { ConnectionSource } from '#kit/db/connection.ts';
 import { asDiskFull, DiskFull } from '#kit/db/database-error.ts';
-import type { PersonalLinks } from '#people/sign-in/operator.actions.ts';
 import { copyEmbedded } from './embedded-folder.ts';
 
 interface ControlFile {
@@ -32,11 +31,14 @@ export function siteUrlOn(host: string, port: number): string {
   return `http://${isIPv6(host) ? `[${host}]` : host}:${port}`;
 }
 
+/** By path, what answers a command's text with JSON. */
+export type Handlers = Readonly<Record<'/' | '/token', (text: string) => Promise<unknown>>>;
+
 /** Listens for commands and writes the control file. Answers how to stop. */
 export async function startControl(
   folder: string,
   url: string,
-  linksOf: (email: string) => Promise<PersonalLinks>,
+  handlers: Handlers,
   source: ConnectionSource,
 ): Promise<() => Promise<void>> {
   const token = newSecret();
@@ -49,8 +51,8 @@ export async function startControl(
     }
     if (request.url === '/snapshot') return void lendSnapshot(folder, source, response);
     text(request)
-      .then(linksOf)
-      .then((links) => response.end(JSON.stringify(links)))
+      .then(handlers[request.url === '/token' ? '/token' : '/'])
+      .then((answer) => response.end(JSON.stringify(answer)))
       .catch((error: unknown) => answerFailure(response, error));
   });
   await once(server.listen(0, '127.0.0.1'), 'listening');
@@ -70,21 +72,25 @@ function answerFailure(response: ServerResponse, error: unknown): void {
 }
 
 /** Asks the server that holds this folder. Null when what holds it takes no commands: it is starting, or is no server. */
-export async function askForLinks(folder: string, email: string): Promise<PersonalLinks | null> {
+export async function askServer<Answer>(
+  folder: string,
+  path: keyof Handlers,
+  body: string,
+): Promise<Answer | null> {
   const response = await readFile(fileIn(folder), 'utf8')
     .then((content) => {
       const { commandPort, token } = JSON.parse(content) as ControlFile;
-      return fetch(`http://127.0.0.1:${commandPort}/`, {
+      return fetch(`http://127.0.0.1:${commandPort}${path}`, {
         method: 'POST',
         headers: { authorization: `Bearer ${token}` },
-        body: email,
+        body,
       });
     })
     .catch(() => null);
   if (response === null) return null;
   if (response.status === insufficientStorage) throw new DiskFull(null, new Error(await response.text()));
   if (!response.ok) throw new Error(`${response.status} ${await response.text()}`);
-  return (await response.json()) as PersonalLinks;
+  return (await response.json()) as Answer;
 }
 
 /** Copies the database and answers the copy's name. The copy is removed when the caller hangs up, however it ends. */

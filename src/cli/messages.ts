@@ -171,6 +171,8 @@ Commandes
       --administrator ADRESSE  nomme un administrateur et affiche son lien de connexion
       --demo         ouvre la démonstration aux autres machines (sinon : en local seulement)
   sign-in-link ADRESSE  affiche le lien de connexion d'une personne et ses liens non distribués ; noté au journal
+  token create ADRESSE --scope read|write  crée un jeton d'API et l'affiche : --name NOM, --days N (90)
+  token list [ADRESSE], token revoke ID    liste les jetons, en révoque un
   migrate          met la base au niveau de cette version, sans servir
   backup           sauvegarde la base et les fichiers, même en service : --out FICHIER
   restore FICHIER  restaure une sauvegarde dans un nouveau dossier (--data) ou une base vide (DATABASE_URL)
@@ -214,7 +216,7 @@ Variables : DATABASE_URL (PostgreSQL 15 ou plus récent au lieu de la base embar
   TOTEM_DATA, TOTEM_KEY_FILE, TOTEM_TIMESTAMP_URL,
   SMTP_URL, SMTP_OAUTH_*, MAIL_FROM, S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY,
   DATABASE_LISTEN_URL, TRUSTED_PROXIES, METRICS_PORT, METRICS_HOST, TOTEM_LOG (error, warn ou info),
-  TOTEM_BASEMAP (archive PMTiles posée sous les cartes),
+  TOTEM_API_RATE_LIMIT, TOTEM_BASEMAP (archive PMTiles posée sous les cartes),
   TOTEM_GEO_API_URL, TOTEM_GEOPLATEFORME_URL (autres adresses des services de la carte),
   TOTEM_BODACC_URL, TOTEM_RATIOS_URL (autres adresses du BODACC et des ratios financiers, ou off),
   TOTEM_RECHERCHE_ENTREPRISES (on, ou une adresse ; rien : aucun appel au dehors)
@@ -230,6 +232,8 @@ Commands
       --administrator ADDRESS  appoints an administrator and prints their sign-in link
       --demo         opens the demo to other machines (otherwise: local only)
   sign-in-link ADDRESS  prints a person's sign-in link and their undelivered links; recorded in the journal
+  token create EMAIL --scope read|write  creates an API token and prints it: --name NAME, --days N (90)
+  token list [EMAIL], token revoke ID    lists the tokens, revokes one
   migrate          brings the database to this version, without serving
   backup           backs up the database and the files, even while serving: --out FILE
   restore FILE     restores a backup into a new folder (--data) or an empty database (DATABASE_URL)
@@ -273,7 +277,7 @@ Variables: DATABASE_URL (PostgreSQL 15 or newer instead of the embedded database
   TOTEM_DATA, TOTEM_KEY_FILE, TOTEM_TIMESTAMP_URL,
   SMTP_URL, SMTP_OAUTH_*, MAIL_FROM, S3_ENDPOINT, S3_BUCKET, S3_REGION, S3_ACCESS_KEY_ID, S3_SECRET_ACCESS_KEY,
   DATABASE_LISTEN_URL, TRUSTED_PROXIES, METRICS_PORT, METRICS_HOST, TOTEM_LOG (error, warn or info),
-  TOTEM_BASEMAP (a PMTiles archive laid under the maps),
+  TOTEM_API_RATE_LIMIT, TOTEM_BASEMAP (a PMTiles archive laid under the maps),
   TOTEM_GEO_API_URL, TOTEM_GEOPLATEFORME_URL (other addresses for the map services),
   TOTEM_BODACC_URL, TOTEM_RATIOS_URL (other addresses for BODACC and the financial ratios, or off),
   TOTEM_RECHERCHE_ENTREPRISES (on, or an address; nothing: no call outside)

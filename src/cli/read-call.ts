@@ -50,6 +50,8 @@ export interface Call {
   /** The files that `register diff` compares. */
   readonly diff: DiffCall;
   readonly funding: FundingCall;
+  /** The options of `token create`, as typed. */
+  readonly token: Readonly<Record<'scope' | 'name' | 'days', string | null>>;
   /** Who becomes administrator at this start; null for nobody new. */
   readonly administrator: string | null;
   readonly settings: Settings;
@@ -106,6 +108,8 @@ const options = {
   format: { type: 'string' },
   books: { type: 'string' },
   year: { type: 'string' },
+  scope: { type: 'string' },
+  days: { type: 'string' },
   all: { type: 'boolean' },
   lang: { type: 'string' },
   demo: { type: 'boolean' },
@@ -164,16 +168,12 @@ export function readCall(args: readonly string[], env: Environment): Call {
     backupFile: out,
     ...verifiedFiles(text),
     match: { against: text('against'), queries: text('queries'), out },
-    contours: {
-      file: positionals[2] ?? null,
-      source: text('source'),
-      date: text('date'),
-      licence: text('licence'),
-    },
+    contours: contoursOf(positionals[2] ?? null, text),
     stock,
     lookup: { name: text('name'), commune: text('commune'), website: text('website') },
     diff: { before: text('before'), after: text('after'), key: text('key'), out },
     funding: { format: text('format'), books: text('books'), year: text('year'), all, out },
+    token: { scope: text('scope'), name: text('name'), days: text('days') },
     administrator,
     faults,
     settings: {
@@ -192,6 +192,13 @@ export function readCall(args: readonly string[], env: Environment): Call {
       onlineRegister: onlineRegisterOf(env, faults),
     },
   };
+}
+
+function contoursOf(
+  file: string | null,
+  text: (name: keyof typeof options) => string | null,
+): Call['contours'] {
+  return { file, source: text('source'), date: text('date'), licence: text('licence') };
 }
 
 function verifiedFiles(
@@ -227,7 +234,13 @@ function operationOf(
   faults: string[],
 ): Pick<
   Settings,
-  'trustedProxies' | 'metrics' | 'logLevel' | 'timestampUrl' | 'onlineMaps' | 'onlineDatasets'
+  | 'trustedProxies'
+  | 'metrics'
+  | 'logLevel'
+  | 'timestampUrl'
+  | 'onlineMaps'
+  | 'onlineDatasets'
+  | 'tokenRateLimit'
 > {
   const trustedProxies = (env['TRUSTED_PROXIES'] ?? '').split(/[\s,]+/).filter(Boolean);
   for (const range of trustedProxies) if (!isProxyRange(range)) faults.push(`TRUSTED_PROXIES ${range}`);
@@ -239,7 +252,10 @@ function operationOf(
   const timestampUrl = env['TOTEM_TIMESTAMP_URL'] || null;
   if (timestampUrl && !(/^https?:/.test(timestampUrl) && URL.canParse(timestampUrl)))
     faults.push('TOTEM_TIMESTAMP_URL');
+  const rate = env['TOTEM_API_RATE_LIMIT'] || null;
+  if (rate !== null && !/^[1-9]\d{0,8}$/.test(rate)) faults.push(`TOTEM_API_RATE_LIMIT ${rate}`);
   return {
+    tokenRateLimit: rate === null ? undefined : Number(rate),
     timestampUrl,
     trustedProxies,
     metrics: port === null ? null : { port: Number(port), host: env['METRICS_HOST'] || 'localhost' },

@@ -9,6 +9,7 @@ import { civilDay } from '#kit/dates/instant.ts';
 import { eraseExpiredMail } from '#people/privacy/retention.actions.ts';
 import { findRetention } from '#people/privacy/retention.queries.ts';
 import { expiredBefore } from '#people/privacy/retention.rules.ts';
+import { deleteExpiredAnswers } from '#people/tokens/requests.actions.ts';
 import { eraseExpiredContacts } from '#register/contacts/actions.ts';
 import { expireHistory } from '#register/fields/history.actions.ts';
 import { eraseExpiredIntroductions } from '#register/introductions/actions.ts';
@@ -27,6 +28,7 @@ export async function applyRetention(
 ): Promise<{ messages: number; files: number }> {
   const ctx: Ctx = { ...base, author: { kind: 'system', id: 'retention', mandateId: null } };
   const messages = await eraseExpiredMail(ctx);
+  await deleteExpiredAnswers(ctx);
   await eraseExpiredContacts(ctx);
   await eraseExpiredMembers(ctx);
   await eraseExpiredRegistrations(ctx);

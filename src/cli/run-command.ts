@@ -20,6 +20,7 @@ const commands: Readonly<Record<string, Command>> = {
     (await import('./commands/start.ts')).startCommand(call, io, untilStopped),
   'sign-in-link': async ({ settings, words }, { io }) =>
     (await import('./commands/sign-in-link.ts')).signInLinkCommand(settings, io, words.slice(1)),
+  token: async (call, { io }) => (await import('./commands/token.ts')).tokenCommand(call, io),
   migrate: async ({ settings }, { io }) =>
     (await import('./commands/migrate.ts')).migrateCommand(settings, io),
   backup: async ({ settings, backupFile }, { io }) =>
@@ -111,7 +112,8 @@ function sayDiskFull({ shortage }: DiskFull, lang: Lang): string {
 
 /** The words that name a command: those that a file may follow are named by their first two. */
 function nameOf(words: readonly string[]): string {
-  if (words[0] === 'sign-in-link' || words[0] === 'restore' || words[0] === 'keys') return words[0];
+  const [first = ''] = words;
+  if (['sign-in-link', 'restore', 'keys', 'token'].includes(first)) return first;
   const two = words.slice(0, 2).join(' ');
   return words.length === 3 && two === 'register contours' ? two : words.join(' ');
 }

@@ -15,13 +15,14 @@ import { createIdentityProvider } from '#people/oidc/provider.gateway.ts';
 import { countMail } from '#people/outbox/failures.queries.ts';
 import { endDemo } from '#people/sign-in/demo.actions.ts';
 import { appointAdministrator, issuePersonalLinks } from '#people/sign-in/operator.actions.ts';
+import { runTokenOrder, type TokenOrder } from '#people/tokens/operator.actions.ts';
 import { foldStoredDistricts } from '#register/actors/districts.actions.ts';
 import { everyActor, listActors } from '#register/public.ts';
 import { followTimeZone } from '#site/public.ts';
 import { issueSetUpLink } from '#site/settings/set-up.actions.ts';
 import { fileStoreOf, onlineRegisterOf } from './adapters.ts';
 import { startDeadlines, startDelivery } from './background-jobs.ts';
-import { siteUrlOn, startControl } from './control.ts';
+import { type Handlers, siteUrlOn, startControl } from './control.ts';
 import { startDiscovery } from './discovery-job.ts';
 import { fileStoreWarning } from './file-store-checks.ts';
 import { type HttpServer, startHttpServer } from './http-server.ts';
@@ -75,6 +76,7 @@ export async function serve(
     publicDemo: settings.publicDemo,
     smtp: settings.smtpUrl !== null,
     example: content === 'example',
+    tokenRateLimit: settings.tokenRateLimit,
     publicUrl: settings.publicUrl ?? `http://localhost:${settings.port}`,
   };
   const ctx: Ctx = {
@@ -92,7 +94,7 @@ export async function serve(
       ? await startControl(
           settings.dataFolder,
           siteUrlOn(settings.host, server.port),
-          (email) => issuePersonalLinks(ctx, email, publicUrl),
+          commandHandlers(ctx, publicUrl),
           home.source,
         )
       : null;
@@ -120,6 +122,13 @@ export async function serve(
   await home.close();
   await basemap?.close();
   return 0;
+}
+
+function commandHandlers(ctx: Ctx, publicUrl: string): Handlers {
+  return {
+    '/': (email) => issuePersonalLinks(ctx, email, publicUrl),
+    '/token': (order) => runTokenOrder(ctx, JSON.parse(order) as TokenOrder),
+  };
 }
 
 /** The link of the administrator just appointed, or that of the set-up form of an instance without the example. */

@@ -1,8 +1,8 @@
 import { sql } from 'kysely';
-import { type Result, refuse } from '#kit/base/result.ts';
+import { assert, ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Author, Ctx } from '#kit/context/ctx.ts';
 import { prepared } from '#kit/db/connection.ts';
-import { type Tx, transact } from '#kit/db/database.ts';
+import { readOnly, type Tx, transact } from '#kit/db/database.ts';
 import { DatabaseUnavailable, violatedConstraint } from '#kit/db/database-error.ts';
 import { type Json, signedEntry, withholdsAuthor } from './chain.rules.ts';
 import { noteForm } from './once.ts';
@@ -33,6 +33,8 @@ export async function record<T, R>(
   work: Work<T, R>,
   constraints: Readonly<Record<string, R>> = {},
 ): Promise<Result<T, R>> {
+  const outer = enclosing.get(ctx.db);
+  if (outer) return recordInside(outer, events, work, constraints);
   const rolledBack: { result: Result<T, R> | null } = { result: null };
   const touched = new Set<string>();
   try {
@@ -69,6 +71,48 @@ export async function record<T, R>(
 }
 
 class RolledBack extends Error {}
+
+interface Enclosing {
+  readonly tx: Tx;
+  readonly events: JournalEvent[];
+}
+
+const enclosing = new WeakMap<object, Enclosing>();
+
+/**
+ * Runs several actions of one author as one transaction. `work` gets a context that reads in it, and whose actions join it: one
+ * that is refused is undone alone. If `work` throws, they all are.
+ */
+export async function recordAsOne<T>(ctx: Ctx, work: (ctx: Ctx, tx: Tx) => Promise<T>): Promise<T> {
+  const events: JournalEvent[] = [];
+  const done = await record<T, never>(ctx, events, async (tx) => {
+    enclosing.set(tx, { tx, events });
+    return ok(await work({ ...ctx, db: readOnly(tx) }, tx));
+  });
+  assert(done.ok, 'an enclosing transaction is not refused');
+  return done.value;
+}
+
+async function recordInside<T, R>(
+  { tx, events: all }: Enclosing,
+  events: Events<T>,
+  work: Work<T, R>,
+  constraints: Readonly<Record<string, R>>,
+): Promise<Result<T, R>> {
+  await sql`savepoint joined`.execute(tx);
+  const undo = (): Promise<unknown> => sql`rollback to savepoint joined`.execute(tx);
+  try {
+    const done = await work(tx);
+    if (done.ok) all.push(...[typeof events === 'function' ? events(done.value) : events].flat());
+    else await undo();
+    return done;
+  } catch (error) {
+    if (!(error instanceof DatabaseUnavailable)) await undo();
+    const meaning = constraints[violatedConstraint(error) ?? ''];
+    if (meaning !== undefined) return refuse(meaning);
+    throw error;
+  }
+}
 
 /** The event as it is chained, by either door: under a veil where its author is withheld. */
 function asChained(event: JournalEvent): JournalEvent {

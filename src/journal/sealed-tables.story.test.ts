@@ -26,7 +26,7 @@ const unsealed: Readonly<Record<string, string>> = {
     'register.claim label.conflict label.declared_conflict label.assignment.ended_at label.assignment.ended_why',
   'a means of signing in, not a record': `people.session people.sign_in_link people.sign_in_link_use people.passkey
     people.passkey_challenge people.passkey_requirement people.oidc_identity label.letter_link site.set_up_link
-    events.link people.closed_link`,
+    events.link people.closed_link people.api_token people.api_request`,
   'a setting that a migration writes; the deletions that it causes are sealed': 'people.retention',
   'verifying the books recomputes it': 'funding.account funding.move funding.balance funding.turnover',
   'an index that triggers derive from sealed rows': 'register.moved_link register.standing_unit_decision',

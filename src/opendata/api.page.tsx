@@ -1,3 +1,5 @@
+import type { VNode } from 'preact';
+import { z } from 'zod';
 import { inLang, type Said } from '#kit/base/i18n.ts';
 import { json } from '#kit/http/answers.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
@@ -23,7 +25,7 @@ export function OperationCard({ visit, api, operation }: Props) {
   const { lang } = visit;
   const w = inLang(apiWords, lang);
   const nameOf = (shape: unknown) => Object.entries(api.shapes).find(([, one]) => one === shape)?.[0];
-  const { id, method, path, title, parameters, fields, answers } = operation;
+  const { id, method, path, title, description, token, parameters, fields, body, answers } = operation;
   return (
     <details id={`op-${id}`}>
       <summary>
@@ -33,6 +35,8 @@ export function OperationCard({ visit, api, operation }: Props) {
         </code>
       </summary>
       <div class="stack" data-gap="small">
+        {description && <p>{description[lang]}</p>}
+        {token && <p>{w.token[token]}</p>}
         {parameters.length > 0 && (
           <>
             <h3>{w.parameters}</h3>
@@ -63,11 +67,17 @@ export function OperationCard({ visit, api, operation }: Props) {
             </ul>
           </>
         )}
+        {body && <BodyFields heading={w.body} name={nameOf(body.shape)} shape={body.shape} />}
         <h3>{w.answer}</h3>
         <ul>
           {answers.map((one) => (
             <li key={one.status}>
-              {one.status} : {one.said[lang]}, <code>{one.type}</code>
+              {one.status} : {one.said[lang].replace(/\.$/, '')}
+              {one.type !== null && (
+                <>
+                  , <code>{one.type}</code>
+                </>
+              )}
               {nameOf(one.shape) && (
                 <>
                   {' '}
@@ -79,6 +89,18 @@ export function OperationCard({ visit, api, operation }: Props) {
         </ul>
       </div>
     </details>
+  );
+}
+
+function BodyFields(props: { heading: string; name: string | undefined; shape: z.ZodType }): VNode {
+  const fields = props.shape instanceof z.ZodObject ? Object.keys(props.shape.shape) : [];
+  return (
+    <>
+      <h3>{props.heading}</h3>
+      <p>
+        <code>{props.name}</code> ({fields.join(', ')})
+      </p>
+    </>
   );
 }
 
@@ -121,6 +143,13 @@ export function showApi(whole: PublicApi, { services, features }: Reconciliation
           {Object.entries(apiTags).map(([tag, said]) => (
             <section key={tag} class="stack" aria-labelledby={tag}>
               <h2 id={tag}>{said[lang]}</h2>
+              {tag === 'v1' && (
+                <ul class="prose">
+                  {w.v1.map((rule) => (
+                    <li key={rule}>{rule}</li>
+                  ))}
+                </ul>
+              )}
               {(tag as ApiTag) === 'reconciliation' && (
                 <>
                   <div class="panel stack" data-gap="small">
@@ -173,7 +202,7 @@ export function showApi(whole: PublicApi, { services, features }: Reconciliation
 export function showOpenApi(api: PublicApi): Screen {
   return ({ lang, site }) => {
     const w = inLang(apiWords, lang);
-    const words = { title: `Totem : ${w.title}`, description: [w.lead, ...w.rules].join('\n\n') };
+    const words = { title: `Totem : ${w.title}`, description: [w.lead, ...w.rules, ...w.v1].join('\n\n') };
     return json(openApi(describedApi(api, site.example), words, site.publicUrl, lang));
   };
 }

@@ -4,6 +4,7 @@ import { present } from '#kit/base/result.ts';
 
 /** Chapters of the API, in order. */
 export const apiTags = {
+  v1: { fr: 'Lire et écrire, page par page : /api/v1', en: 'Paged reads and writes: /api/v1' },
   register: { fr: 'Le registre', en: 'The register' },
   reconciliation: {
     fr: 'Réconciliation (W3C, version 0.2)',
@@ -21,7 +22,7 @@ export type ApiTag = keyof typeof apiTags;
 
 export interface ApiParameter {
   readonly name: string;
-  readonly in: 'query' | 'path';
+  readonly in: 'query' | 'path' | 'header';
   readonly said: Said;
   readonly shape: z.ZodType;
   /** A value that works on the example. */
@@ -38,7 +39,9 @@ export interface ApiField {
 export interface ApiAnswer {
   readonly status: number;
   readonly said: Said;
-  readonly type: string;
+  /** Null for an answer without a body. */
+  readonly type: string | null;
+  readonly headers?: readonly string[];
   /** Null where the type says it all. */
   readonly shape: z.ZodType | null;
 }
@@ -47,14 +50,18 @@ export interface ApiAnswer {
 export interface ApiOperation {
   readonly id: string;
   readonly tag: ApiTag;
-  readonly method: 'GET' | 'POST';
+  readonly method: 'GET' | 'POST' | 'PATCH' | 'DELETE';
   /** As the site map writes it. */
   readonly route: string;
   /** As OpenAPI writes it, with `{…}` for its path parameters. */
   readonly path: string;
   readonly title: Said;
+  readonly description?: Said;
+  /** Absent where no token is read. */
+  readonly token?: 'optional' | 'required';
   readonly parameters: readonly ApiParameter[];
   readonly fields: readonly ApiField[];
+  readonly body?: { readonly types: readonly string[]; readonly shape: z.ZodType };
   readonly answers: readonly ApiAnswer[];
 }
 
@@ -114,7 +121,7 @@ export function openApi(api: PublicApi, words: OpenApiWords, publicUrl: string, 
     servers: [{ url: publicUrl + addressIn(lang, '/').replace(/\/$/, '') }],
     tags: Object.entries(apiTags).map(([name, said]) => ({ name, description: said[lang] })),
     paths,
-    components: { schemas: components(api) },
+    components: { schemas: components(api), securitySchemes: { token: { type: 'http', scheme: 'bearer' } } },
   };
 }
 
@@ -144,11 +151,13 @@ function operationObject(
   schemaOf: (shape: z.ZodType) => JsonSchema,
   lang: Lang,
 ): JsonSchema {
-  const { id, tag, title, parameters, fields, answers } = operation;
+  const { id, tag, title, description, token, parameters, fields, body, answers } = operation;
   return {
     operationId: id,
     tags: [tag],
     summary: title[lang],
+    ...(description && { description: description[lang] }),
+    ...(token && { security: token === 'optional' ? [{ token: [] }, {}] : [{ token: [] }] }),
     ...(parameters.length > 0 && {
       parameters: parameters.map((one) => ({
         name: one.name,
@@ -160,6 +169,12 @@ function operationObject(
       })),
     }),
     ...(fields.length > 0 && { requestBody: formOf(operation, schemaOf, lang) }),
+    ...(body && {
+      requestBody: {
+        required: true,
+        content: Object.fromEntries(body.types.map((type) => [type, { schema: schemaOf(body.shape) }])),
+      },
+    }),
     responses: responsesOf(answers, schemaOf, lang),
   };
 }
@@ -198,7 +213,12 @@ function responsesOf(
       String(answer.status),
       {
         description: answer.said[lang],
-        content: { [answer.type]: answer.shape === null ? {} : { schema: schemaOf(answer.shape) } },
+        ...(answer.headers?.length && {
+          headers: Object.fromEntries(answer.headers.map((name) => [name, { schema: { type: 'string' } }])),
+        }),
+        ...(answer.type !== null && {
+          content: { [answer.type]: answer.shape === null ? {} : { schema: schemaOf(answer.shape) } },
+        }),
       },
     ]),
   );

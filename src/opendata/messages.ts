@@ -53,15 +53,34 @@ export const apiWords = {
   rules: {
     fr: [
       'L’adresse en anglais commence par /en : mêmes données, phrases en anglais.',
-      'Un refus est un JSON avec un code (error) et une phrase (message).',
+      'Hors de /api/v1, un refus est un JSON avec un code (error) et une phrase (message).',
       'Les réponses se lisent depuis les pages d’un autre site (CORS) ; aucun cookie n’est lu.',
     ],
     en: [
       'The English address starts with /en: same data, sentences in English.',
-      'A refusal is a JSON with a code (error) and a sentence (message).',
+      'Outside /api/v1, a refusal is a JSON with a code (error) and a sentence (message).',
       'Answers can be read from the pages of another site (CORS); no cookie is read.',
     ],
   },
+  v1: {
+    fr: [
+      'Sans jeton, /api/v1 donne ce qui est public. Créez un jeton dans « Mon compte », puis envoyez-le dans l’en-tête Authorization: Bearer.',
+      'Une liste donne items, total et next. Suivez l’adresse next jusqu’à ce qu’elle vaille null.',
+      'Les écritures suivent les mêmes règles que les formulaires et sont notées au journal. Les décisions, les votes et les paiements ne se modifient pas par l’API.',
+      'Une erreur est au format application/problem+json, dans la langue de l’en-tête Accept-Language.',
+    ],
+    en: [
+      'Without a token, /api/v1 gives what is public. Create a token in “My account”, then send it in the Authorization: Bearer header.',
+      'A list gives items, total and next. Follow the next address until it is null.',
+      'Writes follow the same rules as the forms and are recorded in the audit log. Decisions, votes and payments cannot be changed through the API.',
+      'An error is sent as application/problem+json, in the language of the Accept-Language header.',
+    ],
+  },
+  token: {
+    fr: { optional: 'Jeton facultatif.', required: 'Jeton obligatoire.' },
+    en: { optional: 'A token is optional.', required: 'A token is required.' },
+  },
+  body: { fr: 'Corps de la requête, en JSON', en: 'Request body, as JSON' },
   contents: { fr: 'Sommaire', en: 'Contents' },
   parameters: { fr: 'Paramètres', en: 'Parameters' },
   fields: { fr: 'Champs du formulaire, en JSON', en: 'Form fields, as JSON' },

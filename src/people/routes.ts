@@ -11,12 +11,14 @@ import { passkeyRoutes } from './passkeys/routes.ts';
 import { passkeySignIn } from './passkeys/sign-in.page.tsx';
 import { privacyRoutes } from './privacy/routes.ts';
 import { signInRoutes } from './sign-in/routes.ts';
+import { tokenRoutes } from './tokens/routes.ts';
 
 export const peopleRoutes = (provider: IdentityProvider | null): readonly Route[] => [
   ...signInRoutes([oidcSignIn(provider), passkeySignIn]),
   ...passkeyRoutes,
   ...oidcRoutes(provider),
   ...accountRoutes(provider),
+  ...tokenRoutes,
   ...outboxRoutes,
   ...privacyRoutes,
   ...mandatesRoutes,

@@ -15,6 +15,7 @@ import { proofOperations } from './proof.ts';
 import { batchAnswerShape, reconciliationOperations, serviceAnswerShape } from './reconciliation.ts';
 import { registerOperations, searchOperations } from './register.ts';
 import { oembedOperation } from './site.ts';
+import { versionOne } from './v1/operations.ts';
 
 const itself: ApiOperation = {
   id: 'openApi',
@@ -67,6 +68,7 @@ const otherFiles: ApiOperation = {
 /** The whole public API: one list for its description, its page and its tests. */
 export const publicApi: PublicApi = {
   operations: [
+    ...versionOne.operations,
     ...registerOperations,
     ...searchOperations,
     ...reconciliationOperations,
@@ -119,5 +121,6 @@ export const publicApi: PublicApi = {
     VoteEvents: council.ocdsShape,
     SittingVotes: council.votesShape,
     FrozenAgenda: council.agendaShape,
+    ...versionOne.shapes,
   },
 };

@@ -109,7 +109,10 @@ async function playOne(world: World): Promise<void> {
   await sitting.show(1, { against: 2, abstain: 3, chair: 'for' });
 }
 
-for (const { method, path } of publicApi.operations) {
+// Those of /api/v1 have their own tests.
+const siteOperations = publicApi.operations.filter((one) => one.tag !== 'v1');
+
+for (const { method, path } of siteOperations) {
   story(`${method} ${path} answers what the description says`, async (world) => {
     await prepared[path]?.(world);
     await check(world, await described(world), method.toLowerCase(), path);
@@ -125,7 +128,7 @@ story('what the council publishes after a sitting still answers its description'
 });
 
 story('every public address that answers JSON is described, and nothing else is', async (world) => {
-  const told = new Set(publicApi.operations.map((one) => `${one.method} ${one.route}`));
+  const told = new Set(siteOperations.map((one) => `${one.method} ${one.route}`));
   const open = routes.filter((route) => route.gate.kind === 'public');
   const forScripts = ['/en-direct', '/acteurs/carte/couches'];
   const silent: string[] = [];

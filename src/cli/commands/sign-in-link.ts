@@ -1,17 +1,12 @@
 import type { Settings } from '#app/settings.ts';
 import { inLang } from '#kit/base/i18n.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
-import { wallClock } from '#kit/dates/clock.ts';
-import { readOnly } from '#kit/db/database.ts';
 import { FolderInUse } from '#kit/db/folder-lock.ts';
-import { createLive } from '#kit/live/live.ts';
 import { longLinkHours } from '#people/core/session.rules.ts';
 import { issuePersonalLinks, type PersonalLinks } from '#people/sign-in/operator.actions.ts';
-import { fileStoreOf } from '../adapters.ts';
-import { askForLinks } from '../control.ts';
+import { askServer } from '../control.ts';
 import { type ExitCode, fail, type Io } from '../io.ts';
 import { commandWords } from '../messages.ts';
-import { openExistingHome } from '../open-home.ts';
+import { asOperator } from '../operator.ts';
 
 /** `totem sign-in-link EMAIL`: prints a new sign-in link, then the personal links that could not be mailed. */
 export async function signInLinkCommand(
@@ -22,11 +17,15 @@ export async function signInLinkCommand(
   const w = inLang(commandWords, io.lang);
   const email = args.join(' ').trim().toLowerCase();
   if (!/^[^@\s]+@[^@\s]+$/.test(email)) return fail(io, 2, 'BAD_OPTIONS', w.addressNeeded);
-  const links = await fromDatabase(settings, email).catch(async (error: unknown) => {
-    const answer = error instanceof FolderInUse ? await askForLinks(settings.dataFolder, email) : null;
-    if (answer === null) throw error;
-    return answer;
-  });
+  const publicUrl = settings.publicUrl ?? `http://localhost:${settings.port}`;
+  const links = await asOperator(settings, (ctx) => issuePersonalLinks(ctx, email, publicUrl)).catch(
+    async (error: unknown) => {
+      const answer =
+        error instanceof FolderInUse ? await askServer<PersonalLinks>(settings.dataFolder, '/', email) : null;
+      if (answer === null) throw error;
+      return answer;
+    },
+  );
   if (links.link === null && links.undelivered.length === 0)
     return fail(io, 1, 'UNKNOWN_ADDRESS', w.unknownAddress(email));
   if (io.json) {
@@ -41,21 +40,4 @@ export async function signInLinkCommand(
   // A subject holds users' text, which must not drive the terminal.
   for (const { link, subject } of links.undelivered) io.out(`${link}  ${subject}`.replace(/\p{Cc}/gu, ' '));
   return 0;
-}
-
-async function fromDatabase(settings: Settings, email: string): Promise<PersonalLinks> {
-  const home = await openExistingHome(settings);
-  try {
-    const ctx: Ctx = {
-      db: readOnly(home.database),
-      writer: home.database,
-      now: wallClock,
-      files: fileStoreOf(settings),
-      live: createLive(),
-      author: { kind: 'system', id: 'command-line', mandateId: null },
-    };
-    return await issuePersonalLinks(ctx, email, settings.publicUrl ?? `http://localhost:${settings.port}`);
-  } finally {
-    await home.close();
-  }
 }

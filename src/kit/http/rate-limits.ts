@@ -24,7 +24,9 @@ export interface Allowance {
 
 export const unlimited: Allowance = { wait: async () => 0, spend: async () => 0 };
 
-export function createRateLimits(): (route: Route, client: Client) => Allowance {
+type Limited = Pick<Route, 'method' | 'open' | 'mailsStrangers'>;
+
+export function createRateLimits(): (route: Limited, client: Client) => Allowance {
   const limiters: Record<LimitName, RateLimiterMemory> = {
     reads: new RateLimiterMemory(rateLimits.reads),
     forms: new RateLimiterMemory(rateLimits.forms),
@@ -40,15 +42,37 @@ export function createRateLimits(): (route: Route, client: Client) => Allowance 
         const used = await limiters[name].get(client.key);
         return used && used.consumedPoints >= points ? secondsOf(used.msBeforeNext) : 0;
       },
-      spend: async () => {
-        const used = await limiters[name].penalty(client.key);
-        return used.consumedPoints > points ? Math.max(1, secondsOf(used.msBeforeNext)) : 0;
-      },
+      spend: () => spend(limiters[name], client.key),
     };
   };
 }
 
-function limitOf(route: Route): LimitName {
+async function spend(limiter: RateLimiterMemory, key: string): Promise<number> {
+  const used = await limiter.penalty(key);
+  return used.consumedPoints > limiter.points ? Math.max(1, secondsOf(used.msBeforeNext)) : 0;
+}
+
+/** Requests a minute to /api/v1. A client may send as much as `tokensPerClient` tokens. */
+export const apiRateLimits = { token: 12_000, tokensPerClient: 3, invalidToken: 300 } as const;
+
+export interface ApiRateLimits {
+  /** Counts a request with this token, or with an invalid one for null. Answers the seconds to wait; 0 if it is accepted. */
+  spend(tokenId: string | null, client: Client | undefined): Promise<number>;
+}
+
+export function createApiRateLimits(perToken: number = apiRateLimits.token): ApiRateLimits {
+  const perMinute = (points: number): RateLimiterMemory => new RateLimiterMemory({ points, duration: 60 });
+  const [tokens, invalid] = [perMinute(perToken), perMinute(apiRateLimits.invalidToken)];
+  const clients = perMinute(perToken * apiRateLimits.tokensPerClient);
+  return {
+    spend: async (tokenId, client) => {
+      if (tokenId === null) return client ? spend(invalid, client.key) : 0;
+      return (await spend(tokens, tokenId)) || (client && !client.loopback ? spend(clients, client.key) : 0);
+    },
+  };
+}
+
+function limitOf(route: Limited): LimitName {
   if (route.mailsStrangers) return 'mail';
   return route.method === 'POST' && !route.open ? 'forms' : 'reads';
 }

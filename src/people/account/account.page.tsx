@@ -13,6 +13,8 @@ import { isEmail } from '../mandates/rules.ts';
 import { MailNotice } from '../outbox/mail-notice.component.tsx';
 import { passkeyWords } from '../passkeys/messages.ts';
 import { passkeysPath } from '../passkeys/rules.ts';
+import { tokenWords } from '../tokens/messages.ts';
+import { tokensPath } from '../tokens/rules.ts';
 import { changeAccount, confirmEmail } from './actions.ts';
 import { accountRefusals, accountWords } from './messages.ts';
 import { findAccount, findEmailChange } from './queries.ts';
@@ -44,6 +46,7 @@ export const accountForm: ActScreens = actScreens({
           <p class="row">
             <a href={visit.href(sessionsPath)}>{sessionWords.title[visit.lang]}</a>
             <a href={visit.href(passkeysPath)}>{passkeyWords.title[visit.lang]}</a>
+            <a href={visit.href(tokensPath)}>{tokenWords.title[visit.lang]}</a>
             <a href={visit.href('/mon-compte/donnees')}>{accountWords.ownData[visit.lang]}</a>
           </p>
           {pending && (

@@ -60,9 +60,10 @@ export async function linkIdentity(
   );
 }
 
-/** Where the provider replaces links, a new identity ends the account's other sessions, which a link may have opened. */
+/** Where the provider replaces links, a new identity ends the account's other sessions and its API tokens, which a link may have led to. */
 async function endSessionsIfRequired(ctx: Ctx, tx: Tx, personId: string, keptToken: string): Promise<void> {
   if (ctx.requiredIssuer === undefined) return;
+  await sql`delete from people.api_token where person_id = ${personId}`.execute(tx);
   await sql`delete from people.session where person_id = ${personId} and token_hash <> ${sha256(keptToken)}`.execute(
     tx,
   );

@@ -110,10 +110,11 @@ async function eraseReferences(tx: Tx, keys: readonly string[], at: Date): Promi
   await eraseReaderNames(tx);
 }
 
-/** The team can edit a current value that names the person, but not the register's history or a removed column. */
+/** The team can edit a current value that names the person, but not the register's history, a removed column or an API answer kept for a retry. */
 async function eraseEarlierValues(tx: Tx, { name, email }: Subject): Promise<void> {
   for (const text of [name, email].filter((one) => one !== null)) {
     const asJson = JSON.stringify(text).slice(1, -1);
+    await sql`delete from people.api_request where strpos(lower(body), lower(${asJson})) > 0`.execute(tx);
     await sql`delete from register.change where exists (
       select from jsonb_array_elements(cells) as cell
       where strpos(lower(concat(cell -> 'before', cell -> 'value')), lower(${asJson})) > 0)`.execute(tx);

@@ -127,6 +127,8 @@ const erasedReferences: readonly Reference[] = [
   erased('sign_in', 'people.sign_in_link.person_id', 'delete', 'rows', { omit: ['return_path'] }),
   erased('sign_in', 'people.session.person_id', 'delete', 'rows'),
   erased('sign_in', 'people.passkey.person_id', 'delete', 'rows', { omit: ['credential_id'] }),
+  erased('sign_in', 'people.api_token.person_id', 'delete', 'rows'),
+  erased('sign_in', 'people.api_request.person_id', 'delete', 'count'),
   erased('sign_in', 'people.oidc_identity.person_id', 'delete', 'rows'),
   erased('account', 'people.email_change.person_id', 'delete', 'rows'),
   // Another account's request to move to this address.

@@ -12,7 +12,7 @@ const unlisted: Readonly<Record<string, string>> = {
     register.membership.name register.membership.email register.membership.holder events.registration.name
     label.reading_link.reader label.reading_recipient.reader
     label.letter_signatory.name council.candidate_birth.born label.expert_profile.expertises
-    council.member_precedence.born people.former_name.name`,
+    council.member_precedence.born people.former_name.name people.api_token.name`,
   'the count of a vote, which is kept; each member’s ballots are listed': `council.vote_count.left_seats
     council.vote_count.recused_seats council.vote_count.represented_seats council.vote_count.silent_seats`,
   'typed text of a kept record; the erasure page counts where a name stays': `council.act_publication.author

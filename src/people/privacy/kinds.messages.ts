@@ -7,8 +7,8 @@ export const kindNames: Readonly<Record<ErasedKind | KeptKind, Said>> = {
     en: 'The account’s name and e-mail address, a councillor’s date of birth and rank',
   },
   sign_in: {
-    fr: 'Les sessions et les moyens de connexion',
-    en: 'Sessions and means of signing in',
+    fr: 'Les sessions, les moyens de connexion et les jetons d’API',
+    en: 'Sessions, means of signing in and API tokens',
   },
   mail: {
     fr: 'L’adresse, l’objet et le texte des courriels',

@@ -1,3 +1,4 @@
+import { sql } from 'kysely';
 import { record } from '#journal/record.ts';
 import { isId } from '#kit/base/ids.ts';
 import { ok, type Result, refuse } from '#kit/base/result.ts';
@@ -39,7 +40,7 @@ async function findPlayer(ctx: Ctx, mandateId: string): Promise<{ person_id: str
 }
 
 /**
- * Closes every demo session and link for good. Answers the addresses of real accounts that still hold a mandate given by a
+ * Closes every demo session, link and API token for good. Answers the addresses of real accounts that still hold a mandate given by a
  * demo account: only the operator knows whether they should.
  */
 export async function endDemo(ctx: Ctx): Promise<string[]> {
@@ -61,7 +62,8 @@ export async function endDemo(ctx: Ctx): Promise<string[]> {
         .where('expires_at', '>', at)
         .returning('person_id')
         .execute();
-      return ok(sessions.length + links.length);
+      const tokens = await sql`delete from people.api_token where demo returning id`.execute(tx);
+      return ok(sessions.length + links.length + tokens.rows.length);
     },
   );
   const left = (await realMandates(ctx)).filter(

@@ -53,7 +53,8 @@ type Refusal = Objection<SaveActorCode | 'ALREADY_DONE'>;
 interface GivenActor {
   /** Null to add an actor. */
   readonly slug: string | null;
-  readonly form: Form;
+  /** A function gets the actor as it is under the lock. */
+  readonly form: Form | ((actor: EditableActor) => Form);
   readonly lang: Lang;
   readonly source: GivenSource;
   readonly once: string;
@@ -90,13 +91,14 @@ export async function saveActor(
       await holdValues(tx);
       const reader = { ...ctx, db: tx };
       const actor = await editableActor(reader, given.slug);
-      const { wanted, faults } = readActorForm(given.form, actor.shown, actor.domains);
-      const own = readOwnAnswers(given.form, actor.fields, given.lang);
+      const form = typeof given.form === 'function' ? given.form(actor) : given.form;
+      const { wanted, faults } = readActorForm(form, actor.shown, actor.domains);
+      const own = readOwnAnswers(form, actor.fields, given.lang);
       const refusals = [
         ...faults,
         ...own.faults.filter(({ field }) => !faults.some((fault) => fault.field === field)),
         ...sourceFaults(cited, civilDay(at)),
-        ...(await conflicts(reader, actor, wanted, given.form)),
+        ...(await conflicts(reader, actor, wanted, form)),
       ];
       if (refusals.length > 0) return refuse(...refusals);
 

@@ -1,0 +1,75 @@
+import { z } from 'zod';
+import { cursorOf, type Page, pageLimits, readCursor } from '#kit/api/paging.ts';
+import { apiFault, Problem } from '#kit/api/problem.ts';
+import type { ApiRecord, ApiRequest, Filter, Resource } from '#kit/api/resource.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import type { Scope } from '#kit/context/scope.ts';
+import {
+  type Answer,
+  addressOf,
+  apiRoot,
+  type Call,
+  entityTag,
+  namesTag,
+  parametersOf,
+  territoryOf,
+  territoryParameter,
+} from './call.ts';
+
+const pageParameters: Readonly<Record<string, Filter>> = {
+  limit: {
+    shape: z.coerce.number().int().min(1).max(pageLimits.most),
+    said: {
+      fr: `Nombre d’éléments par page : ${pageLimits.usual} par défaut, ${pageLimits.most} au plus`,
+      en: `Items per page: ${pageLimits.usual} by default, at most ${pageLimits.most}`,
+    },
+  },
+  cursor: {
+    shape: z.string(),
+    said: { fr: 'Fourni par l’adresse « next »', en: 'Comes in the “next” address' },
+  },
+};
+
+export const listParameters = memoize(
+  (resource: Resource): Readonly<Record<string, Filter>> => ({
+    ...resource.filters,
+    ...(resource.byTerritory && { territory: territoryParameter }),
+    ...pageParameters,
+  }),
+);
+
+export function readRequest({ parts, viewer, lang }: Call, territory?: Scope): ApiRequest {
+  // With `pageRead`, the caches ask once whether the journal has moved.
+  const ctx = { ...parts.contextOf(viewer), pageRead: { isOver: false }, territory };
+  return { ctx, viewer, lang, publicUrl: parts.publicUrl };
+}
+
+export async function answerList(call: Call): Promise<Answer> {
+  const { resource, url } = call;
+  const { limit, cursor, territory: _, ...filters } = parametersOf(call, listParameters(resource));
+  const after = typeof cursor === 'string' ? readCursor(resource.name, cursor) : null;
+  if (cursor !== undefined && after === null)
+    throw new Problem('BAD_PARAMETERS', { errors: [apiFault('cursor', 'BAD_CURSOR', call.lang)] });
+  const territory = resource.byTerritory ? await territoryOf(call) : undefined;
+  const page = { after, limit: Number(limit ?? pageLimits.usual) };
+  const { items, total, last }: Page<ApiRecord> =
+    territory === null
+      ? { items: [], total: 0, last: null }
+      : await resource.list(readRequest(call, territory), filters, page);
+  if (last === null) return { status: 200, headers: {}, body: JSON.stringify({ items, total, next: null }) };
+  const query = new URLSearchParams(url.searchParams);
+  query.set('cursor', cursorOf(resource.name, last));
+  const next = `${call.parts.publicUrl}${apiRoot}/${resource.name}?${query}`;
+  const headers = { link: `<${next}>; rel="next"` };
+  return { status: 200, headers, body: JSON.stringify({ items, total, next }) };
+}
+
+export async function answerRecord(call: Call, id: string): Promise<Answer> {
+  parametersOf(call, {});
+  const record = await call.resource.find(readRequest(call), id);
+  if (record === null) throw new Problem('NOT_FOUND');
+  const body = JSON.stringify(record);
+  const headers = { etag: entityTag(body), 'content-location': addressOf(call, record) };
+  const isKnown = namesTag(call.request.headers.get('if-none-match') ?? '', headers.etag, 'weak');
+  return isKnown ? { status: 304, headers, body: null } : { status: 200, headers, body };
+}

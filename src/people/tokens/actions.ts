@@ -1,0 +1,82 @@
+import { sql } from 'kysely';
+import { type Repeated, runAction } from '#journal/action.ts';
+import { record } from '#journal/record.ts';
+import { isId, newId, newSecret, sha256 } from '#kit/base/ids.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
+import type { Ctx } from '#kit/context/ctx.ts';
+import { readOnly } from '#kit/db/database.ts';
+import { signedIn } from '#kit/http/route-line.ts';
+import { sessionEnd } from '../core/session.rules.ts';
+import { mandatesInForce } from '../sign-in/queries.ts';
+import type { Bearer } from './queries.ts';
+import { type TokenScope, tokenPrefix } from './rules.ts';
+
+export interface NewToken {
+  readonly personId: string;
+  readonly name: string;
+  readonly scope: TokenScope;
+  readonly days: number;
+  /** Anybody can be a demo visitor, so their token lasts no longer than a session. */
+  readonly demo: boolean;
+}
+
+export interface CreatedToken {
+  readonly id: string;
+  /** Not stored. */
+  readonly token: string;
+  readonly expiresAt: Date;
+}
+
+export function createToken(
+  ctx: Ctx,
+  { personId, name, scope, days, demo }: NewToken,
+  once: string | null,
+): Promise<Result<CreatedToken, 'NO_ROLE' | Repeated>> {
+  const at = ctx.now();
+  const [id, token] = [newId(at), tokenPrefix + newSecret()];
+  const expiresAt = demo ? sessionEnd(at) : new Date(at.getTime() + days * 86_400_000);
+  return runAction<CreatedToken, 'NO_ROLE'>(ctx, {
+    allowed: signedIn(),
+    once,
+    events: { event: 'api_token.created', subject: `people/person/${personId}`, data: { token: id, scope } },
+    work: async (tx) => {
+      // An erasure takes this lock too, so that no token is added behind it.
+      await sql`select from people.person where id = ${personId} for share`.execute(tx);
+      if ((await mandatesInForce({ db: readOnly(tx), now: ctx.now }, personId)).length === 0)
+        return refuse('NO_ROLE');
+      await sql`insert into people.api_token (id, person_id, token_hash, name, scope, demo, created_at, expires_at)
+        values (${id}, ${personId}, ${sha256(token)}, ${name}, ${scope}, ${demo}, ${at}, ${expiresAt})`.execute(
+        tx,
+      );
+      return ok({ id, token, expiresAt });
+    },
+  });
+}
+
+/** Answers whether there was such a token. `ownerId` is null for the server's operator, who may revoke anybody's. */
+export async function revokeToken(ctx: Ctx, id: string, ownerId: string | null): Promise<boolean> {
+  if (!isId(id)) return false;
+  const done = await record<string, 'NOT_FOUND'>(
+    ctx,
+    (personId) => ({ event: 'api_token.revoked', subject: `people/person/${personId}`, data: { token: id } }),
+    async (tx) => {
+      const { rows } = await sql<{ person_id: string }>`delete from people.api_token
+        where id = ${id} and person_id = coalesce(${ownerId}::uuid, person_id) returning person_id`.execute(
+        tx,
+      );
+      return rows[0] ? ok(rows[0].person_id) : refuse('NOT_FOUND');
+    },
+  );
+  return done.ok;
+}
+
+const useNotedEveryMs = 60_000;
+
+/** Records the last use, at most once a minute. It is no entry of the journal. */
+export async function noteUse(ctx: Ctx, { id, lastUsedAt }: Bearer): Promise<void> {
+  const at = ctx.now();
+  if (lastUsedAt !== null && at.getTime() - lastUsedAt.getTime() < useNotedEveryMs) return;
+  await record(ctx, [], async (tx) =>
+    ok(await sql`update people.api_token set last_used_at = ${at} where id = ${id}`.execute(tx)),
+  );
+}

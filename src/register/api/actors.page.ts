@@ -1,0 +1,248 @@
+import { z } from 'zod';
+import { asForm } from '#kit/api/input.ts';
+import { apiFaults } from '#kit/api/messages.ts';
+import { type Page, type PageRequest, pageOf } from '#kit/api/paging.ts';
+import { type ApiFault, apiFault, faultsFrom, Problem } from '#kit/api/problem.ts';
+import { type ApiRequest, declareResource, type Resource, type Written } from '#kit/api/resource.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import type { Scope } from '#kit/context/scope.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import { readSource } from '../actors/actor.queries.ts';
+import { holdValues } from '../actors/values.queries.ts';
+import { registerPermissions } from '../core/permissions.ts';
+import { byProperty } from '../core/plain-fields.rules.ts';
+import { saveActor, setArchived } from '../editing/actions.ts';
+import { editRefusals } from '../editing/messages.ts';
+import { ownField } from '../fields/describe.rules.ts';
+import type { Field } from '../fields/field.rules.ts';
+import { ownColumns } from '../fields/queries.ts';
+import { queryLengthMax, readFilters } from '../search/read-filters.rules.ts';
+import { actorFieldNames, columnValue, fillActorForm } from './actor-form.rules.ts';
+import {
+  type ActorRow,
+  actorNamed,
+  actorsAt,
+  matchingRanks,
+  ranksWhere,
+  territoryFields,
+  territoryOfRow,
+} from './actors.queries.ts';
+import { actorRefusals, actorWords, columnWords } from './messages.ts';
+import {
+  type ActorInput,
+  type ActorRecord,
+  actorInput,
+  actorPatch,
+  actorRecord,
+  type ColumnRecord,
+  columnRecord,
+  givenSource,
+  kindShape,
+  layerShape,
+} from './shapes.rules.ts';
+
+export function isTeamOf({ viewer }: ApiRequest, territoryId: string): boolean {
+  return mayWithAny(viewer, registerPermissions, 'actor.edit', territoryId);
+}
+
+/** The records of rows of one territory. */
+async function recordsOf(request: ApiRequest, rows: readonly ActorRow[]): Promise<ActorRecord[]> {
+  const [first] = rows;
+  if (!first) return [];
+  const isTeam = isTeamOf(request, first.territoryId);
+  const fields = first.hasOwnFields ? await territoryFields(request.ctx, first.territoryId) : [];
+  const shown = fields.filter((field) => isTeam || field.public);
+  return rows.filter((row) => isTeam || !row.archived).map((row) => recordOf(row, shown, request.publicUrl));
+}
+
+function recordOf(row: ActorRow, fields: readonly Field[], publicUrl: string): ActorRecord {
+  const stored = { values: row.own ?? {} };
+  const choicesOf = (key: string): Field['choices'] => fields.find((one) => one.key === key)?.choices ?? [];
+  const ownKind = choicesOf('kind').find(
+    (one) => one.code === stored.values['kind'] && one.parent === row.kind,
+  );
+  const ownSectors = row.subdomains.filter((code) => choicesOf('domains').some((one) => one.code === code));
+  const own = fields.filter((field) => field.own);
+  return {
+    id: row.id,
+    slug: row.slug,
+    territory: row.territory,
+    name: row.name,
+    otherNames: [...row.other_names],
+    kind: row.kind,
+    ownKind: ownKind?.code ?? null,
+    siren: row.siren,
+    commune: row.commune,
+    communeCode: row.commune_code,
+    position: row.position,
+    layer: row.layer,
+    sectors: [...row.domains, ...ownSectors],
+    ...byProperty(({ key }) => row[key]),
+    summary: { fr: row.summary_fr, en: row.summary_en },
+    inclusionReasons: [...(row.inclusion ?? [])],
+    columns: Object.fromEntries(own.map((field) => [field.key, columnValue(field, field.read(stored))])),
+    archived: row.archived,
+    source: readSource(row.source),
+    mark: row.mark,
+    sirenSource: row.sirenSource && readSource(row.sirenSource),
+    profile: `${publicUrl}/acteurs/${row.slug}`,
+  };
+}
+
+interface Filters {
+  q: string;
+  kind: string[];
+  layer: string[];
+  sector: string[];
+  commune: string[];
+  siren: string;
+  archived: boolean;
+}
+
+async function ranksOf(request: ApiRequest, given: Partial<Filters>): Promise<Uint32Array> {
+  const { ctx, lang } = request;
+  const { siren, archived = false, sector = [], ...others } = given;
+  const params = new URLSearchParams(sector.map((code): [string, string] => ['domain', code]));
+  for (const [name, values] of Object.entries(others))
+    for (const one of [values].flat()) params.append(name, one);
+  const { request: asked, notices } = readFilters(params);
+  const faults = [
+    ...notices.map(({ facet }) => ({ field: facet, code: 'CODE_UNKNOWN' as const })),
+    ...(archived && params.size > 0 ? [{ field: 'archived', code: 'ARCHIVED_ALONE' as const }] : []),
+  ];
+  if (faults.length > 0)
+    throw new Problem('BAD_PARAMETERS', {
+      errors: faultsFrom(faults, actorRefusals, lang, { domain: 'sector' }),
+    });
+  if (archived)
+    return isTeamOf(request, found(ctx.territory).id) ? ranksWhere(ctx, true, siren) : new Uint32Array(0);
+  const bearers = siren === undefined ? null : await ranksWhere(ctx, false, siren);
+  const ranks = await matchingRanks(ctx, asked.filters);
+  return bearers?.filter((rank) => ranks.includes(rank)) ?? ranks;
+}
+
+/** By rank, which is the order of entry and never changes. */
+async function listActors(
+  request: ApiRequest,
+  filters: Partial<Filters>,
+  { after, limit }: PageRequest,
+): Promise<Page<ActorRecord>> {
+  if (after !== null && !/^\d+$/.test(after))
+    throw new Problem('BAD_PARAMETERS', { errors: [apiFault('cursor', 'BAD_CURSOR', request.lang)] });
+  const ranks = await ranksOf(request, filters);
+  const last = Number(after ?? -1);
+  const first = ranks.findIndex((rank) => rank > last);
+  const rest = ranks.subarray(first === -1 ? ranks.length : first);
+  const items = await recordsOf(request, await actorsAt(request.ctx, [...rest.subarray(0, limit)]));
+  return { items, total: ranks.length, last: rest.length > limit ? String(rest[limit - 1]) : null };
+}
+
+const sentences = { ...editRefusals, ...actorRefusals, UNKNOWN_FIELD: apiFaults.UNKNOWN_FIELD };
+
+async function save(
+  { ctx, viewer, lang }: ApiRequest,
+  current: ActorRecord | null,
+  input: Partial<ActorInput>,
+): Promise<Written> {
+  const faults: ApiFault[] = [];
+  const saved = await saveActor(ctx, viewer, {
+    slug: current?.slug ?? null,
+    form: (actor) => {
+      const filled = fillActorForm(actor, input, lang);
+      faults.push(...faultsFrom(filled.faults, sentences, lang));
+      return asForm({ ...filled.answers, version: actor.version });
+    },
+    lang,
+    source: givenSource(input.source),
+    once: crypto.randomUUID(),
+  });
+  const refusals = saved.ok ? [] : saved.refusals.filter(({ code }) => code !== 'NOTHING_CHANGED');
+  const names = { ...actorFieldNames, distinct: 'name' };
+  faults.push(...faultsFrom(refusals, sentences, lang, names));
+  return faults.length > 0 ? refuse(...faults) : ok(saved.ok ? saved.value.id : found(current).id);
+}
+
+async function update(
+  request: ApiRequest,
+  current: ActorRecord,
+  input: Partial<ActorInput>,
+): Promise<Written> {
+  const { ctx, viewer, lang } = request;
+  const { archived, ...changes } = input;
+  if (archived === false) await setArchived(ctx, viewer, current.slug, null);
+  const hasChanges = Object.keys(changes).length > 0;
+  if (hasChanges && current.archived && archived !== false)
+    return refuse(...faultsFrom([{ field: 'archived', code: 'RESTORE_FIRST' }], sentences, lang));
+  const saved = hasChanges ? await save(request, current, changes) : ok(current.id);
+  if (archived === true) await setArchived(ctx, viewer, current.slug, '');
+  return saved;
+}
+
+export const actorResource: Resource = declareResource<ActorRecord, Filters, ActorInput>({
+  name: 'actors',
+  singular: 'Actor',
+  title: actorWords.title,
+  description: actorWords.description,
+  byTerritory: true,
+  hasSlugAddress: true,
+  readers: everybody(),
+  record: actorRecord,
+  filters: {
+    q: { shape: z.string().max(queryLengthMax), said: actorWords.q },
+    kind: { shape: z.array(kindShape), said: actorWords.kind },
+    layer: { shape: z.array(layerShape), said: actorWords.layer },
+    sector: { shape: z.array(z.string().min(1)), said: actorWords.sector },
+    commune: { shape: z.array(z.string().min(1)).max(200), said: actorWords.commune },
+    siren: { shape: z.string().regex(/^\d{9}$/), said: actorWords.siren },
+    archived: { shape: z.stringbool(), said: actorWords.archived },
+  },
+  list: listActors,
+  find: async (request, name) => {
+    const row = await actorNamed(request.ctx, name);
+    return (await recordsOf(request, row ? [row] : []))[0] ?? null;
+  },
+  writes: {
+    writers: those(registerPermissions, 'actor.edit'),
+    created: actorInput,
+    patch: actorPatch,
+    removal: actorWords.removal,
+    lock: holdValues,
+    create: (request, input) => save(request, null, input),
+    update,
+    remove: (request, current) => update(request, current, { archived: true }),
+  },
+});
+
+async function columnsOf(request: ApiRequest, territory: Scope): Promise<ColumnRecord[]> {
+  const isTeam = isTeamOf(request, territory.id);
+  return (await ownColumns({ db: request.ctx.db, territory }))
+    .filter((column) => !column.removed && (isTeam || column.public))
+    .map((column) => ({
+      id: column.id,
+      territory: territory.slug,
+      key: column.key,
+      name: column.label,
+      type: column.type,
+      choices: column.type === 'boolean' ? [] : ownField(column).choices.map((one) => one.label.fr),
+      public: column.public,
+    }));
+}
+
+export const columnResource: Resource = declareResource({
+  name: 'columns',
+  singular: 'Column',
+  title: columnWords.title,
+  description: columnWords.description,
+  byTerritory: true,
+  readers: everybody(),
+  record: columnRecord,
+  filters: {},
+  list: async (request, _, page) =>
+    pageOf(await columnsOf(request, found(request.ctx.territory)), page, (one) => one),
+  find: async (request, id) => {
+    const territory = await territoryOfRow(request.ctx, 'own_column', id);
+    return (territory && (await columnsOf(request, territory)).find((one) => one.id === id)) ?? null;
+  },
+});

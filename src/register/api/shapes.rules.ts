@@ -1,0 +1,112 @@
+import { z } from 'zod';
+import { byProperty } from '../core/plain-fields.rules.ts';
+import { codesOf, kinds, layers } from '../core/vocabulary.rules.ts';
+import { fieldTypes } from '../model/shipped-fields.rules.ts';
+import { saidShape, sourceShape } from '../open-data/api-schemas.rules.ts';
+import type { GivenSource } from '../sources/rules.ts';
+
+export const text = z.string().nullable();
+export const markShape = z.enum(['S', 'P', 'I', '?']);
+export const kindShape = z.enum(codesOf(kinds));
+export const layerShape = z.enum(codesOf(layers));
+
+/** Where the values that are written come from. */
+export const sourceInput = z
+  .strictObject({
+    title: z.string(),
+    publisher: z.string(),
+    url: text,
+    published: text,
+    consulted: z.string(),
+    licence: text,
+    mark: markShape,
+  })
+  .partial();
+
+export function givenSource(source: z.output<typeof sourceInput> = {}): GivenSource {
+  const clean = (value: string | null | undefined): string => value?.trim() ?? '';
+  return {
+    title: clean(source.title),
+    publisher: clean(source.publisher),
+    url: clean(source.url),
+    published: clean(source.published),
+    readOn: clean(source.consulted),
+    licence: clean(source.licence),
+    mark: clean(source.mark),
+  };
+}
+
+/** The API's names for the fields of a form's source. */
+export const sourceFieldNames: Readonly<Record<string, string>> = {
+  ...Object.fromEntries(Object.keys(sourceInput.shape).map((name) => [name, `source.${name}`])),
+  readOn: 'source.consulted',
+};
+
+const columnValue = z.union([z.string(), z.number(), z.boolean(), z.array(z.string()), z.null()]);
+export type ColumnValue = z.output<typeof columnValue>;
+
+/** The fields that are written as they are read. */
+const editable = {
+  name: z.string(),
+  otherNames: z.array(z.string()),
+  kind: kindShape,
+  ownKind: text.describe('The code of one of the territory’s own kinds'),
+  siren: text,
+  commune: text,
+  communeCode: text.describe('INSEE code'),
+  position: text.describe('Latitude and longitude: "45.1885, 5.7245"'),
+  layer: layerShape.nullable(),
+  sectors: z.array(z.string()).describe('Codes, the territory’s own included'),
+  ...byProperty(() => text),
+  inclusionReasons: z
+    .array(z.string())
+    .describe('The stated reasons for being listed: "member_of: Minalogic"'),
+  columns: z
+    .record(z.string(), columnValue)
+    .describe('The territory’s own columns, by key: see /api/v1/columns'),
+};
+
+export const actorRecord = z.object({
+  id: z.uuid(),
+  slug: z.string(),
+  territory: z.string(),
+  ...editable,
+  summary: z.object({ fr: text, en: text }),
+  archived: z.boolean(),
+  source: sourceShape,
+  mark: markShape,
+  sirenSource: sourceShape.nullable(),
+  profile: z.string(),
+});
+export type ActorRecord = z.output<typeof actorRecord>;
+
+const actorFields = z
+  .strictObject({
+    ...editable,
+    otherNames: editable.otherNames.max(100).nullable(),
+    sectors: editable.sectors.nullable(),
+    inclusionReasons: editable.inclusionReasons.max(100).nullable(),
+    summary: z.strictObject({ fr: text, en: text }).partial().nullable(),
+    postcode: text.describe('Tells apart towns of the same name; not stored'),
+    source: sourceInput.describe('By default, the team’s own entry of the day'),
+  })
+  .partial();
+
+export const actorPatch = actorFields.extend({ archived: z.boolean().optional() });
+export const actorInput = actorFields.extend({
+  name: editable.name,
+  kind: kindShape,
+  distinct: z.boolean().optional().describe('True to add it although another has the same name or SIREN'),
+});
+export type ActorInput = z.output<typeof actorPatch> & { distinct: boolean };
+
+export const columnRecord = z.object({
+  id: z.uuid(),
+  territory: z.string(),
+  key: z.string(),
+  name: saidShape,
+  type: z.enum(fieldTypes),
+  choices: z.array(z.string()),
+  public: z.boolean(),
+});
+export type ColumnRecord = z.output<typeof columnRecord>;
