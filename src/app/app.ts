@@ -1,4 +1,4 @@
-import { type Context, Hono } from 'hono';
+import { type Context, Hono, type MiddlewareHandler } from 'hono';
 import { bodyLimit } from 'hono/body-limit';
 import { TrieRouter } from 'hono/router/trie-router';
 import { secureHeaders } from 'hono/secure-headers';
@@ -10,7 +10,6 @@ import type { Author, Ctx } from '#kit/context/ctx.ts';
 import { splitScope } from '#kit/context/scope.ts';
 import { nobody, type Viewer } from '#kit/context/viewer.ts';
 import type { Clock } from '#kit/dates/clock.ts';
-import { civilDay } from '#kit/dates/instant.ts';
 import { type Database, readOnly } from '#kit/db/database.ts';
 import { DatabaseUnavailable } from '#kit/db/database-error.ts';
 import type { FileStore } from '#kit/files/file-store.ts';
@@ -253,7 +252,7 @@ async function answer(
   params: Record<string, string>,
 ): Promise<Response> {
   if (info) info.route = route.path;
-  const demo = inDemo(parts, request);
+  const demo = inDemo(parts, request, info);
   const viewerOf = demo ? demoViewer : realViewer;
   const token = /(?:^|;\s*)totem_session=([^;]+)/.exec(request.headers.get('cookie') ?? '')?.[1] ?? null;
   const viewer = token === null || route.open ? nobody : ((await viewerOf(token)) ?? nobody);
@@ -270,7 +269,7 @@ async function answer(
   if (wait > 0) return tooManyRequests(route, { ...visit, site: await dispatching.frame(visit) }, wait);
   if (route.open) return openToAll(await dispatch(route, visit, dispatching));
   if (steady) {
-    const version = `${await head()} ${periodOf(steady, parts.now())}`;
+    const version = memory.versionOf(steady, await head(), parts.now());
     return memory.answer(`${demo} ${request.url}`, version, request, () =>
       allowed.spend().then(() => dispatch(route, visit, dispatching)),
     );
@@ -290,16 +289,8 @@ function tooManyRequests(route: Route, visit: Visit, seconds: number): Response 
   return response;
 }
 
-// A running clock drawn now may be read this much later: less than one beat of the page's own clocks.
-const momentMs = 250;
-
-/** How long a drawing holds, the journal standing still: the civil day, or the quarter of a second. */
-function periodOf(steady: true | 'for a moment', now: Date): string {
-  return steady === true ? civilDay(now) : `t${Math.floor(now.getTime() / momentMs)}`;
-}
-
-function inDemo(parts: AppParts, request: Request): boolean {
-  return parts.demo && (parts.publicDemo === true || isLocalRequest(request));
+function inDemo(parts: AppParts, request: Request, info?: RequestInfo): boolean {
+  return parts.demo && (parts.publicDemo === true || isLocalRequest(request, info?.headerNames));
 }
 
 function visitWith(
@@ -355,10 +346,17 @@ function withoutTrailingSlash(request: Request): Response | null {
   return new Response(null, { status: 308, headers: { location } });
 }
 
-const limit = bodyLimit({
+const countBody = bodyLimit({
   maxSize: smallBodyBytes,
   onError: (c) => refuse(c.env, c.req.raw, 'BODY_TOO_LARGE'),
 });
+
+/** `bodyLimit` opens a web stream even on a body of known length, which costs more than the rest of a small request. */
+const limit: MiddlewareHandler = (c, next) => {
+  const { headers } = c.req.raw;
+  const length = headers.has('transfer-encoding') ? null : headers.get('content-length');
+  return length !== null && Number(length) <= smallBodyBytes ? next() : countBody(c, next);
+};
 
 function knownPath(path: string): boolean {
   const bare = path.replace(/^\/en(?=\/|$)/, '') || '/';

@@ -71,6 +71,32 @@ onEmpty('a request is logged with its time, its id and its pattern, never its to
   }),
 );
 
+onEmpty('a form is read up to a megabyte, whether or not its length is announced', (world) =>
+  serving(site(world), async ({ send }) => {
+    const headers = { 'content-type': 'application/x-www-form-urlencoded' };
+    for (const [padding, status] of [
+      [10, 303],
+      [1_000_000, 413],
+    ] as const) {
+      const text = `padding=${'x'.repeat(padding)}&email=ana%40example.org`;
+      for (const body of [text, new Blob([text]).stream()]) {
+        const init = { method: 'POST', headers, body, duplex: 'half' };
+        assert.equal((await send('/connexion', init)).status, status);
+      }
+    }
+  }),
+);
+
+onEmpty('the demo is closed to a request that came through a proxy', (world) =>
+  serving(
+    (log) => createServedApp({ ...world.parts, log, demo: true }),
+    async ({ send }) => {
+      assert.equal((await send('/entrer-comme')).status, 200);
+      assert.equal((await send('/entrer-comme', { headers: { 'X-Real-IP': '192.0.2.1' } })).status, 404);
+    },
+  ),
+);
+
 test('a password or a token quoted by an error does not reach the log', () => {
   const lines: { error: string }[] = [];
   const token = newSecret();

@@ -54,7 +54,12 @@ export async function startHttpServer(
     getRequestListener(async (request, bindings) => {
       const { incoming, outgoing } = bindings as { incoming: IncomingMessage; outgoing: ServerResponse };
       const began = performance.now();
-      const info: RequestInfo = { id: randomUUID(), client: clientOf(incoming), route: 'other' };
+      const info: RequestInfo = {
+        id: randomUUID(),
+        client: clientOf(incoming),
+        headerNames: Object.keys(incoming.headers),
+        route: 'other',
+      };
       const response = await route(request, incoming.url?.split('?')[0] ?? '', info);
       response.headers.set('x-request-id', info.id);
       if (response.headers.get('content-type') === 'text/event-stream' && !outgoing.destroyed) {

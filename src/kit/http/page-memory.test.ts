@@ -98,3 +98,15 @@ test('what is packed already is not packed again', async () => {
   const answer = await memory.answer('a', 'v1', request({ 'accept-encoding': 'gzip' }), draw);
   assert.equal(answer.headers.get('content-encoding'), null);
 });
+
+test('a page with clocks holds for 250 ms from its first reader, and never past a write', () => {
+  const memory = createPageMemory(1000);
+  const at = (head: string, ms: number) => memory.versionOf('for a moment', head, new Date(ms));
+  const first = at('a', 1240);
+  assert.equal(at('a', 1489), first);
+  const second = at('a', 1490);
+  assert.notEqual(second, first);
+  const written = at('b', 1490);
+  assert.notEqual(written, second);
+  assert.notEqual(at('b', 1000), written, 'the clock was set back');
+});

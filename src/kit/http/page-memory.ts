@@ -1,6 +1,7 @@
 import { gzipSync } from 'node:zlib';
 import { sha256 } from '../base/ids.ts';
 import { createCache } from '../cache/cache.ts';
+import { civilDay } from '../dates/instant.ts';
 
 interface Kept {
   readonly body: Uint8Array<ArrayBuffer>;
@@ -10,7 +11,12 @@ interface Kept {
   packed: Uint8Array<ArrayBuffer> | null;
 }
 
+// A running clock drawn now may be read this much later: less than one beat of the page's own clocks.
+const momentMs = 250;
+
 export interface PageMemory {
+  /** Changes with the journal's last row, `head`, and with the civil day or, where clocks run, after a quarter of a second. */
+  versionOf(steady: true | 'for a moment', head: string, now: Date): string;
   /**
    * The page kept under this key at this version, as this request should receive it (packed, or 304 when it already has it), drawn now
    * when there is none. Those who ask while it is being drawn wait for that drawing.
@@ -24,7 +30,15 @@ export interface PageMemory {
  */
 export function createPageMemory(maxBytes: number): PageMemory {
   const pages = createCache<Kept | null>(maxBytes, (kept) => kept?.body.byteLength ?? 0);
+  // Counted from the first request after a write, so that the screens that all come then share one rendering.
+  let moment = { head: '', start: 0 };
   return {
+    versionOf: (steady, head, now) => {
+      if (steady === true) return `${head} ${civilDay(now)}`;
+      const age = now.getTime() - moment.start;
+      if (moment.head !== head || age < 0 || age >= momentMs) moment = { head, start: now.getTime() };
+      return `${head} t${moment.start}`;
+    },
     answer: async (key, version, request, draw) => {
       let own: Promise<Response> | undefined;
       const drawing = pages.get(key, version, () => {

@@ -5,6 +5,8 @@ export interface RequestInfo {
   /** In the `X-Request-Id` header, and in every log line about the request. */
   readonly id: string;
   readonly client: Client;
+  /** In lower case. Listing them from the request would first copy every header. */
+  readonly headerNames?: readonly string[];
   /** Set by the application to the route's pattern. Addresses are never logged: they may hold a personal link's token. */
   route: string;
 }

@@ -108,7 +108,10 @@ async function readSmallForm(request: Request): Promise<Form> {
   if (!/^(application\/x-www-form-urlencoded|multipart\/form-data)\b/i.test(type))
     throw new Stop('BODY_UNREADABLE');
   try {
-    return formOf(await request.formData());
+    // `text` reads the socket directly; `formData` first builds a web request and its stream.
+    return formOf(
+      /^multipart/i.test(type) ? await request.formData() : new URLSearchParams(await request.text()),
+    );
   } catch (error) {
     if (error instanceof Stop) throw error;
     throw new Stop('BODY_UNREADABLE');

@@ -20,13 +20,16 @@ const proxyHeader = /forwarded|^via$|^x-original-|-(real|client|connecting)-ip$/
  * True when the request names this machine and shows no sign of a proxy or a tunnel. Checking the host also stops DNS
  * rebinding. Headers can be forged, so this means something only on a server that listens on a loopback address.
  */
-export function isLocalRequest({ url, headers }: Request): boolean {
+export function isLocalRequest(
+  { url, headers }: Request,
+  headerNames: Iterable<string> = headers.keys(),
+): boolean {
   const origin = headers.get('origin') ?? 'null';
   return (
     isLoopbackUrl(url) &&
     isLoopback(headers.get('host') ?? 'localhost') &&
     (origin === 'null' || isLoopbackUrl(origin)) &&
-    ![...headers.keys()].some((name) => proxyHeader.test(name))
+    ![...headerNames].some((name) => proxyHeader.test(name))
   );
 }
 
