@@ -7,6 +7,9 @@ const cited = new RegExp(
   'gu',
 );
 
+/** Finds every text that `eachArticle` changes, and a few more. */
+export const articleNumber: RegExp = new RegExp(number);
+
 /** True for the number of an article and nothing else but its punctuation. */
 export function isArticleNumber(run: string): boolean {
   return one.test(run);

@@ -17,6 +17,7 @@ const cases: readonly [string, string, string][] = [
     '<p>a ?</p><textarea>a ? 1 000</textarea><p>b ?</p>',
     '<p>a\u00a0?</p><textarea>a ? 1 000</textarea><p>b\u00a0?</p>',
   ],
+  ['beside code', '<p>a : <code>b ?</code> ?</p>', '<p>a\u00a0: <code>b ?</code>\u00a0?</p>'],
   ['not in code', '<code>a ? b : c</code>', '<code>a ? b : c</code>'],
 ];
 

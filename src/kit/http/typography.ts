@@ -1,42 +1,55 @@
-import { eachArticle } from '../base/article-numbers.ts';
+import { articleNumber, eachArticle } from '../base/article-numbers.ts';
+
+/** One tag. An attribute's value may hold a `>`; no value and no text holds a `<`. */
+const tag = /<[^>"]*(?:"[^"]*"[^>"]*)*>/y;
 
 /**
- * Changes what is read between the tags of a page's markup, attributes and the content of `untouched` elements aside: what
- * a person typed, or what is code, stays as it is.
+ * Makes a function that changes the texts of a page's markup in which `sign` is found. Attributes and the content of `untouched`
+ * elements are left alone: what a person typed, or what is code, stays as it is.
  */
-export function betweenTags(
-  markup: string,
+function betweenTags(
   untouched: readonly string[],
+  sign: RegExp,
   change: (text: string) => string,
-): string {
-  const left = new RegExp(`<(${untouched.join('|')})\\b[^>]*>[\\s\\S]*?</\\1>`, 'g');
-  // An attribute value that holds an unescaped `>` is matched to be skipped.
-  const changed = (part: string) =>
-    part.replace(/="(?<=\s[\w:.-]+=")[^">]*>[^"]*"|>[^<]+</g, (found) =>
-      found[0] === '>' ? change(found) : found,
-    );
-  let result = '';
-  let from = 0;
-  for (const match of markup.matchAll(left)) {
-    result += changed(markup.slice(from, match.index)) + match[0];
-    from = match.index + match[0].length;
-  }
-  return result + changed(markup.slice(from));
+): (markup: string) => string {
+  const next = new RegExp(`<(${untouched.join('|')})\\b[^>]*>[\\s\\S]*?</\\1>|${sign.source}`, 'g');
+  return (markup) => {
+    let result = '';
+    let copied = 0;
+    next.lastIndex = 0;
+    for (let found = next.exec(markup); found; found = next.exec(markup)) {
+      if (found[1]) continue;
+      tag.lastIndex = markup.lastIndexOf('<', found.index);
+      if (!tag.test(markup)) continue;
+      const start = tag.lastIndex;
+      const end = markup.indexOf('<', start);
+      if (end === -1) break;
+      const isInTag = found.index < start;
+      next.lastIndex = isInTag ? start : end;
+      if (isInTag) continue;
+      result += markup.slice(copied, start) + change(markup.slice(start, end));
+      copied = end;
+    }
+    return result + markup.slice(copied);
+  };
 }
 
 const frenchSpacesUntouched = ['textarea', 'pre', 'code', 'script', 'style', 'title'];
+const breakableSpace = / [:;!?»%€]|[«°] |\d \d/;
 
 /**
  * French puts a space before « : ; ! ? », inside « guillemets » and after « n° », and that space must not break a line
  * (Imprimerie nationale). Applied once to a whole page's markup, between tags only, so that no sentence has to remember it.
  */
-export function frenchSpaces(markup: string): string {
-  return betweenTags(markup, frenchSpacesUntouched, unbreakable);
-}
+export const frenchSpaces: (markup: string) => string = betweenTags(
+  frenchSpacesUntouched,
+  breakableSpace,
+  unbreakable,
+);
 
 /** The same of a plain text, for what is not a page. */
 export function unbreakable(text: string): string {
-  if (!/ [:;!?»%€]|[«°] |\d \d/.test(text)) return text;
+  if (!breakableSpace.test(text)) return text;
   return text
     .replace(/ ([:;!?»%€])/g, '\u00a0$1')
     .replace(/« /g, '«\u00a0')
@@ -51,8 +64,8 @@ const wholeArticlesUntouched = ['textarea', 'pre', 'code', 'script', 'style', 't
  * Keeps the number of an article on one line: browsers break « L2121-17 » after its hyphen. A style rather than another
  * sign, so that what is searched or copied is the number. Applied once to a whole page's markup, as `frenchSpaces` is.
  */
-export function wholeArticles(markup: string): string {
-  return betweenTags(markup, wholeArticlesUntouched, (text) =>
-    eachArticle(text, (article) => `<span class="nowrap">${article}</span>`),
-  );
-}
+export const wholeArticles: (markup: string) => string = betweenTags(
+  wholeArticlesUntouched,
+  articleNumber,
+  (text) => eachArticle(text, (article) => `<span class="nowrap">${article}</span>`),
+);
