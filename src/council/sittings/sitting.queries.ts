@@ -4,6 +4,7 @@ import { readTogether } from '#kit/base/shared-reads.ts';
 import { createCache } from '#kit/cache/cache.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { prepared } from '#kit/db/connection.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { readRules } from '../assemblies/profile.queries.ts';
 import { readRenewals } from '../assemblies/renewals.queries.ts';
@@ -251,6 +252,7 @@ export async function readSeats(
     .where('seat.starts_on', '<=', day)
     .where((where) => where.or([where('seat.ends_on', 'is', null), where('seat.ends_on', '>', day)]))
     .orderBy('seat.number')
+    .modifyEnd(prepared)
     .execute();
   return rows.map((row) => ({
     id: row.id,

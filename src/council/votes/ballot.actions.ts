@@ -6,6 +6,7 @@ import { assert, ok, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { Stop } from '#kit/http/stop.ts';
 import { murmurOf } from '#kit/live/live.ts';
@@ -54,6 +55,7 @@ export async function lockForBallots(tx: Tx, slug: string): Promise<LockedSittin
     .whereRef('assembly.id', '=', 'sitting.assembly_id')
     .returning(['sitting.id', 'sitting.state', 'sitting.venue', 'sitting.assembly_id', 'sitting.planned_at'])
     .returning(['assembly.organisation_id', 'assembly.open_to'])
+    .modifyEnd(prepared)
     .executeTakeFirst();
   if (!row) return null;
   return {
@@ -84,14 +86,16 @@ export async function readBallotRoom(
   const proxies = await readProxies(db, sitting.sittingId);
   const voteIds = [...new Set(asked.voteIds.filter(isId))];
   const votes = await readVotesWithItems(tx, sitting.sittingId, voteIds, seats);
+  const idsOf = (secret: boolean): string[] =>
+    [...votes].filter(([, { vote }]) => (vote?.mode === 'secret') === secret).map(([id]) => id);
   const hall = { state: sitting.state, venue: sitting.venue, seats, proxies };
   return {
     organisationId: sitting.organisationId,
     openTo: sitting.openTo,
     sittingId: sitting.sittingId,
     hallOf: (voteId) => ({ ...hall, ...(votes.get(voteId) ?? { vote: null, item: null }) }),
-    attempts: await readAttempts(tx, [...votes.keys()], seats),
-    boxed: await readBoxed(tx, [...votes.keys()]),
+    attempts: await readAttempts(tx, idsOf(false), seats),
+    boxed: await readBoxed(tx, idsOf(true)),
   };
 }
 

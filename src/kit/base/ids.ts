@@ -1,15 +1,13 @@
-import { createHash, randomBytes } from 'node:crypto';
+import { createHash, randomBytes, randomUUID } from 'node:crypto';
 
 /**
  * A UUID version 7 (RFC 9562 §5.7): 48 bits of milliseconds then random bits, so that new rows sort by age.
  * Made here because PostgreSQL 15 has no uuidv7() and both homes must run the same SQL.
  */
 export function newId(at: Date): string {
-  const bytes = randomBytes(16);
-  bytes.writeUIntBE(at.getTime(), 0, 6);
-  bytes[6] = ((bytes[6] ?? 0) & 0x0f) | 0x70;
-  bytes[8] = ((bytes[8] ?? 0) & 0x3f) | 0x80;
-  return formatUuid(bytes);
+  const time = at.getTime().toString(16).padStart(12, '0');
+  // `randomUUID` draws its bits in bulk, and sets the variant.
+  return `${time.slice(0, 8)}-${time.slice(8)}-7${randomUUID().slice(15)}`;
 }
 
 /** A stable UUID version 8 (RFC 9562 §5.8) for a row of the shipped example: loading twice names the same rows. */

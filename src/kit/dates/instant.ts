@@ -49,9 +49,15 @@ export function formatHour(at: Date, lang: Lang): string {
   return hours[lang].format(at);
 }
 
+let lastDay = { zone, second: Number.NaN, day: '' };
+
 /** The civil day in the instance's zone as YYYY-MM-DD: the unit of mandates and of clear days. */
 export function civilDay(at: Date): string {
-  return civilDays.format(at);
+  // A request asks several times, and `Intl` is slow.
+  const second = Math.floor(at.getTime() / 1000);
+  if (lastDay.second !== second || lastDay.zone !== zone)
+    lastDay = { zone, second, day: civilDays.format(at) };
+  return lastDay.day;
 }
 
 /** The instance's IANA time zone. */

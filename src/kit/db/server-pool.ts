@@ -11,6 +11,8 @@ const probeLimitMs = 2_500;
 /** At start nobody waits for a page, and a hosted database may have to wake up. */
 const firstProbeLimitMs = 30_000;
 const connectLimitMs = 4_000;
+/** A new connection costs tens of milliseconds, and would be needed at the busiest moments. */
+const idleMs = 60_000;
 
 /** The pool's own time limit would also count the wait for a free connection, which is no failure. */
 class TimedClient extends pg.Client {
@@ -146,7 +148,7 @@ export class ServerPool {
     };
     const keepAlive = { keepAlive: true, keepAliveInitialDelayMillis: 10_000 };
     const config = { connectionString: url, max: this.#max, Client: TimedClient, onConnect, ...keepAlive };
-    return new pg.Pool(config).on('error', () => {});
+    return new pg.Pool({ ...config, idleTimeoutMillis: idleMs }).on('error', () => {});
   }
 }
 

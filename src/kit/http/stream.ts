@@ -69,11 +69,10 @@ export function sendWithHeartbeat(live: Live, subject: string, send: Send): () =
 
 /** `begin` starts sending and returns how to stop. */
 function eventStream(begin: (send: Send) => () => void): Response {
-  const encoder = new TextEncoder();
   let stop = (): void => {};
   const body = new ReadableStream<Uint8Array>({
     start(controller) {
-      stop = begin((text) => controller.enqueue(encoder.encode(text)));
+      stop = begin((text) => controller.enqueue(Buffer.from(text)));
     },
     cancel: () => stop(),
   });

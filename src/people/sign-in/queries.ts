@@ -3,6 +3,7 @@ import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Mandate, nobody, roles, type Viewer } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { prepared } from '#kit/db/connection.ts';
 import { isDemoAccount } from '../core/demo.queries.ts';
 import type { SignInMethod } from '../core/session.rules.ts';
 import type { PeopleTables } from '../core/tables.ts';
@@ -39,11 +40,12 @@ export async function findViewers(
     .select(['mandate.id', 'mandate.role', 'organisation.id as organisationId'])
     .select(['organisation.slug as organisationSlug', 'organisation.name as organisationName'])
     .select(['session.demo', 'person.standing'])
-    .where('session.token_hash', 'in', [...tokens.keys()])
+    .where(sql<boolean>`session.token_hash = any(${[...tokens.keys()]}::text[])`)
     .where('session.expires_at', '>', ctx.now())
     .$if(!demoMode, (query) => query.where('session.demo', '=', false))
     .orderBy('mandate.starts_on')
     .orderBy(creationOrder)
+    .modifyEnd(prepared)
     .execute();
   const bySession = Map.groupBy(rows, (row) => row.token_hash);
   // A demo session never opens a real account. Asked apart, to keep the statement of every request short.

@@ -1,5 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { agendaTopic, territoriesWithAgenda } from '#events/public.ts';
+import type { Lang } from '#kit/base/i18n.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { type Scope, scopedPath } from '#kit/context/scope.ts';
 import { defaultTimeZone, setTimeZone } from '#kit/dates/instant.ts';
@@ -135,23 +137,34 @@ export function siteSections(state: SiteState, territory: Scope | undefined): Me
   );
 }
 
+type SiteLinks = Pick<SiteFrame, 'identity' | 'nav' | 'sections' | 'searchPath' | 'previewPath'>;
+
+/** By territory and language. */
+const linksOfState = memoize((_state: SiteState) => new Map<string, SiteLinks>());
+
 /** The frame of this request's page, with its site's identity and menu. */
 export function siteFrame(state: SiteState, visit: Visit): SiteFrame {
   const territory = territoryRead(state, visit);
+  const key = `${territory?.id} ${visit.lang}`;
+  const links = linksOfState(state).get(key) ?? siteLinks(state, territory, visit.lang);
+  linksOfState(state).set(key, links);
+  return { ...visit.site, ...links };
+}
+
+function siteLinks(state: SiteState, territory: Scope | undefined, lang: Lang): SiteLinks {
   const { name, signature, logo, palette } = identityOf(state, territory);
   const sections = siteSections(state, territory);
   const linkTo = (entry: MenuEntry): NavLink => ({
     ...entry,
     path: sitePath(state, territory, entry.path),
-    label: entry.label[visit.lang],
+    label: entry.label[lang],
   });
   return {
-    ...visit.site,
     identity: {
       name,
       palette,
       home: sitePath(state, territory, '/'),
-      signature: signature?.[visit.lang],
+      signature: signature?.[lang],
       logo: logo && `/logos/${logo.sha256}`,
     },
     nav: menuOf(sections).map(linkTo),
