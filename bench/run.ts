@@ -19,6 +19,7 @@ import { benchLedgerBalances, benchLedgerCrash, benchLedgerHistories } from './l
 import { benchLinkage } from './linkage.ts';
 import { benchMatching } from './matching.ts';
 import { benchPages } from './pages.ts';
+import { benchPeer } from './peer.ts';
 import { benchSite } from './site.ts';
 import { benchStarts } from './starts.ts';
 import { benchStockFilter } from './stock-filter.ts';
@@ -29,6 +30,7 @@ import { benchVerify } from './verify.ts';
 const benches = {
   page: benchActorPage,
   pages: benchPages,
+  peer: benchPeer,
   site: benchSite,
   campaign: benchCampaign,
   hall: benchHall,

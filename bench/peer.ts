@@ -1,0 +1,180 @@
+import assert from 'node:assert/strict';
+import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join, resolve } from 'node:path';
+import { parse } from 'csv-parse/sync';
+import { unguarded } from '#kit/formats/csv.ts';
+import { freshDatabase, postgresServer } from '../test/postgres/server.ts';
+import { median } from './load.ts';
+import { directusVersion, findNode22, installDirectus, prepareDirectus } from './peer-directus.ts';
+import type { Company, Edit, KindCounts, Listing, Side } from './peer-side.ts';
+import { prepareTotem, searchedWords } from './peer-totem.ts';
+
+const count = Number(process.env['ACTORS'] ?? 20_000);
+const rounds = Number(process.env['ROUNDS'] ?? 60);
+/** Of the slow rows: a start, a whole file. */
+const slowRounds = 3;
+
+/** One side with the rows that it should hold: each has its own copy, which follows its edits. */
+interface Checked {
+  readonly side: Side;
+  readonly companies: readonly Company[];
+}
+
+/** Does the work once and checks the answer. Answers the time taken. */
+type Work = (checked: Checked, round: number) => Promise<number>;
+
+/** Totem beside Directus, on one PostgreSQL server with the same rows. TOTEM_BENCH_PEER names a folder that keeps the installation. */
+export async function benchPeer(say: (line: string) => void): Promise<void> {
+  if (process.platform !== 'linux') return say('peer: measured on Linux only');
+  const server = await postgresServer();
+  if (!server) return say('peer: needs a PostgreSQL server');
+  const folder = mkdtempSync(join(tmpdir(), 'totem-peer-'));
+  const running: Checked[] = [];
+  const stopAll = (): Promise<unknown> => Promise.all(running.splice(0).map(({ side }) => side.program.stop()));
+  try {
+    const kept = resolve(process.env['TOTEM_BENCH_PEER'] ?? folder);
+    mkdirSync(kept, { recursive: true });
+    const node = findNode22(kept);
+    const home = installDirectus(kept, node);
+    const totem = await prepareTotem({ node, folder, databaseUrl: await freshDatabase(server) }, count);
+    const { companies } = totem;
+    const directus = await prepareDirectus({ node, home, databaseUrl: await freshDatabase(server) }, companies);
+    say(`${count} companies, Directus ${directusVersion}, both on Node 22, ${server.version.split(' ', 2).join(' ')}`);
+    say('| Work | Totem | Directus | Totem ÷ Directus | Target |\n|---|---|---|---|---|');
+    const starts: number[][] = [[], []];
+    for (let round = 0; round < slowRounds; round += 1) {
+      await stopAll();
+      for (const [at, start] of [totem.start, directus].entries()) {
+        const began = performance.now();
+        const side = await start();
+        running.push({ side, companies: structuredClone(companies) });
+        await side.firstPage();
+        starts[at]?.push(performance.now() - began);
+      }
+    }
+    say(row('Start, until the first page of data', starts.map(median), 'ms', 1));
+    for (const [name, work, target] of works) say(row(name, await alternate(running, work, rounds), 'ms', target));
+    say(row('CSV of everything', await alternate(running, csv, slowRounds), 'ms', 1));
+    await readWholeJson(running[0] as Checked);
+    const peaks = running.map(({ side }) => side.program.peakMegabytes());
+    say(row('Peak memory', peaks, 'MB', 1));
+  } finally {
+    await stopAll();
+    await server.stop();
+    rmSync(folder, { recursive: true, force: true });
+  }
+}
+
+function row(name: string, [ours = 0, theirs = 0]: readonly number[], unit: string, target: number): string {
+  const figure = (value: number): string => `${value.toFixed(value < 100 ? 1 : 0)} ${unit}`;
+  const ratio = `${ours / theirs > target ? '**Missed:** ' : ''}${(ours / theirs).toFixed(2)}`;
+  return `| ${name} | ${figure(ours)} | ${figure(theirs)} | ${ratio} | ${target.toFixed(1)} |`;
+}
+
+/** Each side's median. They take turns, and go first in turn; a third more rounds come before and are not counted. */
+async function alternate(sides: readonly Checked[], work: Work, counted: number): Promise<number[]> {
+  const times = new Map(sides.map((side) => [side, [] as number[]]));
+  for (let round = 0; round < counted + Math.ceil(counted / 3); round += 1)
+    for (const side of round % 2 ? sides.toReversed() : sides) times.get(side)?.push(await work(side, round));
+  return [...times.values()].map((all) => median(all.slice(-counted)));
+}
+
+function pick<Item>(items: readonly Item[], round: number): Item {
+  return items[(round * 7919) % items.length] as Item;
+}
+
+function kindCounts(companies: readonly Company[]): KindCounts {
+  const groups = Map.groupBy(companies, (one) => one.kind);
+  return Object.fromEntries([...groups].map(([kind, some]) => [kind, some.length]));
+}
+
+function checkListing({ total, names }: Listing, wanted: readonly Company[], size: number): void {
+  assert.deepEqual([total, names.length], [wanted.length, Math.min(size, wanted.length)]);
+  // A page may write a name with other spaces and apostrophes.
+  const letters = (name: string): string => name.replace(/[^\p{L}\d]/gu, '');
+  const known = new Set(wanted.map((one) => letters(one.name)));
+  for (const name of names) assert.ok(known.has(letters(name)), `${name} should not be listed`);
+}
+
+/** Renames a company and gives it another kind, which the dashboard counts. */
+async function edit(checked: Checked, how: 'patch' | 'submitForm', round: number): Promise<number> {
+  const company = pick(checked.companies, round);
+  const change: Edit = { name: `${company.name.slice(0, 60)} ${round}`, kind: company.kind === 'sme' ? 'startup' : 'sme' };
+  const { ms } = await checked.side[how](company.slug, change);
+  Object.assign(company, change);
+  return ms;
+}
+
+const record: Work = async ({ side, companies }, round) => {
+  const { slug, name, kind } = pick(companies, round);
+  const { ms, answer } = await side.record(slug);
+  assert.deepEqual([answer.name, answer.kind], [name, kind]);
+  return ms;
+};
+
+function checkedEdit(how: 'patch' | 'submitForm', firstRound: number): Work {
+  return async (checked, round) => {
+    const ms = await edit(checked, how, firstRound + round);
+    await record(checked, firstRound + round);
+    return ms;
+  };
+}
+
+const search: Work = async ({ side, companies }, round) => {
+  const word = pick(searchedWords, round);
+  const { ms, answer } = await side.search(word);
+  const wanted = companies.filter((one) => one.name.includes(word));
+  checkListing(answer, wanted, 24);
+  return ms;
+};
+
+const list: Work = async ({ side, companies }, round) => {
+  const layer = pick([...new Set(companies.flatMap((one) => one.layer ?? []))], round);
+  const { ms, answer } = await side.list(layer);
+  const wanted = companies.filter((one) => one.layer === layer);
+  checkListing(answer, wanted, 24);
+  assert.deepEqual(answer.kinds, kindCounts(wanted));
+  return ms;
+};
+
+const firstPage: Work = async ({ side, companies }) => {
+  const { ms, answer } = await side.firstPage();
+  checkListing(answer, companies, 40);
+  return ms;
+};
+
+const dashboard: Work = async (checked, round) => {
+  await edit(checked, 'patch', 2000 + round);
+  const { ms, answer } = await checked.side.dashboard();
+  assert.deepEqual(answer, kindCounts(checked.companies));
+  return ms;
+};
+
+const csv: Work = async ({ side, companies }) => {
+  const { ms, answer } = await side.csv();
+  checkWhole(parse<Company>(answer, { columns: true, bom: true }), companies);
+  return ms;
+};
+
+function checkWhole(rows: readonly Company[], companies: readonly Company[]): void {
+  const lines = (some: readonly Company[]): string[] =>
+    some.map(({ slug, name, kind }) => `${slug} ${unguarded(name)} ${kind}`).sort();
+  assert.deepEqual(lines(rows), lines(companies));
+}
+
+/** Asked of Totem alone, so that its peak memory includes its largest file. */
+async function readWholeJson({ side, companies }: Checked): Promise<void> {
+  const { body } = await side.program.line.get('/acteurs.json');
+  checkWhole((JSON.parse(body.toString()) as { actors: Company[] }).actors, companies);
+}
+
+const works: readonly (readonly [name: string, work: Work, target: number])[] = [
+  ['Search', search, 1],
+  ['List with facets', list, 1],
+  ['First page as JSON', firstPage, 0.5],
+  ['One record as JSON', record, 0.5],
+  ['Edit one record, by the API', checkedEdit('patch', 0), 1],
+  ['Edit one record, by the form', checkedEdit('submitForm', 1000), 1],
+  ['Dashboard right after an edit', dashboard, 1],
+];
