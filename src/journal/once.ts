@@ -29,7 +29,7 @@ function formOf(tx: Tx): string | null {
 export async function claimOnce(tx: Tx, key: string, at: Date): Promise<void> {
   const form = formOf(tx);
   const { numAffectedRows } = await sql`
-    insert into journal.once (key, at, form) values (${key}, ${at}, ${form}) on conflict do nothing`.execute(
+    ${prepared} insert into journal.once (key, at, form) values (${key}, ${at}, ${form}) on conflict do nothing`.execute(
     tx,
   );
   if (numAffectedRows) return;

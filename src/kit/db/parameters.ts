@@ -1,8 +1,19 @@
-import { type ColumnType, sql } from 'kysely';
+import { type ColumnType, type RawBuilder, sql } from 'kysely';
+import { prepared } from './connection.ts';
 
 /** Ids as an array, in one parameter. A subquery: it is parsed once and not for each row, and one plan serves every length. */
 export function idArray(ids: readonly string[]) {
   return sql`(select string_to_array(${ids.join()}, ',')::uuid[])::uuid[]`;
+}
+
+/** Prepares a statement about a few rows, which takes longer to plan than to run. A long list gets a plan of its own. */
+export function preparedIfFew(rows: readonly unknown[]): RawBuilder<unknown> {
+  return rows.length <= 50 ? prepared : sql``;
+}
+
+/** Ids as an array: in a prepared statement if they are few, else in one that is planned for their number. */
+export function idList(ids: readonly string[]): RawBuilder<unknown> {
+  return preparedIfFew(ids) === prepared ? sql`${prepared} ${idArray(ids)}` : sql`${ids}::uuid[]`;
 }
 
 /** `column in (ids)`, whether the list is empty or has a hundred thousand. */

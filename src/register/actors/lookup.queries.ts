@@ -2,6 +2,7 @@ import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { ReadDb } from '#kit/db/database.ts';
+import { prepared } from '#kit/db/connection.ts';
 import { idArray } from '#kit/db/parameters.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
@@ -61,9 +62,9 @@ export async function profilesNow(
   slugs: readonly string[],
 ): Promise<ReadonlyMap<string, ProfileNow>> {
   const wanted = slugs.filter((slug) => /^[a-z0-9-]+$/.test(slug));
-  const { rows } = await sql<ProfileNow>`select a.id, a.slug, a.name, a.state, s.slug as survivor
+  const { rows } = await sql<ProfileNow>`${prepared} select a.id, a.slug, a.name, a.state, s.slug as survivor
     from register.actor as a left join register.actor as s on s.id = a.survivor_id
-    where a.slug = any(${wanted}::text[]) and ${owned(ctx, 'a')}`.execute(ctx.db);
+    where a.slug = any(string_to_array((select ${wanted.join()}::text), ',')) and ${owned(ctx, 'a')}`.execute(ctx.db);
   return new Map(rows.map((row) => [row.slug, row]));
 }
 
@@ -113,7 +114,7 @@ export async function actorSirens(
 /** The slug of the profile that this one was merged into, at the end of the chain; null for one that was not merged. */
 export async function survivorOf(ctx: Pick<Ctx, 'db'>, slug: string): Promise<string | null> {
   if (!/^[a-z0-9-]+$/.test(slug)) return null;
-  const { rows } = await sql<{ slug: string }>`select a.slug from register.actor as asked
+  const { rows } = await sql<{ slug: string }>`${prepared} select a.slug from register.actor as asked
     join register.actor as a on a.id = asked.survivor_id and a.state = 'listed' where asked.slug = ${slug}`.execute(
     ctx.db,
   );

@@ -1,4 +1,4 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Kind } from '../core/vocabulary.rules.ts';
@@ -14,10 +14,10 @@ export interface OwnKind {
 
 /** Those that were not removed, by name. */
 export async function ownKinds(ctx: Reader): Promise<OwnKind[]> {
-  const { rows } =
-    await sql<OwnKind>`select id, code, jsonb_build_object('fr', name_fr, 'en', name_en) as label, kind as parent
-    from register.own_kind where removed_at is null and ${owned(ctx)} order by name_key collate "C"`.execute(
-      ctx.db,
-    );
-  return rows;
+  return (await ownKindsQuery(ctx).execute(ctx.db)).rows;
+}
+
+export function ownKindsQuery(ctx: Reader): RawBuilder<OwnKind> {
+  return sql`select id, code, jsonb_build_object('fr', name_fr, 'en', name_en) as label, kind as parent
+    from register.own_kind where removed_at is null and ${owned(ctx)} order by name_key collate "C"`;
 }

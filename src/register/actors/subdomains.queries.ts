@@ -1,5 +1,6 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Said } from '#kit/base/i18n.ts';
+import { prepared } from '#kit/db/connection.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { Domain } from '../core/vocabulary.rules.ts';
 import type { FacetNames } from '../model/facet-label.rules.ts';
@@ -23,17 +24,30 @@ export interface Subdomain {
   readonly addedAt: Date;
 }
 
+export interface SubdomainRow extends Omit<Subdomain, 'code' | 'content'> {
+  readonly firstName: string;
+}
+
 /** Those that stand, in the order of their names. */
 export async function subdomains(ctx: Reader): Promise<Subdomain[]> {
-  const { rows } = await sql<Omit<Subdomain, 'code' | 'content'> & { readonly firstName: string }>`
+  return readSubdomains((await subdomainsQuery(ctx).execute(ctx.db)).rows);
+}
+
+export function subdomainsQuery(ctx: Reader): RawBuilder<SubdomainRow> {
+  return sql`${prepared}
     select s.id, s.domain, s.key, s.name_fr as "firstName", coalesce(n.name_fr, s.name_fr) as "nameFr",
       coalesce(n.name_en, s.name_en) as "nameEn", s.definition_fr as "definitionFr", s.definition_en as "definitionEn", s.added_at as "addedAt"
     from register.standing_subdomain as s left join register.subdomain_name as n on n.subdomain_id = s.id
-    where ${owned(ctx, 's')} order by coalesce(register.plain(n.name_fr), s.key) collate "C"`.execute(ctx.db);
+    where ${owned(ctx, 's')} order by coalesce(register.plain(n.name_fr), s.key) collate "C"`;
+}
+
+/** From the rows of that query, which may have come as JSON. */
+export function readSubdomains(rows: readonly SubdomainRow[]): Subdomain[] {
   return rows
     .filter((row) => isDomain(row.domain))
     .map(({ firstName, ...row }) => ({
       ...row,
+      addedAt: new Date(row.addedAt),
       code: ownFieldCode(row.domain, firstName),
       content: ownFieldContent(row.domain, firstName),
     }));

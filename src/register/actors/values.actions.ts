@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
 import type { Tx } from '#kit/db/database.ts';
+import { idList, preparedIfFew } from '#kit/db/parameters.ts';
 import type { Mark } from '../core/actor.rules.ts';
 import {
   type ActorColumns,
@@ -11,7 +12,7 @@ import {
 import type { ImportSource } from '../model/import-plan.rules.ts';
 import type { RegisterTables } from '../model/tables.ts';
 import { storeSource } from '../sources/actions.ts';
-import { standingValues } from './values.queries.ts';
+import { standingValues, survivorsValues } from './values.queries.ts';
 import { addsUp, shownColumns, shownValue } from './values.rules.ts';
 
 export interface NewValue {
@@ -61,7 +62,7 @@ export async function storeValues(
         mark: mark ?? origin.mark,
       }));
     ids.push(...rows.map((row) => row.id));
-    await sql`insert into register.field_value
+    await sql`${preparedIfFew(rows)} insert into register.field_value
         (id, actor_id, field, content, source_id, mark, read_on, import_id, line, mandate_id, entered_at)
       select one.id, one.actor_id, one.field, one.content, one.source_id, one.mark, ${origin.readOn}::date,
         ${origin.importId}::uuid, one.line, ${origin.mandateId}::uuid, ${origin.at}::timestamptz
@@ -92,21 +93,15 @@ export async function storeActors(tx: Tx, territoryId: string, actors: readonly 
  * keeps what it showed.
  */
 export async function showValues(tx: Tx, actorIds: readonly string[]): Promise<void> {
-  const { rows } = await sql<{ id: string }>`
-    select distinct coalesce(survivor_id, id) as id from register.actor where id = any(${actorIds}::uuid[])`.execute(
-    tx,
-  );
-  const standing = await standingValues(
-    tx,
-    rows.map((row) => row.id),
-  );
+  const standing = await survivorsValues(tx, actorIds);
   const shown = [...standing].flatMap(([id, { values, choices }]) => {
     const columns = shownColumns(values, choices);
     return columns === null ? [] : [{ id, ...columns }];
   });
   for (let from = 0; from < shown.length; from += atOnce) {
-    await sql`update register.actor as a set ${assignments}
-      from ${actorRows(shown.slice(from, from + atOnce))} where a.id = one.id`.execute(tx);
+    const some = shown.slice(from, from + atOnce);
+    await sql`update register.actor as a set ${assignments} from ${actorRows(some)}
+      where a.id = one.id and a.id = any(${idList(some.map((one) => one.id))})`.execute(tx);
   }
 }
 
@@ -124,6 +119,7 @@ export async function withdrawValues(
   mandateId: string,
   at: Date,
 ): Promise<{ readonly id: string; readonly actorId: string }[]> {
+  if (valueIds.length === 0) return [];
   const { rows } = await sql<{ id: string; actorId: string }>`
     with gone as (
       insert into register.value_withdrawal (value_id, at, mandate_id, import_id)
@@ -216,7 +212,7 @@ async function chooseAgainstRule(
     field,
     value_id: id,
   }));
-  await sql`insert into register.value_choice (id, actor_id, field, value_id, at, mandate_id)
+  await sql`${preparedIfFew(rows)} insert into register.value_choice (id, actor_id, field, value_id, at, mandate_id)
     select one.*, ${at}::timestamptz, ${mandateId}::uuid
     from jsonb_to_recordset(${JSON.stringify(rows)}::jsonb) as one (id uuid, actor_id uuid, field text, value_id uuid)`.execute(
     tx,

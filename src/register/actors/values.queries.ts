@@ -1,8 +1,9 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { ReadDb, Tx } from '#kit/db/database.ts';
+import { idList } from '#kit/db/parameters.ts';
 import type { FactSource, Mark } from '../core/actor.rules.ts';
 import { actorIdOf } from '../core/territory.queries.ts';
 import {
@@ -40,7 +41,8 @@ interface ValueRow {
   readonly published: PartialDate | null;
   readonly mark: Mark;
   readonly read_on: string;
-  readonly rank: bigint;
+  /** Null for a choice, of which `id` is the value chosen. */
+  readonly rank: bigint | null;
 }
 
 const atOnce = 2_000;
@@ -50,21 +52,38 @@ export async function standingValues(
   db: ReadDb,
   actorIds: readonly string[],
 ): Promise<ReadonlyMap<string, Standing>> {
-  const standing = new Map<string, { values: FieldValue[]; choices: Map<ActorField, string> }>();
+  const read = await readStanding(db, actorIds, idList);
+  return new Map(actorIds.map((id) => [id, read.get(id) ?? { values: [], choices: new Map() }]));
+}
+
+/** The same for the profiles that stand for these actors after merges. One without a value is absent. */
+export function survivorsValues(db: ReadDb, actorIds: readonly string[]): Promise<ReadonlyMap<string, Standing>> {
+  return readStanding(
+    db,
+    actorIds,
+    (ids) => sql`array(select coalesce(survivor_id, id) from register.actor where id = any(${idList(ids)}))`,
+  );
+}
+
+async function readStanding(
+  db: ReadDb,
+  actorIds: readonly string[],
+  arrayOf: (ids: readonly string[]) => RawBuilder<unknown>,
+): Promise<ReadonlyMap<string, Standing>> {
+  const standing = new Map<string, Standing>();
   for (let from = 0; from < actorIds.length; from += atOnce) {
-    const ids = actorIds.slice(from, from + atOnce);
-    for (const id of ids) standing.set(id, { values: [], choices: new Map() });
+    const ids = arrayOf(actorIds.slice(from, from + atOnce));
     const { rows } = await sql<ValueRow>`
       select v.id, v.actor_id, v.field, v.content, v.source_id, s.title, s.publisher, s.published, v.mark, v.read_on, v.rank
-      from register.standing_value as v join register.source as s on s.id = v.source_id
-      where v.actor_id = any(${ids}::uuid[]) order by v.rank`.execute(db);
-    for (const row of rows) standing.get(row.actor_id)?.values.push(asValue(row));
-    const choices = await sql<{ actor_id: string; field: ActorField; value_id: string | null }>`
-      select actor_id, field, value_id from register.standing_choice where actor_id = any(${ids}::uuid[])`.execute(
-      db,
-    );
-    for (const { actor_id: actor, field, value_id: value } of choices.rows)
-      if (value !== null) standing.get(actor)?.choices.set(field, value);
+      from register.standing_value as v join register.source as s on s.id = v.source_id where v.actor_id = any(${ids})
+      union all select value_id, actor_id, field, null, null, null, null, null, null, null, null
+      from register.standing_choice where actor_id = any(${ids}) and value_id is not null
+      order by rank`.execute(db);
+    for (const [id, own] of Map.groupBy(rows, (row) => row.actor_id))
+      standing.set(id, {
+        values: own.filter((row) => row.rank !== null).map(asValue),
+        choices: new Map(own.filter((row) => row.rank === null).map((row) => [row.field, row.id])),
+      });
   }
   return standing;
 }

@@ -7,7 +7,7 @@ import { recentResults } from '#kit/base/recent-results.ts';
 import { type Cache, createCache } from '#kit/cache/cache.ts';
 import { compareTexts, replaceRows } from '#kit/cache/sorted-rows.ts';
 import type { ReadDb } from '#kit/db/database.ts';
-import { among } from '#kit/db/parameters.ts';
+import { among, preparedIfFew } from '#kit/db/parameters.ts';
 import { registerChanges } from './changes.queries.ts';
 import { cacheKey, type Reader, territoriesCached } from './territory.queries.ts';
 
@@ -117,7 +117,7 @@ export interface Those {
 /** Those with these ids, or every actor. */
 export function thoseActors(ids?: Iterable<string>): Those {
   const list = ids && [...ids];
-  const condition = (column: string): RawBuilder<boolean> => (list ? among(column, list) : sql`true`);
+  const condition = (column: string): RawBuilder<boolean> => (list ? sql`${preparedIfFew(list)} ${among(column, list)}` : sql`true`);
   return Object.assign(condition, { ids: list ?? ('all' as const) });
 }
 

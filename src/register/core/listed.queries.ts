@@ -1,5 +1,6 @@
 import { sql } from 'kysely';
 import { memoize } from '#kit/base/memoize.ts';
+import { rowCounter } from '#kit/cache/row-counter.ts';
 import { compareTexts } from '#kit/cache/sorted-rows.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { ActorName } from './actor.rules.ts';
@@ -45,17 +46,16 @@ export interface CommuneCount {
   count: number;
 }
 
+const bySpelling = rowCounter<ListedRow>(byName, (row) => [`${row.communeCode ?? ''}/${row.commune ?? ''}`]);
+
 /** These actors by commune code; null for those without one. Of several spellings of a name, the last in order is taken. */
 export const communeCounts = memoize(
   (rows: readonly ListedRow[]): ReadonlyMap<string | null, CommuneCount> => {
     const counts = new Map<string | null, CommuneCount>();
-    for (const { communeCode, commune } of rows) {
-      const known = counts.get(communeCode);
-      if (known === undefined) counts.set(communeCode, { name: commune, count: 1 });
-      else {
-        known.count += 1;
-        if (commune !== null && commune > (known.name ?? '')) known.name = commune;
-      }
+    for (const [key, count] of bySpelling(rows)) {
+      const cut = key.indexOf('/');
+      const code = key.slice(0, cut) || null;
+      counts.set(code, { name: key.slice(cut + 1) || null, count: count + (counts.get(code)?.count ?? 0) });
     }
     return counts;
   },

@@ -1,6 +1,7 @@
 import { type RawBuilder, sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { Scope } from '#kit/context/scope.ts';
+import { prepared } from '#kit/db/connection.ts';
 import { findScope } from '#people/public.ts';
 
 /** Reads the register of `territory`, or of the main territory when it is absent. */
@@ -37,7 +38,7 @@ export function cacheKey({ territory }: Reader, ...args: readonly unknown[]): st
 /** The territory that lists this actor; null when no actor has this slug. */
 export async function actorOwner(ctx: Reader, slug: string): Promise<Scope | null> {
   const { rows } = await sql<{ id: string }>`
-    select territory_id as id from register.actor where slug = ${slug}`.execute(ctx.db);
+    ${prepared} select territory_id as id from register.actor where slug = ${slug}`.execute(ctx.db);
   return scopeOf(ctx, rows[0]?.id);
 }
 

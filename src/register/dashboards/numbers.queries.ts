@@ -1,9 +1,10 @@
 import { memoize } from '#kit/base/memoize.ts';
+import { rowCounter } from '#kit/cache/row-counter.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import type { Span } from '../actors/active-years.rules.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { keptByArguments } from '../core/last-change.queries.ts';
-import { communeCounts, countIn, type ListedRow } from '../core/listed.queries.ts';
+import { byName, communeCounts, type ListedRow } from '../core/listed.queries.ts';
 import type { Reader } from '../core/territory.queries.ts';
 import { unknownValue } from '../core/vocabulary.rules.ts';
 import { publicFigureRows } from '../figure-data/cache.queries.ts';
@@ -46,24 +47,14 @@ async function readNumbers(ctx: Reader, filters: ActorFilters): Promise<Dashboar
   return { ...countsOf(rows), totals };
 }
 
+const kinds = rowCounter<ListedRow>(byName, (row) => [row.kind]);
+const layers = rowCounter<ListedRow>(byName, (row) => [row.layer ?? unknownValue]);
+const domains = rowCounter<ListedRow>(byName, (row) => (row.domains.length > 0 ? row.domains : [unknownValue]));
+const spans = rowCounter<ListedRow>(byName, (row) => [
+  `${row.activeFrom?.slice(0, 4) ?? ''}/${row.activeUntil?.slice(0, 4) ?? ''}`,
+]);
+
 const countsOf = memoize((rows: readonly ListedRow[]): Omit<DashboardNumbers, 'totals'> => {
-  const counter = (): Map<string, number> => new Map();
-  const [kinds, layers, domains, spans] = [counter(), counter(), counter(), counter()];
-  // By whole dates first: building a key for each actor would take most of the time.
-  const begun = new Map<PartialDate | null, number>();
-  const addSpan = (from: PartialDate | null, until: PartialDate | null, count: number): void => {
-    const key = `${from?.slice(0, 4) ?? ''}/${until?.slice(0, 4) ?? ''}`;
-    spans.set(key, (spans.get(key) ?? 0) + count);
-  };
-  for (const row of rows) {
-    countIn(kinds, row.kind);
-    countIn(layers, row.layer ?? unknownValue);
-    if (row.domains.length === 0) countIn(domains, unknownValue);
-    for (const domain of row.domains) countIn(domains, domain);
-    if (row.activeUntil === null) countIn(begun, row.activeFrom);
-    else addSpan(row.activeFrom, row.activeUntil, 1);
-  }
-  for (const [from, count] of begun) addSpan(from, null, count);
   const groupsOf = (counts: ReadonlyMap<string, number>): GroupCount[] =>
     [...counts].map(([value, count]) => ({ value, label: null, count }));
   const commune = [...communeCounts(rows)].map(([code, { name, count }]) => ({
@@ -73,8 +64,8 @@ const countsOf = memoize((rows: readonly ListedRow[]): Omit<DashboardNumbers, 't
   }));
   return {
     total: rows.length,
-    groups: { kind: groupsOf(kinds), layer: groupsOf(layers), domain: groupsOf(domains), commune },
-    spans: groupsOf(spans).map(spanOf),
+    groups: { kind: groupsOf(kinds(rows)), layer: groupsOf(layers(rows)), domain: groupsOf(domains(rows)), commune },
+    spans: groupsOf(spans(rows)).map(spanOf),
   };
 });
 

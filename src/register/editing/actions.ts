@@ -104,7 +104,8 @@ export async function saveActor(
 
       const source = sourceOf(cited);
       const origin = {
-        sourceId: await storeSource(tx, source, at),
+        // Only a new actor's row needs it before `enterFacts` stores it.
+        sourceId: actor.profile ? '' : await storeSource(tx, source, at),
         mark: source.mark,
         readOn: source.readOn,
       };
@@ -133,8 +134,9 @@ export async function saveActor(
         source,
       }));
       await enterFacts(tx, facts, { mandateId: acting.id, at, shown: actor.profile ? 'pinned' : 'by rule' });
-      await showValues(tx, [id]);
-      const edits = ownKeys.map((key) => ({ actorId: id, key, value: own.values.get(key) ?? null }));
+      if (facts.length === 0) await showValues(tx, [id]);
+      const hasOwnKinds = actor.fields.some(({ key, choices }) => key === 'kind' && choices.some((one) => one.parent));
+      const edits = ownKeys.filter((key) => key !== 'kind' || hasOwnKinds).map((key) => ({ actorId: id, key, value: own.values.get(key) ?? null }));
       await writeFields(tx, ctx, edits, { acting, at, source });
       const [after] = await storedActors(reader, { ids: [id] });
       const added = actor.profile ? [] : [{ actorId: id, key: 'added', before: null, value: 'yes' }];

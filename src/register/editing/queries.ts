@@ -4,14 +4,13 @@ import { sha256 } from '#kit/base/ids.ts';
 import { found } from '#kit/http/stop.ts';
 import { shownFacts } from '../actors/edit-plan.rules.ts';
 import { type ProfileNow, profilesNow } from '../actors/lookup.queries.ts';
-import { subdomains } from '../actors/subdomains.queries.ts';
 import { standingValues } from '../actors/values.queries.ts';
 import type { ShownFacts, Standing } from '../actors/values.rules.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf, domains } from '../core/vocabulary.rules.ts';
 import type { Field, StoredActor } from '../fields/field.rules.ts';
-import { actorFields, storedActors } from '../fields/queries.ts';
+import { fieldsAndSectors, storedActors } from '../fields/queries.ts';
 import { domainBox } from './rules.ts';
 
 export interface EditableActor {
@@ -37,7 +36,7 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
   const values = profile && (await standingValues(ctx.db, [profile.id])).get(profile.id);
   const standing = values ?? { values: [], choices: new Map() };
   const shown = shownFacts(standing);
-  const own = await subdomains(ctx);
+  const { fields, sectors: own } = await fieldsAndSectors(ctx);
   const offered = [
     ...codesOf(domains),
     ...own.map((one) => one.content),
@@ -49,7 +48,7 @@ export async function editableActor(ctx: Reader, slug: string | null): Promise<E
     standing,
     shown,
     version: sha256(JSON.stringify([...shown, ...Object.entries(stored.values).sort()])),
-    fields: await actorFields(ctx),
+    fields,
     stored,
     domainNames: new Map(
       own.map(({ content, domain, nameFr, nameEn }) => [

@@ -4,6 +4,7 @@ import { record } from '#journal/record.ts';
 import { newId } from '#kit/base/ids.ts';
 import { ok } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
+import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { undoDays } from '#people/public.ts';
 import { holdValues } from '../actors/values.queries.ts';
@@ -20,7 +21,7 @@ export async function storeChange(
   id: string = newId(at),
 ): Promise<string | null> {
   if (cells.length === 0) return null;
-  await sql`insert into register.change (id, territory_id, at, mandate_id, cells, counts)
+  await sql`${prepared} insert into register.change (id, territory_id, at, mandate_id, cells, counts)
     values (${id}, ${territoryOf({ territory })}, ${at}, ${acting.id}, ${JSON.stringify(cells)}::jsonb,
       ${JSON.stringify(countsOf(cells))}::jsonb)`.execute(tx);
   return id;

@@ -1,7 +1,11 @@
-import { sql } from 'kysely';
+import { type RawBuilder, sql } from 'kysely';
+import { jsonArrayFrom } from 'kysely/helpers/postgres';
+import { prepared } from '#kit/db/connection.ts';
+import { idList } from '#kit/db/parameters.ts';
+import { present } from '#kit/base/result.ts';
 import { legalStandings } from '#sirene/public.ts';
-import { ownKinds } from '../actors/own-kinds.queries.ts';
-import { subdomains } from '../actors/subdomains.queries.ts';
+import { type OwnKind, ownKindsQuery } from '../actors/own-kinds.queries.ts';
+import { readSubdomains, type Subdomain, type SubdomainRow, subdomainsQuery } from '../actors/subdomains.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
@@ -19,34 +23,53 @@ import { communeValue, fieldFault } from './parse.rules.ts';
 
 /** The territory's own columns in the team's order, removed ones included. */
 export async function ownColumns(ctx: Reader): Promise<OwnColumn[]> {
-  const { rows } =
-    await sql<OwnColumn>`select id, key, jsonb_build_object('fr', name_fr, 'en', name_en) as label, type, choices,
+  return (await ownColumnsQuery(ctx).execute(ctx.db)).rows;
+}
+
+function ownColumnsQuery(ctx: Reader): RawBuilder<OwnColumn> {
+  return sql`select id, key, jsonb_build_object('fr', name_fr, 'en', name_en) as label, type, choices,
       public, removed_at is not null as removed
-    from register.own_column where ${owned(ctx)} order by position, key`.execute(ctx.db);
-  return rows;
+    from register.own_column where ${owned(ctx)} order by position, key`;
+}
+
+function fieldsOf(columns: readonly OwnColumn[]): Field[] {
+  return columns.filter((column) => !column.removed).map(ownField);
 }
 
 /** Its own columns as fields, private ones included. */
 export async function ownFields(ctx: Reader): Promise<Field[]> {
-  return (await ownColumns(ctx)).filter((column) => !column.removed).map(ownField);
+  return fieldsOf(await ownColumns(ctx));
 }
 
 /** The territory's fields: the shipped ones, then its own columns. Private ones are included: a public page keeps those that are `public`. */
 export async function actorFields(ctx: Reader): Promise<Field[]> {
+  return (await fieldsAndSectors(ctx)).fields;
+}
+
+/** The same with the territory's own sectors, in one statement. */
+export async function fieldsAndSectors(ctx: Reader): Promise<{ fields: Field[]; sectors: Subdomain[] }> {
+  const array = (query: RawBuilder<unknown>): RawBuilder<unknown> => jsonArrayFrom(sql`(${query})`);
+  const { rows } = await sql<{ kinds: OwnKind[]; sectors: SubdomainRow[]; columns: OwnColumn[] }>`${prepared}
+    select ${array(ownKindsQuery(ctx))} as kinds, ${array(subdomainsQuery(ctx))} as sectors,
+      ${array(ownColumnsQuery(ctx))} as columns`.execute(ctx.db);
+  const row = present(rows[0], 'a select without a table has one row');
+  const sectors = readSubdomains(row.sectors);
   const own: Readonly<Record<string, readonly FieldChoice[]>> = {
-    kind: await ownKinds(ctx),
-    domains: (await subdomains(ctx)).map((one) => ({
+    kind: row.kinds,
+    domains: sectors.map((one) => ({
       code: one.code,
       label: { fr: one.nameFr, en: one.nameEn },
       parent: one.domain,
     })),
   };
-  return [...codesOf(shippedFields).map((key) => shippedField(key, own[key])), ...(await ownFields(ctx))];
+  const shipped = codesOf(shippedFields).map((key) => shippedField(key, own[key]));
+  return { fields: [...shipped, ...fieldsOf(row.columns)], sectors };
 }
 
 const columnKeys = codesOf(shippedFields).filter((key) => shippedFields[key].column);
 
-interface ActorRow {
+/** It also has the columns of the shipped fields. */
+export type StoredRow = {
   readonly id: string;
   readonly slug: string;
   readonly rank: number;
@@ -55,7 +78,11 @@ interface ActorRow {
   readonly kind: string;
   readonly domains: readonly string[];
   readonly subdomains: readonly string[];
-}
+  /** From `otherValues`. */
+  readonly others: Readonly<Record<string, CellValue>> | null;
+};
+
+const fieldColumns = sql.raw(columnKeys.join(', '));
 
 type Which =
   | { readonly ids: readonly string[] }
@@ -64,47 +91,55 @@ type Which =
   | 'listed'
   | 'all';
 
-/** The territory's actors with all their values, by name, in two statements. Archived actors are found too, unless `listed` is asked. */
+/** The territory's actors with all their values, by name. Archived actors are found too, unless `listed` is asked. */
 export async function storedActors(ctx: Reader, which: Which): Promise<StoredActor[]> {
   const condition =
     typeof which === 'string'
       ? sql`(state = 'listed' or ${which === 'all'})`
       : 'ids' in which
-        ? sql`id = any(${which.ids}::uuid[])`
+        ? sql`id = any(${idList(which.ids)})`
         : 'slugs' in which
           ? sql`slug = any(${which.slugs}::text[])`
           : sql`rank = any(${which.ranks}::int[])`;
-  const { rows } = await sql<ActorRow & Record<string, CellValue>>`
-    select id, slug, rank, commune_code, subdomains, ${sql.join(columnKeys.map((key) => sql.ref(key)))} from register.actor
-    where ${condition} and state <> 'merged' and ${owned(ctx)} order by sort_name collate "C", rank`.execute(
-    ctx.db,
-  );
-  const actors = new Map(
-    rows.map((row) => [row.id, { id: row.id, slug: row.slug, rank: row.rank, values: columnValues(row) }]),
-  );
-  const ids = sql`actor_id = any(${[...actors.keys()]}::uuid[])`;
-  const others = await sql<{ id: string; field: string; value: CellValue }>`
-    select actor_id as id, field, value from register.standing_own_value where ${ids}
-    union all select actor_id, 'position', to_jsonb(latitude || ', ' || longitude) from register.actor_position where ${ids}
-    union all select actor_id, field, jsonb_agg(distinct content) from register.standing_value
-      where field = 'inclusion' and ${ids} group by actor_id, field`.execute(ctx.db);
-  for (const { id, field, value } of others.rows) {
-    const values = actors.get(id)?.values ?? {};
-    // An own kind counts only while the actor is of the shipped kind that it belongs to.
-    if (field !== 'kind') values[field] = value;
-    else if (String(value).startsWith(`${values[field]}.`))
-      values[field] = [String(values[field]), String(value)];
-  }
-  return [...actors.values()];
+  const ids =
+    typeof which === 'string'
+      ? null
+      : 'ids' in which
+        ? idList(which.ids)
+        : sql`array(select id from register.actor where ${condition})`;
+  const { rows } = await sql<StoredRow>`
+    select id, slug, rank, commune_code, subdomains, ${fieldColumns}, ${otherValues(ids)} as others from register.actor as a
+    where ${condition} and state <> 'merged' and ${owned(ctx)} order by sort_name collate "C", rank`.execute(ctx.db);
+  return rows.map(readStored);
 }
 
-function columnValues(row: ActorRow & Record<string, CellValue>): Record<string, CellValue> {
+/** The values of the actor `a` that have no column. They are read once, for the actors of the array `ids`, or for all. */
+export function otherValues(ids: RawBuilder<unknown> | null): RawBuilder<unknown> {
+  const those = ids ? sql`actor_id = any(${ids})` : sql`true`;
+  return sql`(select jsonb_object_agg(actor_id, others) from (
+    select actor_id, jsonb_object_agg(field, value) as others from (
+      select actor_id, field, value from register.standing_own_value where ${those}
+      union all select actor_id, 'position', to_jsonb(latitude || ', ' || longitude) from register.actor_position where ${those}
+      union all select actor_id, field, jsonb_agg(distinct content) from register.standing_value
+        where field = 'inclusion' and ${those} group by actor_id, field
+    ) as one group by actor_id) as grouped) -> a.id::text`;
+}
+
+export function readStored(row: StoredRow): StoredActor {
   const values: Record<string, CellValue> = {};
-  for (const key of columnKeys) values[key] = row[key]?.length ? row[key] : null;
+  for (const key of columnKeys) {
+    const value = (row as Record<string, unknown>)[key] as CellValue;
+    values[key] = value?.length ? value : null;
+  }
   if (row.commune !== null && row.commune_code !== null)
     values['commune'] = communeValue({ name: row.commune, code: row.commune_code });
   if (row.subdomains.length > 0) values['domains'] = [...row.domains, ...row.subdomains];
-  return values;
+  for (const [field, value] of Object.entries(row.others ?? {})) {
+    // An own kind counts only while the actor is of the shipped kind that it belongs to.
+    if (field !== 'kind') values[field] = value;
+    else if (String(value).startsWith(`${row.kind}.`)) values[field] = [row.kind, String(value)];
+  }
+  return { id: row.id, slug: row.slug, rank: row.rank, values };
 }
 
 /** A value to give to one field of one actor. Null clears it. */

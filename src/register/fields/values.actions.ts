@@ -89,7 +89,8 @@ async function writeShipped(
 ): Promise<void> {
   if (edits.length === 0) return;
   const source = cited ?? teamSource(acting.organisationName, civilDay(at));
-  const sectors = new Map((await subdomains(reader)).map(({ code, content }) => [code, content]));
+  const own = edits.some(({ key }) => key === 'domains') ? await subdomains(reader) : [];
+  const sectors = new Map(own.map(({ code, content }) => [code, content]));
   const contentOf = (key: string, value: string): FieldContent => {
     if (key === 'commune') return communeContent(value);
     if (key === 'kind') return value.split('.')[0] ?? value;
@@ -111,7 +112,7 @@ async function writeShipped(
       facts.push({ id: newId(at), actorId, field, content, source });
     for (const { id } of plan.withdrawn) withdrawn.push(id);
   }
-  const lost = withdrawn.length === 0 ? [] : await withdrawValues(tx, withdrawn, acting.id, at);
+  const lost = await withdrawValues(tx, withdrawn, acting.id, at);
   if (facts.length > 0) await enterFacts(tx, facts, { mandateId: acting.id, at, shown: 'pinned' });
   if (lost.length > 0)
     await showValues(

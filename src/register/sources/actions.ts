@@ -1,4 +1,6 @@
+import { sql } from 'kysely';
 import { newId } from '#kit/base/ids.ts';
+import { prepared } from '#kit/db/connection.ts';
 import type { Tx } from '#kit/db/database.ts';
 import { newSlug } from '../core/actor.rules.ts';
 import type { ImportSource } from '../model/import-plan.rules.ts';
@@ -11,18 +13,12 @@ export async function storeSource(
   at: Date,
   preset?: { readonly id: string; readonly slug: string },
 ): Promise<string> {
+  const { rows: same } = await sql<{ id: string }>`${prepared} select id from register.source
+    where title = ${source.title} and publisher = ${source.publisher} and url is not distinct from ${source.url}
+      and published is not distinct from ${source.published} and consulted_on = ${source.readOn}
+      and licence is not distinct from ${source.licence}`.execute(tx);
+  if (same[0]) return same[0].id;
   const db = tx.withTables<RegisterTables>();
-  const same = await db
-    .selectFrom('register.source')
-    .select('id')
-    .where('title', '=', source.title)
-    .where('publisher', '=', source.publisher)
-    .where('url', 'is not distinct from', source.url)
-    .where('published', 'is not distinct from', source.published)
-    .where('consulted_on', '=', source.readOn)
-    .where('licence', 'is not distinct from', source.licence)
-    .executeTakeFirst();
-  if (same !== undefined) return same.id;
   const taken = await db.selectFrom('register.source').select('slug').execute();
   const id = preset?.id ?? newId(at);
   await db

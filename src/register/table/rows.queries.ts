@@ -4,6 +4,7 @@ import { sql } from 'kysely';
 import type { Lang } from '#kit/base/i18n.ts';
 import { isId } from '#kit/base/ids.ts';
 import { civilDay } from '#kit/dates/instant.ts';
+import { idList } from '#kit/db/parameters.ts';
 import type { List, Recipient } from '#kit/lists/list.ts';
 import type { ListQuery } from '#kit/lists/query.ts';
 import { filteredRows } from '#kit/lists/rows.ts';
@@ -74,7 +75,7 @@ async function withMainContact(ctx: Reader, actors: readonly StoredActor[]): Pro
 /** Those of these ids that name an actor which the territory lists. */
 export async function listedIds(ctx: Reader, ids: readonly string[]): Promise<Set<string>> {
   const { rows } = await sql<{ id: string }>`select id from register.actor
-    where id = any(${ids.filter(isId)}::uuid[]) and state = 'listed' and ${owned(ctx)}`.execute(ctx.db);
+    where id = any(${idList(ids.filter(isId))}) and state = 'listed' and ${owned(ctx)}`.execute(ctx.db);
   return new Set(rows.map((row) => row.id));
 }
 

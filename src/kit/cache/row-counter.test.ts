@@ -1,0 +1,35 @@
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import fc from 'fast-check';
+import { rowCounter } from './row-counter.ts';
+import { replaceRows } from './sorted-rows.ts';
+
+type Row = { id: number; place: number; keys: string[] };
+const compare = (a: Row, b: Row) => a.place - b.place || a.id - b.id;
+
+test('counts follow edits, moves and removals, and only the rows that differ are read', () => {
+  const keys = fc.subarray(['a', 'b', 'c']);
+  const edit = fc.record({ id: fc.nat(45), place: fc.nat(9), keys, isRemoved: fc.boolean() });
+  fc.assert(
+    fc.property(fc.array(edit, { maxLength: 12 }), (edits) => {
+      let read = 0;
+      const count = rowCounter<Row>(compare, (row) => {
+        read += 1;
+        return row.keys;
+      });
+      let rows: readonly Row[] = Array.from({ length: 40 }, (_, id) => ({ id, place: id >> 2, keys: ['b'] }));
+      count(rows);
+      for (const one of edits) {
+        count(rows.slice(0, 5));
+        rows = replaceRows(rows, ({ id }) => id === one.id, one.isRemoved ? [] : [one], compare);
+        const groups = Map.groupBy(rows.flatMap((row) => row.keys).sort(), (key) => key);
+        read = 0;
+        assert.deepEqual(
+          [...count(rows)],
+          [...groups].map(([key, all]) => [key, all.length]),
+        );
+        assert.ok(read <= 2);
+      }
+    }),
+  );
+});

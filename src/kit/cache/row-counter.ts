@@ -1,0 +1,53 @@
+import { memoize } from '../base/memoize.ts';
+import { compareTexts } from './sorted-rows.ts';
+
+type Counts = ReadonlyMap<string, number>;
+
+/** A page may count the whole list and a part of it. */
+const listsKept = 3;
+
+/**
+ * How many rows of a list have each key, in the order of the keys. Lists are sorted by `compare`, and rows never change. Only the
+ * rows that differ from a recent list are counted, so a list from `replaceRows` costs little.
+ */
+export function rowCounter<Row extends object>(
+  compare: (a: Row, b: Row) => number,
+  keysOf: (row: Row) => readonly string[],
+): (rows: readonly Row[]) => Counts {
+  type Counted = { readonly rows: readonly Row[]; readonly counts: Counts };
+  let recent: Counted[] = [];
+  return memoize((rows: readonly Row[]): Counts => {
+    const base = recent.find((one) => Math.abs(one.rows.length - rows.length) < rows.length / 10);
+    const counts = new Map(base?.counts);
+    forEachDifference(base?.rows ?? [], rows, compare, (row, step) => {
+      for (const key of keysOf(row)) counts.set(key, (counts.get(key) ?? 0) + step);
+    });
+    const sorted = new Map([...counts].filter(([, count]) => count > 0).sort(([a], [b]) => compareTexts(a, b)));
+    recent = [{ rows, counts: sorted }, ...recent.filter((one) => one !== base)].slice(0, listsKept);
+    return sorted;
+  });
+}
+
+/** Visits with -1 the rows that only `before` has, and with 1 those that only `after` has. */
+function forEachDifference<Row>(
+  before: readonly Row[],
+  after: readonly Row[],
+  compare: (a: Row, b: Row) => number,
+  visit: (row: Row, step: number) => void,
+): void {
+  let [from, to] = [0, 0];
+  while (from < before.length || to < after.length) {
+    const old = before[from];
+    const row = after[to];
+    if (old === row) {
+      from += 1;
+      to += 1;
+    } else if (old !== undefined && (row === undefined || compare(old, row) <= 0)) {
+      visit(old, -1);
+      from += 1;
+    } else {
+      visit(row as Row, 1);
+      to += 1;
+    }
+  }
+}
