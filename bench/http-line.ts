@@ -22,14 +22,23 @@ export class HttpLine {
     return this.#send('GET', path, headers, null);
   }
 
-  post(path: string, fields: Readonly<Record<string, string>>, headers: Record<string, string> = {}): Promise<Received> {
+  post(
+    path: string,
+    fields: Readonly<Record<string, string>>,
+    headers: Record<string, string> = {},
+  ): Promise<Received> {
     const body = new URLSearchParams(fields).toString();
     const type = { 'content-type': 'application/x-www-form-urlencoded', origin: this.#url };
     return this.#send('POST', path, { ...headers, ...type }, body);
   }
 
   sendJson(method: string, path: string, value: unknown, headers: Record<string, string>): Promise<Received> {
-    return this.#send(method, path, { ...headers, 'content-type': 'application/json' }, JSON.stringify(value));
+    return this.#send(
+      method,
+      path,
+      { ...headers, 'content-type': 'application/json' },
+      JSON.stringify(value),
+    );
   }
 
   /** Opens an event stream on a connection of its own, as EventSource does; answers how to leave. */

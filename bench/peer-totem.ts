@@ -11,7 +11,15 @@ import { windowOf } from '../test/journey/in-process.ts';
 import { User } from '../test/journey/user.ts';
 import type { Received } from './http-line.ts';
 import { addActors } from './many-actors.ts';
-import { type Company, type Edit, type Listing, launch, type Program, type Side, timed } from './peer-side.ts';
+import {
+  type Company,
+  type Edit,
+  type Listing,
+  launch,
+  type Program,
+  type Side,
+  timed,
+} from './peer-side.ts';
 
 const root = fileURLToPath(new URL('../', import.meta.url));
 const email = 'bench@example.org';
@@ -79,7 +87,8 @@ async function fill(database: Database, count: number): Promise<Company[]> {
         ('summary_en', to_jsonb(summary_en))) as one (field, content)
     where content is not null`.execute(database);
   await sql`vacuum analyze`.execute(database);
-  const { rows } = await sql<Company>`select slug, name, kind, layer, domains[1] as sector, commune, commune_code, active_from,
+  const { rows } =
+    await sql<Company>`select slug, name, kind, layer, domains[1] as sector, commune, commune_code, active_from,
     website, summary_fr, summary_en from register.actor order by rank`.execute(database);
   return rows;
 }

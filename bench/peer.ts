@@ -31,7 +31,8 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
   if (!server) return say('peer: needs a PostgreSQL server');
   const folder = mkdtempSync(join(tmpdir(), 'totem-peer-'));
   const running: Checked[] = [];
-  const stopAll = (): Promise<unknown> => Promise.all(running.splice(0).map(({ side }) => side.program.stop()));
+  const stopAll = (): Promise<unknown> =>
+    Promise.all(running.splice(0).map(({ side }) => side.program.stop()));
   try {
     const kept = resolve(process.env['TOTEM_BENCH_PEER'] ?? folder);
     mkdirSync(kept, { recursive: true });
@@ -39,8 +40,13 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
     const home = installDirectus(kept, node);
     const totem = await prepareTotem({ node, folder, databaseUrl: await freshDatabase(server) }, count);
     const { companies } = totem;
-    const directus = await prepareDirectus({ node, home, databaseUrl: await freshDatabase(server) }, companies);
-    say(`${count} companies, Directus ${directusVersion}, both on Node 22, ${server.version.split(' ', 2).join(' ')}`);
+    const directus = await prepareDirectus(
+      { node, home, databaseUrl: await freshDatabase(server) },
+      companies,
+    );
+    say(
+      `${count} companies, Directus ${directusVersion}, both on Node 22, ${server.version.split(' ', 2).join(' ')}`,
+    );
     say('| Work | Totem | Directus | Totem ÷ Directus | Target |\n|---|---|---|---|---|');
     const starts: number[][] = [[], []];
     for (let round = 0; round < slowRounds; round += 1) {
@@ -54,7 +60,8 @@ export async function benchPeer(say: (line: string) => void): Promise<void> {
       }
     }
     say(row('Start, until the first page of data', starts.map(median), 'ms', 1));
-    for (const [name, work, target] of works) say(row(name, await alternate(running, work, rounds), 'ms', target));
+    for (const [name, work, target] of works)
+      say(row(name, await alternate(running, work, rounds), 'ms', target));
     say(row('CSV of everything', await alternate(running, csv, slowRounds), 'ms', 1));
     await readWholeJson(running[0] as Checked);
     const peaks = running.map(({ side }) => side.program.peakMegabytes());
@@ -100,7 +107,10 @@ function checkListing({ total, names }: Listing, wanted: readonly Company[], siz
 /** Renames a company and gives it another kind, which the dashboard counts. */
 async function edit(checked: Checked, how: 'patch' | 'submitForm', round: number): Promise<number> {
   const company = pick(checked.companies, round);
-  const change: Edit = { name: `${company.name.slice(0, 60)} ${round}`, kind: company.kind === 'sme' ? 'startup' : 'sme' };
+  const change: Edit = {
+    name: `${company.name.slice(0, 60)} ${round}`,
+    kind: company.kind === 'sme' ? 'startup' : 'sme',
+  };
   const { ms } = await checked.side[how](company.slug, change);
   Object.assign(company, change);
   return ms;

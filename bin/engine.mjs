@@ -17,5 +17,8 @@ if (process.argv.includes('verify')) {
   setFlagsFromString('--no-wasm-tier-up');
 }
 
+// On a large machine V8 lets the heap reach four times what is live before it collects.
+setFlagsFromString('--heap-growing-percent=50');
+
 // Absent from Node 20. A folder that cannot be written only makes starts slower.
 module.enableCompileCache?.(fileURLToPath(new URL('../node_modules/.cache/totem/compile/', import.meta.url)));

@@ -22,7 +22,9 @@ export function rowCounter<Row extends object>(
     forEachDifference(base?.rows ?? [], rows, compare, (row, step) => {
       for (const key of keysOf(row)) counts.set(key, (counts.get(key) ?? 0) + step);
     });
-    const sorted = new Map([...counts].filter(([, count]) => count > 0).sort(([a], [b]) => compareTexts(a, b)));
+    const sorted = new Map(
+      [...counts].filter(([, count]) => count > 0).sort(([a], [b]) => compareTexts(a, b)),
+    );
     recent = [{ rows, counts: sorted }, ...recent.filter((one) => one !== base)].slice(0, listsKept);
     return sorted;
   });

@@ -1,21 +1,20 @@
-import { Readable } from 'node:stream';
 import { csvLine, spreadsheetText } from './csv.ts';
 
-type Rows = AsyncIterable<Parameters<typeof csvLine>[0]>;
+type Cells = Parameters<typeof csvLine>[0];
 
-/** A CSV file for a spreadsheet. Its rows are asked for only as fast as it is read. */
-export function csvStream(heads: readonly string[], rows: Rows): ReadableStream<Uint8Array> {
-  const chunks = Readable.from(csvChunks(heads, rows), { objectMode: false });
-  return Readable.toWeb(chunks, { strategy: { highWaterMark: 2 } }) as ReadableStream<Uint8Array>;
+/** Rows, a few hundred at a time. */
+export type Batches<Row> = AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>;
+
+/** A CSV file for a spreadsheet, one piece for each batch. */
+export async function* csvChunks<Row>(
+  heads: readonly string[],
+  batches: Batches<Row>,
+  cellsOf: (row: Row) => Cells,
+): AsyncGenerator<string> {
+  yield spreadsheetText(csvLine(heads));
+  for await (const rows of batches) yield rows.map((row) => csvLine(cellsOf(row))).join('');
 }
 
-async function* csvChunks(heads: readonly string[], rows: Rows): AsyncGenerator<string> {
-  let chunk = spreadsheetText(csvLine(heads));
-  for await (const row of rows) {
-    chunk += csvLine(row);
-    if (chunk.length < 65_536) continue;
-    yield chunk;
-    chunk = '';
-  }
-  if (chunk !== '') yield chunk;
+export function* inBatches<Row>(rows: readonly Row[], size = 500): Generator<readonly Row[]> {
+  for (let from = 0; from < rows.length; from += size) yield rows.slice(from, from + size);
 }

@@ -1,7 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parse } from 'csv-parse/sync';
-import { toCsv, unguarded } from './csv.ts';
+import fc from 'fast-check';
+import { csvLine, toCsv, unguarded } from './csv.ts';
 
 test('what a cell holds comes back: commas, quotes, line breaks of each kind; null is empty, not zero', () => {
   const rows = [
@@ -15,6 +16,15 @@ test('what a cell holds comes back: commas, quotes, line breaks of each kind; nu
     ['one\r\ntwo', 'one\rtwo', 'é'],
     ['', '0', ''],
   ]);
+});
+
+test('a file written line by line has the same bytes', () => {
+  const text = fc.string({ unit: fc.constantFrom(...'a ,"\r\n\t=\';é#\\\ufeff') });
+  fc.assert(
+    fc.property(fc.array(fc.oneof(text, fc.constant(null), fc.integer()), { minLength: 1 }), (row) =>
+      assert.equal(csvLine(['x']) + csvLine(row), toCsv(['x'], [row])),
+    ),
+  );
 });
 
 test('a cell that a spreadsheet would run is kept from running, unless a standard wants it as it is', () => {

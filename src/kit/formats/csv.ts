@@ -26,9 +26,13 @@ export function toCsv(
   return written([head.slice(), ...rows.map((row) => row.map((cell) => safe(cell, options.raw)))]);
 }
 
-/** One line of such a table, for a file written as it comes. */
+/** One line of such a table, for a file written as it comes. The library writes the same, far more slowly. */
 export function csvLine(cells: readonly (string | number | null)[]): string {
-  return written([cells.map((cell) => safe(cell))]);
+  return `${cells.map((cell) => quoted(safe(cell))).join(',')}\r\n`;
+}
+
+function quoted(cell: string): string {
+  return /[",\r\n]/.test(cell) ? `"${cell.replaceAll('"', '""')}"` : cell;
 }
 
 function safe(cell: string | number | null, raw = false): string {

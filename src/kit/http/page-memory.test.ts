@@ -1,6 +1,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
+import { streamOf } from './answers.ts';
 import { createPageMemory, type PageMemory } from './page-memory.ts';
 
 const request = (headers: Record<string, string> = {}) => new Request('http://localhost/', { headers });
@@ -109,4 +110,29 @@ test('a page with clocks holds for 250 ms from its first reader, and never past 
   const written = at('b', 1490);
   assert.notEqual(written, second);
   assert.notEqual(at('b', 1000), written, 'the clock was set back');
+});
+
+test('a long stream is passed on as it is read, packed and validated, and ends when its reader leaves', async () => {
+  const memory = createPageMemory(100_000_000);
+  const file = { written: 0, ended: 0 };
+  async function* chunks() {
+    try {
+      for (file.written = 0; file.written < 40; file.written += 1) yield 'a'.repeat(100_000);
+    } finally {
+      file.ended += 1;
+    }
+  }
+  const ask = (asked: Request, version = 'v1') =>
+    memory.answer('a', version, asked, async () => new Response(streamOf(chunks()), html));
+  const left = await ask(request());
+  await left.body?.cancel();
+  await ask(new Request('http://localhost/', { method: 'HEAD' }));
+  assert.ok(file.written < 15);
+  assert.equal(file.ended, 2);
+  const packed = await ask(request({ 'accept-encoding': 'gzip' }));
+  assert.equal(gunzipSync(await packed.arrayBuffer()).length, 4_000_000);
+  const known = request({ 'if-none-match': left.headers.get('etag') ?? '' });
+  assert.equal((await ask(known)).status, 304);
+  assert.equal((await (await ask(known, 'v2')).text()).length, 4_000_000);
+  assert.equal(await isKept(memory, 'a'), false);
 });

@@ -1,7 +1,9 @@
-import { gzipSync } from 'node:zlib';
+import { pipeline } from 'node:stream';
+import { createGzip, gzipSync } from 'node:zlib';
 import { sha256 } from '../base/ids.ts';
 import { createCache } from '../cache/cache.ts';
 import { civilDay } from '../dates/instant.ts';
+import { streamOf } from './answers.ts';
 
 interface Kept {
   readonly body: Uint8Array<ArrayBuffer>;
@@ -40,37 +42,85 @@ export function createPageMemory(maxBytes: number): PageMemory {
       return `${head} t${moment.start}`;
     },
     answer: async (key, version, request, draw) => {
-      let own: Promise<Response> | undefined;
-      const drawing = pages.get(key, version, () => {
-        own = draw();
-        return own.then(keptOf);
+      // A file that is too long to keep is validated by its version.
+      const asked = request.headers.get('if-none-match');
+      const longEtag = (): string => `W/"${sha256(`${key} ${version} ${startId}`).slice(0, 27)}"`;
+      if (asked?.startsWith('W/') && asked === longEtag())
+        return new Response(null, { status: 304, headers: { etag: asked, ...revalidated } });
+      let own: Promise<Kept | Response> | undefined;
+      const drawing = pages.get(key, version, async () => {
+        own = draw().then((response) => keptOf(response, request, longEtag));
+        const drawn = await own;
+        return drawn instanceof Response ? null : drawn;
       });
       const kept = await (own ? drawing : drawing.catch(() => null));
       if (kept) return answer(kept, request);
       if (own) pages.delete(key);
-      return own ?? draw();
+      const drawn = await (own ?? keptOf(await draw(), request, longEtag));
+      return drawn instanceof Response ? drawn : answer(drawn, request);
     },
   };
 }
 
-/** What can be kept of an answer: a refusal, or one that opens a session, is nobody else's. */
-async function keptOf(response: Response): Promise<Kept | null> {
-  if (response.status !== 200 || response.headers.has('set-cookie')) return null;
-  const body = new Uint8Array(await response.arrayBuffer());
+/** Another release may write the same data differently. */
+const startId = crypto.randomUUID();
+
+/** A body that is still coming after so many bytes is passed on as it comes. */
+const streamedFromBytes = 1_000_000;
+
+const revalidated = {
+  'cache-control': 'public, no-cache',
+  // Somebody with a session sees another header on the same address.
+  vary: 'cookie, accept-encoding',
+} as const;
+
+/** What can be kept of an answer, or else the answer to give: a refusal, or one that opens a session, is nobody else's. */
+async function keptOf(
+  response: Response,
+  request: Request,
+  longEtag: () => string,
+): Promise<Kept | Response> {
+  if (response.status !== 200 || response.headers.has('set-cookie')) return response;
   const headers = Object.fromEntries(response.headers);
+  const reader = response.body?.getReader();
+  const chunks: Uint8Array[] = [];
+  for (let size = 0; reader; ) {
+    const { done, value } = await reader.read();
+    if (done) break;
+    chunks.push(value);
+    if (size > streamedFromBytes) return passOn(chunks, reader, { ...headers, etag: longEtag() }, request);
+    size += value.byteLength;
+  }
+  const body = new Uint8Array(Buffer.concat(chunks));
   return { body, headers, etag: sha256(body).slice(0, 27), packed: null };
+}
+
+async function passOn(
+  read: Uint8Array[],
+  rest: ReadableStreamDefaultReader<Uint8Array>,
+  given: Readonly<Record<string, string>>,
+  request: Request,
+): Promise<Response> {
+  const headers = { ...given, ...revalidated };
+  async function* chunks(): AsyncGenerator<Uint8Array> {
+    try {
+      yield* read.splice(0);
+      for (let next = await rest.read(); !next.done; next = await rest.read()) yield next.value;
+    } finally {
+      await rest.cancel();
+    }
+  }
+  if (request.method === 'HEAD') return rest.cancel().then(() => new Response(null, { headers }));
+  if (!isPackable(given, request)) return new Response(streamOf(chunks()), { headers });
+  // A failure also ends the stream that is returned.
+  const packed = pipeline(chunks(), createGzip({ level: 5 }), () => {});
+  return new Response(streamOf(packed), { headers: { ...headers, 'content-encoding': 'gzip' } });
 }
 
 function answer(kept: Kept, request: Request): Response {
   const packed = packedFor(kept, request);
   const etag = packed ? `"${kept.etag}-gzip"` : `"${kept.etag}"`;
-  const headers: Record<string, string> = {
-    ...kept.headers,
-    etag,
-    'cache-control': 'public, no-cache',
-    // Somebody with a session sees another header on the same address.
-    vary: 'cookie, accept-encoding',
-  };
+  const headers: Record<string, string> = { ...kept.headers, etag, ...revalidated };
   if (request.headers.get('if-none-match') === etag) return new Response(null, { status: 304, headers });
   if (packed) headers['content-encoding'] = 'gzip';
   return new Response(packed ?? kept.body, { headers });
@@ -81,11 +131,15 @@ const packedFromBytes = 1000;
 
 /** The packed body, for who can unpack it: a thousand screens fetch the same page at the same second. */
 function packedFor(kept: Kept, request: Request): Uint8Array<ArrayBuffer> | null {
-  if (kept.body.byteLength < packedFromBytes || !packable.test(kept.headers['content-type'] ?? ''))
-    return null;
-  if (!takesGzip(request.headers.get('accept-encoding') ?? '')) return null;
+  if (kept.body.byteLength < packedFromBytes || !isPackable(kept.headers, request)) return null;
   kept.packed ??= new Uint8Array(gzipSync(kept.body, { level: 5 }));
   return kept.packed;
+}
+
+function isPackable(headers: Kept['headers'], request: Request): boolean {
+  return (
+    packable.test(headers['content-type'] ?? '') && takesGzip(request.headers.get('accept-encoding') ?? '')
+  );
 }
 
 /** Whether gzip is among what is accepted (RFC 9110 §12.5.3): named, and not with a weight of zero. */

@@ -1,8 +1,8 @@
 import { decimalEuros } from '../base/money.ts';
 import { civilDay } from '../dates/instant.ts';
 import { mediaTypes } from '../files/file-types.ts';
-import { csvStream } from '../formats/csv-stream.ts';
-import { download } from '../http/answers.ts';
+import { type Batches, csvChunks } from '../formats/csv-stream.ts';
+import { download, streamOf } from '../http/answers.ts';
 import type { Visit } from '../http/visit.ts';
 import { type DataColumn, dataColumns, type List } from './list.ts';
 import { listWords } from './messages.ts';
@@ -22,25 +22,27 @@ export async function exportList<Row>(
 ): Promise<Response> {
   const chosen = readQuery(list, visit.url.searchParams).columns;
   const columns = dataColumns(list).filter((one) => !chosen || one.isId || chosen.includes(one.id));
-  const cells = cellsOf(columns, await exportedRows(visit, list));
+  const [batches, cellsOf] = [await exportedRows(visit, list), cellReader(columns)];
   const name = `${list.fileName}-${civilDay(visit.ctx.now())}.${format}`;
   let response: Response;
   if (format === 'csv') {
     const heads = columns.map((one) => one.head);
-    response = download(csvStream(heads, cells), name, 'text/csv; charset=utf-8');
+    response = download(streamOf(csvChunks(heads, batches, cellsOf)), name, 'text/csv; charset=utf-8');
   } else {
     // Loaded on first use, so that the library costs nothing at start.
     const { xlsxStream } = await import('../formats/xlsx.ts');
-    response = download(xlsxStream(listWords.sheet[visit.lang], columns, cells), name, mediaTypes.xlsx);
+    const rows = eachRow(batches, cellsOf);
+    response = download(xlsxStream(listWords.sheet[visit.lang], columns, rows), name, mediaTypes.xlsx);
   }
   response.headers.set('cache-control', 'private, no-store');
   return response;
 }
 
-async function* cellsOf<Row>(
-  columns: readonly DataColumn<Row>[],
-  batches: AsyncIterable<readonly Row[]> | Iterable<readonly Row[]>,
-): AsyncGenerator<Cell[]> {
+async function* eachRow<Row>(batches: Batches<Row>, cellsOf: (row: Row) => Cell[]): AsyncGenerator<Cell[]> {
+  for await (const rows of batches) for (const row of rows) yield cellsOf(row);
+}
+
+function cellReader<Row>(columns: readonly DataColumn<Row>[]): (row: Row) => Cell[] {
   const readers = columns.map((column): ((row: Row) => Cell) => {
     if (column.type === 'choice') return textOf(column);
     if (column.type !== 'money') return column.value;
@@ -49,5 +51,5 @@ async function* cellsOf<Row>(
       return cents === null ? null : Number(decimalEuros(cents));
     };
   });
-  for await (const rows of batches) for (const row of rows) yield readers.map((read) => read(row));
+  return (row) => readers.map((read) => read(row));
 }

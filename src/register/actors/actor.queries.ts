@@ -3,7 +3,6 @@ import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
 import { prepared } from '#kit/db/connection.ts';
 import type { Actor, ActorRelation, ColumnValue, FactSource, Mark, OwnField } from '../core/actor.rules.ts';
-import type { Those } from '../core/cache.queries.ts';
 import { byProperty } from '../core/plain-fields.rules.ts';
 import { actorIdOf, owned, type Reader } from '../core/territory.queries.ts';
 import type { RelationType } from '../core/vocabulary.rules.ts';
@@ -26,8 +25,10 @@ const publicColumns: RawBuilder<unknown> = sql`case when exists (select from reg
     from register.standing_own_value as v join register.own_column as c on c.key = v.field
     where v.actor_id = a.id and c.territory_id = a.territory_id and c.public and c.removed_at is null
   ) as shown where value is not null) end`;
-const own: RawBuilder<unknown> = sql`a.slug, ${sql.join(storedColumns.map((name) => sql.ref(`a.${name}`)))},
-  to_jsonb(ss) as siren_source, to_jsonb(s) as source, ${ownKind} as own_kind, ${publicColumns} as columns`;
+const unsourced: RawBuilder<unknown> = sql`a.slug, ${sql.join(storedColumns.map((name) => sql.ref(`a.${name}`)))},
+  ${ownKind} as own_kind, ${publicColumns} as columns`;
+const sourced: RawBuilder<unknown> = sql`to_jsonb(ss) as siren_source, to_jsonb(s) as source`;
+const own: RawBuilder<unknown> = sql`${unsourced}, ${sourced}`;
 const linked: RawBuilder<unknown> = sql`(select count(*)::int from register.standing_relation as r
   where r.from_id = a.id or r.to_id = a.id) as relation_count`;
 const reason: RawBuilder<string> = sql`i.reason || coalesce(': ' || i.detail, '')`;
@@ -42,15 +43,17 @@ export const cardColumns: RawBuilder<unknown> = sql`${own}, '{}'::text[] as incl
 /** Cards whose links are already counted, in `cut.links`. */
 export const countedCardColumns: RawBuilder<unknown> = sql`${own}, '{}'::text[] as inclusion, cut.links as relation_count`;
 
-/** The same for every actor of a file: reasons and links are gathered once, not actor by actor. Follow with `fileSources`. */
-export const fileColumns: RawBuilder<unknown> = sql`${own}, coalesce(w.reasons, '{}') as inclusion,
+/** The columns of a file but the sources: reasons and links are gathered once, not actor by actor. Follow with `fileSources`. */
+export const batchColumns: RawBuilder<unknown> = sql`${unsourced}, coalesce(w.reasons, '{}') as inclusion,
   coalesce(n.links, 0) as relation_count`;
+
+export const fileColumns: RawBuilder<unknown> = sql`${batchColumns}, ${sourced}`;
 
 export const actorSources: RawBuilder<unknown> = sql`join register.source as s on s.id = a.source_id
   left join register.source as ss on ss.id = a.siren_source_id`;
 
 /** `those` narrows a column of actors' ids to the ones that are read. */
-export function fileSources(those: Those): RawBuilder<unknown> {
+export function fileSources(those: (column: string) => RawBuilder<boolean>): RawBuilder<unknown> {
   return sql`${actorSources}
     left join (select i.actor_id, array_agg(distinct ${reason} order by ${reason}) as reasons from register.actor_inclusion as i
       where ${those('i.actor_id')} group by i.actor_id) as w on w.actor_id = a.id
@@ -134,7 +137,7 @@ interface RelationRow {
 
 /** The relations between listed actors that touch one of these (by slug), or all of them; by type, then by name. */
 export function listRelations(ctx: Reader, slugs: readonly string[] | 'all'): Promise<ActorRelation[]> {
-  if (slugs === 'all') return readRelations(ctx, sql`(${owned(ctx, 'f')} or ${owned(ctx, 't')})`);
+  if (slugs === 'all') return readRelations(ctx, touchingTerritory(ctx));
   const ids = sql`select id from register.actor where slug = any(${slugs}::text[])`;
   const [only] = slugs;
   // One id lets PostgreSQL use the indexes of both ends.
@@ -143,20 +146,32 @@ export function listRelations(ctx: Reader, slugs: readonly string[] | 'all'): Pr
   return readRelations(ctx, sql`(r.from_id in (${ids}) or r.to_id in (${ids}))`);
 }
 
+export function touchingTerritory(ctx: Reader): RawBuilder<boolean> {
+  return sql`(${owned(ctx, 'f')} or ${owned(ctx, 't')})`;
+}
+
 /** The lateral joins make PostgreSQL start from the relations: without statistics it starts from the actors, far more slowly. */
-async function readRelations(ctx: Reader, condition: RawBuilder<boolean>): Promise<ActorRelation[]> {
+const listedRelations: RawBuilder<unknown> = sql`register.standing_relation as r
+  join lateral (select * from register.actor where id = r.from_id limit 1) as f on f.state = 'listed'
+  join lateral (select * from register.actor where id = r.to_id limit 1) as t on t.state = 'listed'`;
+const relationOrder: RawBuilder<unknown> = sql`r.type, r.from_date nulls last, f.sort_name collate "C", t.sort_name collate "C", f.slug, t.slug`;
+
+/** The ids of what `readRelations` gives, in its order. */
+export async function relationIds(ctx: Reader, condition: RawBuilder<boolean>): Promise<string[]> {
+  const { rows } = await sql<{ id: string }>`
+    select r.id from ${listedRelations} where ${condition} order by ${relationOrder}`.execute(ctx.db);
+  return rows.map((row) => row.id);
+}
+
+/** `condition` is on the relation `r` and its ends `f` and `t`. */
+export async function readRelations(ctx: Reader, condition: RawBuilder<boolean>): Promise<ActorRelation[]> {
   const { rows } = await sql<RelationRow>`
     ${prepared} select r.type, f.slug as from_slug, f.name as from_name, t.slug as to_slug, t.name as to_name,
       r.from_date, r.until_date, to_jsonb(s) as source, w.sources as witnesses, r.mark
-    from register.standing_relation as r
-    join lateral (select * from register.actor where id = r.from_id limit 1) as f on f.state = 'listed'
-    join lateral (select * from register.actor where id = r.to_id limit 1) as t on t.state = 'listed'
+    from ${listedRelations}
     join register.source as s on s.id = r.source_id
     ${relationWitnesses}
-    where ${condition}
-    order by r.type, r.from_date nulls last, f.sort_name collate "C", t.sort_name collate "C", f.slug, t.slug`.execute(
-    ctx.db,
-  );
+    where ${condition} order by ${relationOrder}`.execute(ctx.db);
   return rows.map((row) => ({
     type: row.type,
     from: { slug: row.from_slug, name: row.from_name },

@@ -1,8 +1,8 @@
 import { sql } from 'kysely';
 import { sha256 } from '#kit/base/ids.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
-import type { ReadDb } from '#kit/db/database.ts';
 import { prepared } from '#kit/db/connection.ts';
+import type { ReadDb } from '#kit/db/database.ts';
 import { idArray } from '#kit/db/parameters.ts';
 import type { ActorName } from '../core/actor.rules.ts';
 import { plainText } from '../core/plain-text.rules.ts';
@@ -64,7 +64,9 @@ export async function profilesNow(
   const wanted = slugs.filter((slug) => /^[a-z0-9-]+$/.test(slug));
   const { rows } = await sql<ProfileNow>`${prepared} select a.id, a.slug, a.name, a.state, s.slug as survivor
     from register.actor as a left join register.actor as s on s.id = a.survivor_id
-    where a.slug = any(string_to_array((select ${wanted.join()}::text), ',')) and ${owned(ctx, 'a')}`.execute(ctx.db);
+    where a.slug = any(string_to_array((select ${wanted.join()}::text), ',')) and ${owned(ctx, 'a')}`.execute(
+    ctx.db,
+  );
   return new Map(rows.map((row) => [row.slug, row]));
 }
 

@@ -57,7 +57,10 @@ export async function standingValues(
 }
 
 /** The same for the profiles that stand for these actors after merges. One without a value is absent. */
-export function survivorsValues(db: ReadDb, actorIds: readonly string[]): Promise<ReadonlyMap<string, Standing>> {
+export function survivorsValues(
+  db: ReadDb,
+  actorIds: readonly string[],
+): Promise<ReadonlyMap<string, Standing>> {
   return readStanding(
     db,
     actorIds,

@@ -133,17 +133,21 @@ const columns: readonly Column[] = [
   column('source_licence', 'Licence et attribution', 'Licence and attribution', (r) => r.fact.source.licence),
 ];
 
-/** One line a report. The file can be imported again. */
-export function factsCsv(companies: readonly Company[]): string {
+export const factHeads: readonly string[] = columns.map((one) => one.name);
+
+/** One line a report. */
+export function factLines(companies: readonly Company[]): (string | null)[][] {
   const rows = companies.flatMap((company) =>
     Object.values(company.facts)
       .flat()
       .flatMap((one) => [one, ...one.repeats].map((fact) => ({ company, fact, counted: fact === one }))),
   );
-  return toCsv(
-    columns.map((one) => one.name),
-    rows.map((row) => columns.map((one) => one.cell(row))),
-  );
+  return rows.map((row) => columns.map((one) => one.cell(row)));
+}
+
+/** The file can be imported again. */
+export function factsCsv(companies: readonly Company[]): string {
+  return toCsv(factHeads, factLines(companies));
 }
 
 /** Frictionless Table Schema v1. */

@@ -117,7 +117,8 @@ export interface Those {
 /** Those with these ids, or every actor. */
 export function thoseActors(ids?: Iterable<string>): Those {
   const list = ids && [...ids];
-  const condition = (column: string): RawBuilder<boolean> => (list ? sql`${preparedIfFew(list)} ${among(column, list)}` : sql`true`);
+  const condition = (column: string): RawBuilder<boolean> =>
+    list ? sql`${preparedIfFew(list)} ${among(column, list)}` : sql`true`;
   return Object.assign(condition, { ids: list ?? ('all' as const) });
 }
 

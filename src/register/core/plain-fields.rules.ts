@@ -40,6 +40,7 @@ export const plainFields: readonly PlainField[] = Object.entries(declaredPlainFi
 
 /** One entry for each plain field, under its name in `Actor`. */
 export function byProperty<Value>(read: (field: PlainField) => Value): Record<PlainProperty, Value> {
-  const entries = plainFields.map((field) => [field.property, read(field)]);
-  return Object.fromEntries(entries) as Record<PlainProperty, Value>;
+  const values = {} as Record<PlainProperty, Value>;
+  for (const field of plainFields) values[field.property] = read(field);
+  return values;
 }

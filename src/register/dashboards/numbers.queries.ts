@@ -49,7 +49,9 @@ async function readNumbers(ctx: Reader, filters: ActorFilters): Promise<Dashboar
 
 const kinds = rowCounter<ListedRow>(byName, (row) => [row.kind]);
 const layers = rowCounter<ListedRow>(byName, (row) => [row.layer ?? unknownValue]);
-const domains = rowCounter<ListedRow>(byName, (row) => (row.domains.length > 0 ? row.domains : [unknownValue]));
+const domains = rowCounter<ListedRow>(byName, (row) =>
+  row.domains.length > 0 ? row.domains : [unknownValue],
+);
 const spans = rowCounter<ListedRow>(byName, (row) => [
   `${row.activeFrom?.slice(0, 4) ?? ''}/${row.activeUntil?.slice(0, 4) ?? ''}`,
 ]);
@@ -64,7 +66,12 @@ const countsOf = memoize((rows: readonly ListedRow[]): Omit<DashboardNumbers, 't
   }));
   return {
     total: rows.length,
-    groups: { kind: groupsOf(kinds(rows)), layer: groupsOf(layers(rows)), domain: groupsOf(domains(rows)), commune },
+    groups: {
+      kind: groupsOf(kinds(rows)),
+      layer: groupsOf(layers(rows)),
+      domain: groupsOf(domains(rows)),
+      commune,
+    },
     spans: groupsOf(spans(rows)).map(spanOf),
   };
 });

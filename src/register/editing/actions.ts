@@ -135,8 +135,12 @@ export async function saveActor(
       }));
       await enterFacts(tx, facts, { mandateId: acting.id, at, shown: actor.profile ? 'pinned' : 'by rule' });
       if (facts.length === 0) await showValues(tx, [id]);
-      const hasOwnKinds = actor.fields.some(({ key, choices }) => key === 'kind' && choices.some((one) => one.parent));
-      const edits = ownKeys.filter((key) => key !== 'kind' || hasOwnKinds).map((key) => ({ actorId: id, key, value: own.values.get(key) ?? null }));
+      const hasOwnKinds = actor.fields.some(
+        ({ key, choices }) => key === 'kind' && choices.some((one) => one.parent),
+      );
+      const edits = ownKeys
+        .filter((key) => key !== 'kind' || hasOwnKinds)
+        .map((key) => ({ actorId: id, key, value: own.values.get(key) ?? null }));
       await writeFields(tx, ctx, edits, { acting, at, source });
       const [after] = await storedActors(reader, { ids: [id] });
       const added = actor.profile ? [] : [{ actorId: id, key: 'added', before: null, value: 'yes' }];

@@ -1,11 +1,16 @@
 import { type RawBuilder, sql } from 'kysely';
 import { jsonArrayFrom } from 'kysely/helpers/postgres';
+import { present } from '#kit/base/result.ts';
 import { prepared } from '#kit/db/connection.ts';
 import { idList } from '#kit/db/parameters.ts';
-import { present } from '#kit/base/result.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { type OwnKind, ownKindsQuery } from '../actors/own-kinds.queries.ts';
-import { readSubdomains, type Subdomain, type SubdomainRow, subdomainsQuery } from '../actors/subdomains.queries.ts';
+import {
+  readSubdomains,
+  type Subdomain,
+  type SubdomainRow,
+  subdomainsQuery,
+} from '../actors/subdomains.queries.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import { codesOf } from '../core/vocabulary.rules.ts';
 import { shippedFields } from '../model/shipped-fields.rules.ts';
@@ -109,7 +114,9 @@ export async function storedActors(ctx: Reader, which: Which): Promise<StoredAct
         : sql`array(select id from register.actor where ${condition})`;
   const { rows } = await sql<StoredRow>`
     select id, slug, rank, commune_code, subdomains, ${fieldColumns}, ${otherValues(ids)} as others from register.actor as a
-    where ${condition} and state <> 'merged' and ${owned(ctx)} order by sort_name collate "C", rank`.execute(ctx.db);
+    where ${condition} and state <> 'merged' and ${owned(ctx)} order by sort_name collate "C", rank`.execute(
+    ctx.db,
+  );
   return rows.map(readStored);
 }
 

@@ -1,22 +1,31 @@
 // A row's version: a short hash of each exported cell. When the file comes back, it tells a cell edited in the file from one
 // changed in Totem since.
 import type { Said } from '#kit/base/i18n.ts';
-import { sha256 } from '#kit/base/ids.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { type CellValue, type Field, type StoredActor, valueList } from './field.rules.ts';
 
 export const versionHeading: Said = { fr: 'Version (ne pas modifier)', en: 'Version (do not edit)' };
 
+/** FNV-1a, cut to 30 bits. An export hashes every cell, and SHA-256 would take most of its time. */
 function shortHash(text: string, length: number): string {
-  return BigInt(`0x${sha256(text).slice(0, 16)}`)
-    .toString(36)
-    .slice(-length);
+  let hash = 0x811c9dc5;
+  for (let at = 0; at < text.length; at += 1) hash = Math.imul(hash ^ text.charCodeAt(at), 0x01000193);
+  return (((hash >>> 30) ^ hash) & 0x3fffffff).toString(36).padStart(length, '0').slice(-length);
+}
+
+/** Most texts have none of this, and are already as `tidy` would make them. */
+const untidy = /[^ -~¡-˿’]| {2}|^ | $/;
+
+function tidy(text: string): string {
+  return untidy.test(text) ? text.normalize('NFC').replace(/\s+/g, ' ').trim() : text;
 }
 
 /** Spreadsheets change spaces and line ends, which is no edit. */
 export function comparable(value: CellValue): string {
-  const parts = valueList(value).map((one) => one.normalize('NFC').replace(/\s+/g, ' ').trim());
-  return parts.sort().join('\n');
+  return typeof value === 'string' ? tidy(value) : valueList(value).map(tidy).sort().join('\n');
 }
+
+const keyHash = memoize((field: Field) => shortHash(field.key, 4));
 
 function valueHash(slug: string, value: CellValue): string {
   return shortHash(`${slug} ${comparable(value)}`, 6);
@@ -24,7 +33,7 @@ function valueHash(slug: string, value: CellValue): string {
 
 /** Give only the fields that the file holds: a short hash does not hide a value. */
 export function rowVersion(actor: StoredActor, fields: readonly Field[]): string {
-  const cells = fields.map((field) => shortHash(field.key, 4) + valueHash(actor.slug, field.read(actor)));
+  const cells = fields.map((field) => keyHash(field) + valueHash(actor.slug, field.read(actor)));
   return `v${cells.join('')}`;
 }
 

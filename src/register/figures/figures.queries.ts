@@ -1,6 +1,7 @@
 import { sql } from 'kysely';
 import type { Ctx } from '#kit/context/ctx.ts';
 import type { PartialDate } from '#kit/dates/partial-date.ts';
+import { inBatches } from '#kit/formats/csv-stream.ts';
 import { readSource, type SourceJson } from '../actors/actor.queries.ts';
 import { listedActor } from '../actors/lookup.queries.ts';
 import type { ActorName, Mark } from '../core/actor.rules.ts';
@@ -179,9 +180,20 @@ export async function listFigures(
   filters: ActorFilters,
   withFacts = false,
 ): Promise<FileFigure[]> {
+  const all: FileFigure[][] = [];
+  for await (const figures of figureBatches(ctx, filters, withFacts)) all.push(figures);
+  return all.flat();
+}
+
+/** The same, for a few hundred actors at a time. */
+export async function* figureBatches(
+  ctx: Reader,
+  filters: ActorFilters,
+  withFacts: boolean,
+): AsyncGenerator<FileFigure[]> {
   const indicators = withFacts ? await totalledIndicators(ctx) : await readIndicators(ctx.db, ctx.territory);
   const place = (one: FileFigure): number => indicators.findIndex(({ code }) => code === one.indicator.code);
-  return (await listedFigures(ctx, filters)).flatMap(({ slug, name, years }) => {
+  const figuresOf = ({ slug, name, years }: ActorWithFigures): FileFigure[] => {
     const own = years.flatMap((year) =>
       [...year.shown, ...year.competing].flatMap((one) => {
         const entered = indicators.find(({ code }) => code === one.code);
@@ -192,5 +204,6 @@ export async function listFigures(
       }),
     );
     return own.sort((a, b) => place(a) - place(b) || a.period.localeCompare(b.period) || a.rank - b.rank);
-  });
+  };
+  for (const actors of inBatches(await listedFigures(ctx, filters))) yield actors.flatMap(figuresOf);
 }

@@ -22,7 +22,7 @@ export interface ListNotes {
 }
 
 /** /acteurs.json: the actors, the links that touch them, and the sources of both with what must be said to reuse them. */
-export function actorsDocument(file: ListedActors, notes: ListNotes, publicUrl: string) {
+export function actorsDocument(file: Omit<ListedActors, 'columns'>, notes: ListNotes, publicUrl: string) {
   const sources = sourcesOf(file.actors, file.relations);
   return {
     about: notes.about,

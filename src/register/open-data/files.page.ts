@@ -1,35 +1,40 @@
 import { inLang, type Lang } from '#kit/base/i18n.ts';
 import { may } from '#kit/context/viewer.ts';
-import { csvStream } from '#kit/formats/csv-stream.ts';
-import { download, json } from '#kit/http/answers.ts';
+import { type Batches, csvChunks } from '#kit/formats/csv-stream.ts';
+import { parquetChunks } from '#kit/formats/parquet.ts';
+import { download, json, streamOf } from '#kit/http/answers.ts';
+import { longJson } from '#kit/http/long-json.ts';
 import type { Screen, Visit } from '#kit/http/visit.ts';
-import { listRelations } from '../actors/actor.queries.ts';
-import { attributionsOf, sourcesOf } from '../actors/json.rules.ts';
+import { actorJson, attributionsOf, relationJson, sourcesOf } from '../actors/json.rules.ts';
 import type { Actor, FactSource } from '../core/actor.rules.ts';
 import { registerMediaTypes } from '../core/media-types.rules.ts';
 import { importPermissions } from '../core/permissions.ts';
 import { profileWords } from '../core/profile.messages.ts';
 import { registerTexts, territoryUrl } from '../core/territory.page.ts';
 import type { Field } from '../fields/field.rules.ts';
-import { actorFields, storedActors } from '../fields/queries.ts';
+import { actorFields } from '../fields/queries.ts';
 import { rowVersion } from '../fields/version.rules.ts';
-import { figureFileColumns, figureSchema, figuresDocument } from '../figures/export.rules.ts';
-import { listFigures } from '../figures/figures.queries.ts';
+import {
+  type FileFigure,
+  figureFileColumns,
+  figureJson,
+  figureSchema,
+  figuresDocument,
+} from '../figures/export.rules.ts';
+import { figureBatches } from '../figures/figures.queries.ts';
 import { type Column, relationFileColumns } from '../model/export-columns.rules.ts';
 import { everyActor } from '../model/filters.rules.ts';
-import { actorsInBatches, listActors } from '../search/list.queries.ts';
 import { readFilters } from '../search/read-filters.rules.ts';
 import {
-  actorsDocument,
-  actorsGeoJson,
-  noPoints,
-  registerCsv,
-  registerParquet,
-  relationsDocument,
-  tableSchema,
-} from './documents.rules.ts';
+  actorBatches,
+  type ChosenActors,
+  chooseActors,
+  relationBatches,
+  storedBatches,
+} from './batches.queries.ts';
+import { actorsDocument, actorsGeoJson, noPoints, tableSchema } from './documents.rules.ts';
 import { readmeWords } from './messages.ts';
-import { actorColumnsOf, registerFile } from './queries.ts';
+import { actorColumnsOf } from './queries.ts';
 
 /** The team's copy has one more column, so that it can be edited and imported again without undoing later changes. */
 async function versionedFields({ ctx, viewer }: Visit): Promise<Field[] | null> {
@@ -37,76 +42,119 @@ async function versionedFields({ ctx, viewer }: Visit): Promise<Field[] | null> 
   return (await actorFields(ctx)).filter((field) => field.public && field.key !== 'position');
 }
 
+function askedActors({ ctx, url }: Visit): Promise<ChosenActors> {
+  return chooseActors(ctx, readFilters(url.searchParams).request);
+}
+
+/** `name` ends in the format. */
+function tableFile<Row>(
+  visit: Visit,
+  name: `${string}.${'csv' | 'parquet'}`,
+  columns: readonly Column<Row>[],
+  batches: Batches<Row>,
+): Response {
+  const [heads, url] = [columns.map((one) => one.name), territoryUrl(visit)];
+  const cells = (row: Row): (string | null)[] => columns.map((one) => one.cell(row, url));
+  return name.endsWith('.csv')
+    ? download(streamOf(csvChunks(heads, batches, cells)), name, registerMediaTypes.csv)
+    : download(streamOf(parquetChunks(heads, batches, cells)), name, registerMediaTypes.parquet);
+}
+
+/** Gathers the sources of rows that are read in batches. */
+class CitedSources {
+  readonly #bySlug = new Map<string, { source: FactSource }>();
+
+  add(...rows: Parameters<typeof sourcesOf>): void {
+    for (const source of sourcesOf(...rows)) this.#bySlug.set(source.slug, { source });
+  }
+
+  /** As a document has them. */
+  members(): { attributions: readonly string[]; sources: readonly FactSource[] } {
+    const sources = sourcesOf([], [...this.#bySlug.values()]);
+    return { attributions: attributionsOf(sources), sources };
+  }
+}
+
 /** GET /acteurs.csv: the list of the page with the same filters, whole, one line an actor. */
 export const showActorsCsv: Screen = async (visit) => {
-  const { request } = readFilters(visit.url.searchParams);
-  const [columns, url] = [await actorColumnsOf(visit.ctx), territoryUrl(visit)];
-  const batches = await actorsInBatches(visit.ctx, request);
-  const fields = await versionedFields(visit);
-  async function* rows(): AsyncGenerator<(string | number | null)[]> {
-    for await (const actors of batches) {
-      const stored = fields ? await storedActors(visit.ctx, { slugs: actors.map(({ slug }) => slug) }) : [];
-      const versions = new Map(stored.map((one) => [one.slug, rowVersion(one, fields ?? [])]));
-      for (const actor of actors) {
-        const cells = columns.map((one) => one.cell(actor, url));
-        yield fields ? [...cells, versions.get(actor.slug) ?? null] : cells;
-      }
-    }
-  }
-  const heads = [...columns.map((one) => one.name), ...(fields ? ['row_version'] : [])];
-  return download(csvStream(heads, rows()), 'acteurs.csv', registerMediaTypes.csv);
+  const { ctx } = visit;
+  const [columns, fields, chosen] = [
+    await actorColumnsOf(ctx),
+    await versionedFields(visit),
+    await askedActors(visit),
+  ];
+  if (!fields) return tableFile(visit, 'acteurs.csv', columns, actorBatches(ctx, chosen));
+  const [heads, url] = [[...columns.map((one) => one.name), 'row_version'], territoryUrl(visit)];
+  const chunks = csvChunks(heads, storedBatches(ctx, chosen), ({ actor, stored }) => [
+    ...columns.map((one) => one.cell(actor, url)),
+    rowVersion(stored, fields),
+  ]);
+  return download(streamOf(chunks), 'acteurs.csv', registerMediaTypes.csv);
 };
 
 /** GET /acteurs.json: the list of the page with the same filters, whole, with its links, its sources and their attributions. */
-export const showActorsJson: Screen = async (visit) => {
-  const { request, notices } = readFilters(visit.url.searchParams);
-  const file = await registerFile(visit.ctx, request);
-  const notes = {
-    about: (await registerTexts(visit.ctx, visit.lang)).about,
-    filters: request.filters,
-    ignored: [...notices.map((one) => one.value), ...file.counts.ignored.map((one) => one.value)],
-  };
-  return json(actorsDocument(file, notes, territoryUrl(visit)));
-};
+export const showActorsJson: Screen = (visit) =>
+  longJson(async (newRows) => {
+    const [{ ctx }, url] = [visit, territoryUrl(visit)];
+    const { request, notices } = readFilters(visit.url.searchParams);
+    const chosen = await chooseActors(ctx, request);
+    const links = await relationBatches(ctx, chosen);
+    const [actors, relations, cited] = [newRows(), newRows(), new CitedSources()];
+    for await (const some of actorBatches(ctx, chosen)) {
+      cited.add(some, []);
+      await actors.add(some.map((actor) => actorJson(actor, url)));
+    }
+    for await (const some of links) {
+      cited.add([], some);
+      await relations.add(some.map(relationJson));
+    }
+    const notes = {
+      about: (await registerTexts(ctx, visit.lang)).about,
+      filters: request.filters,
+      ignored: [...notices, ...chosen.ignored].map((one) => one.value),
+    };
+    const empty = actorsDocument({ counts: chosen, actors: [], relations: [] }, notes, url);
+    return { ...empty, ...cited.members(), actors, relations };
+  });
 
 /** GET /relations.csv: every dated link between listed actors, one line a link. */
-export const showRelationsCsv: Screen = async (visit) => {
-  const relations = await listRelations(visit.ctx, 'all');
-  const text = registerCsv(relationFileColumns, relations, territoryUrl(visit));
-  return download(text, 'relations.csv', registerMediaTypes.csv);
-};
+export const showRelationsCsv: Screen = async (visit) =>
+  tableFile(visit, 'relations.csv', relationFileColumns, await relationBatches(visit.ctx));
 
 // The same rows as the CSV, for maps and for programs.
 
 /** GET /acteurs.geojson: the list of the page with the same filters, one feature an actor. */
-export const showActorsGeoJson: Screen = async (visit) => {
-  const { request } = readFilters(visit.url.searchParams);
-  const { actors } = await listActors(visit.ctx, request, 'all');
-  return json(
-    actorsGeoJson(actors, noPoints, territoryUrl(visit), await actorColumnsOf(visit.ctx)),
-    200,
-    registerMediaTypes.geojson,
-  );
-};
+export const showActorsGeoJson: Screen = (visit) =>
+  longJson(async (newRows) => {
+    const [columns, url] = [await actorColumnsOf(visit.ctx), territoryUrl(visit)];
+    const [features, cited] = [newRows(), new CitedSources()];
+    for await (const some of actorBatches(visit.ctx, await askedActors(visit))) {
+      cited.add(some, []);
+      await features.add(actorsGeoJson(some, noPoints, url, columns).features);
+    }
+    return { ...actorsGeoJson([], noPoints, url), attributions: cited.members().attributions, features };
+  }, registerMediaTypes.geojson);
 
 /** GET /acteurs.parquet: the list of the page with the same filters. */
 export const showActorsParquet: Screen = async (visit) => {
-  const { request } = readFilters(visit.url.searchParams);
-  const { actors } = await listActors(visit.ctx, request, 'all');
-  const bytes = registerParquet(await actorColumnsOf(visit.ctx), actors, territoryUrl(visit));
-  return download(bytes, 'acteurs.parquet', registerMediaTypes.parquet);
+  const batches = actorBatches(visit.ctx, await askedActors(visit));
+  return tableFile(visit, 'acteurs.parquet', await actorColumnsOf(visit.ctx), batches);
 };
 
 /** GET /relations.json */
-export const showRelationsJson: Screen = async (visit) =>
-  json(relationsDocument(await listRelations(visit.ctx, 'all')));
+export const showRelationsJson: Screen = (visit) =>
+  longJson(async (newRows) => {
+    const [relations, cited] = [newRows(), new CitedSources()];
+    for await (const some of await relationBatches(visit.ctx)) {
+      cited.add([], some);
+      await relations.add(some.map(relationJson));
+    }
+    return { ...cited.members(), relations };
+  });
 
 /** GET /relations.parquet */
-export const showRelationsParquet: Screen = async (visit) => {
-  const relations = await listRelations(visit.ctx, 'all');
-  const bytes = registerParquet(relationFileColumns, relations, territoryUrl(visit));
-  return download(bytes, 'relations.parquet', registerMediaTypes.parquet);
-};
+export const showRelationsParquet: Screen = async (visit) =>
+  tableFile(visit, 'relations.parquet', relationFileColumns, await relationBatches(visit.ctx));
 
 /** GET /acteurs.schema.json: what the columns of /acteurs.csv hold and promise. */
 export const showActorsSchema: Screen = async (visit) =>
@@ -117,32 +165,39 @@ export const showRelationsSchema: Screen = (visit) =>
   json(tableSchema('relations', relationFileColumns, visit.lang));
 
 /** Company facts are added only on request: by default the file is the one that dated versions keep, and these hold no facts. */
-function withFacts(visit: Visit): boolean {
-  return visit.url.searchParams.get('faits') === 'oui';
+function askedFigures({ ctx, url }: Visit): Batches<FileFigure> {
+  const { filters } = readFilters(url.searchParams).request;
+  return figureBatches(ctx, filters, url.searchParams.get('faits') === 'oui');
 }
 
 /** GET /acteurs/chiffres.csv: every figure of the actors of the list, with the same filters, rivals included. */
-export const showFiguresCsv: Screen = async (visit) => {
-  const { request } = readFilters(visit.url.searchParams);
-  const figures = await listFigures(visit.ctx, request.filters, withFacts(visit));
-  const text = registerCsv(figureFileColumns, figures, territoryUrl(visit));
-  return download(text, 'acteurs-chiffres.csv', registerMediaTypes.csv);
-};
+export const showFiguresCsv: Screen = (visit) =>
+  tableFile(visit, 'acteurs-chiffres.csv', figureFileColumns, askedFigures(visit));
 
 /** GET /acteurs/chiffres.json: the same, with definitions, sources and attributions. */
-export const showFiguresJson: Screen = async (visit) => {
-  const { request } = readFilters(visit.url.searchParams);
-  return json(figuresDocument(await listFigures(visit.ctx, request.filters, withFacts(visit))));
-};
+export const showFiguresJson: Screen = (visit) =>
+  longJson(async (newRows) => {
+    const [figures, cited, byIndicator] = [newRows(), new CitedSources(), new Map<string, FileFigure>()];
+    for await (const some of askedFigures(visit)) {
+      cited.add([], some);
+      for (const one of some) byIndicator.set(one.indicator.code, one);
+      await figures.add(some.map(figureJson));
+    }
+    return { ...figuresDocument([...byIndicator.values()]), ...cited.members(), figures };
+  });
 
 /** GET /acteurs/chiffres.schema.json: what each column of chiffres.csv holds and promises. */
 export const showFiguresSchema: Screen = (visit) => json(figureSchema(visit.lang));
 
 /** GET /acteurs-lisezmoi.txt: what stands beside the files: perimeter, columns, sources, attributions to repeat. */
 export const showActorsReadme: Screen = async (visit) => {
-  const file = await registerFile(visit.ctx, { filters: everyActor, sort: 'name', page: 1 });
-  const { about } = await registerTexts(visit.ctx, visit.lang);
-  const text = readmeText(sourcesOf(file.actors, file.relations), visit.lang, about, file.columns);
+  const { ctx, lang } = visit;
+  const chosen = await chooseActors(ctx, { filters: everyActor, sort: 'name', page: 1 });
+  const cited = new CitedSources();
+  for await (const some of actorBatches(ctx, chosen)) cited.add(some, []);
+  for await (const some of await relationBatches(ctx)) cited.add([], some);
+  const { about } = await registerTexts(ctx, lang);
+  const text = readmeText(cited.members().sources, lang, about, await actorColumnsOf(ctx));
   return new Response(text, { headers: { 'content-type': 'text/plain; charset=utf-8' } });
 };
 

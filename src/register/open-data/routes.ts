@@ -1,3 +1,4 @@
+import { createQueue } from '#kit/http/in-turn.ts';
 import type { Route } from '#kit/http/route.ts';
 import { at, everybody, those } from '#kit/http/route-line.ts';
 import { publicationPermissions } from '../core/permissions.ts';
@@ -19,16 +20,18 @@ import {
 import { downloadVersionFile, publication, showRegisterData, showVersion } from './versions.page.tsx';
 
 const steady = { steady: true } as const;
+/** These read all their rows before they answer. */
+const inTurn = createQueue();
 const publish = those(publicationPermissions, 'register.publish');
 
 export const openDataRoutes: readonly Route[] = [
   at('GET', '/acteurs/chiffres.csv', everybody(), showFiguresCsv, steady),
-  at('GET', '/acteurs/chiffres.json', everybody(), showFiguresJson, steady),
+  at('GET', '/acteurs/chiffres.json', everybody(), inTurn(showFiguresJson), steady),
   at('GET', '/acteurs/chiffres.schema.json', everybody(), showFiguresSchema, steady),
-  at('GET', '/acteurs.geojson', everybody(), showActorsGeoJson, steady),
+  at('GET', '/acteurs.geojson', everybody(), inTurn(showActorsGeoJson), steady),
   at('GET', '/acteurs.parquet', everybody(), showActorsParquet, steady),
   at('GET', '/acteurs.schema.json', everybody(), showActorsSchema, steady),
-  at('GET', '/relations.json', everybody(), showRelationsJson, steady),
+  at('GET', '/relations.json', everybody(), inTurn(showRelationsJson), steady),
   at('GET', '/relations.parquet', everybody(), showRelationsParquet, steady),
   at('GET', '/relations.schema.json', everybody(), showRelationsSchema, steady),
   at('GET', '/donnees/registre', everybody(), showRegisterData, steady),
@@ -36,7 +39,7 @@ export const openDataRoutes: readonly Route[] = [
   at('GET', '/donnees/registre/:number', everybody(), showVersion, steady),
   at('GET', '/donnees/registre/:number/:file', everybody(), downloadVersionFile),
   at('GET', '/acteurs.csv', everybody(), showActorsCsv, steady),
-  at('GET', '/acteurs.json', everybody(), showActorsJson, steady),
+  at('GET', '/acteurs.json', everybody(), inTurn(showActorsJson), steady),
   at('GET', '/acteurs-lisezmoi.txt', everybody(), showActorsReadme),
   at('GET', '/relations.csv', everybody(), showRelationsCsv, steady),
 ];

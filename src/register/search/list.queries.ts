@@ -95,32 +95,6 @@ export async function listActors(
   return { counts, actors, namesakes, facts, page, pages };
 }
 
-const batchSize = 1000;
-
-/** The actors of `listActors`, all of them, for a file that is written as they are read. One archived meanwhile is still given. */
-export async function actorsInBatches(
-  ctx: Reader,
-  { filters, sort: askedSort }: ActorRequest,
-): Promise<AsyncIterable<readonly Actor[]>> {
-  const { sort, values } = await orderOf(ctx, askedSort);
-  const selection = await matchedActors(ctx, filters);
-  return readBatches(ctx, selection.ranks(sort, values, 0, selection.total), selection.nameOf);
-}
-
-async function* readBatches(
-  ctx: Reader,
-  ranks: readonly number[],
-  nameOf: FacetNames,
-): AsyncGenerator<Actor[]> {
-  for (let from = 0; from < ranks.length; from += batchSize) {
-    const some = ranks.slice(from, from + batchSize);
-    const { rows } = await sql<{
-      id: string;
-    }>`select id from register.actor where rank = any(${some}::int[])`.execute(ctx.db);
-    yield await actorsOf(ctx, some, thoseActors(rows.map((row) => row.id)), nameOf);
-  }
-}
-
 /** The actors that the database numbers so, in the order given. Counting the links of the most linked is slow: `links` spares it. */
 async function actorsOf(
   ctx: Reader,

@@ -1,0 +1,107 @@
+// Whole files are read in batches, and hold no connection between two. Their rows and order are fixed at the start.
+import { type RawBuilder, sql } from 'kysely';
+import { present } from '#kit/base/result.ts';
+import { among } from '#kit/db/parameters.ts';
+import { inBatches } from '#kit/formats/csv-stream.ts';
+import {
+  type ActorDbRow,
+  batchColumns,
+  fileSources,
+  readActor,
+  readRelations,
+  relationIds,
+  type SourceJson,
+  touchingTerritory,
+} from '../actors/actor.queries.ts';
+import type { Actor, ActorRelation } from '../core/actor.rules.ts';
+import type { Reader } from '../core/territory.queries.ts';
+import type { StoredActor } from '../fields/field.rules.ts';
+import { otherValues, readStored, type StoredRow } from '../fields/queries.ts';
+import type { FacetNames } from '../model/facet-label.rules.ts';
+import type { ActorRequest } from '../model/filters.rules.ts';
+import { type ActorCounts, matchedActors } from '../search/filters.queries.ts';
+import { orderOf } from '../search/sort.queries.ts';
+
+/** The actors of a list. One archived while the file is written is still given. */
+export interface ChosenActors extends Pick<ActorCounts, 'total' | 'match' | 'ignored'> {
+  readonly ranks: readonly number[];
+  readonly nameOf: FacetNames;
+}
+
+export async function chooseActors(ctx: Reader, request: ActorRequest): Promise<ChosenActors> {
+  const { sort, values } = await orderOf(ctx, request.sort);
+  const { total, match, ignored, nameOf, ranks } = await matchedActors(ctx, request.filters);
+  return { total, match, ignored, nameOf, ranks: ranks(sort, values, 0, total) };
+}
+
+export function actorBatches(ctx: Reader, { ranks, nameOf }: ChosenActors): AsyncGenerator<Actor[]> {
+  return readAhead(ranks, async (some) =>
+    (await readRows(ctx, some, false)).map((row) => readActor(row, nameOf)),
+  );
+}
+
+/** Each with its fields, from the same statement: a row's version must describe the cells beside it. */
+export function storedBatches(
+  ctx: Reader,
+  { ranks, nameOf }: ChosenActors,
+): AsyncGenerator<{ actor: Actor; stored: StoredActor }[]> {
+  return readAhead(ranks, async (some) =>
+    (await readRows(ctx, some, true)).map((row) => ({
+      actor: readActor(row, nameOf),
+      stored: readStored(row),
+    })),
+  );
+}
+
+/** The links that touch these actors, or any of the territory's. One withdrawn while the file is written may be left out. */
+export async function relationBatches(
+  ctx: Reader,
+  actors?: ChosenActors,
+): Promise<AsyncGenerator<ActorRelation[]>> {
+  const ids = actors && sql`select id from register.actor where rank = any(${actors.ranks}::int[])`;
+  const condition = ids
+    ? sql<boolean>`(r.from_id in (${ids}) or r.to_id in (${ids}))`
+    : touchingTerritory(ctx);
+  return readAhead(await relationIds(ctx, condition), (some) => readRelations(ctx, among('r.id', some)));
+}
+
+/** The database reads the next batch while this one is written. */
+async function* readAhead<Key, Row>(
+  keys: readonly Key[],
+  read: (some: readonly Key[]) => Promise<Row[]>,
+): AsyncGenerator<Row[]> {
+  let reading: Promise<Row[]> | null = null;
+  for (const some of inBatches(keys)) {
+    const rows = await reading;
+    reading = read(some);
+    // Its failure is thrown when it is awaited, which it never is if the client leaves.
+    reading.catch(() => {});
+    if (rows) yield rows;
+  }
+  if (reading) yield await reading;
+}
+
+type Row = ActorDbRow & StoredRow;
+
+async function readRows(ctx: Reader, ranks: readonly number[], withFields: boolean): Promise<Row[]> {
+  const ids = sql`array(select id from cut)`;
+  const those = (column: string): RawBuilder<boolean> => sql`${sql.ref(column)} = any(${ids})`;
+  const { rows } = await sql<Row>`
+    with cut as materialized (select a.id, place
+      from unnest(${ranks}::int[]) with ordinality as asked (rank, place) join register.actor as a using (rank))
+    select ${batchColumns} ${withFields ? sql`, a.id, a.rank, ${otherValues(ids)} as others` : sql``}
+    from cut join register.actor as a using (id) ${fileSources(those)} order by cut.place`.execute(ctx.db);
+  // Many actors cite few sources.
+  const cited = new Set(rows.flatMap((row) => [row.source_id, row.siren_source_id ?? row.source_id]));
+  const read = await sql<{ id: string; source: SourceJson }>`
+    select id, to_jsonb(s) as source from register.source as s where ${among('id', [...cited])}`.execute(
+    ctx.db,
+  );
+  const sources = new Map(read.rows.map(({ id, source }) => [id, source]));
+  return rows.map((row) =>
+    Object.assign(row, {
+      source: present(sources.get(row.source_id), 'an actor has a source'),
+      siren_source: sources.get(row.siren_source_id ?? '') ?? null,
+    }),
+  );
+}
