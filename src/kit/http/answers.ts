@@ -19,21 +19,6 @@ export function jsonText(value: unknown): string {
   return `${text}\n`;
 }
 
-/** A body whose chunks are asked for only as fast as it is read. When the client leaves, the generator is ended. */
-export function streamOf(chunks: AsyncIterable<string | Uint8Array>): ReadableStream<Uint8Array> {
-  const iterator = chunks[Symbol.asyncIterator]();
-  return new ReadableStream({
-    pull: async (controller) => {
-      const { done, value } = await iterator.next();
-      if (done) controller.close();
-      else controller.enqueue(typeof value === 'string' ? Buffer.from(value) : value);
-    },
-    cancel: async () => {
-      await iterator.return?.();
-    },
-  });
-}
-
 /** A file to save. `name` is ASCII, without a path. */
 export function download(
   body: string | Uint8Array | ReadableStream<Uint8Array>,

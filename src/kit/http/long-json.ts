@@ -3,7 +3,8 @@ import { randomUUID } from 'node:crypto';
 import { type FileHandle, open, unlink } from 'node:fs/promises';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { json, jsonText, streamOf } from './answers.ts';
+import { json, jsonText } from './answers.ts';
+import { streamOf } from './stream-of.ts';
 
 const chunkBytes = 262_144;
 

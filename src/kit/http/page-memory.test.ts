@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { gunzipSync } from 'node:zlib';
-import { streamOf } from './answers.ts';
 import { createPageMemory, type PageMemory } from './page-memory.ts';
+import { streamOf } from './stream-of.ts';
 
 const request = (headers: Record<string, string> = {}) => new Request('http://localhost/', { headers });
 const html = { headers: { 'content-type': 'text/html' } };

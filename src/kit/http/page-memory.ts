@@ -3,7 +3,7 @@ import { createGzip, gzipSync } from 'node:zlib';
 import { sha256 } from '../base/ids.ts';
 import { createCache } from '../cache/cache.ts';
 import { civilDay } from '../dates/instant.ts';
-import { streamOf } from './answers.ts';
+import { streamOf } from './stream-of.ts';
 
 interface Kept {
   readonly body: Uint8Array<ArrayBuffer>;
