@@ -132,6 +132,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'goals',
     'showcase',
     'overview',
+    'api',
     'example',
   ],
 
@@ -168,6 +169,7 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'corrections',
     'rehearsal',
     'overview',
+    'api',
     'example',
   ],
 
@@ -195,10 +197,11 @@ export const features: Readonly<Record<string, readonly string[]>> = {
     'audit',
     'facts',
     'overview',
+    'api',
     'example',
   ],
 
-  events: ['core', 'registrations', 'editing', 'attendance', 'agenda'],
+  events: ['core', 'registrations', 'editing', 'attendance', 'agenda', 'api'],
 
   outreach: ['core', 'hubs', 'competitions', 'press', 'missions', 'accelerators', 'overview', 'example'],
 

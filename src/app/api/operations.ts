@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { saidShape } from '#kit/api/shapes.ts';
 import { labelsShape } from '#label/network/label-on.rules.ts';
 import * as council from '#opendata/council-schemas.rules.ts';
 import { figureShape, figuresShape } from '#opendata/figure-schemas.rules.ts';
@@ -91,7 +92,7 @@ export const publicApi: PublicApi = {
     Relations: register.relationsShape,
     Relation: register.relationShape,
     Source: register.sourceShape,
-    Said: register.saidShape,
+    Said: saidShape,
     TableSchema: register.tableSchemaShape,
     DataPackage: register.dataPackageShape,
     Manifest: reconciliation.manifestShape,

@@ -72,7 +72,7 @@ function valuesOf(event: EventValues): FormValues {
   };
 }
 
-function readEvent(form: Form): Result<EventValues, Objection<Code | FieldRefusal>> {
+export function readEvent(form: Form): Result<EventValues, Objection<Code | FieldRefusal>> {
   const read = new FormReader<Code>(form);
   const title = read.text('title', 150).replace(/\s+/g, ' ');
   const moment = (dayField: string, hourField: string): Date | null => {

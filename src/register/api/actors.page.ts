@@ -6,7 +6,6 @@ import { type ApiFault, apiFault, faultsFrom, Problem } from '#kit/api/problem.t
 import { type ApiRequest, declareResource, type Resource, type Written } from '#kit/api/resource.ts';
 import { ok, refuse } from '#kit/base/result.ts';
 import type { Scope } from '#kit/context/scope.ts';
-import { mayWithAny } from '#kit/context/viewer.ts';
 import { everybody, those } from '#kit/http/route-line.ts';
 import { found } from '#kit/http/stop.ts';
 import { readSource } from '../actors/actor.queries.ts';
@@ -20,6 +19,7 @@ import type { Field } from '../fields/field.rules.ts';
 import { ownColumns } from '../fields/queries.ts';
 import { queryLengthMax, readFilters } from '../search/read-filters.rules.ts';
 import { actorFieldNames, columnValue, fillActorForm } from './actor-form.rules.ts';
+import { isTeamOf } from './actor-reference.page.ts';
 import {
   type ActorRow,
   actorNamed,
@@ -27,9 +27,9 @@ import {
   matchingRanks,
   ranksWhere,
   territoryFields,
-  territoryOfRow,
 } from './actors.queries.ts';
 import { actorRefusals, actorWords, columnWords } from './messages.ts';
+import { territoryOfRow } from './owners.queries.ts';
 import {
   type ActorInput,
   type ActorRecord,
@@ -42,10 +42,6 @@ import {
   kindShape,
   layerShape,
 } from './shapes.rules.ts';
-
-export function isTeamOf({ viewer }: ApiRequest, territoryId: string): boolean {
-  return mayWithAny(viewer, registerPermissions, 'actor.edit', territoryId);
-}
 
 /** The records of rows of one territory. */
 async function recordsOf(request: ApiRequest, rows: readonly ActorRow[]): Promise<ActorRecord[]> {

@@ -2,10 +2,7 @@ import { type RawBuilder, sql } from 'kysely';
 import { cached } from '#journal/public.ts';
 import { isId } from '#kit/base/ids.ts';
 import { memoize } from '#kit/base/memoize.ts';
-import type { Ctx } from '#kit/context/ctx.ts';
-import type { Scope } from '#kit/context/scope.ts';
 import { prepared } from '#kit/db/connection.ts';
-import { findScope } from '#people/public.ts';
 import type { SourceJson } from '../actors/actor.queries.ts';
 import { owned, type Reader, territoriesCached } from '../core/territory.queries.ts';
 import type { CellValue, Field } from '../fields/field.rules.ts';
@@ -111,16 +108,4 @@ export async function ranksWhere(
     where ${owned(ctx)} and ${archived ? sql`archive_reason is not null` : sql`state = 'listed'`}
       and ${siren === undefined ? sql`true` : sql`siren = ${siren}`} order by rank`.execute(ctx.db);
   return Uint32Array.from(rows, (row) => row.rank);
-}
-
-/** The territory of a row that has one; null if there is no such row. */
-export async function territoryOfRow(
-  ctx: Pick<Ctx, 'db'>,
-  table: 'own_column' | 'membership',
-  id: string,
-): Promise<Scope | null> {
-  if (!isId(id)) return null;
-  const { rows } = await sql<{ id: string }>`
-    select territory_id as id from ${sql.id('register', table)} where id = ${id}`.execute(ctx.db);
-  return rows[0] ? findScope(ctx, 'territory', rows[0].id) : null;
 }

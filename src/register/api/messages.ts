@@ -8,6 +8,7 @@ export const actorWords = {
     fr: 'Archive l’acteur. Pour le restaurer, envoyez {"archived": false} par PATCH.',
     en: 'Archives the organisation. To restore it, send {"archived": false} with PATCH.',
   },
+  reference: { fr: 'Id ou slug d’un acteur', en: 'Id or slug of an organisation' },
   q: { fr: 'Recherche, comme dans l’annuaire', en: 'Search, as in the directory' },
   kind: { fr: 'Type d’acteur', en: 'Type of organisation' },
   layer: { fr: 'Couche', en: 'Layer' },
@@ -23,6 +24,10 @@ export const actorWords = {
 /** These replace the form's sentences where those speak of its controls. */
 export const actorRefusals = {
   CODE_UNKNOWN: { fr: 'Ce code n’existe pas.', en: 'There is no such code.' },
+  ACTOR_UNKNOWN: {
+    fr: 'Aucun acteur de l’annuaire de ce territoire n’a cet id ou ce slug.',
+    en: 'No organisation listed in this territory has this id or slug.',
+  },
   ARCHIVED_ALONE: {
     fr: 'Les acteurs archivés ne se filtrent que par SIREN.',
     en: 'Archived organisations can only be filtered by SIREN.',
@@ -47,4 +52,41 @@ export const columnWords = {
     fr: 'Les colonnes ajoutées par le territoire, avec leur clé. Seule son équipe voit les colonnes privées.',
     en: 'The columns that the territory added, with their keys. Only its team sees the private ones.',
   },
+} as const;
+
+export const factWords = {
+  title: { fr: 'Levées de fonds et chiffres', en: 'Funding and figures' },
+  description: {
+    fr: 'Chaque donnée a sa source et sa date. Seule l’équipe du territoire voit les données confidentielles. Une correction reçoit un nouvel id ; l’ancien y mène.',
+    en: 'Each entry has its source and date. Only the territory’s team sees confidential ones. A correction gets a new id; the old one leads to it.',
+  },
+  removal: { fr: 'Retire la donnée.', en: 'Withdraws the entry.' },
+  type: { fr: 'Type de donnée', en: 'Type of entry' },
+  year: { fr: 'Année', en: 'Year' },
+} as const;
+
+export const factRefusals = {
+  NOT_FOR_TYPE: {
+    fr: 'Ce champ ne s’applique pas à ce type de donnée.',
+    en: 'This field does not apply to this type of entry.',
+  },
+  IN_FIGURES: {
+    fr: 'Ce chiffre a été saisi pour un indicateur. Corrigez-le sur la page des chiffres de l’acteur.',
+    en: 'This figure was entered for an indicator. Correct it on the organisation’s figures page.',
+  },
+} as const;
+
+export const contactWords = {
+  title: { fr: 'Contacts', en: 'Contacts' },
+  description: { fr: 'Réservé à l’équipe du territoire.', en: 'For the territory’s team only.' },
+  removal: { fr: 'Supprime le contact et ses notes.', en: 'Deletes the contact and the notes about them.' },
+  email: { fr: 'Adresse électronique', en: 'E-mail address' },
+} as const;
+
+export const membershipWords = {
+  title: { fr: 'Adhésions', en: 'Memberships' },
+  description: contactWords.description,
+  removal: { fr: 'Supprime l’adhésion.', en: 'Deletes the membership.' },
+  year: factWords.year,
+  paid: { fr: 'Cotisation payée : true ou false', en: 'Dues paid: true or false' },
 } as const;

@@ -1,8 +1,9 @@
 import { z } from 'zod';
+import { saidShape } from '#kit/api/shapes.ts';
 import { byProperty } from '../core/plain-fields.rules.ts';
 import { codesOf, kinds, layers } from '../core/vocabulary.rules.ts';
 import { fieldTypes } from '../model/shipped-fields.rules.ts';
-import { saidShape, sourceShape } from '../open-data/api-schemas.rules.ts';
+import { sourceShape } from '../open-data/api-schemas.rules.ts';
 import type { GivenSource } from '../sources/rules.ts';
 
 export const text = z.string().nullable();

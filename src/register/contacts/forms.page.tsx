@@ -1,9 +1,12 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
+import type { Result } from '#kit/base/result.ts';
 import { may } from '#kit/context/viewer.ts';
 import { civilDay } from '#kit/dates/instant.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
+import type { Form } from '#kit/http/form.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import { type ShownActor, shownActor } from '../actors/values.queries.ts';
@@ -12,7 +15,7 @@ import { registerPermissions } from '../core/permissions.ts';
 import { addressFaults } from '../updates/claims.rules.ts';
 import { deleteRows, saveContact, saveNote } from './actions.ts';
 import { contactRefusals, contactWords } from './messages.ts';
-import { type Contact, contactName, readContacts, readNotes } from './queries.ts';
+import { type Contact, type ContactValues, contactName, readContacts, readNotes } from './queries.ts';
 
 export function isTeam({ ctx, viewer }: Visit): boolean {
   return may(viewer, registerPermissions, 'actor.edit', found(ctx.territory).id);
@@ -26,6 +29,24 @@ async function loadProfile(visit: Visit): Promise<{ actor: ShownActor; contacts:
 /** Null on the page that adds one. */
 function edited<Row extends { readonly id: string }>({ params }: Visit, rows: readonly Row[]): Row | null {
   return params['id'] === undefined ? null : found(rows.find((one) => one.id === params['id']));
+}
+
+export function readContact(
+  form: Form,
+): Result<ContactValues, Objection<keyof typeof contactRefusals | FieldRefusal>> {
+  const read = new FormReader<keyof typeof contactRefusals>(form);
+  const name = read.optional('text', 'name');
+  const email = read.optional('text', 'email')?.toLowerCase() ?? null;
+  const phone = read.optional('text', 'phone');
+  if (email !== null && addressFaults(email, null).length > 0) read.object('email', 'ADDRESS_INVALID');
+  if ((name ?? email ?? phone) === null) read.object('name', 'CONTACT_EMPTY');
+  return read.result({
+    name,
+    jobTitle: read.optional('text', 'jobTitle'),
+    email,
+    phone,
+    main: read.has('main'),
+  });
 }
 
 /** /acteurs/:slug/contacts/nouveau and /acteurs/:slug/contacts/:id */
@@ -70,22 +91,13 @@ export const contactForm: ActScreens = actScreens({
     };
   },
   act: async ({ ctx }, { actor, contact }, { form, once }) => {
-    const read = new FormReader<keyof typeof contactRefusals>(form);
-    const name = read.optional('text', 'name');
-    const email = read.optional('text', 'email')?.toLowerCase() ?? null;
-    const phone = read.optional('text', 'phone');
-    if (email !== null && addressFaults(email, null).length > 0) read.object('email', 'ADDRESS_INVALID');
-    if ((name ?? email ?? phone) === null) read.object('name', 'CONTACT_EMPTY');
-    const row = read.result({
-      id: contact?.id ?? newId(ctx.now()),
-      actorId: actor.id,
-      name,
-      jobTitle: read.optional('text', 'jobTitle'),
-      email,
-      phone,
-      main: read.has('main'),
-    });
-    return row.ok ? saveContact(ctx, row.value, once) : row;
+    const values = readContact(form);
+    if (!values.ok) return values;
+    return saveContact(
+      ctx,
+      { ...values.value, id: contact?.id ?? newId(ctx.now()), actorId: actor.id },
+      once,
+    );
   },
   refusals: contactRefusals,
 });

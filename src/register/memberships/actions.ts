@@ -19,6 +19,13 @@ import { MemberIndex, type Membership, type MembershipValues } from './rules.ts'
 
 type Done<Value> = Promise<Result<Value, 'ALREADY_MEMBER' | Repeated>>;
 
+/** A member is recognised by comparing names, so a territory's writes take turns. */
+export function lockMemberships(tx: Tx, ctx: Pick<Ctx, 'territory'>): Promise<unknown> {
+  return sql`select pg_advisory_xact_lock(hashtext('register.membership'), hashtext(${territoryOf(ctx)}::text))`.execute(
+    tx,
+  );
+}
+
 function change<Value>(
   ctx: Ctx,
   event: string,
@@ -29,23 +36,20 @@ function change<Value>(
     allowed: those(registerPermissions, 'actor.edit'),
     once,
     events: { event, subject: 'register/memberships' },
-    // A member is recognised by comparing names, so a territory's writes take turns.
-    lock: (tx) =>
-      sql`select pg_advisory_xact_lock(hashtext('register.membership'), hashtext(${territoryOf(ctx)}::text))`.execute(
-        tx,
-      ),
+    lock: (tx) => lockMemberships(tx, ctx),
     work: async (tx) => work(tx, await readMemberships({ db: tx, territory: ctx.territory })),
     constraints: { membership_once: 'ALREADY_MEMBER' },
   });
 }
 
-/** Adds a membership, or corrects the one with this id. */
+/** Adds a membership, or corrects the one with this id. Answers its id. */
 export function saveMembership(
   ctx: Ctx,
   id: string | null,
   values: MembershipValues,
   once: string,
-): Done<null> {
+): Done<string> {
+  const savedId = id ?? newId(ctx.now());
   return change(ctx, 'membership.saved', once, async (tx, all) => {
     const before = id === null ? null : found(all.find((row) => row.id === id));
     const { year, actorId, organisation, name, email, category, duesCents, paid } = values;
@@ -57,13 +61,13 @@ export function saveMembership(
     const corrected = before?.actorId === null ? before.holder : newId(ctx.now());
     const holder = isSameProfile ? before.holder : (known[0]?.holder ?? corrected);
     await sql`insert into register.membership as m (id, territory_id, year, holder, actor_id, organisation, name, email, category, dues_cents, paid)
-      values (${id ?? newId(ctx.now())}, ${territoryOf(ctx)}, ${year}, ${holder}, ${actorId}, ${actorId ? null : organisation},
+      values (${savedId}, ${territoryOf(ctx)}, ${year}, ${holder}, ${actorId}, ${actorId ? null : organisation},
         ${name}, ${email}, ${category}, ${duesCents}, ${paid})
       on conflict (id) do update set year = excluded.year, holder = excluded.holder,
         actor_id = ${isSameProfile ? sql`m.actor_id` : sql`excluded.actor_id`}, organisation = excluded.organisation,
         name = excluded.name, email = excluded.email, category = excluded.category, dues_cents = excluded.dues_cents,
         paid = excluded.paid, change_id = null, earlier = null`.execute(tx);
-    return ok(null);
+    return ok(savedId);
   });
 }
 

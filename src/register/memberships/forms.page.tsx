@@ -1,23 +1,57 @@
 import { inLang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
 import { decimalEuros } from '#kit/base/money.ts';
-import { ok, refuse } from '#kit/base/result.ts';
+import { ok, type Result, refuse } from '#kit/base/result.ts';
 import { type ActScreens, actScreens } from '#kit/forms/act-screens.tsx';
-import { FormReader } from '#kit/forms/form-reader.ts';
+import { type FieldRefusal, FormReader } from '#kit/forms/form-reader.ts';
 import { choicesOf } from '#kit/forms/questions.tsx';
+import type { Form } from '#kit/http/form.ts';
+import type { Objection } from '#kit/http/objection.ts';
 import { found } from '#kit/http/stop.ts';
 import type { Visit } from '#kit/http/visit.ts';
 import type { ImportFile, ShortImport } from '#kit/imports/short-import.tsx';
 import { isEmail } from '#people/public.ts';
 import { contactRefusals } from '../contacts/messages.ts';
+import type { Reader } from '../core/territory.queries.ts';
 import { changeMemberships, saveMembership, setPublicYear } from './actions.ts';
 import { membersTarget, planImport } from './import.rules.ts';
 import { askedYear, thisYear, yearPath } from './list.page.tsx';
 import { memberRefusals, memberWords } from './messages.ts';
 import { actorFinder, membershipYears, publicYear, readMemberships } from './queries.ts';
-import { type Membership, membersPath } from './rules.ts';
+import { type Membership, type MembershipValues, membersPath } from './rules.ts';
 
-const refusals = { ...memberRefusals, ADDRESS_INVALID: contactRefusals.ADDRESS_INVALID };
+export const refusals = { ...memberRefusals, ADDRESS_INVALID: contactRefusals.ADDRESS_INVALID };
+
+/** `row` is the membership that is corrected: it stays on its profile while it keeps that name. */
+export async function readMembership(
+  ctx: Reader,
+  form: Form,
+  row: Pick<Membership, 'actorId' | 'organisation' | 'name'> | null,
+): Promise<Result<MembershipValues, Objection<keyof typeof refusals | FieldRefusal>>> {
+  const read = new FormReader<keyof typeof refusals>(form);
+  const [organisation, name] = [read.optional('text', 'organisation'), read.optional('text', 'name')];
+  const email = read.optional('text', 'email')?.toLowerCase() ?? null;
+  const typed = organisation ?? '';
+  const isSiren = /^[\d\s]{9,}$/.test(typed);
+  const actor =
+    row?.actorId && row.organisation === organisation
+      ? { id: row.actorId, name: typed }
+      : (await actorFinder(ctx))(typed, isSiren ? typed : '');
+  if (isSiren && !actor) read.object('organisation', 'SIREN_UNKNOWN');
+  const isErased = row !== null && (row.organisation ?? row.name) === null;
+  if ((organisation ?? name) === null && !isErased) read.object('organisation', 'MEMBER_UNNAMED');
+  if (email !== null && !isEmail(email)) read.object('email', 'ADDRESS_INVALID');
+  return read.result({
+    actorId: actor?.id ?? null,
+    organisation: actor?.name ?? organisation,
+    name,
+    email,
+    year: read.count('year', 1990, 2199),
+    category: read.optional('text', 'category'),
+    duesCents: read.optional('amountOrZero', 'dues'),
+    paid: read.has('paid'),
+  });
+}
 
 /** /territoire/adherents/nouvelle and /territoire/adherents/:id */
 export const membershipForm: ActScreens = actScreens({
@@ -65,29 +99,7 @@ export const membershipForm: ActScreens = actScreens({
     };
   },
   act: async ({ ctx }, { row }, { form, once }) => {
-    const read = new FormReader<keyof typeof refusals>(form);
-    const [organisation, name] = [read.optional('text', 'organisation'), read.optional('text', 'name')];
-    const email = read.optional('text', 'email')?.toLowerCase() ?? null;
-    const typed = organisation ?? '';
-    const isSiren = /^[\d\s]{9,}$/.test(typed);
-    const actor =
-      row?.actorId && row.organisation === organisation
-        ? { id: row.actorId, name: typed }
-        : (await actorFinder(ctx))(typed, isSiren ? typed : '');
-    if (isSiren && !actor) read.object('organisation', 'SIREN_UNKNOWN');
-    const isErased = row !== null && (row.organisation ?? row.name) === null;
-    if ((organisation ?? name) === null && !isErased) read.object('organisation', 'MEMBER_UNNAMED');
-    if (email !== null && !isEmail(email)) read.object('email', 'ADDRESS_INVALID');
-    const values = read.result({
-      actorId: actor?.id ?? null,
-      organisation: actor?.name ?? organisation,
-      name,
-      email,
-      year: read.count('year', 1990, 2199),
-      category: read.optional('text', 'category'),
-      duesCents: read.optional('amountOrZero', 'dues'),
-      paid: read.has('paid'),
-    });
+    const values = await readMembership(ctx, form, row);
     if (!values.ok) return values;
     const done = await saveMembership(ctx, row?.id ?? null, values.value, once);
     return done.ok ? ok(values.value.year) : done;

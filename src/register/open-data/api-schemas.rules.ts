@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { saidShape } from '#kit/api/shapes.ts';
 import { byProperty } from '../core/plain-fields.rules.ts';
 import {
   codesOf,
@@ -18,8 +19,6 @@ import { matchStates } from '../model/match-state.rules.ts';
 const partialDate = z.string().regex(/^\d{4}(-\d{2}(-\d{2})?)?$/);
 const mark = z.enum(['S', 'P', 'I', '?']);
 const slug = z.string().regex(/^[a-z0-9-]+$/);
-
-export const saidShape = z.object({ fr: z.string(), en: z.string() });
 
 export const sourceShape = z.object({
   slug,

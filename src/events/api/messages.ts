@@ -1,0 +1,28 @@
+export const resourceWords = {
+  title: { fr: 'Événements', en: 'Events' },
+  description: {
+    fr: 'L’agenda. L’équipe du territoire voit aussi les brouillons, le nombre d’inscrits et le lien des événements en ligne. Un nouvel événement est un brouillon, sauf avec "state": "published".',
+    en: 'The calendar. The territory’s team also sees drafts, the number of registrations and the links of online events. A new event is a draft, unless it has "state": "published".',
+  },
+  removal: {
+    fr: 'Supprime un événement sans inscrits. Sinon, annulez-le avec "state": "cancelled".',
+    en: 'Deletes an event without registrations. Otherwise cancel it with "state": "cancelled".',
+  },
+  state: { fr: 'État', en: 'Status' },
+  from: { fr: 'Commence ce jour-là ou après', en: 'Starts on or after this day' },
+  until: { fr: 'Commence ce jour-là ou avant', en: 'Starts on or before this day' },
+} as const;
+
+export const stateRefusals = {
+  STATE_CHANGED: {
+    fr: 'Un brouillon peut être publié, un événement publié annulé, et un événement annulé publié de nouveau.',
+    en: 'A draft can be published, a published event cancelled, and a cancelled event published again.',
+  },
+} as const;
+
+export const removalRefusals = {
+  STATE_CHANGED: {
+    fr: 'Cet événement a des inscrits. Annulez-le avec "state": "cancelled".',
+    en: 'This event has registrations. Cancel it with "state": "cancelled".',
+  },
+} as const;

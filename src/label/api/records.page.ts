@@ -1,0 +1,85 @@
+// The label's share of /api/v1/calls and /api/v1/applications: what the lists of calls and of applications show.
+import { z } from 'zod';
+import type { ApiRequest } from '#kit/api/resource.ts';
+import { saidShape } from '#kit/api/shapes.ts';
+import { listOrganisations } from '#people/public.ts';
+import { callDoor } from '../calls/opening-period.rules.ts';
+import { listCalls } from '../calls/queries.ts';
+import { eyesOf } from '../candidatures/access.page.ts';
+import { listCandidatures } from '../candidatures/queries.ts';
+import { candidatureStates } from '../model/candidature-states.rules.ts';
+import { callIds } from './queries.ts';
+
+const partialDate = z.string().nullable().describe('A year, a month or a day');
+
+export const labelCallRecord = z.object({
+  id: z.uuid(),
+  kind: z.literal('label'),
+  slug: z.string(),
+  version: z.int(),
+  title: saidShape,
+  state: z.enum(['to_come', 'open', 'closed']).nullable(),
+  opensOn: partialDate,
+  closesOn: partialDate,
+  permanent: z.boolean(),
+  url: z.string(),
+});
+
+export async function labelCalls({
+  ctx,
+  publicUrl,
+}: ApiRequest): Promise<z.output<typeof labelCallRecord>[]> {
+  const [calls, ids] = [await listCalls(ctx), await callIds(ctx)];
+  return calls.map((call) => {
+    const { kind: state } = callDoor(call, ctx.now());
+    return {
+      id: ids.get(call.slug) ?? call.id,
+      kind: 'label',
+      slug: call.slug,
+      version: call.version,
+      title: call.name,
+      state: state === 'not_known' ? null : state,
+      opensOn: call.opens,
+      closesOn: call.closes,
+      permanent: call.kind === 'permanent',
+      url: `${publicUrl}/appels/${call.slug}`,
+    };
+  });
+}
+
+export const labelApplicationRecord = z.object({
+  id: z.uuid(),
+  kind: z.literal('label'),
+  callId: z.uuid().nullable(),
+  slug: z.string(),
+  title: saidShape,
+  applicant: z.string().nullable(),
+  territory: z.string().nullable(),
+  state: z.enum(candidatureStates),
+  standing: z.enum(['historical', 'rehearsal', 'real']),
+  url: z.string(),
+});
+
+export async function labelApplications(
+  request: ApiRequest,
+): Promise<z.output<typeof labelApplicationRecord>[]> {
+  const { ctx, viewer, publicUrl } = request;
+  const [known, ids] = [await listCandidatures(ctx, eyesOf(viewer)), await callIds(ctx)];
+  const territories = new Map(
+    (await listOrganisations(ctx)).filter((one) => one.kind === 'territory').map((one) => [one.id, one.slug]),
+  );
+  return known
+    .filter((one) => !one.isExternal)
+    .map((one) => ({
+      id: one.id,
+      kind: 'label',
+      callId: ids.get(one.call.slug) ?? null,
+      slug: one.slug,
+      title: one.title,
+      applicant: one.carrier || null,
+      territory: territories.get(one.organisationId) ?? null,
+      state: one.state,
+      standing: one.standing,
+      url: `${publicUrl}/candidatures/${one.slug}`,
+    }));
+}

@@ -1,0 +1,156 @@
+import { z } from 'zod';
+import { byId, pageOf, passes } from '#kit/api/paging.ts';
+import { type ApiFault, faultsFrom } from '#kit/api/problem.ts';
+import { type ApiRequest, declareResource, type Resource, type Written } from '#kit/api/resource.ts';
+import { memoize } from '#kit/base/memoize.ts';
+import { ok, refuse } from '#kit/base/result.ts';
+import { mayWithAny } from '#kit/context/viewer.ts';
+import { civilDay } from '#kit/dates/instant.ts';
+import { everybody, those } from '#kit/http/route-line.ts';
+import { found } from '#kit/http/stop.ts';
+import { holdValues } from '../actors/values.queries.ts';
+import { enterFact, withdrawFact } from '../company-facts/facts.actions.ts';
+import { companiesWithConfidentialFacts, companiesWithPublicFacts } from '../company-facts/facts.queries.ts';
+import { factFaultWords } from '../company-facts/messages.ts';
+import { readFact } from '../company-facts/read-fact.rules.ts';
+import { figurePermissions } from '../core/permissions.ts';
+import type { Company, FactType } from '../figure-data/fact.rules.ts';
+import { type Audience, readFacts } from '../figure-data/figures.queries.ts';
+import type { GivenFigureSource } from '../figures/forms.rules.ts';
+import { sourceFaultWords } from '../sources/messages.ts';
+import { orTeamSource } from '../sources/rules.ts';
+import { actorFilter, actorReference, referredActor, unknownActor } from './actor-reference.page.ts';
+import {
+  type FactInput,
+  type FactRecord,
+  factPatch,
+  factRecord,
+  factRecordOf,
+  factRows,
+  factTypeShape,
+  isAmount,
+  typedFact,
+  unusedFields,
+} from './facts.rules.ts';
+import { factRefusals, factWords } from './messages.ts';
+import { actorOfRow, withCorrections } from './owners.queries.ts';
+import { givenSource, sourceFieldNames } from './shapes.rules.ts';
+
+function audienceOf({ viewer }: ApiRequest, territoryId: string): Audience {
+  return mayWithAny(viewer, figurePermissions, 'figure.enter', territoryId) ? 'team' : 'public';
+}
+
+const rowsOf = memoize((companies: readonly Company[]) =>
+  companies.flatMap((one) => factRows(one.id, one.facts)).sort(byId),
+);
+
+/** A correction keeps the fact's source, except for what `source` changes. A new fact without one is the team's own entry. */
+function sourceFor(
+  { ctx, viewer }: ApiRequest,
+  current: FactRecord | null,
+  input: Partial<FactInput>,
+): GivenFigureSource {
+  const kept = current && { ...current.source, consulted: current.readOn, mark: current.mark };
+  const isAnother = input.source?.title !== undefined && input.source.title !== kept?.title;
+  const given = givenSource({ ...(!isAnother && kept), ...input.source });
+  const known = current && !input.source ? current.source.slug : '';
+  return { ...orTeamSource(given, found(viewer.acting).organisationName, civilDay(ctx.now())), known };
+}
+
+const sentences = { ...sourceFaultWords, ...factFaultWords, ...factRefusals };
+
+function inFigures({ lang }: ApiRequest): Written {
+  return refuse(...faultsFrom(['IN_FIGURES'], sentences, lang));
+}
+
+async function save(
+  request: ApiRequest,
+  current: FactRecord | null,
+  input: Partial<FactInput>,
+): Promise<Written> {
+  const { ctx, viewer, lang } = request;
+  const type = current?.type ?? input.type;
+  const actor = await referredActor(request, current?.actorId ?? input.actorId);
+  const slug = actor && !actor.archived ? actor.slug : null;
+  const faults: ApiFault[] = slug === null ? unknownActor(request) : [];
+  if (type === undefined) return refuse(...faults);
+  const unused = unusedFields(type, input).map((field) => ({ field, code: 'NOT_FOR_TYPE' as const }));
+  faults.push(...faultsFrom(unused, sentences, lang));
+  const given = typedFact(type, current, input);
+  const source = sourceFor(request, current, input);
+  const done =
+    slug === null
+      ? readFact(type, given, civilDay(ctx.now()))
+      : await enterFact(ctx, viewer, {
+          slug,
+          type,
+          given,
+          source,
+          replaces: current?.id ?? '',
+          once: crypto.randomUUID(),
+        });
+  const names = { ...sourceFieldNames, value: isAmount(type) ? 'amountCents' : 'number', euros: 'euroCents' };
+  if (!done.ok) return refuse(...faults, ...faultsFrom(done.refusals, sentences, lang, names));
+  return typeof done.value === 'string' && faults.length === 0 ? ok(done.value) : refuse(...faults);
+}
+
+interface Filters {
+  actor: string;
+  type: FactType[];
+  year: number;
+}
+
+export const factResource: Resource = declareResource<FactRecord, Filters, FactInput>({
+  name: 'facts',
+  singular: 'Fact',
+  title: factWords.title,
+  description: factWords.description,
+  byTerritory: true,
+  readers: everybody(),
+  record: factRecord,
+  filters: {
+    actor: actorFilter,
+    type: { shape: z.array(factTypeShape), said: factWords.type },
+    year: { shape: z.coerce.number().int().min(1), said: factWords.year },
+  },
+  list: async (request, { actor, type, year }, page) => {
+    const { ctx } = request;
+    const territory = found(ctx.territory);
+    const isTeam = audienceOf(request, territory.id) === 'team';
+    const actorId = actor === undefined ? undefined : ((await referredActor(request, actor))?.id ?? '');
+    const rows = rowsOf(
+      await (isTeam ? companiesWithConfidentialFacts(ctx) : companiesWithPublicFacts(ctx)),
+    ).filter(
+      ({ report, ...row }) =>
+        passes(actorId, row.actorId) &&
+        passes(type, report.type) &&
+        passes(year, Number(report.date.slice(0, 4))),
+    );
+    return pageOf(rows, page, (row) => factRecordOf(row, territory.slug));
+  },
+  find: async (request, id) => {
+    const { db } = request.ctx;
+    const actor = await actorOfRow({ db }, id);
+    if (!actor?.isListed) return null;
+    const facts = await readFacts({ db }, audienceOf(request, actor.territory.id), [actor.id]);
+    const ids = await withCorrections({ db }, id);
+    const row = factRows(actor.id, facts.get(actor.id)).find((one) => ids.includes(one.id));
+    return row ? factRecordOf(row, actor.territory.slug) : null;
+  },
+  writes: {
+    writers: those(figurePermissions, 'figure.enter'),
+    created: factPatch.extend({ actorId: actorReference, type: factTypeShape, date: factRecord.shape.date }),
+    patch: factPatch,
+    removal: factWords.removal,
+    lock: holdValues,
+    create: (request, input) => save(request, null, input),
+    update: async (request, current, input) =>
+      current.fromFigures ? inFigures(request) : save(request, current, input),
+    remove: async (request, { id, actorId, fromFigures }) => {
+      if (fromFigures) return inFigures(request);
+      const { slug } = found(await referredActor(request, actorId));
+      await withdrawFact(request.ctx, request.viewer, { slug, id });
+      return ok(id);
+    },
+  },
+});
