@@ -5,6 +5,7 @@ import { prepared } from '#kit/db/connection.ts';
 import type { ReadDb } from '#kit/db/database.ts';
 import { idArray } from '#kit/db/parameters.ts';
 import type { ActorName } from '../core/actor.rules.ts';
+import { type Those, thoseActors } from '../core/cache.queries.ts';
 import { plainText } from '../core/plain-text.rules.ts';
 import { owned, type Reader } from '../core/territory.queries.ts';
 import type { RegisterTables } from '../model/tables.ts';
@@ -179,7 +180,7 @@ interface Row {
  * names of who stands for it. Lists go on writing a name that an actor denies, so it still tells who is meant; a SIREN that it denies is
  * somebody else's.
  */
-export async function knownActors(ctx: Reader): Promise<KnownActor[]> {
+export async function knownActors(ctx: Reader, those: Those = thoseActors()): Promise<KnownActor[]> {
   const { rows } = await sql<Row>`
     select a.id, a.slug, case when a.archive_reason is not null then 'archived' when gone.actor_id is null then a.state else 'left' end as state, a.name, a.commune_code,
       coalesce(v.names, '{}') as names, case when a.siren is null then '{}' else coalesce(v.sirens, '{}') end as sirens,
@@ -190,10 +191,12 @@ export async function knownActors(ctx: Reader): Promise<KnownActor[]> {
         array_agg(distinct content #>> '{}') filter (where field <> 'siren') as names,
         array_agg(distinct content #>> '{}') filter (where field = 'siren') as sirens
       from register.standing_value where field in ('name', 'other_names', 'siren') and jsonb_typeof(content) = 'string'
-      group by actor_id
+        and ${those('actor_id')} group by actor_id
     ) as v on v.actor_id = a.id
     left join (select distinct actor_id from register.actor_left) as gone on gone.actor_id = a.id
-    where a.state <> 'merged' and ${owned(ctx, 'a')} order by a.slug collate "C"`.execute(ctx.db);
+    where a.state <> 'merged' and ${owned(ctx, 'a')} and ${those('a.id')} order by a.slug collate "C"`.execute(
+    ctx.db,
+  );
   return rows.map((row) => ({
     id: row.id,
     slug: row.slug,
@@ -204,6 +207,18 @@ export async function knownActors(ctx: Reader): Promise<KnownActor[]> {
     aliases: row.aliases,
     communeCode: row.commune_code,
   }));
+}
+
+const knownInTransaction = new WeakMap<ReadDb, Map<string, KnownActor>>();
+
+/** The same in a transaction that holds the values' lock. In a batch, only the actors that it wrote are read again. */
+export async function knownActorsUnderLock(ctx: Reader): Promise<Iterable<KnownActor>> {
+  const known = knownInTransaction.get(ctx.db) ?? new Map<string, KnownActor>();
+  const written = sql<{ id: string }>`select id from register.actor where changed_in = pg_current_xact_id()`;
+  const ids = known.size === 0 ? undefined : (await written.execute(ctx.db)).rows.map((row) => row.id);
+  for (const actor of await knownActors(ctx, thoseActors(ids))) known.set(actor.id, actor);
+  knownInTransaction.set(ctx.db, known);
+  return known.values();
 }
 
 /** Actor slugs are unique in the whole instance, because other modules name actors by slug. */

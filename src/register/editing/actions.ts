@@ -2,6 +2,7 @@ import { runAction } from '#journal/action.ts';
 import { record } from '#journal/record.ts';
 import type { Lang } from '#kit/base/i18n.ts';
 import { newId } from '#kit/base/ids.ts';
+import { memoize } from '#kit/base/memoize.ts';
 import { ok, present, type Result, refuse } from '#kit/base/result.ts';
 import type { Ctx } from '#kit/context/ctx.ts';
 import { may, type Viewer } from '#kit/context/viewer.ts';
@@ -13,8 +14,8 @@ import { those } from '#kit/http/route-line.ts';
 import { found, Stop } from '#kit/http/stop.ts';
 import { legalStandings } from '#sirene/public.ts';
 import { planEdit } from '../actors/edit-plan.rules.ts';
-import { knownActors, takenSlugs } from '../actors/lookup.queries.ts';
-import { nameKey } from '../actors/name-index.rules.ts';
+import { knownActorsUnderLock, takenSlugs } from '../actors/lookup.queries.ts';
+import { type KnownActor, nameKey } from '../actors/name-index.rules.ts';
 import { enterFacts, showValues, storeActors, withdrawValues } from '../actors/values.actions.ts';
 import { holdValues } from '../actors/values.queries.ts';
 import { type ShownFacts, shownColumns } from '../actors/values.rules.ts';
@@ -162,6 +163,8 @@ async function createActor(
   return actor;
 }
 
+const nameKeys = memoize(({ names }: KnownActor) => [...new Set(names)].map(nameKey));
+
 async function conflicts(
   ctx: Reader,
   actor: EditableActor,
@@ -179,9 +182,9 @@ async function conflicts(
   // Namesakes and shared SIRENs are legitimate, so a likely duplicate is a question that the checkbox answers.
   const key = nameKey(form.text('name'));
   const codes = { listed: 'ALREADY_LISTED', archived: 'ALREADY_ARCHIVED', left: 'ASKED_TO_LEAVE' } as const;
-  for (const known of await knownActors(ctx)) {
+  for (const known of await knownActorsUnderLock(ctx)) {
     const sameSiren = known.sirens.some((siren) => sirens.includes(siren));
-    const sameName = known.names.some((name) => nameKey(name) === key);
+    const sameName = nameKeys(known).includes(key);
     if (known.state === 'withdrawn' || !(sameSiren || sameName)) continue;
     if (form.text('distinct') === '' || (known.state === 'left' && sameSiren && sameName))
       return [...refusals, { field: 'distinct', code: codes[known.state], text: known.name }];
